@@ -31,7 +31,7 @@ const office = ['server/modules/intranet/cadres/form/office.test.ts']
 
 /** Long tests of processes, simulations and access. They say little about SQL, so `--integration` skips them. */
 const longTests = [
-  'server/{main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
+  'server/{demo,main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
   'server/modules/*/*/{simulation,protocol}.test.ts',
 ]
 

@@ -17,7 +17,7 @@ export type Expected = Partial<Record<Role, readonly Relation[]>>
 /** The two organisations that share a floating member's record. Each has its own part of the record. */
 export const sides = {
   HOME: { zh: '流出地党组织', en: 'the home organisation' },
-  HOST: { zh: '流入地党组织', en: 'the host' },
+  HOST: { zh: '流入地党组织', en: 'the host organisation' },
 } as const
 
 export type Side = keyof typeof sides

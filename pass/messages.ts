@@ -41,17 +41,17 @@ export const join = (...parts: readonly Sentence[]): Sentence => ({
 
 /** Appended to the advice of every rejection. */
 const hostDecidesAdvice: Sentence = {
-  zh: '这里只核对证件，不决定人能不能进：您认得本人，或能向其党支部核实的，可以请进，并记一笔。',
+  zh: '核验结果仅供参考。认识本人或经其党支部核实的，可准予参加并登记。',
   en: 'This only checks a pass; it does not decide about a person. If you know them, or can ask their branch, you may let them in and make a note.',
 }
 
 const checkIdAdvice: Sentence = {
-  zh: '请看一眼本人的身份证件，姓名与证上相符就可以请进；不用抄号码，也不用拍照。',
+  zh: '请查看本人身份证件，姓名相符即可参加，无需抄录号码或拍照。',
   en: 'Look at an identity document: if the name fits the one on the pass, let them in. Do not copy its number or photograph it.',
 }
 
 const showAgainAdvice: Sentence = {
-  zh: '请持有人在自己的手机上打开活动证，当面再出示一次。',
+  zh: '请持证人在本人手机上打开活动证，当面重新出示。',
   en: 'Ask the holder to open the pass on their own phone and show it again, here.',
 }
 
@@ -119,20 +119,20 @@ export type Variant = Outcome | 'LIST_OLD_PAPER' | 'ISSUERS_OLD' | 'ISSUERS_OLD_
 const rejectionAdvice = (...parts: Sentence[]): Sentence => join(...parts, hostDecidesAdvice)
 
 const listOld = ({ age }: Facts): Sentence => ({
-  zh: `有效，按 ${age.zh}前的吊销名单核对；那以后有没有收回，这里还不知道。`,
+  zh: `按 ${age.zh}前的吊销名单核验有效，此后的变动无法确认。`,
   en: `Valid by a revocation list of ${age.en} ago; whether it was taken back since then is not known here.`,
 })
 const issuersOld = ({ age }: Facts): Sentence => ({
-  zh: `有效，按 ${age.zh}前的签发机关名单核对；那以后有没有机关被停用，这里还不知道。`,
+  zh: `按 ${age.zh}前的签发机关名单核验有效，此后的变动无法确认。`,
   en: `Valid by a list of issuers of ${age.en} ago; whether one was withdrawn since then is not known here.`,
 })
-const admitAdvice: Sentence = { zh: '请进，照常登记。', en: 'Let them in and register them as usual.' }
+const admitAdvice: Sentence = { zh: '核验通过，请登记。', en: 'Let them in and register them as usual.' }
 const refreshLaterAdvice: Sentence = {
-  zh: '可以请进。有网络时打开本页，名单会自动更新。',
+  zh: '可准予参加。联网后打开本页，名单将自动更新。',
   en: 'You may let them in. The list renews itself when this page has a network.',
 }
 const clockMessage = (facts: Facts, zh: string, en: string): Sentence => ({
-  zh: `两个时钟相差 ${facts.age.zh}，${zh}，有一个不准。`,
+  zh: `时间相差 ${facts.age.zh}（${zh}），请校准。`,
   en: `Two clocks are ${facts.age.en} apart: ${en}. One of them is wrong.`,
 })
 
@@ -140,7 +140,7 @@ const verdictMessages: Record<Variant, VerdictMessage> = {
   VALID: {
     title: { zh: '有效', en: 'Valid' },
     sentence: ({ issuer }) => ({
-      zh: `${issuer}签发，正由持证人自己的手机出示。`,
+      zh: `${issuer}签发，由持证人绑定的手机出示。`,
       en: `Issued by ${issuer}, shown by the phone it was made for.`,
     }),
     next: admitAdvice,
@@ -148,7 +148,7 @@ const verdictMessages: Record<Variant, VerdictMessage> = {
   VALID_PAPER: {
     title: { zh: '有效（纸质）', en: 'Valid, on paper' },
     sentence: ({ issuer }) => ({
-      zh: `${issuer}签发的纸质活动证，没有绑定手机，谁拿着都能出示。`,
+      zh: `${issuer}签发的纸质活动证，未绑定手机，须核对身份。`,
       en: `A paper pass issued by ${issuer}, bound to no phone: whoever holds it can show it.`,
     }),
     next: checkIdAdvice,
@@ -168,144 +168,144 @@ const verdictMessages: Record<Variant, VerdictMessage> = {
   COPY: {
     title: { zh: '请用手机出示', en: 'Show it on the phone' },
     sentence: () => ({
-      zh: '签名是真的，但这张证绑定了手机，眼前只是它的复印件、照片或静态码，看不出是不是本人。',
+      zh: '签名有效，但出示的是复印件、照片或静态码，无法确认是否为本人。',
       en: 'The signature is good, but this pass belongs to a phone and this is only a photocopy, picture or static code: it does not show who holds it.',
     }),
     next: rejectionAdvice(showAgainAdvice),
   },
   PROOF_OLD: {
-    title: { zh: '码已过时', en: 'The code is old' },
+    title: { zh: '二维码已过期', en: 'Code expired' },
     sentence: ({ age }) => ({
-      zh: `这个码是 ${age.zh}前生成的，多半是截屏；手机上的码每次只管 30 秒。`,
+      zh: `二维码生成于 ${age.zh}前，可能是截屏；动态码 30 秒内有效。`,
       en: `This code was made ${age.en} ago, most likely a screenshot; a code on the phone is good for 30 seconds.`,
     }),
     next: rejectionAdvice(showAgainAdvice),
   },
   PROOF_WRONG: {
-    title: { zh: '不是这部手机', en: 'Not this phone' },
+    title: { zh: '手机不匹配', en: 'Wrong phone' },
     sentence: () => ({
-      zh: '出示它的不是这张证绑定的手机，或者码在途中被改动了。',
+      zh: '该手机与活动证绑定的手机不一致，或二维码已被修改。',
       en: 'It is not shown by the phone this pass was made for, or the code was changed on the way.',
     }),
     next: rejectionAdvice(showAgainAdvice, {
-      zh: '换了手机的，登录后打开“我的活动证”，点一下装进新手机。',
-      en: 'After a change of phones, sign in, open “My pass” and put it on the new one.',
+      zh: '已更换手机的，请登录后打开“电子活动证”重新领取。',
+      en: 'After changing phones, sign in and collect the pass again.',
     }),
   },
   CLOCK: {
     title: { zh: '时钟不准', en: 'A clock is wrong' },
-    sentence: (facts) => clockMessage(facts, '出示的手机和这台设备', 'the holder’s phone and this device'),
+    sentence: (facts) => clockMessage(facts, '持证人手机与本设备', 'the holder’s phone and this device'),
     next: rejectionAdvice({
-      zh: '请看两边的日期和时间，把不准的改成自动设置，再出示一次；都准的话，这是一张旧截屏。',
+      zh: '请将两台设备的时间设为自动后重新出示；时间均正确的，该码为旧截屏。',
       en: 'Compare date and time on both, set the wrong one to automatic, and show it again. If both are right, this is an old screenshot.',
     }),
   },
   CLOCK_LIST: {
     title: { zh: '时钟不准', en: 'A clock is wrong' },
-    sentence: (facts) => clockMessage(facts, '这台设备比名单签发的时间还早', 'this device is earlier than the day its list was signed'),
+    sentence: (facts) => clockMessage(facts, '本设备时间早于名单签发时间', 'this device is earlier than the day its list was signed'),
     next: rejectionAdvice({
-      zh: '请把这台设备的日期和时间改成自动设置，再扫一次。',
+      zh: '请将本设备的时间设为自动后重新扫码。',
       en: 'Set date and time of this device to automatic and scan again.',
     }),
   },
   EXPIRED: {
     title: { zh: '已到期', en: 'Expired' },
-    sentence: ({ on }) => ({ zh: `这张证在 ${on.zh}到期了。`, en: `This pass ended on ${on.en}.` }),
+    sentence: ({ on }) => ({ zh: `该证已于 ${on.zh}到期。`, en: `This pass ended on ${on.en}.` }),
     next: rejectionAdvice({
-      zh: '请持有人连上网络打开活动证，会自动换新，再出示一次。',
+      zh: '请持证人联网打开活动证，自动换发后重新出示。',
       en: 'Ask the holder to open the pass with a network: it renews itself. Then show it again.',
     }),
   },
   NOT_YET: {
-    title: { zh: '还没开始', en: 'Not yet' },
-    sentence: ({ on }) => ({ zh: `这张证从 ${on.zh}起才有效。`, en: `This pass begins on ${on.en}.` }),
+    title: { zh: '尚未生效', en: 'Not yet valid' },
+    sentence: ({ on }) => ({ zh: `该证自 ${on.zh}起生效。`, en: `This pass begins on ${on.en}.` }),
     next: rejectionAdvice({
-      zh: '请先看这台设备的日期对不对；对的话，请持有人出示现在有效的那张。',
+      zh: '请核对本设备日期；日期无误的，请持证人出示现行有效的活动证。',
       en: 'First check the date of this device; if it is right, ask for the pass that is good today.',
     }),
   },
   SUSPENDED: {
     title: { zh: '暂停使用', en: 'Suspended' },
     sentence: ({ issuer }) => ({
-      zh: `${issuer}把这张证暂停了，还没有收回。`,
+      zh: `${issuer}已暂停该证的使用。`,
       en: `${issuer} has suspended this pass; it is not taken back.`,
     }),
     next: rejectionAdvice({
-      zh: '常见的原因是手机丢了或资料在核对。请持有人联系签发机关或自己的党支部。',
+      zh: '可能因手机遗失或信息待核实。请持证人联系签发机关或所在党支部。',
       en: 'Often a phone was lost or something is being checked. The holder can ask the issuer or their branch.',
     }),
   },
   REVOKED: {
     title: { zh: '已停用', en: 'No longer valid' },
-    sentence: ({ issuer }) => ({ zh: `${issuer}的这张证已经停用。`, en: `${issuer} has ended this pass.` }),
+    sentence: ({ issuer }) => ({ zh: `${issuer}已停用该证。`, en: `${issuer} has ended this pass.` }),
     next: rejectionAdvice({
-      zh: '常见的原因是换了手机、已经返回家乡，或组织关系已经转走，不等于人有问题。请持有人出示新证，或联系签发机关。',
+      zh: '可能因更换手机、返乡或组织关系转出。请持证人出示新证，或联系签发机关。',
       en: 'Often the phone was changed, the holder has returned home, or the affiliation was transferred; it says nothing against the person. Ask for the new pass, or let them ask the issuer.',
     }),
   },
   LIST_MISSING: {
     title: { zh: '缺少名单', en: 'No list' },
     sentence: ({ issuer }) => ({
-      zh: `签名是真的，但这里没有${issuer}的吊销名单，不知道这张证是否已被收回。`,
+      zh: `签名有效，但缺少${issuer}的吊销名单，无法确认该证是否已收回。`,
       en: `The signature is good, but there is no revocation list of ${issuer} here: whether it was taken back is not known.`,
     }),
     next: rejectionAdvice({
-      zh: '请让这台设备连一次网络取得名单，再扫一次。',
+      zh: '请联网更新名单后重新扫码。',
       en: 'Give this device a network once to fetch the list, then scan again.',
     }),
   },
   ISSUER_WITHDRAWN: {
     title: { zh: '签发密钥已停用', en: 'Issuer withdrawn' },
     sentence: ({ issuer, on }) => ({
-      zh: `${issuer}签这张证的密钥自 ${on.zh}起停用，这张证落款在那以后，不能算数。`,
+      zh: `${issuer}的签发密钥自 ${on.zh}起停用，此后签发的活动证无效。`,
       en: `The key ${issuer} signed this with was withdrawn from ${on.en}; this pass is dated later and does not count.`,
     }),
     next: rejectionAdvice({
-      zh: '请持有人连上网络打开活动证，换一张新签的；这不是持有人的过错。',
+      zh: '请持证人联网打开活动证，换领新证。',
       en: 'Ask the holder to open the pass with a network for a newly signed one. It is no fault of theirs.',
     }),
   },
   ISSUER_EXPIRED: {
     title: { zh: '签发不在有效期', en: 'Issuer out of date' },
     sentence: ({ issuer, on }) => ({
-      zh: `${issuer}的签发密钥在签这张证的 ${on.zh}不在有效期内。`,
+      zh: `${issuer}的密钥在签发当日（${on.zh}）不在有效期内。`,
       en: `The key of ${issuer} was not valid on ${on.en}, when this pass was signed.`,
     }),
     next: rejectionAdvice({
-      zh: '请持有人连上网络打开活动证，换一张新签的；这不是持有人的过错。',
+      zh: '请持证人联网打开活动证，换领新证。',
       en: 'Ask the holder to open the pass with a network for a newly signed one. It is no fault of theirs.',
     }),
   },
   ISSUER_UNKNOWN: {
-    title: { zh: '不认识的签发机关', en: 'Unknown issuer' },
+    title: { zh: '签发机关未知', en: 'Unknown issuer' },
     sentence: () => ({
-      zh: '这里的名单不认识签发它的机关，真假无法核对：可能是新设的机关、外省的，或名单太旧。',
+      zh: '名单中没有该签发机关，无法核验。可能是新设或外省机关，或名单未更新。',
       en: 'The lists here do not know who issued it, so it cannot be checked: a new issuer, another province, or old lists.',
     }),
     next: rejectionAdvice({
-      zh: '请让这台设备连一次网络更新名单，再扫一次。',
+      zh: '请联网更新名单后重新扫码。',
       en: 'Give this device a network once to renew its lists, then scan again.',
     }),
   },
   ALTERED: {
-    title: { zh: '内容对不上', en: 'Does not fit' },
+    title: { zh: '签名校验失败', en: 'Signature check failed' },
     sentence: () => ({
-      zh: '码里的内容和签名对不上：被改动过，或没有读完整。',
+      zh: '二维码内容与签名不符，可能已被修改或读取不完整。',
       en: 'Content and signature do not fit: it was changed, or not read completely.',
     }),
     next: rejectionAdvice({
-      zh: '请擦净屏幕、调亮，再扫一次；仍然这样，请持有人重新打开活动证。',
+      zh: '请调亮屏幕后重新扫码；仍失败的，请持证人重新打开活动证。',
       en: 'Wipe the screen, make it brighter and scan again; if it stays so, ask the holder to open the pass anew.',
     }),
   },
   OTHER_CODE: {
     title: { zh: '不是活动证', en: 'Not a pass' },
     sentence: () => ({
-      zh: '这不是流动党员电子活动证的码，可能是网址、付款码或别的证。',
+      zh: '该二维码不是流动党员电子活动证。',
       en: 'This is no code of an activity pass: perhaps a web address, a payment code or another document.',
     }),
     next: rejectionAdvice({
-      zh: '请持有人打开“一公里”里的活动证再出示。',
+      zh: '请持证人打开电子活动证后重新出示。',
       en: 'Ask the holder to open the activity pass in Yigongli and show that.',
     }),
   },

@@ -36,10 +36,10 @@ describe('each outcome', () => {
       expect(zh).toMatch(/\p{Script=Han}/u)
       // Only the issuer's own name may be Chinese in an English sentence.
       expect(en.replaceAll('昭通市流动党员管理工委（测试）', 'The committee')).toMatch(/^[A-Z][^\p{Script=Han}]*$/u)
-      expect(zh + en).not.toMatch(/undefined|NaN|Invalid/)
+      expect(zh + en).not.toMatch(/undefined|NaN|Invalid Date/)
     }
     // The software never denies entry; the host can always admit the person.
-    if (!verdict.accepted) expect(verdict.next.zh + verdict.next.en).toMatch(/请进，并记一笔.*let them in and make a note/s)
+    if (!verdict.accepted) expect(verdict.next.zh + verdict.next.en).toMatch(/准予参加并登记.*let them in and make a note/s)
   })
 
   test('has a scenario and a distinct title', async () => {
@@ -70,10 +70,10 @@ test('a valid pass returns its content and the age of the status list', async ()
 test('messages include the list age, proof age, clock difference and expiry date', async () => {
   const verdicts = await Promise.all(scenarios.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
   const sentences = verdicts.map(({ sentence }) => sentence.zh).join('\n')
-  expect(sentences).toContain('按 5 天前的吊销名单核对')
-  expect(sentences).toContain('2 分钟前生成')
+  expect(sentences).toContain('按 5 天前的吊销名单核验')
+  expect(sentences).toContain('生成于 2 分钟前')
   expect(sentences).toContain('相差 8 小时')
-  expect(sentences).toContain('在 2026年11月25日到期')
+  expect(sentences).toContain('于 2026年11月25日到期')
 })
 
 test('a stale issuer list gives LIST_OLD even if the status list is current', async () => {
@@ -84,7 +84,7 @@ test('a stale issuer list gives LIST_OLD even if the status list is current', as
   const bundle = packTrust({ roots, issuers: [await signIssuers(stale, root)], statuses: [await signStatuses(fresh, root)] })
   const verdict = await verify(await present(pass, holder, now), await openTrust(bundle), now)
   expect(verdict.outcome).toBe('LIST_OLD')
-  expect(verdict.sentence.zh).toContain('按 40 天前的签发机关名单核对')
+  expect(verdict.sentence.zh).toContain('按 40 天前的签发机关名单核验')
 })
 
 test('a code with one bit flipped in any byte is rejected', { timeout: 120_000 }, async () => {

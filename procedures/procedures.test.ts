@@ -484,7 +484,7 @@ describe('a form', () => {
     expect(findViolation(apply, validAnswers)).toBeUndefined()
     expect(findViolation(apply, { ...validAnswers, kinds: ['CARE'] })).toMatchObject({
       key: 'grade',
-      sentence: { zh: expect.stringContaining('护理补贴只发给一级、二级') as string },
+      sentence: { zh: expect.stringContaining('护理补贴仅限一级、二级') as string },
     })
     expect(findViolation(apply, { ...validAnswers, kinds: [] })?.key).toBe('kinds')
     expect(findViolation(apply, { ...validAnswers, person: { ...person, identityNumber: '530000190001010011' } })?.key).toBe('person')

@@ -172,7 +172,7 @@ function publishedHoliday(day: string): Holiday | undefined {
   if (notice === undefined || notice.work) return undefined
   return {
     name: notice.name,
-    source: { zh: '国务院办公厅年度节假日安排通知', en: "the State Council's yearly notice" },
+    source: { zh: '国务院办公厅年度节假日安排通知', en: 'the State Council’s annual holiday notice' },
     reach: 'NATIONAL',
     provisional: false,
   }

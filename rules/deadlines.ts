@@ -26,7 +26,7 @@ export function applicantTalkDeadline(appliedOn: string, at: string): Deadline {
   const day = addMonths(appliedOn, months)
   return deadline('DEV-02', when, day, {
     zh: `${formatDayWithYear(appliedOn).zh}递交入党申请书，${months}个月内派人谈话，最迟${formatDayWithYear(day).zh}`,
-    en: `Applied on ${formatDayWithYear(appliedOn).en}: the talk follows within ${months} month, by ${formatDayWithYear(day).en}`,
+    en: `Applied on ${formatDayWithYear(appliedOn).en}: the interview is due within ${months} month, by ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -71,8 +71,8 @@ export function earliestSuspensionDay(lastContactOn: string, at: string): Deadli
   const months = ruleInteger('MEM-LOST-SUSPEND', 'months', when)
   const day = addMonths(lastContactOn, months)
   return deadline('MEM-LOST-SUSPEND', when, day, {
-    zh: `最后一次联系在${formatDayWithYear(lastContactOn).zh}，失联满${months}个月、查找无果的，从${formatDayWithYear(day).zh}起可以停止党籍`,
-    en: `Last contact on ${formatDayWithYear(lastContactOn).en}: lost for ${months} months and not found, membership may be stopped from ${formatDayWithYear(day).en}`,
+    zh: `最后联系日期为${formatDayWithYear(lastContactOn).zh}，失联满${months}个月且查找无果的，自${formatDayWithYear(day).zh}起可以停止党籍`,
+    en: `Last contact on ${formatDayWithYear(lastContactOn).en}: after ${months} months without contact despite a search, membership may be suspended from ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -82,8 +82,8 @@ export function earliestRemovalDay(suspendedOn: string, at: string): Deadline {
   const years = ruleInteger('MEM-SUSPEND-REMOVE', 'years', when)
   const day = addYears(suspendedOn, years)
   return deadline('MEM-SUSPEND-REMOVE', when, day, {
-    zh: `${formatDayWithYear(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，从${formatDayWithYear(day).zh}起可以按自行脱党除名`,
-    en: `Membership stopped on ${formatDayWithYear(suspendedOn).en}: still unreachable after ${years} years, removal is possible from ${formatDayWithYear(day).en}`,
+    zh: `${formatDayWithYear(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，自${formatDayWithYear(day).zh}起可以按自行脱党除名`,
+    en: `Membership suspended on ${formatDayWithYear(suspendedOn).en}: if still unreachable after ${years} years, the member may be removed from ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -95,6 +95,6 @@ export function electionReminderDay(termEndsOn: string, when: RuleContext): Dead
   const day = addMonths(termEndsOn, -months)
   return deadline('ORG-TERM-REMIND', when, day, {
     zh: `任期至${formatDayWithYear(termEndsOn).zh}届满，提前${months}个月、从${formatDayWithYear(day).zh}起提醒换届`,
-    en: `The term ends on ${formatDayWithYear(termEndsOn).en}: the election is called to mind ${months} months before, from ${formatDayWithYear(day).en}`,
+    en: `The term ends on ${formatDayWithYear(termEndsOn).en}: election reminders start ${months} months earlier, on ${formatDayWithYear(day).en}`,
   })
 }

@@ -17,18 +17,18 @@ describe('an identity number', () => {
     expect(checkIdentityNumber('530628190002290025')).toEqual({
       ok: false,
       reason: {
-        zh: '公民身份号码第7至14位是出生日期，但1900-02-29不是真实的日期，请核对（GB 11643-1999）。',
-        en: 'Characters 7 to 14 are a date of birth, and 1900-02-29 is not a day (GB 11643-1999).',
+        zh: '公民身份号码第7至14位的出生日期（1900-02-29）无效，请核对（GB 11643-1999）。',
+        en: 'The date of birth in characters 7 to 14 (1900-02-29) is invalid (GB 11643-1999).',
       },
     })
   })
 
   test('with a wrong check character gets an error that names the expected one', () => {
-    expect(reason('530000190001010003')).toBe('公民身份号码末位应为2，现在是3，至少有一位写错，请核对（GB 11643-1999）。')
+    expect(reason('530000190001010003')).toBe('公民身份号码校验未通过（末位应为2，当前为3），请逐位核对（GB 11643-1999）。')
   })
 
   test('with a wrong length or character gets a specific error', () => {
-    expect(reason('53000019000101000')).toContain('应为18位，现在是17位')
+    expect(reason('53000019000101000')).toContain('应为18位，当前为17位')
     expect(reason('53000019000101000x')).toContain('末位为数字或大写X')
     expect(reason('5300001900O1010002')).toContain('前17位应为数字')
   })

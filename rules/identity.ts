@@ -26,8 +26,8 @@ const invalid = (zh: string, en: string): IdentityVerdict => ({
 export function checkIdentityNumber(number: string): IdentityVerdict {
   if (number.length !== 18) {
     return invalid(
-      `公民身份号码应为18位，现在是${number.length}位，请补全或删去多余的字`,
-      `An identity number has 18 characters, this one has ${number.length}`,
+      `公民身份号码应为18位，当前为${number.length}位，请核对`,
+      `An ID number must have 18 characters; ${number.length} entered`,
     )
   }
   if (!/^\d{17}[\dX]$/.test(number)) {
@@ -35,16 +35,13 @@ export function checkIdentityNumber(number: string): IdentityVerdict {
   }
   const day = `${number.slice(6, 10)}-${number.slice(10, 12)}-${number.slice(12, 14)}`
   if (!isDay(day) || day < '1900') {
-    return invalid(
-      `公民身份号码第7至14位是出生日期，但${day}不是真实的日期，请核对`,
-      `Characters 7 to 14 are a date of birth, and ${day} is not a day`,
-    )
+    return invalid(`公民身份号码第7至14位的出生日期（${day}）无效，请核对`, `The date of birth in characters 7 to 14 (${day}) is invalid`)
   }
   const check = checkCharacter(number.slice(0, 17))
   if (check !== number[17]) {
     return invalid(
-      `公民身份号码末位应为${check}，现在是${number[17]}，至少有一位写错，请核对`,
-      `The last character should be ${check}, not ${number[17]}: at least one is wrong`,
+      `公民身份号码校验未通过（末位应为${check}，当前为${number[17]}），请逐位核对`,
+      `The check digit should be ${check}, not ${number[17]}. Check the whole number`,
     )
   }
   return { ok: true }

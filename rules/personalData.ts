@@ -17,16 +17,16 @@ export function checkForPersonalData(text: string, on: string): LocalizedText | 
   // Normalise full-width digits from Chinese keyboards, and remove invisible characters that could hide a match.
   const normalized = text.normalize('NFKC').replace(/\p{Cf}/gu, '')
   if (identityNumber.test(normalized))
-    return { zh: '公开的内容里不能有身份证号，请删去。', en: 'What is published holds no identity number; take it out.' }
+    return { zh: '公开内容不得包含身份证号，请删除。', en: 'Published content must not contain ID numbers. Remove them.' }
   if (mobileNumber.test(normalized))
     return {
-      zh: '公开的内容里不能有个人手机号，请改留办公电话。',
-      en: "What is published holds nobody's mobile number; give the office's landline instead.",
+      zh: '公开内容不得包含个人手机号，请改用办公电话。',
+      en: 'Published content must not contain personal mobile numbers. Use an office number.',
     }
   if ([...normalized.matchAll(fullDates)].some(([, year]) => Number(year) <= Number(on.slice(0, 4)) - minAge))
     return {
-      zh: '公开的内容里不能有完整的出生日期，早年的日期请只写到月，如“1980年3月”。',
-      en: 'What is published holds no full birthday; of early dates give year and month only.',
+      zh: '公开内容不得包含完整的出生日期，较早日期请填写至月份，如“1980年3月”。',
+      en: 'Published content must not contain full dates of birth. For older dates, give only the year and month.',
     }
   return undefined
 }

@@ -19,20 +19,12 @@ export function validateRuleOverride(
   today: string,
 ): Violation | undefined {
   const general = findRule(ruleId)
-  if (general === undefined) return invalidField('ruleId', '没有这条规则。', 'There is no such rule.')
+  if (general === undefined) return invalidField('ruleId', '规则不存在。', 'Rule not found.')
   if (!general.configurable) {
-    return invalidField(
-      'ruleId',
-      '这条规则全国统一或由平台统一，地方不能另行规定。',
-      'This rule is the same everywhere; no area lays it down.',
-    )
+    return invalidField('ruleId', '该规则执行全国或平台统一标准，地方不能另行规定。', 'This rule is uniform and cannot be changed locally.')
   }
   if (!isDay(from) || from <= today) {
-    return invalidField(
-      'from',
-      '请从明天或以后的一天起施行：以前的事按当时的规定认定。',
-      'It begins tomorrow at the earliest: what was done before is judged by what held then.',
-    )
+    return invalidField('from', '生效日期不得早于明日。', 'The effective date must be tomorrow or later.')
   }
   const violation = params === null ? undefined : validateObject('params', general.params, params)
   return violation ?? validatePeriodChange(ruleId, from, rule(ruleId, { on: from, at }).params['per'], (params ?? general.params)['per'])
@@ -45,29 +37,29 @@ function validatePeriodChange(ruleId: string, from: string, current: unknown, pr
   if ([current, proposed].every((per) => isPeriodUnit(per) && periodOf(per, from).start === from)) return undefined
   return invalidField(
     'from',
-    '改按月、按季度或按年计算的，请从新旧两种周期都开始的那一天起施行，如1月1日。',
-    'Counted by another period, it begins on a day on which the old and the new period begin, such as 1 January.',
+    '变更计算周期时，生效日期须为新旧周期共同的起始日，如1月1日。',
+    'When changing the period, choose a date on which both the old and new periods start, such as 1 January.',
   )
 }
 
 const isObject = (value: unknown): value is Params => typeof value === 'object' && value !== null && !Array.isArray(value)
 
 function validateObject(field: string, current: Params, proposed: unknown): Violation | undefined {
-  if (!isObject(proposed)) return invalidField(field, '请填写这条规则的各项内容。', 'State what the rule says.')
+  if (!isObject(proposed)) return invalidField(field, '请填写规则参数。', 'Enter the rule’s parameters.')
   const names = Object.keys(current)
   const unknownKey = Object.keys(proposed).find((name) => !names.includes(name))
-  if (unknownKey !== undefined) return invalidField(`${field}.${unknownKey}`, '这条规则没有这一项。', 'The rule has no such part.')
+  if (unknownKey !== undefined) return invalidField(`${field}.${unknownKey}`, '该规则无此参数。', 'The rule has no such parameter.')
   for (const name of names) {
     const violation = validateValue(`${field}.${name}`, current[name], proposed[name], current)
     if (violation !== undefined) return violation
   }
   const { min, max } = proposed
   return typeof min === 'number' && typeof max === 'number' && min > max
-    ? invalidField(`${field}.max`, `至多的不能比至少的（${min}）少。`, `It cannot be less than the least, ${min}.`)
+    ? invalidField(`${field}.max`, `上限不得小于下限（${min}）。`, `The maximum must not be below the minimum (${min}).`)
     : undefined
 }
 
-const notConfigurable: LocalizedText = { zh: '这一项各地都一样，不能另行规定。', en: 'This part is the same everywhere.' }
+const notConfigurable: LocalizedText = { zh: '该参数执行统一标准，不能另行规定。', en: 'This parameter cannot be changed locally.' }
 
 /**
  * Only values listed by `parametersOf` may change, because the approver sees no others.

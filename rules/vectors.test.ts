@@ -165,7 +165,7 @@ test("calculates a branch's duty states from its first-quarter records", () => {
     ({ ruleId, period }) => ruleId === 'MEET-GENERAL' && period === '2026-Q1',
   )
   expect(general?.sentence.zh).toEqual(
-    '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，还差1次，请在2026-03-31前完成。《中国共产党支部工作条例（试行）》第十一条',
+    '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，尚缺1次，请于2026年3月31日前完成。《中国共产党支部工作条例（试行）》第十一条',
   )
 })
 
@@ -174,37 +174,33 @@ const planned = (title: string, day: string, kinds: string[], state = 'PLANNED')
 const general = { zh: '召开支部党员大会', en: 'general meeting' }
 
 test.each([
-  ['nothing is planned', [], '没有可以合开的活动，建议安排在3月28日召开支部党员大会。'],
-  ['no Saturday is left', [], '没有可以合开的活动，建议安排在3月31日召开支部党员大会。', '2026-03-28'],
-  [
-    'a theme day is planned',
-    [planned('三月主题党日', '2026-03-28', ['THEME_DAY'])],
-    '最省事：和3月28日“三月主题党日”合开，加上这一项就行。',
-  ],
+  ['nothing is planned', [], '暂无可合并的活动，建议于3月28日召开支部党员大会。'],
+  ['no Saturday is left', [], '暂无可合并的活动，建议于3月31日召开支部党员大会。', '2026-03-28'],
+  ['a theme day is planned', [planned('三月主题党日', '2026-03-28', ['THEME_DAY'])], '建议与3月28日“三月主题党日”合并召开。'],
   [
     'only a committee meeting is planned',
     [planned('支委会', '2026-03-28', ['COMMITTEE_MEETING'])],
-    '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
+    '暂无可合并的活动，建议于3月28日召开支部党员大会。',
   ],
   [
     'the theme day comes after the period',
     [planned('四月主题党日', '2026-04-05', ['THEME_DAY'])],
-    '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
+    '暂无可合并的活动，建议于3月28日召开支部党员大会。',
   ],
   [
     'the theme day was cancelled',
     [planned('主题党日', '2026-03-28', ['THEME_DAY'], 'CANCELLED')],
-    '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
+    '暂无可合并的活动，建议于3月28日召开支部党员大会。',
   ],
   [
     'the meeting is already planned',
     [planned('党员大会', '2026-03-30', ['GENERAL_MEETING'])],
-    '已排在3月30日“党员大会”，开好、记录并确认就完成了。',
+    '已列入3月30日“党员大会”，会议记录确认后即完成。',
   ],
   [
     'the record awaits confirmation',
     [planned('党员大会', '2026-03-12', ['GENERAL_MEETING'], 'DRAFT_MINUTES')],
-    '3月12日“党员大会”的记录确认后就完成了。',
+    '3月12日“党员大会”的会议记录确认后即完成。',
   ],
 ] as const)('suggests the easiest way to meet a duty when %s', (...[, gatherings, zh, today = '2026-03-24']) => {
   expect(formatDutySuggestion(suggestForDuty({ kind: 'GENERAL_MEETING', ...march }, gatherings, today), general).zh).toEqual(zh)

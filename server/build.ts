@@ -66,7 +66,7 @@ function runVite(zone: string): Promise<void> {
       })
     }
     child.on('error', fail)
-    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`网页没有构建成功 / building the pages failed:\n${output}`))))
+    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`页面构建失败 / building the pages failed:\n${output}`))))
   })
 }
 

@@ -21,14 +21,14 @@ export async function isDemo(url: string, { demo: demoSetting, databaseUrl, smsU
     const isReal = demoSetting === false || smsUrl !== undefined || (production && demoSetting !== true)
     if (!isReal) return true
     throw bilingualError(
-      '这个数据库里是演示数据：虚构的人用页面上显示的验证码就能登录，不能作为正式平台启动。请先用 npm run reset 删除演示数据，或用 DATA_DIR、DATABASE_URL 指定空的目录或数据库，再运行 npm run setup。',
+      '该数据库含演示数据，演示账号可凭页面显示的验证码登录，不能作为正式平台启动。请先运行 npm run reset 删除演示数据，或通过 DATA_DIR、DATABASE_URL 指定空目录或空数据库，再运行 npm run setup。',
       'This database holds the demo: its fictional users sign in with codes shown on the page, so it cannot be used for a real platform. Remove the demo with npm run reset, or set an empty DATA_DIR or DATABASE_URL, and run npm run setup.',
     )
   }
   if (!used) return demoSetting ?? (databaseUrl === undefined && !production)
   if (demoSetting !== true) return false
   throw bilingualError(
-    '这个数据库里是正式数据，不能用 DEMO=1 打开演示。请去掉 DEMO，或换一个空的数据库。',
+    '该数据库含正式数据，不能以 DEMO=1 启动。请移除 DEMO，或改用空数据库。',
     'This database holds real records; DEMO=1 cannot open the demo on it. Remove DEMO, or name an empty database.',
   )
 }

@@ -8,7 +8,7 @@ export function describeFailure(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
   if (!isDiskFull(error)) return message
   return (
-    `${message}\n磁盘已满，已保存的数据没有丢失。请腾出空间后重试，不要删除数据目录里的文件。\n` +
+    `${message}\n磁盘已满，已保存的数据不受影响。请释放空间后重试，勿删除数据目录中的文件。\n` +
     'The disk is full; saved data is intact. Free some space and try again. Delete nothing inside the data folder.'
   )
 }

@@ -34,6 +34,7 @@ const seededModules = ['areas', 'organisations', 'agencies']
 
 function adaptForIntranet(module: Module): Module {
   const omittedKeys = [
+    'seedHistory',
     ...(seededModules.includes(module.name) ? [] : ['seed']),
     ...(activeModules.includes(module.name) ? [] : ['tasks', 'jobs', 'projections', 'whileOpen', 'whileServing']),
   ]

@@ -91,6 +91,7 @@ const fetchPath = (path: string) => fetch(`http://127.0.0.1:${port}${path}`)
 
 test('prints the URLs of the three front ends', () => {
   for (const path of ['/', '/console', '/screen']) expect(server.said()).toContain(`http://localhost:${port}${path}\n`)
+  expect(server.said(), 'only a demo lists users').not.toContain('demo users')
 })
 
 test('serves each front end with a same-origin script policy and a new nonce per request', async () => {

@@ -1,6 +1,6 @@
 /** `npm start`: starts the database and the app, seeds the demo and serves the pages. Ctrl-C stops everything. */
 import { createServer } from 'node:net'
-import { type Config, type App, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
+import { type Config, type App, type Module, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { buildPages } from './build.ts'
 import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
@@ -8,7 +8,7 @@ import { servePages } from './staticPages.ts'
 import { openYigongli } from './open.ts'
 import { loadZone } from './zoneModules.ts'
 import { startPostgres } from './postgres.ts'
-import { seedDemo } from './seed.ts'
+import { seedDemo, seedDemoHistory } from './seed.ts'
 import { startWitness } from './witness.ts'
 
 const startedAt = performance.now()
@@ -27,9 +27,9 @@ async function start(): Promise<void> {
   cleanups.push(() => app.close())
   // Only a warning: if the files are lost for good, the other data must stay usable.
   await assertFilesPresent(url, config.dataDir).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
+  const { modules } = await loadZone(config.zone)
   if (app.services.demo) {
     log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
-    const { modules } = await loadZone(config.zone)
     await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`))
   }
   if (config.role !== 'web') await app.startWorker()
@@ -40,6 +40,26 @@ async function start(): Promise<void> {
   const address = await app.http.listen({ port: config.port, host: config.host })
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
   await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
+  if (app.services.demo) startDemoHistory(url, app, modules)
+}
+
+/** Writes the demo's history in the background. The demo works without it, so a failure is only logged. */
+function startDemoHistory(url: string, app: App, modules: readonly Module[]): void {
+  const controller = new AbortController()
+  let seconds = 0
+  const run = async () => {
+    await seedDemoHistory(url, app, modules, (_, taken) => (seconds += taken), controller.signal)
+    if (seconds > 0 && !controller.signal.aborted) log(`演示历史数据已生成（${seconds.toFixed(1)} 秒）/ the demo history is complete`)
+  }
+  const running = run().catch((error: unknown) =>
+    console.error(
+      `! 演示历史数据不完整，下次启动时重试 / the demo history is incomplete; the next start retries: ${(error as Error).message}`,
+    ),
+  )
+  cleanups.push(() => {
+    controller.abort()
+    return running
+  })
 }
 
 const log = (line: string) => console.log(line)
@@ -76,7 +96,10 @@ function assertPortFree(host: string, port: number): Promise<void> {
   })
 }
 
-/** Prints the front-end URLs and the demo users. */
+/** The first user of each main story. The sign-in page lists all demo users. */
+const featuredPhones = ['19900000001', '19900000021', '19900000034', '19900000071']
+
+/** Prints the front-end URLs and four demo users. */
 async function printStartupBanner(app: App, address: string, demo: boolean): Promise<void> {
   const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
   log(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
@@ -90,10 +113,12 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
     const people = await transact(
       app.jobsPool,
       (ctx) =>
-        ctx.query(sql<{ phone: string; name: string; post: string }>`select phone, name, post from identity.demo_person order by place`),
+        ctx.query(sql<{ phone: string; name: string; post: string }>`
+          select phone, name, post from identity.demo_person
+          where ${app.services.zone === 'intranet'} or phone = any(${featuredPhones}::text[]) order by place limit 4`),
       { reads: true },
     )
-    log('\n演示人物（验证码由页面给出）/ demo users (the page shows the sign-in code):')
+    log('\n演示账号（更多账号见登录页）/ demo users (the sign-in page has more):')
     for (const { phone, name, post } of people) log(`  ${phone}  ${name}  ${post}`)
   }
   const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })

@@ -143,6 +143,6 @@ test('reset removes a data folder and nothing else', async () => {
   expect(existsSync(dataDir)).toBe(false)
   expect(await removeDatabase(dataDir)).toBe(false)
   await mkdir(join(dataDir, 'photos'), { recursive: true })
-  await expect(removeDatabase(dataDir)).rejects.toThrow('不像本系统的数据目录')
+  await expect(removeDatabase(dataDir)).rejects.toThrow('无法识别为本系统的数据目录')
   expect(existsSync(join(dataDir, 'photos'))).toBe(true)
 })

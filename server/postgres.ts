@@ -124,7 +124,7 @@ export async function withConnection<T>(url: string, work: (client: pg.Client) =
   // A lost connection also fails the next query, which reports it.
   const client = new pg.Client({ connectionString: url }).on('error', () => {})
   await client.connect().catch((cause: Error) => {
-    throw new Error(`连不上数据库，请检查 DATABASE_URL / cannot connect to the database; check DATABASE_URL: ${cause.message}`, { cause })
+    throw new Error(`无法连接数据库，请检查 DATABASE_URL / cannot connect to the database; check DATABASE_URL: ${cause.message}`, { cause })
   })
   try {
     await client.query('set statement_timeout = 0; set idle_in_transaction_session_timeout = 0')
@@ -147,7 +147,9 @@ export async function removeDatabase(folder: string): Promise<boolean> {
   const account = findUnprivilegedAccount()
   const files = databaseFolder(dataDir, account)
   if (!existsSync(join(dataDir, 'postgres.password')) && !existsSync(files)) {
-    throw new Error(`${dataDir} 不像本系统的数据目录，未作改动 / does not look like a data folder of this system; nothing was removed`)
+    throw new Error(
+      `${dataDir} 无法识别为本系统的数据目录，未作改动 / does not look like a data folder of this system; nothing was removed`,
+    )
   }
   await stopLeftover(join(files, 'cluster'), await findPrograms(account), account)
   await rm(files, { recursive: true, force: true })

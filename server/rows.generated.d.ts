@@ -1927,6 +1927,9 @@ declare module './platform/db/rows.ts' {
       excluded: boolean
       byReceipt: boolean
     }
+    'identity.demo_history': {
+      module: string
+    }
     'identity.demo_person': {
       phone: string
       name: string
@@ -2050,6 +2053,7 @@ declare module './platform/db/rows.ts' {
       linkHash: Buffer | null
       linkUntil: string | null
       inProgress: boolean
+      brandColour: string | null
     }
     'status.backup': {
       id: string

@@ -7,12 +7,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fastifyStatic from '@fastify/static'
 import type { Config, App } from '#platform'
+import { serveHelp } from './helpPages.ts'
 
 /** The build's folders. The first is served at `/`, the others under their name. */
 export const webApps = ['mobile', 'console', 'screen', 'verify'] as const
 
 /** API and asset paths. An unknown one returns 404 instead of a page. */
-export const nonPagePaths = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
+export const nonPagePaths = /^\/(api|assets|health|help|ready|metrics|open311|open-data|feeds)(\/|$)/
 
 const contentSecurityPolicy = (nonce: string) =>
   [
@@ -55,6 +56,7 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
       void reply.header('cache-control', path.includes('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     },
   })
+  serveHelp(http, () => pageHeaders(randomBytes(16).toString('base64')))
   const pageRenderer = (webApp: string) => {
     const html = readFileSync(join(dist, webApp, 'index.html'), 'utf8')
     return (): { html: string; nonce: string } => {

@@ -54,14 +54,14 @@ async function pairBoth(): Promise<void> {
     const other = otherOf[zone]
     await transact(pool, (ctx) => pairDemo(ctx, other, readSecrets(undefined, folders[other]))).finally(() => pool.end())
   }
-  console.log('两个网已配对：批准的交换包会自己送到对方 / the zones are paired: approved packages are delivered automatically')
+  console.log('内外网已配对，交换包批准后自动传送 / the zones are paired: approved packages are delivered automatically')
 }
 
 async function startBoth(): Promise<void> {
   const shared = perZoneVariables.filter((name) => process.env[name])
   if (shared.length > 0)
     throw new Error(
-      `--zones 是两个网的演示，各用各的设置：请去掉 ${shared.join('、')} / --zones gives each zone its own settings: unset these variables`,
+      `--zones 为内外网演示模式，两网独立配置，请移除 ${shared.join('、')} / --zones gives each zone its own settings: unset these variables`,
     )
   const { port } = readConfig(process.env)
   const children: ChildProcess[] = []

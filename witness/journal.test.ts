@@ -86,7 +86,7 @@ test('damage beyond the last batch throws and leaves the file unchanged', async 
   await file.write(Buffer.alloc(1), 0, 1, 8001 * 64 + 700)
   await file.write(Buffer.alloc(1), 0, 1, 2 * 8001 * 64 + 700)
   await file.close()
-  await expect(Journal.open(folder)).rejects.toThrow('见证簿末端已损坏')
+  await expect(Journal.open(folder)).rejects.toThrow('见证日志末端已损坏')
   expect((await stat(join(folder, 'journal'))).size).toBe(3 * 8001 * 64)
 })
 

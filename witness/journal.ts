@@ -89,7 +89,7 @@ export class Journal {
     this.#number = from + index + 1
     if (entryCount - this.#number > mostRows + 1) {
       throw new Error(
-        '见证簿末端已损坏：请用备份恢复这个文件夹，或把它移走另存，从空文件夹重新开始见证。\n' +
+        '见证日志末端已损坏：请从备份恢复该文件夹，或将其移走另存，使用空文件夹重新开始见证。\n' +
           'The end of the journal is damaged: restore this folder from its backup, or put it away and let the witness begin with an empty one.',
       )
     }

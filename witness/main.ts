@@ -14,10 +14,10 @@ const folder = join(DATA_DIR, 'witness')
 async function recordExplanation(rows: string, why: string | undefined): Promise<void> {
   const [from, to = from] = rows.split('-').map(Number)
   if (from === undefined || to === undefined || !(from >= 1 && to >= from) || (why ?? '').trim() === '') {
-    throw new Error('请这样写 / write it like this: --explain 48214-48250 --why "恢复备份 / restored from a backup"')
+    throw new Error('用法 / usage: --explain 48214-48250 --why "恢复备份 / restored from a backup"')
   }
   await addLine(join(folder, explanations), { from, to, why, at: new Date().toISOString() })
-  console.log(`已记下 / written down: ${from}–${to} ${why}`)
+  console.log(`已记录 / recorded: ${from}–${to} ${why}`)
 }
 
 async function runWitness(): Promise<void> {

@@ -10,9 +10,9 @@ import { Done, Id, idParams, Moment, page, PageQuery, Sentence, text } from '../
 export const auditNames: Record<string, Words> = {}
 
 export const activationStates = vocabulary({
-  NOT_ISSUED: { zh: '待发放', en: 'No code yet' },
+  NOT_ISSUED: { zh: '待发放', en: 'Not issued' },
   ISSUED: { zh: '待激活', en: 'Code issued' },
-  LAPSED: { zh: '已失效', en: 'Code no longer valid' },
+  LAPSED: { zh: '已失效', en: 'Expired' },
   IN_USE: { zh: '已开通', en: 'Account in use' },
   NO_PHONE: { zh: '未登记手机号', en: 'No mobile number' },
   PHONE_TAKEN: { zh: '手机号已被其他账号使用', en: 'Number used by another account' },

@@ -8,7 +8,7 @@ import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Versi
 export const importKinds = vocabulary({
   organisations: { zh: '党组织', en: 'Organisations' },
   roster: { zh: '党员名册', en: 'Member roster' },
-  posts: { zh: '岗位', en: 'Posts' },
+  posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   staff: { zh: '机构工作人员', en: 'Agency staff' },
   items: { zh: '服务事项', en: 'Service items' },
@@ -349,7 +349,7 @@ export const auditNames: Record<string, Words> = {
   'imports.listRows': { zh: '查看导入数据', en: 'Read the rows of an import' },
   'imports.getFailedRows': { zh: '下载导入失败行', en: 'Download the failed rows of an import' },
   'imports.row.corrected': { zh: '修改或跳过导入行', en: 'Correct or skip a row of an import' },
-  'imports.import.committed': { zh: '确认导入', en: 'Commit an import' },
+  'imports.import.committed': { zh: '确认导入', en: 'Confirm an import' },
   'imports.import.cancelled': { zh: '取消或中止导入', en: 'Cancel an import' },
   'imports.undo.requested': { zh: '撤销导入', en: 'Undo an import' },
 }

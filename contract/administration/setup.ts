@@ -65,6 +65,8 @@ export const initialise = operation({
 export const Branding = z.object({
   /** Null: the product's own name. */
   displayName: z.string().nullable(),
+  /** `#rrggbb`; null: the default red. */
+  brandColour: z.string().nullable(),
   /** Changes with the picture; null: the product's own icon. */
   logoVersion: z.string().nullable(),
   /** No organisation exists yet, so nobody can sign in. */
@@ -105,10 +107,17 @@ export const putDisplayName = operation({
   id: 'setup.putDisplayName',
   method: 'PUT',
   path: '/organisations/:organisationId/display-name',
-  summary: { zh: '修改平台名称', en: 'Change the display name' },
+  summary: { zh: '修改平台名称和主题色', en: 'Change the display name and brand colour' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: z.strictObject({ displayName: DisplayName }),
+  body: z.strictObject({
+    displayName: DisplayName,
+    brandColour: z
+      .string()
+      .regex(/^#[0-9a-fA-F]{6}$/, '请按 #C8161D 的格式填写颜色 / write the colour like #C8161D')
+      .nullable()
+      .optional(),
+  }),
   returns: Done,
   fails: ['KIND_NOT_APPLICABLE'],
 })
@@ -142,7 +151,7 @@ export const checklistItems = vocabulary({
   sms: { zh: '短信', en: 'SMS' },
   organisations: { zh: '党组织', en: 'Organisations' },
   members: { zh: '党员名册', en: 'Members' },
-  posts: { zh: '岗位', en: 'Posts' },
+  posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   catalogue: { zh: '事项目录', en: 'Service catalogue' },
   holidays: { zh: '节假日', en: 'Holidays' },

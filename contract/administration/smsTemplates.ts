@@ -7,13 +7,13 @@ import { vocabulary } from '../vocabulary.ts'
 export const smsTemplates = vocabulary({
   CODE: { zh: '登录验证码', en: 'Sign-in code' },
   DIGEST: { zh: '每日提醒', en: 'Daily digest' },
-  POST_GRANTED: { zh: '岗位开通通知', en: 'Post granted' },
+  POST_GRANTED: { zh: '岗位开通通知', en: 'Role granted' },
   PHONE_CHANGED: { zh: '本人更换手机号', en: 'Number changed by its owner' },
   PHONE_MOVED: { zh: '支部更换手机号', en: 'Number changed by the branch' },
   CASE_CLOSED: { zh: '办件办结通知', en: 'Case completed' },
-  CASE_NEWS: { zh: '办件新消息', en: 'News of a case' },
+  CASE_NEWS: { zh: '办件新消息', en: 'Case update' },
   REPORT_RECEIVED: { zh: '诉求受理通知', en: 'Report received' },
-  REPORT_NEWS: { zh: '诉求进展通知', en: 'Progress of a report' },
+  REPORT_NEWS: { zh: '诉求进展通知', en: 'Report update' },
   TEST: { zh: '测试短信', en: 'Test message' },
   TEXT: { zh: '其他通知', en: 'Other notice' },
 })

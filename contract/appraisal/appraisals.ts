@@ -11,10 +11,10 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Sentence, text, Version } from '../schemas.ts'
 
 export const appraisalStates = vocabulary({
-  BEFORE: { zh: '述前准备', en: 'being prepared' },
-  DURING: { zh: '述职测评中', en: 'in its meeting' },
+  BEFORE: { zh: '述前准备', en: 'in preparation' },
+  DURING: { zh: '述职测评中', en: 'in progress' },
   AFTER: { zh: '述后评价', en: 'being graded' },
-  TOLD: { zh: '已反馈', en: 'told' },
+  TOLD: { zh: '已反馈', en: 'released' },
 })
 
 const votes = z.int().min(0).max(9999)

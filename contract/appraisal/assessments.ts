@@ -5,26 +5,26 @@ import { vocabulary } from '../vocabulary.ts'
 import { Id, idParams, line, Sentence, text, Version } from '../schemas.ts'
 
 export const assessmentStates = vocabulary({
-  DRAFT: { zh: '起草中', en: 'A draft' },
-  CONSULTING: { zh: '征求意见', en: 'Open for comments' },
+  DRAFT: { zh: '起草中', en: 'Draft' },
+  CONSULTING: { zh: '征求意见中', en: 'Open for comments' },
   PUBLISHED: { zh: '已发布', en: 'Published' },
-  BEGUN: { zh: '考核中', en: 'Under way' },
+  BEGUN: { zh: '考核中', en: 'In progress' },
   CLOSED: { zh: '已结束', en: 'Closed' },
 })
 
 export const sessionStates = vocabulary({
-  WAITING: { zh: '未开始', en: 'Not begun' },
-  HOLDING: { zh: '进行中', en: 'Being held' },
-  INTERRUPTED: { zh: '已中断', en: 'Interrupted' },
-  SCORING: { zh: '等待评分', en: 'Waiting for scores' },
-  CALIBRATING: { zh: '合议中', en: 'In calibration' },
-  SETTLED: { zh: '评分已定', en: 'Scores are settled' },
+  WAITING: { zh: '未开始', en: 'Not started' },
+  HOLDING: { zh: '进行中', en: 'In progress' },
+  INTERRUPTED: { zh: '已暂停', en: 'Paused' },
+  SCORING: { zh: '待评分', en: 'Awaiting scores' },
+  CALIBRATING: { zh: '合议中', en: 'In panel review' },
+  SETTLED: { zh: '评分已确认', en: 'Scores confirmed' },
 })
 
 export const indicatorKinds = vocabulary({
-  GROUP: { zh: '类别', en: 'Heading' },
+  GROUP: { zh: '类别', en: 'Category' },
   RECORDS: { zh: '按记录计分', en: 'From records' },
-  RUBRIC: { zh: '专家评分', en: 'Marked by the panel' },
+  RUBRIC: { zh: '专家评分', en: 'Expert scoring' },
   DEDUCTION: { zh: '扣分项', en: 'Deduction' },
   BONUS: { zh: '加分项', en: 'Bonus' },
   VETO: { zh: '一票否决', en: 'Veto' },
@@ -37,11 +37,11 @@ export const bands = vocabulary({
   POOR: { zh: '差', en: 'Poor' },
 })
 
-const pointsRangeMessage = '分值在 0 到 100 之间，最多两位小数 / between 0 and 100, with two decimals at most'
+const pointsRangeMessage = '分值须在 0 到 100 之间，最多两位小数 / between 0 and 100, with up to two decimals'
 export const Points = z.int(pointsRangeMessage).min(0, pointsRangeMessage).max(10_000, pointsRangeMessage)
 export const IndicatorCode = z
   .string()
-  .regex(/^[A-Z\d][A-Z\d.-]{0,11}$/, '编号用大写字母、数字、点和短横，如 1.2 / capitals, digits, dots and hyphens, such as 1.2')
+  .regex(/^[A-Z\d][A-Z\d.-]{0,11}$/, '编号限用大写字母、数字、点和短横线，如 1.2 / capitals, digits, dots and hyphens, such as 1.2')
 
 export const Indicator = z.strictObject({
   code: IndicatorCode,
@@ -154,42 +154,42 @@ export const apiTag = { name: 'assessments', description: '年终考核和述职
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'assessments.scheme.saved': { zh: '起草或修改考核方案', en: 'Draft or change the scheme of an assessment' },
+  'assessments.scheme.saved': { zh: '起草或修改考核方案', en: 'Draft or edit an assessment scheme' },
   'assessments.scheme.simulated': { zh: '试算考核方案', en: 'Simulate a scheme' },
   'assessments.scheme.opened': { zh: '就考核方案征求意见', en: 'Open a scheme for comments' },
   'assessments.scheme.published': { zh: '发布考核方案', en: 'Publish a scheme' },
-  'assessments.comment.made': { zh: '对考核方案提意见', en: 'Comment on a scheme' },
-  'assessments.comment.answered': { zh: '答复对考核方案的意见', en: 'Answer a comment on a scheme' },
-  'assessments.session.begun': { zh: '开始考核会', en: 'Begin a session of an assessment' },
-  'assessments.session.interrupted': { zh: '中断考核会', en: 'Interrupt a session' },
+  'assessments.comment.made': { zh: '提交考核方案意见', en: 'Comment on a scheme' },
+  'assessments.comment.answered': { zh: '答复考核方案意见', en: 'Reply to a scheme comment' },
+  'assessments.session.begun': { zh: '开始考核会', en: 'Start a session' },
+  'assessments.session.interrupted': { zh: '暂停考核会', en: 'Pause a session' },
   'assessments.session.resumed': { zh: '继续考核会', en: 'Resume a session' },
-  'assessments.session.led': { zh: '代为主持考核会', en: 'Take the lead of a session' },
+  'assessments.session.led': { zh: '代为主持考核会', en: 'Take over as session chair' },
   'assessments.session.ended': { zh: '结束考核会', en: 'End a session' },
-  'assessments.session.opened': { zh: '评分交齐，开始合议', en: 'Open the marks of a panel for calibration' },
-  'assessments.session.settled': { zh: '确定专家组的评分', en: 'Settle the marks of a panel' },
-  'assessments.session.reopened': { zh: '专家组有变，重新评议', en: 'Reopen the marks of a panel that has changed' },
+  'assessments.session.opened': { zh: '开始评分合议', en: 'Start panel review' },
+  'assessments.session.settled': { zh: '确认专家组评分', en: 'Confirm panel scores' },
+  'assessments.session.reopened': { zh: '专家组变更后重新合议', en: 'Reopen review after a panel change' },
   'assessments.sample.drawn': { zh: '随机抽取会议记录', en: 'Draw a sample of records' },
-  'assessments.evidence.opened': { zh: '专家查阅被考核单位的记录', en: 'An expert opens records of a unit' },
-  'assessments.marks.given': { zh: '提交评分', en: 'Give marks' },
-  'assessments.marks.calibrated': { zh: '合议时调整评分或说明理由', en: 'Change or explain a mark in calibration' },
-  'assessments.expert.missed': { zh: '不再等一位专家', en: 'Go on without an expert' },
-  'assessments.finding.made': { zh: '认定扣分、加分或一票否决', en: 'Find a deduction, a bonus or a veto' },
-  'assessments.result.told': { zh: '反馈考核结果', en: 'Tell a unit its result' },
-  'assessments.result.accepted': { zh: '对考核结果表示没有异议', en: 'Have no objection to a result' },
+  'assessments.evidence.opened': { zh: '查阅被考核单位记录', en: 'View records of an assessed unit' },
+  'assessments.marks.given': { zh: '提交评分', en: 'Submit scores' },
+  'assessments.marks.calibrated': { zh: '合议时调整评分或说明理由', en: 'Adjust or explain a score in panel review' },
+  'assessments.expert.missed': { zh: '登记专家缺评', en: 'Mark an expert as not responding' },
+  'assessments.finding.made': { zh: '认定扣分、加分或一票否决', en: 'Record a deduction, bonus or veto' },
+  'assessments.result.told': { zh: '反馈考核结果', en: 'Release a result' },
+  'assessments.result.accepted': { zh: '确认考核结果', en: 'Accept a result' },
   'assessments.assessment.closed': { zh: '结束考核', en: 'Close an assessment' },
-  'assessments.getArchive': { zh: '下载考核档案', en: 'Fetch the archive of an assessment' },
+  'assessments.getArchive': { zh: '下载考核档案', en: 'Download an assessment archive' },
   'assessments.expert.invited': { zh: '邀请考核专家', en: 'Invite an expert' },
-  'assessments.expert.answered': { zh: '登记专家是否参加、何时有空', en: 'Note whether and when an expert takes part' },
+  'assessments.expert.answered': { zh: '登记专家参评意向和时间', en: 'Record an expert’s reply and availability' },
   'assessments.conflict.declared': { zh: '申报回避', en: 'Declare a conflict' },
-  'assessments.panels.drawn': { zh: '抽签分专家组', en: 'Draw the panels' },
-  'assessments.seat.recused': { zh: '专家退出一场考核', en: 'An expert leaves a session' },
+  'assessments.panels.drawn': { zh: '专家抽签分组', en: 'Draw panels' },
+  'assessments.seat.recused': { zh: '专家退出考核场次', en: 'Withdraw an expert from a session' },
   'assessments.seat.filled': { zh: '补抽专家', en: 'Draw a replacement' },
-  'assessments.schedule.planned': { zh: '排考核日程', en: 'Work on the schedule of an assessment' },
-  'assessments.schedule.announced': { zh: '发出考核日程', en: 'Announce the schedule of an assessment' },
-  'assessments.session.called': { zh: '呼叫参加考核的人', en: 'Ring somebody into a session' },
-  'assessments.appointment.answered': { zh: '答复考核时间', en: 'Answer the time of a session' },
+  'assessments.schedule.planned': { zh: '编排考核日程', en: 'Edit an assessment schedule' },
+  'assessments.schedule.announced': { zh: '发布考核日程', en: 'Publish an assessment schedule' },
+  'assessments.session.called': { zh: '呼叫参会人员', en: 'Call a participant' },
+  'assessments.appointment.answered': { zh: '回复考核时间', en: 'Reply to a session invitation' },
   'assessments.appraisal.prepared': { zh: '安排述职评议', en: 'Plan an appraisal of secretaries' },
-  'assessments.appraisal.written': { zh: '写述职', en: 'Write a secretary’s report' },
-  'assessments.appraisal.commented': { zh: '审阅、点评述职或定等次', en: 'Comment on a report, or give its band' },
-  'assessments.appraisal.moved': { zh: '开始测评、计票或反馈', en: 'Open, count or tell an appraisal' },
+  'assessments.appraisal.written': { zh: '填写述职报告', en: 'Write a secretary’s report' },
+  'assessments.appraisal.commented': { zh: '审阅、点评述职或评定等次', en: 'Comment on or grade a report' },
+  'assessments.appraisal.moved': { zh: '开始测评、计票或反馈', en: 'Open, count or release an appraisal' },
 }

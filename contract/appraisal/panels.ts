@@ -17,9 +17,9 @@ export const expertFields = vocabulary({
 })
 
 export const expertStates = vocabulary({
-  INVITED: { zh: '还没答复', en: 'No answer yet' },
-  ACCEPTED: { zh: '参加', en: 'Takes part' },
-  LEFT: { zh: '不参加', en: 'Does not take part' },
+  INVITED: { zh: '待回复', en: 'Awaiting reply' },
+  ACCEPTED: { zh: '已确认参加', en: 'Accepted' },
+  LEFT: { zh: '不参加', en: 'Declined' },
 })
 
 /**
@@ -28,38 +28,38 @@ export const expertStates = vocabulary({
  */
 export const conflictGrounds = vocabulary({
   SAME_UNIT: { zh: '本单位', en: 'Own unit' },
-  FORMER_POST: { zh: '曾在那里任职', en: 'Former post' },
-  KIN: { zh: '有亲属', en: 'Kin' },
-  OTHER: { zh: '其他利害关系', en: 'Another interest' },
+  FORMER_POST: { zh: '曾任职单位', en: 'Former employer' },
+  KIN: { zh: '亲属关系', en: 'Family tie' },
+  OTHER: { zh: '其他利害关系', en: 'Other conflict of interest' },
 })
 
 const intBetween = (min: number, max: number) => {
-  const error = `请填 ${min} 到 ${max} 之间的整数 / a whole number from ${min} to ${max}`
+  const error = `请输入 ${min} 到 ${max} 之间的整数 / enter a whole number from ${min} to ${max}`
   return z.int(error).min(min, error).max(max, error)
 }
-const TimeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请写成 08:30 这样的时刻 / write a time like 08:30')
-const endsLater = { path: ['until'], error: '结束要晚于开始 / it must end after it begins' }
+const TimeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请输入时间，如 08:30 / enter a time such as 08:30')
+const endsLater = { path: ['until'], error: '结束时间须晚于开始时间 / the end must be after the start' }
 const Field = z.enum(expertFields)
 
 /** Periods in which an expert or unit is unavailable. */
 export const Away = z
   .array(z.strictObject({ from: Moment, until: Moment }).refine(({ from, until }) => Date.parse(from) < Date.parse(until), endsLater))
-  .max(20, '最多 20 段时间 / 20 at most')
+  .max(20, '最多 20 个时段 / up to 20 periods')
 
 /** Scheduling constraints. Matches `Frame` in rules/appraisal/sessionTimes.ts. */
 export const Frame = z.strictObject({
   days: z
     .array(Day)
-    .min(1, '至少选一天 / choose a day')
+    .min(1, '请至少选择一天 / select at least one day')
     .max(15, '最多 15 天 / 15 days at most')
-    .refine((days) => new Set(days).size === days.length, '同一天只选一次 / choose each day once'),
+    .refine((days) => new Set(days).size === days.length, '日期不能重复 / dates must not repeat'),
   hours: z
     .array(z.strictObject({ from: TimeOfDay, until: TimeOfDay }).refine(({ from, until }) => from < until, endsLater))
     .min(1)
     .max(3)
     .refine(
       (all) => all.every(({ from }, n) => from >= (all[n - 1]?.until ?? '')),
-      '下午要在上午之后 / the parts of a day must not overlap',
+      '下午时段须晚于上午时段 / morning and afternoon must not overlap',
     ),
   reading: intBetween(0, 120),
   talk: intBetween(15, 240),
@@ -193,7 +193,7 @@ export const inviteExperts = operation({
   body: z.strictObject({
     experts: z
       .array(z.strictObject({ memberId: Id, fields: z.array(Field).max(expertFields.length) }))
-      .min(1, '请先选人 / choose somebody')
+      .min(1, '请选择专家 / select an expert')
       .max(100),
   }),
   returns: Done,

@@ -10,27 +10,27 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Sentence, text, Version } from '../schemas.ts'
 
 export const resultStates = vocabulary({
-  UNSETTLED: { zh: '评分未定', en: 'Scores are not settled' },
-  READY: { zh: '待反馈', en: 'To be told' },
-  TOLD: { zh: '已反馈，申诉期内', en: 'Told; open to appeal' },
-  APPEALED: { zh: '申诉复核中', en: 'An appeal is being decided' },
-  REOPENED: { zh: '正在重新评分', en: 'Being scored again' },
-  CHANGED: { zh: '有变化，待重新反馈', en: 'Changed; to be told again' },
+  UNSETTLED: { zh: '评分待确认', en: 'Scores not confirmed' },
+  READY: { zh: '待反馈', en: 'Awaiting release' },
+  TOLD: { zh: '已反馈（申诉期内）', en: 'Released (open to appeal)' },
+  APPEALED: { zh: '申诉复核中', en: 'Appeal under review' },
+  REOPENED: { zh: '重新评分中', en: 'Being rescored' },
+  CHANGED: { zh: '待重新反馈', en: 'Awaiting re-release' },
   FINAL: { zh: '已确定', en: 'Final' },
 })
 
 export const appealStates = vocabulary({
-  ASKED: { zh: '待复核', en: 'To be decided' },
+  ASKED: { zh: '待复核', en: 'Awaiting review' },
   UPHELD: { zh: '申诉成立', en: 'Upheld' },
-  REJECTED: { zh: '维持原结果', en: 'The result stands' },
+  REJECTED: { zh: '维持原结果', en: 'Result unchanged' },
   WITHDRAWN: { zh: '已撤回', en: 'Withdrawn' },
 })
 
 export const mendingStates = vocabulary({
-  OPEN: { zh: '整改中', en: 'Being put right' },
-  DONE: { zh: '待核实', en: 'To be verified' },
-  VERIFIED: { zh: '已改到位', en: 'Put right' },
-  DROPPED: { zh: '不再需要整改', en: 'No longer to be put right' },
+  OPEN: { zh: '整改中', en: 'In progress' },
+  DONE: { zh: '待核实', en: 'Awaiting verification' },
+  VERIFIED: { zh: '已完成整改', en: 'Rectified' },
+  DROPPED: { zh: '无需整改', en: 'No longer required' },
 })
 
 /** One line of feedback, from `explain` in rules/appraisal/feedback.ts. Contains no individual expert's mark. */

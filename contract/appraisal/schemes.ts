@@ -7,18 +7,18 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Sentence } from '../schemas.ts'
 
 export const schemeSources = vocabulary({
-  FORMER: { zh: '照上一年的方案起草', en: 'Draft from the last scheme' },
-  STANDARD: { zh: '照通用方案起草', en: 'Draft from the standard scheme' },
+  FORMER: { zh: '沿用上年方案', en: 'Copy last scheme' },
+  STANDARD: { zh: '从模板创建', en: 'Create from template' },
 })
 
 /** Button labels for the next step. */
 export const schemeSteps = vocabulary({
-  MEND: { zh: '修改方案', en: 'Mend the scheme' },
+  MEND: { zh: '修改方案', en: 'Edit scheme' },
   SIMULATE: { zh: '试算', en: 'Simulate' },
-  CONSULT: { zh: '征求意见', en: 'Ask for comments' },
-  ANSWER: { zh: '答复意见', en: 'Answer comments' },
-  WAIT: { zh: '等各单位回复', en: 'Wait for the units' },
-  PUBLISH: { zh: '发布方案', en: 'Publish the scheme' },
+  CONSULT: { zh: '征求意见', en: 'Request comments' },
+  ANSWER: { zh: '答复意见', en: 'Reply to comments' },
+  WAIT: { zh: '待各单位回复', en: 'Awaiting replies' },
+  PUBLISH: { zh: '发布方案', en: 'Publish scheme' },
 })
 
 /** Why a scheme cannot be published. */

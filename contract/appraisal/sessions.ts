@@ -7,23 +7,23 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
 
 export const sessionSteps = vocabulary({
-  BEGIN: { zh: '开始', en: 'Begun' },
-  INTERRUPT: { zh: '中断', en: 'Interrupted' },
+  BEGIN: { zh: '开始', en: 'Started' },
+  INTERRUPT: { zh: '暂停', en: 'Paused' },
   RESUME: { zh: '继续', en: 'Resumed' },
   END: { zh: '结束', en: 'Ended' },
-  LEAD: { zh: '代为主持', en: 'Took the lead' },
-  GO_ON: { zh: '不再等待', en: 'Went on without' },
-  OPEN: { zh: '评分交齐', en: 'All have given their marks' },
-  SETTLE: { zh: '评分确定', en: 'Settled' },
-  REOPEN: { zh: '专家组有变，重新评议', en: 'Reopened, since the panel changed' },
+  LEAD: { zh: '代为主持', en: 'Took over as chair' },
+  GO_ON: { zh: '登记缺评', en: 'Marked as not responding' },
+  OPEN: { zh: '评分已全部提交', en: 'All scores submitted' },
+  SETTLE: { zh: '确认评分', en: 'Scores confirmed' },
+  REOPEN: { zh: '专家组变更，重新合议', en: 'Reopened after a panel change' },
 })
 
 /** An expert's scoring status. `MISSED`: the office continued before the expert submitted marks. */
 export const standings = vocabulary({
-  AWAITED: { zh: '未交', en: 'Not given yet' },
-  GIVEN: { zh: '已交', en: 'Given' },
-  MISSED: { zh: '不再等待', en: 'No longer awaited' },
-  RECUSED: { zh: '已回避', en: 'Stood aside' },
+  AWAITED: { zh: '待提交', en: 'Not submitted' },
+  GIVEN: { zh: '已提交', en: 'Submitted' },
+  MISSED: { zh: '缺评', en: 'No response' },
+  RECUSED: { zh: '已回避', en: 'Recused' },
 })
 
 const byIndicator = <T extends z.ZodType>(value: T) =>

@@ -12,7 +12,7 @@ const OpenCaseInput = z.strictObject({
   /** Twelve-digit code of the applicant's township or village. Not needed when an organisation handles the case. */
   areaCode: z
     .string()
-    .regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
+    .regex(/^\d{12}$/, '区划代码应为 12 位数字 / must be a 12-digit area code')
     .optional(),
   answers: Answers,
   /**
@@ -21,7 +21,7 @@ const OpenCaseInput = z.strictObject({
    */
   secret: z
     .string()
-    .regex(/^[2-9A-HJ-NP-Z]{10}$/, '查询码是 10 位字母和数字 / ten letters and digits')
+    .regex(/^[2-9A-HJ-NP-Z]{10}$/, '查询码应为 10 位字母和数字 / must be 10 letters and digits')
     .optional(),
 })
 
@@ -196,7 +196,7 @@ export const moveMyCase = operation({
   fails: stepErrors,
 })
 
-const CaseNumber = z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits')
+const CaseNumber = z.string().regex(/^\d{17}$/, '办件编号应为 17 位数字 / must be a 17-digit case number')
 export const caseNumberParams = z.strictObject({ number: CaseNumber })
 
 export const followCase = operation({
@@ -268,6 +268,8 @@ export const listCases = operation({
      * on. `opened` and `closed` cover one month.
      */
     view: z.enum(['waiting', 'all', 'open', 'late', 'opened', 'closed']).default('waiting'),
+    /** With `all` or `q`: adds the cases of lower levels that the caller may open. `q` then searches the newest 500 of the list. */
+    below: z.literal('yes').optional(),
     /** Default: the current month. */
     month: Month.optional(),
     procedure: z.string().max(60).optional(),
@@ -281,15 +283,15 @@ export const listCases = operation({
     /** Only cases in this area or its sub-areas (twelve-digit code). */
     area: z
       .string()
-      .regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
+      .regex(/^\d{12}$/, '区划代码应为 12 位数字 / must be a 12-digit area code')
       .optional(),
     /**
      * Matches the case number, or the subject's name, identity number or phone. Also searches the topic of the office's newest 500 cases.
      */
     q: line(60).optional(),
   }),
-  /** `receivedBy` is the receiving office. A superior opens the case under this id. */
-  returns: page(CaseRow.extend({ receivedBy: Id })),
+  /** `receivedBy` is the receiving office. A superior opens the case under this id, or with `below` under `openAt`. */
+  returns: page(CaseRow.extend({ receivedBy: Id, receivedByName: z.string().optional(), openAt: Id.optional() })),
 })
 
 export const openCase = operation({
@@ -387,7 +389,7 @@ export const eraseCase = operation({
 
 /** Labels that a phone shows for a case that is not yet synced. */
 export const onItsWay = {
-  state: { zh: '已存在本机，有网络时自动送出', en: 'Kept on this phone; it is sent when there is a network' },
+  state: { zh: '已保存到本机，联网后自动提交', en: 'Saved on this device; will be submitted when online' },
   opening: { zh: '申请', en: 'Applied' },
   you: { zh: '您', en: 'you' },
 } as const
@@ -396,6 +398,6 @@ export const apiTag = { name: 'cases', description: '办事与办件 / Procedure
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'cases.getCase': { zh: '查看办件', en: 'Read a case' },
-  'cases.listCases': { zh: '查看办件列表', en: 'Read a list of cases' },
+  'cases.getCase': { zh: '查看办件', en: 'View case' },
+  'cases.listCases': { zh: '查看办件列表', en: 'View case list' },
 }

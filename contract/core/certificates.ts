@@ -11,8 +11,8 @@ import { County, Day, Id, idParams, line, Sentence } from '../schemas.ts'
 export const certificateStates = vocabulary({
   VALID: { zh: '有效', en: 'Valid' },
   EXPIRED: { zh: '已过有效期', en: 'Expired' },
-  REPLACED: { zh: '已补发，原证作废', en: 'Issued again; the earlier one is void' },
-  TAKEN_BACK: { zh: '已撤销', en: 'Taken back' },
+  REPLACED: { zh: '已补发，原证作废', en: 'Reissued; original void' },
+  TAKEN_BACK: { zh: '已撤销', en: 'Revoked' },
 })
 
 export const Certificate = z.object({
@@ -54,7 +54,7 @@ export const getFollowedCertificate = operation({
   path: '/followed/:number/certificate',
   summary: { zh: '凭编号和查询码查询证照', en: 'Get a certificate by case number and receipt code' },
   access: { secret: true },
-  params: z.strictObject({ number: z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits') }),
+  params: z.strictObject({ number: z.string().regex(/^\d{17}$/, '办件编号应为 17 位数字 / must be a 17-digit case number') }),
   returns: CaseCertificate,
   fails: ['NOT_FOUND'],
 })
@@ -149,6 +149,6 @@ export const apiTag = { name: 'certificates', description: '证照：核验、�
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'certificates.certificate.reissued': { zh: '补发证照', en: 'Issue a certificate again' },
-  'certificates.certificate.takenBack': { zh: '撤销证照', en: 'Take a certificate back' },
+  'certificates.certificate.reissued': { zh: '补发证照', en: 'Reissue certificate' },
+  'certificates.certificate.takenBack': { zh: '撤销证照', en: 'Revoke certificate' },
 }

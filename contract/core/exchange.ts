@@ -10,30 +10,30 @@ export const zones = vocabulary({ extranet: { zh: '外网', en: 'extranet' }, in
 export type Zone = (typeof zones)[number]
 
 export const packageStates = vocabulary({
-  MADE: { zh: '待审批', en: 'To be approved' },
-  APPROVED: { zh: '待带出', en: 'To be carried' },
-  LEFT: { zh: '等回执', en: 'No receipt yet' },
-  ASKED: { zh: '对方要求重发', en: 'Asked for again' },
-  CONFIRMED: { zh: '对方已收到', en: 'Received' },
+  MADE: { zh: '待审批', en: 'Awaiting approval' },
+  APPROVED: { zh: '待导出', en: 'Awaiting export' },
+  LEFT: { zh: '待回执', en: 'Awaiting receipt' },
+  ASKED: { zh: '待重发', en: 'Resend requested' },
+  CONFIRMED: { zh: '对方已接收', en: 'Received' },
 })
 
 export const findings = vocabulary({
   TAKEN: { zh: '已导入', en: 'Imported' },
   RECEIPT: { zh: '回执', en: 'Receipt' },
-  TWICE: { zh: '重复', en: 'Twice' },
-  LATE: { zh: '迟到', en: 'Late' },
-  GAP: { zh: '缺号', en: 'Gap' },
-  ASKED: { zh: '要求重发', en: 'Asked for' },
-  EMPTIED: { zh: '内容已清除', en: 'Emptied' },
-  THEY_WERE_RESTORED: { zh: '对方恢复过备份', en: 'Restored there' },
-  WE_WERE_RESTORED: { zh: '本网恢复过备份', en: 'Restored here' },
-  NOT_A_PACKAGE: { zh: '不是交换包', en: 'No package' },
+  TWICE: { zh: '重复', en: 'Duplicate' },
+  LATE: { zh: '延迟送达', en: 'Late' },
+  GAP: { zh: '缺号', en: 'Missing package' },
+  ASKED: { zh: '要求重发', en: 'Resend requested' },
+  EMPTIED: { zh: '内容已清除', en: 'Content cleared' },
+  THEY_WERE_RESTORED: { zh: '对方曾恢复备份', en: 'Other zone restored' },
+  WE_WERE_RESTORED: { zh: '本网曾恢复备份', en: 'This zone restored' },
+  NOT_A_PACKAGE: { zh: '非交换包', en: 'Not an exchange package' },
   DAMAGED: { zh: '已损坏', en: 'Damaged' },
-  FORGED: { zh: '被改动', en: 'Altered' },
-  CARRIED_BACK: { zh: '带回来了', en: 'Carried back' },
-  WRONG_ZONE: { zh: '送错了', en: 'For another zone' },
+  FORGED: { zh: '已被篡改', en: 'Tampered with' },
+  CARRIED_BACK: { zh: '本网文件', en: 'From this zone' },
+  WRONG_ZONE: { zh: '接收方不符', en: 'Wrong recipient' },
   UNKNOWN_SENDER: { zh: '来源不明', en: 'Unknown sender' },
-  NOT_RELEASED: { zh: '不准带出', en: 'Not released' },
+  NOT_RELEASED: { zh: '禁止导出', en: 'Export not allowed' },
 })
 
 /** Maximum size of a package file, in bytes. */
@@ -245,15 +245,15 @@ export const apiTag = { name: 'exchange', description: '内外网交换 / Exchan
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'exchange.card.offered': { zh: '录入对方的公钥名片', en: 'Enter the card of the other zone' },
+  'exchange.card.offered': { zh: '导入对方公钥文件', en: 'Import the other zone’s public key' },
   'exchange.zones.paired': { zh: '完成内外网配对', en: 'Pair the zones' },
-  'exchange.package.made': { zh: '制作交换包', en: 'Make a package' },
-  'exchange.package.approved': { zh: '批准交换包', en: 'Approve a package' },
-  'exchange.package.unpacked': { zh: '退回交换包', en: 'Unpack a package' },
-  'exchange.item.restored': { zh: '让扣下的内容重新等候打包', en: 'Let what was kept back wait again' },
-  'exchange.file.imported': { zh: '导入交换文件', en: 'Import a file of the other zone' },
-  'exchange.code.typed': { zh: '输入回执码', en: 'Type the code of a receipt' },
-  'exchange.getSummary': { zh: '查看交换包的内容清单', en: 'Read the summary of a package' },
-  'exchange.getPackageFile': { zh: '带出交换包', en: 'Take a package out' },
+  'exchange.package.made': { zh: '生成交换包', en: 'Create an exchange package' },
+  'exchange.package.approved': { zh: '批准交换包', en: 'Approve an exchange package' },
+  'exchange.package.unpacked': { zh: '退回交换包', en: 'Return an exchange package' },
+  'exchange.item.restored': { zh: '恢复暂扣数据', en: 'Requeue a withheld item' },
+  'exchange.file.imported': { zh: '导入交换文件', en: 'Import an exchange file' },
+  'exchange.code.typed': { zh: '输入回执码', en: 'Enter a receipt code' },
+  'exchange.getSummary': { zh: '查看交换包清单', en: 'View exchange package contents' },
+  'exchange.getPackageFile': { zh: '导出交换包', en: 'Export an exchange package' },
   'exchange.getReceiptFile': { zh: '下载交换回执', en: 'Download a receipt' },
 }

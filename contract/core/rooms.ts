@@ -9,10 +9,10 @@ import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams, line, Moment, Sentence } from '../schemas.ts'
 
 export const roomParts = vocabulary({
-  HOST: { zh: '主持', en: 'Host' },
-  MEMBER: { zh: '参加', en: 'Takes part' },
+  HOST: { zh: '主持人', en: 'Host' },
+  MEMBER: { zh: '参会人', en: 'Participant' },
   GUEST: { zh: '来宾', en: 'Guest' },
-  WATCHER: { zh: '旁看', en: 'Watches' },
+  WATCHER: { zh: '旁听', en: 'Observer' },
 })
 export type RoomPart = (typeof roomParts)[number]
 
@@ -320,14 +320,14 @@ export const apiTag = { name: 'rooms', description: '视频呼叫和视频会议
 export const auditNames = {
   'rooms.call.made': { zh: '发起视频呼叫', en: 'Make a video call' },
   'rooms.consent.given': { zh: '同意录像', en: 'Consent to a recording' },
-  'rooms.consent.refused': { zh: '不同意录像，或撤回同意', en: 'Refuse a recording, or withdraw consent' },
-  'rooms.getRoomFile': { zh: '查看视频会议的录像或照片', en: 'Look at a recording or a picture of a video room' },
-  'rooms.invitation.made': { zh: '生成视频会议的邀请链接', en: 'Make an invitation link to a video room' },
-  'rooms.invitation.revoked': { zh: '作废视频会议的邀请链接', en: 'Revoke an invitation link to a video room' },
-  'rooms.picture.taken': { zh: '在视频会议里拍照留证', en: 'Take a picture for the evidence in a video room' },
-  'rooms.recording.begun': { zh: '开始录像', en: 'Begin a recording' },
-  'rooms.recording.stopped': { zh: '停止录像', en: 'Stop a recording' },
-  'rooms.room.ended': { zh: '结束视频会议', en: 'End a video room' },
-  'rooms.seat.removed': { zh: '请人离开视频会议', en: 'Remove somebody from a video room' },
-  'rooms.seat.restored': { zh: '让人再进视频会议', en: 'Let somebody into a video room again' },
+  'rooms.consent.refused': { zh: '拒绝录像或撤回同意', en: 'Refuse a recording, or withdraw consent' },
+  'rooms.getRoomFile': { zh: '查看视频会议的录像或照片', en: 'View a meeting recording or snapshot' },
+  'rooms.invitation.made': { zh: '生成视频会议的邀请链接', en: 'Create a meeting invitation link' },
+  'rooms.invitation.revoked': { zh: '作废视频会议的邀请链接', en: 'Revoke a meeting invitation link' },
+  'rooms.picture.taken': { zh: '视频会议拍照留证', en: 'Take a snapshot as evidence' },
+  'rooms.recording.begun': { zh: '开始录像', en: 'Start recording' },
+  'rooms.recording.stopped': { zh: '停止录像', en: 'Stop recording' },
+  'rooms.room.ended': { zh: '结束视频会议', en: 'End a video meeting' },
+  'rooms.seat.removed': { zh: '移出参会人', en: 'Remove a participant' },
+  'rooms.seat.restored': { zh: '允许重新入会', en: 'Allow a participant to rejoin' },
 }

@@ -32,7 +32,7 @@ export const matters = vocabulary({
 })
 
 /** Twelve digits, as in contract/directory/areas.ts. */
-const AreaCode = z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
+const AreaCode = z.string().regex(/^\d{12}$/, '区划代码须为 12 位数字 / an area code has twelve digits')
 
 export const Agency = z.object({
   id: Id,
@@ -116,6 +116,6 @@ export const apiTag = { name: 'agencies', description: '办事机构和职责分
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
   'agencies.agency.closed': { zh: '撤销办事机构', en: 'Close an agency' },
-  'agencies.closeAgency': { zh: '提出撤销办事机构', en: 'Ask to close an agency' },
-  'agencies.agency.charged': { zh: '规定本地一类事由哪个部门办', en: 'Say which department answers for a matter here' },
+  'agencies.closeAgency': { zh: '申请撤销办事机构', en: 'Request agency closure' },
+  'agencies.agency.charged': { zh: '设置本地部门职责分工', en: 'Assign local department responsibilities' },
 }

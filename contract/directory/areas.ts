@@ -18,7 +18,7 @@ export const Area = z.object({
   children: z.int(),
 })
 
-const Code = z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
+const Code = z.string().regex(/^\d{12}$/, '区划代码须为 12 位数字 / an area code has twelve digits')
 
 export const getArea = operation({
   id: 'areas.getArea',

@@ -33,7 +33,7 @@ export const putHolidaySchedule = operation({
   summary: { zh: '录入或修改一个年度的节假日安排', en: 'Enter or correct the holiday schedule of a year' },
   access: topAdministrators,
   /** This year or the next. */
-  params: z.strictObject({ organisationId: Id, year: z.string().regex(/^\d{4}$/, '年份是 4 位数字 / a year has four digits') }),
+  params: z.strictObject({ organisationId: Id, year: z.string().regex(/^\d{4}$/, '年份须为 4 位数字 / a year has four digits') }),
   /** `version` is the one last read, or 0 when the year has not been entered. */
   body: z.strictObject({ ...content, version: Version.default(0) }),
   returns: EnteredSchedule,

@@ -12,7 +12,7 @@ export const mostFileBytes = 4_000_000
 
 const Spot = z.tuple([z.number(), z.number()]).readonly()
 const Outline = z.array(Spot).readonly()
-const areaParams = z.strictObject({ code: z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits') })
+const areaParams = z.strictObject({ code: z.string().regex(/^\d{12}$/, '区划代码须为 12 位数字 / an area code has twelve digits') })
 const Index = z.coerce.number().int().min(0)
 
 export const getMap = operation({
@@ -70,7 +70,7 @@ export const putBase = operation({
       .trim()
       .regex(
         /^[\u4e00-\u9fff]{0,6}G?S[\u4e00-\u9fff]? ?[(（〔]\d{4}[)）〕] ?\d{1,6} ?号$/,
-        '请照原样填写审图号，如 云S(2026)001号 / give the approval number as it is printed, such as 云S(2026)001号',
+        '请输入完整的审图号，如 云S(2026)001号 / enter the map approval number as printed, such as 云S(2026)001号',
       ),
   }),
   returns: Done,
@@ -93,6 +93,6 @@ export const apiTag = { name: 'maps', description: '地图 / Maps' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'maps.base.loaded': { zh: '载入底图', en: 'Load a base map' },
-  'maps.base.removed': { zh: '撤下底图', en: 'Remove a base map' },
+  'maps.base.loaded': { zh: '导入底图', en: 'Import a base map' },
+  'maps.base.removed': { zh: '移除底图', en: 'Remove a base map' },
 }

@@ -30,9 +30,9 @@ export const contacts = vocabulary({
   LOST_CONTACT: { zh: '失去联系', en: 'Lost contact' },
 })
 export const mobilities = vocabulary({
-  RESIDENT: { zh: '在本地', en: 'At home' },
-  FLOW_OUT: { zh: '流出', en: 'Working away' },
-  FLOW_IN_GUEST: { zh: '流入', en: 'Guest from elsewhere' },
+  RESIDENT: { zh: '未流动', en: 'Local' },
+  FLOW_OUT: { zh: '流出', en: 'Outbound' },
+  FLOW_IN_GUEST: { zh: '流入', en: 'Inbound' },
   ABROAD: { zh: '出国（境）', en: 'Abroad' },
 })
 
@@ -41,25 +41,25 @@ export const mobilities = vocabulary({
  * `OTHER_END`.
  */
 export const memberChanges = vocabulary({
-  REGISTERED: { zh: '登记入册', en: 'Entered on the roster' },
+  REGISTERED: { zh: '登记入册', en: 'Registered' },
   ADMITTED: { zh: '发展入党', en: 'Admitted' },
   MADE_FULL: { zh: '转为正式党员', en: 'Became a full member' },
-  MOVED_IN: { zh: '转入', en: 'Moved in' },
-  MOVED_OUT: { zh: '转出', en: 'Moved out' },
+  MOVED_IN: { zh: '转入', en: 'Transferred in' },
+  MOVED_OUT: { zh: '转出', en: 'Transferred out' },
   SUSPENDED: { zh: '停止党籍', en: 'Suspended' },
   RESTORED: { zh: '恢复党籍', en: 'Restored' },
   DIED: { zh: '去世', en: 'Died' },
   RESIGNED: { zh: '退党', en: 'Resigned' },
   REMOVED: { zh: '除名', en: 'Removed' },
-  OTHER_END: { zh: '其他原因出党', en: 'Ended otherwise' },
+  OTHER_END: { zh: '其他原因出党', en: 'Left for other reasons' },
   DISQUALIFIED: { zh: '取消预备党员资格', en: 'Probation cancelled' },
   CORRECTED_IN: { zh: '更正增加', en: 'Added by correction' },
-  CORRECTED_OUT: { zh: '更正减少', en: 'Taken out by correction' },
+  CORRECTED_OUT: { zh: '更正减少', en: 'Removed by correction' },
   CORRECTED: { zh: '更正', en: 'Corrected' },
   LOST_CONTACT: { zh: '失去联系', en: 'Lost contact' },
-  FOUND: { zh: '恢复联系', en: 'In contact again' },
+  FOUND: { zh: '恢复联系', en: 'Contact restored' },
   ABROAD: { zh: '出国（境）', en: 'Went abroad' },
-  BACK: { zh: '回国', en: 'Came back' },
+  BACK: { zh: '回国', en: 'Returned from abroad' },
 })
 
 /** The dates of a member of which a roster may give only the month. */
@@ -90,12 +90,12 @@ export const MemberRow = z.object({
 
 /** A member's sign-in status: has an account, gets one at the first sign-in with the recorded number, or cannot sign in yet. */
 export const signIns = vocabulary({
-  OPEN: { zh: '已经开通', en: 'Has an account' },
-  READY: { zh: '还没有登录过：请本人用这个手机号登录', en: 'Has not signed in yet: does so with this number' },
-  NO_NUMBER: { zh: '还不能登录：请填上本人的手机号', en: 'Cannot sign in yet: enter their mobile number' },
+  OPEN: { zh: '已开通', en: 'Active' },
+  READY: { zh: '待激活：请本人使用该手机号登录', en: 'Not activated: the member must sign in with this number' },
+  NO_NUMBER: { zh: '无法登录：请填写本人手机号', en: 'Cannot sign in: enter the member’s mobile number' },
   NUMBER_SHARED: {
-    zh: '还不能登录：别人在用这个手机号登录，请填本人的号码',
-    en: 'Cannot sign in yet: somebody else signs in with this number; enter their own',
+    zh: '无法登录：该手机号已被他人使用，请填写本人手机号',
+    en: 'Cannot sign in: this number is in use. Enter the member’s own number',
   },
 })
 
@@ -125,9 +125,9 @@ export const MemberInput = z.strictObject({
   name: line(60),
   gender: z.enum(genders),
   identityNumber: z.string().trim().max(18),
-  ethnicity: z.string().regex(/^\d{2}$/, '民族代码是 2 位数字（GB/T 3304） / a two-digit GB/T 3304 code'),
+  ethnicity: z.string().regex(/^\d{2}$/, '民族代码须为 2 位数字（GB/T 3304） / a two-digit GB/T 3304 code'),
   bornOn: Day,
-  education: z.string().regex(/^\d{2}$/, '学历代码是 2 位数字（GB/T 4658） / a two-digit GB/T 4658 code'),
+  education: z.string().regex(/^\d{2}$/, '学历代码须为 2 位数字（GB/T 4658） / a two-digit GB/T 4658 code'),
   stage: z.enum(stages),
   joinedOn: Day.nullable(),
   fullMemberOn: Day.nullable(),
@@ -326,6 +326,6 @@ export const apiTag = { name: 'members', description: '党员 / Members' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'members.getMember': { zh: '查看一名党员的资料', en: 'Read the file of a member' },
-  'members.listMembers': { zh: '查看党员名单', en: 'Read a list of members' },
+  'members.getMember': { zh: '查看党员信息', en: 'View member record' },
+  'members.listMembers': { zh: '查看党员名单', en: 'View member list' },
 }

@@ -51,7 +51,7 @@ export const seatSources = vocabulary({
 })
 
 /** Severity of a finding: it needs a review (`WARN`) or an action (`DUTY`). */
-export const severities = vocabulary({ WARN: { zh: '提醒', en: 'Notice' }, DUTY: { zh: '需要办理', en: 'To be done' } })
+export const severities = vocabulary({ WARN: { zh: '提醒', en: 'Notice' }, DUTY: { zh: '待办理', en: 'Action required' } })
 
 /** How much of a founding date is known. */
 export const datePrecisions = vocabulary({
@@ -66,7 +66,7 @@ const FoundingDate = z
   .string()
   .refine(
     (date) => /^\d{4}(-\d\d){0,2}$/.test(date) && Day.safeParse(`${date}-01-01`.slice(0, 10)).success,
-    '需要形如 1985-03-12、1985-03 或 1985 的日期 / must be a date like 1985-03-12, 1985-03 or 1985',
+    '日期格式应为 1985-03-12、1985-03 或 1985 / must be a date like 1985-03-12, 1985-03 or 1985',
   )
   .nullable()
 
@@ -195,14 +195,14 @@ export const searchOrganisations = operation({
 })
 
 export const changeKinds = vocabulary({
-  CREATE: { zh: '成立下级党组织', en: 'Found one below' },
+  CREATE: { zh: '成立下级党组织', en: 'Establish subordinate' },
   RENAME: { zh: '更名', en: 'Rename' },
-  MOVE: { zh: '调整隶属', en: 'Move' },
+  MOVE: { zh: '调整隶属', en: 'Change affiliation' },
   MERGE: { zh: '合并', en: 'Merge' },
   SPLIT: { zh: '拆分', en: 'Split' },
   DISSOLVE: { zh: '撤销', en: 'Dissolve' },
   EXCEPTION: { zh: '批准例外', en: 'Exception' },
-  TERM: { zh: '届次和班子', en: 'Term and seats' },
+  TERM: { zh: '届次和班子', en: 'Term and leadership' },
 })
 
 /** A structural change. It is always submitted inside a `ChangeDocument`, which records the decision and its effective date. */
@@ -356,12 +356,12 @@ export const putGoLiveDay = operation({
 
 /** Names of events as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
-  'organisations.organisation.corrected': { zh: '更正党组织的登记信息', en: 'Put right the particulars of an organisation' },
+  'organisations.organisation.corrected': { zh: '更正党组织登记信息', en: 'Correct organisation details' },
   'organisations.organisation.basicsCorrected': {
-    zh: '更正党组织的行政区划等基本信息',
-    en: 'Correct the area or other basics of an organisation',
+    zh: '更正党组织基本信息',
+    en: 'Correct basic organisation information',
   },
-  'organisations.goLiveDay.set': { zh: '设置上线日期', en: 'Set the go-live day' },
+  'organisations.goLiveDay.set': { zh: '设置上线日期', en: 'Set the go-live date' },
 }
 
 export const apiTag = { name: 'organisations', description: '党组织 / Party organisations' }

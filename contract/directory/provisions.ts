@@ -91,7 +91,7 @@ export const putProvision = operation({
     source: line(120),
     article: z
       .string()
-      .regex(/^\d{1,3}(,\d{1,3}){0,5}$/, '条款请填数字，如 3 或 3,5 / articles as numbers, like 3 or 3,5')
+      .regex(/^\d{1,3}(,\d{1,3}){0,5}$/, '条款须为数字，如 3 或 3,5 / enter article numbers, such as 3 or 3,5')
       .nullable()
       .default(null),
   }),
@@ -134,5 +134,5 @@ export const apiTag = { name: 'provisions', description: '规则和地方规定 
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'provisions.laidDown': { zh: '规定一条规则在本地的内容', en: 'Lay down how a rule reads in an area' },
+  'provisions.laidDown': { zh: '设置本级规则', en: 'Set a local rule' },
 }

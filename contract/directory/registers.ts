@@ -204,7 +204,7 @@ export const apiTag = { name: 'registers', description: '名册 / Registers' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'registers.entry.written': { zh: '登记或更正名册', en: 'Write down an entry of a register' },
-  'registers.sheet.written': { zh: '按表格登记名册', en: 'Write down a sheet of a register' },
-  'registers.sheet.takenBack': { zh: '撤销按表格的登记', en: 'Take a sheet of a register back' },
+  'registers.entry.written': { zh: '登记或更正基础台账', en: 'Add or correct a register entry' },
+  'registers.sheet.written': { zh: '导入基础台账', en: 'Import a register' },
+  'registers.sheet.takenBack': { zh: '撤销基础台账导入', en: 'Undo a register import' },
 }

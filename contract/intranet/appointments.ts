@@ -10,9 +10,9 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, Sentence } from '../schemas.ts'
 
 export const findingWeights = vocabulary({
-  BARS: { zh: '不可以', en: 'Barred' },
-  ASKS: { zh: '须写明依据', en: 'Needs an approval' },
-  NOTE: { zh: '请留意', en: 'Worth knowing' },
+  BARS: { zh: '不符合规定', en: 'Not allowed' },
+  ASKS: { zh: '须注明依据', en: 'Approval required' },
+  NOTE: { zh: '提示', en: 'Note' },
 })
 
 const office = '/organisations/:organisationId'

@@ -15,7 +15,7 @@ export const deciding = { may: 'decide:personnel', within: 'organisationId', exp
 
 const office = '/organisations/:organisationId'
 export const ofCadre = { path: `${office}/cadres/:cadreId`, params: idParams('organisationId', 'cadreId') }
-export const ForPurpose = z.strictObject({ purpose: z.enum(purposes, '请选择查阅事由 / say why the file is opened') })
+export const ForPurpose = z.strictObject({ purpose: z.enum(purposes, '请选择查阅事由 / select a purpose') })
 
 const Answers = z.record(z.string(), z.unknown())
 
@@ -247,16 +247,16 @@ export const apiTag = { name: 'cadres', description: '干部档案 / Personnel f
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'cadres.file.saved': { zh: '建立或更正干部档案', en: 'Open or correct a file' },
-  'cadres.fact.saved': { zh: '记入或更正干部信息', en: 'Write down or correct a fact in a file' },
-  'cadres.fact.struck': { zh: '划去一项干部信息', en: 'Strike out a fact in a file' },
-  'cadres.establishment.saved': { zh: '登记或修改单位、职位', en: 'Write down or change a unit or a position' },
-  'cadres.paper.saved': { zh: '记入或更正档案材料', en: 'Enter or correct a paper of an archive' },
-  'cadres.paper.struck': { zh: '撤出一份档案材料', en: 'Take a paper out of an archive' },
-  'cadres.scan.saved': { zh: '上传一页档案扫描件', en: 'Upload a scanned page of an archive' },
-  'cadres.age.decided': { zh: '认定出生、参加工作或入党时间', en: 'Decide a day on which papers differ' },
-  'cadres.paper.exported': { zh: '导出干部材料', en: 'Export a paper made of files' },
-  'cadres.sealed.opened': { zh: '经两人同意开启密封部分', en: 'Open a sealed part, as two have agreed' },
-  'cadres.sealed.broken': { zh: '紧急开启密封部分', en: 'Open a sealed part in an emergency' },
-  'cadres.sealed.closed': { zh: '重新密封', en: 'Seal a part again' },
+  'cadres.file.saved': { zh: '建立或更正干部档案', en: 'Create or correct a personnel file' },
+  'cadres.fact.saved': { zh: '录入或更正干部信息', en: 'Add or correct a file entry' },
+  'cadres.fact.struck': { zh: '作废干部信息', en: 'Void a file entry' },
+  'cadres.establishment.saved': { zh: '登记或修改单位、职位', en: 'Add or edit a unit or position' },
+  'cadres.paper.saved': { zh: '录入或更正档案材料', en: 'Add or correct an archive document' },
+  'cadres.paper.struck': { zh: '撤出档案材料', en: 'Remove an archive document' },
+  'cadres.scan.saved': { zh: '上传档案扫描件', en: 'Upload an archive scan' },
+  'cadres.age.decided': { zh: '认定出生、参加工作或入党时间', en: 'Determine a disputed date' },
+  'cadres.paper.exported': { zh: '导出干部材料', en: 'Export a personnel document' },
+  'cadres.sealed.opened': { zh: '经双人复核开启密封内容', en: 'Unseal with two-person approval' },
+  'cadres.sealed.broken': { zh: '紧急开启密封内容', en: 'Unseal in an emergency' },
+  'cadres.sealed.closed': { zh: '重新密封', en: 'Reseal' },
 }

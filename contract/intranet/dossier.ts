@@ -8,7 +8,7 @@ import { Day, Done, Id, idParams, line, Month, page, PageQuery, Sentence, text, 
 
 /** The ten classes of archived documents; classes 4 and 9 are split into sub-classes. Source: CADRE-FILE-10. */
 export const paperClasses = vocabulary({
-  C1: { zh: '一 履历', en: '1 Curricula' },
+  C1: { zh: '一 履历', en: '1 Career history' },
   C2: { zh: '二 自传和思想', en: '2 Autobiography and thought' },
   C3: { zh: '三 考核鉴定', en: '3 Assessments' },
   C4_1: { zh: '四-1 学历学位', en: '4-1 Education and degrees' },
@@ -22,22 +22,22 @@ export const paperClasses = vocabulary({
   C9_1: { zh: '九-1 工资', en: '9-1 Pay' },
   C9_2: { zh: '九-2 任免', en: '9-2 Appointments' },
   C9_3: { zh: '九-3 出国（境）', en: '9-3 Travel abroad' },
-  C9_4: { zh: '九-4 会议代表', en: '9-4 Delegacies' },
+  C9_4: { zh: '九-4 会议代表', en: '9-4 Congress delegates' },
   C10: { zh: '十 其他', en: '10 Other' },
 })
 
 /** The three ages (三龄), keyed by the date field from which each is counted. */
 export const ages = vocabulary({
   bornOn: { zh: '年龄', en: 'Age' },
-  workingSince: { zh: '工龄', en: 'Years of work' },
-  joinedOn: { zh: '党龄', en: 'Years in the party' },
+  workingSince: { zh: '工龄', en: 'Length of service' },
+  joinedOn: { zh: '党龄', en: 'Length of membership' },
 })
 
 export const ageStates = vocabulary({
-  PROVED: { zh: '有材料证明', en: 'Proved' },
-  UNPROVED: { zh: '还没有材料', en: 'No paper yet' },
-  CONFLICT: { zh: '记载不一致', en: 'Papers differ' },
-  DECIDED: { zh: '已认定', en: 'Decided' },
+  PROVED: { zh: '有证明材料', en: 'Documented' },
+  UNPROVED: { zh: '暂无材料', en: 'No documents' },
+  CONFLICT: { zh: '记载不一致', en: 'Records conflict' },
+  DECIDED: { zh: '已认定', en: 'Determined' },
 })
 
 export const formFormats = vocabulary({
@@ -115,7 +115,7 @@ export const putPortrait = operation({
   fails: ['OWN_FILE', 'FILE_NOT_READABLE', 'TOO_LARGE'],
 })
 
-const DayOrMonth = z.union([Day, Month], '写成 1975-03-12；只记到月的写成 1975-03 / write 1975-03-12, or 1975-03 for a month')
+const DayOrMonth = z.union([Day, Month], '日期格式为 1975-03-12 或 1975-03 / enter a date such as 1975-03-12 or 1975-03')
 
 const documentFields = {
   class: z.enum(paperClasses),

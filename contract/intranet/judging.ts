@@ -8,19 +8,19 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 export const judgingStates = vocabulary({
-  ARRIVED: { zh: '待隐名、请专家', en: 'Needs reviewers' },
-  REVIEWED: { zh: '专家评审中', en: 'With the reviewers' },
-  TO_DECIDE: { zh: '待审定', en: 'To be decided' },
-  CHOSEN: { zh: '评审通过', en: 'Chosen' },
-  NOT_CHOSEN: { zh: '评审未通过', en: 'Not chosen' },
-  WITHDRAWN: { zh: '外网已撤回或删除', en: 'Withdrawn or erased outside' },
+  ARRIVED: { zh: '待匿名送审', en: 'Awaiting assignment' },
+  REVIEWED: { zh: '专家评审中', en: 'Under review' },
+  TO_DECIDE: { zh: '待审定', en: 'Awaiting decision' },
+  CHOSEN: { zh: '评审通过', en: 'Selected' },
+  NOT_CHOSEN: { zh: '评审未通过', en: 'Not selected' },
+  WITHDRAWN: { zh: '外网已撤回或删除', en: 'Withdrawn or deleted on the extranet' },
 })
 
 export const reviewerVerdicts = vocabulary({
-  FOR: { zh: '建议入选', en: 'Should be chosen' },
+  FOR: { zh: '建议入选', en: 'Recommended' },
   UNSURE: { zh: '可以考虑', en: 'May be considered' },
-  AGAINST: { zh: '不建议入选', en: 'Should not be chosen' },
-  ASIDE: { zh: '回避', en: 'Stands aside' },
+  AGAINST: { zh: '不建议入选', en: 'Not recommended' },
+  ASIDE: { zh: '回避', en: 'Recusal' },
 })
 
 const officeAccess = {
@@ -113,7 +113,10 @@ export const decideJudged = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON'],
 })
 
-const TiesDeclaration = z.strictObject({ unit: line(100).min(2, '请写单位全称 / give the whole name of your unit'), ties: text(1000) })
+const TiesDeclaration = z.strictObject({
+  unit: line(100).min(2, '请输入单位全称 / enter the full name of your employer'),
+  ties: text(1000),
+})
 
 export const listMyReviews = operation({
   id: 'judging.listMyReviews',
@@ -165,11 +168,11 @@ export const apiTag = { name: 'judging', description: '人才评审 / Talent rev
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'judging.application.given': { zh: '把人才申报交给专家', en: 'Give an application to reviewers' },
-  'judging.application.reviewed': { zh: '写评审意见或回避', en: 'Give a verdict, or stand aside' },
+  'judging.application.given': { zh: '人才申报送审', en: 'Assign an application to reviewers' },
+  'judging.application.reviewed': { zh: '提交评审意见或回避', en: 'Submit a review or recusal' },
   'judging.application.decided': { zh: '审定人才评审结果', en: 'Decide on an application' },
-  'judging.reviewer.declared': { zh: '申明单位和回避关系', en: 'Declare a unit and ties' },
-  'judging.listJudged': { zh: '查看人才申报一览', en: 'Read the list of applications' },
-  'judging.getJudged': { zh: '查看一份人才申报', en: 'Read an application' },
-  'judging.listMyReviews': { zh: '查看隐名的人才申报', en: 'Read blinded applications' },
+  'judging.reviewer.declared': { zh: '申报单位和回避关系', en: 'Declare employer and conflicts' },
+  'judging.listJudged': { zh: '查看人才申报列表', en: 'View applications' },
+  'judging.getJudged': { zh: '查看人才申报详情', en: 'View an application' },
+  'judging.listMyReviews': { zh: '查看匿名申报材料', en: 'View anonymised applications' },
 }

@@ -9,12 +9,12 @@ export const levels = vocabulary({
   COUNTY_DEPUTY: { zh: '县处级副职', en: 'County, deputy' },
   TOWNSHIP_CHIEF: { zh: '乡科级正职', en: 'Township, chief' },
   TOWNSHIP_DEPUTY: { zh: '乡科级副职', en: 'Township, deputy' },
-  STAFF: { zh: '非领导职务', en: 'No leading office' },
+  STAFF: { zh: '非领导职务', en: 'Non-leadership' },
 })
 
 export const unitKinds = vocabulary({
-  PARTY: { zh: '党委机关', en: 'Organ of the party' },
-  GOVERNMENT: { zh: '政府机关', en: 'Organ of the government' },
+  PARTY: { zh: '党委机关', en: 'Party body' },
+  GOVERNMENT: { zh: '政府机关', en: 'Government body' },
   TOWNSHIP: { zh: '乡镇（街道）', en: 'Township' },
   INSTITUTION: { zh: '事业单位', en: 'Public institution' },
 })
@@ -23,31 +23,31 @@ export const sexes = vocabulary({ MALE: { zh: '男', en: 'Male' }, FEMALE: { zh:
 
 /** The sections of a file. Access is granted per section. */
 export const parts = vocabulary({
-  BASIC: { zh: '基本情况', en: 'Particulars' },
-  CAREER: { zh: '任职和职级', en: 'Offices and grades' },
+  BASIC: { zh: '基本情况', en: 'Basic information' },
+  CAREER: { zh: '任职和职级', en: 'Positions and grades' },
   EDUCATION: { zh: '学历学位', en: 'Education' },
   CONDUCT: { zh: '考核和奖惩', en: 'Assessments, rewards, sanctions' },
   FAMILY: { zh: '家庭和社会关系', en: 'Family' },
   ABROAD: { zh: '出国（境）', en: 'Travel abroad' },
   ARCHIVE: { zh: '档案材料', en: 'Archive' },
-  SEALED: { zh: '谈话、信访和监督', en: 'Talks, letters, supervision' },
+  SEALED: { zh: '谈话、信访和监督', en: 'Interviews, complaints and supervision' },
 })
 export type Part = (typeof parts)[number]
 
 export const factKinds = vocabulary({
-  PARTICULARS: { zh: '基本情况', en: 'Particulars' },
-  OFFICE: { zh: '任职', en: 'Office' },
+  PARTICULARS: { zh: '基本情况', en: 'Basic information' },
+  OFFICE: { zh: '任职', en: 'Position' },
   GRADE: { zh: '职级', en: 'Grade' },
-  REGISTRATION: { zh: '公务员登记', en: 'Registration as a civil servant' },
+  REGISTRATION: { zh: '公务员登记', en: 'Civil servant registration' },
   EDUCATION: { zh: '学历学位', en: 'Education' },
   ASSESSMENT: { zh: '考核', en: 'Assessment' },
   REWARD: { zh: '奖励', en: 'Reward' },
   SANCTION: { zh: '处分', en: 'Sanction' },
   KIN: { zh: '家庭成员', en: 'Relative' },
-  TRAVEL: { zh: '出国（境）', en: 'Journey abroad' },
+  TRAVEL: { zh: '出国（境）', en: 'Travel abroad' },
   CERTIFICATE: { zh: '出国（境）证件', en: 'Travel document' },
-  TALK: { zh: '谈话', en: 'Talk' },
-  LETTER: { zh: '信访和监督', en: 'Letter or supervision' },
+  TALK: { zh: '谈话', en: 'Interview' },
+  LETTER: { zh: '信访和监督', en: 'Complaint or supervision' },
 })
 export type FactKind = (typeof factKinds)[number]
 
@@ -69,10 +69,10 @@ export const partOf: Readonly<Record<FactKind, Part>> = {
 
 /** Permitted purposes for reading a file. Source: 干部人事档案工作条例 31. */
 export const purposes = vocabulary({
-  KEEPING: { zh: '档案维护和审核', en: 'Keeping and checking the file' },
-  APPOINTMENT: { zh: '考察和任免', en: 'Inspection and appointment' },
+  KEEPING: { zh: '档案维护和审核', en: 'File maintenance and review' },
+  APPOINTMENT: { zh: '考察和任免', en: 'Vetting and appointment' },
   GRADE: { zh: '考核和职级', en: 'Assessment and grades' },
-  ABROAD: { zh: '出国（境）审批', en: 'Approving travel abroad' },
+  ABROAD: { zh: '出国（境）审批', en: 'Travel approval' },
 })
 export type Purpose = (typeof purposes)[number]
 
@@ -88,6 +88,6 @@ export const opens: Readonly<Record<Purpose, { parts: readonly Part[]; without: 
 }
 
 export const openingKinds = vocabulary({
-  AGREED: { zh: '两人同意', en: 'Agreed by two' },
-  EMERGENCY: { zh: '紧急开启', en: 'In an emergency' },
+  AGREED: { zh: '双人复核', en: 'Two-person approval' },
+  EMERGENCY: { zh: '紧急开启', en: 'Emergency access' },
 })

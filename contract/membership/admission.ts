@@ -9,22 +9,22 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Sentence } from '../schemas.ts'
 
 export const stepMarks = vocabulary({
-  DONE: { zh: '已办', en: 'Done' },
+  DONE: { zh: '已完成', en: 'Completed' },
   NOW: { zh: '下一步', en: 'Next' },
-  AHEAD: { zh: '还没到', en: 'Ahead' },
+  AHEAD: { zh: '未开始', en: 'Not started' },
 })
 export const paperMarks = vocabulary({
-  THERE: { zh: '已有', en: 'There' },
-  ON_PAPER: { zh: '有纸质原件', en: 'There on paper' },
-  MISSING: { zh: '缺', en: 'Missing' },
-  NEXT: { zh: '这一步要的', en: 'Needed now' },
-  TO_USE: { zh: '开会前用', en: 'For the meeting' },
+  THERE: { zh: '已具备', en: 'On file' },
+  ON_PAPER: { zh: '有纸质原件', en: 'Paper original held' },
+  MISSING: { zh: '待补充', en: 'Missing' },
+  NEXT: { zh: '本环节所需', en: 'Required now' },
+  TO_USE: { zh: '会前材料', en: 'Meeting documents' },
 })
 export const motions = vocabulary({
-  REVIEW: { zh: '审查发展对象', en: 'Review of a target' },
+  REVIEW: { zh: '审查发展对象', en: 'Development target review' },
   ADMIT: { zh: '接收为预备党员', en: 'Admission' },
   FULL: { zh: '转为正式党员', en: 'Full membership' },
-  EXTEND: { zh: '延长预备期', en: 'Extension of the probation' },
+  EXTEND: { zh: '延长预备期', en: 'Probation extension' },
   CANCEL: { zh: '取消预备党员资格', en: 'Cancellation' },
 })
 
@@ -233,7 +233,7 @@ export const putOnAgenda = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'DATES_DISAGREE', 'ID_TAKEN', 'KIND_NOT_APPLICABLE'],
 })
 
-const BookNumber = z.string().regex(/^\d{4,15}$/, '编号是4到15位数字 / a number has 4 to 15 digits')
+const BookNumber = z.string().regex(/^\d{4,15}$/, '编号须为4至15位数字 / the number must have 4 to 15 digits')
 
 export const putBooks = operation({
   id: 'admission.putBooks',
@@ -275,9 +275,9 @@ export const apiTag = { name: 'admission', description: '发展党员 / Admissio
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'admission.listAdmissions': { zh: '查看发展党员一览', en: 'Read the list of admissions' },
-  'admission.getAdmission': { zh: '查看入党进程', en: 'Read an admission' },
-  'admission.getAdmissionFile': { zh: '打印发展党员材料', en: 'Print papers of an admission' },
-  'admission.books.set': { zh: '登记或退回入党志愿书', en: 'Take application books into stock, or out of it' },
-  'admission.quota.set': { zh: '下达发展党员计划', en: 'Set the quota of admissions' },
+  'admission.listAdmissions': { zh: '查看发展党员列表', en: 'View admissions' },
+  'admission.getAdmission': { zh: '查看入党进程', en: 'View admission progress' },
+  'admission.getAdmissionFile': { zh: '打印发展党员材料', en: 'Print admission documents' },
+  'admission.books.set': { zh: '登记或退回入党志愿书', en: 'Register or return application books' },
+  'admission.quota.set': { zh: '下达发展党员计划', en: 'Set the admission quota' },
 }

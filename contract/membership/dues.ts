@@ -11,28 +11,28 @@ export const categories = vocabulary(duesCategories)
 export const entryKinds = vocabulary({
   DUES: { zh: '党费', en: 'Dues' },
   VOLUNTARY: { zh: '自愿多交', en: 'Voluntary contribution' },
-  RECEIVED: { zh: '下级上缴', en: 'Received from below' },
-  ALLOTTED: { zh: '上级下拨', en: 'Allotted from above' },
-  CARRIED: { zh: '建账时的结余', en: 'Held when the book began' },
+  RECEIVED: { zh: '下级上缴', en: 'Remittance received' },
+  ALLOTTED: { zh: '上级下拨', en: 'Allocation received' },
+  CARRIED: { zh: '期初余额', en: 'Opening balance' },
   REMITTED: { zh: '上缴', en: 'Remitted' },
-  USED: { zh: '使用', en: 'Used' },
+  USED: { zh: '使用', en: 'Expenditure' },
 })
 
 /** Payment methods. Deduction by an employer and advance payment by another person are not allowed, so they are not listed. */
 export const ways = vocabulary({
   CASH: { zh: '现金', en: 'Cash' },
-  TRANSFER: { zh: '本人转账', en: 'Own transfer' },
+  TRANSFER: { zh: '本人转账', en: 'Bank transfer' },
   ONLINE: { zh: '网上交纳', en: 'Online' },
 })
 
 /** Permitted uses of dues. Source: FEE-USE. */
 export const uses = vocabulary({
-  TRAINING: { zh: '培训党员', en: 'Training members' },
-  MATERIAL: { zh: '党员教育的报刊、资料和设备', en: 'Papers, material and equipment for study' },
+  TRAINING: { zh: '培训党员', en: 'Member training' },
+  MATERIAL: { zh: '党员教育报刊、资料和设备', en: 'Study publications, materials and equipment' },
   HONOURS: { zh: '表彰先进', en: 'Honours' },
-  HARDSHIP: { zh: '补助生活困难的党员', en: 'Help for members in hardship' },
-  DISASTER: { zh: '补助受灾党员、修缮受灾的教育设施', en: 'Help and repairs after a disaster' },
-  ALLOTMENT: { zh: '下拨给下级党组织', en: 'Allotted to organisations below' },
+  HARDSHIP: { zh: '补助生活困难的党员', en: 'Hardship assistance' },
+  DISASTER: { zh: '补助受灾党员、修缮受灾的教育设施', en: 'Disaster relief and repairs' },
+  ALLOTMENT: { zh: '下拨给下级党组织', en: 'Allocation to subordinate organisations' },
 })
 
 /** Up to ten million 元. */
@@ -113,7 +113,7 @@ export const DuesPublication = YearTotals.extend({
 const BankAccount = z.strictObject({
   name: line(60),
   bank: line(60),
-  number: z.string().regex(/^\d{8,32}$/, '账号是 8 到 32 位数字 / an account has 8 to 32 digits'),
+  number: z.string().regex(/^\d{8,32}$/, '账号须为 8 至 32 位数字 / the account number must have 8 to 32 digits'),
 })
 
 /** A transfer between two ledgers. */
@@ -266,8 +266,8 @@ export const putClerks = operation({
   access: ledgerAccess,
   params: idParams('organisationId'),
   body: z.strictObject({
-    day: z.int().min(1, '填 1 到 28 / 1 to 28').max(28, '填 1 到 28 / 1 to 28'),
-    clerks: z.array(Id).min(1, '请选一个人 / choose somebody').max(2, '最多两个人 / two at most'),
+    day: z.int().min(1, '请输入 1 至 28 / enter 1 to 28').max(28, '请输入 1 至 28 / enter 1 to 28'),
+    clerks: z.array(Id).min(1, '请选择党费管理员 / select a dues clerk').max(2, '最多选择 2 人 / select up to two people'),
   }),
   returns: Done,
   fails: clerkErrors,
@@ -320,7 +320,7 @@ export const putCollection = operation({
     /** `fen` is the amount that the clerk saw and collected. */
     items: z
       .array(z.strictObject({ memberId: Id, until: Month, fen: Fen }))
-      .min(1, '请勾上交了党费的人 / tick those who paid')
+      .min(1, '请选择已交纳党员 / select the members who paid')
       .max(500),
     way: z.enum(['CASH', 'TRANSFER']).default('CASH'),
     /** Default: today. */
@@ -331,7 +331,7 @@ export const putCollection = operation({
       .strictObject({
         relative: line(60).optional(),
         memberId: Id.optional(),
-        ownMoney: z.literal(true, '须是党员本人的钱，不得垫交、扣缴 / it must be the member’s own money: nobody advances or deducts dues'),
+        ownMoney: z.literal(true, '党费须由本人承担，不得垫交、扣缴 / dues must be the member’s own money, never advanced or deducted'),
       })
       .optional(),
     /** The reason for accepting the payment later than the rule allows. */
@@ -455,13 +455,13 @@ export const apiTag = { name: 'dues', description: '党费 / Dues' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'dues.account.set': { zh: '登记党费专户', en: 'Set the account for dues' },
-  'dues.assessment.set': { zh: '核定党费', en: 'Set the dues of a member' },
-  'dues.clerks.named': { zh: '定下谁管党费', en: 'Name the fee clerks' },
-  'dues.entry.reversed': { zh: '冲销一笔党费账', en: 'Reverse an entry in the dues book' },
-  'dues.entry.written': { zh: '记一笔党费账', en: 'Write an entry in the dues book' },
-  'dues.getAccount': { zh: '查看一名党员的党费', en: 'Read the dues of a member' },
-  'dues.getBook': { zh: '查看党费账', en: 'Read the dues book' },
+  'dues.account.set': { zh: '登记党费专户', en: 'Set the dues account' },
+  'dues.assessment.set': { zh: '核定党费', en: 'Assess dues' },
+  'dues.clerks.named': { zh: '设置党费管理员', en: 'Assign dues clerks' },
+  'dues.entry.reversed': { zh: '冲销党费账目', en: 'Reverse a dues entry' },
+  'dues.entry.written': { zh: '登记党费账目', en: 'Record a dues entry' },
+  'dues.getAccount': { zh: '查看党员交费记录', en: 'View a member’s dues' },
+  'dues.getBook': { zh: '查看党费台账', en: 'View the dues ledger' },
   'dues.getLedger': { zh: '导出党费台账', en: 'Export the dues ledger' },
-  'dues.year.published': { zh: '公布党费收支', en: 'Publish the dues of a year' },
+  'dues.year.published': { zh: '公布党费收支', en: 'Publish the annual dues statement' },
 }

@@ -27,8 +27,8 @@ export const exclusionReasons = vocabulary({
 })
 
 export const dropOutReasons = vocabulary({
-  REFUSES: { zh: '本人不愿担任', en: 'Will not serve' },
-  GONE: { zh: '已不在本组织或不能当选', en: 'Has left, or cannot be elected any more' },
+  REFUSES: { zh: '本人不愿担任', en: 'Declines to serve' },
+  GONE: { zh: '已不在本组织或不能当选', en: 'Has left or is no longer eligible' },
 })
 
 const Office = z.enum(electedOffices)

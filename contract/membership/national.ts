@@ -129,9 +129,9 @@ export const dropNationalRoster = operation({
 })
 
 export const differenceKinds = vocabulary({
-  DIFFERS: { zh: '两边不一致', en: 'Differs' },
-  ONLY_HERE: { zh: '只在本平台', en: 'Only here' },
-  ONLY_THERE: { zh: '只在全国系统', en: 'Only in the national system' },
+  DIFFERS: { zh: '信息不一致', en: 'Mismatch' },
+  ONLY_HERE: { zh: '仅本平台登记', en: 'This platform only' },
+  ONLY_THERE: { zh: '仅全国系统登记', en: 'National system only' },
 })
 
 export const listDifferences = operation({

@@ -129,11 +129,11 @@ export const apiTag = { name: 'statistics', description: '党内统计和名册�
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'statistics.year.locked': { zh: '锁定党内统计', en: 'Lock the statistics of a year' },
-  'statistics.listCounted': { zh: '查看党内统计的名单', en: 'Read the names behind the statistics' },
+  'statistics.year.locked': { zh: '锁定党内统计', en: 'Lock annual statistics' },
+  'statistics.listCounted': { zh: '查看党内统计名单', en: 'View statistics member list' },
   'statistics.getRosterBook': { zh: '导出党员名册', en: 'Export the roster' },
-  'statistics.getFullRosterBook': { zh: '导出带完整号码的党员名册', en: 'Export the roster with full numbers' },
-  'statistics.national.uploaded': { zh: '上传全国系统的名册', en: 'Upload the national roster' },
+  'statistics.getFullRosterBook': { zh: '导出党员名册（含完整号码）', en: 'Export the roster with full numbers' },
+  'statistics.national.uploaded': { zh: '上传全国系统名册', en: 'Upload the national roster' },
   'statistics.national.dropped': { zh: '删除上传的全国系统名册', en: 'Delete the uploaded national roster' },
-  'statistics.listDifferences': { zh: '查看与全国系统名册的差异', en: 'Read what differs from the national roster' },
+  'statistics.listDifferences': { zh: '查看与全国系统名册的差异', en: 'View national roster differences' },
 }

@@ -8,8 +8,8 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Sentence } from '../schemas.ts'
 
 export const transferFiles = vocabulary({
-  LETTER: { zh: '下载给对方的签名介绍信', en: 'Download the signed letter' },
-  RECEIPT: { zh: '下载给对方的签名回执', en: 'Download the signed receipt' },
+  LETTER: { zh: '下载电子签名介绍信', en: 'Download signed letter' },
+  RECEIPT: { zh: '下载电子签名回执', en: 'Download signed receipt' },
 })
 
 const committeeAccess = {
@@ -117,6 +117,6 @@ export const apiTag = { name: 'transfers', description: '组织关系转接 / Tr
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'transfers.listTransfers': { zh: '查看在途转接', en: 'Read the transfers under way' },
-  'transfers.getTransferFile': { zh: '下载签名的组织关系介绍信', en: 'Took a signed letter of introduction' },
+  'transfers.listTransfers': { zh: '查看在途转接', en: 'View transfers in progress' },
+  'transfers.getTransferFile': { zh: '下载电子签名组织关系介绍信', en: 'Download a signed transfer letter' },
 }

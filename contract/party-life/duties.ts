@@ -8,11 +8,11 @@ import { Day, Id, idParams, Moment, Month, page, PageQuery, Sentence } from '../
 export const dutyStates = vocabulary({
   NOT_APPLICABLE: { zh: '不适用', en: 'Not applicable' },
   UPCOMING: { zh: '未到期', en: 'Upcoming' },
-  DUE_SOON: { zh: '快到期', en: 'Due soon' },
-  MET: { zh: '已完成', en: 'Met' },
-  MET_LATE_ENTRY: { zh: '已补录', en: 'Met, entered late' },
-  MISSED: { zh: '逾期', en: 'Missed' },
-  EXEMPT: { zh: '已批准例外', en: 'Excepted' },
+  DUE_SOON: { zh: '即将到期', en: 'Due soon' },
+  MET: { zh: '已完成', en: 'Completed' },
+  MET_LATE_ENTRY: { zh: '已补录', en: 'Recorded late' },
+  MISSED: { zh: '逾期', en: 'Overdue' },
+  EXEMPT: { zh: '已批准例外', en: 'Exempt' },
 })
 
 /** Groups of states for filtering. */
@@ -166,5 +166,5 @@ export const apiTag = { name: 'duties', description: '应办事项 / Duties' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'duties.listToRing': { zh: '查看要打电话告诉的人', en: 'See whom to ring' },
+  'duties.listToRing': { zh: '查看待电话通知人员', en: 'View members to call' },
 }

@@ -9,23 +9,23 @@ export const floatReasons = vocabulary({
   WORK: { zh: '务工', en: 'Work' },
   BUSINESS: { zh: '经商', en: 'Business' },
   STUDY: { zh: '求学', en: 'Study' },
-  FAMILY: { zh: '照顾家人', en: 'Family' },
-  RETIREMENT_MOVE: { zh: '退休随迁', en: 'Moved after retiring' },
-  JOB_SEEKING: { zh: '找工作', en: 'Looking for work' },
+  FAMILY: { zh: '照顾家人', en: 'Family care' },
+  RETIREMENT_MOVE: { zh: '退休随迁', en: 'Retirement relocation' },
+  JOB_SEEKING: { zh: '求职', en: 'Job seeking' },
   OTHER: { zh: '其他', en: 'Other' },
 })
 export const passStates = vocabulary({
   ACTIVE: { zh: '有效', en: 'Valid' },
   SUSPENDED: { zh: '已暂停', en: 'Suspended' },
-  REVOKED: { zh: '已收回', en: 'Taken back' },
+  REVOKED: { zh: '已收回', en: 'Revoked' },
   EXPIRED: { zh: '已到期', en: 'Expired' },
-  CLOSED: { zh: '已停用', en: 'Ended' },
+  CLOSED: { zh: '已停用', en: 'Deactivated' },
 })
 export const floatSides = vocabulary({
   HOME: { zh: '流出地支部', en: 'Home branch' },
   HOME_COMMITTEE: { zh: '流出地党委', en: 'Home committee' },
   HOST: { zh: '流入地', en: 'Host' },
-  MEMBER: { zh: '本人', en: 'The member' },
+  MEMBER: { zh: '本人', en: 'Member' },
   RECORD: { zh: '活动记录', en: 'Record' },
 })
 
@@ -223,7 +223,7 @@ export const takeStep = operation({
     within: 'organisationId',
     side: 'EITHER',
     // Applies to steps that members cannot take for themselves (`requiresOtherPerson` in rules/party-life/floatSteps.ts).
-    notSameAs: { zh: '本人或登记外出的人', en: 'The member, or whoever registered the absence,' },
+    notSameAs: { zh: '本人或外出登记经办人', en: 'The member or the registrar' },
     afterEnd: true,
     expect: floatingWriters,
   },
@@ -376,22 +376,22 @@ export const apiTag = { name: 'floating', description: '流动党员、电子活
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'floating.door.checked': { zh: '门口核验活动证', en: 'Check a pass at the door' },
-  'floating.gathering.opened': { zh: '把会议或活动向流动党员开放或收回', en: 'Open a gathering to floating members, or close it' },
-  'floating.getRegistration': { zh: '查看外出登记', en: 'Read a registration' },
-  'floating.hostPlace.put': { zh: '公布报到地点', en: 'Publish where floating members report in' },
-  'floating.participation.answered': { zh: '答复参加记录的异议', en: 'Answer a dispute of a record' },
+  'floating.door.checked': { zh: '扫码核验活动证', en: 'Verify pass' },
+  'floating.gathering.opened': { zh: '设置活动是否向流动党员开放', en: 'Set meeting access for floating members' },
+  'floating.getRegistration': { zh: '查看外出登记', en: 'View registration' },
+  'floating.hostPlace.put': { zh: '发布报到地点', en: 'Publish reporting location' },
+  'floating.participation.answered': { zh: '答复参加记录异议', en: 'Reply to attendance dispute' },
   'floating.participation.disputed': { zh: '对参加记录提出异议', en: 'Dispute a record' },
-  'floating.registration.changed': { zh: '修改外出登记', en: 'Change a registration' },
-  'floating.registration.imported': { zh: '导入省外参加记录', en: 'Take in what a host of another province recorded' },
-  'floating.registration.introduced': { zh: '开具组织关系介绍信', en: 'Write a letter of transfer' },
-  'floating.registration.opinionPut': { zh: '流入地写年度意见', en: 'The host writes its opinion of the year' },
+  'floating.registration.changed': { zh: '修改外出登记', en: 'Edit registration' },
+  'floating.registration.imported': { zh: '导入省外参加记录', en: 'Import out-of-province attendance' },
+  'floating.registration.introduced': { zh: '开具组织关系介绍信', en: 'Issue transfer letter' },
+  'floating.registration.opinionPut': { zh: '填写流入地年度评议意见', en: 'Enter host’s annual assessment' },
   'floating.registration.passBound': { zh: '活动证绑定手机', en: 'Bind a pass to a phone' },
   'floating.registration.passPrinted': { zh: '打印纸质活动证', en: 'Print a pass' },
   'floating.registration.passSet': { zh: '暂停、恢复或吊销活动证', en: 'Suspend, resume or revoke a pass' },
   'floating.registration.registered': { zh: '登记外出党员', en: 'Register a floating member' },
-  'floating.registration.stepped': { zh: '办理流动党员的一步', en: 'Take a step of a registration' },
-  'floating.trustedKey.opened': { zh: '启用发证密钥', en: 'Open an issuer key' },
-  'floating.trustedKey.partner': { zh: '信任外省的密钥', en: 'Trust the key of another province' },
+  'floating.registration.stepped': { zh: '办理流动党员事项', en: 'Process registration' },
+  'floating.trustedKey.opened': { zh: '启用发证密钥', en: 'Activate issuer key' },
+  'floating.trustedKey.partner': { zh: '登记省外互认密钥', en: 'Register partner province key' },
   'floating.trustedKey.withdrawn': { zh: '停用密钥', en: 'Withdraw a key' },
 }

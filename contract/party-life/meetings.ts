@@ -191,7 +191,7 @@ export const Gathering = GatheringRow.extend({
 
 export const GatheringInput = z.strictObject({
   title: line(120),
-  segments: z.array(Segment).min(1, '至少选一种活动 / at least one kind').max(7),
+  segments: z.array(Segment).min(1, '请至少选择一种会议类型 / select at least one meeting type').max(7),
   groupId: Id.nullable().default(null),
   mode: z.enum(gatheringModes),
   place: text(120).default(''),
@@ -249,6 +249,24 @@ export const listGatherings = operation({
   returns: page(GatheringRow.extend({ may: z.array(z.enum(gatheringStepNames)), there: z.int() })),
 })
 
+export const countGatheringsByDay = operation({
+  id: 'meetings.countGatheringsByDay',
+  method: 'GET',
+  path: '/organisations/:organisationId/gathering-counts',
+  summary: { zh: '按日统计党组织及其下级的会议和活动', en: 'Count the gatherings of an organisation and its subordinates per day' },
+  access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
+  params: idParams('organisationId'),
+  query: z.strictObject({
+    /** Defaults to this month. Six days on either side are included, to fill a calendar's first and last week. */
+    month: Month.optional(),
+    kind: z.enum(segmentKinds).optional(),
+    state: z.enum(gatheringStates).optional(),
+    q: text(40).default(''),
+  }),
+  /** By planned date, earliest first. Days without a gathering are omitted. */
+  returns: z.object({ days: z.array(z.object({ day: Day, count: z.int() })) }),
+})
+
 export const getGathering = operation({
   id: 'meetings.getGathering',
   method: 'GET',
@@ -270,6 +288,21 @@ export const getGatheringFile = operation({
   params: idParams('organisationId', 'gatheringId', 'fileId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
+})
+
+export const getBranchLife = operation({
+  id: 'meetings.getBranchLife',
+  method: 'GET',
+  path: '/organisations/:organisationId/branch-life',
+  summary: { zh: '查询网上党支部的党员名单和活动照片', en: "Get a branch's member names and activity photos" },
+  access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
+  params: idParams('organisationId'),
+  returns: z.object({
+    /** No more than a meeting's roster shows. Empty for guests and for callers outside the branch. */
+    members: z.array(z.object({ memberId: Id, name: z.string(), probationary: z.boolean() })),
+    /** The first picture of each of the six latest confirmed records that have one. Download it with `getGatheringFile`. */
+    photos: z.array(z.object({ gatheringId: Id, fileId: Id, title: z.string(), heldOn: Day })),
+  }),
 })
 
 export const putGathering = operation({
@@ -397,18 +430,18 @@ export const apiTag = { name: 'meetings', description: '三会一课、主题党
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
   'meetings.exemption.put': { zh: '登记长期免到', en: 'Set an exemption' },
-  'meetings.exemption.visited': { zh: '登记送学上门', en: 'Note a home visit' },
-  'meetings.gathering.amended': { zh: '更正已确认的会议记录', en: 'Amend a confirmed record' },
-  'meetings.gathering.archived': { zh: '会议记录归档', en: 'Archive a record' },
-  'meetings.gathering.cancelled': { zh: '取消会议或活动', en: 'Cancel a gathering' },
-  'meetings.gathering.confirmed': { zh: '确认会议记录', en: 'Confirm a record' },
-  'meetings.gathering.givenBack': { zh: '退回会议记录', en: 'Give a record back to be corrected' },
-  'meetings.gathering.notified': { zh: '发出会议通知', en: 'Send the notice of a gathering' },
-  'meetings.gathering.planned': { zh: '安排会议或活动', en: 'Plan a gathering' },
-  'meetings.gathering.postponed': { zh: '会议或活动改期', en: 'Postpone a gathering' },
-  'meetings.gathering.recorded': { zh: '写会议记录', en: 'Write a record' },
-  'meetings.gathering.rollCalled': { zh: '点名', en: 'Call the roll' },
-  'meetings.gathering.signed': { zh: '在会议记录上签名', en: 'Sign a record' },
-  'meetings.gathering.startTakenBack': { zh: '收回会议的“开始”', en: 'Take back the start of a gathering' },
-  'meetings.gathering.started': { zh: '会议或活动开始', en: 'Start a gathering' },
+  'meetings.exemption.visited': { zh: '登记送学上门', en: 'Record home study visit' },
+  'meetings.gathering.amended': { zh: '更正已确认的会议记录', en: 'Amend confirmed minutes' },
+  'meetings.gathering.archived': { zh: '会议记录归档', en: 'Archive minutes' },
+  'meetings.gathering.cancelled': { zh: '取消会议或活动', en: 'Cancel meeting' },
+  'meetings.gathering.confirmed': { zh: '确认会议记录', en: 'Confirm minutes' },
+  'meetings.gathering.givenBack': { zh: '退回会议记录', en: 'Return minutes' },
+  'meetings.gathering.notified': { zh: '发布会议通知', en: 'Send meeting notice' },
+  'meetings.gathering.planned': { zh: '发起组织生活', en: 'Schedule meeting' },
+  'meetings.gathering.postponed': { zh: '会议或活动改期', en: 'Postpone meeting' },
+  'meetings.gathering.recorded': { zh: '填写会议记录', en: 'Enter minutes' },
+  'meetings.gathering.rollCalled': { zh: '考勤登记', en: 'Record attendance' },
+  'meetings.gathering.signed': { zh: '签署会议记录', en: 'Sign minutes' },
+  'meetings.gathering.startTakenBack': { zh: '撤销会议开始', en: 'Undo meeting start' },
+  'meetings.gathering.started': { zh: '开始会议或活动', en: 'Start meeting' },
 }

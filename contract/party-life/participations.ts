@@ -63,7 +63,7 @@ export const answerDispute = operation({
     may: 'write:floating',
     within: 'organisationId',
     side: 'HOST',
-    notSameAs: { zh: '提出异议的本人', en: 'The member who disputes it' },
+    notSameAs: { zh: '异议提出人', en: 'The member who raised the dispute' },
     afterEnd: true,
     expect: floatingWriters,
   },

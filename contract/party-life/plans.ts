@@ -9,9 +9,9 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, line, Moment, Month, page, PageQuery, text, Version } from '../schemas.ts'
 
 export const marketWishes = vocabulary({
-  NONE: { zh: '不考虑', en: 'Either way' },
-  SEEK: { zh: '赶街天', en: 'On market days' },
-  AVOID: { zh: '避开', en: 'Not then' },
+  NONE: { zh: '不限', en: 'No preference' },
+  SEEK: { zh: '街天优先', en: 'Prefer market days' },
+  AVOID: { zh: '避开街天', en: 'Avoid market days' },
 })
 
 /** How the town counts its market days 街天. */
@@ -37,12 +37,12 @@ export const SeriesDay = z.discriminatedUnion('by', [
 
 export const SeriesInput = z.strictObject({
   title: line(60),
-  kinds: z.array(z.enum(segmentKinds)).min(1, '至少选一种活动 / at least one kind').max(7),
+  kinds: z.array(z.enum(segmentKinds)).min(1, '请至少选择一种会议类型 / select at least one meeting type').max(7),
   groupId: Id.nullable().default(null),
   /** 1 January … 12 December. */
-  months: z.array(z.int().min(1).max(12)).min(1, '至少选一个月 / at least one month').max(12),
+  months: z.array(z.int().min(1).max(12)).min(1, '请至少选择一个月份 / select at least one month').max(12),
   on: SeriesDay,
-  start: z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '需要形如 19:30 的时间 / must be a time like 19:30'),
+  start: z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请输入正确的时间，如 19:30 / must be a time like 19:30'),
   minutes: z.int().min(15).max(600),
   mode: z.enum(gatheringModes),
   place: text(120).default(''),
@@ -197,8 +197,8 @@ export const apiTag = {
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'plans.kit.published': { zh: '发布主题党日包', en: 'Publish a kit' },
-  'plans.kit.withdrawn': { zh: '撤回主题党日包', en: 'Withdraw a kit' },
-  'plans.marketDays.set': { zh: '设定街天', en: 'Set the market days' },
-  'plans.series.set': { zh: '设定固定党日', en: 'Set a series' },
+  'plans.kit.published': { zh: '发布主题党日方案', en: 'Publish theme day plan' },
+  'plans.kit.withdrawn': { zh: '撤回主题党日方案', en: 'Withdraw theme day plan' },
+  'plans.marketDays.set': { zh: '设置街天', en: 'Set market days' },
+  'plans.series.set': { zh: '设置固定党日', en: 'Set recurring meeting' },
 }

@@ -89,7 +89,7 @@ export const checkRecord = operation({
 const confirmAccess = {
   may: 'confirm:gathering',
   within: 'organisationId',
-  notSameAs: { zh: '写过记录、替别人点过名或没有到会的人', en: 'Whoever wrote the record, marked others on the roll or was not there' },
+  notSameAs: { zh: '记录人、考勤登记人或未参会人员', en: 'Anyone who wrote the minutes, took attendance or did not attend' },
   afterEnd: true,
   only: {
     MEMBER: { zh: '支部委员', en: 'members of the branch committee' },

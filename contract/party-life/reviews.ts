@@ -10,9 +10,9 @@ import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
 
 export const reviewStates = vocabulary({
-  PREPARING: { zh: '准备中', en: 'Being prepared' },
-  RATING: { zh: '评议中', en: 'Open for ratings' },
-  OPINION: { zh: '写评定意见', en: 'Waiting for the opinions' },
+  PREPARING: { zh: '准备中', en: 'In preparation' },
+  RATING: { zh: '评议中', en: 'In progress' },
+  OPINION: { zh: '待评定', en: 'Pending assessment' },
   CLOSED: { zh: '已结束', en: 'Closed' },
 })
 export const grades = vocabulary({
@@ -23,10 +23,10 @@ export const grades = vocabulary({
 })
 /** Preparation steps before the meeting: 学习, 谈心谈话, 征求意见, 对照检查. */
 export const preparations = vocabulary({
-  STUDY: { zh: '集中学习', en: 'Study together' },
+  STUDY: { zh: '集中学习', en: 'Group study' },
   TALKS: { zh: '谈心谈话', en: 'Heart-to-heart talks' },
-  OPINIONS: { zh: '征求意见', en: 'Ask others for their opinions' },
-  SELF_CHECK: { zh: '对照检查', en: 'Look at oneself against the standard' },
+  OPINIONS: { zh: '征求意见', en: 'Collect feedback' },
+  SELF_CHECK: { zh: '对照检查', en: 'Self-examination' },
 })
 export const amendedFields = vocabulary({
   grade: { zh: '等次', en: 'Grade' },
@@ -217,7 +217,7 @@ export const putTallies = operation({
     massVoters: z.int().min(0).max(9999),
     rows: z
       .array(z.strictObject({ memberId: Id, paper: Tally, masses: Tally }))
-      .min(1, '至少一人 / at least one')
+      .min(1, '请至少选择一人 / select at least one person')
       .max(500),
   }),
   returns: Review,
@@ -328,27 +328,27 @@ export const apiTag = { name: 'reviews', description: '民主评议、谈心谈�
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'reviews.assessment.written': { zh: '写个人自评', en: 'Write a self-assessment' },
-  'reviews.getMyLetter': { zh: '读自己的反馈意见书', en: 'Read one’s own letter' },
-  'reviews.getPartyDays': { zh: '查看政治生日', en: 'See political birthdays' },
-  'reviews.getReview': { zh: '查看支部的民主评议', en: 'Read the review of a branch' },
-  'reviews.oath.renewed': { zh: '登记重温入党誓词', en: 'Note that the oath was renewed' },
-  'reviews.opinion.written': { zh: '写评定等次和组织意见', en: 'Write grade and opinion of one member' },
-  'reviews.promise.closed': { zh: '公开承诺办结', en: 'Close a promise' },
-  'reviews.promise.followed': { zh: '登记公开承诺进展', en: 'Follow a promise' },
-  'reviews.promise.made': { zh: '登记公开承诺', en: 'Make a promise' },
-  'reviews.rectification.done': { zh: '整改事项办完', en: 'Finish a rectification' },
-  'reviews.rectification.followed': { zh: '登记整改进展', en: 'Follow a rectification' },
-  'reviews.rectification.listed': { zh: '列出整改事项', en: 'List a rectification' },
-  'reviews.rectification.sentBack': { zh: '退回整改事项', en: 'Send a rectification back' },
-  'reviews.rectification.verified': { zh: '核验整改事项', en: 'Verify a rectification' },
-  'reviews.review.amended': { zh: '更正民主评议的结果', en: 'Amend a closed review' },
+  'reviews.assessment.written': { zh: '填写个人自评', en: 'Write a self-assessment' },
+  'reviews.getMyLetter': { zh: '查看本人反馈意见书', en: 'View own feedback letter' },
+  'reviews.getPartyDays': { zh: '查看政治生日', en: 'View political birthdays' },
+  'reviews.getReview': { zh: '查看支部民主评议', en: 'View branch review' },
+  'reviews.oath.renewed': { zh: '登记重温入党誓词', en: 'Record oath renewal' },
+  'reviews.opinion.written': { zh: '填写评定等次和组织意见', en: 'Enter grade and opinion' },
+  'reviews.promise.closed': { zh: '公开承诺办结', en: 'Close pledge' },
+  'reviews.promise.followed': { zh: '登记公开承诺进展', en: 'Record pledge progress' },
+  'reviews.promise.made': { zh: '登记公开承诺', en: 'Record pledge' },
+  'reviews.rectification.done': { zh: '办结整改事项', en: 'Complete corrective action' },
+  'reviews.rectification.followed': { zh: '登记整改进展', en: 'Record corrective action progress' },
+  'reviews.rectification.listed': { zh: '新增整改事项', en: 'Add corrective action' },
+  'reviews.rectification.sentBack': { zh: '退回整改事项', en: 'Return corrective action' },
+  'reviews.rectification.verified': { zh: '核验整改事项', en: 'Verify corrective action' },
+  'reviews.review.amended': { zh: '更正民主评议结果', en: 'Amend review result' },
   'reviews.review.begun': { zh: '开始民主评议', en: 'Begin a review' },
   'reviews.review.closed': { zh: '结束民主评议', en: 'Close a review' },
   'reviews.review.counted': { zh: '清点互评票', en: 'Count the ballots' },
   'reviews.review.opened': { zh: '开放投票', en: 'Open the ballot' },
   'reviews.review.prepared': { zh: '准备民主评议', en: 'Prepare a review' },
   'reviews.review.tallied': { zh: '录入纸质票数', en: 'Enter the tally of paper ballots' },
-  'reviews.talk.noted': { zh: '登记谈心谈话', en: 'Note a talk' },
+  'reviews.talk.noted': { zh: '登记谈心谈话', en: 'Record talk' },
   'reviews.talk.removed': { zh: '删除谈心谈话登记', en: 'Remove a talk' },
 }

@@ -12,10 +12,10 @@ export const partKinds = vocabulary({
   ARTICLE: { zh: '文章', en: 'Article' },
   AUDIO: { zh: '音频', en: 'Audio' },
   VIDEO: { zh: '视频', en: 'Video' },
-  BOOKLET: { zh: '小册子', en: 'Booklet' },
+  BOOKLET: { zh: '学习手册', en: 'Booklet' },
 })
 export const studyForms = vocabulary({
-  COLLECTIVE: { zh: '集体学习', en: 'Collective study' },
+  COLLECTIVE: { zh: '集体学习', en: 'Group study' },
   TRAINING: { zh: '集中培训', en: 'Training' },
 })
 
@@ -71,7 +71,7 @@ export const PackInput = z.strictObject({
   summary: text(300).default(''),
   minutes: z.int().min(1, '至少 1 分钟 / at least one minute').max(480, '最多 480 分钟 / at most 480 minutes'),
   expiresOn: Day.nullable().default(null),
-  parts: z.array(PartInput).min(1, '至少要有一篇文章或一个文件 / at least one article or file').max(20),
+  parts: z.array(PartInput).min(1, '请至少添加一篇文章或一个文件 / add at least one article or file').max(20),
   version: Version.optional(),
 })
 
@@ -327,11 +327,11 @@ export const apiTag = { name: 'study', description: '学习 / Study' }
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'study.collective.planned': { zh: '安排集体学习内容', en: 'Arrange what is studied together' },
-  'study.listLedgers': { zh: '查看集体学习台账', en: 'Read the ledgers of study' },
-  'study.listQuestions': { zh: '查看学习提问', en: 'Read the questions to a branch' },
-  'study.pack.published': { zh: '发布学习包', en: 'Publish a pack' },
-  'study.pack.withdrawn': { zh: '撤回学习包', en: 'Withdraw a pack' },
-  'study.question.answered': { zh: '回答学习提问', en: 'Answer a question' },
+  'study.collective.planned': { zh: '安排集体学习内容', en: 'Plan group study' },
+  'study.listLedgers': { zh: '查看集体学习台账', en: 'View study records' },
+  'study.listQuestions': { zh: '查看学习提问', en: 'View study questions' },
+  'study.pack.published': { zh: '发布学习资料', en: 'Publish study material' },
+  'study.pack.withdrawn': { zh: '撤回学习资料', en: 'Withdraw study material' },
+  'study.question.answered': { zh: '答复学习提问', en: 'Answer a question' },
   'study.question.asked': { zh: '提出学习问题', en: 'Ask a question' },
 }

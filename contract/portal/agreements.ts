@@ -5,11 +5,11 @@ import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams, Moment, Sentence, text } from '../schemas.ts'
 
 export const agreementStates = vocabulary({
-  ASKED: { zh: '等人同意', en: 'waiting' },
-  AGREED: { zh: '已同意，请回原处再办一次', en: 'agreed: go back and do it again' },
-  DONE: { zh: '已办好', en: 'done' },
-  REFUSED: { zh: '没有同意', en: 'refused' },
-  WITHDRAWN: { zh: '已撤回', en: 'Taken back' },
+  ASKED: { zh: '待复核', en: 'Pending approval' },
+  AGREED: { zh: '已同意，请返回原页面重新操作', en: 'Approved: repeat the original action' },
+  DONE: { zh: '已办结', en: 'Completed' },
+  REFUSED: { zh: '已驳回', en: 'Rejected' },
+  WITHDRAWN: { zh: '已撤回', en: 'Withdrawn' },
 })
 
 export const Agreement = z.object({
@@ -50,7 +50,7 @@ export const decideAgreement = operation({
     .strictObject({ agreed: z.boolean(), reason: text(200).default('') })
     .refine(({ agreed, reason }) => agreed || reason.trim() !== '', {
       path: ['reason'],
-      message: '不同意请写明原因 / say why you refuse',
+      message: '请输入驳回原因 / enter the reason for rejection',
     }),
   returns: Agreement,
   fails: ['NOT_FOUND', 'PROOF_NEEDED'],

@@ -16,13 +16,13 @@ const auditors: Partial<Record<Role, readonly ['own']>> = { AUDITOR: ['own'] }
  */
 export const auditKinds = {
   POSTS: {
-    zh: '授予、结束和查找岗位',
-    en: 'Posts granted, ended and looked up',
+    zh: '岗位授予、终止与查询',
+    en: 'Role grants, terminations and searches',
     operations: ['identity.grantPost', 'identity.endPost', 'identity.findPostsOf'],
   },
   OPENED: {
-    zh: '打开个人号码和密封内容',
-    en: 'Numbers and sealed texts opened',
+    zh: '敏感信息查阅',
+    en: 'Access to sensitive data',
     operations: ['members.revealIdentity', 'members.revealPhone', 'members.findMember', 'reviews.openPapers'],
   },
   EXPORTS: {
@@ -37,8 +37,8 @@ export const auditKinds = {
       'audit.exportEntries',
     ],
   },
-  ORGANISATIONS: { zh: '党组织调整', en: 'Changes of organisations', operations: ['organisations.putChange'] },
-  REFUSED: { zh: '没有办成：被拒绝、等人同意或没有结果', en: 'Not done: refused, waiting for agreement, nothing found', operations: [] },
+  ORGANISATIONS: { zh: '党组织调整', en: 'Organisation changes', operations: ['organisations.putChange'] },
+  REFUSED: { zh: '未完成操作（被拒绝、待复核或无结果）', en: 'Incomplete (denied, pending approval or no result)', operations: [] },
 } as const
 export const auditKindNames = vocabulary(auditKinds)
 
@@ -130,14 +130,14 @@ export const exportEntries = operation({
 })
 
 export const auditFaults = vocabulary({
-  ROW_CHANGED: { zh: '内容被改动', en: 'Changed' },
-  ROW_REMOVED: { zh: '记录被删除', en: 'Removed' },
-  ROW_CUT_OFF: { zh: '末尾的记录被截去', en: 'Cut off at the end' },
-  ROW_INSERTED: { zh: '事后插入的记录', en: 'Put in afterwards' },
-  JOURNAL_CHANGED: { zh: '见证簿被改动', en: 'The journal was changed' },
-  JOURNAL_REPLACED: { zh: '见证簿被截短或替换', en: 'The journal was shortened or replaced' },
-  NOT_WITNESSED: { zh: '早已写下却未交见证', en: 'Written long ago and not witnessed' },
-  TABLE_CHANGED: { zh: '数据库被动过手脚', en: 'The database was tampered with' },
+  ROW_CHANGED: { zh: '内容被篡改', en: 'Entry altered' },
+  ROW_REMOVED: { zh: '记录被删除', en: 'Entry deleted' },
+  ROW_CUT_OFF: { zh: '末尾记录缺失', en: 'Latest entries missing' },
+  ROW_INSERTED: { zh: '记录被事后插入', en: 'Entry inserted later' },
+  JOURNAL_CHANGED: { zh: '见证日志被篡改', en: 'Witness log altered' },
+  JOURNAL_REPLACED: { zh: '见证日志被截断或替换', en: 'Witness log truncated or replaced' },
+  NOT_WITNESSED: { zh: '超时未见证', en: 'Witnessing overdue' },
+  TABLE_CHANGED: { zh: '数据库被篡改', en: 'The database was tampered with' },
 })
 
 export const AuditReport = z.object({
@@ -210,5 +210,5 @@ export const apiTag = { name: 'audit', description: '审计和审计见证 / The
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'platform.keysChanged': { zh: '更换或删去密钥', en: 'Change or drop a key' },
+  'platform.keysChanged': { zh: '更换或删除密钥', en: 'Rotate or delete a key' },
 }

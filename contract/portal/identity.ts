@@ -16,6 +16,10 @@ export const Post = z.object({
   organisationKind: z.string(),
   /** Present for a post at the top organisation, whose administrators configure the installation. */
   atTop: z.literal(true).optional(),
+  /** In the caller's own posts at an agency: the level of its area, and the matters that it is responsible for. */
+  agency: z.object({ level: z.string(), matters: z.array(z.string()) }).optional(),
+  /** In the caller's own offices: present if the party organisation leads a township, village or community. */
+  leadsLocalArea: z.literal(true).optional(),
   /** Six-digit code of the county, prefecture or province it works in. */
   county: z.string(),
   from: Day,
@@ -54,13 +58,13 @@ const CodeSent = z.object({ sent: z.literal(true), validSeconds: z.int(), demoCo
 const credentialFields = {
   code: z
     .string()
-    .regex(/^(\d{6}|\d{10})$/, '验证码是 6 位或 10 位数字 / the code has six or ten digits')
+    .regex(/^(\d{6}|\d{10})$/, '请输入 6 位或 10 位数字验证码 / enter the 6- or 10-digit code')
     .optional(),
   password: z.string().min(1).max(200).optional(),
 }
 const Credentials = z.strictObject(credentialFields).refine((input) => (input.code === undefined) !== (input.password === undefined), {
   path: ['code'],
-  message: '请填写验证码或密码其中一项。 / give either the code or the password',
+  message: '请输入验证码或密码（二选一）。 / enter either the code or the password',
 })
 
 export const requestCode = operation({
@@ -86,7 +90,7 @@ export const signIn = operation({
     /** The last four characters of the identity number, when WHICH_MEMBER asks for them. */
     idEnd: z
       .string()
-      .regex(/^\d{3}[\dXx]$/, '请填身份证号的后四位 / the last four characters of the identity number')
+      .regex(/^\d{3}[\dXx]$/, '请输入身份证号后四位 / enter the last four characters of the ID number')
       .optional(),
     /** The name of a first-time user who is on no roster. Send it after NEW_HERE. */
     name: line(60).optional(),

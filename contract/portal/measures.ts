@@ -60,7 +60,7 @@ const members = opening(listMembers)
 
 type Kind = (typeof segmentKinds)[number]
 
-const dutyUnit = { zh: '项', en: 'duties' }
+const dutyUnit = { zh: '项', en: 'tasks' }
 const gatheringUnit = { zh: '场', en: 'held' }
 const personUnit = { zh: '人次', en: 'people' }
 
@@ -73,8 +73,8 @@ const ofKinds = (): Record<`held.${Kind}`, Measure> =>
         words: segmentKinds.words[kind],
         unit: gatheringUnit,
         means: {
-          zh: '本月召开、已经由另一人确认并且有效的场次。一场里合开几种，各计一次。',
-          en: 'Held in the month, confirmed by a second person and valid. A gathering that holds several kinds counts once for each.',
+          zh: '本月召开且经确认有效的场次。合并召开的，按类型分别计数。',
+          en: 'Valid, confirmed meetings held this month. A combined meeting counts once per type.',
         },
         lists: gatherings(({ month }) => ({ heldIn: month, kind, state: 'ON_RECORD' })),
       },
@@ -90,21 +90,27 @@ export const measures = declare({
     span: 'now',
     words: { zh: '党支部', en: 'Branches' },
     unit: { zh: '个支部', en: 'branches' },
-    means: { zh: '党支部、联合党支部和临时党支部，不含已撤销的。', en: 'Branches, joint and temporary ones; not those dissolved.' },
+    means: {
+      zh: '党支部、联合党支部和临时党支部，不含已撤销的。',
+      en: 'Branches, including joint and temporary branches and excluding dissolved ones.',
+    },
     lists: ({ organisationId }) => ({ operation: searchOrganisations, params: {}, query: { under: organisationId, kind: 'ANY_BRANCH' } }),
   },
   members: {
     span: 'now',
     words: { zh: '党员', en: 'Members' },
     unit: { zh: '名党员', en: 'members' },
-    means: { zh: '组织关系在这里的正式党员和预备党员。', en: 'Full and probationary members whose membership is here.' },
+    means: { zh: '组织关系在本级及下级党组织的正式党员和预备党员。', en: 'Full and probationary members registered in this scope.' },
     lists: members(() => ({ stage: 'MEMBER', membership: 'NORMAL' })),
   },
   fullMembers: {
     span: 'now',
     words: { zh: '正式党员', en: 'Full members' },
     unit: { zh: '名正式党员', en: 'full members' },
-    means: { zh: '组织关系在这里的正式党员，不含预备党员。', en: 'Full members whose membership is here, without probationary ones.' },
+    means: {
+      zh: '组织关系在本级及下级党组织的正式党员，不含预备党员。',
+      en: 'Full members registered in this scope, excluding probationary members.',
+    },
     lists: members(() => ({ stage: 'FULL', membership: 'NORMAL' })),
   },
   floating: {
@@ -112,18 +118,18 @@ export const measures = declare({
     words: { zh: '流动党员', en: 'Floating members' },
     unit: { zh: '名流动党员', en: 'floating members' },
     means: {
-      zh: '登记为外出流动的党员。少于 5 人时不显示，保护个人信息。',
-      en: 'Members registered as working away. Fewer than 5 are not shown, to protect people.',
+      zh: '已登记外出的流动党员。少于 5 人时不显示。',
+      en: 'Members registered as away. Counts below 5 are hidden.',
     },
     lists: members(() => ({ mobility: 'FLOW_OUT', membership: 'NORMAL' })),
   },
   gatherings: {
     span: 'month',
-    words: { zh: '会议和活动', en: 'Gatherings' },
+    words: { zh: '组织生活', en: 'Meetings' },
     unit: gatheringUnit,
     means: {
-      zh: '本月召开、已经由另一人确认的会议和活动。一场主题党日里合开党员大会，算一场。',
-      en: 'Held in the month and confirmed by a second person. A theme day that includes a general meeting is one gathering.',
+      zh: '本月召开且已确认的会议和活动。合并召开的计为一场。',
+      en: 'Confirmed meetings held this month. A combined meeting counts once.',
     },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' })),
   },
@@ -131,7 +137,7 @@ export const measures = declare({
     span: 'month',
     words: { zh: '应到', en: 'Expected' },
     unit: personUnit,
-    means: { zh: '本月已确认的会议和活动的应到人次。', en: 'People expected at the confirmed gatherings of the month.' },
+    means: { zh: '本月已确认会议和活动的应到人次。', en: 'Expected attendance at this month’s confirmed meetings.' },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' }), 'expected'),
   },
   present: {
@@ -139,55 +145,55 @@ export const measures = declare({
     words: { zh: '实到', en: 'Present' },
     unit: personUnit,
     means: {
-      zh: '本月已确认的会议和活动的实到人次，现场和线上都算。',
-      en: 'People present at the confirmed gatherings of the month, on site and online.',
+      zh: '本月已确认会议和活动的实到人次，含现场和线上参会。',
+      en: 'Attendance at this month’s confirmed meetings, on site and online.',
     },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' }), 'present'),
   },
   dutiesMet: {
     span: 'month',
-    words: { zh: '已完成', en: 'Met' },
+    words: { zh: '已完成', en: 'Completed' },
     unit: dutyUnit,
     means: {
-      zh: '期限在本月结束、已经完成的应办事项，补录的也算。没有期限的不计。',
-      en: 'Duties whose period ends in the month and that are met, also by late entry. Standing ones are not counted.',
+      zh: '本月到期且已完成的应办事项，含补录，不含长期事项。',
+      en: 'Completed tasks due this month, including late entries and excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'DONE', reach: 'below' })),
   },
   dutiesDue: {
     span: 'month',
-    words: { zh: '待办', en: 'To do' },
+    words: { zh: '待办', en: 'Pending' },
     unit: dutyUnit,
     means: {
-      zh: '期限在本月结束、还没有完成也没有逾期的应办事项。没有期限的不计。',
-      en: 'Duties whose period ends in the month and that are neither met nor missed yet. Standing ones are not counted.',
+      zh: '本月到期、尚未完成且未逾期的应办事项，不含长期事项。',
+      en: 'Pending tasks due this month and not yet overdue, excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'OPEN', reach: 'below' })),
   },
   dutiesMissed: {
     span: 'month',
-    words: { zh: '逾期', en: 'Missed' },
+    words: { zh: '逾期', en: 'Overdue' },
     unit: dutyUnit,
     means: {
-      zh: '期限在本月结束、到期没有完成的应办事项。没有期限的不计。',
-      en: 'Duties whose period ended in the month without their being met. Standing ones are not counted.',
+      zh: '本月到期且未按期完成的应办事项，不含长期事项。',
+      en: 'Overdue tasks due this month, excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'MISSED', reach: 'below' })),
   },
   begun: {
     span: 'day',
-    words: { zh: '今天召开', en: 'Held today' },
+    words: { zh: '今日会议', en: 'Meetings today' },
     unit: { zh: '场已召开', en: 'held' },
-    means: { zh: '今天开始的会议和活动，含还没确认的。', en: 'Gatherings that began today, also those not confirmed yet.' },
+    means: { zh: '今日开始的会议和活动，含未确认场次。', en: 'Meetings started today, including unconfirmed ones.' },
     lists: gatherings(({ day }) => ({ heldIn: day, state: 'BEGUN' })),
   },
   signIns: {
     span: 'day',
-    words: { zh: '今天签到', en: 'Sign-ins today' },
-    unit: { zh: '人次签到', en: 'sign-ins' },
+    words: { zh: '今日签到', en: 'Check-ins today' },
+    unit: { zh: '人次签到', en: 'check-ins' },
     means: {
-      zh: '今天会议和活动上自己签到和点名到会的人次。',
-      en: 'People present at today’s gatherings, by their own sign-in or by roll-call.',
+      zh: '今日会议和活动的参会人次，含本人签到和考勤登记。',
+      en: 'Attendance at today’s meetings, by check-in or roll call.',
     },
     lists: gatherings(({ day }) => ({ heldIn: day, state: 'BEGUN' }), 'there'),
   },
@@ -203,54 +209,54 @@ type ViewMeasure = Pick<Measure, 'words' | 'means'>
 /** Measures for every procedure. `listCases` lists the cases behind them. */
 export const caseMeasures = {
   open: {
-    words: { zh: '在办', en: 'In hand' },
+    words: { zh: '在办', en: 'In progress' },
     means: {
-      zh: '还没有办结、还等着人办的办件。已经发布、只等到期的不算。',
-      en: 'Cases in which somebody still has to act; not what is published and only waits for its day.',
+      zh: '尚未办结的办件，不含已发布、待到期的办件。',
+      en: 'Cases awaiting action, excluding published items awaiting expiry.',
     },
   },
   late: {
-    words: { zh: '超期', en: 'Late' },
+    words: { zh: '超期', en: 'Overdue' },
     means: {
-      zh: '在办的办件中过了期限的，停止计时的不算。',
-      en: 'Cases in hand whose time has run out; not those whose clock stands still.',
+      zh: '超过办理期限的在办件，不含暂停计时的办件。',
+      en: 'Open cases past their deadline, excluding paused cases.',
     },
   },
   opened: {
     words: { zh: '本月受理', en: 'Opened this month' },
-    means: { zh: '本月受理的办件，已经办结的也算。', en: 'Cases opened in the month, also those that are closed by now.' },
+    means: { zh: '本月受理的办件，含已办结办件。', en: 'Cases opened this month, including those now closed.' },
   },
   closed: {
     words: { zh: '本月办结', en: 'Closed this month' },
-    means: { zh: '本月办结的办件，不予办理和撤回的也算。', en: 'Cases that ended in the month, also those refused or withdrawn.' },
+    means: { zh: '本月办结的办件，含不予办理和已撤回办件。', en: 'Cases closed this month, including rejected and withdrawn cases.' },
   },
 } satisfies Record<string, ViewMeasure>
 
 /** Measures of residents' reports. `listReports` lists the reports behind them. */
 export const reportMeasures = {
   open: {
-    words: { zh: '在办', en: 'In hand' },
+    words: { zh: '在办', en: 'In progress' },
     means: {
-      zh: '还没有结案的随手拍，等反映人确认的也算。',
-      en: 'Reports that have not ended, also those that wait for the reporter’s word.',
+      zh: '尚未结案的随手拍事件，含待反映人确认的事件。',
+      en: 'Open issue reports, including those awaiting the reporter’s confirmation.',
     },
   },
   late: {
-    words: { zh: '超时', en: 'Late' },
-    means: { zh: '轮到单位办理、已经过了时限的随手拍。', en: 'Reports that wait for an office whose time has run out.' },
+    words: { zh: '超时', en: 'Overdue' },
+    means: { zh: '承办单位超时未办理的随手拍事件。', en: 'Issue reports overdue at the responsible office.' },
   },
   received: {
-    words: { zh: '本月收到', en: 'Received this month' },
+    words: { zh: '本月接收', en: 'Received this month' },
     means: {
-      zh: '本月收到的随手拍，重复、撤回和不予受理的也算。',
-      en: 'Reports made in the month, also duplicates and those withdrawn or refused.',
+      zh: '本月接收的随手拍事件，含重复、已撤回和不予受理的事件。',
+      en: 'Issue reports received this month, including duplicate, withdrawn and rejected reports.',
     },
   },
   repeated: {
-    words: { zh: '本月反复', en: 'Repeats this month' },
+    words: { zh: '本月重复反映', en: 'Recurring this month' },
     means: {
-      zh: '本月收到的随手拍中，同一处、同一类的事不久前办过的。',
-      en: 'Reports of the month about something that was fixed at the same place not long before.',
+      zh: '本月接收的随手拍中，同一地点近期已处置过的同类事件。',
+      en: 'This month’s reports of an issue recently resolved at the same location.',
     },
   },
 } satisfies Record<string, ViewMeasure>
@@ -260,21 +266,24 @@ export type ReportMeasure = keyof typeof reportMeasures
 export const caseMeasureNames = Object.keys(caseMeasures) as CaseMeasure[]
 export const reportMeasureNames = Object.keys(reportMeasures) as ReportMeasure[]
 
+/** The system of residents' own applications. Service figures count only these, not office work such as articles or shift swaps. */
+export const residentSystem = 'services'
+
 /** Groups of procedures whose figures are summed in one row, in display order. Each unlisted procedure gets its own row after these. */
 export const systems: readonly { code: string; words: Words; kinds: readonly string[] }[] = [
   {
-    code: 'services',
+    code: residentSystem,
     words: { zh: '便民服务', en: 'Public services' },
     kinds: ['service', 'life', 'disability-subsidy', 'senior-card', 'mandate', 'home-visit', 'service-complaint'],
   },
-  { code: 'stations', words: { zh: '预约和站点检查', en: 'Stations' }, kinds: ['appointment', 'inspection'] },
-  { code: 'command', words: { zh: '指挥和值班', en: 'Command, duty' }, kinds: ['event', 'handover', 'shift-swap'] },
+  { code: 'stations', words: { zh: '预约与站点检查', en: 'Stations' }, kinds: ['appointment', 'inspection'] },
+  { code: 'command', words: { zh: '值班调度', en: 'Duty and dispatch' }, kinds: ['event', 'handover', 'shift-swap'] },
   {
     code: 'community',
-    words: { zh: '共建和议事', en: 'Co-building' },
+    words: { zh: '共建议事', en: 'Community partnership' },
     kinds: ['whistle', 'co-building', 'project', 'project-say', 'topic', 'topic-say'],
   },
-  { code: 'openness', words: { zh: '资讯和公开', en: 'News, open affairs' }, kinds: ['article', 'disclosure', 'open-question'] },
+  { code: 'openness', words: { zh: '资讯与公开', en: 'News and disclosure' }, kinds: ['article', 'disclosure', 'open-question'] },
   {
     code: 'branch',
     words: { zh: '支部事务', en: 'Branch affairs' },
@@ -284,6 +293,6 @@ export const systems: readonly { code: string; words: Words; kinds: readonly str
   { code: 'films', words: { zh: '教育片', en: 'Films' }, kinds: ['film'] },
   { code: 'exhibition', words: { zh: '展厅', en: 'Exhibition' }, kinds: ['visit', 'branch-visit'] },
   { code: 'talent', words: { zh: '人才', en: 'Talent' }, kinds: ['talent', 'talent-objection', 'talent-service'] },
-  { code: 'figures', words: { zh: '数字纠错', en: 'Wrong figures' }, kinds: ['figure'] },
-  { code: 'burden', words: { zh: '减负', en: 'Burden relief' }, kinds: ['info-request', 'info-objection'] },
+  { code: 'figures', words: { zh: '数据纠错', en: 'Data correction' }, kinds: ['figure'] },
+  { code: 'burden', words: { zh: '基层减负', en: 'Workload reduction' }, kinds: ['info-request', 'info-objection'] },
 ]

@@ -97,7 +97,7 @@ export const putSms = operation({
 
 /** The browser's Web Push subscription. */
 export const PushSubscription = z.strictObject({
-  endpoint: z.url({ protocol: /^https$/, error: '需要浏览器给出的推送地址 / must be the address the browser gave' }).max(1000),
+  endpoint: z.url({ protocol: /^https$/, error: '推送地址须由浏览器提供 / must be the push endpoint provided by the browser' }).max(1000),
   keys: z.strictObject({ p256dh: text(200).regex(/^[\w-]+={0,2}$/), auth: text(100).regex(/^[\w-]+={0,2}$/) }),
 })
 

@@ -37,7 +37,9 @@ export const Overview = z.object({
   measures: Measures,
   children: z.array(OverviewChild),
   /** The twelve months up to `month`, as `YYYY-MM`, oldest first. They may start before the earliest month that can be requested. */
-  series: z.array(z.object({ month: z.string(), gatherings: z.int(), present: z.int(), dutiesMet: z.int(), dutiesMissed: z.int() })),
+  series: z.array(
+    z.object({ month: z.string(), gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), dutiesMissed: z.int() }),
+  ),
   /** The same figures of the month before, up to the same day of the month; null for a month that is over. */
   sameDay: z.object({ day: Day, gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), duties: z.int() }).nullable(),
   asOf: z.object({ at: Moment, lagMilliseconds: z.int(), source: z.string() }),
@@ -133,6 +135,27 @@ export const getGovernance = operation({
   access: { may: 'read:governance', within: 'organisationId', expect: { ...viewers, AGENCY_HEAD: ['own', 'child'] } },
   params: idParams('organisationId'),
   returns: Governance,
+})
+
+export const getGovernanceTrend = operation({
+  id: 'overview.getGovernanceTrend',
+  method: 'GET',
+  path: '/organisations/:organisationId/governance-trend',
+  summary: { zh: '查询近 12 个月的治理和服务数据', en: 'Get case and report figures for the last twelve months' },
+  access: { may: 'read:governance', within: 'organisationId', expect: { ...viewers, AGENCY_HEAD: ['own', 'child'] } },
+  params: idParams('organisationId'),
+  returns: z.object({
+    /** Oldest first, with the same scope as `getGovernance`. */
+    series: z.array(
+      z.object({
+        month: Month,
+        /** By system code. Systems without a count are omitted. */
+        systems: z.record(z.string(), z.object({ opened: z.int(), closed: z.int() })),
+        /** Reports received. Null if suppressed, or if the office neither leads an area nor is its report centre. */
+        reports: z.int().nullable(),
+      }),
+    ),
+  }),
 })
 
 export const Happening = z.object({

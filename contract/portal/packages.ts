@@ -63,7 +63,7 @@ export const putDeviceKey = operation({
   fails: ['KEY_MALFORMED'],
 })
 
-const CompactJwe = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是本平台的交接包 / this is not a package of this platform')
+const CompactJwe = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '非本平台的离线数据包 / not an offline package from this platform')
 
 export const Delivered = z.object({
   packageId: Id,
@@ -94,7 +94,7 @@ export const putPackage = operation({
   access: { self: true },
   params: idParams('packageId'),
   query: StoredAtQuery,
-  body: z.strictObject({ sealed: CompactJwe.max(700_000, '包裹太大，请分成几个 / too large; make several packages') }),
+  body: z.strictObject({ sealed: CompactJwe.max(700_000, '离线数据包过大，请分批导出 / the package is too large; export in batches') }),
   returns: Delivered,
   fails: ['PACKAGE_FOR_ANOTHER', 'PACKAGE_DAMAGED', 'PACKAGE_KEY_UNKNOWN', 'PACKAGE_SESSION_ENDED', 'PACKAGE_CONTENT', 'ID_TAKEN'],
 })

@@ -260,11 +260,11 @@ export const apiTag = { name: 'papers', description: '文书、台账、年度�
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'papers.getRegisterBook': { zh: '导出名册', en: 'Export a register' },
-  'papers.bindYearbook': { zh: '写出年度档案', en: 'Write the archive of a year' },
-  'papers.getDutyLedger': { zh: '导出应办事项台账', en: 'Export the ledger of duties' },
+  'papers.getRegisterBook': { zh: '导出基础台账', en: 'Export a register' },
+  'papers.bindYearbook': { zh: '生成年度档案', en: 'Generate an annual archive' },
+  'papers.getDutyLedger': { zh: '导出应办事项台账', en: 'Export the task ledger' },
   'papers.getFloatingList': { zh: '导出流动党员名册', en: 'Export the list of floating members' },
-  'papers.getGatheringLedger': { zh: '导出会议活动台账', en: 'Export the ledger of gatherings' },
-  'papers.getLetter': { zh: '开具党员证明信', en: 'Write a letter of membership' },
-  'papers.getPaper': { zh: '打开会议文书', en: 'Open a paper of a gathering' },
+  'papers.getGatheringLedger': { zh: '导出会议活动台账', en: 'Export the meeting ledger' },
+  'papers.getLetter': { zh: '开具党员证明信', en: 'Issue a membership letter' },
+  'papers.getPaper': { zh: '查看会议文书', en: 'View a meeting document' },
 }

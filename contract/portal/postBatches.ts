@@ -6,7 +6,7 @@ import { vocabulary, type Words } from '../vocabulary.ts'
 import { Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 export const postBatchStates = vocabulary({
-  DRAFT: { zh: '导入中', en: 'Being imported' },
+  DRAFT: { zh: '导入中', en: 'Importing' },
   PENDING: { zh: '待审批', en: 'Awaiting approval' },
   APPROVED: { zh: '已通过', en: 'Approved' },
   REJECTED: { zh: '已驳回', en: 'Rejected' },
@@ -17,7 +17,7 @@ export const postProposalStates = vocabulary({
   PENDING: { zh: '待审批', en: 'Awaiting approval' },
   GRANTED: { zh: '已授予', en: 'Granted' },
   ALREADY_HELD: { zh: '已在岗', en: 'Already held' },
-  EXCLUDED: { zh: '已排除', en: 'Left out' },
+  EXCLUDED: { zh: '已排除', en: 'Excluded' },
   FAILED: { zh: '未能授予', en: 'Not granted' },
   REJECTED: { zh: '已驳回', en: 'Rejected' },
   WITHDRAWN: { zh: '已撤销', en: 'Withdrawn' },
@@ -116,10 +116,10 @@ export const decidePostBatch = operation({
 
 /** Names of this feature's events and audited reads, as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
-  'identity.postBatch.submitted': { zh: '提交批量授岗', en: 'Submitted a post batch' },
-  'identity.postBatch.approved': { zh: '审批通过批量授岗', en: 'Approved a post batch' },
-  'identity.postBatch.rejected': { zh: '驳回批量授岗', en: 'Rejected a post batch' },
+  'identity.postBatch.submitted': { zh: '提交批量授岗', en: 'Submitted a role batch' },
+  'identity.postBatch.approved': { zh: '审批通过批量授岗', en: 'Approved a role batch' },
+  'identity.postBatch.rejected': { zh: '驳回批量授岗', en: 'Rejected a role batch' },
   'imports.setSeats': { zh: '按党员名册登记或撤销班子成员', en: 'Set committee seats from a roster' },
   'members.member.removed': { zh: '撤销导入，删除党员信息', en: 'Removed a member by undoing an import' },
-  'identity.postBatch.withdrawn': { zh: '撤销批量授岗', en: 'Withdrew proposed posts' },
+  'identity.postBatch.withdrawn': { zh: '撤销批量授岗', en: 'Withdrew a role batch' },
 }

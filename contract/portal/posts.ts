@@ -24,7 +24,7 @@ export const grantPost = operation({
     })
     .refine(({ phone, name, holderOf }) => (holderOf === undefined ? phone !== undefined && name !== undefined : phone === undefined), {
       path: ['phone'],
-      message: '请填写姓名和手机号，或从名单里选人 / give a name and a number, or choose somebody',
+      message: '请输入姓名和手机号，或从名单中选择 / enter a name and mobile number, or select a person',
     }),
   returns: Post,
   fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'AGREEMENT_NEEDED'],

@@ -24,10 +24,10 @@ export const keeps = ['MINE', 'THEIRS'] as const
  * gives the reason.
  */
 export const outcomes = vocabulary({
-  DONE: { zh: '已办好', en: 'Done' },
-  MERGED: { zh: '已合到一起', en: 'Put together' },
-  CONFLICT: { zh: '等记录人决定', en: 'The recorder decides' },
-  REFUSED: { zh: '没有办成', en: 'Not done' },
+  DONE: { zh: '已同步', en: 'Synced' },
+  MERGED: { zh: '已合并', en: 'Merged' },
+  CONFLICT: { zh: '待记录人核对', en: 'Awaiting recorder’s review' },
+  REFUSED: { zh: '同步失败', en: 'Sync failed' },
 })
 
 export const Act = z.strictObject({
@@ -223,23 +223,23 @@ export const documents: Readonly<Record<string, MergeableDocument>> = {
 
 const fieldLabels: Readonly<Record<string, z.output<typeof Sentence>>> = {
   title: { zh: '名称', en: 'title' },
-  segments: { zh: '活动种类', en: 'kinds' },
+  segments: { zh: '会议类型', en: 'meeting type' },
   groupId: { zh: '党小组', en: 'group' },
   mode: { zh: '方式', en: 'mode' },
   place: { zh: '地点', en: 'place' },
   plannedStart: { zh: '开始时间', en: 'start' },
   plannedEnd: { zh: '结束时间', en: 'end' },
-  actualStart: { zh: '实际开始', en: 'actual start' },
-  actualEnd: { zh: '实际结束', en: 'actual end' },
-  hostId: { zh: '主持人', en: 'host' },
+  actualStart: { zh: '实际开始时间', en: 'actual start' },
+  actualEnd: { zh: '实际结束时间', en: 'actual end' },
+  hostId: { zh: '主持人', en: 'chair' },
   agenda: { zh: '议程', en: 'agenda' },
-  guests: { zh: '邀请的人', en: 'guests' },
+  guests: { zh: '邀请人员', en: 'guests' },
   speeches: { zh: '发言要点', en: 'speeches' },
   minutes: { zh: '会议记录', en: 'minutes' },
   resolutions: { zh: '决议', en: 'resolutions' },
-  fileIds: { zh: '附件', en: 'papers' },
+  fileIds: { zh: '附件', en: 'attachments' },
   lateReason: { zh: '补录原因', en: 'reason for the late entry' },
-  attendance: { zh: '到会情况', en: 'attendance' },
+  attendance: { zh: '参会情况', en: 'attendance' },
 }
 
 /** Returns a field's display label. */

@@ -11,26 +11,26 @@ import { AreaCode, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery
 
 /** Monthly counts of reports. Each is also a view of the report list. */
 export const reportCounts = vocabulary({
-  received: { zh: '收到', en: 'Received' },
-  excluded: { zh: '不计入：重复、撤回、不予受理、转别处', en: 'Left out: duplicate, withdrawn, not accepted, elsewhere' },
-  running: { zh: '还在办', en: 'Still open' },
-  owed: { zh: '应响应', en: 'An answer was due' },
-  responded: { zh: '按时响应', en: 'Answered in time' },
-  judged: { zh: '反映人回复了', en: 'The reporter answered' },
-  solved: { zh: '确认解决', en: 'Confirmed as solved' },
-  silent: { zh: '办结但反映人没有回复', en: 'Closed without an answer of the reporter' },
-  rated: { zh: '作了评价', en: 'Rated' },
-  satisfied: { zh: '满意或基本满意', en: 'Satisfied, or more or less' },
-  reopened: { zh: '重办过', en: 'Reopened' },
-  handedOver: { zh: '转交过', en: 'Handed over' },
-  repeated: { zh: '同一处反复', en: 'Again at the same place' },
+  received: { zh: '接收总数', en: 'Received' },
+  excluded: { zh: '不计入（重复、撤回、不予受理、转办）', en: 'Excluded (duplicate, withdrawn, rejected, referred)' },
+  running: { zh: '办理中', en: 'In progress' },
+  owed: { zh: '应响应', en: 'Response due' },
+  responded: { zh: '按时响应', en: 'Responded on time' },
+  judged: { zh: '反映人已反馈', en: 'Feedback received' },
+  solved: { zh: '确认解决', en: 'Confirmed resolved' },
+  silent: { zh: '办结未反馈', en: 'Closed without feedback' },
+  rated: { zh: '已评价', en: 'Rated' },
+  satisfied: { zh: '满意或基本满意', en: 'Satisfied or fairly satisfied' },
+  reopened: { zh: '退回重办', en: 'Reopened' },
+  handedOver: { zh: '转交办理', en: 'Reassigned' },
+  repeated: { zh: '同地重复反映', en: 'Repeat reports' },
 })
 
 export const reportViews = vocabulary({
-  waiting: { zh: '等我办', en: 'For me' },
-  today: { zh: '今天到期', en: 'Due today' },
-  late: { zh: '已超时', en: 'Late' },
-  open: { zh: '在办', en: 'Open' },
+  waiting: { zh: '我的待办', en: 'My to-do' },
+  today: { zh: '今日到期', en: 'Due today' },
+  late: { zh: '已超时', en: 'Overdue' },
+  open: { zh: '办理中', en: 'Open' },
   all: { zh: '全部', en: 'All' },
 })
 

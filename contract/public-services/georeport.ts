@@ -42,7 +42,7 @@ const submissionFields = query
   // FixMyStreet repeats the parameter for several photos.
   .extend({ media_url: z.union([z.string(), z.array(z.string())]) })
   .partial()
-const Degrees = z.string().regex(/^-?\d{1,3}(\.\d{1,30})?$/, '经纬度是小数 / degrees as a decimal number')
+const Degrees = z.string().regex(/^-?\d{1,3}(\.\d{1,30})?$/, '经纬度应为小数格式 / must be decimal degrees')
 
 /** A report that is not public has only the first five fields. */
 export const Open311Request = strings('service_request_id', 'status', 'status_notes', 'service_code', 'requested_datetime').extend({

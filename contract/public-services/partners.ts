@@ -6,29 +6,29 @@ import { vocabulary } from '../vocabulary.ts'
 import { AreaCode, County, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
 export const partnerKinds = vocabulary({
-  DEPARTMENT: { zh: '本单位业务系统', en: 'This agency’s own system' },
-  HOTLINE: { zh: '12345热线', en: 'The 12345 hotline' },
-  APP: { zh: '其他应用（Open311）', en: 'Another app (Open311)' },
+  DEPARTMENT: { zh: '本单位业务系统', en: 'Agency system' },
+  HOTLINE: { zh: '12345热线', en: '12345 hotline' },
+  APP: { zh: '其他应用（Open311）', en: 'Other app (Open311)' },
 })
 
 /** The `type` of a CloudEvent. */
 export const deliveryTypes = vocabulary({
-  'yigongli.report.assigned': { zh: '派给本单位', en: 'Given to this agency' },
-  'yigongli.report.moved': { zh: '有新进展', en: 'A report has moved' },
-  'yigongli.case.moved': { zh: '办件有新进展', en: 'A case has moved' },
-  'yigongli.order.moved': { zh: '工单有新进展', en: 'An order has moved' },
+  'yigongli.report.assigned': { zh: '派单至本单位', en: 'Report assigned' },
+  'yigongli.report.moved': { zh: '随手拍进度更新', en: 'Report updated' },
+  'yigongli.case.moved': { zh: '办件进度更新', en: 'Case updated' },
+  'yigongli.order.moved': { zh: '工单进度更新', en: 'Ticket updated' },
 })
 
 export const deliveryStates = vocabulary({
-  WAITING: { zh: '待送达', en: 'Waiting' },
+  WAITING: { zh: '待送达', en: 'Pending' },
   DELIVERED: { zh: '已送达', en: 'Delivered' },
-  DEAD: { zh: '未能送达', en: 'Given up' },
+  DEAD: { zh: '推送失败', en: 'Failed' },
 })
 
 export const deliveryFailures = vocabulary({
   REFUSED: { zh: '对方未接收', en: 'Not accepted' },
-  NO_ANSWER: { zh: '连不上或超时', en: 'No answer' },
-  NOT_ALLOWED: { zh: '地址未获运维允许', en: 'The operator does not allow the address' },
+  NO_ANSWER: { zh: '连接失败或超时', en: 'No response' },
+  NOT_ALLOWED: { zh: '地址未获授权', en: 'Address not allowed' },
 })
 
 const agencyHeadAccess = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
@@ -317,12 +317,12 @@ export const apiTag = { name: 'partners', description: '系统对接、Open311�
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'partners.partner.saved': { zh: '登记或修改对接系统', en: 'Register or change a connected system' },
-  'partners.key.issued': { zh: '给对接系统发密钥', en: 'Issue a key to a connected system' },
-  'partners.key.revoked': { zh: '停用对接系统的密钥', en: 'Revoke the key of a connected system' },
-  'partners.delivery.replayed': { zh: '向对接系统重新推送', en: 'Deliver to a connected system again' },
-  'partners.getGiven': { zh: '对接系统读取随手拍', en: 'A connected system reads a report' },
-  'partners.getGivenCase': { zh: '对接系统读取办件', en: 'A connected system reads a case' },
-  'partners.moveGivenCase': { zh: '对接系统办理办件', en: 'A connected system takes a step in a case' },
-  'partners.moveGiven': { zh: '对接系统办理随手拍', en: 'A connected system takes a step in a report' },
+  'partners.partner.saved': { zh: '登记或修改对接系统', en: 'Add or edit integration' },
+  'partners.key.issued': { zh: '发放对接密钥', en: 'Issue integration key' },
+  'partners.key.revoked': { zh: '停用对接密钥', en: 'Revoke integration key' },
+  'partners.delivery.replayed': { zh: '向对接系统重新推送', en: 'Resend webhook' },
+  'partners.getGiven': { zh: '对接系统读取随手拍', en: 'View report via integration' },
+  'partners.getGivenCase': { zh: '对接系统读取办件', en: 'View case via integration' },
+  'partners.moveGivenCase': { zh: '对接系统办理办件', en: 'Process case via integration' },
+  'partners.moveGiven': { zh: '对接系统办理随手拍', en: 'Process report via integration' },
 }

@@ -11,7 +11,7 @@ export type QueueDay = BodyOf<typeof putQueue>
 export type Kept = Pick<Queue, 'today' | 'mostAhead' | 'days'>
 type Ticket = QueueDay['tickets'][number]
 
-export const allTaken = { zh: `今天的${mostTaken}个号已经取完了。`, en: `All ${mostTaken} numbers of today are taken.` }
+export const allTaken = { zh: `今日${mostTaken}个号已取完。`, en: `All ${mostTaken} tickets for today have been issued.` }
 
 export interface Waiting {
   number: number

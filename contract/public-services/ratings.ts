@@ -9,8 +9,8 @@ export const ratingLevels = vocabulary({
   VERY_GOOD: { zh: '非常满意', en: 'Very satisfied' },
   GOOD: { zh: '满意', en: 'Satisfied' },
   FAIR: { zh: '基本满意', en: 'Fairly satisfied' },
-  BAD: { zh: '不满意', en: 'Not satisfied' },
-  VERY_BAD: { zh: '非常不满意', en: 'Not satisfied at all' },
+  BAD: { zh: '不满意', en: 'Dissatisfied' },
+  VERY_BAD: { zh: '非常不满意', en: 'Very dissatisfied' },
 })
 
 /** Checks for a bad review (差评): one of the two lowest levels. Source: rule RATE-5. */
@@ -18,12 +18,12 @@ export const isBad = (level: string): boolean => level === 'BAD' || level === 'V
 
 /** The aspects that a rating praises or, in a bad review, criticises. */
 export const ratingReasons = vocabulary({
-  SPEED: { zh: '办得快慢', en: 'Speed' },
-  MANNER: { zh: '服务态度', en: 'Manner' },
-  CLARITY: { zh: '说得清不清楚', en: 'Being told clearly' },
-  PAPERS: { zh: '要的材料', en: 'Papers asked for' },
-  TRIPS: { zh: '跑的次数', en: 'Trips' },
-  PHONE: { zh: '手机好不好用', en: 'Using the phone' },
+  SPEED: { zh: '办事效率', en: 'Speed' },
+  MANNER: { zh: '服务态度', en: 'Staff attitude' },
+  CLARITY: { zh: '告知说明', en: 'Clarity of guidance' },
+  PAPERS: { zh: '申请材料', en: 'Required documents' },
+  TRIPS: { zh: '跑动次数', en: 'Number of visits' },
+  PHONE: { zh: '掌上办事体验', en: 'Mobile experience' },
 })
 
 export const Rating = z.object({

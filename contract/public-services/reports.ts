@@ -9,16 +9,16 @@ import { AreaCode, Day, Done, Id, idParams, line, Moment, page, PageQuery, Sente
 
 /** The channel through which a report arrived. */
 export const sources = vocabulary({
-  PHONE: { zh: '随手拍', en: 'From a phone' },
-  HELPED: { zh: '经本人同意代报', en: 'For somebody, with their consent' },
-  HOTLINE: { zh: '12345热线', en: 'The 12345 hotline' },
-  PARTNER: { zh: '其他系统', en: 'Another system' },
+  PHONE: { zh: '随手拍', en: 'Mobile app' },
+  HELPED: { zh: '经本人同意代报', en: 'Assisted, with consent' },
+  HOTLINE: { zh: '12345热线', en: '12345 hotline' },
+  PARTNER: { zh: '其他系统', en: 'Other system' },
 })
 
 export const satisfaction = vocabulary({
   GOOD: { zh: '满意', en: 'Satisfied' },
-  FAIR: { zh: '基本满意', en: 'More or less' },
-  BAD: { zh: '不满意', en: 'Not satisfied' },
+  FAIR: { zh: '基本满意', en: 'Fairly satisfied' },
+  BAD: { zh: '不满意', en: 'Dissatisfied' },
 })
 
 export const mostPhotos = 6
@@ -26,14 +26,14 @@ export const mostPhotos = 6
 /** [longitude, latitude] in degrees. */
 export const ReportSpot = z.tuple([z.number().min(-180).max(180), z.number().min(-85).max(85)]).readonly()
 
-const Secret = z.string().regex(/^[\w-]{20,64}$/, '查询码是 20 到 64 位随机字符 / 20 to 64 random characters')
+const Secret = z.string().regex(/^[\w-]{20,64}$/, '查询码应为 20 至 64 位随机字符 / must be 20 to 64 random characters')
 
 /** Stored encrypted; revealing it needs two people. The phone number gets a message at each step. */
 const Reporter = z.strictObject({
   name: text(60).default(''),
   phone: z
     .string()
-    .regex(/^(1\d{10})?$/, '手机号是 11 位数字，也可以不填 / a mobile number has 11 digits; it may be left empty')
+    .regex(/^(1\d{10})?$/, '请输入 11 位手机号（选填） / enter an 11-digit mobile number (optional)')
     .default(''),
 })
 
@@ -292,7 +292,7 @@ export const apiTag = { name: 'reports', description: '随手拍 / Issue reports
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'reports.book.published': { zh: '发布派单规则', en: 'Publish the rules for assigning reports' },
-  'reports.getReport': { zh: '查看随手拍', en: 'Read a report' },
-  'reports.report.published': { zh: '公开或撤下随手拍的文字和照片', en: 'Publish words and photos of a report, or take them down' },
+  'reports.book.published': { zh: '发布派单规则', en: 'Publish routing rules' },
+  'reports.getReport': { zh: '查看随手拍', en: 'View report' },
+  'reports.report.published': { zh: '公开或撤下随手拍内容', en: 'Publish or unpublish report content' },
 }

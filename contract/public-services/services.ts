@@ -126,11 +126,11 @@ export const listItemForms = operation({
 
 /** Tasks of the station's agent (代办员) on a home visit. */
 export const errands = vocabulary({
-  VISIT: { zh: '约了上门', en: 'Visit' },
-  AGREE: { zh: '当面签委托', en: 'Have it signed' },
-  COLLECT: { zh: '收材料', en: 'Collect papers' },
-  DELIVER: { zh: '送结果', en: 'Bring the result' },
-  RETURN: { zh: '还原件', en: 'Return originals' },
+  VISIT: { zh: '预约上门', en: 'Home visit' },
+  AGREE: { zh: '签署委托书', en: 'Sign authorisation' },
+  COLLECT: { zh: '收取材料', en: 'Collect documents' },
+  DELIVER: { zh: '送达结果', en: 'Deliver result' },
+  RETURN: { zh: '退还原件', en: 'Return originals' },
 })
 
 export const listRound = operation({
@@ -163,5 +163,5 @@ export const apiTag = { name: 'services', description: '政务服务事项、一
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {
-  'services.catalogue.amended': { zh: '调整事项目录', en: 'Amend the catalogue of items' },
+  'services.catalogue.amended': { zh: '调整事项目录', en: 'Amend service catalogue' },
 }

@@ -11,20 +11,20 @@ import { Day, Id, idParams, Sentence } from '../schemas.ts'
 
 /** Queue lanes in calling order. Source: rule QUEUE-ORDER. */
 export const lanes = vocabulary({
-  FIRST: { zh: '老人、残疾人', en: 'Old or disabled' },
-  BOOKED: { zh: '有预约', en: 'Booked' },
-  USUAL: { zh: '普通', en: 'Usual' },
+  FIRST: { zh: '老年人、残疾人', en: 'Senior or disabled' },
+  BOOKED: { zh: '已预约', en: 'Booked' },
+  USUAL: { zh: '普通', en: 'Standard' },
 })
 export const callActs = vocabulary({
-  NEXT: { zh: '叫下一位', en: 'Call the next' },
-  AGAIN: { zh: '再叫一次', en: 'Call again' },
-  SKIP: { zh: '过号，叫下一位', en: 'Skip, and call the next' },
-  BACK: { zh: '过号的回来了', en: 'Skipped, and back' },
+  NEXT: { zh: '呼叫下一位', en: 'Call next' },
+  AGAIN: { zh: '重新呼叫', en: 'Call again' },
+  SKIP: { zh: '过号并呼叫下一位', en: 'Skip and call next' },
+  BACK: { zh: '恢复排队', en: 'Rejoin queue' },
 })
 export const ticketStates = vocabulary({
-  WAITING: { zh: '在等', en: 'Waiting' },
-  CALLED: { zh: '正在叫', en: 'Being called' },
-  MISSED: { zh: '过号', en: 'Skipped' },
+  WAITING: { zh: '等候中', en: 'Waiting' },
+  CALLED: { zh: '叫号中', en: 'Calling' },
+  MISSED: { zh: '已过号', en: 'Skipped' },
 })
 export const mostDesks = 9
 /** Maximum tickets per day. */
@@ -110,7 +110,7 @@ const QueueDay = z
       ),
     {
       path: ['tickets'],
-      error: '号要从小到大、不超过已取的号，一个窗口只叫一个号 / numbers must rise and be among those taken, and a desk calls one',
+      error: '号码须递增且不超过已取号码，每个窗口限叫一个号 / numbers must be ascending and already issued, one per counter',
     },
   )
 

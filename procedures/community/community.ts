@@ -1,8 +1,12 @@
 /** Console groups, fields and forms shared by the community procedures. */
 import type { Field, Form } from '../engine/procedure.ts'
 
-export const coBuildingGroup = { area: 'governance', group: { zh: '吹哨和共建', en: 'Whistle and co-building' } } as const
-export const residentGroup = { area: 'governance', group: { zh: '议事和志愿服务', en: 'Topics and volunteers' }, local: true } as const
+export const coBuildingGroup = { area: 'governance', group: { zh: '吹哨报到与共建共驻', en: 'Joint response and partnerships' } } as const
+export const residentGroup = {
+  area: 'governance',
+  group: { zh: '议事与志愿服务', en: 'Consultation and volunteering' },
+  local: true,
+} as const
 
 export const communityField = {
   words: { zh: '哪个社区或村？', en: 'Which community or village?' },
@@ -33,24 +37,37 @@ export const reasonForm = {
 } as const satisfies Form
 
 export const planForm = {
-  plan: { words: { zh: '打算怎么办？谁来办？', en: 'What will be done, and by whom?' }, short: { zh: '方案', en: 'Plan' }, type: 'text' },
-  dueOn: { words: { zh: '哪天办完？', en: 'Done by when?' }, short: { zh: '计划办完', en: 'By' }, type: 'day', lies: 'ahead' },
+  plan: {
+    words: { zh: '打算怎么办？谁来办？', en: 'What will be done, and by whom?' },
+    short: { zh: '实施方案', en: 'Plan' },
+    type: 'text',
+  },
+  dueOn: {
+    words: { zh: '哪天办完？', en: 'When will it be completed?' },
+    short: { zh: '计划完成日期', en: 'Target date' },
+    type: 'day',
+    lies: 'ahead',
+  },
 } as const satisfies Form
 
 export const resultForm = {
-  result: { words: { zh: '做了什么？', en: 'What was done?' }, short: { zh: '结果', en: 'Result' }, type: 'text' },
+  result: { words: { zh: '做了什么？', en: 'What was done?' }, short: { zh: '办理结果', en: 'Result' }, type: 'text' },
 } as const satisfies Form
 
 export const verdictForm = {
   solved: {
     words: { zh: '事情解决了吗？', en: 'Is it solved?' },
-    short: { zh: '评价', en: 'Verdict' },
+    short: { zh: '解决情况', en: 'Outcome' },
     type: 'one of',
-    options: { YES: { zh: '解决了', en: 'Solved' }, PARTLY: { zh: '解决了一部分', en: 'Partly' }, NO: { zh: '没解决', en: 'Not solved' } },
+    options: {
+      YES: { zh: '已解决', en: 'Resolved' },
+      PARTLY: { zh: '部分解决', en: 'Partly resolved' },
+      NO: { zh: '未解决', en: 'Unresolved' },
+    },
   },
   remark: {
     words: { zh: '居民怎么说？哪里办得好，哪里还不够？', en: 'What do residents say? What went well, and what did not?' },
-    short: { zh: '意见', en: 'Remarks' },
+    short: { zh: '评价意见', en: 'Comments' },
     type: 'text',
   },
 } as const satisfies Form

@@ -6,12 +6,17 @@ import { type Form, procedure } from '../engine/procedure.ts'
 import { reasonForm, resultForm, verdictForm, coBuildingGroup } from './community.ts'
 
 const unitField = { type: 'entry', among: { found: 'units' } } as const
-const supportingUnitField = { ...unitField, short: { zh: '配合单位', en: 'Also called' }, optional: true } as const
+const supportingUnitField = { ...unitField, optional: true } as const
 const calledUnitFields = {
-  unit: { words: { zh: '请哪个单位牵头？', en: 'Who is to lead?' }, short: { zh: '牵头单位', en: 'Leads' }, ...unitField, listed: true },
-  second: { words: { zh: '第二个单位（可以不选）', en: 'A second unit, if any' }, ...supportingUnitField },
-  third: { words: { zh: '第三个单位（可以不选）', en: 'A third unit, if any' }, ...supportingUnitField },
-  fourth: { words: { zh: '第四个单位（可以不选）', en: 'A fourth unit, if any' }, ...supportingUnitField },
+  unit: {
+    words: { zh: '请哪个单位牵头？', en: 'Which unit will lead?' },
+    short: { zh: '牵头单位', en: 'Lead unit' },
+    ...unitField,
+    listed: true,
+  },
+  second: { words: { zh: '配合单位一', en: 'Supporting unit 1' }, ...supportingUnitField },
+  third: { words: { zh: '配合单位二', en: 'Supporting unit 2' }, ...supportingUnitField },
+  fourth: { words: { zh: '配合单位三', en: 'Supporting unit 3' }, ...supportingUnitField },
 } as const satisfies Form
 const unitSides = ['unit', 'second', 'third', 'fourth'] as const
 const activeStates = ['CALLED', 'DISPUTED', 'COMING', 'WORKING'] as const
@@ -28,10 +33,10 @@ export const whistle = procedure({
   code: 'whistle',
   version: 1,
   ...coBuildingGroup,
-  words: { zh: '吹哨报到', en: 'Whistle' },
+  words: { zh: '吹哨报到', en: 'Joint response' },
   about: {
-    zh: '一家办不了的事，由社区（村）或乡镇党组织吹哨，部门和共建单位到场一起办，办完由吹哨的评价。应急哨不能推，急事先打电话。',
-    en: 'For what nobody can solve alone, the party organisation of a community or township calls departments and co-building units, and rates the result. An emergency call cannot be refused; ring them first.',
+    zh: '社区（村）或乡镇党组织吹哨，部门和共建单位到场联办。应急哨不得拒绝，紧急事项请先电话联系。',
+    en: 'Community or township Party organisations call in departments and partners. Emergency calls cannot be declined; phone first.',
   },
   basis: 'WHISTLE',
   grave: { by: 'kind', answers: ['EMERGENCY'] },
@@ -49,38 +54,44 @@ export const whistle = procedure({
     call: {
       what: {
         words: { zh: '什么事？在哪里？', en: 'What is it, and where?' },
-        short: { zh: '事情', en: 'What' },
+        short: { zh: '事由及地点', en: 'Issue and location' },
         type: 'text',
         listed: true,
       },
       kind: {
         words: { zh: '吹哪种哨？急事用应急哨，老大难用攻坚哨', en: 'Which kind of call?' },
-        short: { zh: '类别', en: 'Kind' },
+        short: { zh: '吹哨类型', en: 'Call type' },
         type: 'one of',
         listed: true,
         options: {
           EMERGENCY: { zh: '应急哨', en: 'Emergency' },
-          EVERYDAY: { zh: '日常哨', en: 'Everyday' },
-          HARD: { zh: '攻坚哨', en: 'Hard case' },
+          EVERYDAY: { zh: '日常哨', en: 'Routine' },
+          HARD: { zh: '攻坚哨', en: 'Complex issue' },
         },
       },
       ...calledUnitFields,
       report: {
         words: { zh: '居民反映的编号（没有就不填）', en: 'Number of the resident’s report, if any' },
-        short: { zh: '反映编号', en: 'Report' },
+        short: { zh: '随手拍编号', en: 'Report number' },
         type: 'text',
         optional: true,
       },
     },
     ruling: {
-      ruling: { words: { zh: '该谁去？为什么？', en: 'Who must go, and why?' }, short: { zh: '裁定', en: 'Ruling' }, type: 'text' },
+      ruling: { words: { zh: '该谁去？为什么？', en: 'Who must go, and why?' }, short: { zh: '裁定意见', en: 'Ruling' }, type: 'text' },
       ...calledUnitFields,
     },
-    news: { news: { words: { zh: '现在怎么样了？', en: 'How do things stand?' }, short: { zh: '进展', en: 'News' }, type: 'text' } },
+    news: {
+      news: {
+        words: { zh: '现在怎么样了？', en: 'What is the latest progress?' },
+        short: { zh: '办理进展', en: 'Progress' },
+        type: 'text',
+      },
+    },
     released: {
       whom: {
-        words: { zh: '不再等哪个单位？', en: 'Which unit is waited for no more?' },
-        short: { zh: '不再等', en: 'Released' },
+        words: { zh: '不再等哪个单位？', en: 'Which unit should be released?' },
+        short: { zh: '解除任务单位', en: 'Unit released' },
         type: 'entry',
         among: { answered: unitSides },
       },
@@ -92,19 +103,19 @@ export const whistle = procedure({
   },
   opens: { by: 'caller', form: 'call', state: 'CALLED' },
   states: {
-    CALLED: { words: { zh: '待应哨', en: 'To be acknowledged' }, ...activeStateSettings('answer') },
-    DISPUTED: { words: { zh: '待上级裁定', en: 'The superior is to rule' }, ...activeStateSettings('decide'), meanwhile: true },
-    COMING: { words: { zh: '待到场', en: 'Not there yet' }, ...activeStateSettings('arrive') },
-    WORKING: { words: { zh: '正在办', en: 'Under way' }, ...activeStateSettings('settle') },
-    FINISHED: { words: { zh: '待评价', en: 'To be rated' }, within: 'COBUILD-TIMES.lookBack' },
+    CALLED: { words: { zh: '待应哨', en: 'Awaiting response' }, ...activeStateSettings('answer') },
+    DISPUTED: { words: { zh: '待上级裁定', en: 'Awaiting ruling' }, ...activeStateSettings('decide'), meanwhile: true },
+    COMING: { words: { zh: '待到场', en: 'Awaiting arrival' }, ...activeStateSettings('arrive') },
+    WORKING: { words: { zh: '办理中', en: 'In progress' }, ...activeStateSettings('settle') },
+    FINISHED: { words: { zh: '待评价', en: 'Awaiting rating' }, within: 'COBUILD-TIMES.lookBack' },
     RATED: { words: { zh: '已评价', en: 'Rated' }, end: 'done' },
-    DISMISSED: { words: { zh: '上级裁定不用去', en: 'Ruled that nobody need go' }, end: 'refused' },
+    DISMISSED: { words: { zh: '已裁定无需到场', en: 'No attendance required' }, end: 'refused' },
     WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },
   steps: {
-    acknowledge: { words: { zh: '收到，我们来', en: 'We will come' }, from: 'CALLED', by: unitSides, each: true, to: 'COMING' },
+    acknowledge: { words: { zh: '确认应哨', en: 'Accept call' }, from: 'CALLED', by: unitSides, each: true, to: 'COMING' },
     refuse: {
-      words: { zh: '不该我们去', en: 'It is not for us' },
+      words: { zh: '提出职责异议', en: 'Dispute responsibility' },
       from: 'CALLED',
       by: unitSides,
       to: 'DISPUTED',
@@ -114,7 +125,7 @@ export const whistle = procedure({
       anytime: true,
     },
     appeal: {
-      words: { zh: '有单位不来，请上级裁定', en: 'Somebody stays away: ask for a ruling' },
+      words: { zh: '提请上级裁定', en: 'Request ruling' },
       from: ['CALLED', 'COMING', 'WORKING'],
       by: 'caller',
       to: 'DISPUTED',
@@ -123,7 +134,7 @@ export const whistle = procedure({
       most: 2,
     },
     release: {
-      words: { zh: '不再等某个单位', en: 'Release a unit' },
+      words: { zh: '解除单位任务', en: 'Release a unit' },
       from: ['CALLED', 'COMING', 'WORKING'],
       by: 'caller',
       for: 'whom',
@@ -132,20 +143,20 @@ export const whistle = procedure({
       form: 'released',
       anytime: true,
     },
-    rule: { words: { zh: '裁定谁去', en: 'Rule who goes' }, from: 'DISPUTED', by: 'arbiter', to: 'COMING', form: 'ruling', again: true },
-    dismiss: { words: { zh: '都不用去', en: 'Nobody need go' }, from: 'DISPUTED', by: 'arbiter', to: 'DISMISSED', form: 'reason' },
-    arrive: { words: { zh: '已到场', en: 'On site' }, from: 'COMING', by: unitSides, each: true, to: 'WORKING' },
-    finish: { words: { zh: '办完了', en: 'Our part is done' }, from: 'WORKING', by: unitSides, each: true, to: 'FINISHED', form: 'result' },
+    rule: { words: { zh: '裁定承办单位', en: 'Assign units' }, from: 'DISPUTED', by: 'arbiter', to: 'COMING', form: 'ruling', again: true },
+    dismiss: { words: { zh: '裁定无需到场', en: 'Dismiss call' }, from: 'DISPUTED', by: 'arbiter', to: 'DISMISSED', form: 'reason' },
+    arrive: { words: { zh: '确认到场', en: 'Confirm arrival' }, from: 'COMING', by: unitSides, each: true, to: 'WORKING' },
+    finish: { words: { zh: '提交结果', en: 'Submit result' }, from: 'WORKING', by: unitSides, each: true, to: 'FINISHED', form: 'result' },
     tell: {
-      words: { zh: '写进展', en: 'Say how it goes' },
+      words: { zh: '反馈进展', en: 'Update progress' },
       from: activeStates,
       by: ['caller', ...unitSides],
       to: 'same',
       form: 'news',
       anytime: true,
     },
-    rate: { words: { zh: '评价', en: 'Rate the result' }, from: 'FINISHED', by: 'caller', to: 'RATED', form: 'verdict' },
-    goOn: { words: { zh: '还没完，接着办', en: 'Not done yet' }, from: 'FINISHED', by: 'caller', to: 'WORKING', form: 'reason', most: 2 },
+    rate: { words: { zh: '评价', en: 'Rate' }, from: 'FINISHED', by: 'caller', to: 'RATED', form: 'verdict' },
+    goOn: { words: { zh: '继续办理', en: 'Continue work' }, from: 'FINISHED', by: 'caller', to: 'WORKING', form: 'reason', most: 2 },
     withdraw: { words: { zh: '撤回', en: 'Withdraw' }, from: activeStates, by: 'caller', to: 'WITHDRAWN', form: 'reason', anytime: true },
   },
   whole: [],

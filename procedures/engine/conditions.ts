@@ -45,7 +45,7 @@ export interface ConditionCheckResult {
 
 const emptyResult = { fields: new Set<string>(), carried: ['value', false] as const }
 
-const unsupportedMessage = (what: string): LocalizedText => ({ zh: `这里不能用“${what}”`, en: `“${what}” is not used here` })
+const unsupportedMessage = (what: string): LocalizedText => ({ zh: `不支持“${what}”`, en: `“${what}” is not supported` })
 
 /** Creates a function that checks and compiles conditions against the fields of these forms. */
 export function createConditionChecker(
@@ -66,7 +66,7 @@ function checkCondition(environment: Environment, condition: Condition, resultTy
   const result = environment.check(condition) as { valid: boolean; type?: string; error?: { summary?: string; range?: CelNode['range'] } }
   if (!result.valid) {
     const { summary = 'a mistake', range = { start: 0, end: condition.length } } = result.error ?? {}
-    return { troubles: [{ says: { zh: `写法有误：${summary}`, en: summary }, from: range.start, to: range.end }], ...emptyResult }
+    return { troubles: [{ says: { zh: `语法错误：${summary}`, en: summary }, from: range.start, to: range.end }], ...emptyResult }
   }
   const troubles: ConditionError[] = []
   const fields = new Set<string>()
@@ -96,7 +96,7 @@ function checkCondition(environment: Environment, condition: Condition, resultTy
   const carried = compileNode(tree)
   if (result.type !== resultType) {
     const [zh, en] = resultType === 'bool' ? ['“是”或“否”', 'yes or no'] : ['数字', 'a number']
-    troubles.push({ says: { zh: `结果应当是${zh}`, en: `it gives ${result.type}, not ${en}` }, from: 0, to: condition.length })
+    troubles.push({ says: { zh: `结果应为${zh}`, en: `expected ${en}, got ${result.type}` }, from: 0, to: condition.length })
   }
   return { troubles, fields, carried }
 }

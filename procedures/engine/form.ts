@@ -115,7 +115,7 @@ export function validateAnswer(
 ): LocalizedText | undefined {
   const { words, optional, must } = field
   const value = answers[key]
-  if (isEmpty(value)) return optional === true ? undefined : say(`请回答：${words.zh}`, `Please answer: ${words.en}`)
+  if (isEmpty(value)) return optional === true ? undefined : say(`请填写：${words.zh}`, `Required: ${words.en}`)
   const fault = validateFormat(field, value) ?? validateDateTiming(field, value as string, context)
   return fault ?? (must !== undefined && evaluateExpression(must.hold, { answers }) === false ? must.says : undefined)
 }
@@ -127,9 +127,8 @@ function validateDateTiming(
 ) {
   if (today === undefined) return undefined
   if ((lies === 'ahead' || (notBefore === 'today' && byOffice !== true)) && day < today)
-    return say(`“${short.zh}”已经过去，请选今天或以后的日子`, `“${short.en}” has passed: choose today or a later day`)
-  if (lies === 'back' && day > today)
-    return say(`“${short.zh}”还没有到，请选今天或以前的日子`, `“${short.en}” has not come yet: choose today or an earlier day`)
+    return say(`“${short.zh}”不能早于今天`, `“${short.en}” must be today or later`)
+  if (lies === 'back' && day > today) return say(`“${short.zh}”不能晚于今天`, `“${short.en}” must be today or earlier`)
   return undefined
 }
 
@@ -138,37 +137,38 @@ export const getMaxTextLength = ({ long }: { long?: true | undefined }): number 
 
 function validateFormat(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const { words, type, long, telephone, options = {} } = field
-  if (type === 'person') return isPerson(value) ? validatePerson(value) : say('请填写姓名和身份证号', 'Give name and identity number')
+  if (type === 'person') return isPerson(value) ? validatePerson(value) : say('请填写姓名和身份证号', 'Enter the name and ID number')
   if (type === 'files') {
     const maxFiles = attachmentLimits[field.pages === true ? 'pages' : 'files']
     const isValid = Array.isArray(value) && value.length <= maxFiles && value.every(isAttached)
-    return isValid ? undefined : say(`最多${maxFiles}个文件，请重新上传`, `At most ${maxFiles} files; send them again`)
+    return isValid ? undefined : say(`最多${maxFiles}个文件，请重新上传`, `Upload no more than ${maxFiles} files`)
   }
   if (type === 'spot')
     return isSpot(value)
       ? undefined
       : say(
-          '请在地图上点一个位置，或先经度后纬度填写，如 101.52, 25.05',
-          'Choose a place on the map, or give degrees east and north, such as 101.52, 25.05',
+          '请在地图上选点，或输入经度、纬度，如 101.52, 25.05',
+          'Select a point on the map or enter longitude and latitude, e.g. 101.52, 25.05',
         )
   if (type === 'outline') return validateOutline(value)
   if (type === 'own') return undefined
-  if (type === 'entry') return isChosen(value) ? undefined : say('请从列出的里面选', 'Choose from the list')
+  if (type === 'entry') return isChosen(value) ? undefined : say('请从列表中选择', 'Choose from the list')
   if (type === 'member') return isMember(value) ? undefined : say('请从名单中选择', 'Choose from the list')
   if (type === 'number' || type === 'money') return validateNumber(field, value)
-  if (type === 'yes/no') return typeof value === 'boolean' ? undefined : say('请选“是”或“否”', 'Choose yes or no')
+  if (type === 'yes/no') return typeof value === 'boolean' ? undefined : say('请选择“是”或“否”', 'Choose yes or no')
   if (type === 'some of' || type === 'one of') {
     const chosen = type === 'one of' ? [value] : Array.isArray(value) ? (value as unknown[]) : [undefined]
     const isValid = chosen.every((one) => typeof one === 'string' && Object.hasOwn(options, one))
-    return isValid ? undefined : say('请从列出的选项里选', 'Choose from the list')
+    return isValid ? undefined : say('请从列表中选择', 'Choose from the list')
   }
   if (typeof value !== 'string') return say(`请填写“${words.zh}”`, `Fill in “${words.en}”`)
   if (type === 'day')
-    return isDay(value) && value >= '1900' && value < '2200' ? undefined : say('请填写日期，如2026-03-31', 'Give a date such as 2026-03-31')
-  if (type === 'year') return /^(19|20|21)\d\d$/.test(value) ? undefined : say('请填写年份，如2026', 'Give a year such as 2026')
-  if (type === 'account') return /^\d{12,19}$/.test(value) ? undefined : say('账号是12至19位数字', 'An account number has 12 to 19 digits')
+    return isDay(value) && value >= '1900' && value < '2200' ? undefined : say('请填写日期，如2026-03-31', 'Enter a date, e.g. 2026-03-31')
+  if (type === 'year') return /^(19|20|21)\d\d$/.test(value) ? undefined : say('请填写年份，如2026', 'Enter a year, e.g. 2026')
+  if (type === 'account')
+    return /^\d{12,19}$/.test(value) ? undefined : say('账号应为12至19位数字', 'Account number must be 12 to 19 digits')
   if (telephone === true && !/^\d[\d-]{1,18}\d$/.test(value.trim()))
-    return say('电话只写数字和短横，3 到 20 位，如 0873-5221234', 'A telephone has 3 to 20 digits and hyphens, such as 0873-5221234')
+    return say('电话应为 3 至 20 位数字或短横线，如 0873-5221234', 'Phone number must be 3 to 20 digits or hyphens, e.g. 0873-5221234')
   const max = getMaxTextLength({ long })
   return value.length <= max ? undefined : say(`最多${max}个字`, `At most ${max} characters`)
 }
@@ -179,36 +179,34 @@ const maxMoney = 1e12
 
 function validateNumber({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const isNumber = typeof value === 'number' && Number.isFinite(value) && value >= 0
-  if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应当是数字`, `“${words.en}” must be a number`)
-  if (type === 'money' && value > maxMoney) return say('金额太大了，请核对', 'The amount is too large; check it')
+  if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应为数字`, `“${words.en}” must be a number`)
+  if (type === 'money' && value > maxMoney) return say('金额超出上限，请核对', 'Amount exceeds the limit')
   if (between === undefined) return undefined
   const [min, max] = between
   if (value >= min && value <= max && (fractions === true || Number.isInteger(value))) return undefined
   return fractions === true
-    ? say(`请写${min}到${max}之间的数`, `Give a number from ${min} to ${max}`)
-    : say(`请写${min}到${max}之间的整数`, `Give a whole number from ${min} to ${max}`)
+    ? say(`请输入${min}至${max}之间的数字`, `Enter a number from ${min} to ${max}`)
+    : say(`请输入${min}至${max}之间的整数`, `Enter a whole number from ${min} to ${max}`)
 }
 
 function validateOutline(value: unknown): LocalizedText | undefined {
   if (!isOutline(value))
     return say(
-      `边界要有3到${maxOutlineCorners}个点，每个点先经度后纬度`,
-      `A boundary has 3 to ${maxOutlineCorners} corners, each in degrees east and north`,
+      `边界须有3至${maxOutlineCorners}个点，经度在前、纬度在后`,
+      `The boundary needs 3 to ${maxOutlineCorners} points, longitude first`,
     )
   if (value.some((corner) => metresBetween(corner, value[0] ?? corner) > maxOutlineMetres))
-    return say('边界太大了，一个网格不超过50公里', 'It is too large: a grid is 50 kilometres across at most')
+    return say('网格跨度不能超过50公里', 'A grid cannot exceed 50 km across')
   return isSimplePolygon(value)
     ? undefined
-    : say('边界要围成一片，不能交叉，请沿着边依次点', 'A boundary encloses ground and does not cross itself; give its corners in order')
+    : say('边界须闭合且不能交叉，请按顺序选点', 'The boundary must enclose an area without crossing itself. Add points in order')
 }
 
 function validatePerson({ name, identityNumber, phone }: Person): LocalizedText | undefined {
-  if (name.trim() === '' || name.length > 60) return say('请填写姓名', 'Give the name')
+  if (name.trim() === '' || name.length > 60) return say('请填写姓名', 'Enter the name')
   const verdict = checkIdentityNumber(identityNumber)
   if (!verdict.ok) return verdict.reason
-  return phone === '' || /^1\d{10}$/.test(phone)
-    ? undefined
-    : say('手机号是11位数字；没有可以不填', 'A mobile number has 11 digits; leave it empty without one')
+  return phone === '' || /^1\d{10}$/.test(phone) ? undefined : say('请输入11位手机号（选填）', 'Enter an 11-digit mobile number (optional)')
 }
 
 /**
@@ -223,7 +221,7 @@ export function findViolation(
 ): { key: string; sentence: LocalizedText } | undefined {
   const earlier = Object.fromEntries(Object.entries(before).filter(([key]) => !Object.hasOwn(form, key)))
   const unknown = Object.keys(answers).find((key) => !Object.hasOwn(form, key))
-  if (unknown !== undefined) return { key: unknown, sentence: say(`表里没有“${unknown}”这一项`, `The form does not ask for “${unknown}”`) }
+  if (unknown !== undefined) return { key: unknown, sentence: say(`表单中无“${unknown}”字段`, `Unknown form field “${unknown}”`) }
   // Check types first, because conditions assume well-formed answers.
   for (const [key, field] of Object.entries(form)) {
     const sentence = isEmpty(answers[key]) ? undefined : validateFormat(field, answers[key])

@@ -44,16 +44,16 @@ export function parseGeoJsonBoundaries(text: string): Boundary[] | LocalizedText
   try {
     file = JSON.parse(text)
   } catch {
-    return { zh: '这不是 GeoJSON 文件，请重新选择。', en: 'This is not a GeoJSON file; choose another.' }
+    return { zh: '文件不是 GeoJSON 格式，请重新选择。', en: 'This is not a GeoJSON file; choose another.' }
   }
   const boundaries = asArray(asRecord(file)['features'] ?? [file])
     .map(parseFeature)
     .filter(({ rings }) => rings.length > 0)
   if (boundaries.length === 0)
-    return { zh: '文件里没有面（Polygon），请按面导出。', en: 'The file holds no polygon; export it as polygons.' }
+    return { zh: '文件不含面要素（Polygon），请按面要素导出。', en: 'No polygons found. Export the file as polygons.' }
   if (boundaries.every(({ rings }) => rings.every((ring) => ring.length >= 3))) return boundaries
   return {
-    zh: '每个面至少要有3个点，坐标用经纬度（CGCS2000），经度在前。请转换后再选。',
-    en: 'Each polygon needs 3 corners or more, in degrees (CGCS2000) with east first. Convert the file and choose it again.',
+    zh: '每个面至少包含3个点，坐标须为经纬度（CGCS2000），经度在前。请转换后重新选择。',
+    en: 'Each polygon needs at least 3 points in degrees (CGCS2000), longitude first. Convert the file and retry.',
   }
 }

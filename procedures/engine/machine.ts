@@ -101,51 +101,52 @@ export function validateStep(
 ): LocalizedText | undefined {
   const step = procedure.steps[name]
   const { entries, answers, at } = history
-  if (step === undefined) return say('没有这一步。', 'There is no such step.')
+  if (step === undefined) return say('该环节不存在。', 'Step not found.')
   const progress = getSideProgress(procedure, history, side)
   const isDone = progress !== undefined && !isJointState(procedure, progress.state)
   const currentState = progress === undefined || isDone ? getCaseState(history) : progress.state
   if (step.each === true && progress?.since.slice(1).some((entry) => entry.step === name && entry.side === side) === true)
-    return say('本部门已经办过这一步，正在等其他部门。', 'Your office has taken this step; the others have not.')
-  if (isDone && step.to !== 'same') return say('本部门已经办完，正在等其他部门。', 'Your office has done its part; the others have not.')
+    return say('本部门已完成该环节，待其他部门办理。', 'Your office has completed this step. Awaiting other offices.')
+  if (isDone && step.to !== 'same') return say('本部门已办结，待其他部门办理。', 'Your office has finished. Awaiting other offices.')
   if (!list(step.from).includes(currentState)) {
     const words = procedure.states[currentState]?.words
-    return say(`办件现在是“${words?.zh}”，不能办这一步。`, `The case stands at “${words?.en}”, where this step is not taken.`)
+    return say(`办件当前状态为“${words?.zh}”，无法执行该操作。`, `This action is unavailable while the status is “${words?.en}”.`)
   }
-  if (!list(step.by).includes(side)) return say('这一步由别的部门办理。', 'This step is for another office.')
+  if (!list(step.by).includes(side)) return say('该环节由其他部门办理。', 'Another office handles this step.')
   if ((step.each ?? step.leaves) === true && !isSideActive(procedure, side, history))
-    return say('本单位已经说过去不了，再派到时才能办。', 'Your office said that it cannot; it may once it is called again.')
+    return say('本单位已退回任务，重新指派后方可办理。', 'Your office declined this task and must be reassigned first.')
   if (step.each === true && who !== '' && progress?.since.some((entry) => entry.step === name && entry.who === who) === true)
-    return say('您已经代表另一个部门办过，这一步须由另一个人办理。', 'You have spoken for another office; this takes another person.')
+    return say('您已代表其他部门办理，该环节须由其他人员办理。', 'You acted for another office. Another person must handle this step.')
   const taken = entries.filter((entry) => entry.step === name)
   if (step.most !== undefined && taken.length >= step.most)
-    return say(`“${step.words.zh}”最多${step.most}次，已经用完。`, `“${step.words.en}” may be done ${step.most} times, and has been.`)
+    return say(`“${step.words.zh}”已达${step.most}次上限。`, `“${step.words.en}” has reached its limit of ${step.most}.`)
   if (!isPrerequisiteMet(step, history)) {
     const words = procedure.steps[step.notBefore?.after ?? '']?.words
-    return say(`先办“${words?.zh}”，才能办这一步。`, `“${words?.en}” comes first.`)
+    return say(`请先完成“${words?.zh}”。`, `Complete “${words?.en}” first.`)
   }
   if (step.notBefore?.time !== undefined) {
     const { after: earlier, time: wait } = step.notBefore
     const before = entries.findLast((entry) => entry.step === earlier)
     const from = before === undefined ? undefined : calculateDueDate(before.on, time(wait, history), [], at)?.day
-    if (from === undefined || on < from) return say(`最早${from ?? ''}才能办这一步。`, `Not before ${from ?? 'the step it waits for'}.`)
+    if (from === undefined || on < from)
+      return say(`该环节最早可于${from ?? '前置环节完成后'}办理。`, `Not available before ${from ?? 'the preceding step'}.`)
   }
   const enteredAt = entriesInCurrentState(history)[0]?.at
   if (step.onlyWithin !== undefined && enteredAt && now !== undefined) {
     const limit = time(step.onlyWithin, history)
     const { zh, en } = formatTimeLimit(limit)
     if (new Date(now) > calculateDueTime(enteredAt, limit, at))
-      return say(`“${step.words.zh}”要在收到后${zh}内提出，已经过了。`, `“${step.words.en}” is said within ${en}, and they have passed.`)
+      return say(`“${step.words.zh}”须在收到后${zh}内提出，现已超期。`, `The time limit for “${step.words.en}” (${en}) has passed.`)
   }
   if (step.notWhoDid !== undefined && who !== '' && entries.some((entry) => step.notWhoDid?.includes(entry.step) && entry.who === who))
-    return say('您办过前面的步骤，这一步须由另一个人办理。', 'You took an earlier step; this one takes another person.')
+    return say('您已办理前序环节，该环节须由其他人员办理。', 'You handled an earlier step. Another person must handle this one.')
   if (who !== '' && entries.some((entry) => procedure.steps[entry.step]?.recuses === true && entry.who === who))
-    return say('您已经回避，这个办件由另一个人办理。', 'You have stood aside; another person handles this case.')
+    return say('您已回避，该办件须由其他人员办理。', 'You are recused. Another person must handle this case.')
   if (step.onlyWhoOpened === true && who !== '' && entries[0]?.who !== who)
-    return say('这一步只有提出的人自己能办。', 'Only whoever asked takes this step.')
+    return say('该操作仅限申请人本人办理。', 'Only the applicant can do this.')
   const conditions = [findObligationStart(step, history) === undefined ? step.when : undefined, step.whenBy?.[side]]
   if (conditions.some((condition) => condition !== undefined && !isConditionTrue(condition, answers)))
-    return say(`按现有情况不能“${step.words.zh}”。`, `“${step.words.en}” is not possible as things stand.`)
+    return say(`当前不符合“${step.words.zh}”的条件。`, `The conditions for “${step.words.en}” are not met.`)
   return undefined
 }
 

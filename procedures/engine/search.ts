@@ -4,6 +4,12 @@ import type { LocalizedText } from '#rules'
 /** Converts to lower case and removes spaces and the apostrophes that an input method puts between syllables. */
 const normalize = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
 
+/** What people type for the formal terms of the service guides. */
+const everydayWords = Object.entries({ 丢失: '丢了', 损毁: '坏了', 就医: '看病', 子女: '孩子', 儿童: '孩子', 新生儿: '孩子' })
+
+const toEverydayWords = (text: string): string =>
+  everydayWords.reduce((result, [formal, everyday]) => result.replaceAll(formal, everyday), text)
+
 export interface SearchKeys {
   names: readonly string[]
   about: string
@@ -15,7 +21,7 @@ export interface SearchKeys {
  */
 export const buildSearchKeys = (name: LocalizedText, about?: LocalizedText, spelt = ''): SearchKeys => ({
   names: [name.zh, name.en, ...spelt.split(' ')].map(normalize),
-  about: normalize(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}`),
+  about: normalize(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}|${toEverydayWords(about?.zh ?? '')}`),
 })
 
 /**

@@ -4,24 +4,24 @@
  */
 import { procedure } from '../engine/procedure.ts'
 
-const disputeParagraphs = ['有人对{place}的一个数字提出校核：{figure}。', '提出的人认为应该是：{should}。']
+const disputeParagraphs = ['现收到对{place}有关数据的校核申请：{figure}。', '申请人建议更正为：{should}。']
 const correctionDocument = {
-  paper: { zh: '数据更正单', en: 'Notice of a corrected figure' },
-  reads: [...disputeParagraphs, '经核对，记录有误，已经更正：{correction}。', '数字按更正后的记录自动重算，不用另报。'],
+  paper: { zh: '数据更正单', en: 'Data correction notice' },
+  reads: [...disputeParagraphs, '经核对，记录有误，现已更正：{correction}。', '相关数据自动更新，无需另行报送。'],
 } as const
 const explanationDocument = {
-  paper: { zh: '数据核对说明', en: 'Explanation of a figure' },
-  reads: [...disputeParagraphs, '经核对，数字没有错：{explanation}。'],
+  paper: { zh: '数据核对说明', en: 'Data verification statement' },
+  reads: [...disputeParagraphs, '经核对，数据无误：{explanation}。'],
 } as const
 
 export const figure = procedure({
   code: 'figure',
   version: 1,
   area: 'data',
-  words: { zh: '数字不对', en: 'A figure is wrong' },
+  words: { zh: '数据纠错', en: 'Data correction' },
   about: {
-    zh: '大屏、概况上的数字和实际对不上，在这里说。由那个单位核对原始记录，改了数字就跟着变。',
-    en: 'Say so where a number is not what it should be. That organisation checks its records, and the number follows.',
+    zh: '统计数据与实际不符的，可提交纠错，由所属单位核实更正。',
+    en: 'Report an incorrect figure for its organisation to verify and correct.',
   },
   basis: 'DATA-CORRECT',
   sides: {
@@ -33,32 +33,32 @@ export const figure = procedure({
   forms: {
     doubt: {
       place: {
-        words: { zh: '哪个单位的数字？', en: 'Whose figure?' },
-        short: { zh: '单位', en: 'Of' },
+        words: { zh: '哪个单位的数字？', en: 'Which organisation’s data?' },
+        short: { zh: '数据所属单位', en: 'Organisation' },
         type: 'entry',
         among: { places: true },
         listed: true,
-        why: { zh: '由这个单位核对自己的记录。', en: 'They check their own records.' },
+        why: { zh: '由该单位核实。', en: 'This organisation will verify it.' },
       },
       figure: {
         words: { zh: '哪个数字？现在写着多少？', en: 'Which figure, and what does it say now?' },
-        short: { zh: '数字', en: 'Figure' },
+        short: { zh: '指标及当前数值', en: 'Figure and current value' },
         type: 'text',
         listed: true,
-        why: { zh: '每个数字都能点开看明细，好逐条核对。', en: 'Each figure opens the records behind it.' },
+        why: { zh: '点击数据可查看明细。', en: 'Select a figure to view its records.' },
       },
       should: {
         words: { zh: '应该是多少？怎么知道的？', en: 'What should it say, and how do you know?' },
-        short: { zh: '应该是', en: 'Should be' },
+        short: { zh: '正确数值及依据', en: 'Correct value and evidence' },
         type: 'text',
         listed: true,
-        why: { zh: '写清楚漏了、多了哪一条，改得快。', en: 'The record that is missing or too many is found sooner.' },
+        why: { zh: '请注明遗漏或多计的记录。', en: 'Identify any missing or extra records.' },
       },
     },
     correction: {
       correction: {
-        words: { zh: '改了哪条记录？', en: 'Which record was put right?' },
-        short: { zh: '改在哪里', en: 'Put right at' },
+        words: { zh: '改了哪条记录？', en: 'Which record was corrected?' },
+        short: { zh: '更正内容', en: 'Correction' },
         type: 'text',
       },
     },
@@ -72,55 +72,55 @@ export const figure = procedure({
   },
   opens: { by: 'asker', form: 'doubt', state: 'DOUBTED' },
   states: {
-    DOUBTED: { words: { zh: '待核对', en: 'To be checked' }, within: 'DATA-CORRECT.answer' },
+    DOUBTED: { words: { zh: '待核实', en: 'Awaiting verification' }, within: 'DATA-CORRECT.answer' },
     EXPLAINED: {
-      words: { zh: '数字没错，有说明', en: 'Explained: it is right' },
+      words: { zh: '已答复（数据无误）', en: 'Answered: no error' },
       within: 'DATA-CORRECT.answer',
       otherwise: 'rest',
       ...explanationDocument,
     },
-    ORDERED: { words: { zh: '待原单位改', en: 'To be put right at its source' }, within: 'DATA-CORRECT.answer' },
-    INSISTED: { words: { zh: '待上级核对', en: 'For the next level to check' }, within: 'DATA-CORRECT.answer' },
+    ORDERED: { words: { zh: '待原单位更正', en: 'Awaiting correction' }, within: 'DATA-CORRECT.answer' },
+    INSISTED: { words: { zh: '待上级复核', en: 'Awaiting higher-level review' }, within: 'DATA-CORRECT.answer' },
     CORRECTED: {
-      words: { zh: '记录已改，数字跟着变', en: 'Put right: the number follows' },
+      words: { zh: '已更正', en: 'Corrected' },
       within: 'DATA-CORRECT.answer',
       otherwise: 'settle',
       ...correctionDocument,
     },
-    SETTLED: { words: { zh: '已经改对', en: 'It is right now' }, end: 'done', ...correctionDocument },
-    RIGHT: { words: { zh: '数字没错', en: 'The figure is right' }, end: 'refused', ...explanationDocument },
+    SETTLED: { words: { zh: '已办结（已更正）', en: 'Closed: corrected' }, end: 'done', ...correctionDocument },
+    RIGHT: { words: { zh: '已办结（数据无误）', en: 'Closed: no error' }, end: 'refused', ...explanationDocument },
     WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },
   steps: {
     correct: {
-      words: { zh: '记录有误，已经改了', en: 'The record was wrong and is put right' },
+      words: { zh: '登记更正', en: 'Record correction' },
       from: 'DOUBTED',
       by: 'keeper',
       to: 'CORRECTED',
       form: 'correction',
     },
-    explain: { words: { zh: '数字没错', en: 'The figure is right' }, from: 'DOUBTED', by: 'keeper', to: 'EXPLAINED', form: 'explanation' },
+    explain: { words: { zh: '确认数据无误', en: 'Confirm no error' }, from: 'DOUBTED', by: 'keeper', to: 'EXPLAINED', form: 'explanation' },
     insist: {
-      words: { zh: '还是不对，请上级核对', en: 'Still wrong: ask the next level' },
+      words: { zh: '申请上级复核', en: 'Request review' },
       from: ['EXPLAINED', 'CORRECTED'],
       by: 'asker',
       to: 'INSISTED',
       anytime: true,
       most: 1,
     },
-    rest: { words: { zh: '没有再提', en: 'Left at that' }, from: 'EXPLAINED', by: 'machine', to: 'RIGHT' },
-    settle: { words: { zh: '改了以后没有再提', en: 'Left at that' }, from: 'CORRECTED', by: 'machine', to: 'SETTLED' },
+    rest: { words: { zh: '期满无异议', en: 'No objection received' }, from: 'EXPLAINED', by: 'machine', to: 'RIGHT' },
+    settle: { words: { zh: '更正后无异议', en: 'No objection received' }, from: 'CORRECTED', by: 'machine', to: 'SETTLED' },
     order: {
-      words: { zh: '核对过，请原单位改', en: 'Checked: they are to put it right' },
+      words: { zh: '责成更正', en: 'Require correction' },
       from: 'INSISTED',
       by: 'superior',
       to: 'ORDERED',
       form: 'explanation',
       notWhoDid: ['explain', 'correct'],
     },
-    carryOut: { words: { zh: '已经改了', en: 'Put right' }, from: 'ORDERED', by: 'keeper', to: 'SETTLED', form: 'correction' },
+    carryOut: { words: { zh: '反馈更正结果', en: 'Report correction' }, from: 'ORDERED', by: 'keeper', to: 'SETTLED', form: 'correction' },
     confirm: {
-      words: { zh: '核对过，数字没错', en: 'Checked: it is right' },
+      words: { zh: '复核确认无误', en: 'Uphold figure' },
       from: 'INSISTED',
       by: 'superior',
       to: 'RIGHT',

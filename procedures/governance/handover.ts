@@ -6,10 +6,10 @@ export const handover = procedure({
   code: 'handover',
   version: 1,
   ...dutyGroup,
-  words: { zh: '交接班', en: 'Hand over a shift' },
+  words: { zh: '交接班', en: 'Shift handover' },
   about: {
-    zh: '下班前写清楚值班时有什么事、哪些没办完。接班的人点了“接班”，才算交清。',
-    en: 'Before you leave, say what happened and what is left to do. It is handed over once the next one has taken it.',
+    zh: '填写值班情况和待办事项，接班人确认后完成交接。',
+    en: 'Record the shift and outstanding work for the next officer to confirm.',
   },
   basis: 'DUTY-SHIFT',
   agencies: true,
@@ -18,13 +18,13 @@ export const handover = procedure({
     note: {
       happened: {
         words: { zh: '值班时有什么事？没有就写“无事”', en: 'What happened? If nothing did, say so' },
-        short: { zh: '值班情况', en: 'What happened' },
+        short: { zh: '值班情况', en: 'Shift summary' },
         type: 'text',
         listed: true,
       },
       left: {
         words: { zh: '哪些还没办完，要接着办？', en: 'What is left to do?' },
-        short: { zh: '没办完的', en: 'Left to do' },
+        short: { zh: '未完成事项', en: 'Outstanding work' },
         type: 'text',
         optional: true,
         listed: true,
@@ -33,10 +33,10 @@ export const handover = procedure({
   },
   opens: { by: 'duty', form: 'note', state: 'HANDED_OVER' },
   states: {
-    HANDED_OVER: { words: { zh: '待接班', en: 'To be taken over' }, within: 'DUTY-SHIFT.takeOver' },
+    HANDED_OVER: { words: { zh: '待接班', en: 'Awaiting takeover' }, within: 'DUTY-SHIFT.takeOver' },
     TAKEN_OVER: {
       words: { zh: '已接班', en: 'Taken over' },
-      paper: { zh: '交接班记录', en: 'Record of the hand-over' },
+      paper: { zh: '交接班记录', en: 'Handover record' },
       record: true,
       end: 'done',
     },

@@ -32,24 +32,24 @@ const choiceField = (
   options,
   ...overrides,
 })
-const paper = textField('文号', 'Number of the paper', optional)
+const paper = textField('文号', 'Document number', optional)
 
 export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
   PARTICULARS: {
-    bornOn: pastDateField('出生日期', 'Born on'),
+    bornOn: pastDateField('出生日期', 'Date of birth'),
     ethnicity: choiceField('民族', 'Ethnicity', ethnicities.words),
     nativePlace: textField('籍贯', 'Native place', optional),
     birthPlace: textField('出生地', 'Place of birth', optional),
-    joinedOn: pastDateField('入党时间', 'Joined the party on', optional),
-    workingSince: pastDateField('参加工作时间', 'Began to work on', optional),
+    joinedOn: pastDateField('入党时间', 'Party admission date', optional),
+    workingSince: pastDateField('参加工作时间', 'First employment date', optional),
     health: textField('健康状况', 'Health', optional),
     title: textField('专业技术职务', 'Professional title', optional),
     expertise: textField('熟悉专业有何专长', 'Expertise', optional),
   },
   OFFICE: {
-    title: textField('单位及职务', 'Unit and office'),
+    title: textField('单位及职务', 'Unit and position'),
     level: choiceField('职务层次', 'Level', levels.words),
-    trialUntil: { words: say('试用期到', 'On probation until'), type: 'day', optional: true },
+    trialUntil: { words: say('试用期至', 'On probation until'), type: 'day', optional: true },
     paper,
   },
   GRADE: {
@@ -57,7 +57,7 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
     paper,
   },
   REGISTRATION: {
-    way: choiceField('进入方式', 'Came in by', {
+    way: choiceField('进入方式', 'Entry route', {
       RECRUITED: say('录用', 'Recruitment'),
       TRANSFERRED: say('调任', 'Transfer from outside'),
       EXCHANGED: say('转任', 'Exchange'),
@@ -97,11 +97,11 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
   KIN: {
     relation: textField('称谓', 'Relation'),
     name: textField('姓名', 'Name'),
-    bornOn: pastDateField('出生日期', 'Born on', optional),
+    bornOn: pastDateField('出生日期', 'Date of birth', optional),
     politics: textField('政治面貌', 'Political status', optional),
-    work: textField('工作单位及职务', 'Unit and office', optional),
+    work: textField('工作单位及职务', 'Employer and position', optional),
   },
-  TRAVEL: { to: textField('前往国家或地区', 'Where to'), reason: textField('事由', 'Why') },
+  TRAVEL: { to: textField('前往国家或地区', 'Destination'), reason: textField('事由', 'Purpose') },
   CERTIFICATE: {
     document: choiceField('证件', 'Document', {
       PASSPORT: say('普通护照', 'Passport'),
@@ -111,8 +111,8 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
     number: textField('证件号码', 'Number'),
   },
   TALK: {
-    with: textField('谈话人', 'Held by'),
-    about: textField('谈话要点（涉密内容不要写）', 'What was said; nothing that is classified'),
+    with: textField('谈话人', 'Interviewer'),
+    about: textField('谈话要点（严禁填写涉密内容）', 'Summary (no classified information)'),
   },
   LETTER: {
     what: choiceField('类别', 'Kind', {
@@ -121,7 +121,7 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
       INQUIRY: say('函询', 'Written inquiry'),
       ADMONITION: say('诫勉', 'Admonition'),
     }),
-    about: textField('事项（涉密内容不要写）', 'What about; nothing that is classified'),
+    about: textField('事项（严禁填写涉密内容）', 'Subject (no classified information)'),
     finding: textField('结论', 'Finding', optional),
   },
 }

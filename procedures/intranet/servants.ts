@@ -20,15 +20,15 @@ const unit = {
   among: { found: 'servants.units' },
 } as const
 const grade = { words: say('定什么职级？', 'Which grade?'), short: say('职级', 'Grade'), type: 'one of', options: grades } as const
-const on = { words: say('从哪天起？', 'From which day?'), short: say('日期', 'From'), type: 'day', lies: 'back' } as const
+const on = { words: say('从哪天起？', 'From which day?'), short: say('生效日期', 'Effective date'), type: 'day', lies: 'back' } as const
 const grounds = {
   words: say('情况和理由是什么？', 'What are the facts and grounds?'),
-  short: say('情况', 'Grounds'),
+  short: say('情况及理由', 'Grounds'),
   type: 'text',
 } as const
 const avoids = {
-  words: say('该单位有亲属的，写明任什么岗位、怎样回避；没有不填', 'If kin serve in that unit: which post, and how are they kept apart?'),
-  short: say('回避安排', 'Kept apart from kin'),
+  words: say('该单位有亲属的，请填写任职岗位及回避安排', 'If relatives work in that unit, state the position and avoidance arrangements'),
+  short: say('亲属回避安排', 'Avoidance arrangements'),
   type: 'text',
   optional: true,
 } as const
@@ -39,20 +39,22 @@ const suppliedTextField = (zh: string, en: string): Field => ({
   brought: true,
   optional: true,
 })
-const apart = { words: say('回避', 'Kept apart'), type: 'own', brought: true, optional: true } as const
-const checked = suppliedTextField('平台核对', 'What was checked')
+const apart = { words: say('回避情况', 'Avoidance'), type: 'own', brought: true, optional: true } as const
+const checked = suppliedTextField('核对结果', 'Check result')
 const confirmationField = (key: string, zh: string, en: string, short: Field['words']): Field => ({
   words: say(zh, en),
   short,
   type: 'yes/no',
-  must: { hold: `answers.${key}`, says: say('有这些情形的不能办理', 'It cannot be done while one of these holds') },
+  must: { hold: `answers.${key}`, says: say('存在上述情形的，不予办理', 'Not allowed while any of these applies') },
 })
 
 const forms = {
-  decision: { paper: { words: say('文号是什么？', 'What is the number of the decision?'), short: say('文号', 'Decision'), type: 'text' } },
+  decision: {
+    paper: { words: say('文号是什么？', 'What is the number of the decision?'), short: say('文号', 'Document number'), type: 'text' },
+  },
   reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
 } as const
-const ASKED = { words: say('待负责人审批', 'To be decided by the head'), within: 'CS-TIMES.decide' } as const
+const ASKED = { words: say('待负责人审批', 'Awaiting approval'), within: 'CS-TIMES.decide' } as const
 const endStates = {
   REFUSED: { words: say('不予批准', 'Not approved'), end: 'refused' },
   WITHDRAWN: { words: say('已撤回', 'Withdrawn'), end: 'withdrawn' },
@@ -61,7 +63,7 @@ const approvedState = (zh: string, en: string, ...reads: string[]) =>
   ({ words: say('已批准', 'Approved'), paper: say(zh, en), reads: ['{paper}', ...reads, '审批人：{@approve}'], end: 'done' }) as const
 const steps = {
   approve: { words: say('批准', 'Approve'), from: 'ASKED', by: 'head', to: 'APPROVED', form: 'decision', notWhoDid: ['open'] },
-  refuse: { words: say('不批准', 'Refuse'), from: 'ASKED', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid: ['open'] },
+  refuse: { words: say('驳回', 'Reject'), from: 'ASKED', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid: ['open'] },
   withdraw: { words: say('撤回', 'Withdraw'), from: 'ASKED', by: 'office', to: 'WITHDRAWN', form: 'reason', anytime: true },
 } as const
 const procedureDefaults = {
@@ -78,19 +80,16 @@ const procedureDefaults = {
 const registration = procedure({
   ...procedureDefaults,
   code: 'servant-registration',
-  words: say('公务员登记', 'Registration as a civil servant'),
-  about: say(
-    '新录用、调任进入机关的，在编制以内登记。登记表由档案生成，不用再填。',
-    'For whoever is recruited or comes in from outside, within the establishment. The form is made from the file.',
-  ),
+  words: say('公务员登记', 'Civil servant registration'),
+  about: say('新录用、调任人员在编制限额内办理登记。', 'Register recruits and transferees within the staffing quota.'),
   basis: 'CS-RECRUIT',
   forms: {
     ask: {
       person,
       unit: { ...unit, listed: true },
       way: {
-        words: say('怎么进入的？', 'How did they come in?'),
-        short: say('进入方式', 'Came in by'),
+        words: say('怎么进入的？', 'What was the entry route?'),
+        short: say('进入方式', 'Entry route'),
         type: 'one of',
         options: {
           RECRUITED: say('录用', 'Recruitment'),
@@ -117,7 +116,7 @@ const registration = procedure({
 const probation = procedure({
   ...procedureDefaults,
   code: 'servant-probation',
-  words: say('试用期满任职定级', 'End of a recruit’s probation'),
+  words: say('试用期满任职定级', 'Grading after probation'),
   about: say(
     '新录用公务员试用期满，考核合格的任职定级，不合格的取消录用。',
     'After probation a recruit is given a grade, or the recruitment is cancelled.',
@@ -128,7 +127,7 @@ const probation = procedure({
       person,
       result: {
         words: say('试用期考核结果？', 'How was the probation judged?'),
-        short: say('结果', 'Result'),
+        short: say('考核结果', 'Result'),
         type: 'one of',
         listed: true,
         options: { PASSED: say('合格，任职定级', 'Passed'), FAILED: say('不合格，取消录用', 'Failed: the recruitment is cancelled') },
@@ -152,8 +151,8 @@ const promotion = procedure({
   code: 'grade-promotion',
   words: say('晋升职级', 'Promotion in grade'),
   about: say(
-    '年限和职数由平台核对，公示期满后负责人审批。满了年限只是具备资格，不是必须晋升。',
-    'Years and quota are checked, and after a public notice the head decides. Full years allow a promotion; they are no claim to one.',
+    '符合任职年限和职数要求的，经公示后报负责人审批。',
+    'Requires sufficient service, a vacancy, a public notice and approval by the head.',
   ),
   basis: 'CS-RANK-YEARS',
   sides: { ...sides, machine: 'machine' },
@@ -166,19 +165,19 @@ const promotion = procedure({
         'clear',
         '确认不在诫勉、组织处理、党纪处分的影响期内，也没有正在接受审查调查？',
         'Are they free of admonition, party discipline and investigation?',
-        say('无其他限制', 'Nothing else against it'),
+        say('不在诫勉、处理、处分影响期且未受审查调查', 'No current admonition, sanction or investigation'),
       ),
-      to: { ...grade, short: say('拟晋升', 'To'), brought: true, listed: true },
-      postedUntil: { words: say('公示到', 'Posted until'), type: 'day', brought: true, listed: true },
+      to: { ...grade, short: say('拟晋升职级', 'Proposed grade'), brought: true, listed: true },
+      postedUntil: { words: say('公示截止日期', 'Notice end date'), type: 'day', brought: true, listed: true },
       checked,
       apart,
     },
     ...forms,
   },
   states: {
-    WRITTEN: { words: say('已填写', 'Written down'), otherwise: 'post' },
+    WRITTEN: { words: say('已提交', 'Submitted'), otherwise: 'post' },
     POSTED: {
-      words: say('公示中', 'Posted in the unit'),
+      words: say('公示中', 'On public notice'),
       within: 'CS-GRADE-NOTICE.notice',
       otherwise: 'posted',
       paper: say('晋升职级公示', 'Public notice of a promotion'),
@@ -190,8 +189,8 @@ const promotion = procedure({
   },
   steps: {
     ...steps,
-    post: { words: say('开始公示', 'The notice begins'), from: 'WRITTEN', by: 'machine', to: 'POSTED' },
-    posted: { words: say('公示期满', 'The notice is over'), from: 'POSTED', by: 'machine', to: 'ASKED' },
+    post: { words: say('开始公示', 'Start public notice'), from: 'WRITTEN', by: 'machine', to: 'POSTED' },
+    posted: { words: say('公示期满', 'Notice period ended'), from: 'POSTED', by: 'machine', to: 'ASKED' },
     withdraw: { ...steps.withdraw, from: ['POSTED', 'ASKED'] },
   },
 })
@@ -199,10 +198,10 @@ const promotion = procedure({
 const change = procedure({
   ...procedureDefaults,
   code: 'servant-change',
-  words: say('转任、调出、退休', 'Exchange, leaving, retirement'),
+  words: say('转任、调出、退休', 'Transfer, departure or retirement'),
   about: say(
-    '转任到本级另一个机关，调出，退休，因不称职降低职级或辞退。编制、职数和亲属由平台核对。',
-    'To another unit of this office or away from it, into retirement, or down a grade or out after being found unfit. Establishment, quota and kin are checked.',
+    '办理转任、调出、退休，以及因不称职降低职级或辞退。',
+    'Covers transfer, departure, retirement, and demotion or dismissal for incompetence.',
   ),
   basis: 'CS-TIMES',
   source: say('《中华人民共和国公务员法》', 'The Civil Servant Law'),
@@ -211,7 +210,7 @@ const change = procedure({
       person,
       what: {
         words: say('是什么变动？', 'What changes?'),
-        short: say('变动', 'Change'),
+        short: say('变动类型', 'Type of change'),
         type: 'one of',
         listed: true,
         options: {
@@ -243,8 +242,8 @@ const resignation = procedure({
   code: 'servant-resignation',
   words: say('辞去公职', 'Resignation'),
   about: say(
-    '收到本人书面申请的当天登记，期限从这天算起。领导成员的期限更长。',
-    'Write it down on the day the letter comes: the time runs from then, and is longer for those who lead a unit.',
+    '请于收到书面申请当日登记，审批期限自当日起算。',
+    'Register on the day the written request arrives. The time limit starts that day.',
   ),
   basis: 'CS-RESIGN',
   forms: {
@@ -252,7 +251,7 @@ const resignation = procedure({
       person,
       grounds,
       who: {
-        words: say('身份', 'They are'),
+        words: say('身份', 'Staff category'),
         type: 'one of',
         brought: true,
         listed: true,
@@ -265,15 +264,15 @@ const resignation = procedure({
       free: confirmationField(
         'free',
         '确认已满最低服务年限，不在涉密职位或脱密期，没有须本人处理完的重要公务，没有正在接受审计、审查调查？',
-        'Have they served the least years, and are they free of secrets, unfinished business, audit and investigation?',
-        say('无限制情形', 'Nothing stands against it'),
+        'Is the minimum service complete, with no secrecy restriction, unfinished duties, audit or investigation?',
+        say('无不得辞去公职的情形', 'No bar to resignation'),
       ),
       ...forms.decision,
     },
   },
   states: {
     ASKED: { ...ASKED, within: 'CS-RESIGN.decide', varies: { by: 'who', times: { LEADER: 'CS-RESIGN.longest' } } },
-    APPROVED: approvedState('同意辞去公职的批复', 'Consent to a resignation', '同意{person}同志辞去公职，所任职务、职级自批准之日起免除。'),
+    APPROVED: approvedState('同意辞去公职的批复', 'Approval of resignation', '同意{person}同志辞去公职，所任职务、职级自批准之日起免除。'),
     ...endStates,
   },
 })
@@ -281,22 +280,19 @@ const resignation = procedure({
 const yearly = procedure({
   ...procedureDefaults,
   code: 'yearly-assessment',
-  words: say('年度考核', 'Yearly assessment'),
-  about: say(
-    '一个单位一张表，干部和公务员都在上面。负责人确认后写入各人档案。',
-    'One sheet for a unit, cadres and civil servants alike. Once the head confirms it, it stands in their files.',
-  ),
+  words: say('年度考核', 'Annual assessment'),
+  about: say('按单位填报，经负责人确认后记入个人档案。', 'Submitted per unit and added to personnel files once the head confirms.'),
   basis: 'CS-EXCELLENT',
   filed: 'year',
   forms: {
     ask: {
       unit: { ...unit, listed: true },
       year: { words: say('哪个年度？', 'Which year?'), short: say('年度', 'Year'), type: 'year', listed: true },
-      outcomes: { words: say('各人的等次', 'The outcome of each'), type: 'own' },
-      approval: { words: say('提高优秀比例的批准文号', 'The approval of a higher share'), type: 'text', optional: true },
+      outcomes: { words: say('考核等次', 'Individual ratings'), type: 'own' },
+      approval: { words: say('提高优秀比例的批准文号', 'Approval number for a higher share'), type: 'text', optional: true },
       checked,
-      sheet: suppliedTextField('考核结果', 'Outcomes'),
-      follows: suppliedTextField('不称职的后果', 'What follows for the unfit'),
+      sheet: suppliedTextField('考核结果', 'Results'),
+      follows: suppliedTextField('不称职处理意见', 'Action on incompetence'),
       apart,
     },
     reason: forms.reason,
@@ -305,7 +301,7 @@ const yearly = procedure({
     ASKED,
     APPROVED: {
       words: say('已确认', 'Confirmed'),
-      paper: say('年度考核结果汇总表', 'Outcomes of a yearly assessment'),
+      paper: say('年度考核结果汇总表', 'Annual assessment summary'),
       reads: ['{unit}{year}年度考核结果如下。', '{sheet}。', '{checked}。', '批准文号：{approval}。', '确认人：{@approve}'],
       end: 'done',
     },
@@ -313,7 +309,7 @@ const yearly = procedure({
   },
   steps: {
     ...steps,
-    approve: { words: say('确认，写入档案', 'Confirm it'), from: 'ASKED', by: 'head', to: 'APPROVED', notWhoDid: ['open'] },
+    approve: { words: say('确认并归档', 'Confirm and file'), from: 'ASKED', by: 'head', to: 'APPROVED', notWhoDid: ['open'] },
   },
 })
 

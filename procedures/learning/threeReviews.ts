@@ -10,11 +10,11 @@ export const sides = { staff: { may: 'take:case' }, head: { may: 'decide:case' }
 /** The audience field. */
 export const reach = {
   words: { zh: '给谁看？', en: 'Who is it for?' },
-  short: { zh: '范围', en: 'For' },
+  short: { zh: '发布范围', en: 'Audience' },
   type: 'one of',
   options: {
-    EVERYBODY: { zh: '所有人', en: 'Everybody' },
-    BELOW: { zh: '本组织和下级组织的党员', en: 'Members here and below' },
+    EVERYBODY: { zh: '所有人', en: 'Everyone' },
+    BELOW: { zh: '本级及下级党组织党员', en: 'Members at this level and below' },
   },
 } as const
 export const isForAll = 'answers.reach == "EVERYBODY"'
@@ -23,19 +23,19 @@ export const forms = {
   review: {
     verdict: {
       words: { zh: '这一审通过吗？', en: 'Does it pass?' },
-      short: { zh: '审校意见', en: 'Verdict' },
+      short: { zh: '审校意见', en: 'Review result' },
       type: 'one of',
       options: {
         PASS: {
-          zh: '通过：导向、事实、保密、隐私、文字都没有问题',
-          en: 'Yes: its line, its facts, secrets, privacy and wording are in order',
+          zh: '通过（导向、事实、保密、隐私、文字均无问题）',
+          en: 'Approve (stance, facts, confidentiality, privacy and wording checked)',
         },
-        BACK: { zh: '退回修改', en: 'Send it back' },
+        BACK: { zh: '退回修改', en: 'Return for revision' },
       },
     },
     fault: {
       words: { zh: '哪里要改？', en: 'What must be changed?' },
-      short: { zh: '要改的地方', en: 'To be changed' },
+      short: { zh: '修改意见', en: 'Changes required' },
       type: 'text',
       when: 'answers.verdict == "BACK"',
     },
@@ -44,7 +44,7 @@ export const forms = {
     reason: { words: { zh: '为什么撤下？', en: 'Why is it recalled?' }, short: { zh: '撤下原因', en: 'Reason' }, type: 'text' },
     again: {
       words: { zh: '改好以后还发吗？', en: 'Is it to be corrected and published again?' },
-      short: { zh: '改好再发', en: 'Again' },
+      short: { zh: '修改后重新发布', en: 'Republish after revision' },
       type: 'yes/no',
     },
   },
@@ -59,9 +59,9 @@ export const states = {
   FIRST: { words: { zh: '待初审', en: 'First review' }, within },
   SECOND: { words: { zh: '待复审', en: 'Second review' }, within },
   FINAL: { words: { zh: '待终审', en: 'Final review' }, within },
-  RETURNED: { words: { zh: '待修改', en: 'To be corrected' }, within: 'PUBLISH-REVIEW.correct', otherwise: 'lapse' },
-  DROPPED: { words: { zh: '不发布了', en: 'Will not be published' }, end: 'withdrawn' },
-  ENDED: { words: { zh: '到期下线', en: 'Its time is over' }, end: 'done' },
+  RETURNED: { words: { zh: '待修改', en: 'Awaiting revision' }, within: 'PUBLISH-REVIEW.correct', otherwise: 'lapse' },
+  DROPPED: { words: { zh: '已取消发布', en: 'Cancelled' }, end: 'withdrawn' },
+  ENDED: { words: { zh: '已到期下线', en: 'Expired' }, end: 'done' },
   RECALLED: { words: { zh: '已撤下', en: 'Recalled' }, end: 'withdrawn' },
 } as const
 
@@ -106,7 +106,7 @@ export const steps = <const Author extends string, const To extends readonly { w
       ...reviewStep({ zh: '终审终校', en: 'Final review and proofreading' }, 'FINAL', [...authors, 'first', 'second'], passed),
       by: 'head',
     },
-    lapse: { words: { zh: '过期没有改', en: 'Not corrected in time' }, from: 'RETURNED', by: 'machine', to: 'DROPPED' },
+    lapse: { words: { zh: '逾期未修改', en: 'Not corrected in time' }, from: 'RETURNED', by: 'machine', to: 'DROPPED' },
     recall: {
       words: { zh: '撤下', en: 'Recall' },
       from: ['SHOWN', 'SHOWN_BELOW'],
@@ -115,5 +115,5 @@ export const steps = <const Author extends string, const To extends readonly { w
       form: 'recall',
       anytime: true,
     },
-    end: { words: { zh: '到期下线', en: 'Its time is over' }, from: ['SHOWN', 'SHOWN_BELOW'], by: 'machine', to: 'ENDED' },
+    end: { words: { zh: '到期下线', en: 'Expired' }, from: ['SHOWN', 'SHOWN_BELOW'], by: 'machine', to: 'ENDED' },
   }) as const

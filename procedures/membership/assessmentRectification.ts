@@ -9,10 +9,10 @@ import { suppliedField } from './assessmentAppeal.ts'
 export const assessmentMending = procedure({
   code: 'assessment-mending',
   version: 1,
-  words: say('考核整改', 'Put right after an assessment'),
+  words: say('考核整改', 'Assessment rectification'),
   about: say(
-    '考核反馈里要整改、记录上又看不出来的事项。改好后写一两句话，由考核单位核实，不用另交材料。',
-    'What a result asks to be put right and no records can show. Say in a sentence or two what was done; the office verifies it, and nothing is handed in.',
+    '考核反馈问题整改完成后，简要填报整改情况，由考核单位核实，无需另交材料。',
+    'Briefly report how an assessment finding was rectified. The assessing unit verifies it. No documents are required.',
   ),
   basis: 'ASSESS-REVIEW',
   sides: { unit: { may: 'answer:assessment' }, office: { may: 'run:assessment', whose: 'office' }, machine: 'machine' },
@@ -24,22 +24,28 @@ export const assessmentMending = procedure({
       problem: suppliedField('text', '问题', 'Problem'),
     },
     done: {
-      done: { words: say('怎么改的，结果怎样？', 'What was done, and how did it go?'), short: say('整改情况', 'Done'), type: 'text' },
+      done: {
+        words: say('怎么改的，结果怎样？', 'What was done, and how did it go?'),
+        short: say('整改情况', 'Action taken'),
+        type: 'text',
+      },
     },
-    lacking: { lacking: { words: say('还差什么？', 'What is missing?'), short: say('还差', 'Missing'), type: 'text' } },
+    lacking: {
+      lacking: { words: say('还差什么？', 'What is missing?'), short: say('未整改到位事项', 'Outstanding issues'), type: 'text' },
+    },
   },
-  opens: { by: 'office', form: 'item', state: 'OPEN', words: say('随考核结果反馈', 'Told with the result') },
+  opens: { by: 'office', form: 'item', state: 'OPEN', words: say('随考核结果反馈', 'Issued with the result') },
   states: {
-    OPEN: { words: say('整改中', 'Being put right'), within: 'ASSESS-REVIEW.mend' },
-    DONE: { words: say('待核实', 'To be verified'), within: 'LIFE-VERIFY.verify' },
-    VERIFIED: { words: say('已改到位', 'Put right'), end: 'done' },
-    DROPPED: { words: say('不再需要整改', 'No longer to be put right'), end: 'withdrawn' },
+    OPEN: { words: say('整改中', 'In progress'), within: 'ASSESS-REVIEW.mend' },
+    DONE: { words: say('待核实', 'Awaiting verification'), within: 'LIFE-VERIFY.verify' },
+    VERIFIED: { words: say('已整改', 'Rectified'), end: 'done' },
+    DROPPED: { words: say('无需整改', 'No longer required'), end: 'withdrawn' },
   },
   steps: {
-    finish: { words: say('报整改情况', 'Report it done'), from: 'OPEN', by: 'unit', to: 'DONE', form: 'done' },
-    verify: { words: say('核实通过', 'Verify it'), from: 'DONE', by: 'office', to: 'VERIFIED', notWhoDid: ['finish'] },
+    finish: { words: say('提交整改情况', 'Submit report'), from: 'OPEN', by: 'unit', to: 'DONE', form: 'done' },
+    verify: { words: say('核实通过', 'Verify'), from: 'DONE', by: 'office', to: 'VERIFIED', notWhoDid: ['finish'] },
     sendBack: {
-      words: say('退回', 'Send it back'),
+      words: say('退回', 'Return'),
       from: 'DONE',
       by: 'office',
       to: 'OPEN',
@@ -47,7 +53,7 @@ export const assessmentMending = procedure({
       notWhoDid: ['finish'],
       most: 9,
     },
-    drop: { words: say('结果已更正', 'The result was corrected'), from: ['OPEN', 'DONE'], by: 'machine', to: 'DROPPED', anytime: true },
+    drop: { words: say('结果已更正', 'Result corrected'), from: ['OPEN', 'DONE'], by: 'machine', to: 'DROPPED', anytime: true },
   },
   whole: [],
 })

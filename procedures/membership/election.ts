@@ -4,7 +4,7 @@
  */
 import { procedure, say } from '../engine/procedure.ts'
 
-const customField = { words: say('内容', 'What was said'), type: 'own' } as const
+const customField = { words: say('内容', 'Details'), type: 'own' } as const
 
 /** Fields that the elections module supplies with each step. */
 const progressFields = {
@@ -17,14 +17,14 @@ const progressFields = {
     options: {
       REPORT: say('报告选举结果', 'Report the result'),
       VOTE: say('投票计票', 'Vote and count'),
-      MEETING: say('开党员大会', 'The meeting of members'),
-      SESSION: say('开委员会会议', 'The session of the committee'),
-      NOMINATE: say('提名候选人', 'Name candidates'),
+      MEETING: say('召开党员大会', 'General meeting'),
+      SESSION: say('召开委员会会议', 'Committee meeting'),
+      NOMINATE: say('提名候选人', 'Nominate candidates'),
     },
   },
-  counted: { words: say('计过票', 'Something was counted'), type: 'yes/no', brought: true },
-  mayStrike: { words: say('可以更正计票', 'The count may be corrected'), type: 'yes/no', brought: true },
-  mayReduce: { words: say('可以减少名额', 'Seats may stay empty'), type: 'yes/no', brought: true },
+  counted: { words: say('已计票', 'Votes counted'), type: 'yes/no', brought: true },
+  mayStrike: { words: say('可更正计票', 'Count can be corrected'), type: 'yes/no', brought: true },
+  mayReduce: { words: say('可减少名额', 'Seats can be reduced'), type: 'yes/no', brought: true },
 } as const
 const { next: _next, ...initialProgressFields } = progressFields
 
@@ -42,8 +42,8 @@ const notWhoDid = ['open', 'nominate', 'renominate', 'meet', 'meetAgain', 'count
 const isElection = 'answers.what == "TERM" || answers.what == "BY_ELECTION"'
 const why = { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } as const
 const documentNo = {
-  words: say('批复的文号？', 'The number of the reply?'),
-  short: say('文号', 'Number'),
+  words: say('批复的文号？', 'What is the approval document number?'),
+  short: say('批复文号', 'Document number'),
   type: 'text',
   optional: true,
 } as const
@@ -55,8 +55,8 @@ export const election = procedure({
   version: 1,
   words: say('换届选举', 'Election'),
   about: say(
-    '任期届满选新班子，缺人时补选，或者申请延期。请示、选票、计票单都替您写好，上级一批复，新班子就能办事。',
-    'Elect a new committee, fill empty seats, or ask for more time. Requests, ballots and counting sheets are written for you; with the reply the new committee is in office.',
+    '办理换届、补选或延期换届，自动生成请示、选票和计票单。上级批复后新班子到任。',
+    'Handle a regular election, by-election or term extension. Requests, ballots and tally sheets are generated. The new committee takes office on approval.',
   ),
   area: 'membership',
   basis: 'ELEC-QUORUM',
@@ -65,45 +65,50 @@ export const election = procedure({
     request: {
       whose: { words: say('党组织', 'Organisation'), type: 'text', brought: true, listed: true },
       what: {
-        words: say('要办哪一件？', 'What is it?'),
-        short: say('事项', 'Matter'),
+        words: say('要办哪一件？', 'What type of request is this?'),
+        short: say('请示事项', 'Request type'),
         type: 'one of',
         listed: true,
         options: {
-          TERM: say('换届', 'A new term'),
-          BY_ELECTION: say('补选', 'A by-election'),
-          EXTENSION: say('延期换届', 'An extension'),
-          VILLAGE_COMMITTEE: say('村（居）委会换届', "A villagers' or residents' committee"),
+          TERM: say('换届', 'Regular election'),
+          BY_ELECTION: say('补选', 'By-election'),
+          EXTENSION: say('延期换届', 'Term extension'),
+          VILLAGE_COMMITTEE: say('村（居）委会换届', 'Villagers’ or residents’ committee election'),
         },
         must: {
           hold: 'answers.what != "VILLAGE_COMMITTEE"',
           says: say(
-            '村（居）民委员会由村（居）民依法选举，不是党内选举，不在这里办。请找乡镇人民政府或街道办事处。',
-            "Villagers' and residents' committees are elected by the residents under their own law, not here. Ask the township government or subdistrict office.",
+            '村（居）民委员会由村（居）民依法选举，不属于党内选举，请联系乡镇人民政府或街道办事处。',
+            'Villagers’ and residents’ committee elections are not Party elections. Contact the township government or subdistrict office.',
           ),
         },
       },
       meetOn: {
         words: say('打算哪天选举？', 'On which day is the election?'),
-        short: say('拟选举日期', 'Planned for'),
+        short: say('拟选举日期', 'Planned election date'),
         type: 'day',
         when: isElection,
         within: 'DAY-RANGE.longest',
       },
       seats: {
         words: say('选几名委员？', 'How many members of the committee?'),
-        short: say('应选委员', 'Seats'),
+        short: say('应选委员人数', 'Seats'),
         type: 'number',
         between: [0, 21],
         when: isElection,
       },
       deputy: {
         words: say('选不选副书记？', 'Is a deputy secretary elected?'),
-        short: say('选副书记', 'Deputy'),
+        short: say('是否选举副书记', 'Elect a deputy secretary'),
         type: 'yes/no',
         when: isElection,
       },
-      until: { words: say('延到哪天？', 'Until when?'), short: say('延期到', 'Until'), type: 'day', when: 'answers.what == "EXTENSION"' },
+      until: {
+        words: say('延到哪天？', 'Until when?'),
+        short: say('延期至', 'Extended to'),
+        type: 'day',
+        when: 'answers.what == "EXTENSION"',
+      },
       reason: { ...why, optional: true },
       ...initialProgressFields,
     },
@@ -111,9 +116,9 @@ export const election = procedure({
     reply: {
       noted: progressFields.noted,
       documentNo,
-      secretaryPhone: { words: say('书记本人说的手机号', 'The telephone that the secretary told you'), ...confirmedPhoneField },
+      secretaryPhone: { words: say('书记手机号（本人提供）', 'Secretary’s mobile (confirmed in person)'), ...confirmedPhoneField },
       recorderPhone: {
-        words: say('组织委员本人说的手机号', 'The telephone that the member for organisation told you'),
+        words: say('组织委员手机号（本人提供）', 'Organisation officer’s mobile (confirmed in person)'),
         ...confirmedPhoneField,
       },
     },
@@ -126,31 +131,31 @@ export const election = procedure({
     undoing: { why, ...progressFields },
     fewer: {
       agree: {
-        words: say('大会上几人同意减少名额？', 'How many of the meeting agree to fewer seats?'),
-        short: say('同意减少名额', 'Agree'),
+        words: say('大会上几人同意减少名额？', 'How many members agree to reduce the seats?'),
+        short: say('同意减少名额人数', 'Votes to reduce seats'),
         type: 'number',
         between: [0, 9999],
       },
       ...progressFields,
     },
     duties: { duties: { ...customField, optional: true } },
-    signed: { signed: { words: say('监票人签字的计票单', 'The counting sheets as the tellers signed them'), type: 'files' } },
+    signed: { signed: { words: say('监票人签字的计票单', 'Signed tally sheets'), type: 'files' } },
   },
-  opens: { by: 'branch', form: 'request', state: 'ASKED', words: say('报请示', 'Request sent') },
+  opens: { by: 'branch', form: 'request', state: 'ASKED', words: say('提交请示', 'Request submitted') },
   states: {
-    ASKED: { words: say('请示待批复', 'The request is to be answered'), within: 'ELEC-TIMES.answer' },
-    NOMINATING: { words: say('酝酿候选人', 'Candidates are to be named'), within: 'ELEC-TIMES.recommend' },
-    NOMINATED: { words: say('候选人待审查', 'Candidates are to be approved'), within: 'ELEC-TIMES.answer' },
-    MEETING: { words: say('待开党员大会', 'The members are to meet'), until: 'meetOn', least: 'ELEC-TIMES.reportUp' },
-    SESSION: { words: say('待开委员会会议', 'The committee is to meet'), within: 'ELEC-TIMES.reportUp' },
-    VOTING: { words: say('投票计票', 'Voting and counting'), within: 'ELEC-TIMES.reportUp' },
-    ELECTED: { words: say('选举结果待上报', 'The result is to be reported'), within: 'ELEC-TIMES.reportUp' },
-    REPORTED: { words: say('选举结果待批复', 'The result is to be approved'), within: 'ELEC-TIMES.answer' },
-    SEATED: { words: say('已批复，新班子到任', 'Approved: they are in office'), end: 'done' },
-    EXTENDED: { words: say('同意延期', 'Extended'), end: 'done' },
-    REFUSED: { words: say('未同意', 'Not approved'), end: 'refused' },
-    STOPPED: { words: say('已终止', 'Stopped'), end: 'withdrawn' },
-    LAPSED: { words: say('党组织已撤并，选举终止', 'Ended with the organisation'), end: 'withdrawn' },
+    ASKED: { words: say('请示待批复', 'Request awaiting approval'), within: 'ELEC-TIMES.answer' },
+    NOMINATING: { words: say('候选人酝酿中', 'Nomination in progress'), within: 'ELEC-TIMES.recommend' },
+    NOMINATED: { words: say('候选人待审查', 'Candidates awaiting review'), within: 'ELEC-TIMES.answer' },
+    MEETING: { words: say('待召开党员大会', 'Awaiting general meeting'), until: 'meetOn', least: 'ELEC-TIMES.reportUp' },
+    SESSION: { words: say('待召开委员会会议', 'Awaiting committee meeting'), within: 'ELEC-TIMES.reportUp' },
+    VOTING: { words: say('投票计票中', 'Voting and counting'), within: 'ELEC-TIMES.reportUp' },
+    ELECTED: { words: say('选举结果待上报', 'Result awaiting submission'), within: 'ELEC-TIMES.reportUp' },
+    REPORTED: { words: say('选举结果待批复', 'Result awaiting approval'), within: 'ELEC-TIMES.answer' },
+    SEATED: { words: say('已批复，新班子到任', 'Approved and in office'), end: 'done' },
+    EXTENDED: { words: say('已同意延期', 'Extended'), end: 'done' },
+    REFUSED: { words: say('未批准', 'Not approved'), end: 'refused' },
+    STOPPED: { words: say('已终止', 'Terminated'), end: 'withdrawn' },
+    LAPSED: { words: say('已终止（党组织撤并）', 'Terminated (organisation dissolved or merged)'), end: 'withdrawn' },
   },
   steps: {
     approve: {
@@ -161,8 +166,8 @@ export const election = procedure({
       notWhoDid,
       to: [{ when: 'answers.what == "EXTENSION"', to: 'EXTENDED' }, { to: 'NOMINATING' }],
     },
-    refuse: { words: say('不同意', 'Refuse'), from: 'ASKED', by: 'superior', form: 'reason', notWhoDid, to: 'REFUSED' },
-    nominate: { words: say('报候选人', 'Name the candidates'), from: 'NOMINATING', by: 'branch', form: 'slate', to: 'NOMINATED' },
+    refuse: { words: say('不同意', 'Reject'), from: 'ASKED', by: 'superior', form: 'reason', notWhoDid, to: 'REFUSED' },
+    nominate: { words: say('上报候选人', 'Submit candidates'), from: 'NOMINATING', by: 'branch', form: 'slate', to: 'NOMINATED' },
     consent: {
       words: say('同意候选人', 'Approve the candidates'),
       from: 'NOMINATED',
@@ -173,7 +178,7 @@ export const election = procedure({
       most: 20,
     },
     sendBack: {
-      words: say('退回重新酝酿', 'Send them back'),
+      words: say('退回重新酝酿', 'Return for renomination'),
       from: 'NOMINATED',
       by: 'superior',
       form: 'reason',
@@ -181,12 +186,12 @@ export const election = procedure({
       to: 'NOMINATING',
       most: 20,
     },
-    meet: { words: say('清点人数', 'Count heads'), from: ['MEETING', 'SESSION'], by: 'branch', form: 'sitting', to: 'VOTING' },
-    count: { words: say('填计票单', 'Fill in the counting sheet'), from: 'VOTING', by: 'branch', form: 'tally', to: nextTargets, most: 60 },
+    meet: { words: say('清点人数', 'Count attendance'), from: ['MEETING', 'SESSION'], by: 'branch', form: 'sitting', to: 'VOTING' },
+    count: { words: say('填写计票单', 'Enter tally sheet'), from: 'VOTING', by: 'branch', form: 'tally', to: nextTargets, most: 60 },
     report: { words: say('报告选举结果', 'Report the result'), from: 'ELECTED', by: 'branch', form: 'duties', to: 'REPORTED' },
     reply: { words: say('批复同意', 'Approve the result'), from: 'REPORTED', by: 'superior', form: 'reply', notWhoDid, to: 'SEATED' },
     query: {
-      words: say('退回核对', 'Send it back to be checked'),
+      words: say('退回核对', 'Return for checking'),
       from: 'REPORTED',
       by: 'superior',
       form: 'reason',
@@ -204,7 +209,7 @@ export const election = procedure({
       most: 3,
     },
     reduce: {
-      words: say('减少名额，不再选', 'Leave the seat empty'),
+      words: say('减少应选名额', 'Reduce seats'),
       from: ['VOTING', 'NOMINATING'],
       by: 'branch',
       form: 'fewer',
@@ -214,7 +219,7 @@ export const election = procedure({
       most: 3,
     },
     attach: {
-      words: say('附上签字的计票单', 'Add the signed sheets'),
+      words: say('上传签字计票单', 'Upload signed tally sheets'),
       from: ['ELECTED', 'REPORTED'],
       by: 'branch',
       form: 'signed',
@@ -223,7 +228,7 @@ export const election = procedure({
       most: 9,
     },
     meetAgain: {
-      words: say('重新清点人数', 'Count heads again'),
+      words: say('重新清点人数', 'Recount attendance'),
       from: 'VOTING',
       by: 'branch',
       form: 'sitting',
@@ -232,7 +237,7 @@ export const election = procedure({
       most: 20,
     },
     strike: {
-      words: say('上一张计票单填错了', 'The last sheet was entered wrongly'),
+      words: say('作废上一张计票单', 'Void last tally sheet'),
       from: branchStates,
       by: 'branch',
       form: 'undoing',
@@ -242,7 +247,7 @@ export const election = procedure({
       most: 20,
     },
     decline: {
-      words: say('有人退出', 'Somebody drops out'),
+      words: say('登记退选', 'Record withdrawal'),
       from: [...branchStates, 'REPORTED'],
       by: 'branch',
       form: 'leaving',
@@ -269,7 +274,7 @@ export const election = procedure({
       anytime: true,
     },
     stop: {
-      words: say('终止这次选举', 'Stop this election'),
+      words: say('终止选举', 'Terminate election'),
       from: ['NOMINATED', 'REPORTED', ...branchStates],
       by: 'superior',
       form: 'reason',
@@ -277,7 +282,7 @@ export const election = procedure({
       to: 'STOPPED',
       anytime: true,
     },
-    lapse: { words: say('党组织撤并', 'The organisation has ended'), from: activeStates, by: 'machine', to: 'LAPSED', anytime: true },
+    lapse: { words: say('党组织撤并', 'Organisation dissolved or merged'), from: activeStates, by: 'machine', to: 'LAPSED', anytime: true },
   },
   whole: [],
 })

@@ -4,14 +4,14 @@ import { departureOf } from '../engine/departure.ts'
 
 const content = {
   text: {
-    words: { zh: '承诺办一件什么实事？', en: 'What will be done for others?' },
-    short: { zh: '承诺', en: 'Promise' },
+    words: { zh: '承诺办一件什么实事？', en: 'What do you pledge to do?' },
+    short: { zh: '承诺事项', en: 'Pledge' },
     type: 'text',
     listed: true,
   },
   dueOn: {
     words: { zh: '什么时候办成？', en: 'Done by when?' },
-    short: { zh: '办成日期', en: 'By' },
+    short: { zh: '完成期限', en: 'Due date' },
     type: 'day',
     notBefore: 'today',
     optional: true,
@@ -22,10 +22,10 @@ const content = {
 export const promise = procedure({
   code: 'promise',
   version: 1,
-  words: { zh: '公开承诺', en: 'Public promise' },
+  words: { zh: '公开承诺', en: 'Public pledge' },
   about: {
-    zh: '党员写下这一年为群众办什么实事，全支部都看得到。做到哪一步随时记，办完用一句话结束，不打分。',
-    en: 'What a member will do for others this year, seen by the whole branch. Say at any time how it is going, and close it with a sentence. Nothing is graded.',
+    zh: '党员承诺本年度为群众办理的实事，在支部内公开，可随时更新进展，不作评分。',
+    en: 'A member’s pledge of service for the year, visible to the branch. Progress can be updated at any time and is not graded.',
   },
   basis: 'LIFE-PROMISE',
   readers: 'read:commitment',
@@ -33,7 +33,7 @@ export const promise = procedure({
   forms: {
     promise: {
       member: {
-        words: { zh: '谁的承诺？', en: 'Whose promise is it?' },
+        words: { zh: '谁的承诺？', en: 'Who is making the pledge?' },
         short: { zh: '党员', en: 'Member' },
         type: 'member',
         listed: true,
@@ -41,25 +41,25 @@ export const promise = procedure({
       ...content,
     },
     content,
-    note: { note: { words: { zh: '现在怎么样了？', en: 'How is it going?' }, short: { zh: '进展', en: 'Note' }, type: 'text' } },
+    note: { note: { words: { zh: '现在怎么样了？', en: 'How is it going?' }, short: { zh: '进展情况', en: 'Progress' }, type: 'text' } },
     closing: {
       closing: {
         words: { zh: '用一句话说说结果。没有办成也照实写。', en: 'How did it go, in a sentence? If it was not done, say so.' },
-        short: { zh: '结果', en: 'Result' },
+        short: { zh: '践诺结果', en: 'Result' },
         type: 'text',
       },
     },
   },
   opens: { by: ['member', 'branch'], form: 'promise', state: 'OPEN' },
   states: {
-    OPEN: { words: { zh: '正在办', en: 'Under way' } },
+    OPEN: { words: { zh: '践诺中', en: 'In progress' } },
     CLOSED: { words: { zh: '已结束', en: 'Closed' }, end: 'done' },
   },
   steps: {
-    follow: { words: { zh: '写进展', en: 'Say how it goes' }, from: 'OPEN', by: 'member', to: 'same', form: 'note', anytime: true },
-    close: { words: { zh: '结束承诺', en: 'Close the promise' }, from: 'OPEN', by: 'member', to: 'CLOSED', form: 'closing', anytime: true },
+    follow: { words: { zh: '更新进展', en: 'Update progress' }, from: 'OPEN', by: 'member', to: 'same', form: 'note', anytime: true },
+    close: { words: { zh: '结束承诺', en: 'Close pledge' }, from: 'OPEN', by: 'member', to: 'CLOSED', form: 'closing', anytime: true },
     change: {
-      words: { zh: '修改承诺', en: 'Edit the promise' },
+      words: { zh: '修改承诺', en: 'Edit pledge' },
       from: 'OPEN',
       by: 'member',
       to: 'same',

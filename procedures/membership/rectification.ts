@@ -8,10 +8,10 @@ import { departureOf } from '../engine/departure.ts'
 export const rectification = procedure({
   code: 'rectification',
   version: 1,
-  words: { zh: '整改事项', en: 'Something to put right' },
+  words: { zh: '整改事项', en: 'Rectification item' },
   about: {
-    zh: '组织生活会查摆的问题，写明谁负责、到哪天，办好后由另一个人核实。',
-    en: 'What a branch found lacking: who puts it right and until when. Another person verifies it.',
+    zh: '登记组织生活会查摆的问题，明确责任人和期限，完成后由他人核实。',
+    en: 'Record a problem identified by the branch, with an owner and deadline. Another person verifies completion.',
   },
   basis: 'LIFE-RECTIFY',
   readers: 'read:commitment',
@@ -19,10 +19,10 @@ export const rectification = procedure({
   sides: { branch: { may: 'write:review' }, owner: { named: 'owner' }, verifier: { may: 'verify:rectification' }, machine: 'machine' },
   forms: {
     item: {
-      year: { words: { zh: '哪一年的整改？', en: 'Of which year?' }, short: { zh: '年度', en: 'Year' }, type: 'year' },
+      year: { words: { zh: '哪一年的整改？', en: 'For which year?' }, short: { zh: '年度', en: 'Year' }, type: 'year' },
       problem: {
         words: { zh: '问题是什么？', en: 'What is wrong?' },
-        short: { zh: '问题', en: 'Problem' },
+        short: { zh: '问题描述', en: 'Problem' },
         type: 'text',
         listed: true,
       },
@@ -32,48 +32,48 @@ export const rectification = procedure({
         type: 'text',
         listed: true,
       },
-      owner: { words: { zh: '谁负责？', en: 'Who sees to it?' }, short: { zh: '责任人', en: 'Owner' }, type: 'member', listed: true },
+      owner: { words: { zh: '谁负责？', en: 'Who is responsible?' }, short: { zh: '责任人', en: 'Owner' }, type: 'member', listed: true },
       dueOn: {
         words: { zh: '改到哪天？', en: 'Until when?' },
-        short: { zh: '期限', en: 'Due' },
+        short: { zh: '整改期限', en: 'Deadline' },
         type: 'day',
         listed: true,
         must: {
           hold: 'answers.dueOn >= answers.year',
-          says: { zh: '期限不能早于这一年', en: 'The due day must not lie before the year' },
+          says: { zh: '整改期限不得早于所选年度', en: 'The deadline cannot be before the selected year' },
         },
       },
     },
-    note: { note: { words: { zh: '办到哪一步了？', en: 'How is it going?' }, short: { zh: '跟进', en: 'Note' }, type: 'text' } },
+    note: { note: { words: { zh: '办到哪一步了？', en: 'How is it going?' }, short: { zh: '进展情况', en: 'Progress' }, type: 'text' } },
     done: {
       done: {
         words: { zh: '怎么办的，结果怎样？', en: 'What was done, and how did it go?' },
-        short: { zh: '办结', en: 'Done' },
+        short: { zh: '整改情况', en: 'Action taken' },
         type: 'text',
       },
     },
     verdict: {
       verdict: {
         words: { zh: '怎么核实的，还差什么？', en: 'How was it verified, or what is missing?' },
-        short: { zh: '核实', en: 'Verified' },
+        short: { zh: '核实意见', en: 'Verification comments' },
         type: 'text',
       },
     },
   },
   opens: { by: 'branch', form: 'item', state: 'OPEN' },
   states: {
-    OPEN: { words: { zh: '整改中', en: 'Being put right' }, until: 'dueOn', remind: 'LIFE-RECTIFY.daysBefore' },
-    UNASSIGNED: { words: { zh: '待变更责任人', en: 'Needs a new owner' }, until: 'dueOn' },
-    DONE: { words: { zh: '待核实', en: 'To be verified' }, within: 'LIFE-VERIFY.verify' },
+    OPEN: { words: { zh: '整改中', en: 'In progress' }, until: 'dueOn', remind: 'LIFE-RECTIFY.daysBefore' },
+    UNASSIGNED: { words: { zh: '待变更责任人', en: 'Awaiting reassignment' }, until: 'dueOn' },
+    DONE: { words: { zh: '待核实', en: 'Awaiting verification' }, within: 'LIFE-VERIFY.verify' },
     VERIFIED: { words: { zh: '已核实', en: 'Verified' }, end: 'done' },
   },
   steps: {
-    finish: { words: { zh: '报办结', en: 'Report it done' }, from: 'OPEN', by: 'owner', to: 'DONE', form: 'done' },
-    change: { words: { zh: '修改', en: 'Change it' }, from: 'OPEN', by: 'branch', to: 'same', form: 'item', anytime: true },
+    finish: { words: { zh: '提交整改情况', en: 'Submit report' }, from: 'OPEN', by: 'owner', to: 'DONE', form: 'done' },
+    change: { words: { zh: '修改', en: 'Edit' }, from: 'OPEN', by: 'branch', to: 'same', form: 'item', anytime: true },
     depart: { ...departureOf('owner'), from: 'OPEN', to: 'UNASSIGNED', most: 9 },
     reassign: { words: { zh: '变更责任人', en: 'Change the owner' }, from: 'UNASSIGNED', by: 'branch', to: 'OPEN', form: 'item' },
     follow: {
-      words: { zh: '记跟进', en: 'Add a note' },
+      words: { zh: '更新进展', en: 'Update progress' },
       from: ['OPEN', 'DONE'],
       by: ['branch', 'owner'],
       to: 'same',
@@ -81,7 +81,7 @@ export const rectification = procedure({
       anytime: true,
     },
     verify: {
-      words: { zh: '核实通过', en: 'Verify it' },
+      words: { zh: '核实通过', en: 'Verify' },
       from: 'DONE',
       by: 'verifier',
       to: 'VERIFIED',
@@ -89,7 +89,7 @@ export const rectification = procedure({
       notWhoDid: ['finish'],
     },
     sendBack: {
-      words: { zh: '退回', en: 'Send it back' },
+      words: { zh: '退回', en: 'Return' },
       from: 'DONE',
       by: 'verifier',
       to: 'OPEN',

@@ -35,9 +35,9 @@ export const stageOptions = { FULL: say('正式党员', 'Full member'), PROBATIO
 const destination = {
   where: {
     words: say('转到哪里？', 'Where to?'),
-    short: say('去向', 'Where to'),
+    short: say('转接去向', 'Destination'),
     type: 'one of',
-    options: { INSIDE: say('本省', 'This province'), OUTSIDE: say('外省', 'Another province'), ARMY: say('军队', 'The army') },
+    options: { INSIDE: say('本省', 'This province'), OUTSIDE: say('外省', 'Another province'), ARMY: say('军队', 'Military') },
   },
   committee: { ...committee, when: 'answers.where == "INSIDE"' },
   province: {
@@ -54,21 +54,21 @@ const destination = {
     when: 'answers.where != "INSIDE"',
     listed: true,
     why: say(
-      '请先问清对方党委的全称。转往军队的，只写对方告知的对外名称。',
-      'Ask them for the full name of their committee. Of the army, write only the name that they give out.',
+      '请填写对方党委全称。转往军队的，仅填写对方提供的对外名称。',
+      'Enter the committee’s full name. For the military, enter only the public name provided.',
     ),
   },
 } as const
 
 const duesUntil = suppliedField('党费交至', 'Dues paid until', 'day')
 const letterIssuedStates = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY'] as const
-const letterTitle = say('党员组织关系介绍信', 'Letter of introduction')
+const letterTitle = say('党员组织关系介绍信', 'Transfer letter')
 const followedBy = ['branch', 'sender']
 
 /** Steps that change the receiving branch before the member arrives. Also used for transfers from other provinces. */
 export const branchReassignmentSteps = {
   handBack: {
-    words: say('不应编在本支部', 'Not for this branch'),
+    words: say('退回党委重新分配', 'Return for reassignment'),
     from: 'ACCEPTED',
     by: 'home',
     to: 'PLACING',
@@ -77,7 +77,7 @@ export const branchReassignmentSteps = {
     most: 3,
   },
   replace: {
-    words: say('改编别的支部', 'Choose another branch'),
+    words: say('变更接收支部', 'Change receiving branch'),
     from: 'ACCEPTED',
     by: 'receiver',
     to: 'same',
@@ -86,7 +86,7 @@ export const branchReassignmentSteps = {
     judges: true,
   },
   follow: {
-    words: say('接收支部已合并', 'The branch was merged'),
+    words: say('接收支部已合并', 'Receiving branch merged'),
     from: 'ACCEPTED',
     by: 'machine',
     to: 'same',
@@ -94,7 +94,7 @@ export const branchReassignmentSteps = {
     anytime: true,
   },
   unplace: {
-    words: say('接收支部已撤销', 'The branch has ended'),
+    words: say('接收支部已撤销', 'Receiving branch dissolved'),
     from: 'ACCEPTED',
     by: 'machine',
     to: 'PLACING',
@@ -106,10 +106,10 @@ export const branchReassignmentSteps = {
 export const transfer = procedure({
   code: 'transfer',
   version: 1,
-  words: say('组织关系转接', 'Transfer of membership'),
+  words: say('组织关系转接', 'Membership transfer'),
   about: say(
-    '工作单位、居住地变了，或外出六个月以上、地点固定的党员，把组织关系转过去。到新支部报到之前，仍在原支部过组织生活、交党费。',
-    'For members who work or live elsewhere now, or have been at one place for six months. Until they arrive at the new branch they take part and pay dues in the old one.',
+    '适用于工作单位、居住地变动，或外出六个月以上且地点固定的党员。到新支部报到前，仍在原支部参加组织生活、交纳党费。',
+    'For members who change workplace or residence, or are away at a fixed location for six months or more. Members attend meetings and pay dues at their current branch until they report to the new one.',
   ),
   basis: 'TRF-DUTY',
   sides: {
@@ -122,35 +122,35 @@ export const transfer = procedure({
   },
   forms: {
     ask: {
-      member: { words: say('哪位党员要转？', 'Which member goes?'), short: say('党员', 'Member'), type: 'member', listed: true },
+      member: { words: say('哪位党员要转？', 'Which member is transferring?'), short: say('党员', 'Member'), type: 'member', listed: true },
       ...destination,
       cause: {
         words: say('为什么转？', 'Why?'),
-        short: say('事由', 'Why'),
+        short: say('转接事由', 'Transfer reason'),
         type: 'one of',
         options: {
-          WORK: say('工作变动', 'Other work'),
-          HOME: say('搬家', 'Another home'),
-          SETTLED: say('外出半年以上，地点固定', 'Away at one place for half a year'),
-          SERVICE: say('升学、入伍', 'Study or service'),
-          OTHER: say('其他', 'Something else'),
+          WORK: say('工作变动', 'Job change'),
+          HOME: say('居住地变动', 'Change of residence'),
+          SETTLED: say('外出半年以上，地点固定', 'Away at a fixed location for six months or more'),
+          SERVICE: say('升学、入伍', 'Study or military service'),
+          OTHER: say('其他', 'Other'),
         },
       },
       duesUntil,
-      duesKnown: suppliedField('党费有记录', 'Dues are on record', 'yes/no'),
-      byBranch: suppliedField('支部提出', 'The branch asks', 'yes/no'),
+      duesKnown: suppliedField('已有党费记录', 'Dues on record', 'yes/no'),
+      byBranch: suppliedField('支部发起', 'Initiated by branch', 'yes/no'),
     },
     dues: {
       paid: {
         words: say('这位党员的党费交到哪个月了？', 'Until which month are their dues paid?'),
-        short: say('党费', 'Dues'),
+        short: say('党费交纳截止月份', 'Last month paid'),
         type: 'one of',
-        options: { THIS: say('本月', 'This month'), LAST: say('上个月', 'Last month'), OTHER: say('别的月份', 'Another month') },
-        why: say('介绍信上要写，平台上还没有记录。', 'The letter must say it, and nothing is on record here.'),
+        options: { THIS: say('本月', 'This month'), LAST: say('上月', 'Last month'), OTHER: say('其他月份', 'Another month') },
+        why: say('暂无交费记录，开具介绍信须填写此项。', 'Required for the letter, as no payments are on record.'),
       },
       paidDay: {
         words: say('交到哪个月？选那个月的任意一天。', 'Which month? Choose any day of it.'),
-        short: say('月份', 'Month'),
+        short: say('具体月份（选择当月任一日）', 'Month (select any day in it)'),
         type: 'day',
         when: 'answers.paid == "OTHER"',
         within: 'DAY-RANGE.longest',
@@ -158,24 +158,24 @@ export const transfer = procedure({
       duesUntil,
     },
     letter: {
-      letterNo: { ...suppliedField('介绍信编号', 'Number of the letter'), listed: true },
+      letterNo: { ...suppliedField('介绍信编号', 'Letter number'), listed: true },
       issuer: suppliedField('转出党委', 'Sending committee'),
-      issuerContact: suppliedField('转出党委联系方式', 'How to reach it'),
+      issuerContact: suppliedField('转出党委联系方式', 'Sending committee contact'),
       fromBranch: suppliedField('转出支部', 'Sending branch'),
       gender: { ...suppliedField('性别', 'Gender', 'one of'), options: genderOptions },
       age: { ...suppliedField('年龄', 'Age', 'number'), between: [0, 150] },
       ethnicity: { ...suppliedField('民族', 'Ethnicity', 'one of'), options: ethnicities.words },
       stage: { ...suppliedField('人员类别', 'Stage', 'one of'), options: stageOptions },
-      identity: suppliedField('身份证号（报到时核对）', 'Identity number (compare on arrival)'),
+      identity: suppliedField('身份证号（报到时核对）', 'Identity number (verify on arrival)'),
       duesUntil,
       review: {
-        ...suppliedField('今年的民主评议', 'This year’s review', 'one of'),
+        ...suppliedField('本年度民主评议', 'This year’s review', 'one of'),
         options: {
-          DONE: say('已在转出前参加', 'Done before the transfer'),
-          OPEN: say('还没有参加，报到后在接收支部参加', 'Not yet: at the receiving branch, after arriving'),
+          DONE: say('已在转出前参加', 'Completed before transfer'),
+          OPEN: say('未参加，报到后在接收支部参加', 'To be completed at the receiving branch'),
         },
       },
-      gradeYear: suppliedField('最近一次评议的年度', 'Year of the last review', 'year'),
+      gradeYear: suppliedField('最近评议年度', 'Last review year', 'year'),
       grade: {
         ...suppliedField('评定等次', 'Grade', 'one of'),
         options: {
@@ -185,19 +185,19 @@ export const transfer = procedure({
           UNQUALIFIED: say('不合格', 'Not qualified'),
         },
       },
-      days: { ...suppliedField('有效天数', 'Days of validity', 'number'), between: [1, 365] },
+      days: { ...suppliedField('有效天数', 'Validity (days)', 'number'), between: [1, 365] },
       validUntil: suppliedField('有效期至', 'Valid until', 'day'),
-      reckoning: suppliedField('怎么算的', 'How it was counted'),
+      reckoning: suppliedField('计算方式', 'Calculation'),
     },
     place: { newBranch },
     merged: { newBranch: suppliedField('接收支部', 'Receiving branch', 'entry') },
     reason,
     destination,
     again: {
-      reason: { ...reason.reason, words: say('为什么重开？如过期、遗失。', 'Why a new letter? It has expired or was lost, for example.') },
+      reason: { ...reason.reason, words: say('重开原因（如过期、遗失）', 'Reason for reissue (such as expiry or loss)') },
       wanted: {
-        words: say('有效期给几天？不填按常规。', 'Valid for how many days? Leave it empty for the usual.'),
-        short: say('有效天数', 'Days'),
+        words: say('有效期给几天？不填按常规。', 'Valid for how many days? Leave blank for the default.'),
+        short: say('有效天数', 'Validity (days)'),
         type: 'number',
         between: [1, 365],
         optional: true,
@@ -205,79 +205,79 @@ export const transfer = procedure({
     },
     receipt: {
       receivedOn: {
-        words: say('回执上写的是哪天接收的？', 'On which day were they taken in, by the receipt?'),
-        short: say('接收日期', 'Taken in on'),
+        words: say('回执上写的是哪天接收的？', 'What acceptance date is on the receipt?'),
+        short: say('接收日期', 'Acceptance date'),
         type: 'day',
         lies: 'back',
       },
-      scan: { words: say('回执的照片', 'A photo of the receipt'), type: 'files', optional: true },
+      scan: { words: say('回执照片', 'Receipt photo'), type: 'files', optional: true },
     },
     lapse: {
       lapsed: {
         ...suppliedField('原因', 'Reason', 'one of'),
         options: {
-          STANDING: say('党籍情况有变化', 'The membership has changed'),
+          STANDING: say('党籍状态变更', 'Membership status changed'),
           MOVED: say('党员已不在转出党委', 'The member has left the sending committee'),
         },
       },
     },
   },
-  opens: { by: ['member', 'branch'], form: 'ask', state: 'NEW', words: say('申请转接', 'Asked for') },
+  opens: { by: ['member', 'branch'], form: 'ask', state: 'NEW', words: say('申请转接', 'Transfer requested') },
   states: {
-    NEW: { words: say('已提出', 'Asked for'), otherwise: ['submit', 'toBranch'] },
-    AT_BRANCH: { words: say('等支部核对', 'The branch checks it'), within: 'TRF-TIMES.check' },
-    APPROVING: { words: say('等转出党委审批', 'The sending committee decides'), within: 'TRF-TIMES.decide' },
-    ISSUING: { words: say('正在开介绍信', 'The letter is being written'), otherwise: 'issue' },
+    NEW: { words: say('已提交', 'Submitted'), otherwise: ['submit', 'toBranch'] },
+    AT_BRANCH: { words: say('待支部核对', 'Awaiting branch check'), within: 'TRF-TIMES.check' },
+    APPROVING: { words: say('待转出党委审批', 'Awaiting sending committee approval'), within: 'TRF-TIMES.decide' },
+    ISSUING: { words: say('介绍信开具中', 'Issuing letter'), otherwise: 'issue' },
     SENT: {
-      words: say('等接收党委接收', 'The receiving committee answers'),
+      words: say('待接收党委接收', 'Awaiting acceptance'),
       within: 'TRF-TIMES.accept',
       until: 'validUntil',
       paper: letterTitle,
       followedBy,
     },
     PLACING: {
-      words: say('等接收党委另定支部', 'Another branch is being chosen'),
+      words: say('待重新分配支部', 'Awaiting branch reassignment'),
       within: 'TRF-TIMES.accept',
       until: 'validUntil',
       followedBy,
     },
     ACCEPTED: {
-      words: say('等党员到新支部报到', 'The member reports to the new branch'),
+      words: say('待党员报到', 'Awaiting arrival'),
       until: 'validUntil',
       remind: 'TRF-TIMES.daysBefore',
       followedBy,
     },
-    AWAY: { words: say('介绍信已开出，等回执', 'The letter is out; its receipt is awaited'), until: 'validUntil', paper: letterTitle },
-    RETURNED: { words: say('对方没有接收，已退回', 'Sent back by the receiver'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
-    EXPIRED: { words: say('介绍信已过期', 'The letter has expired'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
+    AWAY: { words: say('已开具介绍信，待回执', 'Letter issued, awaiting receipt'), until: 'validUntil', paper: letterTitle },
+    RETURNED: { words: say('已退回', 'Returned'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
+    EXPIRED: { words: say('介绍信已过期', 'Letter expired'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
     ARRIVED: {
-      words: say('已报到，转接完成', 'Arrived; the transfer is done'),
-      paper: say('介绍信回执', 'Receipt of the letter'),
+      words: say('已报到，转接完成', 'Arrived, transfer completed'),
+      paper: say('介绍信回执', 'Transfer receipt'),
       end: 'done',
     },
-    RECEIPTED: { words: say('收到回执，转接完成', 'The receipt is there; the transfer is done'), end: 'done' },
-    REFUSED: { words: say('不同意转出', 'Not approved'), end: 'refused' },
-    WITHDRAWN: { words: say('不转了，仍在原支部', 'Called off; the member stays'), end: 'withdrawn' },
+    RECEIPTED: { words: say('已收回执，转接完成', 'Receipt received, transfer completed'), end: 'done' },
+    REFUSED: { words: say('未批准转出', 'Not approved'), end: 'refused' },
+    WITHDRAWN: { words: say('已撤回', 'Withdrawn'), end: 'withdrawn' },
     LAPSED: { words: say('已终止', 'Lapsed'), end: 'withdrawn' },
   },
   steps: {
-    toBranch: { words: say('交支部核对', 'Passed to the branch'), from: 'NEW', by: 'machine', to: 'AT_BRANCH' },
+    toBranch: { words: say('提交支部核对', 'Submitted to branch'), from: 'NEW', by: 'machine', to: 'AT_BRANCH' },
     submit: {
-      words: say('报党委审批', 'Passed to the committee'),
+      words: say('报党委审批', 'Submitted to committee'),
       from: 'NEW',
       by: 'machine',
       to: 'APPROVING',
       when: 'answers.byBranch && answers.duesKnown',
     },
     confirm: {
-      words: say('情况属实，报党委', 'Confirm and pass on'),
+      words: say('核实并上报', 'Confirm and submit'),
       from: 'AT_BRANCH',
       by: 'branch',
       to: 'APPROVING',
       when: 'answers.duesKnown',
     },
     confirmDues: {
-      words: say('核对党费，报党委', 'Confirm the dues and pass on'),
+      words: say('核对党费并上报', 'Confirm dues and submit'),
       from: 'AT_BRANCH',
       by: 'branch',
       to: 'APPROVING',
@@ -294,7 +294,7 @@ export const transfer = procedure({
       bulk: true,
     },
     decline: {
-      words: say('不同意', 'Refuse'),
+      words: say('不同意', 'Reject'),
       from: 'APPROVING',
       by: 'sender',
       to: 'REFUSED',
@@ -302,14 +302,14 @@ export const transfer = procedure({
       notWhoDid: ['open', 'confirm', 'confirmDues'],
     },
     issue: {
-      words: say('开出介绍信', 'Letter issued'),
+      words: say('开具介绍信', 'Letter issued'),
       from: 'ISSUING',
       by: 'machine',
       to: [{ when: 'answers.where == "INSIDE"', to: 'SENT' }, { to: 'AWAY' }],
       form: 'letter',
     },
     accept: {
-      words: say('接收，编入支部', 'Accept into a branch'),
+      words: say('接收并编入支部', 'Accept and assign branch'),
       from: ['SENT', 'PLACING'],
       by: 'receiver',
       to: 'ACCEPTED',
@@ -317,7 +317,7 @@ export const transfer = procedure({
       judges: true,
     },
     refuse: {
-      words: say('不能接收', 'Cannot accept'),
+      words: say('不予接收', 'Decline transfer'),
       from: ['SENT', 'PLACING'],
       by: 'receiver',
       to: 'RETURNED',
@@ -325,19 +325,19 @@ export const transfer = procedure({
       judges: true,
       most: 9,
     },
-    arrive: { words: say('人已报到', 'They have arrived'), from: 'ACCEPTED', by: 'home', to: 'ARRIVED' },
+    arrive: { words: say('确认报到', 'Confirm arrival'), from: 'ACCEPTED', by: 'home', to: 'ARRIVED' },
     ...branchReassignmentSteps,
     receipt: {
-      words: say('登记回执', 'Enter the receipt'),
+      words: say('登记回执', 'Record receipt'),
       from: 'AWAY',
       by: 'sender',
       to: 'RECEIPTED',
       form: 'receipt',
       notWhoDid: ['redirect'],
     },
-    expire: { words: say('过了有效期', 'Expired'), from: letterIssuedStates, by: 'machine', to: 'EXPIRED', anytime: true },
+    expire: { words: say('有效期届满', 'Expired'), from: letterIssuedStates, by: 'machine', to: 'EXPIRED', anytime: true },
     reissue: {
-      words: say('重开介绍信', 'Issue a new letter'),
+      words: say('重开介绍信', 'Reissue letter'),
       from: 'EXPIRED',
       by: 'sender',
       to: 'ISSUING',
@@ -346,7 +346,7 @@ export const transfer = procedure({
       most: 9,
     },
     lateReceipt: {
-      words: say('回执到了', 'The receipt has come'),
+      words: say('补登回执', 'Record late receipt'),
       from: 'EXPIRED',
       by: 'sender',
       to: 'RECEIPTED',
@@ -355,7 +355,7 @@ export const transfer = procedure({
       notWhoDid: ['redirect'],
     },
     renew: {
-      words: say('作废重开', 'Replace the letter'),
+      words: say('作废重开', 'Void and reissue'),
       from: ['SENT', 'AWAY'],
       by: 'sender',
       to: 'ISSUING',
@@ -365,7 +365,7 @@ export const transfer = procedure({
       most: 9,
     },
     redirect: {
-      words: say('改去向，重开介绍信', 'Send it anew'),
+      words: say('变更去向并重开', 'Change destination and reissue'),
       from: 'RETURNED',
       by: 'sender',
       to: 'ISSUING',
@@ -374,9 +374,9 @@ export const transfer = procedure({
       judges: true,
       most: 9,
     },
-    withdraw: { words: say('不转了', 'Withdraw'), from: ['AT_BRANCH', 'APPROVING'], by: 'member', to: 'WITHDRAWN', anytime: true },
+    withdraw: { words: say('撤回', 'Withdraw'), from: ['AT_BRANCH', 'APPROVING'], by: 'member', to: 'WITHDRAWN', anytime: true },
     cancel: {
-      words: say('收回介绍信，不转了', 'Take the letter back'),
+      words: say('收回介绍信并终止', 'Recall letter and cancel'),
       from: [...letterIssuedStates, 'RETURNED', 'EXPIRED'],
       by: 'sender',
       to: 'WITHDRAWN',

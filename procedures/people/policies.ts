@@ -33,50 +33,50 @@ const [shortLimit, longLimit] = ['TALENT-SERVICE.answer', 'TALENT-SERVICE.decide
 
 export const policies: Readonly<Record<string, Policy>> = {
   HEALTH: {
-    words: say('就医和体检', 'Doctors and a check-up'),
-    gives: say('帮您预约门诊和每年一次体检。', 'Appointments are made for you, and a check-up each year.'),
+    words: say('就医和体检', 'Healthcare and check-ups'),
+    gives: say('提供门诊预约和年度体检服务。', 'Outpatient booking and an annual check-up.'),
     needs: {},
     within: shortLimit,
     source: null,
   },
   RESIDENCE: {
-    words: say('落户', 'Registering your household'),
-    gives: say('替您和家人办落户手续。', 'It is done for you and your family.'),
+    words: say('落户', 'Household registration'),
+    gives: say('代办本人及家属落户手续。', 'Registration handled for you and your family.'),
     needs: {},
     within: shortLimit,
     source: null,
   },
   SCHOOL: {
-    words: say('子女入学', 'A school for your child'),
-    gives: say('协调就近入读公办学校。', 'A place is found at a public school nearby.'),
+    words: say('子女入学', 'School admission'),
+    gives: say('协调就近入读公办学校。', 'Placement at a nearby public school.'),
     needs: {},
     within: longLimit,
     source: null,
   },
   HOUSING: {
-    words: say('人才公寓', 'A flat'),
-    gives: say('安排租住人才公寓。', 'A flat is found for you to rent.'),
+    words: say('人才公寓', 'Talent housing'),
+    gives: say('安排租住人才公寓。', 'A rental flat is arranged.'),
     needs: { months: 24 },
     within: longLimit,
     source: null,
   },
   SPOUSE: {
-    words: say('配偶就业', 'Work for your spouse'),
-    gives: say('按原来的工作推荐单位。', 'They are recommended for work like that they had.'),
+    words: say('配偶就业', 'Spouse employment'),
+    gives: say('参照原岗位推荐就业。', 'Job referrals based on previous employment.'),
     needs: { level: 2 },
     within: longLimit,
     source: null,
   },
   ASSISTANT: {
-    words: say('科研助理', 'A research assistant'),
-    gives: say('协调单位配一名助理。', 'Your unit is asked to give you an assistant.'),
+    words: say('科研助理', 'Research assistant'),
+    gives: say('协调单位配备一名助理。', 'An assistant is arranged with your employer.'),
     needs: { level: 1 },
     within: longLimit,
     source: null,
   },
   MENTOR: {
-    words: say('结对导师', 'A mentor'),
-    gives: say('请一位同行专家带您。', 'An expert of your field is asked to guide you.'),
+    words: say('结对导师', 'Mentoring'),
+    gives: say('安排同行专家结对指导。', 'Guidance from an expert in your field.'),
     needs: { underAge: 40 },
     within: longLimit,
     source: null,
@@ -95,7 +95,7 @@ export function matchPolicy(
       `第${needs.level}层次${needs.level === 1 ? '' : '及以上'}`,
       `level ${needs.level}${needs.level === 1 ? '' : ' or higher'}`,
     ]
-    const trackLevel = track.level === null ? say('不分层次', 'has no level') : say(`是第${track.level}层次`, `is of level ${track.level}`)
+    const trackLevel = track.level === null ? say('不分层次', 'has no level') : say(`属第${track.level}层次`, `is level ${track.level}`)
     checks.push([
       (track.level ?? Infinity) <= needs.level,
       say(`限${zh}，${track.words.zh}${trackLevel.zh}。`, `For ${en}; “${track.words.en}” ${trackLevel.en}.`),
@@ -111,10 +111,10 @@ export function matchPolicy(
     const { zh, en } = formatDayWithYear(last)
     checks.push([
       on <= last,
-      say(`限领卡后${needs.months}个月内，到${zh}为止。`, `Within ${needs.months} months of the card, until ${en}.`),
+      say(`限领卡后${needs.months}个月内申请，截至${zh}。`, `Within ${needs.months} months of card issue, until ${en}.`),
     ])
   }
-  if (checks.length === 0) return { holds: true, why: say('持卡人都可以享受。', 'For everybody who holds the card.') }
+  if (checks.length === 0) return { holds: true, why: say('持卡人均可享受。', 'Available to all cardholders.') }
   const holds = checks.every(([each]) => each)
   const reasons = checks.flatMap(([each, message]) => (each === holds ? [message] : []))
   return { holds, why: say(reasons.map(({ zh }) => zh).join(''), reasons.map(({ en }) => en).join(' ')) }

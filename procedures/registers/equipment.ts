@@ -4,8 +4,8 @@ export const equipment = register({
   code: 'equipment',
   words: { zh: '设备', en: 'Equipment' },
   about: {
-    zh: '站点和党组织的设备：在哪里，能不能用，什么时候启用的。',
-    en: 'What stations and organisations have: where it stands, whether it works, since when.',
+    zh: '登记站点和党组织设备的位置、状况及启用日期。',
+    en: 'Location, condition and start date of equipment.',
   },
   fields: {
     name: { words: { zh: '叫什么？', en: 'What is it?' }, short: { zh: '名称', en: 'Name' }, type: 'text', listed: true },

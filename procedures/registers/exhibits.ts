@@ -4,8 +4,8 @@ export const exhibits = register({
   code: 'exhibits',
   words: { zh: '展品', en: 'Exhibits' },
   about: {
-    zh: '展厅里看得到的东西，和给参观的人读的说明。扫展品旁的二维码，用自己的手机就能看、能听。',
-    en: 'What can be seen in the halls. Visitors scan the code beside it, and read or hear the text on their own phone.',
+    zh: '登记展品及说明，观众可扫码查看或收听。',
+    en: 'Exhibits and descriptions. Visitors scan a code to read or listen.',
   },
   keptBy: 'party',
   offered: true,

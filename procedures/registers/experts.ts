@@ -5,8 +5,8 @@ export const experts = register({
   code: 'experts',
   words: { zh: '专家', en: 'Experts' },
   about: {
-    zh: '参加评审、考核和论证的人，以及他们应当回避的单位。',
-    en: 'Who can assess and advise, and the units on which they must not.',
+    zh: '登记评审、考核、论证专家及回避单位。',
+    en: 'Review and assessment experts and their conflicts of interest.',
   },
   keptBy: 'party',
   fields: {

@@ -5,8 +5,8 @@ export const grids = register({
   code: 'grids',
   words: { zh: '网格', en: 'Grids' },
   about: {
-    zh: '村（社区）分成哪几片，每片找谁、管什么事。向所有人公开；新网格在“治理 › 地图”里画。',
-    en: 'The parts of a village or community, whom to ask in each and about what. Open to everybody; new ones are drawn under Governance › Map.',
+    zh: '网格划分、网格员及服务事项向社会公开。新增网格请在地图中绘制。',
+    en: 'Grids, grid workers and their duties are public. Draw new grids on the map.',
   },
   keptBy: 'agencies',
   open: true,

@@ -6,8 +6,8 @@ export const halls = register({
   code: 'halls',
   words: { zh: '展厅', en: 'Exhibition halls' },
   about: {
-    zh: '可以预约参观的地方：什么时候开门，一次接待多少人，能用哪些语言讲解。',
-    en: 'Where visits can be booked: when it is open, for how many at a time, and in which languages it is shown.',
+    zh: '登记展厅开放时间、接待人数和讲解语言。',
+    en: 'Opening hours, capacity and tour languages of bookable halls.',
   },
   keptBy: 'party',
   offered: true,

@@ -5,8 +5,8 @@ export const resources = register({
   code: 'resources',
   words: { zh: '共建资源', en: 'Resources' },
   about: {
-    zh: '本单位能给社区出的人手、场地和东西。社区有需求时从这里找，再请你们认领。',
-    en: 'People, rooms and things that you can offer to communities. One that has a need finds them here, and asks you.',
+    zh: '登记本单位可提供的人员、场地和物资，供社区匹配需求。',
+    en: 'Staff, venues and supplies your unit can offer to communities.',
   },
   offered: true,
   fields: {

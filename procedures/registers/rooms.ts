@@ -5,8 +5,8 @@ export const rooms = register({
   code: 'rooms',
   words: { zh: '活动场所', en: 'Rooms' },
   about: {
-    zh: '能开会、上课、办活动的地方。借用活动室时从这里选。',
-    en: 'Where one can meet, teach and do things together. Whoever borrows a room chooses from here.',
+    zh: '登记可供借用的会议、培训和活动场所。',
+    en: 'Rooms available for meetings, classes and activities.',
   },
   offered: true,
   fields: {

@@ -6,8 +6,8 @@ export const shifts = register({
   code: 'shifts',
   words: { zh: '值班表', en: 'Duty roster' },
   about: {
-    zh: '哪天谁值班、谁带班、打哪个电话。每个班写到交班那天为止，过了就不再列出。',
-    en: 'Who is on duty when, who leads, and which telephone to call. Each shift stands here until the day on which it ends.',
+    zh: '登记值班人员、带班领导和值班电话。已过交班日期的班次不再显示。',
+    en: 'Duty officers, leaders and phone numbers. Past shifts are hidden.',
   },
   offered: true,
   fields: {

@@ -6,8 +6,8 @@ export const stations = register({
   code: 'stations',
   words: { zh: '站点和机构', en: 'Stations and offices' },
   about: {
-    zh: '居民照着这里的地址、电话和时间来办事。填错了，人就白跑一趟。',
-    en: 'Residents come by what stands here: address, telephone and hours. A mistake is a journey for nothing.',
+    zh: '地址、电话和办公时间向群众公开，请准确填写。',
+    en: 'Addresses, phone numbers and hours are public. Keep them accurate.',
   },
   keptBy: 'agencies',
   isPlace: true,
@@ -63,7 +63,7 @@ export const stations = register({
       optional: true,
       must: {
         hold: 'answers.closedFrom <= answers.closedUntil',
-        says: { zh: '请先填从哪天起，这一天不能比它早', en: 'Give the first day too; this one is not before it' },
+        says: { zh: '请先填写开始日期，结束日期不能早于开始日期', en: 'Enter a start date on or before the end date' },
       },
     },
     way: {

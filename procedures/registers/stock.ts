@@ -6,8 +6,8 @@ export const stock = register({
   code: 'stock',
   words: { zh: '物资', en: 'Stock' },
   about: {
-    zh: '窗口要用的表格、纸张、墨粉。少于“至少要有”的，会出现在“今天”里，补上就消失。',
-    en: 'Forms, paper and toner for the counter. What falls below its least amount stands on Today until there is enough again.',
+    zh: '登记窗口表格、纸张等耗材，库存不足时在工作台提醒。',
+    en: 'Counter supplies. Low stock is flagged on the Workbench.',
   },
   keptBy: 'agencies',
   fields: {

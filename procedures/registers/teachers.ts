@@ -6,8 +6,8 @@ export const teachers = register({
   code: 'teachers',
   words: { zh: '师资', en: 'Teachers' },
   about: {
-    zh: '请得到的讲课人：会讲什么、用什么语言、聘到哪天。安排培训和党课时从这里选。',
-    en: 'Who can be asked to teach: what, in which languages, and until when they are appointed.',
+    zh: '登记授课人员的讲授内容、语言和聘期，供培训和党课选用。',
+    en: 'Teachers available for training and Party lectures.',
   },
   keptBy: 'party',
   offered: true,

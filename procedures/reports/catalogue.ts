@@ -8,27 +8,27 @@ import type { LocalizedText } from '#rules'
 /** The units that can handle a report: a county department (by matter), the township, or the village or community. */
 export const handlingUnits = {
   URBAN: { zh: '城市管理局', en: 'Urban management' },
-  HOUSING: { zh: '住房和城乡建设局', en: 'Housing and building' },
+  HOUSING: { zh: '住房和城乡建设局', en: 'Housing and construction' },
   TRANSPORT: { zh: '交通运输局', en: 'Transport' },
   WATER: { zh: '水务局', en: 'Water' },
   ENVIRONMENT: { zh: '生态环境局', en: 'Environment' },
   LAND: { zh: '自然资源局', en: 'Natural resources' },
   POLICE: { zh: '公安局', en: 'Police' },
   MARKET: { zh: '市场监督管理局', en: 'Market supervision' },
-  AGRICULTURE: { zh: '农业农村局', en: 'Farming' },
+  AGRICULTURE: { zh: '农业农村局', en: 'Agriculture and rural affairs' },
   EMERGENCY: { zh: '应急管理局', en: 'Emergency management' },
-  TOWNSHIP: { zh: '乡镇（街道）', en: 'The township' },
-  VILLAGE: { zh: '村（社区）', en: 'The village or community' },
+  TOWNSHIP: { zh: '乡镇（街道）', en: 'Township' },
+  VILLAGE: { zh: '村（社区）', en: 'Village or community' },
 }
 export type HandlingUnit = keyof typeof handlingUnits
 
 /** Ownership (权属) of the land where the problem is. */
 export const ownerships = {
-  PUBLIC: { zh: '公共场所', en: 'Public ground' },
-  ESTATE: { zh: '物业小区', en: 'A managed estate' },
-  HIGHWAY: { zh: '公路', en: 'A highway' },
-  RIVER: { zh: '河道', en: 'A river' },
-  COLLECTIVE: { zh: '村集体', en: 'Of the village' },
+  PUBLIC: { zh: '公共场所', en: 'Public space' },
+  ESTATE: { zh: '物业小区', en: 'Managed estate' },
+  HIGHWAY: { zh: '公路', en: 'Highway' },
+  RIVER: { zh: '河道', en: 'River' },
+  COLLECTIVE: { zh: '村集体', en: 'Village collective' },
 }
 
 /** Source: CJ/T 315-2009. */
@@ -40,11 +40,11 @@ export const timeUnits = {
 
 /** Category groups, keyed by the first three characters of a category code. */
 export const categoryGroups: Readonly<Record<string, LocalizedText>> = {
-  E01: { zh: '市容环境', en: 'Clean surroundings' },
-  E02: { zh: '宣传广告', en: 'Signs and bills' },
+  E01: { zh: '市容环境', en: 'Cleanliness' },
+  E02: { zh: '宣传广告', en: 'Advertising' },
   E03: { zh: '施工管理', en: 'Building sites' },
-  E04: { zh: '突发事件', en: 'Sudden dangers' },
-  E05: { zh: '街面秩序', en: 'Order in the street' },
+  E04: { zh: '突发事件', en: 'Emergencies' },
+  E05: { zh: '街面秩序', en: 'Street order' },
   C01: { zh: '公用设施', en: 'Utilities' },
   C02: { zh: '道路交通', en: 'Roads' },
   C03: { zh: '环卫设施', en: 'Bins and toilets' },
@@ -91,7 +91,7 @@ C0201 | 路面破损 | Pothole | HOUSING 7 workingDays | 有坑洞或地砖松�
 C0202 | 交通设施损坏 | Traffic light or barrier | POLICE 2 workingDays | 信号灯、护栏、标志损坏 | 恢复使用 | 红绿灯 信号灯 护栏 斑马线 barrier
 C0301 | 垃圾桶、公厕 | Bin or public toilet | URBAN 2 workingDays | 损坏或不能使用 | 恢复使用 | 垃圾桶坏 果皮箱 公厕 厕所 toilet
 C0401 | 树木、座椅、健身器材 | Tree, bench or playground | URBAN 3 workingDays | 倒伏、遮挡或损坏 | 修整完毕 | 树枝 树倒 枯树 座椅 健身器材 tree bench
-E0699 | 其他、说不清 | Something else | TOWNSHIP 5 workingDays | 属于公共事务 | 办完并答复 | 说不清
+E0699 | 其他问题 | Other issue | TOWNSHIP 5 workingDays | 属于公共事务 | 办结并答复 | 说不清
 `
 
 export const categories: readonly Category[] = categoryTable

@@ -17,22 +17,22 @@ const applicantFields: Form = {
     words: say('给谁办？', 'Who is it for?'),
     short: say('申请人', 'Applicant'),
     type: 'person',
-    why: say('凭身份证号查部门已有的材料，不用再交。', 'With this number offices find what they hold, so that you need not bring it.'),
+    why: say('用于调取共享材料，免于重复提交。', 'Used to retrieve documents already on file.'),
   },
   by: {
-    words: say('是本人在办吗？', 'Are they asking themselves?'),
-    short: say('办理人', 'Asked by'),
+    words: say('是本人在办吗？', 'Who is submitting the application?'),
+    short: say('办理人', 'Submitted by'),
     type: 'one of',
-    options: { SELF: say('本人', 'Themselves'), FAMILY: say('家人或监护人代办', 'Family or guardian') },
+    options: { SELF: say('本人', 'Applicant'), FAMILY: say('家人或监护人代办', 'Family or guardian') },
     optional: true,
-    why: say('不选就是本人。未满18岁的由监护人办。', 'Themselves, unless you say otherwise. Under 18 a guardian asks.'),
+    why: say('默认为本人。未满18周岁的由监护人代办。', 'Defaults to the applicant. A guardian must apply for anyone under 18.'),
   },
   proxy: {
-    words: say('谁替他办？', 'Who asks for them?'),
-    short: say('代办的家人', 'Family or guardian'),
+    words: say('谁替他办？', 'Who is applying on their behalf?'),
+    short: say('代办人', 'Representative'),
     type: 'person',
     when: 'answers.by == "FAMILY"',
-    why: say('有事要联系时找他。', 'The office turns to them with its questions.'),
+    why: say('用于办理期间联系。', 'Contact for this application.'),
   },
 }
 
@@ -47,18 +47,18 @@ export function withInfantFields(questions: Form, items: readonly Item[]): Form 
   if (deceased === undefined || certifies === undefined) return questions
   const infantFields: Form = {
     infant: {
-      words: say('去世的是还没上户口的孩子吗？', 'Is it a child who was not in the household register yet?'),
-      short: say('没上户口的孩子', 'Child without a number'),
+      words: say('去世的是还没上户口的孩子吗？', 'Was the deceased a child without household registration?'),
+      short: say('逝者为未落户儿童', 'Deceased is an unregistered child'),
       type: 'yes/no',
       optional: true,
-      why: say('是的话不用填身份证号。不选就是有身份证号。', 'Then no identity number is asked for. No, unless you say otherwise.'),
+      why: say('选择“是”无需填写身份证号，默认为“否”。', 'If yes, no ID number is needed. Defaults to no.'),
       ...(deceased.when !== undefined && {
         when: `"${certifies.code}" in answers.parts`,
         must: {
           hold: '!answers.infant || size(answers.parts) == 1',
           says: say(
-            '没上户口的孩子只办死亡证明，请返回“要办哪几项”，只选这一项',
-            'Such a child needs the certificate alone: go back to the items and choose only that',
+            '未落户儿童仅可办理死亡证明，请返回“办理事项”仅选择该项',
+            'For an unregistered child, go back and select only the death certificate',
           ),
         },
       }),
@@ -90,70 +90,67 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
   const names = (language: 'zh' | 'en') => {
     const named = ({ name, when = '' }: RequiredDocument) => {
       const only = situations[when]?.[language]
-      return only === undefined ? name[language] : language === 'zh' ? `${name.zh}（${only}的才交）` : `${name.en} (only if: ${only})`
+      return only === undefined ? name[language] : language === 'zh' ? `${name.zh}（${only}的需提交）` : `${name.en} (only if: ${only})`
     }
     return papers.map(named).join(language === 'zh' ? '；' : '; ')
   }
   const fields: Record<string, Field | false> = {
     ...applicantFields,
     unproven: {
-      words: say('身份核验', 'Identity'),
+      words: say('身份核验', 'Identity check'),
       type: 'one of',
       options: {
-        SAID: say(
-          '网上自填，还没有核验；发证、发钱前须核实',
-          'Typed online and not proven; to be checked before anything is issued or paid',
-        ),
+        SAID: say('网上填报，尚未核验；发证或发放资金前须核实', 'Unverified; verify before issuing or paying'),
       },
       brought: true,
     },
     ...questions,
     situations: Object.keys(situations).length > 0 && {
-      words: say('有下面的情况吗？', 'Is any of this so?'),
-      short: say('情形', 'Situation'),
+      words: say('有下面的情况吗？', 'Do any of these apply?'),
+      short: say('办理情形', 'Circumstances'),
       type: 'some of',
       options: situations,
       optional: true,
-      why: say('情况不同，要交的材料不同。', 'The papers depend on it.'),
+      why: say('用于确定所需材料。', 'Determines the required documents.'),
     },
     scans: papers.length > 0 && {
-      words: say('材料的照片或扫描件', 'Photos or scans of the papers'),
-      short: say('材料', 'Papers'),
+      words: say('材料的照片或扫描件', 'Photos or scans of documents'),
+      short: say('申请材料', 'Documents'),
       type: 'files',
       pages: true,
       optional: true,
-      why: say(`要交：${names('zh')}。也可以交到窗口。`, `Needed: ${names('en')}. A counter takes them too.`),
+      why: say(`所需材料：${names('zh')}。也可到窗口提交。`, `Required: ${names('en')}. Also accepted at a counter.`),
     },
     delivery: ways.length > 1 && {
       words: say('结果怎么给您？', 'How do you want the result?'),
       short: say('送达方式', 'Delivery'),
       type: 'one of',
       options: Object.fromEntries(ways.map((method) => [method, deliveries.words[method]])),
-      why: say('电子的和纸质的效力相同。', 'An electronic one is as good as paper.'),
+      why: say('电子件与纸质件具有同等效力。', 'Electronic and paper copies are equally valid.'),
     },
     address: ways.includes('POST') && {
       words: say('寄到哪里？', 'To which address?'),
       short: say('邮寄地址', 'Address'),
       type: 'text',
       ...(ways.length > 1 && { when: 'answers.delivery == "POST"' }),
-      why: say('只用来邮寄结果。', 'Used for sending the result only.'),
+      why: say('仅用于邮寄办理结果。', 'Used for sending the result only.'),
     },
     originals: originals.length > 0 && {
-      words: say('收下了哪些原件？', 'Which originals were left here?'),
-      short: say('收取的原件', 'Originals left'),
+      words: say('收下了哪些原件？', 'Which originals were collected?'),
+      short: say('已收原件', 'Originals collected'),
       type: 'some of',
       options: documentOptions(originals),
       optional: true,
       atCounter: true,
-      why: say('写在回执上，办完退还。', 'They stand on the receipt, and are given back.'),
+      why: say('在回执中列明，办结后退还。', 'Listed on the receipt and returned on completion.'),
     },
     mandated: {
-      words: say('本人没来，凭委托代办？', 'Are they absent, and is it done by their mandate?'),
-      short: say('凭委托代办', 'By mandate'),
+      words: say('本人没来，凭委托代办？', 'Are you acting under the applicant’s authorisation?'),
+      short: say('委托代办', 'Under authorisation'),
       type: 'yes/no',
       optional: true,
       atCounter: true,
-      why: say('会记进委托人能看到的代办记录。', 'It is written in the log that they can read.'),
+      why: say('将记入代办记录，委托人可查看。', 'Logged for the applicant to view.'),
     },
   }
   return Object.fromEntries(Object.entries(fields).flatMap(([key, field]) => (field === false ? [] : [[key, field]])))
@@ -162,18 +159,18 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
 /** Builds the fields for 容缺: the documents that the applicant promises to provide later, and their deadline. */
 export const deferredDocumentFields = (papers: readonly RequiredDocument[]): Form => ({
   lacking: {
-    words: say('哪些材料先不交，承诺按期补交？', 'Which papers do you promise to bring later?'),
-    short: say('承诺补交', 'Promised papers'),
+    words: say('哪些材料先不交，承诺按期补交？', 'Which documents will you submit later?'),
+    short: say('承诺补交材料', 'Documents to follow'),
     type: 'some of',
     options: documentOptions(papers),
     optional: true,
-    why: say('先受理、先审查；到期不补交，视为撤回。', 'It is accepted and examined meanwhile, and withdrawn if they do not come in time.'),
+    why: say('先行受理审查，逾期未补交视为撤回。', 'Processing starts now. Missing the deadline counts as withdrawal.'),
   },
-  supplyBy: { words: say('补交期限', 'To be brought by'), type: 'day', brought: true },
+  supplyBy: { words: say('补交期限', 'Submission deadline'), type: 'day', brought: true },
 })
 
 export const reasonForm: Form = {
-  reason: { words: say('理由，申请人会看到', 'The reason, shown to the applicant'), short: say('理由', 'Reason'), type: 'text' },
+  reason: { words: say('理由（申请人可见）', 'Reason (visible to the applicant)'), short: say('理由', 'Reason'), type: 'text' },
 }
 
 /** The forms, states and steps of the intake stage, before the application is examined. Source: 行政许可法 32. */
@@ -181,29 +178,29 @@ export const intake = {
   forms: {
     missing: {
       what: {
-        words: say('缺什么？请一次写全', 'What is missing? All of it, once'),
-        short: say('需要补正的内容', 'What is missing'),
+        words: say('缺什么？请一次写全', 'What is missing? List everything'),
+        short: say('补正内容', 'Corrections required'),
         type: 'text',
       },
     },
     reason: reasonForm,
     elsewhere: {
       ...reasonForm,
-      where: { words: say('该去哪里办？', 'Where should they go?'), short: say('办理途径', 'Where to go'), type: 'text' },
+      where: { words: say('该去哪里办？', 'Where should they go?'), short: say('办理途径', 'Where to apply'), type: 'text' },
     },
   } satisfies Record<string, Form>,
   states: {
     CORRECTING: {
-      words: say('待补正', 'Something is missing'),
-      paper: say('补正告知书', 'Notice of what is missing'),
-      stops: say('等申请人补正材料', 'waits for what is missing'),
+      words: say('待补正', 'Awaiting correction'),
+      paper: say('补正告知书', 'Correction request notice'),
+      stops: say('待申请人补正材料', 'awaiting the applicant’s corrections'),
       within: 'SVC-COUNTER.correct',
       otherwise: 'lapse',
     },
     NOT_ACCEPTED: { words: say('不予受理', 'Not accepted'), paper: say('不予受理决定书', 'Decision not to accept'), end: 'refused' },
     STOPPED: {
-      words: say('已终止办理', 'Ended by the office'),
-      paper: say('终止办理告知书', 'Notice that the case has ended'),
+      words: say('已终止办理', 'Terminated'),
+      paper: say('终止办理告知书', 'Termination notice'),
       end: 'withdrawn',
     },
     WITHDRAWN: { words: say('已撤回', 'Withdrawn'), end: 'withdrawn' },
@@ -214,7 +211,7 @@ export const intake = {
    */
   steps: (undecided: readonly string[], offices: readonly string[]): Record<string, Step> => ({
     return: {
-      words: say('告知补正', 'Ask for what is missing'),
+      words: say('告知补正', 'Request corrections'),
       from: 'RECEIVED',
       by: 'window',
       to: 'CORRECTING',
@@ -222,12 +219,12 @@ export const intake = {
       most: 1,
     },
     decline: { words: say('不予受理', 'Do not accept'), from: 'RECEIVED', by: 'window', to: 'NOT_ACCEPTED', form: 'elsewhere' },
-    correct: { words: say('补正', 'Send what was missing'), from: 'CORRECTING', by: 'citizen', to: 'RECEIVED', form: 'apply' },
-    lapse: { words: say('逾期未补正，视为撤回', 'Withdrawn by silence'), from: 'CORRECTING', by: 'machine', to: 'WITHDRAWN' },
+    correct: { words: say('补正', 'Submit corrections'), from: 'CORRECTING', by: 'citizen', to: 'RECEIVED', form: 'apply' },
+    lapse: { words: say('逾期未补正，视为撤回', 'Deemed withdrawn (not corrected)'), from: 'CORRECTING', by: 'machine', to: 'WITHDRAWN' },
     withdraw: { words: say('撤回申请', 'Withdraw'), from: undecided, by: 'citizen', to: 'WITHDRAWN', anytime: true },
-    stop: { words: say('终止办理', 'End the case'), from: undecided, by: offices, to: 'STOPPED', form: 'reason', anytime: true },
+    stop: { words: say('终止办理', 'Terminate'), from: undecided, by: offices, to: 'STOPPED', form: 'reason', anytime: true },
     recuse: {
-      words: say('回避：本人、亲属或同名', 'Stand aside: myself, my family or a namesake'),
+      words: say('回避（本人、亲属或同名）', 'Recuse (self, relative or same name)'),
       from: undecided,
       by: offices,
       to: 'same',

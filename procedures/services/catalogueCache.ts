@@ -140,6 +140,13 @@ export const catalogueKinds: readonly Procedure[] = [
     .filter(({ promised }) => promised !== undefined)
     .slice(0, 1)
     .map((one) => ({ ...buildServiceProcedure(toFirstVersion(one)), code: 'service', words: say('政务服务事项', 'Service items') })),
-  buildLifeEventProcedure({ code: 'life', version: 1, from: '', name: say('一件事', 'One thing in life'), about: say('', ''), parts: [] }),
+  buildLifeEventProcedure({
+    code: 'life',
+    version: 1,
+    from: '',
+    name: say('一件事', 'Life event services'),
+    about: say('', ''),
+    parts: [],
+  }),
   { ...buildPastCaseProcedure({ code: '', version: 1, name: say('历史办件', 'Past cases') }), code: 'past' },
 ]

@@ -20,7 +20,7 @@ interface Application {
 }
 
 /** Matches only a whole clause: 孩子年满8周岁的 describes a situation and sets no limit. */
-const ageClause = /^(申请人|收养人|孩子|男方|女方)?(年满|未满|不满)(\d{1,3})周岁$/
+const ageClause = /^(申请人|收养人|孩子|子女|儿童|男方|女方)?(年满|未满|不满)(\d{1,3})周岁$/
 const oneYearClause = /^在事故发生.*之日起一年内提出$/
 
 /** Legal terms that imply an age. */
@@ -31,7 +31,7 @@ const impliedAges = [
 
 /** Returns the birthday of the person whom a clause names, if the answers give it. */
 function findBirthday(subject: string, { applicant, spouse, childBorn }: Application['answers']): string | undefined {
-  if (subject === '孩子') return isDay(childBorn) ? childBorn : undefined
+  if (['孩子', '子女', '儿童'].includes(subject)) return isDay(childBorn) ? childBorn : undefined
   // The 17th digit of an identity number is odd for a man. Source: GB 11643-1999.
   const parity = ['女方', '男方'].indexOf(subject)
   const person =

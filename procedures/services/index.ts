@@ -3,6 +3,7 @@
  * `#procedures/definitions`.
  */
 export { categories } from './catalogue/categories.ts'
+export { formerCategoryNames } from './catalogue/formerCategoryNames.ts'
 export {
   deliveries,
   getDocumentHolderName,

@@ -64,7 +64,7 @@ const holderNames: Partial<Record<Matter, LocalizedText>> = {
   HEALTH: { zh: '卫生健康部门', en: 'The health office' },
   EDUCATION: { zh: '教育部门', en: 'The education office' },
   HOUSING: { zh: '住建部门', en: 'The housing office' },
-  AGRICULTURE: { zh: '农业农村部门', en: 'The farming office' },
+  AGRICULTURE: { zh: '农业农村部门', en: 'The agriculture office' },
   LAND: { zh: '自然资源部门', en: 'The land office' },
   POLICE: { zh: '公安部门', en: 'The police' },
   VETERANS: { zh: '退役军人事务部门', en: 'The veterans’ office' },

@@ -21,10 +21,8 @@ function describeElementChange(element: ItemElement, before: object, after: obje
     .map((formatted) => formatted && toSingleLine(formatted))
   if (previous?.zh === current?.zh && previous?.en === current?.en) return []
   if (kind === flagFormat) return [{ zh: `${head.zh}改为“${current ? '是' : '否'}”`, en: `${head.en}: now ${current ? 'yes' : 'no'}` }]
-  if (previous === undefined)
-    return [{ zh: `${head.zh}定为“${current?.zh}”（原来没有）`, en: `${head.en}: now “${current?.en}” (there was none)` }]
-  if (current === undefined)
-    return [{ zh: `不再有${head.zh}（原为“${previous.zh}”）`, en: `${head.en}: none any more (it was “${previous.en}”)` }]
+  if (previous === undefined) return [{ zh: `新增${head.zh}“${current?.zh}”`, en: `${head.en}: set to “${current?.en}”` }]
+  if (current === undefined) return [{ zh: `删除${head.zh}（原为“${previous.zh}”）`, en: `${head.en}: removed (was “${previous.en}”)` }]
   const zh =
     previous.zh === current.zh ? `${head.zh}的英文由“${previous.en}”改为“${current.en}”` : `${head.zh}由“${previous.zh}”改为“${current.zh}”`
   const en =
@@ -43,7 +41,7 @@ function describeListChanges(part: ItemSection, before: Item, after: Item): Loca
     en: `${list.en} “${getItemEntryName(entry, part).en}”`,
   })
   const removed = [...previous].flatMap(([key, entry]) =>
-    current.has(key) ? [] : { zh: `去掉${entryLabel(entry).zh}`, en: `${entryLabel(entry).en} is dropped` },
+    current.has(key) ? [] : { zh: `删除${entryLabel(entry).zh}`, en: `${entryLabel(entry).en} is removed` },
   )
   const addedOrChanged = [...current].flatMap(([key, entry]) => {
     const old = previous.get(key)
@@ -56,8 +54,7 @@ function describeListChanges(part: ItemSection, before: Item, after: Item): Loca
     return { zh: `增加${entryLabel(entry).zh}${zh && `（${zh}）`}`, en: `${entryLabel(entry).en} is added${en && ` (${en})`}` }
   })
   const order = (these: typeof previous, those: typeof previous) => [...these.keys()].filter((key) => those.has(key)).join('\n')
-  const moved =
-    order(previous, current) === order(current, previous) ? [] : [{ zh: `${list.zh}的顺序变了`, en: `${list.en}s stand in another order` }]
+  const moved = order(previous, current) === order(current, previous) ? [] : [{ zh: `调整${list.zh}顺序`, en: `${list.en}s reordered` }]
   return [...removed, ...addedOrChanged, ...moved]
 }
 

@@ -7,6 +7,7 @@ import { matters } from '#contract/directory/agencies'
 import type { LocalizedText } from '#rules'
 import { toHalfWidth } from '../engine/spreadsheet.ts'
 import { categories } from './catalogue/categories.ts'
+import { formerCategoryNames } from './catalogue/formerCategoryNames.ts'
 import { deliveries, type Item, itemLevels, itemStatuses, itemTypes, type ItemTimeLimit, specialLinks } from './item.ts'
 
 /** Formats a value (`says`) and parses it from the Chinese text (`read`). */
@@ -46,12 +47,12 @@ export const bilingualFormat: CellFormat = { ...text, says: (content: LocalizedT
 const key: CellFormat = {
   says: untranslated,
   read: (content) => (/^[a-z][a-z0-9-]{0,49}$/i.test(content) ? content : undefined),
-  may: { zh: '字母开头，只用字母、数字和短横，不超过50个', en: 'at most 50 letters, digits and hyphens, a letter first' },
+  may: { zh: '以字母开头，限字母、数字和短横线，最多50位', en: 'up to 50 letters, digits and hyphens, starting with a letter' },
 }
 const linesFormat: CellFormat = {
   says: (all: string[]) => untranslated(all.join('\n')),
   read: splitLines,
-  may: { zh: '一行一条', en: 'one on each line' },
+  may: { zh: '每行一条', en: 'one per line' },
 }
 const integerFormat: CellFormat = {
   says: untranslated,
@@ -64,13 +65,13 @@ const yuanFormat: CellFormat = {
     const amount = parseNumber(content, /^\d{1,7}(\.\d{1,2})?$/)
     return amount === undefined ? undefined : Math.round(amount * 100)
   },
-  may: { zh: '多少元，最多两位小数', en: 'yuan, with two decimals at most' },
+  may: { zh: '金额（元），最多两位小数', en: 'yuan, up to two decimal places' },
 }
 /** A cell containing 否 is treated as empty (itemWorkbook.ts). */
 export const flagFormat: CellFormat = {
   says: () => ({ zh: '是', en: 'yes' }),
   read: (content) => content === '是' || undefined,
-  may: { zh: '“是”，或者空着', en: '是, or nothing' },
+  may: { zh: '“是”或留空', en: '是, or nothing' },
 }
 
 export const formatItemLimit = ({ n, unit }: ItemTimeLimit): LocalizedText =>
@@ -86,11 +87,11 @@ const limitFormat: CellFormat = {
   may: { zh: '如“20个工作日”或“30日”', en: 'like 20个工作日 or 30日' },
 }
 
-function oneOf(labels: Readonly<Record<string, LocalizedText>>): CellFormat {
+function oneOf(labels: Readonly<Record<string, LocalizedText>>, synonyms: Readonly<Record<string, string>> = {}): CellFormat {
   const all = Object.entries(labels)
   return {
     says: (value: string) => labels[value] ?? untranslated(value),
-    read: (content) => all.find(([value, { zh }]) => zh === content || value === content)?.[0],
+    read: (content) => all.find(([value, { zh }]) => zh === content || value === content || value === synonyms[content])?.[0],
     may: joinLocalized(Object.values(labels), '；', '; '),
   }
 }
@@ -102,7 +103,7 @@ function someOf(labels: Readonly<Record<string, LocalizedText>>): CellFormat {
       const values = splitLines(content.replaceAll(/[、,，;；]/g, '\n')).map(one.read)
       return values.includes(undefined) ? undefined : [...new Set(values)]
     },
-    may: { zh: `${one.may.zh}（可以写几个，用顿号隔开）`, en: `${one.may.en} (one or several)` },
+    may: { zh: `${one.may.zh}（可填多项，以顿号分隔）`, en: `${one.may.en} (one or more)` },
   }
 }
 
@@ -119,7 +120,7 @@ const optionsFormat: CellFormat = {
     const read = Object.fromEntries(all.map(([value = '', zh, en]) => [value, { zh, en: en || zh }]))
     return isRead && Object.keys(read).length === all.length ? read : undefined
   },
-  may: { zh: '一行一个，代码不重复：代码｜中文｜英文', en: 'one on each line, no code twice: code｜Chinese｜English' },
+  may: { zh: '每行一项，代码不可重复：代码｜中文｜英文', en: 'one per line with a unique code: code｜Chinese｜English' },
 }
 const rangeFormat: CellFormat = {
   says: ([min, max]: [number, number]) => untranslated(`${min}~${max}`),
@@ -162,7 +163,7 @@ export const itemSections = {
       element('basicCode', '基本编码', 'Basic code', text),
       element('about', '事项说明', 'About', bilingualFormat, true),
       element('type', '事项类型', 'Type', oneOf(itemTypes.words), true),
-      element('category', '分类', 'Category', oneOf(categories.words), true),
+      element('category', '分类', 'Category', oneOf(categories.words, formerCategoryNames), true),
       element('matter', '主管领域', 'Matter', oneOf(matters.words), true),
       element('level', '行使层级', 'Level', oneOf(itemLevels.words), true),
       element('basis', '设定和实施依据', 'Legal basis', linesFormat, true),
@@ -252,7 +253,7 @@ export const describeItemEntry = (entry: object, part: ItemSection, { situations
     if (content === undefined) return []
     if (one.kind === flagFormat) return one.head
     const when = one.key === 'when' ? situations[content.zh] : undefined
-    if (when !== undefined) return { zh: `只在这时要：${when.zh}`, en: `Only where: ${when.en}` }
+    if (when !== undefined) return { zh: `适用情形：${when.zh}`, en: `Required if: ${when.en}` }
     const { zh, en } =
       'options' in entry && one.kind === optionsFormat ? joinLocalized(Object.values(entry.options as object), '、', ', ') : content
     return { zh: `${one.head.zh}：${zh}`, en: `${one.head.en}: ${en}` }

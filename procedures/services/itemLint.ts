@@ -35,42 +35,47 @@ export function lintItem(item: Item, departmentDocuments: ReadonlySet<string> = 
   check(
     /^[a-z0-9][a-z0-9-]{2,39}$/.test(item.code),
     'code',
-    '代码是3到40个小写字母、数字或短横',
-    'A code has 3 to 40 small letters, digits or hyphens',
+    '代码应为3至40位小写字母、数字或短横线',
+    'Code must be 3 to 40 lowercase letters, digits or hyphens',
   )
-  check(item.name.zh.trim() !== '', 'name', '请写事项名称', 'Give its name')
-  check(Object.hasOwn(categories.words, item.category), 'category', '没有这个类别', 'There is no such category')
+  check(item.name.zh.trim() !== '', 'name', '请输入事项名称', 'Enter the service name')
+  check(Object.hasOwn(categories.words, item.category), 'category', '类别不存在', 'Category not found')
   check(item.matter !== 'DISCIPLINE', 'matter', '纪检监察机关不办理政务服务事项', 'The discipline office handles no service items')
   check(
     item.level !== 'VILLAGE' || item.type === 'PUBLIC_SERVICE',
     'level',
     '村级只能办理公共服务事项',
-    'A village decides public services alone',
+    'Villages can handle only public services',
   )
-  check(basis.length > 0 && basis.every((law) => law.trim() !== ''), 'basis', '没有法律依据的事项不能设立', 'No item without a legal basis')
+  check(basis.length > 0 && basis.every((law) => law.trim() !== ''), 'basis', '设立事项须有法律依据', 'A legal basis is required')
   for (const [n, { says, basis: law }] of conditions.entries())
-    check(isInLegalBasis(law), 'conditions', `条件“${says.zh}”没有法律依据`, `The condition “${says.en}” has no legal basis`, `${n}.basis`)
+    check(isInLegalBasis(law), 'conditions', `条件“${says.zh}”缺少法律依据`, `The condition “${says.en}” has no legal basis`, `${n}.basis`)
   for (const [n, { key, name, basis: law, heldBy, when }] of papers.entries()) {
     const checkEntry = (isValid: boolean, element: string, zh: string, en: string) =>
-      check(isValid, 'papers', `材料“${name.zh}”${zh}`, `The paper “${name.en}” ${en}`, `${n}.${element}`)
-    checkEntry(isInLegalBasis(law), 'basis', '没有法律依据', 'has no legal basis')
-    checkEntry(!isCatchAll(name.zh), 'name', '是兜底条款，请逐项写明', 'is a catch-all; name each paper')
+      check(isValid, 'papers', `材料“${name.zh}”${zh}`, `The document “${name.en}” ${en}`, `${n}.${element}`)
+    checkEntry(isInLegalBasis(law), 'basis', '缺少法律依据', 'has no legal basis')
+    checkEntry(!isCatchAll(name.zh), 'name', '属兜底条款，请逐项列明', 'is a catch-all; list each document')
     checkEntry(
       heldBy !== undefined || !(departmentDocuments.has(key) || departmentDocuments.has(name.zh)),
       'heldBy',
-      '部门已经掌握，不能再要',
-      'is held by a department, and may not be asked for',
+      '可由部门共享，不得要求提交',
+      'is already on file and must not be requested',
     )
-    checkEntry(when === undefined || Object.hasOwn(situations, when), 'when', '的情形没有列出', 'depends on a situation that is not listed')
-    checkEntry(papers.filter((other) => other.key === key).length === 1, 'key', '列了两次', 'is listed twice')
+    checkEntry(
+      when === undefined || Object.hasOwn(situations, when),
+      'when',
+      '的适用情形未列出',
+      'depends on a situation that is not listed',
+    )
+    checkEntry(papers.filter((other) => other.key === key).length === 1, 'key', '重复', 'is listed twice')
   }
   check(Object.keys(situations).length <= maxSituations, 'situations', `情形最多${maxSituations}个`, `At most ${maxSituations} situations`)
   for (const [key, { zh, en }] of Object.entries(situations))
     check(
       papers.some(({ when }) => when === key),
       'situations',
-      `情形“${zh}”不影响材料，不用问`,
-      `No paper depends on “${en}”; do not ask it`,
+      `情形“${zh}”未关联材料，请删除`,
+      `No document depends on “${en}”; remove it`,
       key,
     )
   for (const [key, { words, type, between, options = {} }] of Object.entries(questions)) {
@@ -78,11 +83,11 @@ export function lintItem(item: Item, departmentDocuments: ReadonlySet<string> = 
       check(isValid, 'questions', `问题“${words.zh}”${zh}`, `The question “${words.en}” ${en}`, key)
     checkEntry(
       /^[a-z][a-zA-Z0-9]{0,39}$/.test(key) && !reservedKeys.has(key) && !(key in Object.prototype),
-      `不能用代码${key}`,
+      `不能使用代码${key}`,
       `cannot have the key ${key}`,
     )
-    checkEntry(type !== 'number' || between !== undefined, '要写明最小和最大', 'needs its least and its most')
-    checkEntry(!type.endsWith(' of') || Object.keys(options).length > 1, '至少要有两个选项', 'needs two choices at least')
+    checkEntry(type !== 'number' || between !== undefined, '须设置最小值和最大值', 'needs a minimum and maximum')
+    checkEntry(!type.endsWith(' of') || Object.keys(options).length > 1, '至少需要两个选项', 'needs at least two options')
   }
   for (const [field, limit] of [
     ['statutory', statutory],
@@ -91,8 +96,8 @@ export function lintItem(item: Item, departmentDocuments: ReadonlySet<string> = 
     check(
       limit === undefined || (Number.isInteger(limit.n) && limit.n >= 1 && limit.n <= 366),
       field,
-      '时限是1到366的整数',
-      'A limit is a whole number from 1 to 366',
+      '时限应为1至366的整数',
+      'Time limit must be a whole number from 1 to 366',
     )
   const inDays = ({ n, unit }: Item['statutory']) => (unit === 'days' ? n : (n * 7) / 5)
   check(
@@ -101,42 +106,42 @@ export function lintItem(item: Item, departmentDocuments: ReadonlySet<string> = 
     '承诺时限不能长于法定时限',
     'The promised limit is longer than the law allows',
   )
-  check(promised !== undefined || links.length === 0, 'links', '即办件没有特殊环节', 'What is done on the spot has no special link')
+  check(promised !== undefined || links.length === 0, 'links', '即办件不能设置特殊环节', 'Immediate services cannot have special stages')
   check(
     promised !== undefined || !item.pays,
     'promised',
-    '发钱的事项要两个人办，不能即办',
-    'Money takes two hands, and is not paid on the spot',
+    '资金发放事项须双人办理，不能设为即办件',
+    'Payments need two people and cannot be immediate',
   )
   check(
     !item.byPromise || (promised !== undefined && !item.pays),
     'byPromise',
-    '即办件和发钱的事项不用告知承诺',
-    'Neither what is done on the spot nor money is granted on a promise',
+    '即办件和资金发放事项不适用告知承诺',
+    'Self-declaration does not apply to immediate services or payments',
   )
   check(
     fee === undefined || (isInLegalBasis(fee.basis) && Number.isInteger(fee.fen) && fee.fen > 0),
     'fee',
-    '收费要有金额和法律依据',
+    '收费事项须填写金额和法律依据',
     'A fee needs an amount and a legal basis',
   )
   check(
     item.deliveries.length > 0 && new Set(item.deliveries).size === item.deliveries.length,
     'deliveries',
-    '至少要有一种送达方式，每种写一次',
-    'Give at least one way of delivery, each once',
+    '送达方式至少填写一种，且不可重复',
+    'Enter at least one delivery method, without duplicates',
   )
   check(
     [trips.before, trips.now].every((n) => Number.isInteger(n) && n >= 0 && n <= 10),
     'trips',
-    '跑动次数是0到10的整数',
-    'Journeys are whole numbers from 0 to 10',
+    '跑动次数应为0至10的整数',
+    'Trips must be a whole number from 0 to 10',
   )
   check(
     item.result?.validMonths !== 0,
     'result',
-    '有效期至少1个月；长期有效的空着',
-    'It is valid for a month at least; leave it empty where it has no end',
+    '有效期至少1个月，长期有效请留空',
+    'Validity must be at least 1 month; leave blank for no expiry',
     'validMonths',
   )
   return findings
@@ -156,8 +161,8 @@ export function lintSharedQuestions({ code, questions = {} }: Item, others: read
     const other = siblings.find((one) => answerSignature(one.questions?.[key] ?? question) !== answerSignature(question))
     if (other === undefined) return []
     const says = say(
-      `问题“${question.words.zh}”在同一件事的“${other.name.zh}”里问法不同，请一起改`,
-      `“${other.name.en}”, of the same thing in life, takes other answers to “${question.words.en}”; change both`,
+      `问题“${question.words.zh}”与同属“一件事”的“${other.name.zh}”设置不一致，请一并修改`,
+      `“${question.words.en}” differs in the bundled service “${other.name.en}”. Update both`,
     )
     return { field: 'questions', at: key, says }
   })

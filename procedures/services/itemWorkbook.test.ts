@@ -95,12 +95,12 @@ test('describes each change, and ignores a different notation of the same value'
     '事项名称的英文由“Cattle subsidy”改为“Cattle grant”',
     '状态由“在用”改为“暂停”',
     '承诺时限由“10个工作日”改为“5个工作日”',
-    '不再有特殊环节（原为“检疫、公示”）',
-    '去掉受理条件“养了牛”',
+    '删除特殊环节（原为“检疫、公示”）',
+    '删除受理条件“养了牛”',
     '增加受理条件“养了三头牛”（依据：畜牧法）',
     '申请材料“租约”：可以容缺后补改为“否”',
   ])
-  expect(describeItemChanges(fullItem, { ...fullItem, papers: fullItem.papers.toReversed() })).toMatchObject([{ zh: '申请材料的顺序变了' }])
+  expect(describeItemChanges(fullItem, { ...fullItem, papers: fullItem.papers.toReversed() })).toMatchObject([{ zh: '调整申请材料顺序' }])
 })
 
 test('reports invalid cells by sheet, row and column', () => {
@@ -112,7 +112,7 @@ test('reports invalid cells by sheet, row and column', () => {
       ['表单问题', 3, '选项', '牦牛'],
     ),
   ).toMatchObject([
-    { part: 'item', line: 2, column: '法定时限', says: { zh: '“尽快”不能用。这里填：如“20个工作日”或“30日”。' } },
+    { part: 'item', line: 2, column: '法定时限', says: { zh: '“尽快”无效，填写要求：如“20个工作日”或“30日”。' } },
     { part: 'item', line: 2, column: '收费依据' },
     { part: 'papers', line: 3, column: '材料代码' },
     { part: 'questions', line: 3, column: '选项' },

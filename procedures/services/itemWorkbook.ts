@@ -131,8 +131,8 @@ export function splitItemsIntoBatches(items: readonly (readonly ItemRow[])[], ma
   return batches.map(({ rows }) => rows)
 }
 
-const requiredMessage = { zh: '这一格要填。', en: 'This cell must be filled in.' }
-const duplicateMessage = { zh: '和上面的一行重复了。', en: 'A row above says the same.' }
+const requiredMessage = { zh: '此项为必填项。', en: 'This cell is required.' }
+const duplicateMessage = { zh: '与前面的行重复。', en: 'Duplicates an earlier row.' }
 
 function parseEntry({ part, line, cells }: ItemRow, faults: WorkbookError[]): Record<string, unknown> {
   const entry: Record<string, unknown> = {}
@@ -147,7 +147,7 @@ function parseEntry({ part, line, cells }: ItemRow, faults: WorkbookError[]): Re
     const [read, en] = [kind.read(text), kind.read(cells[`${key}.en`] || text)]
     if (read === undefined || en === undefined) {
       const excerpt = text.slice(0, 20)
-      addError({ zh: `“${excerpt}”不能用。这里填：${kind.may.zh}。`, en: `“${excerpt}” will not do. It takes: ${kind.may.en}.` })
+      addError({ zh: `“${excerpt}”无效，填写要求：${kind.may.zh}。`, en: `“${excerpt}” is invalid. Expected: ${kind.may.en}.` })
       continue
     }
     const value = kind === bilingualFormat ? { zh: read, en } : read

@@ -29,28 +29,28 @@ export interface LifeEvent {
 export const lifeEvents: readonly (Pick<LifeEvent, 'code' | 'name' | 'about'> & { items: readonly string[] })[] = [
   {
     code: 'life.birth',
-    name: say('出生一件事', 'A birth'),
+    name: say('出生一件事', 'Birth services'),
     about: say(
-      '孩子出生后的证明、户口、医保、社保卡和生育待遇，填一张表一起办。',
-      'Certificate, household register, insurance, card and benefit of a newborn, in one form.',
+      '出生证明、户口登记、医保、社保卡和生育待遇，一表联办。',
+      'Birth certificate, household registration, insurance, social security card and benefits in one form.',
     ),
     items: ['birth-certificate', 'birth-registration', 'child-insurance', 'child-social-card', 'maternity-benefit'],
   },
   {
     code: 'life.retirement',
-    name: say('退休一件事', 'Retiring'),
+    name: say('退休一件事', 'Retirement services'),
     about: say(
-      '养老金、医保、公积金和独生子女父母奖励，填一张表一起办。',
+      '养老金、医保、公积金和独生子女父母奖励，一表联办。',
       'Pension, health insurance, housing fund and the award for an only child, in one form.',
     ),
     items: ['pension-claim', 'retiree-insurance', 'housing-fund-withdrawal', 'only-child-award'],
   },
   {
     code: 'life.death',
-    name: say('身后一件事', 'A death'),
+    name: say('身后一件事', 'Bereavement services'),
     about: say(
-      '亲人去世后的证明、户口注销、丧葬补助和账户结清，填一张表一起办。',
-      'Certificate, household register, funeral grant and accounts after a death, in one form.',
+      '死亡证明、户口注销、丧葬补助和账户结清，一表联办。',
+      'Death certificate, deregistration, funeral grant and account closure in one form.',
     ),
     items: ['death-certificate', 'household-cancellation', 'funeral-grant', 'insurance-account-closure'],
   },
@@ -114,10 +114,10 @@ export function buildLifeEventProcedure({ code, version, name, about, parts }: L
     questions: {
       parts: {
         words: say('要办哪几项？', 'Which of these do you need?'),
-        short: say('办理事项', 'Items'),
+        short: say('办理事项', 'Services'),
         type: 'some of',
         options: Object.fromEntries(items.map((item) => [item.code, item.name])),
-        why: say('可以都选；已经办过的不用选。', 'All may be chosen; leave out what you have.'),
+        why: say('可多选，已办事项无需选择。', 'Select all that you still need.'),
       },
       ...withInfantFields(mergeQuestions(items), items),
     },
@@ -128,7 +128,7 @@ export function buildLifeEventProcedure({ code, version, name, about, parts }: L
   const within = {
     n: calculateLifeEventDays(parts, 'promised'),
     unit: 'workingDays',
-    source: say('各事项的承诺时限，有先后的相加', 'the promised limits of its items, added where one waits for another'),
+    source: say('各事项承诺时限，串联事项累计计算', 'each service’s target time, added up for sequential services'),
   } as const
   const accepted = { from: 'RECEIVED', to: 'RUNNING' }
   return {
@@ -142,7 +142,7 @@ export function buildLifeEventProcedure({ code, version, name, about, parts }: L
       apply: form,
       left: {
         notBegun: {
-          words: say('前一项没有办成，因此没有办', 'Not begun, since what it needs was not granted'),
+          words: say('因前置事项未通过而未办理', 'Not started (prerequisite not approved)'),
           type: 'text',
           brought: true,
         },
@@ -153,19 +153,19 @@ export function buildLifeEventProcedure({ code, version, name, about, parts }: L
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },
       RUNNING: {
-        words: say('已受理，各部门办理中', 'Accepted; the departments are at it'),
+        words: say('已受理，各部门办理中', 'Accepted, in progress'),
         paper: say('受理通知书', 'Notice of acceptance'),
         rest: true,
       },
-      DONE: { words: say('各项都有了结果', 'Every item has its answer'), end: 'done' },
+      DONE: { words: say('已全部办结', 'All completed'), end: 'done' },
       ...intake.states,
     },
     steps: {
       accept: { words: say('受理', 'Accept'), by: 'window', ...accepted, bulk: true },
-      silence: { words: say('逾期未告知，视为受理', 'Accepted by silence'), by: 'machine', ...accepted, asOf: 'RECEIVED' },
-      finish: { words: say('各项办完', 'All items are answered'), from: 'RUNNING', by: 'machine', to: 'DONE', form: 'left', anytime: true },
+      silence: { words: say('逾期未告知，视为受理', 'Deemed accepted'), by: 'machine', ...accepted, asOf: 'RECEIVED' },
+      finish: { words: say('全部办结', 'All services completed'), from: 'RUNNING', by: 'machine', to: 'DONE', form: 'left', anytime: true },
       ...intake.steps(['RECEIVED', 'CORRECTING'], ['window']),
     },
-    whole: [{ words: say('承诺办结', 'Promised by'), since: 'RUNNING', within }],
+    whole: [{ words: say('承诺办结', 'Target date'), since: 'RUNNING', within }],
   }
 }

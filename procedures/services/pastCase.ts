@@ -60,20 +60,20 @@ export function parsePastCaseRow(answers: Answers, today: string): { row: PastCa
   const row = { ...cells, former: normalizeFormerNumber(cells.former), identityNumber: toHalfWidth(cells.identityNumber).toUpperCase() }
   const validateCell = (key: keyof PastCaseRow): LocalizedText | undefined => {
     const text = row[key]
-    if (text === '') return key === 'identityNumber' ? undefined : say('空着，请填上', 'It is empty; fill it in')
+    if (text === '') return key === 'identityNumber' ? undefined : say('不能为空', 'Required')
     if (damagedCellPattern.test(text))
       return say(
-        '这一格被 Excel 改坏了：把这一列设为“文本”，再从原件填入',
-        'Excel has damaged this cell: make the column text, and fill it in from the source',
+        '单元格格式异常，请在 Excel 中将该列设为“文本”后按原件重新填写',
+        'Excel altered this value. Format the column as Text and re-enter it from the source',
       )
     if (key !== 'item' && text.length > maxCellLength) return say(`最多${maxCellLength}个字`, `At most ${maxCellLength} characters`)
-    if (key === 'result' && !Object.hasOwn(results, text)) return say('请写办结、不予批准或撤回', 'Write Done, Refused or Withdrawn')
+    if (key === 'result' && !Object.hasOwn(results, text)) return say('请填写办结、不予批准或撤回', 'Enter Done, Refused or Withdrawn')
     const verdict = key === 'identityNumber' ? checkIdentityNumber(text) : undefined
     return verdict?.ok === false ? verdict.reason : validateAnswer(key, pastCaseColumns[key], row, { today })
   }
   const faults = keys.flatMap((key) => [validateCell(key) ?? []].flat().map(({ zh, en }) => pastCaseError(key, zh, en)))
   if (row.closedOn < row.receivedOn && (validateCell('receivedOn') ?? validateCell('closedOn')) === undefined)
-    faults.push(pastCaseError('closedOn', '早于收件日期，请核对这两个日期', 'It is before the day it was received; check both'))
+    faults.push(pastCaseError('closedOn', '不能早于收件日期，请核对', 'Cannot be before the date received'))
   return { row, faults }
 }
 
@@ -88,8 +88,8 @@ export function findDuplicateFormerNumbers(rows: readonly Pick<SheetRow, 'line' 
     return [
       pastCaseError(
         'former',
-        `与第${before}行相同；是同一件就删掉这行`,
-        `Row ${before} has it too; if it is the same case, delete this row`,
+        `与第${before}行重复，如为同一办件请删除本行`,
+        `Duplicates row ${before}. Delete this row if it is the same case`,
       ),
     ]
   })
@@ -102,7 +102,7 @@ export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code
   code: pastProcedureCodeOf(code),
   version,
   words: name,
-  about: say('平台启用前办结的件，从表格导入，只供查找。', 'Closed before the platform, and brought in from a sheet to be found.'),
+  about: say('平台启用前的历史办件，仅供查询。', 'Imported historical case, for reference only.'),
   basis: 'SVC-CASE',
   agencies: true,
   sides: { office: { may: 'handle:case', whose: 'sheet' } },
@@ -113,9 +113,9 @@ export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code
       place: pastCaseColumns.place,
     },
     closed: { result: pastCaseColumns.result },
-    brought: { sheet: { words: say('导入自表格', 'Brought in from'), type: 'entry', brought: true } },
+    brought: { sheet: { words: say('导入来源', 'Imported from'), type: 'entry', brought: true } },
   },
-  opens: { by: 'office', form: 'received', state: 'RECEIVED', words: say('收件（据表格）', 'Received, as the sheet says') },
+  opens: { by: 'office', form: 'received', state: 'RECEIVED', words: say('收件（导入数据）', 'Received (imported)') },
   states: {
     RECEIVED: { words: say('已收件', 'Received') },
     CLOSED: { words: say('已结束', 'Closed') },
@@ -125,7 +125,7 @@ export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code
   },
   steps: {
     close: {
-      words: say('办结（据表格）', 'Closed, as the sheet says'),
+      words: say('办结（导入数据）', 'Closed (imported)'),
       from: 'RECEIVED',
       by: 'office',
       to: 'CLOSED',
@@ -133,7 +133,7 @@ export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code
       anytime: true,
     },
     bringIn: {
-      words: say('从表格导入，不是在本平台办理的', 'Brought in from a sheet; it was not handled on this platform'),
+      words: say('导入（非本平台办理）', 'Imported (handled outside this platform)'),
       from: 'CLOSED',
       by: 'office',
       to: [{ when: 'answers.result == "DONE"', to: 'DONE' }, { when: 'answers.result == "REFUSED"', to: 'REFUSED' }, { to: 'WITHDRAWN' }],

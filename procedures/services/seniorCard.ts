@@ -9,8 +9,8 @@ export const seniorCard = procedure({
   version: 1,
   words: { zh: '老年人优待证', en: 'Senior card' },
   about: {
-    zh: '满60岁就可以领，坐公交、进公园、看病按当地规定享受优待。填好马上出证，不用跑。',
-    en: 'For everybody of 60 and older: buses, parks and doctors give what the place has laid down. It is issued at once.',
+    zh: '年满60周岁可在线申领，即时出证。乘车、游园、就医按当地规定享受优待。',
+    en: 'Issued instantly to people aged 60 or over, for local transport, park and healthcare concessions.',
   },
   basis: 'SVC-SENIOR-CARD',
   trips: { before: 1, now: 0 },
@@ -21,13 +21,13 @@ export const seniorCard = procedure({
         words: { zh: '给谁办？', en: 'Who is it for?' },
         short: { zh: '申请人', en: 'Applicant' },
         type: 'person',
-        why: { zh: '按身份证号核对年龄，证件不用再交。', en: 'The age is checked by the identity number; no paper is needed.' },
+        why: { zh: '按身份证号核验年龄，无需提交证件。', en: 'Age is verified by ID number. No documents are needed.' },
       },
       age: { words: { zh: '年龄', en: 'Age' }, type: 'number', ageOf: 'person' },
     },
     reason: {
       reason: {
-        words: { zh: '理由，申请人会看到', en: 'The reason, shown to the applicant' },
+        words: { zh: '理由（申请人可见）', en: 'Reason (visible to the applicant)' },
         short: { zh: '理由', en: 'Reason' },
         type: 'text',
       },
@@ -35,9 +35,9 @@ export const seniorCard = procedure({
   },
   opens: { by: 'citizen', form: 'apply', state: 'CHECK' },
   states: {
-    CHECK: { words: { zh: '自动核验', en: 'Being checked' }, otherwise: 'check' },
+    CHECK: { words: { zh: '核验中', en: 'Verifying' }, otherwise: 'check' },
     WINDOW: {
-      words: { zh: '未满60岁，待窗口核验', en: 'Under 60 by the number, to be checked at the counter' },
+      words: { zh: '未满60岁，待窗口核验', en: 'Under 60, awaiting counter verification' },
       within: 'SVC-SENIOR-CARD.window',
     },
     ISSUED: { words: { zh: '已发证', en: 'Issued' }, paper: { zh: '老年人优待证', en: 'Senior card' }, certificate: {}, end: 'done' },
@@ -46,7 +46,7 @@ export const seniorCard = procedure({
   },
   steps: {
     check: {
-      words: { zh: '核验年龄', en: 'Check the age' },
+      words: { zh: '核验年龄', en: 'Verify age' },
       from: 'CHECK',
       by: 'machine',
       to: [{ when: 'answers.age >= 60', to: 'ISSUED' }, { to: 'WINDOW' }],
@@ -66,5 +66,5 @@ export const seniorCard = procedure({
     },
     withdraw: { words: { zh: '撤回申请', en: 'Withdraw' }, from: 'WINDOW', by: 'citizen', to: 'WITHDRAWN', anytime: true },
   },
-  whole: [{ words: { zh: '承诺办结', en: 'Promised by' }, since: 'WINDOW', within: 'SVC-SENIOR-CARD.window' }],
+  whole: [{ words: { zh: '承诺办结', en: 'Target date' }, since: 'WINDOW', within: 'SVC-SENIOR-CARD.window' }],
 })

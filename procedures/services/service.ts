@@ -21,18 +21,18 @@ const amount: Form = {
 }
 /** Source: 土地权属争议调查处理办法 31. */
 const ruling: Form = {
-  established: { words: say('查明了哪些事实？', 'Which facts are established?'), short: say('查明的事实', 'Established'), type: 'text' },
+  established: { words: say('查明了哪些事实？', 'Which facts are established?'), short: say('查明事实', 'Findings of fact'), type: 'text' },
   ordered: {
-    words: say('怎么裁决？写明归谁，谁在什么时候前做什么', 'What is ruled? Whose it is, and who does what by when'),
-    short: say('裁决内容', 'Ruled'),
+    words: say('怎么裁决？写明归谁，谁在什么时候前做什么', 'What is the ruling? State ownership, obligations and deadlines'),
+    short: say('裁决内容', 'Ruling'),
     type: 'text',
   },
 }
 const view = { words: say('意见', 'Opinion'), type: 'text', optional: true } as const
 const examination: Form = {
   fits: {
-    words: say('核实过申请人，也符合条件吗？', 'Is it the applicant who asks, and are the conditions met?'),
-    short: say('符合条件', 'Conditions met'),
+    words: say('核实过申请人，也符合条件吗？', 'Is the applicant verified and eligible?'),
+    short: say('身份属实且符合条件', 'Verified and eligible'),
     type: 'yes/no',
   },
   view,
@@ -42,7 +42,7 @@ const refusedState: State = { words: say('不予批准', 'Refused'), paper: say(
 /** Returns the document or certificate to issue on approval. */
 const resultDocument = ({ result }: Item): Pick<State, 'paper' | 'certificate'> =>
   result === undefined
-    ? { paper: say('准予决定书', 'Decision to grant') }
+    ? { paper: say('准予决定书', 'Approval decision') }
     : { paper: result.name, certificate: result.validMonths === undefined ? {} : { validMonths: result.validMonths } }
 
 function buildItemForm(item: Item): Form {
@@ -59,31 +59,28 @@ function buildItemForm(item: Item): Form {
     ...(later.length > 0 && deferredDocumentFields(later)),
     ...(byPromise && {
       promise: {
-        words: say(
-          '承诺自己符合全部条件，受理时就批准？',
-          'Do you promise that all conditions are met, and have it granted on acceptance?',
-        ),
-        short: say('告知承诺', 'By promise'),
+        words: say('承诺自己符合全部条件，受理时就批准？', 'Do you declare that you meet all conditions, for approval on acceptance?'),
+        short: say('告知承诺', 'Self-declaration'),
         type: 'yes/no',
         why: say(
-          '事后核查，承诺不实会被撤销。不承诺就按一般程序办。',
-          'It is checked afterwards, and revoked if untrue. Without, it goes the usual way.',
+          '承诺符合全部条件的，受理即批准；事后核查不实将予撤销。不承诺的按一般程序办理。',
+          'Declare that you meet all conditions for approval on acceptance, revoked if found false. Otherwise the standard process applies.',
         ),
       },
     }),
-    life: { words: say('属于', 'Part of'), type: 'entry', brought: true },
+    life: { words: say('所属“一件事”', 'Part of'), type: 'entry', brought: true },
   }
 }
 
 /** Instant item (即办件): the deciding office receives the application and decides immediately. Source: 行政许可法 34. */
 const instantFragment = (item: Item): ProcedureFragment => ({
   states: {
-    RECEIVED: { words: say('待当场办理', 'To be done on the spot'), within: 'SVC-COUNTER.window' },
-    ISSUED: { words: say('已办结', 'Done'), ...resultDocument(item), end: 'done' },
+    RECEIVED: { words: say('待当场办理', 'Awaiting immediate processing'), within: 'SVC-COUNTER.window' },
+    ISSUED: { words: say('已办结', 'Completed'), ...resultDocument(item), end: 'done' },
     REFUSED: refusedState,
   },
   steps: {
-    issue: { words: say('当场办结', 'Do it now'), from: 'RECEIVED', by: 'window', to: 'ISSUED' },
+    issue: { words: say('当场办结', 'Complete now'), from: 'RECEIVED', by: 'window', to: 'ISSUED' },
     refuse: { words: say('不予批准', 'Refuse'), from: 'RECEIVED', by: 'window', to: 'REFUSED', form: 'reason' },
   },
 })
@@ -102,27 +99,31 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
     to: method === 'ELECTRONIC' ? 'ISSUED' : method === 'STATION' ? 'AT_STATION' : 'GRANTED',
   }))
   const isRuling = item.type === 'RULING'
-  const decided = isRuling ? { words: say('作出裁决', 'Rule'), form: 'ruling' } : item.pays ? { form: 'amount' } : { bulk: true as const }
+  const decided = isRuling
+    ? { words: say('作出裁决', 'Issue ruling'), form: 'ruling' }
+    : item.pays
+      ? { form: 'amount' }
+      : { bulk: true as const }
   return {
     forms: {
       examination,
       despite: {
         difference: {
-          words: say('核对预警后仍可批准的理由', 'Reason to grant despite the warnings'),
-          short: say('仍可批准的理由', 'Why all the same'),
+          words: say('核对预警后仍可批准的理由', 'Reason for approval despite warnings'),
+          short: say('仍予批准的理由', 'Override reason'),
           type: 'text',
         },
         despite: { words: say('已核对的办件和条件', 'Cases and conditions checked'), type: 'text', brought: true },
       },
-      again: { doubt: { words: say('要再查什么？', 'What is to be looked at again?'), type: 'text' } },
+      again: { doubt: { words: say('重新审查要求', 'Points to re-examine'), type: 'text' } },
       ...(isRuling ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),
     },
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },
-      ACCEPTED: { words: say('已受理，审查中', 'Accepted, being examined'), paper: acceptanceNotice, rest: true },
+      ACCEPTED: { words: say('已受理，审查中', 'Accepted, under review'), paper: acceptanceNotice, rest: true },
       // A case that returns to examination enters this state, so that it is not accepted a second time.
-      EXAMINING: { words: say('继续审查', 'Being examined further'), rest: true },
-      DECIDING: { words: say('待决定', 'To be decided'), rest: true },
+      EXAMINING: { words: say('继续审查中', 'Under further review'), rest: true },
+      DECIDING: { words: say('待决定', 'Awaiting decision'), rest: true },
       REFUSED: refusedState,
     },
     steps: {
@@ -135,7 +136,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
       },
       ...(item.byPromise && {
         acceptAsUsual: {
-          words: say('按一般程序受理', 'Accept the usual way'),
+          words: say('按一般程序受理', 'Accept under standard process'),
           from: 'RECEIVED',
           by: 'window',
           to: accepted,
@@ -145,15 +146,15 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
         },
       }),
       silence: {
-        words: say('逾期未告知，视为受理', 'Accepted by silence'),
+        words: say('逾期未告知，视为受理', 'Deemed accepted'),
         from: 'RECEIVED',
         by: 'machine',
         to: accepted,
         asOf: 'RECEIVED',
       },
-      join: { words: say('随“一件事”受理', 'Accepted with the others'), from: 'RECEIVED', by: 'machine', to: 'ACCEPTED', anytime: true },
+      join: { words: say('随“一件事”受理', 'Accepted with bundle'), from: 'RECEIVED', by: 'machine', to: 'ACCEPTED', anytime: true },
       examine: {
-        words: say('审查', 'Examine'),
+        words: say('审查', 'Review'),
         from: ['ACCEPTED', 'EXAMINING'],
         by: 'department',
         to: 'DECIDING',
@@ -161,7 +162,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
         judges: true,
       },
       grant: {
-        words: say('批准', 'Grant'),
+        words: say('批准', 'Approve'),
         from: 'DECIDING',
         by: 'head',
         to: deliveryTargets,
@@ -171,7 +172,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
       },
       refuse: { words: say('不予批准', 'Refuse'), from: 'DECIDING', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid },
       distinguish: {
-        words: say('说明为什么仍可批准', 'Say why it can still be granted'),
+        words: say('说明批准理由', 'Justify approval'),
         from: 'DECIDING',
         by: 'head',
         to: 'same',
@@ -181,7 +182,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
         notWhoDid,
       },
       giveBack: {
-        words: say('退回再审', 'Have it examined again'),
+        words: say('退回重审', 'Return for review'),
         from: 'DECIDING',
         by: 'head',
         to: 'EXAMINING',
@@ -191,7 +192,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
       },
       ...(item.type === 'LICENCE' && {
         extend: {
-          words: say('延长办理期限', 'Take more time'),
+          words: say('延长办理期限', 'Extend deadline'),
           from: ['ACCEPTED', 'EXAMINING', 'DECIDING'],
           by: 'head',
           to: 'same',
@@ -199,7 +200,7 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
           most: 1,
           anytime: true,
           extends: 'SVC-CASE.extend',
-          paper: say('延长办理期限告知书', 'Notice of an extension'),
+          paper: say('延长办理期限告知书', 'Extension notice'),
         },
       }),
     },
@@ -211,35 +212,37 @@ function deliveryFragment(item: Item): ProcedureFragment {
   const has = (method: Item['deliveries'][number]) => item.deliveries.includes(method)
   const waiting = {
     ...resultDocument(item),
-    stops: say('已经决定，等送达', 'decided, to be delivered'),
+    stops: say('已决定，待送达', 'decided, awaiting delivery'),
     within: 'SVC-CASE.deliver',
   } as const
   const atWindow = has('WINDOW') || has('POST')
-  const handing = { words: say('交给本人', 'Hand it over'), to: 'DELIVERED', form: 'handed' }
-  const unclaimed = { words: say('无人领取，留存待取', 'Nobody came: keep it'), to: 'KEPT', form: 'reason', anytime: true } as const
+  const handing = { words: say('登记领取', 'Record collection'), to: 'DELIVERED', form: 'handed' }
+  const unclaimed = { words: say('留存待取', 'Hold for collection'), to: 'KEPT', form: 'reason', anytime: true } as const
   return {
     forms: {
       ...((atWindow || has('STATION')) && {
         handed: {
           receiver: {
-            words: say('谁领走的？本人领取不用填', 'Who took it? Leave empty for the applicant'),
-            short: say('领取人', 'Taken by'),
+            words: say('谁领走的？本人领取不用填', 'Who collected it? Leave blank for the applicant'),
+            short: say('领取人', 'Collected by'),
             type: 'text',
             optional: true,
           },
         },
       }),
-      ...(has('POST') && { posted: { tracking: { words: say('快递单号', 'Number of the parcel'), type: 'text' } } }),
+      ...(has('POST') && { posted: { tracking: { words: say('快递单号', 'Tracking number'), type: 'text' } } }),
     },
     states: {
       ...(has('ELECTRONIC') && {
-        ISSUED: { words: say('已办结，电子送达', 'Done, delivered electronically'), ...resultDocument(item), end: 'done' },
+        ISSUED: { words: say('已办结，电子送达', 'Completed, delivered electronically'), ...resultDocument(item), end: 'done' },
       }),
-      ...(atWindow && { GRANTED: { words: say('已批准，待送达', 'Granted, to be delivered'), ...waiting } }),
-      ...(has('STATION') && { AT_STATION: { words: say('已批准，到村服务站领取', 'Granted, waits at the village station'), ...waiting } }),
+      ...(atWindow && { GRANTED: { words: say('已批准，待送达', 'Approved, awaiting delivery'), ...waiting } }),
+      ...(has('STATION') && {
+        AT_STATION: { words: say('已批准，待到村服务站领取', 'Approved, ready at the village station'), ...waiting },
+      }),
       ...((atWindow || has('STATION')) && {
         DELIVERED: { words: say('已送达', 'Delivered'), end: 'done' },
-        KEPT: { words: say('已办结，结果留存待取', 'Done; the result is kept for you'), end: 'done' },
+        KEPT: { words: say('已办结，结果留存待取', 'Completed, held for collection'), end: 'done' },
       }),
     },
     steps: {
@@ -247,7 +250,9 @@ function deliveryFragment(item: Item): ProcedureFragment {
         hand: { ...handing, from: 'GRANTED', by: 'window' },
         keep: { ...unclaimed, from: 'GRANTED', by: 'window' },
       }),
-      ...(has('POST') && { post: { words: say('寄出', 'Post it'), from: 'GRANTED', by: 'window', to: 'DELIVERED', form: 'posted' } }),
+      ...(has('POST') && {
+        post: { words: say('登记邮寄', 'Record posting'), from: 'GRANTED', by: 'window', to: 'DELIVERED', form: 'posted' },
+      }),
       ...(has('STATION') && {
         handAtStation: { ...handing, from: 'AT_STATION', by: 'station' },
         keepAtStation: { ...unclaimed, from: 'AT_STATION', by: 'station' },
@@ -261,32 +266,32 @@ const specialStageFragment = (links: NonNullable<Item['links']>): ProcedureFragm
   forms: {
     link: {
       link: {
-        words: say('哪个环节？', 'Which link?'),
-        short: say('特殊环节', 'Special link'),
+        words: say('哪个环节？', 'Which stage?'),
+        short: say('特殊环节', 'Special stage'),
         type: 'one of',
         options: Object.fromEntries(links.map((link) => [link, specialLinks.words[link]])),
       },
       until: {
-        words: say('到哪天？申请人会看到', 'Until when? The applicant is told'),
-        short: say('预计结束', 'Expected end'),
+        words: say('到哪天？申请人会看到', 'When will it end? Visible to the applicant'),
+        short: say('预计结束日期', 'Expected end date'),
         type: 'day',
         lies: 'ahead',
       },
     },
-    linked: { found: { words: say('结果', 'What came of it'), type: 'text' } },
+    linked: { found: { words: say('结果', 'Result'), type: 'text' } },
   },
   states: {
     LINK: {
-      words: say('特殊环节中', 'In a special link'),
-      paper: say('特殊环节告知书', 'Notice of a special link'),
-      stops: say('特殊环节不计入期限', 'a special link is not counted'),
+      words: say('特殊环节中', 'In special stage'),
+      paper: say('特殊环节告知书', 'Special stage notice'),
+      stops: say('特殊环节不计入期限', 'special stages are not counted'),
       within: 'SVC-COUNTER.link',
       until: 'until',
     },
   },
   steps: {
     link: {
-      words: say('进入特殊环节', 'Begin a special link'),
+      words: say('进入特殊环节', 'Start special stage'),
       from: ['ACCEPTED', 'EXAMINING'],
       by: 'department',
       to: 'LINK',
@@ -294,7 +299,7 @@ const specialStageFragment = (links: NonNullable<Item['links']>): ProcedureFragm
       most: links.length,
       anytime: true,
     },
-    linked: { words: say('特殊环节结束', 'End the special link'), from: 'LINK', by: 'department', to: 'EXAMINING', form: 'linked' },
+    linked: { words: say('结束特殊环节', 'End special stage'), from: 'LINK', by: 'department', to: 'EXAMINING', form: 'linked' },
   },
 })
 
@@ -306,25 +311,25 @@ const deferredDocumentsFragment: ProcedureFragment = {
   forms: {
     supplied: {
       supplied: {
-        words: say('补交材料的照片或扫描件', 'Photos or scans of the promised papers'),
-        short: say('补交的材料', 'Papers brought'),
+        words: say('补交材料的照片或扫描件', 'Photos or scans of outstanding documents'),
+        short: say('补交材料附件', 'Additional documents'),
         type: 'files',
         pages: true,
         optional: true,
-        why: say('交到窗口的可以不传。', 'Not needed for what was handed in at a counter.'),
+        why: say('已在窗口提交的无需上传。', 'Not needed if submitted at a counter.'),
       },
     },
   },
   states: {
     DEFICIENT: {
-      words: say('容缺受理，待补交', 'Accepted; papers are to follow'),
-      paper: say('容缺受理通知书', 'Notice of acceptance with papers to follow'),
+      words: say('容缺受理，待补交', 'Accepted, documents outstanding'),
+      paper: say('容缺受理通知书', 'Conditional acceptance notice'),
       until: 'supplyBy',
       otherwise: 'default',
     },
     AWAITING: {
-      words: say('已初审，待补交', 'Examined so far; papers are to follow'),
-      stops: say('等申请人补交承诺的材料', 'waits for the promised papers'),
+      words: say('已初审，待补交', 'Pre-reviewed, documents outstanding'),
+      stops: say('待申请人补交材料', 'awaiting outstanding documents'),
       within: 'SVC-COUNTER.supply',
       until: 'supplyBy',
       otherwise: 'default',
@@ -332,14 +337,14 @@ const deferredDocumentsFragment: ProcedureFragment = {
   },
   steps: {
     supply: {
-      words: say('补交材料', 'Bring the papers'),
+      words: say('补交材料', 'Submit documents'),
       from: ['DEFICIENT', 'AWAITING'],
       by: 'citizen',
       to: 'EXAMINING',
       form: 'supplied',
     },
     examineAhead: {
-      words: say('先行审查', 'Examine meanwhile'),
+      words: say('先行审查', 'Pre-review'),
       from: 'DEFICIENT',
       by: 'department',
       to: 'AWAITING',
@@ -347,7 +352,7 @@ const deferredDocumentsFragment: ProcedureFragment = {
       judges: true,
     },
     default: {
-      words: say('逾期未补交，视为撤回', 'Withdrawn: the papers did not come'),
+      words: say('逾期未补交，视为撤回', 'Deemed withdrawn (documents not received)'),
       from: ['DEFICIENT', 'AWAITING'],
       by: 'machine',
       to: 'WITHDRAWN',
@@ -359,21 +364,21 @@ const deferredDocumentsFragment: ProcedureFragment = {
 const declarationFragment = (item: Item): ProcedureFragment => ({
   states: {
     CHECKING: {
-      words: say('已凭承诺批准，待核查', 'Granted on your promise, to be checked'),
+      words: say('已凭承诺批准，待核查', 'Approved on declaration, awaiting verification'),
       ...resultDocument(item),
       within: 'SVC-COUNTER.verify',
     },
-    DOUBTED: { words: say('核查不符，待决定', 'Found untrue, to be decided'), within: 'SVC-COUNTER.decide' },
-    CONFIRMED: { words: say('已办结，核查属实', 'Done, and found true'), end: 'done' },
+    DOUBTED: { words: say('核查不符，待决定', 'Verification failed, awaiting decision'), within: 'SVC-COUNTER.decide' },
+    CONFIRMED: { words: say('已办结，核查属实', 'Completed and verified'), end: 'done' },
     REVOKED: {
-      words: say('承诺不实，已撤销', 'Revoked: the promise was untrue'),
+      words: say('承诺不实，已撤销', 'Revoked: false declaration'),
       paper: say('撤销决定书', 'Decision to revoke'),
       end: 'refused',
     },
   },
   steps: {
     check: {
-      words: say('核查', 'Check'),
+      words: say('核查', 'Verify'),
       from: 'CHECKING',
       by: 'department',
       to: [{ when: 'answers.fits', to: 'CONFIRMED' }, { to: 'DOUBTED' }],
@@ -382,7 +387,7 @@ const declarationFragment = (item: Item): ProcedureFragment => ({
     },
     revoke: { words: say('撤销', 'Revoke'), from: 'DOUBTED', by: 'head', to: 'REVOKED', form: 'reason', notWhoDid: ['check'] },
     uphold: {
-      words: say('已整改，维持', 'Put right: it stands'),
+      words: say('确认整改并维持决定', 'Confirm rectification and uphold'),
       from: 'DOUBTED',
       by: 'head',
       to: 'CONFIRMED',
@@ -397,8 +402,8 @@ const declarationFragment = (item: Item): ProcedureFragment => ({
  * @param from the open states in which a certificate exists
  */
 const revocationFragment = (from: readonly string[]): ProcedureFragment => ({
-  states: { TAKEN_BACK: { words: say('证照已撤销', 'The certificate was taken back'), end: 'refused' } },
-  steps: { takeBack: { words: say('撤销证照', 'Certificate taken back'), from, by: 'machine', to: 'TAKEN_BACK', anytime: true } },
+  states: { TAKEN_BACK: { words: say('证照已撤销', 'Certificate revoked'), end: 'refused' } },
+  steps: { takeBack: { words: say('撤销证照', 'Revoke certificate'), from, by: 'machine', to: 'TAKEN_BACK', anytime: true } },
 })
 
 function mergeFragments(fragments: readonly ProcedureFragment[]): Required<ProcedureFragment> {
@@ -432,7 +437,7 @@ export function buildServiceProcedure(item: Item): Procedure {
     item.result === undefined ? [] : existingStates(['ISSUED', 'GRANTED', 'AT_STATION', 'DELIVERED', 'KEPT', 'CHECKING', 'CONFIRMED'])
   const since = isInstant ? 'RECEIVED' : existingStates(['ACCEPTED', 'DEFICIENT'])
   // Cite the service guide, because the law that establishes an item rarely states its time limits.
-  const guide = say('本事项的办事指南', 'the guide of this item')
+  const guide = say('本事项的办事指南', 'the service guide')
   return {
     code: procedureCodeOf(item.code),
     version: item.version,
@@ -460,11 +465,11 @@ export function buildServiceProcedure(item: Item): Procedure {
     },
     whole: [
       {
-        words: say('承诺办结', 'Promised by'),
+        words: say('承诺办结', 'Target date'),
         since,
         within: isInstant ? 'SVC-COUNTER.window' : { ...promised, source: guide },
       },
-      { words: say('法定期限', 'By law'), since, within: { ...statutory, source: guide } },
+      { words: say('法定期限', 'Statutory deadline'), since, within: { ...statutory, source: guide } },
     ],
   }
 }

@@ -44,15 +44,15 @@ test.each<[string, Partial<Item>, string]>([
   [
     'a condition without a law',
     { conditions: [{ says: { zh: '交清卫生费', en: '' }, basis: '村规民约' }] },
-    '条件“交清卫生费”没有法律依据',
+    '条件“交清卫生费”缺少法律依据',
   ],
   ['a catch-all document', withDocument('其他相关材料'), '兜底条款'],
   [
     'a document a department already has',
     withDocument([...departmentDocuments].find((name) => /\p{Script=Han}/u.test(name)) ?? ''),
-    '部门已经掌握',
+    '可由部门共享',
   ],
-  ['a fee without a law', { fee: { fen: 500, basis: '' } }, '收费要有金额和法律依据'],
+  ['a fee without a law', { fee: { fen: 500, basis: '' } }, '收费事项须填写金额和法律依据'],
   [
     'a promised limit that is too long',
     { promised: { n: 25, unit: 'workingDays' }, statutory: { n: 30, unit: 'days' } },

@@ -16,27 +16,27 @@ export const typoCorrectionSteps: readonly string[] = ['mend', 'mendIssued']
  */
 export function buildTypoCorrectionForm(application: Form): Form {
   const options = Object.entries(application).flatMap(([key, { type, telephone, brought, words, short = words }]) => {
-    if (type === 'person') return [[key, say(`${short.zh}的姓名`, `${short.en}: the name`)] as const]
+    if (type === 'person') return [[key, say(`${short.zh}的姓名`, `${short.en}: name`)] as const]
     return (type === 'text' || type === 'day') && (telephone ?? brought) === undefined ? [[key, short] as const] : []
   })
   return {
     slip: {
       words: say('哪一项写错了？', 'Which answer is wrong?'),
-      short: say('更正的项目', 'Corrected field'),
+      short: say('更正项目', 'Corrected field'),
       type: 'one of',
       options: Object.fromEntries(options),
     },
     mended: {
-      words: say('正确的写法（日期写成 2026-03-10）', 'Correct value (write a date as 2026-03-10)'),
+      words: say('更正内容（日期格式：2026-03-10）', 'Correct value (write a date as 2026-03-10)'),
       short: say('更正为', 'New value'),
       type: 'text',
     },
     reason: {
-      words: say('凭什么更正？申请人会看到', 'On what evidence? The applicant is told'),
-      short: say('依据', 'Evidence'),
+      words: say('凭什么更正？申请人会看到', 'What is the evidence? Visible to the applicant'),
+      short: say('更正依据', 'Evidence'),
       type: 'text',
     },
-    miswritten: { words: say('原来写的', 'Old value'), type: 'text', brought: true },
+    miswritten: { words: say('原内容', 'Old value'), type: 'text', brought: true },
   }
 }
 
@@ -49,5 +49,5 @@ export const buildTypoCorrectionStep = (from: readonly string[], by: readonly st
   anytime: true,
   // Excludes users with the same name as a person in the case.
   judges: true,
-  paper: say('更正告知书', 'Notice of a correction'),
+  paper: say('更正告知书', 'Correction notice'),
 })

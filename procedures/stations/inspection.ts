@@ -5,17 +5,17 @@
 import { procedure } from '../engine/procedure.ts'
 
 const photos = { words: { zh: '照片', en: 'Photos' }, type: 'files', optional: true } as const
-const inspectionRecord = { paper: { zh: '站点检查记录', en: 'Record of the inspection' }, record: true } as const
+const inspectionRecord = { paper: { zh: '站点检查记录', en: 'Inspection record' }, record: true } as const
 const escalationStep = { by: 'inspector', to: 'REPORTED', form: 'left' } as const
 
 export const inspection = procedure({
   code: 'inspection',
   version: 1,
   area: 'governance',
-  words: { zh: '站点检查', en: 'Inspect a station' },
+  words: { zh: '站点检查', en: 'Station inspection' },
   about: {
-    zh: '上级到服务站看过以后，只记要改的地方；站点限期改好，检查的单位确认。不打分，不比较。',
-    en: 'Whoever stands above a station notes what is to be put right; the station does so in time, and they confirm it. No marks, no comparison.',
+    zh: '登记检查发现的问题，站点限期整改，检查单位确认。',
+    en: 'Record findings for the station to rectify and the inspector to confirm.',
   },
   basis: 'STATION-INSPECTION',
   agencies: true,
@@ -36,20 +36,23 @@ export const inspection = procedure({
       },
       seenOn: {
         words: { zh: '哪天去的？', en: 'On which day?' },
-        short: { zh: '检查日期', en: 'Day' },
+        short: { zh: '检查日期', en: 'Inspection date' },
         type: 'day',
         lies: 'back',
         within: 'DAY-RANGE.longest',
         listed: true,
       },
       amiss: {
-        words: { zh: '有要改的地方吗？', en: 'Is anything to be put right?' },
-        short: { zh: '有问题', en: 'Findings' },
+        words: { zh: '有要改的地方吗？', en: 'Were any issues found?' },
+        short: { zh: '是否发现问题', en: 'Issues found' },
         type: 'yes/no',
       },
       findings: {
-        words: { zh: '哪里要改？如开门时间、无障碍通道、设备、物资', en: 'What? Such as hours, step-free access, equipment, stock' },
-        short: { zh: '要改的地方', en: 'To be put right' },
+        words: {
+          zh: '哪里要改？如开门时间、无障碍通道、设备、物资',
+          en: 'What needs fixing, e.g. hours, accessibility, equipment or stock?',
+        },
+        short: { zh: '整改事项', en: 'Actions required' },
         type: 'text',
         when: 'answers.amiss',
         listed: true,
@@ -59,16 +62,16 @@ export const inspection = procedure({
     done: {
       done: {
         words: { zh: '怎么改的？自己改不了的，写需要什么', en: 'What was done? If you cannot, say what you need' },
-        short: { zh: '整改情况', en: 'What was done' },
+        short: { zh: '整改情况', en: 'Actions taken' },
         type: 'text',
       },
       after: photos,
     },
-    left: { left: { words: { zh: '还差什么？', en: 'What is left?' }, short: { zh: '还差', en: 'Left to do' }, type: 'text' } },
+    left: { left: { words: { zh: '还差什么？', en: 'What is left?' }, short: { zh: '遗留问题', en: 'Outstanding issues' }, type: 'text' } },
     measure: {
       measure: {
-        words: { zh: '怎么处理？如给人、给设备、换地方', en: 'What is done about it? Such as staff, equipment, other rooms' },
-        short: { zh: '上级的处理', en: 'What the superior decided' },
+        words: { zh: '怎么处理？如给人、给设备、换地方', en: 'What action will be taken, e.g. staff, equipment or relocation?' },
+        short: { zh: '上级处理意见', en: 'Higher-level decision' },
         type: 'text',
       },
     },
@@ -76,41 +79,47 @@ export const inspection = procedure({
   opens: { by: 'inspector', form: 'seen', state: 'SEEN' },
   states: {
     SEEN: { words: { zh: '已检查', en: 'Inspected' }, otherwise: 'tell' },
-    TO_FIX: { words: { zh: '待整改', en: 'To be put right' }, within: 'STATION-INSPECTION.correct' },
-    TO_VERIFY: { words: { zh: '待确认', en: 'To be confirmed' }, within: 'STATION-INSPECTION.verify' },
-    REPORTED: { words: { zh: '没有改好，待上级处理', en: 'Not put right: with the superior' }, within: 'STATION-INSPECTION.correct' },
-    IN_ORDER: { words: { zh: '没有问题', en: 'In order' }, end: 'done' },
-    FIXED: { words: { zh: '已改好', en: 'Put right' }, ...inspectionRecord, end: 'done' },
-    NOT_FIXED: { words: { zh: '没有改好，上级已处理', en: 'Not put right; settled by the superior' }, ...inspectionRecord, end: 'refused' },
+    TO_FIX: { words: { zh: '待整改', en: 'Awaiting rectification' }, within: 'STATION-INSPECTION.correct' },
+    TO_VERIFY: { words: { zh: '待确认', en: 'Awaiting confirmation' }, within: 'STATION-INSPECTION.verify' },
+    REPORTED: { words: { zh: '未整改到位，待上级处理', en: 'Escalated' }, within: 'STATION-INSPECTION.correct' },
+    IN_ORDER: { words: { zh: '未发现问题', en: 'No issues' }, end: 'done' },
+    FIXED: { words: { zh: '已整改', en: 'Rectified' }, ...inspectionRecord, end: 'done' },
+    NOT_FIXED: { words: { zh: '未整改到位，上级已处理', en: 'Closed after escalation' }, ...inspectionRecord, end: 'refused' },
   },
   steps: {
     tell: {
-      words: { zh: '告知站点', en: 'Tell the station' },
+      words: { zh: '告知站点', en: 'Notify station' },
       from: 'SEEN',
       by: 'machine',
       to: [{ when: 'answers.amiss', to: 'TO_FIX' }, { to: 'IN_ORDER' }],
     },
-    fix: { words: { zh: '报告整改情况', en: 'Say what was done' }, from: 'TO_FIX', by: 'station', to: 'TO_VERIFY', form: 'done' },
-    confirm: { words: { zh: '确认改好', en: 'Confirm it' }, from: 'TO_VERIFY', by: 'inspector', to: 'FIXED', notWhoDid: ['fix'] },
+    fix: { words: { zh: '报告整改情况', en: 'Report rectification' }, from: 'TO_FIX', by: 'station', to: 'TO_VERIFY', form: 'done' },
+    confirm: {
+      words: { zh: '确认整改完成', en: 'Confirm rectification' },
+      from: 'TO_VERIFY',
+      by: 'inspector',
+      to: 'FIXED',
+      notWhoDid: ['fix'],
+    },
     sendBack: {
-      words: { zh: '还没改好', en: 'Not put right yet' },
+      words: { zh: '退回整改', en: 'Return for rework' },
       from: 'TO_VERIFY',
       by: 'inspector',
       to: 'TO_FIX',
       form: 'left',
       most: 3,
     },
-    report: { words: { zh: '改不好，报上级', en: 'It will not be: tell the superior' }, from: 'TO_VERIFY', ...escalationStep },
+    report: { words: { zh: '报上级处理', en: 'Escalate' }, from: 'TO_VERIFY', ...escalationStep },
     reportSilence: {
-      words: { zh: '逾期没改，报上级', en: 'Nothing was done in time: tell the superior' },
+      words: { zh: '逾期未整改，报上级处理', en: 'Escalate as overdue' },
       from: 'TO_FIX',
       ...escalationStep,
       anytime: true,
       notBefore: { after: 'tell', time: 'STATION-INSPECTION.correct' },
     },
-    settle: { words: { zh: '处理并结束', en: 'Settle it' }, from: 'REPORTED', by: 'superior', to: 'NOT_FIXED', form: 'measure' },
+    settle: { words: { zh: '处理并办结', en: 'Resolve and close' }, from: 'REPORTED', by: 'superior', to: 'NOT_FIXED', form: 'measure' },
     insist: {
-      words: { zh: '再限期整改', en: 'Give one more term' },
+      words: { zh: '再次限期整改', en: 'Set new deadline' },
       from: 'REPORTED',
       by: 'superior',
       to: 'TO_FIX',

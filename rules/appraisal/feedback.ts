@@ -138,13 +138,13 @@ export function draftFeedbackText(lines: readonly IndicatorFeedback[]): { streng
   const good = lines.filter(({ kind, points, isShort, toMend }) => (points ?? 0) > 0 && (kind === 'RECORDS' ? !isShort : !toMend))
   const named = (some: readonly IndicatorFeedback[]) => some.map(({ name }) => name).join('、')
   const adviceFor = ({ next, fromRecords }: IndicatorFeedback) =>
-    fromRecords ? '差在哪几条记录，平台上看得到；今后按期办、及时记' : next === null ? '查清原因，改正到位' : `争取做到“${next}”`
+    fromRecords ? '未达标记录可在平台查看，请按期开展、及时记录' : next === null ? '查明原因，整改到位' : `力争做到“${next}”`
   const byAdvice = Map.groupBy(
     lines.filter(({ toMend }) => toMend),
     adviceFor,
   )
   const help = [...byAdvice].map(([advice, some]) => `${named(some)}：${advice}。`).join('\n')
-  return { strengths: good.length === 0 ? '' : `${named(good)}做得好。`, help }
+  return { strengths: good.length === 0 ? '' : `${named(good)}成效较好。`, help }
 }
 
 interface ResultVersion {
@@ -163,8 +163,8 @@ export function describeResultChanges(
   bandWords: Readonly<Record<Band, LocalizedText>>,
 ): LocalizedText[] {
   const formatLine = ({ kind, points, isShort }: IndicatorFeedback): LocalizedText => {
-    if (kind === 'VETO') return isShort ? { zh: '一票否决', en: 'the veto holds' } : { zh: '不否决', en: 'no veto' }
-    return points === null ? { zh: '不适用', en: 'does not apply' } : { zh: `${formatPoints(points)}分`, en: formatPoints(points) }
+    if (kind === 'VETO') return isShort ? { zh: '一票否决', en: 'veto applied' } : { zh: '不否决', en: 'no veto' }
+    return points === null ? { zh: '不适用', en: 'not applicable' } : { zh: `${formatPoints(points)}分`, en: formatPoints(points) }
   }
   const totalOf = ({ total }: ResultVersion) => ({ zh: `${formatPoints(total)}分`, en: formatPoints(total) })
   const pairs: [what: LocalizedText, was: LocalizedText, is: LocalizedText][] = [
@@ -173,10 +173,10 @@ export function describeResultChanges(
       formatLine(before.lines[n] ?? line),
       formatLine(line),
     ]),
-    [{ zh: '总分', en: 'The total' }, totalOf(before), totalOf(now)],
-    [{ zh: '等次', en: 'The band' }, bandWords[before.band], bandWords[now.band]],
+    [{ zh: '总分', en: 'Total' }, totalOf(before), totalOf(now)],
+    [{ zh: '等次', en: 'Grade' }, bandWords[before.band], bandWords[now.band]],
   ]
   const changed = pairs.filter(([, was, is]) => was.zh !== is.zh)
-  if (changed.length === 0) return [{ zh: '各项得分和等次都没有变。', en: 'No line has changed, nor has the band.' }]
+  if (changed.length === 0) return [{ zh: '各项得分和等次均无变化。', en: 'Scores and grade are unchanged.' }]
   return changed.map(([what, was, is]) => ({ zh: `${what.zh}：${was.zh} → ${is.zh}`, en: `${what.en}: ${was.en} → ${is.en}` }))
 }

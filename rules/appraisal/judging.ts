@@ -71,10 +71,11 @@ export function findReviewerConflict(reviewer: Reviewer, applicant: Applicant): 
   const matchesApplicant = (text: string) =>
     normalizeText(`${applicant.name}|${applicant.unit}|${applicant.line}`).includes(normalizeText(text)) ||
     namesOf({ ...applicant, signers: '' }).some((name) => normalizeText(text).includes(normalizeText(name)))
-  if (normalizeText(reviewer.name) === normalizeText(applicant.name)) return { zh: '与申报人同名', en: 'has the name of the applicant' }
-  if (matchesApplicant(reviewer.unit)) return { zh: '与申报人同一单位', en: 'is of the applicant’s institute' }
+  if (normalizeText(reviewer.name) === normalizeText(applicant.name))
+    return { zh: '与申报人同名', en: 'has the same name as the applicant' }
+  if (matchesApplicant(reviewer.unit)) return { zh: '与申报人同一单位', en: 'has the same employer as the applicant' }
   if (normalizeText(applicant.signers).includes(normalizeText(reviewer.name)))
-    return { zh: '是署名推荐人', en: 'has signed for the applicant' }
-  if (splitNames(reviewer.ties).some(matchesApplicant)) return { zh: '本人申明过要回避', en: 'has declared a tie' }
+    return { zh: '是署名推荐人', en: 'is a referee for the applicant' }
+  if (splitNames(reviewer.ties).some(matchesApplicant)) return { zh: '已申报回避', en: 'has declared a conflict' }
   return undefined
 }

@@ -110,13 +110,13 @@ test('names the missing experts, and does not report an abandoned search as impo
   const engineers = input.experts.map((expert, n) => ({ ...expert, fields: n < 4 ? ['ENGINEERING'] : [] }))
   const words = { ENGINEERING: { zh: '工程技术', en: 'Engineering' } }
   expect(drawPanels({ ...input, experts: engineers, seats: ['ENGINEERING', null] }, words)).toMatchObject({
-    sentence: { zh: '6个组共要6位熟悉工程技术的专家，现有4位。请再邀请至少2位，或者降低要求。' },
+    sentence: { zh: '6个组共需6位熟悉工程技术的专家，现有4位。请再邀请至少2位，或调整分组条件。' },
   })
   // These six experts can only sit together, but a panel has five seats.
   const others = input.units.slice(2).map(({ id }) => id)
   const apart = input.experts.slice(0, 30).map((expert, n) => ({ ...expert, conflicts: n < 6 ? others : [] }))
   const found = drawPanels({ ...input, experts: apart, seats: times(5, () => null) })
-  expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不能断定') } })
+  expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不代表无法分组') } })
 })
 
 test("a replacement has no conflict, and knows the seat's field if any candidate does", () => {

@@ -165,18 +165,18 @@ function describeObstacle(
 ): LocalizedText {
   if (obstacle.what === 'UNITS')
     return {
-      zh: `只有${units.length}个单位，分不到${panels}个组。请减少组数。`,
-      en: `${units.length} units cannot be shared among ${panels} panels. Ask for fewer panels.`,
+      zh: `仅有${units.length}个单位，无法分为${panels}组，请减少组数。`,
+      en: `${units.length} units cannot be split among ${panels} panels. Reduce the number of panels.`,
     }
   if (obstacle.what === 'CONFLICTS')
     return {
-      zh: '每种分法都试过了，总有一个组凑不齐不用回避的专家。请再邀请专家，或者减少每组人数。',
-      en: 'Every way of sharing the units was tried: some panel always lacks experts without a conflict. Invite more, or make panels smaller.',
+      zh: '符合回避要求的专家不足，请增邀专家或减少每组人数。',
+      en: 'Too few experts are free of conflicts. Invite more or reduce the panel size.',
     }
   if (obstacle.what === 'GAVE_UP')
     return {
-      zh: `试了${maxAttempts}次还没有找到分法，但不能断定没有。请再抽一次，或者再邀请几位专家。`,
-      en: `${maxAttempts} tries found no way, which does not prove that there is none. Draw again, or invite a few more experts.`,
+      zh: `尝试${maxAttempts}次仍未完成分组，但不代表无法分组。请重新抽签或增邀专家。`,
+      en: `No grouping was found in ${maxAttempts} attempts, but one may exist. Draw again or invite more experts.`,
     }
   const { fields, needed, have } = obstacle
   const named = (language: 'zh' | 'en') => fields.map((field) => fieldLabels[field]?.[language] ?? field)
@@ -188,15 +188,15 @@ function describeObstacle(
   if (obstacle.what === 'UNIT') {
     const name = units.find(({ id }) => id === obstacle.unitId)?.name
     return {
-      zh: `考核${name}要${needed}位${who.zh}，不用回避的只有${have}位。${more.zh}与它无关的。`,
+      zh: `考核${name}需${needed}位${who.zh}，无需回避的仅${have}位。${more.zh}无需回避的专家。`,
       en: `${name} needs ${needed} ${who.en}, and only ${have} have no conflict with it. ${more.en} who have none.`,
     }
   }
   const barred = experts.filter((expert) => fields.length === 0 || fields.some((field) => knowsField(expert, field))).length - have
-  const aside = barred === 0 ? undefined : { zh: `（另有${barred}位要回避的单位太多）`, en: ` (${barred} others have too many conflicts)` }
+  const aside = barred === 0 ? undefined : { zh: `（另有${barred}位回避单位过多）`, en: ` (${barred} others have too many conflicts)` }
   return {
-    zh: `${panels}个组共要${needed}位${who.zh}，现有${have}位${aside?.zh ?? ''}。${more.zh}，或者降低要求。`,
-    en: `${panels} panels need ${needed} ${who.en}, and there are ${have}${aside?.en ?? ''}. ${more.en}, or ask for less.`,
+    zh: `${panels}个组共需${needed}位${who.zh}，现有${have}位${aside?.zh ?? ''}。${more.zh}，或调整分组条件。`,
+    en: `${panels} panels need ${needed} ${who.en}, and there are ${have}${aside?.en ?? ''}. ${more.en}, or lower the requirements.`,
   }
 }
 

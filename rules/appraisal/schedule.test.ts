@@ -182,7 +182,7 @@ test('16 units and 6 panels of 5 fit into 4 rooms on one working Saturday', () =
 
 test('with only three rooms, explains the shortage and suggests another room or day', () => {
   expect(solveSchedule({ ...bureau, rooms: 3 })).toMatchObject({
-    sentence: { zh: '每场90分钟，08:30、10:15、14:00、15:45开始，共4个时段。有16个单位要排，3间考核室在大家有空时只排得下12场。' },
-    helps: [{ sentence: { zh: '用4间考核室' } }, { sentence: { zh: '加上10月12日' } }],
+    sentence: { zh: '每场90分钟，08:30、10:15、14:00、15:45开始，共4个时段。待安排16个单位，3间考核室仅可安排12场。' },
+    helps: [{ sentence: { zh: '考核室增至4间' } }, { sentence: { zh: '增加10月12日' } }],
   })
 })

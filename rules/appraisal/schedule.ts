@@ -158,8 +158,8 @@ function describeObstacle(
 ): LocalizedText {
   if (times.length === 0)
     return {
-      zh: `所选日期里，今后的工作日没有一个放得下${reading + talk}分钟的时段。`,
-      en: `No working day that was chosen has ${reading + talk} minutes left within its hours.`,
+      zh: `所选工作日均无${reading + talk}分钟的可用时段。`,
+      en: `No selected working day has a ${reading + talk}-minute slot left.`,
     }
   const clocks = [...new Set(times.map(({ start }) => formatShanghaiTime(start)))].toSorted()
   const zh = `每场${reading + talk}分钟，${clocks.join('、')}开始，共${times.length}个时段。`
@@ -168,18 +168,18 @@ function describeObstacle(
   const [panel, another] = new Set(units.map((unit) => unit.panel))
   if (units.length === 1)
     return {
-      zh: `${zh}其中没有一个时段，${names[0]}、第${panel}组和考核室都有空。`,
-      en: `${en} At none of them are ${names[0]}, panel ${panel} and a room all free.`,
+      zh: `${zh}${names[0]}、第${panel}组和考核室无共同空闲时段。`,
+      en: `${en} ${names[0]}, panel ${panel} and the rooms have no free slot in common.`,
     }
   if (another === undefined)
     return {
-      zh: `${zh}第${panel}组要考核${names.join('、')}，共${units.length}场，能用的时段只有${places}个。`,
-      en: `${en} Panel ${panel} has ${units.length} sessions (${names.join(', ')}), and only ${places} of the times can be used.`,
+      zh: `${zh}第${panel}组需考核${names.join('、')}，共${units.length}场，可用时段仅${places}个。`,
+      en: `${en} Panel ${panel} has ${units.length} sessions (${names.join(', ')}), but only ${places} slots are available.`,
     }
   const who = units.length === all.length ? { zh: '', en: '' } : { zh: `（${names.join('、')}）`, en: ` (${names.join(', ')})` }
   return {
-    zh: `${zh}有${units.length}个单位要排${who.zh}，${rooms}间考核室在大家有空时只排得下${places}场。`,
-    en: `${en} ${units.length} units${who.en} need a session, and ${rooms} rooms hold only ${places} while people are free.`,
+    zh: `${zh}待安排${units.length}个单位${who.zh}，${rooms}间考核室仅可安排${places}场。`,
+    en: `${en} ${units.length} units${who.en} need a session, but ${rooms} rooms offer only ${places} slots.`,
   }
 }
 
@@ -198,7 +198,7 @@ function suggestChanges(input: ScheduleInput, unitIds: readonly string[]): Sched
   const panels = new Set(input.units.map(({ panel }) => panel)).size
   const rooms = Array.from({ length: Math.max(0, panels - input.rooms) }, (_, at) => input.rooms + at + 1).map((n) => ({
     change: { rooms: n },
-    sentence: { zh: `用${n}间考核室`, en: `Use ${n} rooms` },
+    sentence: { zh: `考核室增至${n}间`, en: `Use ${n} rooms` },
   }))
   const further: string[] = []
   for (let day = input.days.toSorted().at(-1); day !== undefined && further.length < maxExtraDays;) {
@@ -211,20 +211,20 @@ function suggestChanges(input: ScheduleInput, unitIds: readonly string[]): Sched
       const labels = more.map((day) => formatDay(day))
       return {
         change: { days: [...input.days, ...more] },
-        sentence: { zh: `加上${labels.map(({ zh }) => zh).join('、')}`, en: `Add ${labels.map(({ en }) => en).join(', ')}` },
+        sentence: { zh: `增加${labels.map(({ zh }) => zh).join('、')}`, en: `Add ${labels.map(({ en }) => en).join(', ')}` },
       }
     })
   // Fixed sessions cannot be shortened.
   const shorter = (input.kept.length > 0 ? [] : [5, 10, 15])
     .map((less) => input.talk - less)
     .filter((talk) => talk * 2 >= input.talk)
-    .map((talk) => ({ change: { talk }, sentence: { zh: `连线缩短到${talk}分钟`, en: `Talk for ${talk} minutes` } }))
+    .map((talk) => ({ change: { talk }, sentence: { zh: `连线缩短至${talk}分钟`, en: `Shorten calls to ${talk} minutes` } }))
   const stuck = input.units.filter(({ id }) => unitIds.includes(id))
   const freed = [...stuck, ...input.experts.filter(({ id }) => stuck.some(({ experts }) => experts.includes(id)))]
     .filter(({ id, away }) => {
       const free = <T extends { id: string }>(each: T) => (each.id === id ? { ...each, away: [] } : each)
       return away.length > 0 && isSolvableWith({ units: input.units.map(free), experts: input.experts.map(free) })
     })
-    .map(({ id, name }) => ({ change: {}, freed: id, sentence: { zh: `请${name}腾出时间`, en: `Ask ${name} to make time` } }))
+    .map(({ id, name }) => ({ change: {}, freed: id, sentence: { zh: `与${name}协调时间`, en: `Ask ${name} for more availability` } }))
   return [...first(rooms), ...first(days), ...first(shorter), ...freed.slice(0, maxFreed)]
 }

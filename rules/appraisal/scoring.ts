@@ -124,9 +124,9 @@ export const isExtremeMark = (mark: number): boolean => mark === 0 || mark === f
 export const bandOf = (total: number, { bands }: Pick<ScoringScale, 'bands'>): Band =>
   bandNames.find((band) => band === 'POOR' || total >= bands[band]) ?? 'POOR'
 
-const doesNotApply = { zh: '不适用，不计入', en: 'Does not apply, and is left out' }
-const notMarked = { zh: '待专家评分', en: 'To be marked by the panel' }
-const none = { zh: '没有', en: 'None' }
+const doesNotApply = { zh: '不适用，不计入', en: 'Not applicable; excluded' }
+const notMarked = { zh: '待专家评分', en: 'Awaiting expert scores' }
+const none = { zh: '无', en: 'None' }
 
 function scoreIndicator(
   { code, kind, weight }: WeightedIndicator,
@@ -134,11 +134,11 @@ function scoreIndicator(
   marks: readonly number[],
   when: RuleContext,
 ): ScoreLine {
-  if (kind === 'VETO') return { code, points: 0, sentence: value ? { zh: '一票否决', en: 'The veto holds' } : none }
+  if (kind === 'VETO') return { code, points: 0, sentence: value ? { zh: '一票否决', en: 'Veto applied' } : none }
   if (kind === 'DEDUCTION' || kind === 'BONUS') {
     const points = clamp(value ?? 0, weight)
     if (points === 0) return { code, points, sentence: none }
-    const [zh, en] = kind === 'BONUS' ? ['加', 'Plus'] : ['扣', 'Less']
+    const [zh, en] = kind === 'BONUS' ? ['加', 'Plus'] : ['扣', 'Minus']
     const [beforeCap, afterCap] = [formatPoints(value ?? 0), formatPoints(points)]
     return {
       code,
@@ -181,7 +181,7 @@ export function calculateScore(scale: ScoringScale, measured: MeasuredValues, sc
   const vetoes = all.filter(({ kind, code }) => kind === 'VETO' && Boolean(measuredValueOf(code)))
   const parts = { lines: all.map(({ line }) => line), counted, deductions, bonus, vetoes: vetoes.map(({ code }) => code) }
   if (counted.weight === 0) {
-    const sentence = { zh: '没有可以计分的指标。', en: 'No indicator can be counted.' }
+    const sentence = { zh: '暂无可计分指标。', en: 'No indicators can be scored.' }
     return { ...parts, base: null, total: null, band: null, isWhole: false, sentence }
   }
   const base = divideHalfUp(counted.points * fullMarks, counted.weight)
@@ -205,20 +205,20 @@ function describeTotal(
     counted.weight === fullMarks
       ? [`各项得分合计${points}分`, `The indicators add up to ${points}`]
       : [
-          `计入的指标共${weight}分，得${points}分，折合${rescaling}分`,
-          `The indicators that count weigh ${weight} and give ${points}: ${rescaling}`,
+          `适用指标满分${weight}分，得${points}分，折合${rescaling}分`,
+          `Applicable indicators score ${points} out of ${weight}: ${rescaling}`,
         ],
   ]
   for (const [zh, en, beforeCap, afterCap] of [
-    ['扣', 'less', formatPoints(uncapped.deductions), formatPoints(deductions)],
+    ['扣', 'minus', formatPoints(uncapped.deductions), formatPoints(deductions)],
     ['加', 'plus', formatPoints(uncapped.bonus), formatPoints(bonus)],
   ]) {
     if (beforeCap !== afterCap)
       clauses.push([`${zh}分合计${beforeCap}分，最多${zh}${afterCap}分`, `${en} ${beforeCap}, of which at most ${afterCap} count`])
     else if (afterCap !== '0') clauses.push([`${zh}${afterCap}分`, `${en} ${afterCap}`])
   }
-  if (total !== base - deductions + bonus) clauses.push(['总分在0到100分之间', 'a total lies between 0 and 100'])
-  if (deductions + bonus > 0) clauses.push([`总分${formatPoints(total)}分`, `${formatPoints(total)} in all`])
-  if (vetoes.length > 0) clauses.push(['有一票否决事项，等次受限', 'a veto limits the band'])
+  if (total !== base - deductions + bonus) clauses.push(['总分限0至100分', 'the total is limited to 0–100'])
+  if (deductions + bonus > 0) clauses.push([`总分${formatPoints(total)}分`, `total ${formatPoints(total)}`])
+  if (vetoes.length > 0) clauses.push(['有一票否决事项，等次受限', 'a veto limits the grade'])
   return { zh: `${clauses.map(([zh]) => zh).join('，')}。`, en: `${clauses.map(([, en]) => en).join(', ')}.` }
 }

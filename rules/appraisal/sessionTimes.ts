@@ -126,11 +126,11 @@ function checkSession(
   const add = (what: ScheduleClash['what'], zh: string, en: string) => found.push({ what, unitIds: [unit.id], sentence: { zh, en } })
   const until = from + (context.reading + context.talk) * msPerMinute
   const [day, span] = [dayOf(new Date(from)), `${formatShanghaiTime(from)}–${formatShanghaiTime(until)}`]
-  if (!isWorkingDay(day, context.county)) add('DAY', `${formatDay(day).zh}不是工作日。`, `${formatDay(day).en} is no working day.`)
-  else if (!context.days.includes(day)) add('DAY', `${formatDay(day).zh}不是考核日。`, `${formatDay(day).en} is no day of the assessment.`)
+  if (!isWorkingDay(day, context.county)) add('DAY', `${formatDay(day).zh}不是工作日。`, `${formatDay(day).en} is not a working day.`)
+  else if (!context.days.includes(day)) add('DAY', `${formatDay(day).zh}不是考核日。`, `${formatDay(day).en} is not an assessment day.`)
   if (!context.hours.some((part) => momentOn(day, part.from) <= from && until <= momentOn(day, part.until)))
-    add('HOURS', `${unit.name}的场次（${span}）超出了工作时间。`, `The session of ${unit.name} (${span}) lies outside working hours.`)
-  if (room < 1 || room > context.rooms) add('NO_ROOM', `没有${room}号考核室。`, `There is no room ${room}.`)
+    add('HOURS', `${unit.name}的场次（${span}）超出工作时间。`, `The session of ${unit.name} (${span}) is outside working hours.`)
+  if (room < 1 || room > context.rooms) add('NO_ROOM', `${room}号考核室不存在。`, `There is no room ${room}.`)
   for (const party of listAbsentAt(context, unit, from))
     add(party === unit ? 'UNIT_AWAY' : 'EXPERT_AWAY', `${party.name}在${span}另有安排。`, `${party.name} is not free at ${span}.`)
   return found
@@ -149,8 +149,8 @@ export function findScheduleClashes(context: ScheduleContext, sessions: readonly
           what,
           unitIds: [a.unitId, b.unitId],
           sentence: {
-            zh: `${who.zh}排了${zh}，连同${context.pause}分钟休息，时间重叠。`,
-            en: `${who.en} has ${en}, which overlap with the pause of ${context.pause} minutes.`,
+            zh: `${who.zh}的场次时间冲突（含${context.pause}分钟休息）：${zh}。`,
+            en: `${who.en} has overlapping sessions (including the ${context.pause}-minute break): ${en}.`,
           },
         })
       if (a.room === b.room) both('ROOM', { zh: `${a.room}号考核室`, en: `Room ${a.room}` })

@@ -3,7 +3,7 @@
  * exceptions are marked.
  */
 import { withCitation as withSource } from '../cite.ts'
-import { electionReminderDay } from '../deadlines.ts'
+import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
 import { ruleInteger, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** The fields of an organisation that the checks need. */
@@ -76,7 +76,7 @@ export function datedFindings(
   ]
   return all.map(({ said, ...found }) => {
     const excepted = exceptions.some(({ ruleId }) => ruleId === found.ruleId)
-    const approved = excepted ? { zh: '（已经上级批准例外）', en: ' (excepted by the superior)' } : { zh: '', en: '' }
+    const approved = excepted ? { zh: '（上级已批准例外）', en: ' (exception approved)' } : { zh: '', en: '' }
     const { sentence } = withSource(found.ruleId, when, { zh: `${said.zh}${approved.zh}`, en: `${said.en}${approved.en}` })
     return { ...found, sentence, excepted }
   })
@@ -98,7 +98,7 @@ function checkSize({ kind }: CheckedOrganisation, { full, all }: Headcount, when
   if (branchKinds.includes(kind)) {
     const min = ruleInteger('ORG-BRANCH-MIN', 'min', when)
     if (full < min) {
-      const zh = `有正式党员${full}人，少于${min}人，还差${min - full}人：应与邻近单位成立联合党支部或调整设置`
+      const zh = `有正式党员${full}人，少于${min}人，尚缺${min - full}人：应与邻近单位成立联合党支部或调整设置`
       found.push({
         ruleId: 'ORG-BRANCH-MIN',
         severity: 'DUTY',
@@ -107,7 +107,7 @@ function checkSize({ kind }: CheckedOrganisation, { full, all }: Headcount, when
     }
     const max = ruleInteger('ORG-BRANCH-MAX', 'max', when)
     if (all > max) {
-      const zh = `有党员${all}人，超过一般不超过的${max}人：可以拆分支部或报上级批准`
+      const zh = `有党员${all}人，超过${max}人的一般上限：可拆分支部或报上级批准`
       found.push({
         ruleId: 'ORG-BRANCH-MAX',
         severity: 'DUTY',
@@ -129,7 +129,7 @@ function checkSize({ kind }: CheckedOrganisation, { full, all }: Headcount, when
   if (kind === 'GRASSROOTS_COMMITTEE') {
     const min = ruleInteger('ORG-COMMITTEE-100', 'min', when)
     if (all < min) {
-      const zh = `有党员${all}人，设基层党委一般要${min}人：请核对，因工作需要设立的应有上级批准`
+      const zh = `有党员${all}人，设立基层党委一般须达到${min}人：请核对，因工作需要设立的须经上级批准`
       found.push({
         ruleId: 'ORG-COMMITTEE-100',
         severity: 'WARN',
@@ -156,7 +156,7 @@ function checkCoveredUnits({ kind, units: covered }: CheckedOrganisation, when: 
 function checkCommittee({ kind, term: current }: CheckedOrganisation, { full }: Headcount, when: RuleContext): UncitedFinding[] {
   const min = ruleInteger('ORG-COMMITTEE-MIN', 'min', when)
   if (!branchKinds.includes(kind) || full < min || hasCommittee(current)) return []
-  const zh = `有正式党员${full}人，达到${min}人，还没有支部委员会：应当选举产生支部委员会`
+  const zh = `有正式党员${full}人，达到${min}人，尚未设立支部委员会：应当选举产生支部委员会`
   return [
     {
       ruleId: 'ORG-COMMITTEE-MIN',
@@ -182,7 +182,7 @@ function checkSecretary(organisation: CheckedOrganisation, counts: Headcount, wh
     {
       ruleId: 'ORG-NO-COMMITTEE',
       severity: 'DUTY',
-      said: { zh: '现在没有书记：应当选举或由上级指定书记', en: 'It has no secretary: elect one, or have one appointed' },
+      said: { zh: '书记空缺：应当选举或由上级指定书记', en: 'No secretary: hold an election or request an appointment' },
     },
   ]
 }
@@ -195,11 +195,11 @@ function checkTerm({ county, kind, term: current }: CheckedOrganisation, today: 
   const said =
     today > end
       ? {
-          zh: `本届任期已于${end}届满：应当换届，延期须报上级批准`,
+          zh: `本届任期已于${formatDayWithYear(end).zh}届满：应当换届，延期须报上级批准`,
           en: `The term ended on ${end}: hold the election; an extension needs approval`,
         }
       : {
-          zh: `本届任期至${end}届满，自${from}起提醒：请准备换届`,
+          zh: `本届任期至${formatDayWithYear(end).zh}届满，自${formatDayWithYear(from).zh}起提醒：请准备换届`,
           en: `The term ends on ${end} (reminded from ${from}): prepare the election`,
         }
   return [{ ruleId: 'ORG-TERM-REMIND', severity: 'DUTY', said, since: from, by: end }]

@@ -23,7 +23,7 @@ describe('attendance and voting rights of', () => {
       where: 'HOME',
       attends: true,
       counts: false,
-      because: '党员权利中止至2026-03-31',
+      because: '党员权利中止至2026年3月31日',
     },
     {
       who: 'a member whose suspension ended',
@@ -47,7 +47,7 @@ describe('attendance and voting rights of', () => {
       where: 'HOME',
       attends: false,
       counts: false,
-      because: '不是党员',
+      because: '非党员',
     },
     {
       who: 'an activist',
@@ -55,7 +55,7 @@ describe('attendance and voting rights of', () => {
       where: 'HOME',
       attends: false,
       counts: false,
-      because: '可以列席',
+      because: '可列席',
     },
   ])('$who', ({ standing, where, attends, counts, because }) => {
     const rights = rightsOf(standing, where)

@@ -1,4 +1,5 @@
 /** A member's rights to attend, count in the denominator of a vote, vote and be elected. */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import { nationalDefault, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
@@ -32,23 +33,32 @@ export function rightsOf(standing: MembershipFacts, where: 'HOME' | 'HOST'): Rig
   if (membership === 'SUSPENDED') {
     return buildRights(false, false, {
       zh: '停止党籍期间不参加会议，不计入应到会',
-      en: 'Membership is stopped: neither attends nor counts',
+      en: 'Membership suspended: does not attend or count towards the quorum',
     })
   }
   if (membership !== 'NORMAL' || (stage !== 'FULL' && stage !== 'PROBATIONARY')) {
-    return buildRights(false, false, { zh: '不是党员，可以列席，不计入应到会', en: 'Not a member: may sit in, does not count' })
+    return buildRights(false, false, {
+      zh: '非党员可列席，不计入应到会',
+      en: 'Non-member: may observe and does not count towards the quorum',
+    })
   }
   if (where === 'HOST') {
     return buildRights(true, false, {
-      zh: '流入党员在这里参加活动，表决权在组织关系所在支部',
-      en: 'A guest takes part here and votes at the home branch',
+      zh: '流入党员在流入地参加活动，表决权在组织关系所在支部',
+      en: 'Floating members attend at the host branch and vote at their home branch',
     })
   }
   if (stage === 'PROBATIONARY') {
-    return buildRights(true, false, { zh: '预备党员参加会议，没有表决权、选举权和被选举权', en: 'On probation: attends, without a vote' })
+    return buildRights(true, false, {
+      zh: '预备党员参加会议，没有表决权、选举权和被选举权',
+      en: 'Probationary member: attends without voting rights',
+    })
   }
   if (until !== null && asOf <= until) {
-    return buildRights(true, false, { zh: `党员权利中止至${until}，不计入应到会有表决权人数`, en: `Without a vote until ${until}` })
+    return buildRights(true, false, {
+      zh: `党员权利中止至${formatDayWithYear(until).zh}，不计入应到会有表决权人数`,
+      en: `Voting rights suspended until ${until}`,
+    })
   }
-  return buildRights(true, true, { zh: '正式党员，计入应到会有表决权人数', en: 'A full member with a vote' })
+  return buildRights(true, true, { zh: '正式党员，计入应到会有表决权人数', en: 'Full member with voting rights' })
 }

@@ -41,8 +41,8 @@ export function verifyAge(
   const years = recorded === null ? null : Math.max(0, yearsOld(recorded, today))
   const counted =
     recorded === null
-      ? { zh: '还没有登记。', en: 'Nothing is on record. ' }
-      : { zh: `从 ${recorded} 算到 ${today}，满 ${years} 年。`, en: `From ${recorded} to ${today}: ${years} whole years. ` }
+      ? { zh: '尚未登记。', en: 'Not recorded. ' }
+      : { zh: `自 ${recorded} 至 ${today}，满 ${years} 年。`, en: `From ${recorded} to ${today}: ${years} whole years. ` }
   const buildResult = (state: AgeVerification['state'], zh: string, en: string, proposed: string | null = null): AgeVerification => ({
     years,
     state,
@@ -50,24 +50,21 @@ export function verifyAge(
     sum: { zh: counted.zh + zh, en: counted.en + en },
   })
   const [first] = statements.toSorted((a, b) => a.formedOn.localeCompare(b.formedOn) || b.says.length - a.says.length)
-  if (first === undefined) return buildResult('UNPROVED', '档案里还没有材料记载这个时间。', 'No paper of the archive states it yet.')
+  if (first === undefined) return buildResult('UNPROVED', '档案中暂无相关记载。', 'No document on file states this date.')
   if (recorded !== null && allDatesMatch([recorded, ...statements.map(({ says }) => says)]))
-    return buildResult(
-      'PROVED',
-      `${statements.length} 份材料的记载与登记一致。`,
-      `The papers that state it (${statements.length}) agree with the record.`,
-    )
-  if (isDecided) return buildResult('DECIDED', '材料记载不一致，已经组织认定。', 'The papers differ, and the head has decided.')
+    return buildResult('PROVED', `${statements.length} 份材料的记载与登记一致。`, `All documents (${statements.length}) match the record.`)
+  if (isDecided)
+    return buildResult('DECIDED', '材料记载不一致，已经组织认定。', 'The documents differ. The date has been officially determined.')
   if (!allDatesMatch(statements.filter(({ formedOn }) => formedOn === first.formedOn).map(({ says }) => says)))
     return buildResult(
       'CONFLICT',
-      `最早的几份材料都形成于 ${first.formedOn}，记载却不同，须查证后认定。`,
-      `The earliest papers, all of ${first.formedOn}, differ; it must be looked into.`,
+      `最早的多份材料均形成于 ${first.formedOn}，记载不一致，须查证后认定。`,
+      `The earliest documents, all dated ${first.formedOn}, differ. Verification is required.`,
     )
   return buildResult(
     'CONFLICT',
-    `记载不一致。最早形成的材料是《${first.title}》（${first.formedOn}），记为 ${first.says}，建议以它为准。`,
-    `The statements differ. The earliest paper, “${first.title}” of ${first.formedOn}, says ${first.says}; that is proposed.`,
+    `记载不一致。最早形成的材料为《${first.title}》（${first.formedOn}），记载为 ${first.says}，建议以此为准。`,
+    `The documents differ. The earliest, “${first.title}” (${first.formedOn}), states ${first.says}, which is the recommended date.`,
     recorded !== null && datesMatch(recorded, first.says) ? recorded : first.says,
   )
 }

@@ -27,10 +27,10 @@ export function evaluateAppointmentVote(
   if (!quorum.met) return { outcome: 'INVALID', sentence: quorum.sentence }
   const { met, need } = evaluateResolution({ eligible: members, agree, kind: 'CADRE' }, when)
   const outcome = met ? 'PASSED' : agree + defer >= need ? 'DEFERRED' : 'REJECTED'
-  const [zh, en] = { PASSED: ['通过', 'passed'], DEFERRED: ['暂缓', 'put off'], REJECTED: ['没有通过', 'not passed'] }[outcome]
+  const [zh, en] = { PASSED: ['通过', 'passed'], DEFERRED: ['暂缓', 'deferred'], REJECTED: ['未通过', 'not passed'] }[outcome]
   const { sentence } = withCitation('CADRE-QUORUM', when, {
     zh: `应到会${members}人，到会表决${quorum.present}人（须有${quorum.need}人）；同意${agree}票（须有${need}票），不同意${disagree}票，缓议${defer}票：${zh}`,
-    en: `${quorum.present} of ${members} voted (${quorum.need} are needed); ${agree} agree (${need} are needed), ${disagree} disagree, ${defer} want to wait: ${en}`,
+    en: `${quorum.present} of ${members} voted (${quorum.need} required); ${agree} for (${need} required), ${disagree} against, ${defer} to defer: ${en}`,
   })
   return { outcome, sentence }
 }
@@ -43,8 +43,8 @@ export function recommendedUntil(on: string, at: string): Deadline {
   const years = ruleInteger('CADRE-RECOMMEND-VALID', 'years', { on, at })
   const day = addDays(addYears(on, years), -1)
   return deadline('CADRE-RECOMMEND-VALID', { on, at }, day, {
-    zh: `${formatDayWithYear(on).zh}民主推荐，结果${years}年内有效，到${formatDayWithYear(day).zh}`,
-    en: `Recommended on ${formatDayWithYear(on).en}: it holds for ${years} year, until ${formatDayWithYear(day).en}`,
+    zh: `${formatDayWithYear(on).zh}民主推荐，结果${years}年内有效，至${formatDayWithYear(day).zh}`,
+    en: `Recommended on ${formatDayWithYear(on).en}: valid for ${years} year, until ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -55,7 +55,7 @@ export function noticeUntil(on: string, at: string): Deadline {
   const days = noticeDays(on, at)
   const day = addWorkingDays(on, days, at)
   return deadline('CADRE-PUBLICITY', { on, at }, day, {
-    zh: `${formatDayWithYear(on).zh}公开，从次日起公示${days}个工作日，到${formatDayWithYear(day).zh}`,
+    zh: `${formatDayWithYear(on).zh}发布，自次日起公示${days}个工作日，至${formatDayWithYear(day).zh}`,
     en: `Public since ${formatDayWithYear(on).en}: ${days} working days from the next day, until ${formatDayWithYear(day).en}`,
   })
 }
@@ -65,7 +65,7 @@ export function officeProbationEnd(on: string, at: string): Deadline {
   const years = ruleInteger('CADRE-PROBATION', 'years', { on, at })
   const day = addDays(addYears(on, years), -1)
   return deadline('CADRE-PROBATION', { on, at }, day, {
-    zh: `${formatDayWithYear(on).zh}任职，试用期${years}年，到${formatDayWithYear(day).zh}`,
+    zh: `${formatDayWithYear(on).zh}任职，试用期${years}年，至${formatDayWithYear(day).zh}`,
     en: `In office since ${formatDayWithYear(on).en}: ${years} year of probation, until ${formatDayWithYear(day).en}`,
   })
 }

@@ -90,10 +90,10 @@ export function checkGradeVacancy(lines: readonly QuotaLine[], now: Grade | null
   if (touched.length === 0 && !/^(CLERK|PRINCIPAL)/.test(to))
     return {
       met: false,
-      sentence: { zh: '本级机关不设这一职级，请报上级办理', en: 'Units of this tier have no such grade; ask the tier above' },
+      sentence: { zh: '本级机关不设该职级，请报上级办理', en: 'This grade is not available at this level; refer to the higher authority' },
     }
   const entered = touched.filter(({ grades }) => now === null || !grades.includes(now))
-  if (entered.length === 0) return { met: true, sentence: { zh: '不另占职数', en: 'It takes no further place of the quota' } }
+  if (entered.length === 0) return { met: true, sentence: { zh: '不另占职数', en: 'No additional quota is used' } }
   const full = entered.filter(({ held, most }) => held >= most)
   const met = full.length === 0
   const reported = met ? entered : full
@@ -101,6 +101,6 @@ export function checkGradeVacancy(lines: readonly QuotaLine[], now: Grade | null
   const en = reported.map(({ words, sum, held }) => `${words.en}: ${sum.en}; ${held} held`).join('. ')
   return {
     met,
-    sentence: met ? { zh: `${zh}，有空缺`, en: `${en}: there is room` } : { zh: `${zh}，没有空缺`, en: `${en}: there is no room` },
+    sentence: met ? { zh: `${zh}，有空缺`, en: `${en}: vacancy available` } : { zh: `${zh}，无空缺`, en: `${en}: no vacancy` },
   }
 }

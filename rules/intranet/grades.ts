@@ -73,8 +73,8 @@ function countYears(since: string, years: number, outcomes: Career['outcomes']) 
     if (outcome === 'BASIC' || outcome === 'UNDETERMINED') {
       if (year === first) start = newYear(year + 1)
       else months += 12
-      const [zh, en] = outcome === 'BASIC' ? ['基本称职', 'basically competent'] : ['不定等次', 'no outcome']
-      lines.push({ zh: `${year}年度${zh}，这一年不计算`, en: `${year}: ${en}, so the year does not count` })
+      const [zh, en] = outcome === 'BASIC' ? ['基本称职', 'basically competent'] : ['不定等次', 'not rated']
+      lines.push({ zh: `${year}年度${zh}，当年不计入任职年限`, en: `${year}: ${en}, so the year does not count` })
     } else if (counts && outcome === 'EXCELLENT') {
       months -= reductionMonths
       notBefore = newYear(year + 1)
@@ -87,7 +87,7 @@ function countYears(since: string, years: number, outcomes: Career['outcomes']) 
 /** Returns the next grade and the earliest promotion date. Years that have not ended by `today` are assumed to be 称职. */
 export function calculatePromotionEligibility(career: Career, today: string): Prospect {
   const standing = findHighestGrade(career)
-  if (standing === undefined) return { to: null, from: null, lines: [{ zh: '还没有确定职级', en: 'No grade is on record yet' }] }
+  if (standing === undefined) return { to: null, from: null, lines: [{ zh: '尚未确定职级', en: 'No grade on record' }] }
   const { place, since } = standing
   const [now = 'CLERK_2', to] = [gradeOrder[place], gradeOrder[place - 1]]
   if (to === undefined) return { to: null, from: null, lines: [{ zh: '已是最高职级', en: 'This is the highest grade' }] }
@@ -97,10 +97,10 @@ export function calculatePromotionEligibility(career: Career, today: string): Pr
   const lines = [
     withCitation('CS-RANK-YEARS', nationalDefault, {
       zh: `${formatDayWithYear(since).zh}起任${grades[now].zh}或相当层次职务，晋升${grades[to].zh}须满${years}年`,
-      en: `${grades[now].en}, or an office that stands for it, since ${formatDayWithYear(since).en}; the next grade takes ${years} years`,
+      en: `${grades[now].en} or an equivalent position since ${formatDayWithYear(since).en}; promotion requires ${years} years`,
     }).sentence,
     ...counted.lines,
-    { zh: `到${formatDayWithYear(counted.day).zh}满年限`, en: `The years are full on ${formatDayWithYear(counted.day).en}` },
+    { zh: `${formatDayWithYear(counted.day).zh}达到任职年限`, en: `Service requirement met on ${formatDayWithYear(counted.day).en}` },
   ]
   const yearsOf = (outcome: Outcome) => Object.entries(career.outcomes).flatMap(([year, is]) => (is === outcome ? [Number(year)] : []))
   const blocked = (zh: string, en: string) => ({ to, from: null, lines: [...lines, { zh, en }] })
@@ -109,20 +109,23 @@ export function calculatePromotionEligibility(career: Career, today: string): Pr
   if (unfit !== undefined)
     return blocked(
       `${unfit}年度不称职，应先降低一个层次，年限重新计算`,
-      `${unfit}: unfit. They go down one grade, and the years begin anew`,
+      `${unfit}: not competent. Demotion by one grade is required, and the service period restarts`,
     )
   const missing = counted.missing.filter((year) => newYear(year + 1) <= today)
   if (missing.length > 0)
-    return blocked(`缺${missing.join('、')}年度考核结果，补齐后才能晋升`, `The assessment of ${missing.join(', ')} must be on record first`)
+    return blocked(
+      `缺少${missing.join('、')}年度考核结果，补齐后方可晋升`,
+      `The assessment of ${missing.join(', ')} must be on record first`,
+    )
 
   const afterBasic = yearsOf('BASIC').map((year) => ({
-    words: { zh: `${year}年度基本称职的下一年`, en: `The year after “basically competent” in ${year}` },
+    words: { zh: `${year}年度基本称职的次年`, en: `The year after “basically competent” in ${year}` },
     until: `${year + 1}-12-31`,
   }))
   const holds = [...career.holds, ...afterBasic].filter(({ until }) => until >= counted.day)
   for (const { words, until } of holds)
     lines.push({
-      zh: `${words.zh}，到${formatDayWithYear(until).zh}为止不得晋升`,
+      zh: `${words.zh}，${formatDayWithYear(until).zh}（含）前不得晋升`,
       en: `${words.en}: no promotion up to ${formatDayWithYear(until).en}`,
     })
   return { to, from: holds.reduce((day, { until }) => later(day, addDays(until, 1)), counted.day), lines }

@@ -120,7 +120,7 @@ function checkKinAvoidance(one: Holder, seat: Seat, other: Holder, otherSeats: r
       [
         kind,
         `${one.name}（${seat.name}）与${other.name}（${otherSeat.name}）是亲属，${zh}，应当回避`,
-        `${one.name} (${seat.name}) and ${other.name} (${otherSeat.name}) are kin, and ${en}`,
+        `${one.name} (${seat.name}) and ${other.name} (${otherSeat.name}) are relatives, and ${en}`,
       ],
     ]
   })
@@ -132,20 +132,20 @@ function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFin
   if (to.rung <= rung) return []
   const found: UncitedFinding[] = []
   if (when.on <= sanctionUntil)
-    found.push(['SANCTION', `${name}还在处分期间，不得晋升`, `${name} is under a sanction, and is not promoted`])
+    found.push(['SANCTION', `${name}尚在处分期间，不得晋升`, `${name} is under a sanction and cannot be promoted`])
   if (when.on <= trialUntil)
     found.push([
       'ON_TRIAL',
-      `${name}的试用期到${formatDayWithYear(trialUntil).zh}，期间不得提拔`,
-      `${name} is on probation until ${formatDayWithYear(trialUntil).en}, and is not promoted`,
+      `${name}试用期至${formatDayWithYear(trialUntil).zh}，其间不得提拔`,
+      `${name} is on probation until ${formatDayWithYear(trialUntil).en} and cannot be promoted`,
     ])
   if (to.rung > rung + 1)
     return [
       ...found,
       [
         'SKIPS',
-        `${name}任${to.name}是越级提拔，须事先报上级批准`,
-        `${name} would skip a level, which needs approval from above beforehand`,
+        `${name}任${to.name}属越级提拔，须事先报上级批准`,
+        `${name} would skip a level, which requires prior approval from the higher authority`,
       ],
     ]
   const years = ruleInteger('CADRE-YEARS', to.rung % 2 === 0 ? '副职提任正职' : '下级提任上级副职', when)
@@ -155,8 +155,8 @@ function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFin
       ...found,
       [
         'YEARS',
-        `${name}的档案里没有任职记载，算不出是否满${years}年`,
-        `No office is in the file of ${name}, so the ${years} years cannot be counted`,
+        `${name}的档案无任职记录，无法核定是否满${years}年`,
+        `${name} has no position on file, so the ${years} years of service cannot be verified`,
       ],
     ]
   const first = addYears(since, years)
@@ -166,8 +166,8 @@ function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFin
     ...found,
     [
       'YEARS',
-      `${name}自${formatDayWithYear(since).zh}起任现层次，到${formatDayWithYear(first).zh}才满${years}年；此前提拔是破格，须事先报上级批准`,
-      `${name} is at this level since ${formatDayWithYear(since).en}: ${years} years are full on ${formatDayWithYear(first).en}, in ${days} ${days === 1 ? 'day' : 'days'}; before that it needs approval from above`,
+      `${name}自${formatDayWithYear(since).zh}起任现层次职务，至${formatDayWithYear(first).zh}满${years}年；此前提拔属破格，须事先报上级批准`,
+      `${name} has been at this level since ${formatDayWithYear(since).en} and completes ${years} years on ${formatDayWithYear(first).en}, in ${days} ${days === 1 ? 'day' : 'days'}; earlier promotion requires higher approval`,
     ],
   ]
 }
@@ -188,7 +188,7 @@ function checkTenure(holder: Holder, to: Seat | undefined, leaves: readonly Seat
           [
             'SERVED',
             `${name}已连续任${to.name}满${most}年，不再任同一职务`,
-            `${name} has been ${to.name} for ${most} years running, and does not hold it again`,
+            `${name} has been ${to.name} for ${most} consecutive years and cannot be reappointed`,
           ] satisfies UncitedFinding,
         ]
       : []),
@@ -220,8 +220,8 @@ export function checkMoves(all: readonly Seat[], holders: readonly Holder[], mov
     const toFindings = (found: readonly UncitedFinding[]) => found.map((one) => toFinding(holderId, one, when))
     const tenureFindings = checkTenure(holder, to, keeps === true ? [] : currentSeats, when)
     if (to === undefined) return toFindings(tenureFindings)
-    if (to.abolished) return toFindings([['ABOLISHED', `${to.name}已经撤销，不能任命`, `${to.name} has been abolished`]])
-    if (currentSeats.includes(to)) return toFindings([['HELD', `${holder.name}已经是${to.name}`, `${holder.name} is ${to.name} already`]])
+    if (to.abolished) return toFindings([['ABOLISHED', `${to.name}已撤销，无法任命`, `${to.name} has been abolished`]])
+    if (currentSeats.includes(to)) return toFindings([['HELD', `${holder.name}已担任${to.name}`, `${holder.name} is already ${to.name}`]])
     const filled = [...after.values()].filter((otherSeats) => otherSeats.includes(to)).length
     const found: UncitedFinding[] = []
     if (filled > to.places)
@@ -247,8 +247,8 @@ export function checkMoves(all: readonly Seat[], holders: readonly Holder[], mov
     if (to.region !== null && holder.home.includes(to.region))
       found.push([
         'REGION',
-        `${holder.name}的籍贯或出生地是${to.region}；在这里成长的不得任${to.name}，法律另有规定的除外`,
-        `${holder.name} comes from ${to.region}; whoever grew up there is not ${to.name}, unless a law says otherwise`,
+        `${holder.name}的籍贯或出生地为${to.region}；不得在本人成长地担任${to.name}，法律另有规定的除外`,
+        `${holder.name} comes from ${to.region}; a person raised there cannot be ${to.name} unless the law provides otherwise`,
       ])
     return toFindings([...found, ...checkPromotion(holder, to, when), ...tenureFindings])
   })

@@ -37,10 +37,10 @@ export const describeUnfitConsequence = (again: boolean): LocalizedText =>
     'CS-UNFIT',
     nationalDefault,
     again
-      ? { zh: '连续两年不称职，予以辞退', en: 'Unfit for two years running: they are dismissed' }
+      ? { zh: '连续两年不称职，予以辞退', en: 'Not competent for two consecutive years: dismissal' }
       : {
-          zh: '降低一个职务或职级层次；明年再不称职的予以辞退',
-          en: 'They go down one level or grade, and are dismissed if unfit again next year',
+          zh: '降低一个职务或职级层次；次年仍不称职的予以辞退',
+          en: 'Demotion by one level or grade; dismissal if rated not competent again next year',
         },
   ).sentence
 

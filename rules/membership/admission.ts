@@ -10,7 +10,7 @@ export function earliestApplicationDay(bornOn: string, when: RuleContext): Deadl
   const years = ruleInteger('DEV-01', 'minAge', when)
   const day = addYears(bornOn, years)
   return deadline('DEV-01', when, day, {
-    zh: `${formatDayWithYear(bornOn).zh}出生，${formatDayWithYear(day).zh}年满${years}岁，从这天起可以申请入党`,
+    zh: `${formatDayWithYear(bornOn).zh}出生，${formatDayWithYear(day).zh}年满${years}岁，自该日起可申请入党`,
     en: `Born on ${formatDayWithYear(bornOn).en}: ${years} years old on ${formatDayWithYear(day).en}, and may apply from that day`,
   })
 }
@@ -27,8 +27,8 @@ export function examinationOn(since: string, n: number, at: string): Deadline {
   const months = ruleInteger('DEV-06', 'reviewMonths', when)
   const day = addMonths(since, months * n)
   return deadline('DEV-06', when, day, {
-    zh: `从${formatDayWithYear(since).zh}起每${months}个月考察一次，第${n}次在${formatDayWithYear(day).zh}`,
-    en: `An examination every ${months} months from ${formatDayWithYear(since).en}: number ${n} on ${formatDayWithYear(day).en}`,
+    zh: `自${formatDayWithYear(since).zh}起每${months}个月考察一次，第${n}次考察日期为${formatDayWithYear(day).zh}`,
+    en: `Reviewed every ${months} months from ${formatDayWithYear(since).en}: review ${n} is due on ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -44,7 +44,7 @@ export function checkTrainingLength(days: number, hours: number, when: RuleConte
   const [leastDays, leastHours] = [ruleInteger('DEV-11', 'minDays', when), ruleInteger('DEV-11', 'orHours', when)]
   const met = days >= leastDays || hours >= leastHours
   const sentence = {
-    zh: `集中培训${days}天、${hours}学时，${met ? '达到' : '不到'}${leastDays}天或${leastHours}学时`,
+    zh: `集中培训${days}天、${hours}学时，${met ? '达到' : '不足'}${leastDays}天或${leastHours}学时`,
     en: `A course of ${days} days and ${hours} hours ${met ? 'reaches' : 'falls short of'} ${leastDays} days or ${leastHours} hours`,
   }
   return { met, ...withCitation('DEV-11', when, sentence) }
@@ -57,8 +57,8 @@ export function meetingAfterNotice(postedOn: string, at: string): Deadline & { u
   const until = addWorkingDays(postedOn, days, at)
   const day = addDays(until, 1)
   const sentence = {
-    zh: `${formatDayWithYear(postedOn).zh}贴出公示，${days}个工作日到${formatDayWithYear(until).zh}，最早${formatDayWithYear(day).zh}开支部大会`,
-    en: `The notice went up on ${formatDayWithYear(postedOn).en} for ${days} working days, until ${formatDayWithYear(until).en}: the meeting from ${formatDayWithYear(day).en}`,
+    zh: `自${formatDayWithYear(postedOn).zh}起公示${days}个工作日，至${formatDayWithYear(until).zh}止，最早于${formatDayWithYear(day).zh}召开支部大会`,
+    en: `Public notice runs for ${days} working days, from ${formatDayWithYear(postedOn).en} to ${formatDayWithYear(until).en}. The meeting may be held from ${formatDayWithYear(day).en}`,
   }
   return { ...deadline('DEV-PUBLICITY', when, day, sentence), until }
 }
@@ -72,7 +72,7 @@ export function admissionApprovalDeadline(admittedOn: string, at: string): Deadl
   const [months, special] = [ruleInteger('DEV-17', 'months', when), ruleInteger('DEV-17', 'specialMonths', when)]
   const [day, atTheLatest] = [addMonths(admittedOn, months), addMonths(admittedOn, special)]
   const sentence = {
-    zh: `${formatDayWithYear(admittedOn).zh}支部大会通过，党委${months}个月内审批，最迟${formatDayWithYear(day).zh}；遇特殊情况不超过${special}个月，到${formatDayWithYear(atTheLatest).zh}，再晚要重新履行入党手续`,
+    zh: `${formatDayWithYear(admittedOn).zh}支部大会通过，党委须在${months}个月内审批，最迟${formatDayWithYear(day).zh}；遇特殊情况不超过${special}个月，至${formatDayWithYear(atTheLatest).zh}止，逾期须重新履行入党手续`,
     en: `Passed on ${formatDayWithYear(admittedOn).en}: the committee decides within ${months} months, by ${formatDayWithYear(day).en}; for a special reason within ${special}, by ${formatDayWithYear(atTheLatest).en}, after which the admission is done again`,
   }
   return { ...deadline('DEV-17', when, day, sentence), atTheLatest }
@@ -94,8 +94,8 @@ export function extendedProbationEnd(admittedOn: string, months: number, at: str
   const ends = probationEnds(admittedOn, at).day
   const day = addMonths(ends, months)
   return deadline('DEV-23', { on: admittedOn, at }, day, {
-    zh: `预备期原到${formatDayWithYear(ends).zh}，延长${months}个月，到${formatDayWithYear(day).zh}止，不能再延长`,
-    en: `Probation was to end on ${formatDayWithYear(ends).en} and is extended by ${months} months, until ${formatDayWithYear(day).en}; it is not extended again`,
+    zh: `预备期原定至${formatDayWithYear(ends).zh}，延长${months}个月，至${formatDayWithYear(day).zh}止，不得再次延长`,
+    en: `Probation is extended by ${months} months, from ${formatDayWithYear(ends).en} to ${formatDayWithYear(day).en}. No further extension is allowed`,
   })
 }
 

@@ -15,7 +15,7 @@ interface Category extends LocalizedText {
 const categories = {
   FARMER: { zh: '农民', en: 'Farmer', ruleId: 'FEE-FARMER' },
   SALARY: {
-    zh: '按月领工资',
+    zh: '按月领取工资',
     en: 'Monthly wage',
     ruleId: 'FEE-RATE',
     base: { zh: '税后月工资', en: 'Monthly wage after tax', rates: 'FEE-RATE' },
@@ -30,7 +30,7 @@ const categories = {
     zh: '个体经营等',
     en: 'Self-employed',
     ruleId: 'FEE-SELF',
-    base: { zh: '上季度月平均纯收入', en: 'Net income a month in the last quarter', rates: 'FEE-RATE' },
+    base: { zh: '上季度月平均纯收入', en: 'Average monthly net income last quarter', rates: 'FEE-RATE' },
   },
   ANNUAL_PAY: {
     zh: '年薪制',
@@ -107,12 +107,12 @@ export function validateDuesDeclaration({ category, fen }: DuesDeclaration, when
   const { least, most } = fixedDues(when)
   if (category === 'FARMER' && (fen === null || fen < least || fen > most))
     return {
-      zh: `农民党员每月交${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，请填这之间的数。`,
-      en: `A farmer pays ${formatFenAsYuan(least)} to ${formatFenAsYuan(most)} yuan a month; enter an amount between them.`,
+      zh: `农民党员每月交纳${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，请输入该范围内的金额。`,
+      en: `Farmers pay ${formatFenAsYuan(least)} to ${formatFenAsYuan(most)} yuan a month. Enter an amount in this range.`,
     }
   if (base === undefined || (fen !== null && fen > 0)) return undefined
   return {
-    zh: `请填${base.zh}（元）。没有收入的，请选“${categories.ASSISTED.zh}”。`,
+    zh: `请输入${base.zh}（元）。无收入的，请选择“${categories.ASSISTED.zh}”。`,
     en: `${base.en}: enter it in yuan. Without income, choose “${categories.ASSISTED.en}”.`,
   }
 }
@@ -132,10 +132,10 @@ export function monthlyDues({ category, fen }: DuesDeclaration, when: RuleContex
     const sentence =
       category === 'FARMER'
         ? {
-            zh: `农民党员每月交${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，核定为每月${formatFenAsYuan(monthly)}元`,
+            zh: `农民党员每月交纳${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，核定为每月${formatFenAsYuan(monthly)}元`,
             en: `A farmer pays ${formatFenAsYuan(least)} to ${formatFenAsYuan(most)} yuan a month; it is set at ${formatFenAsYuan(monthly)} yuan`,
           }
-        : { zh: `${label.zh}党员每月交${formatFenAsYuan(monthly)}元`, en: `${label.en}: ${formatFenAsYuan(monthly)} yuan a month` }
+        : { zh: `${label.zh}党员每月交纳${formatFenAsYuan(monthly)}元`, en: `${label.en}: ${formatFenAsYuan(monthly)} yuan a month` }
     return { monthly, percent: null, ...withCitation(ruleId, when, sentence) }
   }
   const income = fen ?? 0
@@ -244,7 +244,7 @@ export function calculatePaymentDue(months: readonly DuesMonth[], until: string,
   const less = credits.length === 0 ? '' : formatFenAsYuan(-sumOf(credits))
   const sentence = {
     zh: `${spans.map(({ zh }) => zh).join('，')}${less && `，抵扣此前多交的 ${less}`}，合计${formatFenAsYuan(fen)}元`,
-    en: `${spans.map(({ en }) => en).join('; ')}${less && `; less ${less} paid too much before`}; in all ${formatFenAsYuan(fen)} yuan`,
+    en: `${spans.map(({ en }) => en).join('; ')}${less && `; less ${less} previously overpaid`}; total ${formatFenAsYuan(fen)} yuan`,
   }
   return { fen, parts: [...owed, ...credits], sentence, late: checkLatePayment(open, when) }
 }
@@ -267,8 +267,8 @@ function checkLatePayment(open: readonly DuesMonth[], when: RuleContext): Locali
   if (oldest === undefined || monthAfter(oldest, most) >= when.on.slice(0, 7)) return null
   const [month, last] = [formatMonthRange(oldest), formatMonthRange(monthAfter(oldest, most))]
   return withCitation('FEE-BACKPAY', when, {
-    zh: `补交一般不超过${most}个月：${month.zh}的党费最迟应在${last.zh}交`,
-    en: `Dues are paid no more than ${most} months late as a rule: those of ${month.en} by ${last.en}`,
+    zh: `补交一般不超过${most}个月：${month.zh}党费最迟应于${last.zh}交纳`,
+    en: `Dues may normally be up to ${most} months late: dues for ${month.en} must be paid by ${last.en}`,
   }).sentence
 }
 
@@ -280,7 +280,7 @@ export function voluntaryDues(fen: number, when: RuleContext): CitedVerdict & { 
     toCentre,
     ...withCitation('FEE-LARGE', when, {
       zh: `自愿一次多交${formatFenAsYuan(fen)}元，${toCentre ? `达到${limit}元，全部上缴中央` : `不足${limit}元，随当月党费上缴`}`,
-      en: `${formatFenAsYuan(fen)} yuan given at once: ${toCentre ? `${limit} or more, so all of it goes to the centre` : `less than ${limit}, so it goes up with the month's dues`}`,
+      en: `Voluntary contribution of ${formatFenAsYuan(fen)} yuan: ${toCentre ? `${limit} or more, remitted in full to the Central Committee` : `less than ${limit}, remitted with the month’s dues`}`,
     }),
   }
 }

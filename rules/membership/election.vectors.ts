@@ -64,7 +64,7 @@ export const countVectors: CountVector[] = [
     papers: [9, 9, 0],
     agree: [9, 9, 5, 4],
     gives: won([0, 1]),
-    says: '应选3人，当选2人，还缺1人',
+    says: '应选3人，当选2人，尚缺1人',
   },
   // 20 × 2 = 40 is not more than 40, so 21 votes are needed.
   { name: 'exactly half', heads: [40, 40], seats: 3, papers: [40, 40, 0], agree: [40, 21, 20, 19], gives: won([0, 1]), says: '差1票过半' },
@@ -114,7 +114,7 @@ export const countVectors: CountVector[] = [
     papers: [11, 11, 0],
     agree: [11, 10, 6, 6],
     gives: won([0, 1], [2, 3]),
-    says: '就这2人再次投票，选1人',
+    says: '对该2人再次投票，应选1人',
   },
   { name: 'a tie that does not matter', heads: [11, 11], seats: 3, papers: [11, 11, 0], agree: [9, 9, 9, 6], gives: won([0, 1, 2]) },
   // 5 votes are below the required 6, so there is no run-off.
@@ -135,7 +135,7 @@ export const countVectors: CountVector[] = [
     papers: [40, 40, 0],
     agree: [30, 30, 30, 30],
     gives: won([], [0, 1, 2, 3]),
-    says: '就这4人再次投票，选3人',
+    says: '对该4人再次投票，应选3人',
   },
   // Against: 0 + 0 + 7 + 8 = 15 ≥ 4 written in; 4 < 6.
   {

@@ -41,14 +41,14 @@ export function evaluateSitting(
   const { met, sentence } = electionQuorum({ eligible, present }, when)
   const proposal = {
     zh: `上级同意${away.length}人不计入应到会；大会表决赞成${sitting.agree}人，须有${vote.need}人`,
-    en: `The superior consents to leaving out ${away.length}; ${sitting.agree} of the meeting agree, ${vote.need} are needed`,
+    en: `The superior approved excluding ${away.length} from the quorum; ${sitting.agree} voted in favour, ${vote.need} required`,
   }
   const leftOut = vote.met
     ? {
         zh: `${proposal.zh}，通过：应到会${all}－${away.length}＝${eligible}人`,
         en: `${proposal.en}: passed, ${all} − ${away.length} = ${eligible} are expected`,
       }
-    : { zh: `${proposal.zh}，没有通过：应到会仍是${all}人`, en: `${proposal.en}: not passed, ${all} are still expected` }
+    : { zh: `${proposal.zh}，未通过：应到会仍为${all}人`, en: `${proposal.en}: not passed, ${all} are still expected` }
   return {
     eligible,
     present,
@@ -73,12 +73,12 @@ export function validateTellers(
   const citedMessage = (zh: string, en: string) => withCitation('ELEC-TELLERS', when, { zh, en }).sentence
   if (all.some((id) => !able.includes(id)))
     return citedMessage(
-      '监票人、计票人要从到会的、不是候选人的党员中推选，请换一位',
-      'Tellers are present and no candidates; choose somebody else',
+      '监票人、计票人须从到会的非候选人党员中推选，请重新选择',
+      'Scrutineers and tellers must be present and cannot be candidates. Select another member',
     )
   if (new Set(all).size < all.length)
-    return citedMessage('一个人不能既监票又计票，请换一位', 'Nobody both watches and counts; choose somebody else')
-  return scrutineers.length < least ? citedMessage(`请选至少${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
+    return citedMessage('监票人与计票人不得兼任，请重新选择', 'A scrutineer cannot also be a teller. Select another member')
+  return scrutineers.length < least ? citedMessage(`请至少选择${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
 }
 
 /** The tellers' count. A person in `votes` who is not on the ballot is a write-in candidate (另选他人). */
@@ -121,11 +121,11 @@ export function evaluateCount(round: Round, attendance: Attendance, tally: Tally
   if (returned > Math.min(handedOut, attendance.present)) {
     const [zh, en] =
       returned > handedOut
-        ? [`发出的${handedOut}张`, `${handedOut} handed out`]
+        ? [`发出的${handedOut}张`, `${handedOut} issued`]
         : [`投票的${attendance.present}人`, `${attendance.present} voters`]
     const sentence = {
-      zh: `收回${returned}张，多于${zh}：这次投票无效，应当重新投票`,
-      en: `${returned} ballots came back, more than the ${en}: the vote is void and is taken again`,
+      zh: `收回${returned}张，多于${zh}：本次投票无效，应当重新投票`,
+      en: `${returned} ballots were returned, more than the ${en}: the vote is void and must be repeated`,
     }
     return { ...emptyResult, isVoid: true, sums: [withCitation('ELEC-BALLOT-VALID', when, sentence).sentence] }
   }
@@ -152,7 +152,7 @@ export function evaluateCount(round: Round, attendance: Attendance, tally: Tally
       if (!passed.includes(vote))
         return line('NOT_ELECTED', `差${need - agree}票过半，未当选`, `${need - agree} short of a majority: not elected`)
       if (ahead(agree) + level(agree) <= round.seats) return line('ELECTED', '当选', 'Elected')
-      if (ahead(agree) < round.seats) return line('TIED', '票数相等，再次投票', 'Tied: another vote')
+      if (ahead(agree) < round.seats) return line('TIED', '票数相等，再次投票', 'Tied: run-off required')
       return line('NOT_ELECTED', `名次在${round.seats}名以后，未当选`, `Not among the first ${round.seats}: not elected`)
     })
   const [elected = [], tied = []] = ['ELECTED', 'TIED'].map((is) =>
@@ -160,7 +160,7 @@ export function evaluateCount(round: Round, attendance: Attendance, tally: Tally
   )
   const papers = withCitation('ELEC-BALLOT-VALID', when, {
     zh: `发出${handedOut}张，收回${returned}张（${returned}≤${handedOut}），投票有效；有效票${returned}－${invalid}＝${valid}张`,
-    en: `${handedOut} handed out, ${returned} returned (${returned} ≤ ${handedOut}): the vote is valid; ${returned} − ${invalid} = ${valid} ballots count`,
+    en: `${handedOut} issued, ${returned} returned (${returned} ≤ ${handedOut}): the vote is valid; ${returned} − ${invalid} = ${valid} valid ballots`,
   })
   return {
     isVoid: false,
@@ -190,11 +190,11 @@ function describeOutcome({ seats }: Round, elected: number, tied: number, when: 
   if (open === 0) return { zh: `${zh}。`, en: `${en}.` }
   return tied > 0
     ? withCitation('ELEC-TIE', when, {
-        zh: `${zh}；${tied}人票数相等，就这${tied}人再次投票，选${open}人`,
-        en: `${en}; ${tied} are tied, and another vote among them fills ${open}`,
+        zh: `${zh}；${tied}人票数相等，须对该${tied}人再次投票，应选${open}人`,
+        en: `${en}; ${tied} are tied, and a run-off will elect ${open}`,
       }).sentence
     : withCitation('ELEC-FEWER', when, {
-        zh: `${zh}，还缺${open}人：不足的名额另行选举`,
+        zh: `${zh}，尚缺${open}人：不足的名额另行选举`,
         en: `${en}: another election fills the other ${open}`,
       }).sentence
 }
@@ -210,8 +210,8 @@ function validateTally(
   if (handedOut > present)
     return at(
       'handedOut',
-      `发出${handedOut}张，多于到会的${present}人：一人一张，不能代投，请核对。`,
-      `${handedOut} ballots for ${present} voters: one each, and nobody votes for another. Count again.`,
+      `发出${handedOut}张，多于到会的${present}人：每人一票，不得代投，请核对。`,
+      `${handedOut} ballots were issued to ${present} voters. Each voter gets one and proxies are not allowed. Check the count.`,
     )
   if (valid < 0)
     return at(
@@ -221,16 +221,16 @@ function validateTally(
     )
   const ids = votes.map(({ memberId }) => memberId)
   if (new Set(ids).size < ids.length || candidates.some((id) => !ids.includes(id)))
-    return at('votes', '请给每位候选人填一次赞成票数，没有的填0。', 'Give the votes of each candidate once; 0 where there are none.')
+    return at('votes', '请逐一填写候选人的赞成票数，未得票的填0。', 'Enter each candidate’s votes once. Enter 0 for none.')
   const writeIns = votes.filter(({ memberId }) => !candidates.includes(memberId))
   if (why === 'TIE' && writeIns.length > 0)
-    return at('votes', '再次投票只在票数相等的人中选，不能另选他人。', 'A run-off is among those who are tied; nobody is written in.')
+    return at('votes', '再次投票仅限票数相等的人选，不得另选他人。', 'A run-off is limited to tied candidates. Write-ins are not allowed.')
   const over = votes.find(({ agree, abstain }) => agree + abstain > valid)
   if (over !== undefined)
     return at(
       over.memberId,
       `赞成加弃权共${over.agree + over.abstain}票，多于有效票${valid}张，请核对。`,
-      `${over.agree + over.abstain} agree or abstain on ${valid} valid ballots; count again.`,
+      `Votes in favour and abstentions total ${over.agree + over.abstain}, more than the ${valid} valid ballots. Check the count.`,
     )
   const total = sumOf(votes.map(({ agree }) => agree))
   if (total > valid * seats)
@@ -245,7 +245,7 @@ function validateTally(
     ? at(
         'votes',
         `另选他人${others}票，多于不赞成票合计${against}票：弃权的不能另选他人，请核对。`,
-        `${others} votes are written in, but only ${against} are against a candidate: whoever abstains writes nobody in.`,
+        `${others} write-in votes exceed the ${against} votes against. Voters who abstain cannot write in a name. Check the count.`,
       )
     : undefined
 }
@@ -275,7 +275,7 @@ export function evaluateSeatReduction(
   const met = agree >= need
   const sum = formatComparison(agree, eligible, fraction)
   const { sentence } = withCitation('ELEC-FEWER', when, {
-    zh: `应到会${eligible}人，同意减少名额的${agree}人，须有${need}人（${sum}）：${met ? '不再另行选举' : '没有通过，不足的名额另行选举'}`,
+    zh: `应到会${eligible}人，同意减少名额${agree}人，须有${need}人（${sum}）：${met ? '不再另行选举' : '未通过，不足的名额另行选举'}`,
     en: `${agree} of ${eligible} agree to fewer seats, ${need} are needed (${sum}): ${met ? 'no other election is held' : 'not passed, another election is held'}`,
   })
   return { met, sentence }

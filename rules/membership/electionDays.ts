@@ -20,22 +20,22 @@ export function electionTiming({ nominalEndOn, extendedTo }: TermEnd, day: strin
   const [end, on, first] = [formatDayWithYear(last), formatDayWithYear(day), formatDayWithYear(earliest)]
   const buildTiming = (is: Timing['is'], zh: string, en: string): Timing => ({
     is,
-    ...withCitation('ORG-TERM-EXTEND', when, { zh: `本届任期到${end.zh}，${zh}`, en: `The term ends on ${end.en}; ${en}` }),
+    ...withCitation('ORG-TERM-EXTEND', when, { zh: `本届任期至${end.zh}，${zh}`, en: `The term ends on ${end.en}; ${en}` }),
   })
   if (day < earliest)
     return buildTiming(
       'TOO_EARLY',
-      `提前换届不超过${years}年，最早${first.zh}选举；班子缺人的，请办补选`,
+      `提前换届不超过${years}年，最早于${first.zh}选举；班子成员空缺的，请办理补选`,
       `an election is at most ${years} year early, from ${first.en}. Fill empty seats by a by-election`,
     )
   if (day < usual)
     return buildTiming(
       'EARLY',
-      `${on.zh}选举是提前换届，要写明原因、报上级批准`,
-      `an election on ${on.en} is early: give the reason, and the superior approves it`,
+      `${on.zh}选举属提前换届，须说明原因并报上级批准`,
+      `an election on ${on.en} is early and requires a reason and superior approval`,
     )
-  if (day <= last) return buildTiming('ON_TIME', `${on.zh}选举是按期换届`, `an election on ${on.en} is on time`)
-  return buildTiming('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is after that: hold it as soon as you can`)
+  if (day <= last) return buildTiming('ON_TIME', `${on.zh}选举属按期换届`, `an election on ${on.en} is on time`)
+  return buildTiming('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is overdue: hold it as soon as possible`)
 }
 
 /** Checks a term extension. The limit counts from the original end date, however many extensions are granted. */
@@ -50,10 +50,10 @@ export function checkTermExtension(
   const isLonger = until > (extendedTo ?? nominalEndOn)
   const sentence = isLonger
     ? {
-        zh: `本届任期原定到${end.zh}，延期不超过${years}年，最迟到${last.zh}`,
+        zh: `本届任期原定至${end.zh}，延期不超过${years}年，最迟至${last.zh}`,
         en: `The term was to end on ${end.en}; it is extended by ${years} year at most, until ${last.en}`,
       }
-    : { zh: `本届任期现在就到${now.zh}，请选这以后的日子`, en: `The term lasts until ${now.en} as it is; choose a later day` }
+    : { zh: `本届任期至${now.zh}，请选择此后的日期`, en: `The current term ends on ${now.en}. Select a later date` }
   return { met: isLonger && until <= latest, latest, ...withCitation('ORG-TERM-EXTEND', when, sentence) }
 }
 
@@ -63,7 +63,7 @@ export function recommendCommitteeSize(full: number, when: RuleContext): { usual
   const sentence =
     full < min
       ? {
-          zh: `正式党员${full}人，不足${min}人：不设委员会，由党员大会选书记`,
+          zh: `正式党员${full}人，不足${min}人：不设委员会，由党员大会选举书记`,
           en: `${full} full members, fewer than ${min}: no committee, the meeting elects the secretary`,
         }
       : {

@@ -203,27 +203,24 @@ export function validateSlate(
   const leaders = [...slate.SECRETARY, ...slate.DEPUTY]
   if ([...slate.MEMBER, ...leaders].some((id) => !electable.includes(id)))
     return message(
-      '候选人须是选举当天有被选举权的正式党员，请从名单中选。',
-      'A candidate is a full member who can be elected on that day; choose from the list.',
+      '候选人须为选举当日有被选举权的正式党员，请从名单中选择。',
+      'Candidates must be full members eligible on election day. Select from the list.',
     )
   if (offices.some((office) => new Set(slate[office]).size < slate[office].length || (open[office] === 0 && slate[office].length > 0)))
-    return message('每人只写一次，只给空着的职位提名。', 'Name each person once, and only for seats that are open.')
+    return message('仅可为空缺职位提名，且不得重复提名。', 'Nominate each person once, and only for vacant seats.')
   const heads = [plan.leader, ...holders(progress, 'SECRETARY'), ...holders(progress, 'DEPUTY')]
   if (slate.MEMBER.some((id) => committee?.includes(id)) || leaders.some((id) => heads.includes(id)))
-    return message('已经在任或当选的，不用再提名。', 'Whoever holds the seat or has been elected is not named again.')
+    return message('已在任或已当选的人员无需再次提名。', 'Serving or elected members do not need to be nominated again.')
   const least = minCandidates(open.MEMBER, when)
   if (open.MEMBER > 0 && slate.MEMBER.length < least.need) return least.sentence
-  if (open.SECRETARY > 0 && slate.SECRETARY.length === 0) return message('请提名书记候选人。', 'Name a candidate for secretary.')
+  if (open.SECRETARY > 0 && slate.SECRETARY.length === 0) return message('请提名书记候选人。', 'Nominate a candidate for secretary.')
   if (progress.elected.length + slate.MEMBER.length + leaders.length === 0)
-    return message('请提名副书记候选人。', 'Name a candidate for deputy.')
+    return message('请提名副书记候选人。', 'Nominate a candidate for deputy secretary.')
   if (committee !== null && leaders.some((id) => !committee.includes(id) && !slate.MEMBER.includes(id)))
-    return message(
-      '书记、副书记从委员中选出，候选人也要是委员候选人。',
-      'Secretary and deputy come from the committee: name them for it too.',
-    )
+    return message('书记、副书记候选人须同时为委员候选人。', 'Candidates for secretary and deputy must also be committee candidates.')
   if (slate.SECRETARY.length === 1 && slate.DEPUTY.length === 1 && new Set(leaders).size === 1)
-    return message('书记和副书记的候选人不能是同一个人。', 'One person is not the only candidate for both offices.')
+    return message('书记和副书记候选人不得为同一人。', 'One person cannot be the only candidate for both offices.')
   return without(electable, [...slate.MEMBER, ...leaders]).length === 0
-    ? message('至少要留一名不是候选人的党员当监票人。', 'Leave at least one member who is no candidate, to watch the count.')
+    ? message('须至少保留一名非候选人党员担任监票人。', 'At least one non-candidate must remain to act as scrutineer.')
     : undefined
 }

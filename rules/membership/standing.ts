@@ -14,8 +14,8 @@ export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
   const years = ruleInteger('MEM-ABROAD', 'years', when)
   const day = addYears(leftOn, years)
   return deadline('MEM-ABROAD', when, day, {
-    zh: `${formatDayWithYear(leftOn).zh}出国（境）学习，满${years}年未归的，从${formatDayWithYear(day).zh}起可以停止党籍`,
-    en: `Abroad since ${formatDayWithYear(leftOn).en}: not back after ${years} years, membership may be stopped from ${formatDayWithYear(day).en}`,
+    zh: `${formatDayWithYear(leftOn).zh}出国（境）学习，满${years}年未归的，自${formatDayWithYear(day).zh}起可以停止党籍`,
+    en: `Abroad since ${formatDayWithYear(leftOn).en}: after ${years} years without returning, membership may be suspended from ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -28,8 +28,8 @@ export function droppedOutFrom(since: string, at: string): Deadline {
   const months = ruleInteger('MEM-SELF-LEAVE', 'months', when)
   const day = addMonths(since, months)
   return deadline('MEM-SELF-LEAVE', when, day, {
-    zh: `自${formatDayWithYear(since).zh}起连续${months}个月的，从${formatDayWithYear(day).zh}起可以认定为自行脱党`,
-    en: `Since ${formatDayWithYear(since).en}: after ${months} months without a break, they count as having dropped out from ${formatDayWithYear(day).en}`,
+    zh: `自${formatDayWithYear(since).zh}起连续${months}个月的，自${formatDayWithYear(day).zh}起可以认定为自行脱党`,
+    en: `Inactive since ${formatDayWithYear(since).en}: after ${months} consecutive months, membership may be deemed abandoned from ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -41,8 +41,8 @@ export function correctionDeadline(announcedOn: string, at: string): Deadline {
   const months = dispositionMonths('mend', announcedOn, at)
   const day = addMonths(announcedOn, months)
   return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
-    zh: `${formatDayWithYear(announcedOn).zh}宣布，限期改正不超过${months}个月，最迟到${formatDayWithYear(day).zh}`,
-    en: `Announced on ${formatDayWithYear(announcedOn).en}: at most ${months} months to mend, until ${formatDayWithYear(day).en}`,
+    zh: `${formatDayWithYear(announcedOn).zh}宣布，限期改正不超过${months}个月，最迟至${formatDayWithYear(day).zh}`,
+    en: `Announced on ${formatDayWithYear(announcedOn).en}: the correction period is at most ${months} months, until ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -51,7 +51,7 @@ export function dispositionAppealDeadline(announcedOn: string, at: string): Dead
   const months = dispositionMonths('appeal', announcedOn, at)
   const day = addMonths(announcedOn, months)
   return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
-    zh: `${formatDayWithYear(announcedOn).zh}宣布，不服的可以在${months}个月内、${formatDayWithYear(day).zh}以前申诉`,
+    zh: `${formatDayWithYear(announcedOn).zh}宣布，如有异议，可在${months}个月内（${formatDayWithYear(day).zh}前）申诉`,
     en: `Announced on ${formatDayWithYear(announcedOn).en}: an appeal is open for ${months} months, until ${formatDayWithYear(day).en}`,
   })
 }

@@ -58,8 +58,8 @@ export function explainMembershipChange(
   const unexplained = difference - reasons.reduce((sum, reason) => sum + reason.count, 0)
   const rest =
     unexplained > 0
-      ? { zh: '原因不明的增加', en: 'more without a reason on record' }
-      : { zh: '原因不明的减少', en: 'fewer without a reason on record' }
+      ? { zh: '原因不明的增加', en: 'added without a recorded reason' }
+      : { zh: '原因不明的减少', en: 'removed without a recorded reason' }
   const nonZeroReasons = [...reasons, { words: rest, count: unexplained }].filter((reason) => reason.count !== 0)
   const zh = nonZeroReasons.map((reason) => `${reason.words.zh}${Math.abs(reason.count)}人`).join('，')
   const en = nonZeroReasons.map((reason) => `${Math.abs(reason.count)} ${reason.words.en.toLowerCase()}`).join(', ')

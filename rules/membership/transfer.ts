@@ -21,7 +21,7 @@ const maxValidityDays = (when: RuleContext): number => ruleInteger('TRF-VALIDITY
 
 function defaultValidity({ from, to }: LetterInput, when: RuleContext): [days: number, why: LocalizedText] {
   const { inCity, outCity } = rule('TRF-VALIDITY', when).params['localDefaults'] as Record<'inCity' | 'outCity', number>
-  if (to === null) return [maxValidityDays(when), { zh: '转往省外或军队', en: 'to another province or the army' }]
+  if (to === null) return [maxValidityDays(when), { zh: '转往省外或军队', en: 'to another province or the military' }]
   return to.slice(0, 4) === from.slice(0, 4)
     ? [inCity, { zh: '本州（市）内转接', en: 'inside the prefecture' }]
     : [outCity, { zh: '跨州（市）转接', en: 'to another prefecture' }]
@@ -34,15 +34,15 @@ export function letterValidity(letter: LetterInput): Deadline & { days: number }
   const [days, why] =
     wanted === undefined
       ? defaultValidity(letter, when)
-      : [Math.min(wanted, maxValidityDays(when)), { zh: `按党委所定，最长${maxValidityDays(when)}天`, en: 'as the committee has set it' }]
+      : [Math.min(wanted, maxValidityDays(when)), { zh: `由党委确定，最长${maxValidityDays(when)}天`, en: 'as set by the committee' }]
   const counted = addDays(issuedOn, days)
   const day = rollToWorkingDay(counted, from)
   const [first, end, last] = [formatDayWithYear(issuedOn), formatDayWithYear(counted), formatDayWithYear(day)]
   return {
     days,
     ...deadline('TRF-VALIDITY', when, day, {
-      zh: `${first.zh}开出，${why.zh}，有效期${days}天，到${end.zh}${day === counted ? '' : `；这天休息，顺延到${last.zh}`}`,
-      en: `Issued on ${first.en}, ${why.en}: valid for ${days} days, until ${end.en}${day === counted ? '' : `, a day of rest, so until ${last.en}`}`,
+      zh: `${first.zh}开具，${why.zh}，有效期${days}天，至${end.zh}${day === counted ? '' : `；遇休息日顺延至${last.zh}`}`,
+      en: `Issued on ${first.en}, ${why.en}: valid for ${days} days, until ${end.en}${day === counted ? '' : `, a non-working day, so extended until ${last.en}`}`,
     }),
   }
 }
@@ -57,7 +57,7 @@ export function transferReceiptDeadline(arrivedOn: string, at: string): Deadline
   const day = rollToWorkingDay(addMonths(arrivedOn, months), at)
   return deadline('TRF-TIMES', when, day, {
     zh: `${formatDayWithYear(arrivedOn).zh}报到，${months}个月内寄回回执，最迟${formatDayWithYear(day).zh}`,
-    en: `Arrived on ${formatDayWithYear(arrivedOn).en}: the receipt goes back within ${months} month, by ${formatDayWithYear(day).en}`,
+    en: `Arrived on ${formatDayWithYear(arrivedOn).en}: return the receipt within ${months} month, by ${formatDayWithYear(day).en}`,
   })
 }
 

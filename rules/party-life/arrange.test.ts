@@ -90,12 +90,10 @@ describe('planning the end of a year', () => {
       title: { zh: '11月主题党日、支部党员大会' },
       place: '学习室',
       why: {
-        zh: '合开一次，完成11月主题党日、第四季度支部党员大会；这天是固定的日子。依据：《中国共产党支部工作条例（试行）》第十六条、第十一条',
+        zh: '合并召开，完成11月主题党日、第四季度支部党员大会；当日为固定党日。依据：《中国共产党支部工作条例（试行）》第十六条、第十一条',
       },
     })
-    expect(arranged.gatherings[0]?.why.zh).toContain(
-      '；和全体党员的活动同一天，不用多跑一趟。依据：《中国共产党支部工作条例（试行）》第十二条',
-    )
+    expect(arranged.gatherings[0]?.why.zh).toContain('；与全体党员活动同日举行。依据：《中国共产党支部工作条例（试行）》第十二条')
     expect(arranged.gatherings[3]?.agenda.map(({ zh }) => zh)).toContain('批评和自我批评')
   })
 
@@ -117,7 +115,7 @@ test('adds a duty to a planned, unannounced gathering instead of creating anothe
   const { gatherings: created, additions } = arrangeGatherings(planningInput({ duties: fourthQuarter.slice(1, 3), gatherings }))
   expect(created).toEqual([])
   expect(additions).toMatchObject([{ gatheringId: '党日', kinds: ['GENERAL_MEETING'], day: '2026-12-11' }])
-  expect(additions[0]?.why.zh).toContain('加到12月11日已安排的“活动党日”里，不用另开一次')
+  expect(additions[0]?.why.zh).toContain('并入12月11日已安排的“活动党日”')
 })
 
 test('an announced gathering counts towards duties but is not changed', () => {
@@ -145,9 +143,9 @@ test('on the last day of a month, proposes that day and reports the duties that 
   const duties = [duty('THEME_DAY', '2026-11-01'), duty('COMMITTEE_MEETING', '2026-11-01', 3)]
   const { gatherings, unmet, served } = arrangeGatherings(planningInput({ today: '2026-11-30', duties }))
   expect(gatherings.map(({ day }) => day)).toEqual(['2026-11-30', '2026-11-30'])
-  expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('离今天太近，来不及提前通知')
+  expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('日期过近，无法提前通知')
   expect(unmet).toMatchObject([{ kind: 'COMMITTEE_MEETING' }])
-  expect(unmet[0]?.why.zh).toContain('还差2次')
+  expect(unmet[0]?.why.zh).toContain('尚缺2次')
   expect(served).toBe(2)
 })
 
@@ -171,7 +169,7 @@ test('avoids a fixed day that is a holiday, and suggests a better day for a gath
   }
   const sitting = { people: 'ALL' as const, day: '2026-10-03', start: '19:30', minutes: 90 }
   expect(findDayClashes(sitting, context).map(({ sentence }) => sentence.zh)).toEqual([
-    '这天是国庆节放假（国务院办公厅年度节假日安排通知）',
+    '当日为国庆节假期（国务院办公厅年度节假日安排通知）',
   ])
   expect(findBetterDay(sitting, { from: '2026-10-01', until: '2026-10-31' }, context)).toBe('2026-10-09')
   expect(findBetterDay({ ...sitting, day: '2026-10-09' }, { from: '2026-10-01', until: '2026-10-31' }, context)).toBeUndefined()

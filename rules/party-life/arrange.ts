@@ -226,12 +226,12 @@ function toProposal(people: Audience, { day, meets }: PlannedDay, habit: Meeting
   const slot = { people, day, ...timesOn(people, day, habit, kinds.length, context) }
   const together = people !== 'ALL' && wholeBranchDays(context).includes(day)
   const because = together
-    ? { zh: '和全体党员的活动同一天，不用多跑一趟', en: 'on the day on which all meet, so that nobody comes twice' }
+    ? { zh: '与全体党员活动同日举行', en: 'same day as the all-member meeting' }
     : habit.days.includes(day)
       ? habit.fixed
-        ? { zh: '这天是固定的日子', en: 'this is the fixed day' }
-        : { zh: '照往常的日子', en: 'this is the usual day' }
-      : { zh: '这天大家最方便，也不与别的活动相撞', en: 'this day suits best and nothing else is in its way' }
+        ? { zh: '当日为固定党日', en: 'fixed meeting day' }
+        : { zh: '沿用惯常日期', en: 'usual meeting day' }
+      : { zh: '当日无日程冲突', en: 'no schedule conflicts' }
   return {
     ...slot,
     kinds,

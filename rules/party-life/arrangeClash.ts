@@ -55,29 +55,29 @@ function calendarClashes(day: string, { today, calendar, marketWish }: PlanningC
   const calendarDay = calendar.get(day)
   for (const { name, source, reach, provisional } of calendarDay?.holidays ?? []) {
     const local = reach === 'LOCAL'
-    const unsure = provisional ? { zh: '，具体日期以当年通知为准', en: '; see the notice of the year' } : { zh: '', en: '' }
+    const unsure = provisional ? { zh: '，具体日期以当年通知为准', en: '; subject to the annual holiday notice' } : { zh: '', en: '' }
     found.push({
       what: local ? 'LOCAL_HOLIDAY' : 'HOLIDAY',
       cost: penaltyFor(local ? 'localHoliday' : 'holiday'),
-      sentence: { zh: `这天是${name.zh}放假（${source.zh}）${unsure.zh}`, en: `${name.en} is a holiday (${source.en})${unsure.en}` },
+      sentence: { zh: `当日为${name.zh}假期（${source.zh}）${unsure.zh}`, en: `${name.en} is a holiday (${source.en})${unsure.en}` },
     })
   }
   if (calendarDay?.work === 'MAKE_UP') {
-    found.push({ what: 'MAKE_UP', cost: penaltyFor('makeUp'), sentence: { zh: '这个周末调休上班', en: 'A weekend on which people work' } })
+    found.push({ what: 'MAKE_UP', cost: penaltyFor('makeUp'), sentence: { zh: '当日为调休工作日', en: 'Adjusted working day' } })
   }
   const enough = addDays(today, ruleInteger('PLAN-DAY', 'noticeDays', nationalDefault))
   if (day < enough) {
     found.push({
       what: 'NO_NOTICE',
       cost: penaltyFor('noNotice') * countDaysInclusive(day, enough),
-      sentence: { zh: '离今天太近，来不及提前通知', en: 'Too close to tell everybody in time' },
+      sentence: { zh: '日期过近，无法提前通知', en: 'Insufficient notice' },
     })
   }
   if (calendarDay !== undefined && marketWish === 'AVOID' && calendarDay.market) {
-    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '这天是街天', en: 'A market day' } })
+    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '当日为街天', en: 'Market day' } })
   }
   if (calendarDay !== undefined && marketWish === 'SEEK' && !calendarDay.market) {
-    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '这天不是街天', en: 'Not a market day' } })
+    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '当日非街天', en: 'Not a market day' } })
   }
   return found
 }
@@ -96,7 +96,7 @@ function audienceClashes(slot: MeetingSlot, { today, gatherings, proposed }: Pla
     .map(({ title }) => ({
       what: 'SAME_PEOPLE' as const,
       cost: penaltyFor('samePeople'),
-      sentence: { zh: `同一批人这天还有“${title.zh}”`, en: `The same people have “${title.en}” that day` },
+      sentence: { zh: `参会人员当日另有“${title.zh}”`, en: `Attendees also have “${title.en}” that day` },
     }))
 }
 

@@ -73,8 +73,8 @@ export function explainProposal(reasons: readonly ProposalReason[], because: Loc
   const required = reasons.flatMap(({ kind, duty }) => (duty === null ? [] : [formatDutyName(kind, duty)]))
   const customary = reasons.flatMap(({ kind, duty }) => (duty === null ? [nameOf(kind)] : []))
   const zh = [
-    ...(required.length === 0 ? [] : [`${required.length > 1 ? '合开一次，完成' : '完成'}${required.map((each) => each.zh).join('、')}`]),
-    ...(customary.length === 0 ? [] : [`照惯例开展${customary.map((each) => each.zh).join('、')}`]),
+    ...(required.length === 0 ? [] : [`${required.length > 1 ? '合并召开，完成' : '完成'}${required.map((each) => each.zh).join('、')}`]),
+    ...(customary.length === 0 ? [] : [`按惯例开展${customary.map((each) => each.zh).join('、')}`]),
     because.zh,
   ]
   const en = [
@@ -92,8 +92,8 @@ export function explainProposal(reasons: readonly ProposalReason[], because: Loc
 /** Explains why a kind is added to a planned gathering. */
 export function explainAddition(reasons: readonly ProposalReason[], title: string, day: string, when: RuleContext): LocalizedText {
   const because = {
-    zh: `加到${shortDay(day)}已安排的“${title}”里，不用另开一次`,
-    en: `added to “${title}”, already planned for ${day}: no gathering more`,
+    zh: `并入${shortDay(day)}已安排的“${title}”`,
+    en: `combined with “${title}” on ${day}`,
   }
   return explainProposal(reasons, because, when)
 }
@@ -103,8 +103,8 @@ export const explainUnmet = (reason: ProposalReason, missing: number, when: Rule
   const what = reason.duty === null ? nameOf(reason.kind) : formatDutyName(reason.kind, reason.duty)
   const source = sourcesOf([reason], when)
   return {
-    zh: `${what.zh}还差${missing}次，剩下的日子排不下了：请补开后补录，或向上级说明。${source.zh}`,
-    en: `${capitalize(what.en)}: ${missing} more than there are days left; hold it later as a late entry, or tell your superior. ${source.en}`,
+    zh: `${what.zh}尚缺${missing}次，本期已无可用日期，请补开后补录或向上级说明。${source.zh}`,
+    en: `${capitalize(what.en)}: ${missing} outstanding and no dates left. Hold and record it late, or inform the parent organisation. ${source.en}`,
   }
 }
 

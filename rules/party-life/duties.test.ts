@@ -43,12 +43,12 @@ function getDuty(ruleId: string, period: string, today: string, record: Recorded
 
 describe('a quarter without a general meeting', () => {
   test.each([
-    { today: '2026-02-28', state: 'UPCOMING', zh: '还差1次，请在2026-03-31前完成' },
-    { today: '2026-03-01', state: 'DUE_SOON', zh: '还差1次，请在2026-03-31前完成' },
-    { today: '2026-03-31', state: 'DUE_SOON', zh: '还差1次，请在2026-03-31前完成' },
-    { today: '2026-04-01', state: 'DUE_SOON', zh: '少1次；已经开过的请在2026-04-07前记录' },
-    { today: '2026-04-07', state: 'DUE_SOON', zh: '少1次；已经开过的请在2026-04-07前记录' },
-    { today: '2026-04-08', state: 'MISSED', zh: '少1次' },
+    { today: '2026-02-28', state: 'UPCOMING', zh: '尚缺1次，请于2026年3月31日前完成' },
+    { today: '2026-03-01', state: 'DUE_SOON', zh: '尚缺1次，请于2026年3月31日前完成' },
+    { today: '2026-03-31', state: 'DUE_SOON', zh: '尚缺1次，请于2026年3月31日前完成' },
+    { today: '2026-04-01', state: 'DUE_SOON', zh: '缺1次；已召开的请于2026年4月7日前录入' },
+    { today: '2026-04-07', state: 'DUE_SOON', zh: '缺1次；已召开的请于2026年4月7日前录入' },
+    { today: '2026-04-08', state: 'MISSED', zh: '缺1次' },
   ])('is $state on $today', ({ today, state, zh }) => {
     expect(getDuty('MEET-GENERAL', '2026-Q1', today)).toMatchObject({
       state,
@@ -68,7 +68,7 @@ test('periods before a branch started keeping records are never missed, but can 
   expect(judged('2026-01')).toMatchObject({
     state: 'NOT_APPLICABLE',
     required: 0,
-    sentence: { zh: expect.stringContaining('还没有开始在这里记录') },
+    sentence: { zh: expect.stringContaining('尚未启用平台记录') },
   })
   expect(judged('2026-01', '2026-04-08', [recordedSegment('THEME_DAY', '2026-01-05', { lateEntry: true })]).state).toBe('MET_LATE_ENTRY')
   expect(judged('2026-02', '2026-02-25').state).toBe('DUE_SOON')
@@ -97,7 +97,7 @@ describe('a recorded meeting', () => {
       state: 'MISSED',
       done: 0,
       sentence: {
-        zh: '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，少1次。《中国共产党支部工作条例（试行）》第十一条',
+        zh: '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，缺1次。《中国共产党支部工作条例（试行）》第十一条',
       },
     })
   })
@@ -116,7 +116,7 @@ describe('a recorded meeting', () => {
     const few = recordedSegment('THEME_DAY', '2026-03-05', { few: true })
     expect(getDuty('MEET-THEME', '2026-03', '2026-04-08', [few])).toMatchObject({
       state: 'MET',
-      sentence: { zh: expect.stringContaining('其中1次到会不足一半（规定没有最低人数）') as string },
+      sentence: { zh: expect.stringContaining('其中1次到会不足半数（无最低人数要求）') as string },
     })
   })
 
@@ -136,7 +136,7 @@ describe('applicability', () => {
       period: '-',
       state: 'NOT_APPLICABLE',
       required: 0,
-      sentence: { zh: '没有设支部委员会，不要求召开支部委员会会议。《中国共产党支部工作条例（试行）》第十二条' },
+      sentence: { zh: '未设支部委员会，不要求召开支部委员会会议。《中国共产党支部工作条例（试行）》第十二条' },
     })
   })
 
@@ -164,7 +164,7 @@ describe('applicability', () => {
     const since = (establishedOn: string) => ({ ...branch, establishedOn, committees: [] })
     expect(getDuty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-17'))).toMatchObject({
       state: 'NOT_APPLICABLE',
-      sentence: { zh: '2026年3月党支部存在的时间不足一半，不要求开展主题党日。《中国共产党支部工作条例（试行）》第十六条' },
+      sentence: { zh: '2026年3月党支部存续时间不足本期一半，不要求开展主题党日。《中国共产党支部工作条例（试行）》第十六条' },
     })
     expect(getDuty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-16')).state).toBe('DUE_SOON')
     expect(getDuty('MEET-GENERAL', '2026-Q1', '2026-03-25', [], since('2026-03-16')).state).toBe('NOT_APPLICABLE')
@@ -205,7 +205,7 @@ describe('applicability', () => {
       state: 'NOT_APPLICABLE',
       required: 0,
       done: 1,
-      sentence: { zh: '应当定期开展党课，没有规定次数；2026年已有1次。《中国共产党支部工作条例（试行）》第十六条' },
+      sentence: { zh: '应定期开展党课，次数不限；2026年已有1次。《中国共产党支部工作条例（试行）》第十六条' },
     })
   })
 })
@@ -215,7 +215,7 @@ describe('annual duties', () => {
     expect(getDuty('LIFE-ORG-MEETING', '2026', '2026-10-31').state).toBe('UPCOMING')
     expect(getDuty('LIFE-ORG-MEETING', '2026', '2026-11-01')).toMatchObject({
       state: 'DUE_SOON',
-      sentence: { zh: '2026年应召开组织生活会1次，已有0次，还差1次，请在2026-12-31前完成。《中国共产党支部工作条例（试行）》' },
+      sentence: { zh: '2026年应召开组织生活会1次，已有0次，尚缺1次，请于2026年12月31日前完成。《中国共产党支部工作条例（试行）》' },
     })
     expect(getDuty('LIFE-REVIEW', '2025', '2026-01-08').state).toBe('MISSED')
   })
@@ -244,7 +244,7 @@ describe('duties without a period', () => {
       {
         ruleId: 'ORG-COMMITTEE-MIN',
         state: 'DUE_SOON',
-        sentence: { zh: '有正式党员7人，达到7人，还没有支部委员会：应当选举产生支部委员会。《中国共产党支部工作条例（试行）》第六章' },
+        sentence: { zh: '有正式党员7人，达到7人，尚未设立支部委员会：应当选举产生支部委员会。《中国共产党支部工作条例（试行）》第六章' },
       },
     ])
     // Probationary members do not count towards the seven.
@@ -255,7 +255,7 @@ describe('duties without a period', () => {
   test('a branch without a secretary must get one', () => {
     const without = { ...branch, term: null, committees: [], counts: { full: 4, all: 4 } }
     expect(structuralDuties(without)).toMatchObject([
-      { ruleId: 'ORG-NO-COMMITTEE', state: 'DUE_SOON', sentence: { zh: expect.stringContaining('现在没有书记') as string } },
+      { ruleId: 'ORG-NO-COMMITTEE', state: 'DUE_SOON', sentence: { zh: expect.stringContaining('书记空缺') as string } },
     ])
   })
 
@@ -264,7 +264,7 @@ describe('duties without a period', () => {
       {
         ruleId: 'ORG-BRANCH-MIN',
         sentence: {
-          zh: '有正式党员2人，少于3人，还差1人：应与邻近单位成立联合党支部或调整设置。《中国共产党支部工作条例（试行）》第二章',
+          zh: '有正式党员2人，少于3人，尚缺1人：应与邻近单位成立联合党支部或调整设置。《中国共产党支部工作条例（试行）》第二章',
         },
       },
     ])
@@ -272,7 +272,7 @@ describe('duties without a period', () => {
     expect(structuralDuties(large)).toMatchObject([{ ruleId: 'ORG-BRANCH-MAX', state: 'DUE_SOON' }])
     const agreed = { ...large, exceptions: [{ ruleId: 'ORG-BRANCH-MAX', from: '2026-01-01', until: null }] }
     expect(structuralDuties(agreed)).toMatchObject([
-      { state: 'EXEMPT', sentence: { zh: expect.stringContaining('已经上级批准例外') as string } },
+      { state: 'EXEMPT', sentence: { zh: expect.stringContaining('上级已批准例外') as string } },
     ])
   })
 

@@ -14,7 +14,7 @@
 import { type Threshold, parseThreshold, minimumFor } from '../thresholds.ts'
 import { withCitation as withSource } from '../cite.ts'
 import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
-import { electionReminderDay } from '../deadlines.ts'
+import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
 import { datedFindings, type Headcount, type CheckedOrganisation } from '../directory/findings.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
 import {
@@ -192,12 +192,12 @@ interface Condition {
 const conditions: Readonly<Record<string, Condition>> = {
   hasCommittee: {
     spans: ({ committees }) => committees,
-    absent: { zh: '没有设支部委员会', en: 'There is no committee' },
+    absent: { zh: '未设支部委员会', en: 'No branch committee' },
     each: false,
   },
   hasGroups: {
     spans: ({ groups }) => groups,
-    absent: { zh: '没有划分党小组', en: 'There are no groups' },
+    absent: { zh: '未划分党小组', en: 'No Party groups' },
     each: true,
   },
 }
@@ -310,7 +310,7 @@ function describeProgress({ meeting, period, required, done, late, invalid, few 
   const lateEn = late > 0 ? ` (${late} entered late)` : ''
   const invalidZh = invalid > 0 ? `，另有${invalid}次因到会人数不足不计入` : ''
   const invalidEn = invalid > 0 ? `, ${invalid} more not valid` : ''
-  const fewZh = few > 0 ? `，其中${few}次到会不足一半（规定没有最低人数）` : ''
+  const fewZh = few > 0 ? `，其中${few}次到会不足半数（无最低人数要求）` : ''
   const fewEn = few > 0 ? `, ${few} with less than half present (no rule states a minimum)` : ''
   return {
     zh: `${name.zh}应${meeting.activity.zh}${required}次，已有${done}次${lateZh}${fewZh}${invalidZh}`,
@@ -320,24 +320,24 @@ function describeProgress({ meeting, period, required, done, late, invalid, few 
 
 const join = (a: LocalizedText, b: LocalizedText): LocalizedText => ({ zh: `${a.zh}${b.zh}`, en: `${a.en}${b.en}` })
 
-const describeMet = (progress: DutyProgress) => join(describeProgress(progress), { zh: '，已完成', en: ': done' })
+const describeMet = (progress: DutyProgress) => join(describeProgress(progress), { zh: '，已完成', en: ': completed' })
 const describeExempt = (progress: DutyProgress) =>
-  join(describeProgress(progress), { zh: '；上级已批准例外，本期不作要求', en: ': excepted by the superior' })
+  join(describeProgress(progress), { zh: '；上级已批准例外，本期不作要求', en: ': exemption approved' })
 
 /** Returns the state of an unmet duty, and a message with the missing count and the deadline. */
 function evaluateUnmet(progress: DutyProgress): readonly [DutyState, LocalizedText] {
   const { when, period, required, done, today } = progress
   const missing = required - done
   if (today > recordingDeadline(period, when))
-    return ['MISSED', join(describeProgress(progress), { zh: `，少${missing}次`, en: `: ${missing} missed` })]
+    return ['MISSED', join(describeProgress(progress), { zh: `，缺${missing}次`, en: `: ${missing} missed` })]
   if (today > period.end) {
     const message = {
-      zh: `，少${missing}次；已经开过的请在${recordingDeadline(period, when)}前记录`,
-      en: `: ${missing} missing; record by ${recordingDeadline(period, when)} what was held`,
+      zh: `，缺${missing}次；已召开的请于${formatDayWithYear(recordingDeadline(period, when)).zh}前录入`,
+      en: `: ${missing} outstanding; record any held meetings by ${recordingDeadline(period, when)}`,
     }
     return ['DUE_SOON', join(describeProgress(progress), message)]
   }
-  const said = { zh: `，还差${missing}次，请在${period.end}前完成`, en: `: ${missing} to go by ${period.end}` }
+  const said = { zh: `，尚缺${missing}次，请于${formatDayWithYear(period.end).zh}前完成`, en: `: ${missing} due by ${period.end}` }
   return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(describeProgress(progress), said)]
 }
 
@@ -346,13 +346,13 @@ const recordingDeadline = ({ end }: Period, when: RuleContext) => addDays(end, r
 
 const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -ruleInteger('DUTY-DUE-SOON', per, when))
 
-const dissolvedEarly: LocalizedText = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
+const dissolvedEarly: LocalizedText = { zh: '党支部已于期末前撤销', en: 'The branch was dissolved' }
 const beforeGoLive: LocalizedText = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
-const beforeRecordsBegan: LocalizedText = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
+const beforeRecordsBegan: LocalizedText = { zh: '党支部尚未启用平台记录', en: 'The branch was not yet using the platform' }
 
 function describeNotApplicable({ meeting, period }: DutyProgress, absent: LocalizedText | undefined): LocalizedText {
   const name = nameOfPeriod(period)
-  const because = absent ?? { zh: '党支部存在的时间不足一半', en: 'The branch existed for less than half of the time' }
+  const because = absent ?? { zh: '党支部存续时间不足本期一半', en: 'The branch existed for less than half of the time' }
   return {
     zh: `${name.zh}${because.zh}，不要求${meeting.activity.zh}`,
     en: `${because.en} in ${name.en}: no ${meeting.activity.en} is required`,
@@ -369,8 +369,8 @@ function dutyWithoutMinimum(
   const counted = recorded.filter(({ heldOn, valid }) => valid && heldOn >= period.start && heldOn <= period.end)
   const name = nameOfPeriod(period)
   return buildDuty(meeting.ruleId, { on: period.start, at: county }, period, 'NOT_APPLICABLE', 0, counted, {
-    zh: `应当定期${meeting.activity.zh}，没有规定次数；${name.zh}已有${counted.length}次`,
-    en: `${meeting.activity.en}: regularly, no number is laid down; ${counted.length} in ${name.en}`,
+    zh: `应定期${meeting.activity.zh}，次数不限；${name.zh}已有${counted.length}次`,
+    en: `${meeting.activity.en}: held regularly, no set number; ${counted.length} in ${name.en}`,
   })
 }
 

@@ -71,14 +71,15 @@ export function suggestedDay(periodEnd: string, today: string): string {
 export function formatDutySuggestion(suggestion: DutySuggestion, activity: LocalizedText): LocalizedText {
   if (suggestion.how === 'PLAN') {
     return {
-      zh: `没有可以合开的活动，建议安排在${shortDay(suggestion.day)}${activity.zh}。`,
-      en: `Nothing planned can carry it; a sensible day is ${suggestion.day}.`,
+      zh: `暂无可合并的活动，建议于${shortDay(suggestion.day)}${activity.zh}。`,
+      en: `No meeting to combine with. Suggested date: ${suggestion.day}.`,
     }
   }
   const { title, day } = suggestion.gathering
   const at = { zh: `${shortDay(day)}“${title}”`, en: `“${title}” of ${day}` }
-  if (suggestion.how === 'CONFIRM') return { zh: `${at.zh}的记录确认后就完成了。`, en: `Done once the record of ${at.en} is confirmed.` }
+  if (suggestion.how === 'CONFIRM')
+    return { zh: `${at.zh}的会议记录确认后即完成。`, en: `Complete once the minutes of ${at.en} are confirmed.` }
   if (suggestion.how === 'UNDER_WAY')
-    return { zh: `已排在${at.zh}，开好、记录并确认就完成了。`, en: `Already part of ${at.en}: hold, record and confirm it.` }
-  return { zh: `最省事：和${at.zh}合开，加上这一项就行。`, en: `Cheapest: hold it together with ${at.en}; add it there.` }
+    return { zh: `已列入${at.zh}，会议记录确认后即完成。`, en: `Included in ${at.en}. Complete once the minutes are confirmed.` }
+  return { zh: `建议与${at.zh}合并召开。`, en: `Suggestion: combine with ${at.en}.` }
 }

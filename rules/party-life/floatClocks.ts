@@ -2,6 +2,7 @@
  * Deadlines (clocks) of a floating member's registration, with their messages and recipients. A passed deadline never changes the member's
  * status by itself.
  */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { type FloatState, isAway, isHosted } from './floatSteps.ts'
@@ -52,8 +53,8 @@ const clockDefinitions = {
     },
     until: (from, { county }) => addDays(from, ruleInteger('FLOW-ARRIVE', 'days', { on: from, at: county })),
     says: (due) => ({
-      zh: `${due}前到流入地报到；逾期提醒本人和支部联系人。`,
-      en: `Report in by ${due}; then member and contact are reminded.`,
+      zh: `请于${formatDayWithYear(due).zh}前到流入地报到。`,
+      en: `Report to the host organisation by ${due}.`,
     }),
   },
   'FLOW-CONTACT': {
@@ -64,7 +65,7 @@ const clockDefinitions = {
       // No contact is needed if the member returns before the due date.
       return expectedBackOn === null || due <= expectedBackOn ? due : null
     },
-    says: (due) => ({ zh: `${due}前支部联系一次，问问近况。`, en: `The branch gets in touch by ${due}.` }),
+    says: (due) => ({ zh: `支部应于${formatDayWithYear(due).zh}前联系一次。`, en: `Branch contact is due by ${due}.` }),
   },
   'FLOW-REPORT': {
     tells: ['MEMBER'],
@@ -76,8 +77,8 @@ const clockDefinitions = {
     },
     until: (from) => `${from.slice(0, 4)}-12-31`,
     says: (due) => ({
-      zh: `${due.slice(0, 4)}年底前向支部汇报一次；已有的记录会先替您填好。`,
-      en: `Report back once by the end of ${due.slice(0, 4)}.`,
+      zh: `请于${due.slice(0, 4)}年底前向支部汇报一次。`,
+      en: `Submit a report by the end of ${due.slice(0, 4)}.`,
     }),
   },
   'FLOW-RETURN': {
@@ -85,8 +86,8 @@ const clockDefinitions = {
     from: ({ outOn }) => outOn,
     until: (_from, { expectedBackOn }) => expectedBackOn,
     says: (due) => ({
-      zh: `预计${due}返回；回来了请办返回查验，还没有回来请改预计日期。`,
-      en: `Expected back on ${due}: inspect the pass on return, or put the day right.`,
+      zh: `预计${formatDayWithYear(due).zh}返回。已返回的请办理返回查验，未返回的请修改预计日期。`,
+      en: `Expected back on ${due}. Confirm the return or update the date.`,
     }),
   },
   'FLOW-TRANSFER': {
@@ -97,32 +98,35 @@ const clockDefinitions = {
       return isHosted(state) ? reportedOn : areaCode.startsWith(county.slice(0, 2)) ? null : (movedOn ?? outOn)
     },
     says: (due, { county }, from) => ({
-      zh: `到${due}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，商量转移组织关系。`,
-      en: `From ${due} on, talk about a transfer.`,
+      zh: `至${formatDayWithYear(due).zh}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，可申请转接组织关系。`,
+      en: `Eligible for membership transfer from ${due}.`,
     }),
   },
   'FLOW-PASS-VALID': {
     tells: ['MEMBER'],
     from: ({ issuedOn, outOn }) => issuedOn ?? outOn,
     until: (_from, { validUntil }) => validUntil,
-    says: (due) => ({ zh: `活动证${due}到期，请提前换发。`, en: `The pass ends on ${due}; renew it before.` }),
+    says: (due) => ({
+      zh: `活动证于${formatDayWithYear(due).zh}到期，请提前换发。`,
+      en: `The pass expires on ${due}. Renew it in advance.`,
+    }),
   },
   'FLOW-RADAR': {
     tells: ['HOST'],
     from: ({ state, lastTookPartOn, reportedOn, outOn }) => (isHosted(state) ? (lastTookPartOn ?? reportedOn ?? outOn) : null),
     says(due, { lastTookPartOn: last }) {
-      const [zh, en] = last === null ? ['', ''] : [`最近一次参加是${last}。`, `Took part last on ${last}. `]
+      const [zh, en] = last === null ? ['', ''] : [`最近参加日期：${formatDayWithYear(last).zh}。`, `Last attended on ${last}. `]
       return {
-        zh: `${zh}到${due}若没有参加活动的${last === null ? '' : '新'}记录，先打个电话：可能是倒班、生病或换了工作。`,
-        en: `${en}If nothing ${last === null ? '' : 'new '}is on record until ${due}, ring first: shifts, illness or another job may be why.`,
+        zh: `${zh}至${formatDayWithYear(due).zh}仍无${last === null ? '' : '新的'}参加记录的，请电话了解情况。`,
+        en: `${en}Call the member if no ${last === null ? '' : 'new '}attendance is recorded by ${due}.`,
       }
     },
   },
   'MEM-LOST-SUSPEND': {
     from: ({ lostSince }) => lostSince,
     says: (due, _facts, from) => ({
-      zh: `自${from}失去联系；${due}仍查找无果的，才可以研究停止党籍，请继续查找。`,
-      en: `Out of contact since ${from}; before ${due} nothing but looking further.`,
+      zh: `自${formatDayWithYear(from).zh}起失去联系，请继续查找；至${formatDayWithYear(due).zh}仍查找无果的，方可研究停止党籍。`,
+      en: `Out of contact since ${from}. Continue searching; suspension cannot be considered before ${due}.`,
     }),
   },
 } satisfies Record<string, ClockDefinition>

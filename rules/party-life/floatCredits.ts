@@ -1,4 +1,5 @@
 /** Credits a floating member's participation towards the home branch's duties. */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
@@ -40,22 +41,31 @@ export function creditOf(
     ...withCitation('FLOW-LIFE', { on: duty.periodStart, at: duty.county }, sentence),
   })
   if (home !== undefined)
-    return buildCredit('MET_AT_HOME', { zh: `${home.on}在${home.place}参加，已记。`, en: `Took part at ${home.place} on ${home.on}.` })
+    return buildCredit('MET_AT_HOME', {
+      zh: `已于${formatDayWithYear(home.on).zh}在${home.place}参加。`,
+      en: `Attended at ${home.place} on ${home.on}.`,
+    })
   if (host !== undefined) {
     return buildCredit('MET_AT_HOST', {
-      zh: `${host.on}在流入地${host.place}参加，这里算已完成。`,
-      en: `Met at the host: ${host.place}, ${host.on}.`,
+      zh: `已于${formatDayWithYear(host.on).zh}在流入地${host.place}参加，计为完成。`,
+      en: `Completed at the host organisation: ${host.place}, ${host.on}.`,
     })
   }
-  if (within.some(({ attendance }) => attendance === 'LEAVE')) return buildCredit('EXCUSED', { zh: '已请假。', en: 'Asked for leave.' })
-  if (duty.periodStart > today) return buildCredit('NOT_YET', { zh: '还没有到时候。', en: 'Not due yet.' })
+  if (within.some(({ attendance }) => attendance === 'LEAVE')) return buildCredit('EXCUSED', { zh: '已请假。', en: 'On leave.' })
+  if (duty.periodStart > today) return buildCredit('NOT_YET', { zh: '未到期。', en: 'Not due yet.' })
   if (duty.periodEnd < today)
-    return buildCredit('OPEN', { zh: `到${duty.periodEnd}为止没有参加的记录。`, en: `Nothing was on record by ${duty.periodEnd}.` })
+    return buildCredit('OPEN', {
+      zh: `截至${formatDayWithYear(duty.periodEnd).zh}无参加记录。`,
+      en: `No attendance recorded by ${duty.periodEnd}.`,
+    })
   if (!isOut)
-    return buildCredit('OPEN', { zh: `${duty.periodEnd}前在家乡支部参加一次。`, en: `Take part once at home by ${duty.periodEnd}.` })
+    return buildCredit('OPEN', {
+      zh: `请于${formatDayWithYear(duty.periodEnd).zh}前在流出地支部参加一次。`,
+      en: `Attend once at your home branch by ${duty.periodEnd}.`,
+    })
   return buildCredit('OPEN', {
-    zh: `${duty.periodEnd}前在流入地参加一次即可，不用赶回来。`,
-    en: `Take part once at the host by ${duty.periodEnd}; there is no need to travel home.`,
+    zh: `请于${formatDayWithYear(duty.periodEnd).zh}前在流入地参加一次，无需返回。`,
+    en: `Attend once at the host organisation by ${duty.periodEnd}.`,
   })
 }
 
@@ -63,11 +73,11 @@ export function creditOf(
 export function adviseOnOverlap(home: { votes: boolean }, when: RuleContext): CitedVerdict {
   return home.votes
     ? withCitation('FLOW-PASS', when, {
-        zh: `与流入地活动同时：这次家乡要表决或选举，表决权在家乡支部，优先参加家乡的（可线上）。`,
-        en: `At the same time as the host's: a vote is taken at home, where your vote is; go there first, online if need be.`,
+        zh: `与流入地活动时间冲突。流出地会议有表决或选举事项，请优先参加（可线上参会）。`,
+        en: `Conflicts with a host meeting. Your home branch is voting, so attend its meeting, online if needed.`,
       })
     : withCitation('FLOW-LIFE', when, {
-        zh: `与流入地活动同时：在流入地参加，家乡这次按外出记，不算缺席。`,
-        en: `At the same time as the host's: take part there; at home you are excused, not absent.`,
+        zh: `与流入地活动时间冲突。请在流入地参加，流出地不计缺席。`,
+        en: `Conflicts with a host meeting. Attend the host meeting; your home branch will excuse you.`,
       })
 }

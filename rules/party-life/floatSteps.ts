@@ -73,10 +73,10 @@ export const isHosted = (state: FloatState): boolean => hostedStates.includes(st
 /** Shared settings of the committee's steps on an issued pass. */
 const passDecision = {
   by: ['HOME_COMMITTEE'],
-  asks: { note: { zh: '请写明原因，本人也看得到。', en: 'Say why; the member reads it too.' } },
+  asks: { note: { zh: '请输入原因（党员本人可见）。', en: 'Enter a reason (visible to the member).' } },
   before: 'FROM_TODAY',
 } as const satisfies Partial<FloatStep>
-const passEndedMessage: LocalizedText = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
+const passEndedMessage: LocalizedText = { zh: '该活动证已收回或停用，请重新发证。', en: 'This pass is no longer valid. Issue a new one.' }
 
 const steps = {
   // If a pass exists, this renews it and ends the old one.
@@ -89,8 +89,8 @@ const steps = {
     notRegistrar: true,
     needs: {
       pass: [null, 'ACTIVE', 'EXPIRED', 'REVOKED', 'CLOSED'],
-      zh: '证在暂停中，请先恢复或收回。',
-      en: 'The pass rests: resume it or take it back first.',
+      zh: '活动证已暂停，请先恢复或收回。',
+      en: 'The pass is suspended. Resume or revoke it first.',
     },
   },
   SUSPEND: {
@@ -111,7 +111,7 @@ const steps = {
   },
   REVOKE: {
     zh: '收回活动证',
-    en: 'take the pass back',
+    en: 'revoke the pass',
     from: openStates,
     ...passDecision,
     needs: { pass: ['ACTIVE', 'SUSPENDED'], ...passEndedMessage },
@@ -126,50 +126,50 @@ const steps = {
     by: ['HOST', 'MEMBER'],
     needs: {
       pass: ['ACTIVE'],
-      zh: '活动证在暂停中、已收回或已到期，现在不能报到，请联系家乡支部。',
-      en: 'The pass rests, was taken back or has ended, so you cannot report in now; ask your home branch.',
+      zh: '活动证已暂停、收回或到期，无法报到，请联系流出地支部。',
+      en: 'Cannot report in with a suspended, revoked or expired pass. Contact your home branch.',
     },
   },
-  TAKE_PART: { zh: '参加活动', en: 'take part', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
-  CERTIFY: { zh: '开证明信', en: 'write the letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },
+  TAKE_PART: { zh: '参加活动', en: 'attend', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
+  CERTIFY: { zh: '开具证明信', en: 'issue membership letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },
   // `branchId` defaults to the branch that takes the step.
   ASSIGN: { zh: '编入支部', en: 'assign to a branch', from: hostedStates, to: 'ASSIGNED', by: ['HOST'], asks: { branchId: true } },
   CONTACT: {
     zh: '联系',
-    en: 'keep contact',
+    en: 'record contact',
     from: openStates,
     by: ['HOME', 'HOST'],
-    asks: { how: { zh: '请选择联系方式。', en: 'Choose how contact was made.' } },
+    asks: { how: { zh: '请选择联系方式。', en: 'Select a contact method.' } },
     before: 'ALWAYS',
   },
   REPORT_BACK: {
     zh: '汇报',
-    en: 'report back',
+    en: 'submit report',
     from: openStates,
     by: ['HOME', 'MEMBER'],
-    asks: { note: { zh: '请写几句近况。', en: 'Write a few lines.' } },
+    asks: { note: { zh: '请输入汇报内容。', en: 'Enter your report.' } },
   },
   MOVE: {
     zh: '变更地点',
-    en: 'move to another place',
+    en: 'change location',
     from: ['PASS_ISSUED', ...hostedStates],
     to: 'MOVED',
     by: ['HOME', 'HOST', 'MEMBER'],
-    asks: { destination: { zh: '请填写新的地点。', en: 'Say where to.' } },
+    asks: { destination: { zh: '请输入新地点。', en: 'Enter the new location.' } },
     leavesHost: true,
   },
   FIND: {
     zh: '恢复联系',
-    en: 'find again',
+    en: 'restore contact',
     from: ['LOST_CONTACT'],
     to: 'MOVED',
     by: ['HOME', 'HOST'],
-    asks: { destination: true, note: { zh: '请写明怎样恢复联系的。', en: 'Say how contact was made again.' } },
+    asks: { destination: true, note: { zh: '请输入恢复联系经过。', en: 'Describe how contact was restored.' } },
     pass: 'ACTIVE',
   },
   RETURN: {
     zh: '返回查验',
-    en: 'inspect on return',
+    en: 'confirm return',
     from: openStates,
     to: 'RETURNED',
     by: ['HOME'],
@@ -184,7 +184,7 @@ const steps = {
     from: awayStates,
     to: 'LOST_CONTACT',
     by: ['HOME'],
-    asks: { note: { zh: '请写明查找的经过。', en: 'Say how they were looked for.' } },
+    asks: { note: { zh: '请输入查找经过。', en: 'Describe the search.' } },
     before: 'ALWAYS',
     pass: 'SUSPENDED',
     leavesHost: true,
@@ -211,11 +211,11 @@ export const requiresOtherPerson = (action: FloatAction): boolean => !floatSteps
 
 export const floatStateLabels: Record<FloatState, LocalizedText> = {
   REGISTERED_OUT: { zh: '已登记外出', en: 'registered' },
-  PASS_ISSUED: { zh: '已发证，待报到', en: 'pass issued, to report in' },
+  PASS_ISSUED: { zh: '已发证，待报到', en: 'pass issued, awaiting arrival' },
   REPORTED_IN: { zh: '已报到', en: 'reported in' },
   ASSIGNED: { zh: '已编入支部', en: 'assigned' },
-  PARTICIPATING: { zh: '参加流入地活动', en: 'takes part at the host' },
-  MOVED: { zh: '已变更地点，待报到', en: 'moved, to report in' },
+  PARTICIPATING: { zh: '参加流入地活动', en: 'active at host organisation' },
+  MOVED: { zh: '已变更地点，待报到', en: 'moved, awaiting arrival' },
   LOST_CONTACT: { zh: '失去联系', en: 'contact lost' },
   RETURNED: { zh: '已返回', en: 'returned' },
   CLOSED: { zh: '已办结', en: 'closed' },

@@ -37,7 +37,7 @@ export function departureAdvice(
     return {
       advice: 'TRANSFER',
       ...withCitation('FLOW-TRANSFER', when, {
-        zh: `外出${ruleInteger('FLOW-TRANSFER', 'months', when)}个月以上、地点固定：建议转移组织关系（应转尽转）；暂不转的，可以先发活动证。`,
+        zh: `外出${ruleInteger('FLOW-TRANSFER', 'months', when)}个月以上且地点固定：建议转接组织关系（应转尽转）；暂不转接的，可先发放活动证。`,
         en: `Away for ${ruleInteger('FLOW-TRANSFER', 'months', when)} months or more at a fixed place: a transfer is advised; a pass may come first.`,
       }),
     }
@@ -45,8 +45,8 @@ export function departureAdvice(
   return {
     advice: 'PASS',
     ...withCitation('FLOW-PASS', when, {
-      zh: `地点不固定、经常往返：组织关系留在支部，发给流动党员活动证。`,
-      en: `Without a fixed place: membership stays, an activity pass is issued.`,
+      zh: `地点不固定或经常往返：组织关系保留在原支部，发放流动党员活动证。`,
+      en: `No fixed location: membership stays with the branch and a pass is issued.`,
     }),
   }
 }
@@ -60,17 +60,17 @@ export function groupDepartureAdvice(people: number, when: RuleContext): CitedVe
   const min = ruleInteger('FLOW-GROUP', 'min', when)
   if (people < min) return undefined
   return withCitation('FLOW-GROUP', when, {
-    zh: `已有${people}名党员到同一个地方（满${min}名）：建议成立临时党支部或党小组。`,
-    en: `${people} members have gone to the same place (${min} are enough): a temporary branch or a group is advised.`,
+    zh: `已有${people}名党员流向同一地点（满${min}名）：建议成立临时党支部或党小组。`,
+    en: `${people} members share a destination (minimum ${min}): a temporary branch or group is recommended.`,
   })
 }
 
 /** Methods of tracing a member, least intrusive first. Attempts are recorded with their dates before contact is declared lost. */
 export const tracingMethods = [
-  { kind: 'PHONE', zh: '给本人打电话、发信息', en: 'ring or write to the member' },
-  { kind: 'FAMILY', zh: '问家人、支部联系人和同乡', en: 'ask family, the contact person and people from the village' },
-  { kind: 'HOST', zh: '问流入地党组织和用工单位', en: 'ask the host organisation and the employer' },
-  { kind: 'VISIT', zh: '上门走访或托人看望', en: 'visit, or have somebody visit' },
+  { kind: 'PHONE', zh: '电话或短信联系本人', en: 'call or message the member' },
+  { kind: 'FAMILY', zh: '询问家属、支部联系人和同乡', en: 'ask family, the branch contact and fellow villagers' },
+  { kind: 'HOST', zh: '询问流入地党组织和用工单位', en: 'ask the host organisation and the employer' },
+  { kind: 'VISIT', zh: '上门走访或委托走访', en: 'visit or arrange a visit' },
 ] as const
 
 /** Returns how many tracing methods must be tried. Source: FLOW-LOOK. */

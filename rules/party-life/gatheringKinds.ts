@@ -27,20 +27,20 @@ export const gatheringKinds = {
     quorum: 'MEET-GENERAL-Q',
     duty: { ruleId: 'MEET-GENERAL', activity: { zh: '召开支部党员大会', en: 'general meeting' } },
     agenda: [
-      { zh: '支委会报告本季度工作', en: 'The committee reports on the quarter' },
+      { zh: '支委会报告本季度工作', en: 'Quarterly committee report' },
       { zh: '讨论需要表决的事项', en: 'Matters to be voted on' },
     ],
   },
   COMMITTEE_MEETING: {
-    zh: '委员会会议',
+    zh: '支委会',
     en: 'Committee meeting',
     heldBy: ['BRANCH', 'COMMITTEE'],
     people: 'COMMITTEE',
     quorum: 'MEET-COMMITTEE-Q',
     duty: { ruleId: 'MEET-COMMITTEE', activity: { zh: '召开支部委员会会议', en: 'committee meeting' } },
     agenda: [
-      { zh: '研究本月重点工作', en: 'The work of the month' },
-      { zh: '商定党员大会和主题党日的议题', en: 'Agree on the agenda of the meetings of all' },
+      { zh: '研究本月重点工作', en: 'Monthly priorities' },
+      { zh: '商定党员大会和主题党日的议题', en: 'Agendas for the general meeting and theme day' },
     ],
   },
   GROUP_MEETING: {
@@ -51,7 +51,7 @@ export const gatheringKinds = {
     quorum: null,
     duty: { ruleId: 'MEET-GROUP', activity: { zh: '召开党小组会', en: 'group meeting' } },
     agenda: [
-      { zh: '传达支部安排', en: 'Pass on what the branch has planned' },
+      { zh: '传达支部安排', en: 'Briefing on branch plans' },
       { zh: '汇报思想和工作', en: 'Report on thoughts and work' },
     ],
   },
@@ -72,8 +72,8 @@ export const gatheringKinds = {
     quorum: null,
     duty: { ruleId: 'MEET-THEME', activity: { zh: '开展主题党日', en: 'theme day' } },
     agenda: [
-      { zh: '集中学习', en: 'Study together' },
-      { zh: '民主议事', en: 'Talk over the affairs of the branch' },
+      { zh: '集中学习', en: 'Group study' },
+      { zh: '民主议事', en: 'Discussion of branch affairs' },
       { zh: '志愿服务', en: 'Voluntary work' },
     ],
   },
@@ -85,9 +85,9 @@ export const gatheringKinds = {
     quorum: null,
     duty: { ruleId: 'LIFE-ORG-MEETING', activity: { zh: '召开组织生活会', en: 'organisational life meeting' } },
     agenda: [
-      { zh: '通报上次整改情况', en: 'What became of the last list of corrections' },
+      { zh: '通报上次整改情况', en: 'Update on previous corrective actions' },
       { zh: '批评和自我批评', en: 'Criticism and self-criticism' },
-      { zh: '列出整改清单', en: 'List what is to be corrected' },
+      { zh: '制定整改清单', en: 'Corrective action list' },
     ],
   },
   DEMOCRATIC_REVIEW: {
@@ -98,7 +98,7 @@ export const gatheringKinds = {
     quorum: null,
     duty: { ruleId: 'LIFE-REVIEW', activity: { zh: '开展民主评议党员', en: 'democratic review' } },
     agenda: [
-      { zh: '个人自评、党员互评', en: 'Reviews by oneself and by each other' },
+      { zh: '个人自评、党员互评', en: 'Self-assessment and peer review' },
       { zh: '民主测评', en: 'Ballot' },
     ],
   },
@@ -109,7 +109,7 @@ export const gatheringKinds = {
     people: 'ANY',
     quorum: null,
     duty: null,
-    agenda: [{ zh: '集体学习研讨', en: 'Study and discuss together' }],
+    agenda: [{ zh: '集体学习研讨', en: 'Group study and discussion' }],
   },
 } as const satisfies Record<string, GatheringKindDefinition>
 

@@ -59,8 +59,8 @@ describe('the explanation', () => {
   test('of a missed quorum gives the shortfall and the article', () => {
     const { sentence, ruleId, ruleVersion } = meetingQuorum({ eligible: 11, present: 5 }, when)
     expect(sentence).toEqual({
-      zh: '应到会有表决权的党员11人，实到5人，须有6人（半数以上：5×2＜11），还差1人：会议无效，不能表决。《中国共产党支部工作条例（试行）》第十一条',
-      en: '5 of 11 members with a vote are present, 6 are needed (at least half: 5×2＜11), 1 missing: the meeting is not valid and cannot vote. Regulations on the Work of Party Branches Art. 11',
+      zh: '应到会有表决权的党员11人，实到5人，须有6人（半数以上：5×2＜11），尚缺1人：会议无效，不能表决。《中国共产党支部工作条例（试行）》第十一条',
+      en: '5 of 11 voting members are present, 6 are needed (at least half: 5×2＜11), 1 missing: no quorum, voting is not allowed. Regulations on the Work of Party Branches Art. 11',
     })
     expect([ruleId, ruleVersion]).toEqual(['MEET-GENERAL-Q', expect.stringMatching(/^1-[0-9a-f]{8}$/)])
   })
@@ -73,28 +73,28 @@ describe('the explanation', () => {
 
   test('of a committee meeting counts committee members', () => {
     expect(committeeQuorum({ eligible: 5, present: 2 }, when).sentence.zh).toBe(
-      '应到会的委员5人，实到2人，须有3人（半数以上：2×2＜5），还差1人：会议无效，不能作出决定。《中国共产党支部工作条例（试行）》第十二条',
+      '应到会的委员5人，实到2人，须有3人（半数以上：2×2＜5），尚缺1人：会议无效，不能作出决定。《中国共产党支部工作条例（试行）》第十二条',
     )
   })
 
   test('of an admission says 超过半数', () => {
     expect(admissionQuorum({ eligible: 24, present: 12 }, when).sentence.zh).toBe(
-      '应到会有表决权的党员24人，实到12人，须有13人（超过半数：12×2≤24），还差1人：会议无效，不能讨论接收和转正。《中国共产党发展党员工作细则》第二十条',
+      '应到会有表决权的党员24人，实到12人，须有13人（超过半数：12×2≤24），尚缺1人：会议无效，不能讨论接收和转正。《中国共产党发展党员工作细则》第二十条',
     )
   })
 
   test('of an election says four fifths and omits the unverified article', () => {
     expect(electionQuorum({ eligible: 11, present: 8 }, when).sentence.zh).toBe(
-      '应到会有选举权的党员11人，实到8人，须有9人（五分之四以上：8×5＜11×4），还差1人：不能进行选举。《中国共产党基层组织选举工作条例》',
+      '应到会有选举权的党员11人，实到8人，须有9人（五分之四以上：8×5＜11×4），尚缺1人：不能进行选举。《中国共产党基层组织选举工作条例》',
     )
   })
 
   test('of a vote is based on the expected voters, not on those present', () => {
     expect(evaluateResolution({ eligible: 11, agree: 5 }, when).sentence.zh).toBe(
-      '应到会有表决权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），还差1票，决议没有通过。《中国共产党支部工作条例（试行）》第十一条',
+      '应到会有表决权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），尚缺1票，决议未通过。《中国共产党支部工作条例（试行）》第十一条',
     )
     expect(electionWinner({ eligible: 11, present: 9, agree: 5 }, when).sentence.zh).toBe(
-      '应到会有选举权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），还差1票，没有当选。《中国共产党基层组织选举工作条例》',
+      '应到会有选举权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），尚缺1票，未当选。《中国共产党基层组织选举工作条例》',
     )
     expect(evaluateResolution({ eligible: 11, agree: 6, kind: 'ADMISSION' }, when).sentence.zh).toBe(
       '应到会有表决权的党员11人，赞成6票，须有6票（超过半数：6×2＞11），决议通过。《中国共产党发展党员工作细则》',
@@ -176,9 +176,9 @@ describe('for any numbers', () => {
 
 /** Without a quorum rule, 1 of 254 must not be shown as “有效”, which would suggest that a rule was met. */
 test.each([
-  { present: 0, reads: 'NOBODY', zh: '没有人到会，不能计入' },
-  { present: 1, reads: 'FEW', zh: '规定没有最低人数，这次只来了 1 人（应到 254 人）' },
-  { present: 127, reads: 'NO_MINIMUM', zh: '规定没有最低人数' },
+  { present: 0, reads: 'NOBODY', zh: '实到 0 人，不予计入' },
+  { present: 1, reads: 'FEW', zh: '应到 254 人，实到 1 人，到会人数偏少（无最低人数要求）' },
+  { present: 127, reads: 'NO_MINIMUM', zh: '无最低人数要求' },
 ])('without a quorum rule, $present of 254 present is classified as $reads', ({ present, reads, zh }) => {
   const counted = { eligible: 254, present }
   expect(classifyVerdict({ ...counted, valid: present > 0, ruleId: null })).toBe(reads)

@@ -27,14 +27,14 @@ interface QuorumMessages {
   without: LocalizedText
 }
 
-const voters: LocalizedText = { zh: '应到会有表决权的党员', en: 'members with a vote' }
+const voters: LocalizedText = { zh: '应到会有表决权的党员', en: 'voting members' }
 
 const committee: LocalizedText = { zh: '应到会的委员', en: 'members of the committee' }
 
 /** These meetings need at least half (半数以上) of the voters or of the committee. */
 const quorumMessages = {
-  'MEET-GENERAL-Q': { who: voters, without: { zh: '会议无效，不能表决', en: 'the meeting is not valid and cannot vote' } },
-  'MEET-COMMITTEE-Q': { who: committee, without: { zh: '会议无效，不能作出决定', en: 'the meeting is not valid and decides nothing' } },
+  'MEET-GENERAL-Q': { who: voters, without: { zh: '会议无效，不能表决', en: 'no quorum, voting is not allowed' } },
+  'MEET-COMMITTEE-Q': { who: committee, without: { zh: '会议无效，不能作出决定', en: 'no quorum, no decisions can be made' } },
 } as const satisfies Readonly<Record<string, QuorumMessages>>
 
 /** Ids of the quorum rules for kinds of meeting. */
@@ -53,7 +53,7 @@ export const committeeQuorum = (counted: Attendance, when: RuleContext): Quorum 
 export const cadreQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   evaluateQuorum(counted, when, 'CADRE-QUORUM', 'present', {
     who: committee,
-    without: { zh: '不能讨论决定干部任免', en: 'nothing can be decided on cadres' },
+    without: { zh: '不能讨论决定干部任免', en: 'appointments and removals cannot be decided' },
   })
 
 /** Checks the stricter quorum for admission or full membership 转正: more than half (超过半数). */
@@ -91,7 +91,7 @@ function evaluateQuorum(
     : eligible === 0
       ? { zh: `没有${who.zh}，${without.zh}`, en: `There are no ${who.en}: ${without.en}` }
       : {
-          zh: `${counted.zh}，还差${missing}人：${without.zh}`,
+          zh: `${counted.zh}，尚缺${missing}人：${without.zh}`,
           en: `${counted.en}, ${missing} missing: ${without.en}`,
         }
   return { met, eligible, present, need, missing, ...withSource(ruleId, when, sentence) }
@@ -105,16 +105,16 @@ export const isLowAttendance = ({ eligible, present }: Attendance): boolean =>
 export function describeAttendance(counted: Attendance): LocalizedText {
   const { eligible: expected, present } = counted
   if (present === 0) {
-    return { zh: `应到 ${expected} 人，实到 0 人：没有人到会，不能计入。`, en: `None of ${expected} expected came, so it does not count.` }
+    return { zh: `应到 ${expected} 人，实到 0 人，不予计入。`, en: `0 of ${expected} present. Not counted.` }
   }
   return isLowAttendance(counted)
     ? {
-        zh: `规定没有最低人数，这次只来了 ${present} 人（应到 ${expected} 人）。`,
-        en: `No rule states a minimum; only ${present} of ${expected} expected came.`,
+        zh: `应到 ${expected} 人，实到 ${present} 人，到会人数偏少（无最低人数要求）。`,
+        en: `Low attendance: ${present} of ${expected} present (no minimum required).`,
       }
     : {
-        zh: `应到 ${expected} 人，实到 ${present} 人；规定没有最低人数。`,
-        en: `${present} of ${expected} expected came; no rule states a minimum.`,
+        zh: `应到 ${expected} 人，实到 ${present} 人（无最低人数要求）。`,
+        en: `${present} of ${expected} present (no minimum required).`,
       }
 }
 
@@ -154,7 +154,7 @@ export function evaluateResolution(
   const [ruleId, who] = majorityRules[kind]
   return evaluateMajority(agree, eligible, when, ruleId, 'pass', who, {
     met: { zh: '决议通过', en: 'the resolution is passed' },
-    unmet: { zh: '决议没有通过', en: 'the resolution is not passed' },
+    unmet: { zh: '决议未通过', en: 'the resolution is not passed' },
   })
 }
 
@@ -164,7 +164,7 @@ export function electionWinner({ eligible, present, agree }: Attendance & { agre
   const who = byPresent ? { zh: '实到会有选举权的党员', en: 'electors present' } : { zh: '应到会有选举权的党员', en: 'electors' }
   return evaluateMajority(agree, byPresent ? present : eligible, when, 'ELEC-WINNER', 'test', who, {
     met: { zh: '当选', en: 'elected' },
-    unmet: { zh: '没有当选', en: 'not elected' },
+    unmet: { zh: '未当选', en: 'not elected' },
   })
 }
 
@@ -182,7 +182,7 @@ function evaluateMajority(
   const met = base > 0 && agree >= need
   const missing = Math.max(0, need - agree)
   const [threshold, sum] = [formatThreshold(fraction), formatComparison(agree, base, fraction)]
-  const short = met ? { zh: '', en: '' } : { zh: `还差${missing}票，`, en: `short by ${missing}, ` }
+  const short = met ? { zh: '', en: '' } : { zh: `尚缺${missing}票，`, en: `short by ${missing}, ` }
   const verdict = met ? outcomes.met : outcomes.unmet
   const sentence = {
     zh: `${who.zh}${base}人，赞成${agree}票，须有${need}票（${threshold.zh}：${sum}），${short.zh}${verdict.zh}`,

@@ -113,7 +113,7 @@ export function validateVoteCounts(vote: VoteInput, counts: RosterCounts): VoteV
       field: 'agree',
       sentence: {
         zh: `票数合计 ${votes}，多于实到有表决权的 ${present} 人，请核对。`,
-        en: `${votes} votes were cast by ${present} present with a vote.`,
+        en: `${votes} votes exceed the ${present} voting members present. Check the count.`,
       },
     }
   }
@@ -129,7 +129,7 @@ function validateWrittenOpinions(
     return {
       field: 'writtenOpinions',
       sentence: {
-        zh: '书面意见只在讨论接收和转正时计入，这里请填 0。',
+        zh: '书面意见仅在讨论接收和转正时计入，请填写 0。',
         en: 'Written opinions count for admissions only; enter 0.',
       },
     }
@@ -138,7 +138,7 @@ function validateWrittenOpinions(
   return {
     field: 'writtenOpinions',
     sentence: {
-      zh: `书面意见 ${writtenOpinions} 份，多于没有到会的有表决权党员 ${absent} 人，请核对。`,
+      zh: `书面意见 ${writtenOpinions} 份，多于未到会的有表决权党员 ${absent} 人，请核对。`,
       en: `${writtenOpinions} written opinions, but ${absent} members with a vote were absent.`,
     },
   }
@@ -149,23 +149,23 @@ function validateBallotCounts({ ballot, papers }: VoteInput, votes: number, pres
   if (papers === null) return undefined
   const { given, returned, invalid } = papers
   const violation = (zh: string, en: string): VoteViolation => ({ field: 'papers', sentence: { zh, en } })
-  if (ballot !== 'SECRET_PAPER') return violation('只有无记名投票才有票数清点。', 'Papers are counted in a secret ballot only.')
+  if (ballot !== 'SECRET_PAPER') return violation('仅无记名投票需清点选票。', 'Ballot counts apply to secret ballots only.')
   if (given > present) {
     return violation(
       `发出 ${given} 张票，多于有表决权的 ${present} 人，请核对。`,
-      `${given} papers were given to ${present} people with a vote; count again.`,
+      `${given} ballots issued exceed the ${present} voting members. Check the count.`,
     )
   }
   if (returned > given) {
     return violation(
       `收回 ${returned} 张，多于发出的 ${given} 张：投票无效，应当重新投票。${cite('ELEC-BALLOT-VALID').zh}`,
-      `${returned} papers came back of ${given} given: the vote is void, take it again. ${cite('ELEC-BALLOT-VALID').en}`,
+      `${returned} ballots returned exceed the ${given} issued. The vote is invalid and must be repeated. ${cite('ELEC-BALLOT-VALID').en}`,
     )
   }
   if (votes + invalid !== returned) {
     return violation(
-      `收回 ${returned} 张，赞成、反对、弃权和废票合计 ${votes + invalid} 张，对不上，请核对。`,
-      `${returned} papers came back, but agree, against, abstain and void make ${votes + invalid}; count again.`,
+      `收回 ${returned} 张，赞成、反对、弃权和废票合计 ${votes + invalid} 张，票数不符，请核对。`,
+      `${returned} ballots were returned, but the tallies total ${votes + invalid}. Check the count.`,
     )
   }
   return undefined
@@ -174,7 +174,7 @@ function validateBallotCounts({ ballot, papers }: VoteInput, votes: number, pres
 /** Describes the ballot counts of a valid secret vote, and cites the rule. */
 export function describeBallotCounts({ given, returned, invalid }: BallotCounts, when: RuleContext): CitedVerdict {
   return withCitation('ELEC-BALLOT-VALID', when, {
-    zh: `发出${given}张，收回${returned}张，其中废票${invalid}张：收回不多于发出，投票有效`,
-    en: `${given} papers given, ${returned} returned, ${invalid} of them void: not more than given, the vote is valid`,
+    zh: `发出${given}张，收回${returned}张，其中废票${invalid}张，投票有效`,
+    en: `${given} ballots issued, ${returned} returned, ${invalid} spoilt: the vote is valid`,
   })
 }

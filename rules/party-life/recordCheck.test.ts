@@ -37,26 +37,26 @@ describe('the record check', () => {
   })
 
   test.each<[string, Partial<RecordToCheck>, string]>([
-    ['too short', { actualEnd: '2026-03-20T19:39:00+08:00' }, '前后只有 4 分钟'],
-    ['too long', { actualStart: '2026-03-20T09:35:00+08:00' }, '前后有 11 小时'],
-    ['an end time in the future', { now: '2026-03-20T20:00:00+08:00' }, '结束时间还没有到'],
-    ['at night', { actualStart: '2026-03-20T02:00:00+08:00', actualEnd: '2026-03-20T03:00:00+08:00' }, '夜里 2 点'],
-    ['another day', { plannedStart: '2026-03-18T19:30:00+08:00' }, '不是同一天'],
-    ['no place', { place: '' }, '没有写地点'],
-    ['a remote contribution with undecided attendance', { undecided: ['盘文亮'] }, '盘文亮在路上发了言，还没有决定算不算到会'],
-    ['no signature of the host', { hostSigned: false }, '主持人李阿普还没有签名'],
-    ['absent without a reason', { roster: [{ name: '普阿诺', state: 'ABSENT', expected: true }] }, '普阿诺没有到会'],
+    ['too short', { actualEnd: '2026-03-20T19:39:00+08:00' }, '时长仅 4 分钟'],
+    ['too long', { actualStart: '2026-03-20T09:35:00+08:00' }, '时长达 11 小时'],
+    ['an end time in the future', { now: '2026-03-20T20:00:00+08:00' }, '结束时间晚于当前时间'],
+    ['at night', { actualStart: '2026-03-20T02:00:00+08:00', actualEnd: '2026-03-20T03:00:00+08:00' }, '夜间 2 时'],
+    ['another day', { plannedStart: '2026-03-18T19:30:00+08:00' }, '日期与通知不一致'],
+    ['no place', { place: '' }, '未填写地点'],
+    ['a remote contribution with undecided attendance', { undecided: ['盘文亮'] }, '盘文亮已远程发言，尚未认定是否到会'],
+    ['no signature of the host', { hostSigned: false }, '主持人李阿普尚未签名'],
+    ['absent without a reason', { roster: [{ name: '普阿诺', state: 'ABSENT', expected: true }] }, '普阿诺未到会'],
     [
       'low attendance with an incomplete roll call',
       {
         roster: Array.from({ length: 50 }, (_, n) => ({ name: `甲${n}`, state: n === 0 ? 'PRESENT_ONSITE' : 'EXPECTED', expected: true })),
       },
-      '50 人里只记了 1 人到会，名单记全了吗？,甲1、甲2、甲3、甲4、甲5等 49 人没有到会',
+      '50 人中仅 1 人登记到会，请核对考勤。,甲1、甲2、甲3、甲4、甲5等 49 人未到会',
     ],
     [
       'fewer agenda items than segments',
       { segments: [...ordinaryRecord.segments, { zh: '主题党日', en: 'theme day' }] },
-      '合开了支部党员大会、主题党日，议题却只有 1 项',
+      '合并召开支部党员大会、主题党日，但议题仅 1 项',
     ],
   ])('gives advice for: %s', (_what, more, said) => {
     const advice = recordAdvice({ ...ordinaryRecord, ...more }, noOtherRecords)
@@ -69,7 +69,7 @@ describe('the record check', () => {
     const own = `${ordinaryRecord.minutes}\n${ordinaryRecord.agenda[0]?.note ?? ''}`
     const said = (text: string) =>
       recordAdvice(ordinaryRecord, withEarlierText(text)).map(
-        ({ sentence }) => sentence.zh.includes('几乎一样') || sentence.zh.includes('一模一样'),
+        ({ sentence }) => sentence.zh.includes('高度相似') || sentence.zh.includes('完全相同'),
       )
     expect(said(own.replaceAll('，', '、'))).toEqual([true])
     expect(said(own.replace('两公里三', '两公里'))).toEqual([true])

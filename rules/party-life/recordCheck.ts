@@ -2,6 +2,7 @@
  * Plausibility check of a meeting record before confirmation. The advice is shown only to the secretary. It is not scored, stored or
  * forwarded, and never blocks confirmation. Thresholds come from RECORD-CHECK.
  */
+import { formatDayWithYear } from '../deadlines.ts'
 import { cite } from '../cite.ts'
 import { isLowAttendance } from './quorum.ts'
 import { ruleInteger, nationalDefault, rule, type LocalizedText, type RuleContext } from '../rule.ts'
@@ -80,27 +81,27 @@ function checkTimes({ now, plannedStart, actualStart, actualEnd }: RecordToCheck
     ruleInteger(checkRuleId, 'longestHours', nationalDefault),
   ]
   if (minutes < shortest) {
-    found.push({ zh: `前后只有 ${minutes} 分钟，时间记对了吗？`, en: `It lasted ${minutes} minutes only: are the times right?` })
+    found.push({ zh: `会议时长仅 ${minutes} 分钟，请核对。`, en: `The meeting lasted only ${minutes} minutes. Check the times.` })
   }
   if (minutes > longest * 60) {
     const hours = Math.round(minutes / 60)
-    found.push({ zh: `前后有 ${hours} 小时，时间记对了吗？`, en: `It lasted ${hours} hours: are the times right?` })
+    found.push({ zh: `会议时长达 ${hours} 小时，请核对。`, en: `The meeting lasted ${hours} hours. Check the times.` })
   }
   if (end > Date.parse(now)) {
-    found.push({ zh: '结束时间还没有到，时间记对了吗？', en: 'The end has not come yet: are the times right?' })
+    found.push({ zh: '结束时间晚于当前时间，请核对。', en: 'The end time is in the future. Check the times.' })
   }
   const hour = hourOf(actualStart)
   if (
     hour >= ruleInteger(checkRuleId, 'nightFromHour', nationalDefault) ||
     hour < ruleInteger(checkRuleId, 'nightUntilHour', nationalDefault)
   ) {
-    found.push({ zh: `记的是夜里 ${hour} 点开始，上午下午记反了吗？`, en: `It began at ${hour} o'clock at night: is that right?` })
+    found.push({ zh: `开始时间为夜间 ${hour} 时，请核对。`, en: `The meeting started at ${hour}:00 at night. Check the time.` })
   }
   const apart = Math.abs(start - Date.parse(plannedStart))
   if (apart > ruleInteger(checkRuleId, 'planDifferenceHours', nationalDefault) * hourMilliseconds) {
     found.push({
-      zh: '开始的日子和通知的不是同一天，日期记对了吗？',
-      en: 'It began on another day than the notice said: is the date right?',
+      zh: '召开日期与通知不一致，请核对。',
+      en: 'The date differs from the notice. Check the date.',
     })
   }
   return found.map((sentence) => ({ about: 'TIMES' as const, sentence }))
@@ -126,8 +127,8 @@ function checkUndecidedAttendance({ undecided }: RecordToCheck): PartialAdvice[]
     {
       about: 'HEADS',
       sentence: {
-        zh: `${zh}在路上发了言，还没有决定算不算到会，名单上记对了吗？`,
-        en: `${en} spoke from the way, and nobody has decided whether it counts: is the roll right?`,
+        zh: `${zh}已远程发言，尚未认定是否到会，请核对考勤。`,
+        en: `${en} contributed remotely. Decide whether this counts as attendance.`,
       },
     },
   ]
@@ -139,8 +140,8 @@ function checkOverlaps({ overlaps: others }: RelatedRecords): PartialAdvice[] {
     return {
       about: 'OVERLAP',
       sentence: {
-        zh: `同一时间还记了“${title}”（${heldOn}），${zh}在两边都记为到会，请核对。`,
-        en: `“${title}” (${heldOn}) is recorded for the same time, with ${en} at both.`,
+        zh: `与“${title}”（${formatDayWithYear(heldOn).zh}）时间重叠，${zh}均登记为到会，请核对。`,
+        en: `Overlaps with “${title}” (${heldOn}), with ${en} marked present at both.`,
       },
     }
   })
@@ -182,8 +183,8 @@ function checkCopiedText(record: RecordToCheck, { texts }: RelatedRecords): Part
     {
       about: 'TEXT',
       sentence: {
-        zh: `文字和“${like.title}”（${like.heldOn}）${same ? '一模一样' : '几乎一样'}，是不是照抄了上次的？`,
-        en: `The text is ${same ? 'the same as' : 'almost the same as'} that of “${like.title}” (${like.heldOn}): was it copied?`,
+        zh: `内容与“${like.title}”（${formatDayWithYear(like.heldOn).zh}）${same ? '完全相同' : '高度相似'}，请核对。`,
+        en: `The text is ${same ? 'the same as' : 'almost the same as'} “${like.title}” (${like.heldOn}). Please check.`,
       },
     },
   ]
@@ -193,8 +194,8 @@ function checkReusedPhotos({ photos }: RelatedRecords): PartialAdvice[] {
   return photos.map(({ name, title, heldOn }) => ({
     about: 'PHOTO',
     sentence: {
-      zh: `附件“${name}”在“${title}”（${heldOn}）里用过，是不是放错了？`,
-      en: `“${name}” stands in “${title}” (${heldOn}) already: is it the wrong one?`,
+      zh: `附件“${name}”已用于“${title}”（${formatDayWithYear(heldOn).zh}），请核对。`,
+      en: `“${name}” is already attached to “${title}” (${heldOn}). Please check.`,
     },
   }))
 }
@@ -208,8 +209,8 @@ function checkAttendance({ roster }: RecordToCheck): PartialAdvice[] {
     {
       about: 'HEADS',
       sentence: {
-        zh: `没有请假的 ${expected.length} 人里只记了 ${present} 人到会，名单记全了吗？`,
-        en: `Of ${expected.length} who did not ask for leave ${present} are marked as present: is the roll complete?`,
+        zh: `未请假的 ${expected.length} 人中仅 ${present} 人登记到会，请核对考勤。`,
+        en: `Only ${present} of ${expected.length} members not on leave are marked present. Check attendance.`,
       },
     },
   ]
@@ -226,18 +227,18 @@ const said: Record<string, (record: RecordToCheck) => boolean> = {
 }
 
 const missingFieldMessages: Record<string, (record: RecordToCheck) => LocalizedText> = {
-  time: () => ({ zh: '没有写起止时间。', en: 'Beginning and end are missing.' }),
-  place: () => ({ zh: '没有写地点。', en: 'The place is missing.' }),
+  time: () => ({ zh: '未填写起止时间。', en: 'Start and end times are missing.' }),
+  place: () => ({ zh: '未填写地点。', en: 'The venue is missing.' }),
   host: ({ hostName }) => ({
-    zh: hostName === '' ? '没有写主持人。' : `主持人${hostName}还没有签名。`,
+    zh: hostName === '' ? '未填写主持人。' : `主持人${hostName}尚未签名。`,
     en: hostName === '' ? 'The host is missing.' : `The host, ${hostName}, has not signed yet.`,
   }),
   'absent+reason': ({ roster }) => {
     const { zh, en } = formatNames(roster.filter(({ state }) => state === 'EXPECTED' || state === 'ABSENT').map(({ name }) => name))
-    return { zh: `${zh}没有到会，也没有写原因。`, en: `${en}: absent, and it is not said why.` }
+    return { zh: `${zh}未到会且未注明原因。`, en: `${en}: absent with no reason given.` }
   },
-  agenda: () => ({ zh: '没有写议题。', en: 'There is no agenda.' }),
-  speechGist: () => ({ zh: '没有写发言要点和不同意见。', en: 'Nothing is said of who spoke and what about.' }),
+  agenda: () => ({ zh: '未填写议题。', en: 'The agenda is missing.' }),
+  speechGist: () => ({ zh: '未填写发言要点和不同意见。', en: 'Key remarks and dissenting views are missing.' }),
 }
 
 function checkRequiredFields(record: RecordToCheck): PartialAdvice[] {
@@ -261,8 +262,8 @@ function checkAgendaItems({ segments, agenda }: RecordToCheck): PartialAdvice[] 
     {
       about: 'LINES',
       sentence: {
-        zh: `合开了${zh}，议题却只有 ${items} 项：每一种活动各做了什么，请分别写明。`,
-        en: `It counts as ${en}, but has ${items} agenda items: say what was done in each.`,
+        zh: `合并召开${zh}，但议题仅 ${items} 项，请分别填写。`,
+        en: `The meeting combines ${en} but has only ${items} agenda items. Add one for each type.`,
       },
     },
   ]

@@ -20,7 +20,7 @@ describe('the “优秀” quota of one third', () => {
 
   test('the message shows the calculation', () => {
     expect(excellentQuota(11, 4, when).sentence.zh).toBe(
-      '参加评议11人，“优秀”一般不超过三分之一，即3人；现为4人（11＜4×3），多1人。《中国共产党支部工作条例（试行）》',
+      '参加评议11人，“优秀”一般不超过三分之一，即3人；现为4人（11＜4×3），超出1人。《中国共产党支部工作条例（试行）》',
     )
     expect(excellentQuota(11, 3, when).sentence.zh).toContain('11≥3×3')
   })
@@ -54,7 +54,7 @@ describe('谈心谈话', () => {
 
   test('names the members without a talk and shows no counts per person', () => {
     const [, withMembers] = checkTalkRequirements(members, committee, [['普', '李']], when)
-    expect(withMembers?.sentence.zh).toBe('委员和党员之间每年一般不少于1次：王还没有谈。《中国共产党支部工作条例（试行）》')
+    expect(withMembers?.sentence.zh).toBe('委员和党员之间每年一般不少于1次：王尚未开展。《中国共产党支部工作条例（试行）》')
   })
 
   test('requires no talk when a member has no possible partner', () => {

@@ -26,7 +26,7 @@ export function excellentQuota(members: number, excellent: number, when: RuleCon
     met,
     most,
     ...withCitation('LIFE-REVIEW', when, {
-      zh: `参加评议${members}人，“优秀”一般不超过三分之一，即${most}人；现为${excellent}人（${sum}），${met ? '没有超过' : `多${over}人`}`,
+      zh: `参加评议${members}人，“优秀”一般不超过三分之一，即${most}人；现为${excellent}人（${sum}），${met ? '未超出' : `超出${over}人`}`,
       en: `${members} are reviewed; “excellent” is generally for at most a third, that is ${most}; now ${excellent} (${sum}): ${met ? 'within it' : `${over} too many`}`,
     }),
   }
@@ -36,8 +36,8 @@ export function excellentQuota(members: number, excellent: number, when: RuleCon
 export function gradeDisclaimer(): CitedVerdict {
   const source = cite('MEM-DISPOSAL')
   return withRuleVersion('MEM-DISPOSAL', nationalDefault, {
-    zh: `评定等次是组织的评议意见，不是对党籍的处理。评为不合格的，要不要处置、怎样处置，另按${source.zh}办理。`,
-    en: `A grade is the organisation's opinion, not a decision about membership. Whether and how anybody is dealt with follows a procedure of its own: ${source.en}.`,
+    zh: `评定等次不属于党籍处理。评为不合格的，另按${source.zh}办理。`,
+    en: `A grade does not change membership. Unqualified members are handled separately under ${source.en}.`,
   })
 }
 
@@ -90,9 +90,9 @@ export function checkTalkRequirements(
   const withoutLeader = leaders.length === 0 ? [] : others.filter((one) => sum(one, leaders) < least).map(({ name }) => name)
   const withoutPeer = others.length < 2 ? [] : others.filter((one) => sum(one, others) < least).map(({ name }) => name)
   return [
-    buildRequirement('COMMITTEE', when, { zh: '委员之间', en: 'members of the committee with each other' }, pairs),
-    buildRequirement('COMMITTEE_MEMBER', when, { zh: '委员和党员之间', en: 'a member of the committee with each member' }, withoutLeader),
-    buildRequirement('MEMBERS', when, { zh: '党员和党员之间', en: 'members with each other' }, withoutPeer),
+    buildRequirement('COMMITTEE', when, { zh: '委员之间', en: 'between committee members' }, pairs),
+    buildRequirement('COMMITTEE_MEMBER', when, { zh: '委员和党员之间', en: 'between committee members and members' }, withoutLeader),
+    buildRequirement('MEMBERS', when, { zh: '党员和党员之间', en: 'between members' }, withoutPeer),
   ]
 }
 
@@ -110,8 +110,8 @@ function buildRequirement(
     between,
     met,
     ...withCitation('LIFE-TALK', when, {
-      zh: `${who.zh}每年一般不少于${least}次：${met ? '都谈过了' : `${missing.join('、')}还没有谈`}`,
-      en: `${who.en}, generally at least ${least} a year: ${met ? 'all have talked' : `${missing.join(', ')} not yet`}`,
+      zh: `${who.zh}每年一般不少于${least}次：${met ? '已完成' : `${missing.join('、')}尚未开展`}`,
+      en: `${who.en}, generally at least ${least} a year: ${met ? 'completed' : `pending for ${missing.join(', ')}`}`,
     }),
   }
 }

@@ -8,8 +8,8 @@ const lessons = (n: number, minutes: number, training = false) => Array.from({ l
 test('reports the hours missing from 32 as remaining during the year and as a shortfall afterwards', () => {
   const now = calculateStudyProgress(lessons(12, 90), false, '2026', '2026-11-25', at)
   expect(now).toMatchObject({ tenths: 180, requiredTenths: 320, missingTenths: 140, ruleId: 'EDU-HOURS-MEMBER' })
-  expect(now.sentence.zh).toContain('还差14学时')
-  expect(calculateStudyProgress(lessons(12, 90), false, '2026', '2027-01-01', at).sentence.zh).toContain('少14学时')
+  expect(now.sentence.zh).toContain('尚缺14学时')
+  expect(calculateStudyProgress(lessons(12, 90), false, '2026', '2027-01-01', at).sentence.zh).toContain('，缺14学时')
 })
 
 test('exactly 32 hours meets the requirement, and one minute less does not', () => {
@@ -23,8 +23,8 @@ test('exactly 32 hours meets the requirement, and one minute less does not', () 
 test('a branch leader needs 56 hours and one training course', () => {
   const alone = calculateStudyProgress(lessons(56, 60), true, '2026', '2026-12-01', at)
   expect(alone).toMatchObject({ missingTenths: 0, trainingsMissing: 1 })
-  expect(alone.sentence.zh).toContain('还差1次集中培训')
-  expect(calculateStudyProgress(lessons(56, 60, true), true, '2026', '2026-12-01', at).sentence.zh).toContain('已经达到')
+  expect(alone.sentence.zh).toContain('尚缺1次集中培训')
+  expect(calculateStudyProgress(lessons(56, 60, true), true, '2026', '2026-12-01', at).sentence.zh).toContain('已达标')
 })
 
 test('a gathering never counts for longer than it lasted', () => {

@@ -133,19 +133,19 @@ interface ProgressFacts {
 function describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: ProgressFacts): LocalizedText {
   const whom = leads ? { zh: '书记和班子成员', en: 'secretaries and committee members' } : { zh: '党员', en: 'members' }
   const head = {
-    zh: `${year}年集体学习和集中培训共记${formatStudyHours(tenths)}学时；${whom.zh}每年一般不少于${formatStudyHours(requiredTenths)}学时`,
-    en: `${formatStudyHours(tenths)} hours of collective study and training in ${year}; ${whom.en} have at least ${formatStudyHours(requiredTenths)} a year as a rule`,
+    zh: `${year}年集体学习和集中培训累计${formatStudyHours(tenths)}学时；${whom.zh}每年一般不少于${formatStudyHours(requiredTenths)}学时`,
+    en: `${formatStudyHours(tenths)} hours of group study and training in ${year}; ${whom.en} generally need ${formatStudyHours(requiredTenths)} a year`,
   }
   const missing = [
     ...(missingTenths > 0 ? [{ zh: `${formatStudyHours(missingTenths)}学时`, en: `${formatStudyHours(missingTenths)} hours` }] : []),
     ...(trainingsMissing > 0 ? [{ zh: `${trainingsMissing}次集中培训`, en: `${trainingsMissing} training` }] : []),
   ]
-  if (missing.length === 0) return { zh: `${head.zh}，已经达到`, en: `${head.en}: reached` }
+  if (missing.length === 0) return { zh: `${head.zh}，已达标`, en: `${head.en}: requirement met` }
   const what = { zh: missing.map(({ zh }) => zh).join('和'), en: missing.map(({ en }) => en).join(' and ') }
   return over
-    ? { zh: `${head.zh}，少${what.zh}`, en: `${head.en}: ${what.en} less` }
+    ? { zh: `${head.zh}，缺${what.zh}`, en: `${head.en}: ${what.en} short` }
     : {
-        zh: `${head.zh}，还差${what.zh}，参加支部的集体学习就会记上`,
-        en: `${head.en}: ${what.en} to go; studying together in the branch counts`,
+        zh: `${head.zh}，尚缺${what.zh}`,
+        en: `${head.en}: ${what.en} remaining`,
       }
 }

@@ -39,19 +39,24 @@ export function validateActualTimes(
   now: Date,
 ): Violation | undefined {
   const [from, until] = [Date.parse(actualStart), Date.parse(actualEnd)]
-  if (Number.isNaN(from)) return createViolation('INVALID', 'actualStart', '请填写哪天几点开始。', 'Say when it began.')
-  if (Number.isNaN(until)) return createViolation('INVALID', 'actualEnd', '请填写几点结束。', 'Say when it ended.')
+  if (Number.isNaN(from)) return createViolation('INVALID', 'actualStart', '请选择开始时间。', 'Select a start time.')
+  if (Number.isNaN(until)) return createViolation('INVALID', 'actualEnd', '请选择结束时间。', 'Select an end time.')
   if (until <= from) return createViolation('TIMES_IMPOSSIBLE', 'actualEnd', '结束时间应晚于开始时间。', 'The end must be after the start.')
   if (until - from > maxDurationMs) {
     return createViolation(
       'TIMES_IMPOSSIBLE',
       'actualEnd',
-      '一次活动不会超过 24 小时，请核对日期。',
-      'A gathering does not last over 24 hours.',
+      '会议时长不能超过 24 小时，请核对日期。',
+      'A meeting cannot exceed 24 hours. Check the dates.',
     )
   }
   if (from > now.getTime()) {
-    return createViolation('TIMES_IMPOSSIBLE', 'actualStart', '开始时间在将来，开过会再写记录。', 'The start lies in the future.')
+    return createViolation(
+      'TIMES_IMPOSSIBLE',
+      'actualStart',
+      '开始时间不能晚于当前时间，请于会后填写记录。',
+      'The start time is in the future. Enter minutes after the meeting.',
+    )
   }
   return undefined
 }
@@ -67,10 +72,10 @@ export function validateRecordBasics(
 ): Violation | undefined {
   const violation = validateActualTimes({ actualStart, actualEnd }, now)
   if (violation !== undefined) return violation
-  if (hostId === '') return createViolation('INVALID', 'hostId', '请选择主持人。', 'Choose who hosted.')
+  if (hostId === '') return createViolation('INVALID', 'hostId', '请选择主持人。', 'Select a chair.')
   const held = { on: dayOf(new Date(actualStart)), at }
   if (lateReason.trim() !== '' || !isLateEntry(held, dayOf(now))) return undefined
-  const zh = `会后超过 ${ruleInteger('MEET-LATE-ENTRY', 'withinDays', held)} 天补录，请写明原因（会标注“补录”）。`
+  const zh = `会后超过 ${ruleInteger('MEET-LATE-ENTRY', 'withinDays', held)} 天录入将标注“补录”，请输入补录原因。`
   return createViolation('LATE_REASON_NEEDED', 'lateReason', zh, 'The record is late: say why; it will be marked as entered late.')
 }
 
@@ -84,14 +89,15 @@ type Roster = readonly { memberId: string; state: string; expected: boolean; has
 /** Validates the host, speakers and vote counts against the roster. */
 export function validateAgainstRoster({ hostId, speeches, resolutions }: RecordContent, roster: Roster): Violation | undefined {
   const known = new Set(roster.map(({ memberId }) => memberId))
-  if (!known.has(hostId)) return createViolation('NOT_ON_ROSTER', 'hostId', '主持人应在名单上。', 'The host must be on the roster.')
+  if (!known.has(hostId))
+    return createViolation('NOT_ON_ROSTER', 'hostId', '主持人须在参会名单中。', 'The chair must be on the attendee list.')
   const unknownSpeaker = speeches.findIndex(({ memberId }) => !known.has(memberId))
   if (unknownSpeaker >= 0) {
     return createViolation(
       'NOT_ON_ROSTER',
       `speeches.${unknownSpeaker}.memberId`,
-      '发言人不在名单上。',
-      'The speaker is not on the roster.',
+      '发言人不在参会名单中。',
+      'The speaker is not on the attendee list.',
     )
   }
   const counts = countRoster(roster)
@@ -114,21 +120,21 @@ interface PlanInput {
 /** Validates a plan: it needs a title, compatible kinds, a group for a group meeting, and an end after the start. */
 export function validateGatheringPlan({ title, segments, groupId, plannedStart, plannedEnd }: PlanInput): Violation | undefined {
   const kinds = segments.map(({ kind }) => kind)
-  if (kinds.length === 0) return createViolation('INVALID', 'segments', '至少选一种活动。', 'Choose at least one kind.')
-  if (title.trim() === '') return createViolation('INVALID', 'title', '请写上名称。', 'Give it a name.')
+  if (kinds.length === 0) return createViolation('INVALID', 'segments', '请至少选择一种会议类型。', 'Select at least one meeting type.')
+  if (title.trim() === '') return createViolation('INVALID', 'title', '请输入名称。', 'Enter a title.')
   if (new Set(kinds).size !== kinds.length)
-    return createViolation('INVALID', 'segments', '同一种活动不能选两次。', 'The same kind is chosen twice.')
+    return createViolation('INVALID', 'segments', '会议类型不能重复。', 'Meeting types must not repeat.')
   const limitedKinds = kinds.filter(hasLimitedAudience)
   if (limitedKinds.length > 1 || (limitedKinds.length === 1 && kinds.some((kind) => findGatheringKind(kind)?.people === 'ALL'))) {
     return createViolation(
       'KIND_NOT_APPLICABLE',
       'segments',
       '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别安排。',
-      'A committee or group meeting has another roster than a meeting of all; plan them apart.',
+      'Committee and group meetings have different attendees from all-member meetings. Schedule them separately.',
     )
   }
   if (kinds.some((kind) => findGatheringKind(kind)?.people === 'GROUP') && groupId === null) {
-    return createViolation('INVALID', 'groupId', '请选择开会的党小组。', 'Choose the group that meets.')
+    return createViolation('INVALID', 'groupId', '请选择党小组。', 'Select a Party group.')
   }
   return validatePlannedEnd({ plannedStart, plannedEnd })
 }
@@ -148,9 +154,14 @@ export function validateDepartureDates({
   expectedBackOn?: string | null | undefined
 }): Violation | undefined {
   if (expectedBackOn === null || expectedBackOn >= outOn) return undefined
-  return createViolation('DATES_DISAGREE', 'expectedBackOn', '预计返回不能早于外出日期。', 'One cannot be back before having left.')
+  return createViolation(
+    'DATES_DISAGREE',
+    'expectedBackOn',
+    '预计返回日期不能早于外出日期。',
+    'The return date cannot be before the departure date.',
+  )
 }
 
 /** Checks that a visit is not in the future. Dates are YYYY-MM-DD. */
 export const validateVisitDate = ({ on }: { on: string }, today: string): Violation | undefined =>
-  on > today ? createViolation('INVALID', 'on', '去过之后再记。', 'Note it when you have been there.') : undefined
+  on > today ? createViolation('INVALID', 'on', '请于上门后登记。', 'Record the visit after it takes place.') : undefined

@@ -27,7 +27,7 @@ export async function createBackup(environment: NodeJS.ProcessEnv, parent: strin
   const database = await useExistingDatabase(config)
   return withConnection(database.url, async (client) => {
     if (!(await hasTable(client, 'platform.account')))
-      throw new Error('数据库是空的，请检查 DATABASE_URL / the database is empty; check DATABASE_URL')
+      throw new Error('数据库为空，请检查 DATABASE_URL / the database is empty; check DATABASE_URL')
     await assertKeysMatch(database.url, readSecrets(keyFile, config.dataDir), keyFile)
     const zone = (await findZone(client)) ?? config.zone
     const takenAt = new Date().toISOString()

@@ -58,7 +58,7 @@ export async function readManifest(folder: string, passphrase: string): Promise<
   const keys = decryptKeys(await readFile(join(folder, 'keys.enc')), text, passphrase)
   const { data: manifest } = Manifest.safeParse(JSON.parse(text.toString()))
   if (manifest === undefined)
-    throw new Error('备份比程序新，请安装较新的版本 / the backup is newer than this code; install the newer release')
+    throw new Error('备份版本高于程序版本，请安装较新的版本 / the backup is newer than this code; install the newer release')
   return { manifest, keys }
 }
 
@@ -70,7 +70,7 @@ function decryptKeys(sealed: Buffer, manifest: Buffer, passphrase: string): Buff
     return Buffer.concat([decipher.update(sealed.subarray(44)), decipher.final()])
   } catch {
     throw new Error(
-      'BACKUP_PASSPHRASE 不对，或 manifest.json、keys.enc 已损坏 / BACKUP_PASSPHRASE is wrong, or manifest.json or keys.enc is damaged',
+      'BACKUP_PASSPHRASE 错误，或 manifest.json、keys.enc 已损坏 / BACKUP_PASSPHRASE is wrong, or manifest.json or keys.enc is damaged',
     )
   }
 }

@@ -61,7 +61,7 @@ export async function restoreBackup(
   const keyFile = findKeyFile(environment) ?? (manifest.hasProductionKeys ? defaultKeyFile(dataDir) : keyFileOf(undefined, dataDir))
   const config = readConfig({ ...environment, KEY_FILE: keyFile })
   if (config.zone !== manifest.zone)
-    throw new Error(`这是另一个网的备份，请设置 / this backup is of the other zone; set ZONE=${manifest.zone}`)
+    throw new Error(`该备份属于另一网络区域，请设置 / this backup is of the other zone; set ZONE=${manifest.zone}`)
   if ((await listDataFiles(dataDir)).length > 0) {
     assertRestoreFinished(dataDir)
     throw notEmptyError('DATA_DIR')

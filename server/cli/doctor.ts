@@ -33,7 +33,7 @@ async function assertDataFolder(dataDir: string): Promise<void> {
   })
   const { bavail, bsize } = await statfs(dataDir)
   const free = Math.floor((bavail * bsize) / 1e6)
-  if (free < minFreeMegabytes) throw new Error(`磁盘只剩 ${free} MB，请腾出空间 / only ${free} MB are left; free some space`)
+  if (free < minFreeMegabytes) throw new Error(`磁盘仅剩 ${free} MB，请清理空间 / only ${free} MB are left; free some space`)
 }
 
 async function checkInstallation(config: Config): Promise<void> {

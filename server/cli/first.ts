@@ -78,12 +78,12 @@ async function createSecurityAdmin(ctx: Context, services: Services, input: CliO
     admins.map((admin) => ({
       accountId: admin.accountId,
       kind: 'identity.post',
-      title: { zh: `${input.name}成为${input.short}的安全管理员`, en: `${input.name} is now a security administrator of ${input.short}` },
+      title: { zh: `${input.name}已任${input.short}安全管理员`, en: `${input.name} is now a security administrator of ${input.short}` },
       body: {
-        zh: '由运维人员在服务器上设立。如果您不知情，请马上核实。',
-        en: 'An operator granted this post on the server. If you did not expect this, verify it now.',
+        zh: '该岗位由运维人员在服务器上授予。如有疑问，请立即核实。',
+        en: 'An operator granted this role on the server. If this is unexpected, verify it now.',
       },
-      because: { zh: '您守护这个平台的岗位和审计。', en: 'You are a security administrator or an auditor of this platform.' },
+      because: { zh: '您是本平台的安全管理员或审计管理员。', en: 'You are a security administrator or an auditor of this platform.' },
       href: '/me',
       once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
     })),
@@ -106,7 +106,7 @@ try {
         console.log(`未配置短信的，请生成登录密码 / SMS is not configured, so create a password: npm run password -- ${input.phone}`)
       if (administrators < 2) {
         console.log(
-          '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts above branch level need a second approver: run this again with another --name and --phone',
+          '支部以外的岗位须双人复核：请使用另一人的 --name 和 --phone 再次运行 / roles above branch level need a second approver: run this again with another --name and --phone',
         )
       }
     } finally {

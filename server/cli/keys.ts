@@ -35,14 +35,14 @@ const [command, purpose = '', number = '', confirmation] = process.argv.slice(2)
 
 /** Per purpose, what stops working when an old key is dropped, even if no database row uses the key. */
 const dropWarnings: Partial<Record<Purpose, string>> = {
-  find: '换钥前登录的人要重新登录，换钥前的日历订阅会停 / sessions and calendar subscriptions created before the key change will stop working',
-  sign: '审计见证方若还不认得新密钥，见证就会停：先看审计页是否“见证方在线” / audit uploads will stop if the witness does not have the new key yet: first check on the audit page that it is online',
+  find: '密钥更换前的登录状态和日历订阅将失效 / sessions and calendar subscriptions created before the key change will stop working',
+  sign: '见证方未取得新密钥将导致见证中断，请先在审计页确认见证方在线 / audit uploads will stop if the witness does not have the new key yet: first check on the audit page that it is online',
   certifier: '旧根密钥认证过的活动证不再有效 / passes certified by the old root key will become invalid',
   certificate:
-    '旧密钥签的证照验不过了，持证人要重新下载或打印 / certificates signed with the old key will fail verification; holders must download or print them again',
-  package: '还在路上、封给旧密钥的包裹打不开了 / undelivered packages encrypted with the old key will be unreadable',
-  receipt: '旧密钥签的回执不再认 / receipts signed with the old key will be rejected',
-  push: '用旧密钥订阅的浏览器收不到推送 / browsers that subscribed with the old key get no more messages',
+    '旧密钥签发的证照将无法核验，持证人须重新下载或打印 / certificates signed with the old key will fail verification; holders must download or print them again',
+  package: '使用旧密钥加密且未送达的离线数据包将无法读取 / undelivered packages encrypted with the old key will be unreadable',
+  receipt: '旧密钥签发的回执将失效 / receipts signed with the old key will be rejected',
+  push: '使用旧密钥订阅的浏览器将无法接收推送 / browsers that subscribed with the old key get no more messages',
 }
 
 const keyNumbersOf = (keys: Record<string, string>) =>
@@ -52,7 +52,7 @@ const keyNumbersOf = (keys: Record<string, string>) =>
 
 function isPurpose(name: string): name is Purpose {
   if (name in purposes) return true
-  throw new Error(`没有用途 ${name}，请从这些中选 / choose one of: ${Object.keys(purposes).join(', ')}`)
+  throw new Error(`用途 ${name} 不存在，可选值 / choose one of: ${Object.keys(purposes).join(', ')}`)
 }
 
 function printKeys(keys: KeyFile): void {
@@ -77,7 +77,7 @@ async function assertOldKeysUnused(keys: KeyFile): Promise<void> {
     if (old.length === 0) return
     const where = old.map(({ column, rows }) => `${column}: ${rows}`).join(', ')
     throw new Error(
-      `还有内容用旧密钥，平台运行时会自动换完，请稍后再试 / some rows still use an old key; try again after the running platform has re-encrypted them: ${where}`,
+      `部分数据仍使用旧密钥，平台运行时将自动更换，请稍后重试 / some rows still use an old key; try again after the running platform has re-encrypted them: ${where}`,
     )
   } finally {
     await pool.end()
@@ -93,7 +93,7 @@ try {
   if (command === 'change' && isPurpose(purpose)) {
     const keys = readKeys(configuredPath, dataDir)
     const next = Math.max(...keyNumbersOf(keys[purpose])) + 1
-    if (next > 255) throw new Error('编号已用完：先删去旧密钥 / no key numbers left: drop old keys first')
+    if (next > 255) throw new Error('编号已用完，请先删除旧密钥 / no key numbers left: drop old keys first')
     writeKeys(path, { ...keys, [purpose]: { ...keys[purpose], [next]: newKey() } })
     console.log(`✓ ${purpose}: 第 ${next} 号密钥已启用 / key ${next} is in use`)
   } else if (command === 'drop' && isPurpose(purpose)) {

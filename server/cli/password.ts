@@ -25,7 +25,7 @@ export async function issuePassword({ jobsPool, services }: App, phone: string):
     const { id } = (await services.identity.findAccount(ctx, phone)) ?? {}
     if (id === undefined)
       throw new Error(
-        '这个号码还没有账号：请先由安全管理员授予岗位 / this number has no account: ask a security administrator to grant a post first',
+        '该手机号未开通账号，请先由安全管理员授予岗位 / this number has no account: ask a security administrator to grant a role first',
       )
     const { name } = await ctx.get(
       sql<{
@@ -40,12 +40,15 @@ export async function issuePassword({ jobsPool, services }: App, phone: string):
       where role in ('SECURITY_ADMIN', 'AUDITOR') and (until_day is null or until_day >= platform.today())`)
     await notifyAll(ctx, [...new Set([id, ...admins.map(({ accountId }) => accountId)])], {
       kind: 'identity.password',
-      title: { zh: '运维人员发出了一个登录密码', en: 'Whoever runs the server has handed out a password' },
+      title: { zh: '运维人员已发放登录密码', en: 'An operator issued a password' },
       body: {
-        zh: `发给${name}，请本人登录后马上更换。如果本人不知情，请马上核实。`,
-        en: `To ${name}, who replaces it on signing in. If they know nothing of it, find out now.`,
+        zh: `已发放给${name}，请本人登录后立即修改。如本人不知情，请立即核实。`,
+        en: `Issued to ${name}, who should change it after signing in. If they did not expect it, verify this now.`,
       },
-      because: { zh: '这是您的账号，或您守护这个平台的岗位和审计。', en: 'It is your account, or you guard the posts and the audit.' },
+      because: {
+        zh: '您是该账号本人、安全管理员或审计管理员。',
+        en: 'You are the account holder, a security administrator or an auditor.',
+      },
       href: '/me/password',
       once: `identity.password:${randomUUID()}`,
     })

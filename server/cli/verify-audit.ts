@@ -16,16 +16,16 @@ const findingDescriptions: Record<AuditFinding['what'], string> = {
   ROW_INSERTED: '事后插入的记录 / the row was inserted later',
   JOURNAL_CHANGED: '见证簿本身被改动 / the journal itself was changed',
   JOURNAL_REPLACED: '见证簿被截短或替换：签过名的末端已不在其中 / the journal was shortened or replaced: a signed checkpoint is missing',
-  NOT_WITNESSED: '早已写下却未交见证 / old rows were never sent to the witness',
+  NOT_WITNESSED: '历史记录未提交见证 / old rows were never sent to the witness',
   TABLE_CHANGED:
-    '数据库里有平台没有设置的东西，可能隐藏或漏写审计记录 / an unexpected database object or setting could hide or suppress audit rows',
+    '数据库存在非平台创建的对象或设置，可能导致审计记录被隐藏或漏写 / an unexpected database object or setting could hide or suppress audit rows',
 }
 
 function parseCheckpoints(): AuditCheckpoint[] {
   const { values } = parseArgs({ options: { end: { type: 'string', multiple: true } } })
   return (values.end ?? []).map((text) => {
     const [, number, hash] = /^(\d+)[\s:]+([0-9a-f]{64})$/i.exec(text.trim()) ?? []
-    if (number === undefined || hash === undefined) throw new Error('请这样写 / expected format: --end "48213 9f2c…（64 位 / 64 digits）"')
+    if (number === undefined || hash === undefined) throw new Error('正确格式 / expected format: --end "48213 9f2c…（64 位 / 64 digits）"')
     return { number: Number(number), hash }
   })
 }
@@ -46,7 +46,7 @@ try {
   }
   if (explained > 0)
     console.log(`  另有 ${explained} 条不符已由见证方说明 / ${explained} more mismatches were explained by the witness operator`)
-  if (waiting > 0) console.log(`  ${waiting} 条刚写下，尚未交见证 / ${waiting} recent rows have not been sent to the witness yet`)
+  if (waiting > 0) console.log(`  ${waiting} 条新记录尚未提交见证 / ${waiting} recent rows have not been sent to the witness yet`)
   console.log(`  见证簿末端 / end of the journal: ${end.number} ${end.hash}`)
   console.log(
     findings.length === 0

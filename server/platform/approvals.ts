@@ -25,8 +25,8 @@ const tooManyPendingError = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
     retryAfter: 3600,
     sentence: {
-      zh: `您已有${maxPending}件事在等别人同意，请等办完几件再提。`,
-      en: `${maxPending} of your wishes wait for another person already; ask again when some are decided.`,
+      zh: `您已有${maxPending}项申请待复核，请待处理后再提交。`,
+      en: `You already have ${maxPending} requests pending approval. Submit more once some are processed.`,
     },
   })
 
@@ -60,8 +60,8 @@ function approvalNeededError({ about, needs }: Pick<ApprovalRequest, 'about' | '
     status: 409,
     keepsWrites: true,
     sentence: {
-      zh: `已提交，等另一个人（${zh}）同意后办理：${withFullStop(about.zh, '。')}对方已经收到提醒，有结果会告诉您。`,
-      en: `Handed in; it is done once another person agrees (${en}): ${withFullStop(about.en, '.')} They have been told, and you will hear of it.`,
+      zh: `已提交，待复核人（${zh}）同意后办理：${withFullStop(about.zh, '。')}复核结果将另行通知。`,
+      en: `Submitted for approval (${en}): ${withFullStop(about.en, '.')} You will be notified of the result.`,
     },
   })
 }
@@ -70,8 +70,8 @@ function approvalNeededError({ about, needs }: Pick<ApprovalRequest, 'about' | '
 const staleApprovalError = () =>
   domainError(
     'STALE_VERSION',
-    '提出之后情况变了，现在办理的结果会和这里写的不同。请不同意，并请对方重新提出。',
-    'Things have changed since this was asked for, and it would now do something else. Refuse it, and have it asked for again.',
+    '申请提交后相关数据已变更，请驳回并通知申请人重新提交。',
+    'The data has changed since this request was made. Reject it and ask for a new request.',
   )
 
 /**
@@ -163,7 +163,7 @@ async function withdrawMatching(ctx: Context, condition: RawBuilder<unknown>): P
 }
 
 const alreadyDecidedError = () =>
-  domainError('NOT_FOUND', '已经有人办了这件事，不能再撤回。', 'Somebody has decided on it already; it cannot be taken back.')
+  domainError('NOT_FOUND', '该申请已处理，无法撤回。', 'This request has been processed and cannot be withdrawn.')
 
 /** Withdraws one of the caller's requests; idempotent. @throws DomainError NOT_FOUND when it is already decided */
 export async function withdrawApproval(ctx: Context, id: string): Promise<void> {

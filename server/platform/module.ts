@@ -94,4 +94,6 @@ export interface Module {
   jobs?(services: Services): Job[]
   /** Seeds the module's demo data, in module order. Only for an empty database. */
   seed?(ctx: Context, services: Services): Promise<void>
+  /** Adds a year of demo records once, in the background, after every `seed` has committed. */
+  seedHistory?(ctx: Context, services: Services): Promise<void>
 }

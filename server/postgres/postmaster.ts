@@ -60,7 +60,7 @@ export async function startPostmaster(options: {
     if (failure !== undefined || hasEnded(child) || Date.now() > deadline) {
       if (child.pid !== undefined && !hasEnded(child)) child.kill('SIGQUIT')
       throw new Error(
-        `PostgreSQL 没有启动成功，日志末尾如下 / PostgreSQL did not start; the end of its log:\n${failure?.message ?? ''}${logTail(log)}`,
+        `PostgreSQL 启动失败，日志末尾如下 / PostgreSQL did not start; the end of its log:\n${failure?.message ?? ''}${logTail(log)}`,
       )
     }
     await pause(pollMs)
@@ -131,7 +131,7 @@ async function stopServer(pid: number, cluster: string, programs: Programs, acco
   signal(pid, 'SIGQUIT')
   if (await waitForExit(pid, fastStopMs)) return
   throw new Error(
-    `PostgreSQL（进程 ${pid}）没有停下，请手动结束它后重试 / PostgreSQL (process ${pid}) did not stop; kill it manually and try again`,
+    `PostgreSQL（进程 ${pid}）未能停止，请手动结束后重试 / PostgreSQL (process ${pid}) did not stop; kill it manually and try again`,
   )
 }
 

@@ -68,7 +68,7 @@ export function loadOrCreateCertificate(folder: string, hostname: string): { cer
   const parsed = new X509Certificate(cert)
   if ((isIPv4(hostname) ? parsed.checkIP(hostname) : parsed.checkHost(hostname)) === undefined || Date.parse(parsed.validTo) < Date.now())
     throw new Error(
-      `${file} 不是给 ${hostname} 的，或已过期。请改回 PUBLIC_URL；或删除这个文件，再把新生成的装到每台电脑上。\n` +
+      `${file} 与 ${hostname} 不匹配或已过期。请恢复原 PUBLIC_URL，或删除该文件并在各电脑安装新生成的证书。\n` +
         `${file} is not for ${hostname}, or has expired. Restore PUBLIC_URL, or delete that file and install the new one on every computer.`,
     )
   return { cert, key: readFileSync(keyFile, 'utf8'), file }

@@ -73,7 +73,7 @@ export class StationStore {
       if (existsSync(this.#file)) this.#state = JSON.parse(readFileSync(this.#file, 'utf8')) as StationState
     } catch (cause) {
       throw new Error(
-        `${this.#file} 读不了。请把它移走再启动：各台电脑会把没送出的件重新交来。\n` +
+        `${this.#file} 无法读取。请移走该文件后重启，各电脑将重新提交待同步的办件。\n` +
           `${this.#file} cannot be read. Move it away and start again: each computer will resubmit its unsent items.`,
         { cause },
       )

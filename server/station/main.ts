@@ -25,18 +25,18 @@ async function run(): Promise<never> {
   const server = createSecureServer({ cert, key, allowHTTP1: true }, createRequestHandler(settings, disk, upstream, sessions))
   await once(server.listen(port, host), 'listening').catch((error: Error) => {
     throw new Error(
-      `端口 ${port} 用不了：站点主机可能已在运行，或请在 PUBLIC_URL 里换一个端口。\n` +
+      `端口 ${port} 不可用：请检查站点主机是否已在运行，或在 PUBLIC_URL 中更换端口。\n` +
         `Port ${port} cannot be used: the node may be running already, or choose another in PUBLIC_URL. (${error.message})`,
     )
   })
   console.log(`站点主机已就绪 / the station node is ready: ${own.origin}/console`)
-  console.log(`每台电脑先安装这张证书 / first install this certificate on each computer: ${resolve(file)}`)
+  console.log(`请先在各电脑安装此证书 / first install this certificate on each computer: ${resolve(file)}`)
   console.log(`  SHA-256 ${new X509Certificate(cert).fingerprint256}`)
   for (let lastStatus = ''; ; await pause(relayIntervalMs)) {
     await relayParcels(disk, upstream, sessions).catch((error: unknown) => console.error(error))
     const count = disk.state.parcels.filter(({ stands }) => stands === 'waiting' || stands === 'paused').length
-    const state = upstream.trouble === undefined ? '已连上 / reached' : `连不上 / not reached (${upstream.trouble})`
-    const status = `${platform.origin} ${state} · ${count} 项待送出 / waiting`
+    const state = upstream.trouble === undefined ? '已连接 / connected' : `未连接 / not connected (${upstream.trouble})`
+    const status = `${platform.origin} ${state} · ${count} 项待同步 / waiting`
     if (status !== lastStatus) console.log((lastStatus = status))
   }
 }

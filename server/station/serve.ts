@@ -44,23 +44,25 @@ class HttpError extends Error {
 }
 
 const invalidError = (fields: { path: string; message: string }[]) =>
-  new HttpError(400, 'INVALID', { zh: '送来的内容不对', en: 'What was sent is not right' }, fields)
+  new HttpError(400, 'INVALID', { zh: '提交内容无效', en: 'The submitted data is invalid' }, fields)
 const diskFullError = () =>
-  new HttpError(507, 'STORAGE_FULL', { zh: '站点主机存不下了，请清理它的硬盘', en: 'The station node has no room; free its disk' })
+  new HttpError(507, 'STORAGE_FULL', {
+    zh: '站点主机存储空间不足，请清理磁盘',
+    en: 'The station node’s storage is full. Free up disk space',
+  })
 const quotaExceededError = () =>
   new HttpError(507, 'STORAGE_FULL', {
-    zh: '您在站点主机上存的件太多了，请等它们送出，或清掉被退回的',
-    en: 'You have used your share of the station node; wait until it is sent, or put away what was refused',
+    zh: '您在站点主机暂存的办件已达上限，请等待同步或清除已退回办件',
+    en: 'Your quota on the station node is full. Wait for sync or remove rejected items',
   })
 const unknownSessionError = () =>
   new HttpError(503, 'OFFLINE', {
-    zh: '连不上平台，站点主机还不认识这次登录，请等网络恢复',
-    en: 'The platform is not reached, and the node does not know this sign-in yet; wait for the line',
+    zh: '无法连接平台，站点主机暂不能验证登录状态，请等待网络恢复',
+    en: 'The platform is unreachable, so the station node cannot verify your session. Wait for the connection to return',
   })
 const unexpectedError = () =>
-  new HttpError(500, 'UNEXPECTED', { zh: '站点主机出错了，请看它的窗口', en: 'The station node failed; see what it printed' })
-const wrongOriginError = () =>
-  new HttpError(403, 'WRONG_ORIGIN', { zh: '请从站点主机的网址打开', en: 'Open this at the address of the node' })
+  new HttpError(500, 'UNEXPECTED', { zh: '站点主机异常，请查看运行日志', en: 'Station node error. Check its console output' })
+const wrongOriginError = () => new HttpError(403, 'WRONG_ORIGIN', { zh: '请通过站点主机网址访问', en: 'Use the station node’s address' })
 
 interface Call<O> {
   officeId: string

@@ -185,7 +185,7 @@ test('admits only users whom the platform admits, rejects other origins, and pro
   const without = await Promise.all([...everybody, late.person].map((person) => statusOf(person, listParcels)))
   expect(without).toEqual([200, 200, 503, 503, 503, 503, 503])
   await expect(pan.on(atNode).ask(me)).rejects.toThrow('socket hang up')
-  expect((await send('GET', '/console', {})).rawPayload.toString()).toContain('连不上平台')
+  expect((await send('GET', '/console', {})).rawPayload.toString()).toContain('无法连接平台')
   setLinkState('up')
 })
 

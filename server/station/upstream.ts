@@ -38,7 +38,7 @@ const forwardableHeaders = (headers: IncomingHttpHeaders) =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !strippedHeaders.test(name)))
 
 const offlineMessage =
-  '连不上平台。打开过“窗口”的电脑照常收件、叫号；第一次打开和登录要等网络恢复。\n' +
+  '无法连接平台。已打开过窗口页面的电脑可继续收件、叫号；首次访问和登录须等待网络恢复。\n' +
   'The platform is not reached. Computers that have opened the counter go on working; a first visit and signing in need the line.\n'
 
 export class Upstream {

@@ -39,11 +39,12 @@ export async function assertProjectionsConsistent({ jobsPool, projections, jobs 
         from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)`)
     for (const duties of projections.filter(({ name }) => name === 'duties.followRecords')) await duties.reset(ctx)
     const expected = await readDerivedRows(ctx)
+    const [storedSet, expectedSet] = [new Set(stored), new Set(expected)]
     return [
       ...(await findAffiliationMismatches(ctx)),
       ...drift.map((row) => `counter ${JSON.stringify(row)}`),
-      ...stored.filter((row) => !expected.includes(row)).map((row) => `stored: ${row}`),
-      ...expected.filter((row) => !stored.includes(row)).map((row) => `expected: ${row}`),
+      ...stored.filter((row) => !expectedSet.has(row)).map((row) => `stored: ${row}`),
+      ...expected.filter((row) => !storedSet.has(row)).map((row) => `expected: ${row}`),
     ]
   })
   if (differing.length > 0) throw new Error(`derived data differs from the records:\n${differing.slice(0, 6).join('\n')}`)

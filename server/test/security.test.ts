@@ -386,9 +386,9 @@ describe('high-impact changes need two people', () => {
       body: { field: 'minutes' as const, new: text, reason },
     })
     const [stop, votes] = [correct('学习了新党章！', '标点'), correct('学习了新党章。反对2票。', '漏记')]
-    // The reason needs a full stop, or the message would read “理由：漏记对方已经收到提醒”.
+    // The reason needs a full stop, or the message would read “理由：漏记复核结果将另行通知”.
     for (const asked of [stop, votes]) {
-      const detail = expect.stringContaining(`理由：${asked.body.reason}。对方已经收到提醒`) as string
+      const detail = expect.stringContaining(`理由：${asked.body.reason}。复核结果将另行通知`) as string
       expect(await secretary.refusal(amendGathering, asked)).toMatchObject({ code: 'AGREEMENT_NEEDED', detail })
     }
     const waiting = async () => (await other.call(listAgreements)).others
@@ -446,11 +446,11 @@ describe('high-impact changes need two people', () => {
     await securityAdmin.ask(grantPost, { params, body })
     await testApp.catchUp()
     const notificationTitles = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
-    expect((await notificationTitles(colleague)).join()).toContain('请您同意')
+    expect((await notificationTitles(colleague)).join()).toContain('待复核')
     const { others } = await colleague.call(listAgreements)
     await colleague.call(decideAgreement, { params: { agreementId: others.at(-1)?.id ?? '' }, body: { agreed: true } })
     await testApp.catchUp()
-    expect(await notificationTitles(securityAdmin)).toContain('已同意，并已办好')
+    expect(await notificationTitles(securityAdmin)).toContain('复核已通过，事项已办结')
   })
 })
 

@@ -32,6 +32,7 @@ import { ratings } from './public-services/ratings/manifest.ts'
 import { reports } from './public-services/reports/manifest.ts'
 import { services } from './public-services/services/manifest.ts'
 import { stations } from './public-services/stations/manifest.ts'
+import { overview } from './portal/overview/manifest.ts'
 import { today } from './today/manifest.ts'
 
 export const features = [
@@ -69,6 +70,7 @@ export const features = [
   services,
   stations,
   today,
+  overview,
 ] as const
 
 declare module './ui/navigation.ts' {

@@ -87,8 +87,8 @@ test('the console plan form lists each field that another user changed', async (
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-meanwhile')
   expect(await now()).toMatchObject({ place: '活动室', plannedEnd: expect.anything() as string })
-  await page.getByRole('button', { name: '用最新的' }).click()
-  expect(await page.getByLabel('几点结束（可不填）', { exact: true }).inputValue()).toBe('21:00')
+  await page.getByRole('button', { name: '采用最新版本' }).click()
+  expect(await page.getByLabel('结束时间（选填）', { exact: true }).inputValue()).toBe('21:00')
 })
 
 test('the console plan form parses or rejects unfinished input on submit', async () => {
@@ -216,13 +216,13 @@ test("the phone's floating registration form does not overwrite a concurrent cha
   const going = { reason: 'WORK', destination: { areaCode: '440000000000', fixed: false }, outOn: tomorrow() }
   await callApi(phone, 'PUT', `/me/floating/${id}`, going)
   await phone.goto(`${site.url}/floating`)
-  await phone.getByRole('button', { name: '改登记' }).click()
-  await phone.getByLabel('预计哪天回').fill(addDays(tomorrow(), 30))
+  await phone.getByRole('button', { name: '修改登记' }).click()
+  await phone.getByLabel('预计返回日期').fill(addDays(tomorrow(), 30))
   const secretary = await site.openAs('李阿普', '/')
   const path = `/organisations/${organisationId}/floating/${id}`
   await callApi(secretary, 'PUT', path, { ...going, memberId: member.memberId, note: '每周通话', version: 1 })
   await triggerRefetch(phone, '/me/floating')
-  await phone.getByRole('button', { name: '存下修改' }).click()
+  await phone.getByRole('button', { name: '保存修改' }).click()
   await phone.getByRole('alert').filter({ hasText: '刚被别人改过' }).waitFor()
   expect(await callApi(secretary, 'GET', path)).toMatchObject({ note: '每周通话', expectedBackOn: null })
 })

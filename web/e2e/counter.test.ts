@@ -43,7 +43,7 @@ let [task, visitor] = ['', '']
 
 const countKeys = (n: number) => void (keystrokes[task] = (keystrokes[task] ?? 0) + n)
 const region = (name: string) => page.getByRole('region', { name, exact: true })
-const receivedList = () => page.getByRole('complementary', { name: '本机收的件' })
+const receivedList = () => page.getByRole('complementary', { name: '本机收件' })
 const focused = () => page.locator(':focus')
 
 async function press(...all: string[]) {
@@ -219,7 +219,7 @@ test('applications taken offline survive a reload three days later and are each 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.context().setOffline(true)
   await page.reload()
-  await receivedList().getByText('没有网络').waitFor()
+  await receivedList().getByText('网络未连接').waitFor()
 
   await startApplication('minimum income, with two scans', 'F2', 'zdshbz', '最低生活保障', widow)
   await readCard(widow)
@@ -263,7 +263,7 @@ test('applications taken offline survive a reload three days later and are each 
   await checkPage(page, 'counter-away')
 
   await page.context().setOffline(false)
-  await receivedList().getByText('已送达，有说明').waitFor()
+  await receivedList().getByText('已同步（附说明）').waitFor()
   expect(again[0]).not.toBe(allowance[0])
   expect((await getCaseByReceipt(again)).id).toBe((await getCaseByReceipt(allowance)).id)
   expect((await getCaseByReceipt(income)).entries[0]?.answers).toMatchObject({
@@ -288,7 +288,7 @@ test('applications taken offline survive a reload three days later and are each 
   expect(await submitApplication()).toEqual(lost)
   await completeOnTheSpot()
   await expect.poll(async () => (await getCaseByReceipt(lost)).state).toBe('ISSUED')
-  expect(await receivedList().getByText('被退回').count()).toBe(0)
+  expect(await receivedList().getByText('已退回').count()).toBe(0)
 })
 
 /** Generates a noisy A4 page with lines of print, like a 300 dpi scan. The image is small unless SCANS=full (docs/benchmarks.md). */
@@ -316,7 +316,7 @@ test('eighty pages scanned offline all arrive in order, and the office can page 
   await readCard(createVisitor('盘阿公', '19390102'))
   await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
   await page.getByRole('radio', { name: /电子送达/ }).check()
-  const choice = page.getByLabel('加扫描件或照片')
+  const choice = page.getByLabel('添加扫描件或照片')
   // If the disk fills at page 40, no page is stored and one error appears. Lowering the quota would also work, but Chromium needs half a
   // minute to notice it.
   await page.evaluate(() => {

@@ -18,15 +18,15 @@ async function holdMeeting(county: County): Promise<void> {
   await secretary.getByRole('link', { name: '安排' }).first().click()
   await secretary.getByRole('checkbox', { name: '支部党员大会' }).check()
   await secretary.getByLabel('标题').fill('研究村道养护')
-  await secretary.getByLabel('几点开始').fill(await secretary.evaluate(() => new Date().toTimeString().slice(0, 5)))
+  await secretary.getByLabel('开始时间').fill(await secretary.evaluate(() => new Date().toTimeString().slice(0, 5)))
   await secretary.getByLabel('地点').fill('村党员活动室')
-  await press(secretary, '存下并发通知')
+  await press(secretary, '发布通知')
   await secretary.locator('.state', { hasText: '已通知' }).waitFor()
   const path = new URL(secretary.url()).pathname
   const [, , branchId, meetingId] = path.split('/')
 
   const recorder = await county.openAs('recorder', `/console/o/${branchId}/gatherings/${branchId}/${meetingId}`)
-  await press(recorder, '开始点名')
+  await press(recorder, '开始考勤')
   await recorder.getByRole('grid', { name: '点名' }).waitFor()
   await secretary.goto(`${path}/code`)
   await secretary.locator('.qr').waitFor()
@@ -37,14 +37,14 @@ async function holdMeeting(county: County): Promise<void> {
 
   await recorder.reload()
   await press(recorder, /其余 2 人都到/)
-  await recorder.getByText('都已保存 ✓').waitFor()
+  await recorder.getByText('已全部保存 ✓').waitFor()
   await recorder.getByLabel('主持人').selectOption({ label: '李文' })
   await recorder.getByLabel('会议内容').fill('会议商定村道分三段养护，由党员包段。')
   await recorder.keyboard.press('Control+s')
   await recorder.getByText('记录已保存').waitFor()
 
   await secretary.goto('/')
-  await secretary.getByRole('link', { name: '去确认记录' }).click()
+  await secretary.getByRole('link', { name: '审核记录' }).click()
   await press(secretary, '确认')
   await secretary.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
   await secretary.locator('.state', { hasText: '已确认' }).waitFor()
@@ -53,14 +53,14 @@ async function holdMeeting(county: County): Promise<void> {
 
 async function solveReport(county: County): Promise<void> {
   const resident = await county.open('/')
-  await resident.getByRole('link', { name: '随手拍，不用登录' }).click()
-  await resident.getByLabel('怎么回事').fill('桥头的垃圾三天没人收')
+  await resident.getByRole('link', { name: '随手拍（免登录）' }).click()
+  await resident.getByLabel('问题描述').fill('桥头的垃圾三天没人收')
   await resident.getByLabel('在哪个村、社区').fill('蒙自')
   await resident.getByText('本平台只服务金平县').waitFor()
   await resident.getByLabel('在哪个村、社区').fill('仙人洞社区')
   await press(resident, /^仙人洞社区/)
   await press(resident, '发送')
-  await resident.getByRole('heading', { name: '已收到，待派单' }).waitFor()
+  await resident.getByRole('heading', { name: '已提交，待受理' }).waitFor()
 
   const dispatcher = await county.openAs('dispatcher', '/console')
   await dispatcher.getByRole('listitem').filter({ hasText: '待派单' }).getByRole('link').click()
@@ -78,10 +78,10 @@ async function solveReport(county: County): Promise<void> {
   const buffer = await sharp({ create: { width: 800, height: 600, channels: 3, background: '#9b9b94' } })
     .jpeg()
     .toBuffer()
-  await worker.getByLabel('从相册选').setInputFiles({ name: '桥头.jpg', mimeType: 'image/jpeg', buffer })
+  await worker.getByLabel('从相册选择').setInputFiles({ name: '桥头.jpg', mimeType: 'image/jpeg', buffer })
   await worker.getByRole('img', { name: '第1张' }).waitFor()
-  await worker.getByLabel('做了什么').fill('已经清运。')
-  await press(worker, '办好了')
+  await worker.getByLabel('操作内容').fill('已经清运。')
+  await press(worker, '提交结果')
 
   await press(resident, '解决了')
   await resident.getByRole('radio', { name: '基本满意' }).check()
@@ -89,9 +89,9 @@ async function solveReport(county: County): Promise<void> {
   // One report in twenty is drawn for a second check.
   if ((await resident.getByRole('heading', { name: /^(已解决|中心复查中)$/ }).innerText()) !== '已解决') {
     await dispatcher.reload()
-    await press(dispatcher, '复查合格')
+    await press(dispatcher, '复查通过')
     await dispatcher.getByLabel('现在怎么样了').fill('现场已清理')
-    await press(dispatcher, '复查合格')
+    await press(dispatcher, '复查通过')
   }
   await resident.getByRole('heading', { name: '已解决' }).waitFor()
   await close(resident, dispatcher, community, worker)
@@ -129,7 +129,7 @@ test('a county goes live from its workbooks, and its screen counts a meeting, a 
   await expect.poll(() => admin.getByTestId('counter-gatherings').locator('b').innerText()).toBe('1')
   expect(await admin.getByTestId('counter-attendance').innerText()).toContain('实到 3 / 应到 3')
   await checkPage(admin, 'go-live-screen')
-  await admin.getByRole('link', { name: '治理和服务' }).click()
+  await admin.getByRole('link', { name: '治理与服务' }).click()
   for (const name of ['随手拍 本月收到 1', '随手拍 在办 0', '便民服务 本月办结 1'])
     await admin.getByRole('button', { name, exact: true }).waitFor()
 })

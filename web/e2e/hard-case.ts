@@ -83,15 +83,15 @@ export async function resolveHardCase(site: TestSite): Promise<void> {
       const page = await site.openAs(name, '/console', { size: 'console' })
       await page.getByText(caseDescription).waitFor()
       await saveScreenshot(page, `hard-case-today-${n + 1}`)
-      await takeStep(page, '待应哨', '收到，我们来')
+      await takeStep(page, '待应哨', '确认应哨')
       return { page, done }
     }),
   )
   await Promise.all(units.map(({ page }) => takeStep(page, '待到场', '已到场')))
-  await Promise.all(units.map(({ page, done }) => takeStep(page, '正在办', '办完了', { 做了什么: done })))
+  await Promise.all(units.map(({ page, done }) => takeStep(page, '正在办', '提交结果', { 做了什么: done })))
 
   for (const { page } of units.slice(0, 1)) {
-    await page.getByRole('link', { name: '看居民的反映和照片' }).click()
+    await page.getByRole('link', { name: '查看关联随手拍' }).click()
     await page.getByText(reportTitle).click()
     await page
       .locator('.time-line')

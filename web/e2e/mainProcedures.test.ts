@@ -147,7 +147,7 @@ test('资讯: an article is written, reviewed by three others, published and rec
     给谁看: ['所有人'],
   })
   await checkFormPage(writer, 'article')
-  const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
+  const passes = { 这一审通过吗: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
   await takeStep('李阿普', '资讯', title, '初审初校', passes)
   await takeStep('周丽萍', '资讯：待复审', title, '复审复校', passes)
   await takeStep('杨志强', '资讯：待终审', title, '终审终校', passes)
@@ -174,7 +174,7 @@ test('资讯: an article is written, reviewed by three others, published and rec
   await record.locator('form').first().getByRole('button', { name: '撤下', exact: true }).click()
   await desk.getByText('已办：撤下').waitFor()
   await phone.reload()
-  await phone.getByText('没有找到').or(phone.getByText('不存在')).first().waitFor()
+  await phone.getByText('暂无匹配结果').or(phone.getByText('不存在')).first().waitFor()
   expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
 })
 
@@ -198,7 +198,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
   await phone.getByText('现在由隔界村党支部办理').waitFor()
   // Type one character at a time. The phone form must not advance after the first character.
   const village = await site.openAs('白云芬', '/')
-  await village.getByRole('article').filter({ hasText: '对公开事项提问' }).getByRole('link').click()
+  await village.getByRole('article').filter({ hasText: '公开事项咨询' }).getByRole('link').click()
   await village.getByRole('link', { name: '答复', exact: true }).click()
   await village.getByLabel('怎么答复').pressSequentially('名单贴在村委会，九个人都签了字。')
   await checkFormPage(village, 'answer')
@@ -218,20 +218,20 @@ test('指挥调度: an emergency is reported, graded by the county, handled on s
     发生了什么: what,
     在哪里: '隔界村三组路口',
     属于哪一类: ['自然灾害'],
-    怎么知道的: ['群众来电、来人'],
+    怎么知道的: ['群众来电来访'],
     有多严重: ['一般（Ⅳ级）'],
   })
   await checkFormPage(desk, 'event')
-  await takeStep('杨晓东', '待县里定级派人', what, '定级派人', {
+  await takeStep('杨晓东', '待县级定级指派', what, '定级指派', {
     响应预计到什么时候: '今天天黑前',
     派哪个单位: '金平县民政局',
     到了先做什么: '先救人，再清石头。',
   })
-  const county = await takeStep('杨晓东', '待向上级报告', what, '已向上级报告', { 向上级哪里报告了: '17:05 电话报告州总值班室' })
+  const county = await takeStep('杨晓东', '待上报', what, '登记上报情况', { 向上级哪里报告了: '17:05 电话报告州总值班室' })
   expect(new URL(county.url()).pathname).toBe('/console/governing')
   await takeStepOnPhone('杨丽红', what, '已到场', 'event')
-  await takeStep('杨丽红', '现场处置中', what, '处置完了', { 做了什么: '人送到卫生院了，没有大碍，路清开了。' })
-  await takeStep('杨晓东', '待县里确认', what, '确认，解除响应', { 报了处置结果: '18:40 电话报告州总值班室' })
+  await takeStep('杨丽红', '现场处置中', what, '提交处置结果', { 做了什么: '人送到卫生院了，没有大碍，路清开了。' })
+  await takeStep('杨晓东', '待县级确认', what, '解除响应', { 报了处置结果: '18:40 电话报告州总值班室' })
   const over = await takeStep('杨晓东', '待复盘', what, '复盘', {
     怎么发生的: '连下三天雨',
     哪里好: '发现得早',
@@ -253,23 +253,23 @@ test('向下级要材料: an information request is approved, then stopped after
     每个单位报一次: '30',
   })
   await checkFormPage(desk, 'burden')
-  await takeStep('王海燕', '向下级要材料', rest, '同意，请下级报')
+  await takeStep('王海燕', '报表任务下发', rest, '同意下发')
   const phone = await site.openAs('白云芬', '/')
   await phone.getByRole('article').filter({ hasText: rest }).scrollIntoViewIfNeeded()
   await checkFormPage(phone, 'burden-owed')
   await openNewsItem(phone, rest)
   await checkFormPage(phone, 'burden-on-a-phone')
-  await phone.getByRole('link', { name: '这份材料不该报' }).click()
-  await phone.getByRole('radio', { name: '平台上已经有' }).check()
+  await phone.getByRole('link', { name: '减负问题反映' }).click()
+  await phone.getByRole('radio', { name: '平台已有数据' }).check()
   await phone.locator('.foot button').click()
-  await phone.getByLabel('具体说说').fill('活动照片都在会议记录里。')
+  await phone.getByLabel('具体说明').fill('活动照片都在会议记录里。')
   await phone.locator('.foot button').click()
   await phone.getByRole('radio', { name: '否' }).check()
   await phone.locator('.foot button').click()
   await phone.locator('.foot button').click()
   await phone.getByText('现在由金平县委办理').waitFor()
-  await takeStep('杨志强', '这份材料不该报', rest, '意见成立，停报')
-  await phone.getByRole('heading', { name: '意见成立，已停报' }).waitFor()
+  await takeStep('杨志强', '减负问题反映', rest, '采纳并停报')
+  await phone.getByRole('heading', { name: '已采纳并停报' }).waitFor()
   await phone.goto(`${site.url}/news`)
   await waitForLoaded(phone)
   expect(await phone.getByText(rest).count(), 'the stopped request is not listed').toBe(0)
@@ -288,7 +288,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
     在哪里上课: '党员活动室',
   })
   await checkFormPage(desk, 'class')
-  await takeStep('周丽萍', /培训需求.*：待答复/, need, '已发培训通知，请报名', { 哪个班: subject })
+  await takeStep('周丽萍', /培训需求.*：待答复/, need, '通知报名', { 哪个班: subject })
   const branch = await getConsolePage('李阿普')
   await branch.goto(`${site.url}/console/news`)
   await branch.getByRole('row').filter({ hasText: subject }).click()
@@ -299,7 +299,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   await fillForm(form, { 谁去参加: '盘文亮' })
   await form.locator('button[type=submit]').click()
   await branch.locator('.beside-record .time-line').waitFor()
-  await branch.getByRole('button', { name: '照这件再办一件' }).click()
+  await branch.getByRole('button', { name: '复制新建' }).click()
   await fillForm(form, { 谁去参加: '刀玉香' })
   await form.locator('button[type=submit]').click()
   await branch.locator('.beside-record .time-line').waitFor()
@@ -307,16 +307,16 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
     expect.stringContaining('刀玉香'),
     expect.stringContaining('盘文亮'),
   ])
-  await takeStep('白云芬', '培训通知已发', need, '报好名了')
-  await takeStep('周丽萍', '培训报名', '盘文亮', '给名额')
+  await takeStep('白云芬', '培训通知已发', need, '确认完成报名')
+  await takeStep('周丽萍', '培训报名', '盘文亮', '审核通过')
   const phone = await site.openAs('盘文亮', '/')
   await openNewsItem(phone, subject)
   await checkFormPage(phone, 'class-on-a-phone')
   await phone.context().close()
   await advanceDays(1)
-  await takeStep('周丽萍', '待登记是否参加', '盘文亮', '参加了', {})
+  await takeStep('周丽萍', '待登记考勤', '盘文亮', '登记参训', {})
   const holder = await getConsolePage('周丽萍')
-  await holder.locator('.beside-record').getByText('已参加，学时已记入台账').first().waitFor()
+  await holder.locator('.beside-record').getByText('已参训（已计学时）').first().waitFor()
   await backdateCases(10, 'enrolment', '盘文亮')
   await holder.reload()
   await holder.locator('.beside-record').getByText('培训证明', { exact: true }).waitFor()
@@ -359,14 +359,14 @@ test('预约参观: a resident books a visit on a phone and the hall assigns a g
   await next()
   await phone.getByText(/^现在由/).waitFor()
   const answers = { 谁讲解: '段晓梅', 在哪里集合: '正门，0871-65100000' }
-  await checkFormPage(await takeStep('王海燕', '预约参观展厅', '金水河小学三年级', '可以，安排讲解', answers), 'visit-at-the-hall')
-  await phone.getByRole('heading', { name: '已约好' }).waitFor()
+  await checkFormPage(await takeStep('王海燕', '展厅预约', '金水河小学三年级', '确认预约', answers), 'visit-at-the-hall')
+  await phone.getByRole('heading', { name: '已预约' }).waitFor()
   await checkFormPage(phone, 'visit-agreed')
   await phone.getByRole('region', { name: '现在' }).getByText('正门，0871-65100000').waitFor()
   expect(await phone.getByText(/^现在由/).count(), 'no step is pending').toBe(0)
-  await takeStep('王海燕', '已约好', '金水河小学三年级', '参观完了，登记人数', { 实际来了多少人: '30' })
+  await takeStep('王海燕', '已预约', '金水河小学三年级', '登记参观人数', { 实际来了多少人: '30' })
   await phone.reload()
-  await phone.getByRole('heading', { name: '已参观，可以留言' }).waitFor()
+  await phone.getByRole('heading', { name: '已参观（可留言）' }).waitFor()
 })
 
 test('制播: a film is published after three reviews and an independent rights check', { timeout: 240_000 }, async () => {
@@ -380,7 +380,7 @@ test('制播: a film is published after three reviews and an independent rights 
   await checkFormPage(maker, 'film')
   await takeStep('李阿普', '党员教育片：选题待审批', title, '同意选题', { 哪天前交片: inDays(20) })
   await takeStep('白云芬', '党员教育片：采编中', title, '交片', { 片长几分钟: '12', 片子在哪里: '介质 GJ-01', 给谁看: ['所有人'] })
-  const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
+  const passes = { 这一审通过吗: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
   await takeStep('李阿普', '党员教育片：待初审', title, '初审初校', passes)
   await takeStep('周丽萍', '党员教育片：待复审', title, '复审复校', passes)
   await takeStep('杨志强', '党员教育片：待终审', title, '终审终校', passes)
@@ -404,11 +404,11 @@ test("数字不对: the township disputes a village's figure and the recorder co
     应该是多少: '1场，我去参加了',
   })
   await checkFormPage(desk, 'figure')
-  await takeStep('白云芬', '数字不对', figure, '记录有误，已经改了', { 改了哪条记录: '这个月主题党日的记录确认了' })
+  await takeStep('白云芬', '数据纠错', figure, '登记更正', { 改了哪条记录: '这个月主题党日的记录确认了' })
   const phone = await site.openAs('周丽萍', '/')
   await phone.goto(`${site.url}/services`)
   await phone.getByRole('link', { name: /记录已改/ }).click()
-  await phone.getByRole('heading', { name: '记录已改，数字跟着变' }).waitFor()
+  await phone.getByRole('heading', { name: '已更正' }).waitFor()
   await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)
   await checkFormPage(phone, 'figure-on-a-phone')
 })
@@ -437,8 +437,8 @@ test('值班: a shift is handed over, and a colleague takes a shift through a sw
     是哪天的班: shift.day,
     想请谁替: swapRequest,
   })
-  await takeStep('赵国华', '换班：待负责人同意', swapRequest, '同意换')
-  const taken = await takeStep('李建明', '等人替班', swapRequest, '我来值')
+  await takeStep('赵国华', '换班：待负责人同意', swapRequest, '同意换班')
+  const taken = await takeStep('李建明', '待替班', swapRequest, '确认替班')
   await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
   // The demo's handover is overdue, because the training test advanced the clock by a day.
   await taken.goto(`${site.url}/console`)
@@ -454,9 +454,9 @@ test('人才: an application from a phone is recommended, checked, selected, ann
   const line = '李阿香，金水河村康复员'
   const phone = await site.openAs('李阿香', '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()
-  await phone.getByLabel('您住在哪里？').fill('金水河村')
+  await phone.getByLabel('居住地').fill('金水河村')
   await phone
-    .getByRole('list', { name: '找到的地方' })
+    .getByRole('list', { name: '搜索结果' })
     .getByRole('button', { name: /^金水河村/ })
     .click()
   await next()
@@ -481,14 +481,14 @@ test('人才: an application from a phone is recommended, checked, selected, ann
   const kind = '兴滇英才'
   await takeStep('普建民', kind, line, '推荐', { 情况属实吗: '属实，乡亲们都找她', 署名推荐吗: ['否'] })
   await takeStep('钱晓敏', kind, line, '审查通过')
-  await takeStep('孙国良', kind, line, '审查通过，报省里')
+  await takeStep('孙国良', kind, line, '审查通过并报省级')
   await takeStep('周文', kind, line, '评审通过')
-  await checkFormPage(await takeStep('和志明', kind, line, '审核同意，公示'), 'talent-reviewed')
+  await checkFormPage(await takeStep('和志明', kind, line, '审核通过并公示'), 'talent-reviewed')
   await openNewsItem(phone, line)
   await backdateCases(12, 'talent', '李阿香')
   await takeStep('和志明', kind, line, '审定入选', { 哪天审定的: '12月30日，云人才〔2026〕8号' })
-  const signed = await takeStep('普建民', '待签协议', line, '已签协议')
+  const signed = await takeStep('普建民', '待签协议', line, '确认签约')
   await expect.poll(() => signed.locator('.beside-record').getByText('已入选，支持中').count()).toBeGreaterThan(0)
   await backdateCases(370, 'talent', '李阿香')
-  await takeStep('普建民', '待单位报年度情况', line, '报年度情况', { 这一年做了什么: '又带出两名康复员，还在村里' })
+  await takeStep('普建民', '待报送年度情况', line, '报送年度情况', { 这一年做了什么: '又带出两名康复员，还在村里' })
 })

@@ -14,7 +14,7 @@ const file = { name: '边界.geojson', mimeType: 'application/geo+json', buffer:
 test('a grid is drawn by keyboard and mouse, and official boundaries appear with their approval number', async () => {
   const page = await site.openAs('段永平', '/console/map', { size: 'console' })
   const press = (name: string) => page.getByRole('button', { name }).click()
-  for (const name of ['金水河镇', '金水河村', '画网格']) await press(name)
+  for (const name of ['金水河镇', '金水河村', '绘制网格']) await press(name)
   const record = page.locator('.beside-record')
   const answers = { 叫什么: '新寨网格', 网格员是谁: '李小妹', 工作电话: '0870-1', 监督电话: '12345', 管哪些事: '环境卫生' }
   for (const [question, answer] of Object.entries(answers)) await record.getByLabel(question).fill(answer)
@@ -23,7 +23,7 @@ test('a grid is drawn by keyboard and mouse, and official boundaries appear with
   expect(await corners.inputValue(), 'the middle of the village').toBe('103.1505, 22.621')
   for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await map.press(key)
   for (const x of [150, 60]) await map.click({ position: { x, y: 150 } })
-  await press('退回一点')
+  await press('撤销上一点')
   expect(await corners.inputValue()).toMatch(/^103.1505, 22.621; 103.1505, 22.623\d*; [^;]+$/)
   await checkBothThemes(page, 'console-grid')
   await record.locator('[type=submit]').click()
@@ -31,7 +31,7 @@ test('a grid is drawn by keyboard and mouse, and official boundaries appear with
   await record.waitFor({ state: 'detached' })
 
   await press('官方边界')
-  await record.getByLabel('选 GeoJSON 文件').setInputFiles(file)
+  await record.getByLabel('选择 GeoJSON 文件').setInputFiles(file)
   await record.locator('[type=submit]').click()
   await record.getByText(/请照原样填写审图号/).waitFor()
   await record.getByLabel('审图号').fill('云S(2026)001号')

@@ -92,9 +92,9 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
   const member = await openPhone('盘文亮', meeting)
   // The phone shows the reply immediately and sends it a moment later.
   const response = member.waitForResponse((answer) => answer.url().includes('/api/me/acts/') && answer.ok())
-  await member.getByRole('button', { name: '我会到' }).click()
+  await member.getByRole('button', { name: '确认参加' }).click()
   await response
-  await member.getByText('说了会到').waitFor()
+  await member.getByText('已确认参加').waitFor()
   await saveScreenshot(member, 'minutes-answered')
 
   await page.goto(`${site.url}${meeting}`)
@@ -104,14 +104,14 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
 
   // Shortly after midnight the meeting falls on yesterday, so the button offers a late entry.
   await input.tap(/^开始$|^补记/)
-  await input.tapLink('记名单')
+  await input.tapLink('考勤登记')
   await page.locator('.names li').nth(10).waitFor()
   expect(await page.locator('.names li').count()).toBe(11)
   await input.tap(/其余 \d+ 人都到/)
   await page.getByRole('status').getByText('已保存').waitFor()
   // The member was called to a border patrol. Two taps cycle 到 → 线上 → 请假.
   for (let tap = 0; tap < 2; tap += 1) await input.tap(/盘文亮/)
-  await input.choose('盘文亮请假的原因', '巡边')
+  await input.choose('盘文亮的请假事由', '巡边')
   await saveScreenshot(page, 'minutes-roll')
 
   await input.tapLink('写记录')
@@ -123,8 +123,8 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
     await page.getByLabel('结束', { exact: true }).inputValue(),
   ]
   expect(minutesBetween(from, until)).toBe(90)
-  await input.type('说了什么、怎么定的', '同意先修水渠')
-  await input.tap('第 1 项议题：这一项有表决')
+  await input.type('讨论情况及结论', '同意先修水渠')
+  await input.tap('第 1 项议题：添加表决')
   await page.locator('.sum').first().waitFor()
   expect(await page.locator('.sum').first().innerText()).toContain('须有')
   // Regression check: a leading zero is removed.
@@ -141,9 +141,9 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
 
   // The draft survives a reload.
   await page.reload()
-  await page.getByText('已存在这部手机里').waitFor()
-  expect(await page.getByLabel('说了什么、怎么定的').first().inputValue()).toContain('同意先修水渠')
-  await input.tap('签名并存下')
+  await page.getByText('已保存到本机').waitFor()
+  expect(await page.getByLabel('讨论情况及结论').first().inputValue()).toContain('同意先修水渠')
+  await input.tap('签名并保存')
   await page.getByRole('heading', { name: '签名' }).waitFor()
   await saveScreenshot(page, 'minutes-signed')
   console.log(`an ordinary meeting of eleven: ${input.count()} taps and keys`)
@@ -153,16 +153,16 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
 test('a contribution from a patrol is queued offline and counts as attendance once the recorder accepts it', async () => {
   const member = await openPhone('盘文亮')
   await member.goto(`${site.url}${meeting}/patrol`)
-  await member.getByRole('heading', { name: '我说几句' }).waitFor()
+  await member.getByRole('heading', { name: '我的发言' }).waitFor()
   expect(await a11yViolations(member)).toEqual([])
   await member.context().setOffline(true)
-  await member.getByLabel('或者写几句').fill('同意。界桩那边一切正常。')
+  await member.getByLabel('文字发言').fill('同意。界桩那边一切正常。')
   await member.getByRole('button', { name: '发给支部' }).click()
   await member.getByText('本地已存 1 项').waitFor()
   await saveScreenshot(member, 'minutes-patrol')
   await member.context().setOffline(false)
   await member.locator('.truth-line').waitFor({ state: 'detached', timeout: 30_000 })
-  await member.getByText('等记录人决定').waitFor()
+  await member.getByText('待记录人核对').waitFor()
 
   const recorder = await openPhone('白云芬', meeting)
   await recorder.getByText('界桩那边一切正常').waitFor()

@@ -97,7 +97,7 @@ async function findBrokenLinks(page: Page, list: string): Promise<string[]> {
     await waitForLoaded(page)
     const { pathname } = new URL(page.url())
     const isThere = pathname === new URL(to, site.url).pathname || pathname.startsWith('/console/o/')
-    if (!isThere || (await page.getByText('没有这一页').count()) > 0) broken.push(`${of} → ${to}`)
+    if (!isThere || (await page.getByText('页面不存在').count()) > 0) broken.push(`${of} → ${to}`)
   }
   return broken
 }

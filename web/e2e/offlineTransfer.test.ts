@@ -124,8 +124,8 @@ test('a package reaches the server through a second phone by QR codes, and its r
   const names = recorderPhone.locator('.names button')
   await names.first().waitFor()
   await go(recorderPhone, '/carry')
-  await recorderPhone.getByText('本机没有等着送出的事').waitFor()
-  await recorderPhone.getByRole('button', { name: '打成包裹' }).waitFor()
+  await recorderPhone.getByText('暂无待同步数据').waitFor()
+  await recorderPhone.getByRole('button', { name: '生成离线数据包' }).waitFor()
   const before = await countRecords()
 
   // Offline, the commands stay on the phone and are packed.
@@ -140,7 +140,7 @@ test('a package reaches the server through a second phone by QR codes, and its r
   await go(recorderPhone, '/carry')
   await recorderPhone.getByText(/本机有 [12] 件事还没送到平台/).waitFor()
   expect(await a11yViolations(recorderPhone)).toEqual([])
-  await recorderPhone.getByRole('button', { name: '打成包裹' }).click()
+  await recorderPhone.getByRole('button', { name: '生成离线数据包' }).click()
   const series = recorderPhone.locator('.codes')
   await series.waitFor()
   await saveScreenshot(recorderPhone, 'carry-codes')
@@ -149,7 +149,7 @@ test('a package reaches the server through a second phone by QR codes, and its r
   for (const picture of qrImages) expect(await decodeQrCode(picture)).toMatch(/^YGL:/)
   const [download] = await Promise.all([
     recorderPhone.waitForEvent('download'),
-    recorderPhone.getByRole('button', { name: '存成文件' }).click(),
+    recorderPhone.getByRole('button', { name: '保存文件' }).click(),
   ])
   const file = await readFile(await download.path(), 'utf8')
   await recorderPhone.getByRole('button', { name: '好了' }).click()
@@ -188,14 +188,14 @@ test('a package reaches the server through a second phone by QR codes, and its r
   await showToCamera(await captureQrCodes(carrierPhone, carrierPhone.locator('.codes')))
 
   // The recorder, still offline, scans the receipt.
-  await recorderPhone.getByRole('button', { name: '读回执' }).click()
+  await recorderPhone.getByRole('button', { name: '扫描回执' }).click()
   await recorderPhone.getByText('收到回执').waitFor({ timeout: 60_000 })
   await recorderPhone.getByText(/其中 [12] 件已有回执/).waitFor()
   await saveScreenshot(recorderPhone, 'carry-received')
 
   // Once online, the recorder's phone resends the commands. They are not recorded twice.
   await recorderPhone.context().setOffline(false)
-  await recorderPhone.getByText('本机没有等着送出的事').waitFor({ timeout: 30_000 })
+  await recorderPhone.getByText('暂无待同步数据').waitFor({ timeout: 30_000 })
   expect(await countRecords()).toEqual(after)
 
   // The package is also uploaded as a file, first intact and then altered.

@@ -92,7 +92,7 @@ describe('in current Chromium', () => {
         const page = await context.newPage()
         await page.goto(`${site.url}${path}`)
         await page.getByText(minBrowserNames.join('、')).first().waitFor()
-        await page.getByRole('link', { name: '再试一次' }).waitFor()
+        await page.getByRole('link', { name: '重试' }).waitFor()
         return page
       }),
     )
@@ -114,12 +114,12 @@ describe('in current Chromium', () => {
       const page = await site.open('/api/docs', { size })
       await breakPage(page, path)
       await page.goto(`${site.url}${path}`)
-      await page.getByRole('heading', { name: '这一页出了错' }).waitFor()
+      await page.getByRole('heading', { name: '页面异常' }).waitFor()
       expect(await a11yViolations(page)).toEqual([])
       await saveScreenshot(page, `unexpected-${path.slice(1) || size}`)
-      await page.getByRole('button', { name: '再试一次' }).click()
+      await page.getByRole('button', { name: '重试' }).click()
       // After the retry, the demo users are valid again, but `setInterval` still throws.
-      await page.getByRole('heading', { name: path === '/verify' ? '这一页出了错' : '登录' }).waitFor()
+      await page.getByRole('heading', { name: path === '/verify' ? '页面异常' : '登录' }).waitFor()
     },
   )
 })

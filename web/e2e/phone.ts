@@ -106,7 +106,7 @@ export class Phone {
   async isReady(gatheringId: string): Promise<void> {
     await this.#page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
     await this.go('/carry')
-    await this.#page.getByRole('button', { name: '打成包裹' }).waitFor()
+    await this.#page.getByRole('button', { name: '生成离线数据包' }).waitFor()
     const has = async () => {
       if ((await readObjectStore(this.#page, 'shelf')).some(({ key }) => key.includes(gatheringId))) return true
       await this.go('/sync')

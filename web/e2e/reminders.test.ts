@@ -50,13 +50,13 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
   await go(page, '/')
   const urgent = await page.locator('section[aria-labelledby=urgent] h3').first().textContent()
   await expect.poll(() => page.locator('section[aria-labelledby=urgent] article').count()).toBe(1)
-  await page.getByRole('button', { name: '念给我听' }).click()
+  await page.getByRole('button', { name: '语音播报' }).click()
   const spoken = await page.evaluate(() => (window as unknown as { spoken: string[] }).spoken.join(' '))
-  expect(spoken).toContain('要紧的')
+  expect(spoken).toContain('待办事项')
   expect(spoken).toContain(urgent)
   await saveScreenshot(page, 'reminders-home-elder-320')
   await go(page, '/notices/ring')
-  await page.getByRole('button', { name: '看号码' }).first().click()
+  await page.getByRole('button', { name: '查看电话' }).first().click()
   expect(await page.locator('a[href^="tel:"]').first().textContent()).toMatch(/^\d{11}$/)
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'reminders-ring-elder-320')
@@ -83,12 +83,12 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
   })
   const pushed = {
     title: { zh: '消息提醒', en: 'Notification' },
-    body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
+    body: { zh: '您有新消息，请点击查看。', en: 'You have a new notification. Tap to view.' },
     href: '/notices',
   }
   const data = JSON.stringify(pushed)
   await session.send('ServiceWorker.deliverPushMessage', { origin: site.url, registrationId: await found, data })
   await expect
     .poll(() => worker?.evaluate(() => (globalThis as unknown as { shown: unknown[] }).shown))
-    .toEqual([{ title: '消息提醒', body: '有新的提醒，打开看看。', href: '/notices' }])
+    .toEqual([{ title: '消息提醒', body: '您有新消息，请点击查看。', href: '/notices' }])
 }, 180_000)

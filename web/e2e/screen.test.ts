@@ -204,7 +204,7 @@ describe('drill-down', () => {
     for (const figure of figures) {
       await page.getByTestId(figure).click()
       const panel = page.locator(`[data-opening="${figure.split('-')[1]}"]`)
-      for (const term of ['这是什么', '怎么算的', '范围', '从哪里来', '新不新'])
+      for (const term of ['指标说明', '怎么算的', '范围', '数据来源', '更新时间'])
         expect(await panel.locator('dt', { hasText: term }).count(), `${figure}: ${term}`).toBe(1)
       await panel.locator('.rows').first().waitFor()
       await page.keyboard.press('Escape')
@@ -240,7 +240,7 @@ describe('drill-down', () => {
   })
 })
 
-describe('治理和服务', () => {
+describe('治理与服务', () => {
   test('the governance board works by keyboard, counts a new report and lists the rows behind a figure', async () => {
     const page = await openScreen()
     await page.getByRole('link', { name: '组织生活', exact: true }).focus()
@@ -272,7 +272,7 @@ describe('治理和服务', () => {
     await saveScreenshot(page, 'screen-county-head-dark')
     await page.goto(`${site.url}/console`)
     await page
-      .locator('.today-figures li', { hasText: '指挥和值班' })
+      .locator('.today-figures li', { hasText: '值班调度' })
       .getByRole('link', { name: `在办 ${inProgress}` })
       .click()
     await expect.poll(() => page.getByRole('grid').getByRole('row').count()).toBe(1 + Number(inProgress))
@@ -394,7 +394,7 @@ describe('empty and error states', () => {
       if (slow) await new Promise((done) => setTimeout(done, 1500))
       await route.continue()
     })
-    await page.getByRole('button', { name: '上一个月' }).click()
+    await page.getByRole('button', { name: '上个月' }).click()
     await page.locator('[data-state="loading"] .bars').waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-loading-dark')
@@ -404,7 +404,7 @@ describe('empty and error states', () => {
     await page.context().setOffline(true)
     await page.locator('.head-fresh.late', { hasText: '连接中断' }).waitFor({ timeout: 30_000 })
     await saveScreenshot(page, 'screen-stale-dark')
-    await page.getByRole('button', { name: '上一个月' }).click()
+    await page.getByRole('button', { name: '上个月' }).click()
     await page.locator('[data-state="offline"]').waitFor({ timeout: 15_000 })
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-offline-dark')

@@ -57,7 +57,7 @@ test('a printed code lets a post holder set a password on the phone', async () =
   await checkBothThemes(page, 'activation-slips')
 
   const phone = await site.open('/')
-  await phone.getByRole('button', { name: '用激活码登录' }).click()
+  await phone.getByRole('button', { name: '激活码登录' }).click()
   await phone.getByRole('heading', { name: '激活账号' }).waitFor()
   const values = { 手机号: '19800000078', 激活码: code, 设置密码: 'a long password', 确认密码: 'a long password' }
   for (const [label, value] of Object.entries(values)) await phone.getByLabel(label).fill(value)

@@ -60,7 +60,7 @@ test('one birth application passes two departments, yields a verifiable certific
   await phone.getByRole('link', { name: '办事', exact: true }).click()
   await phone.getByRole('link', { name: /出生一件事/ }).click()
   await phone.getByText('公安部门已有').first().waitFor()
-  await phone.getByLabel('您住在哪里？').fill('金水河村')
+  await phone.getByLabel('居住地').fill('金水河村')
   await phone.getByRole('button', { name: /^金水河村/ }).click()
   await phone.getByText('金水河村便民服务站').first().waitFor()
   await checkPage(phone, 'station-guide')
@@ -92,9 +92,9 @@ test('one birth application passes two departments, yields a verifiable certific
   expect(readPdf(await downloadFile(phone, phone.getByRole('button', { name: '收件回执' }))).text).toContain('李小禾')
 
   const birth = phone.url()
-  await phone.getByRole('link', { name: '对办理有意见？投诉' }).click()
+  await phone.getByRole('link', { name: '我要投诉' }).click()
   await next()
-  await phone.getByRole('radio', { name: '多要材料或证明' }).check()
+  await phone.getByRole('radio', { name: '额外索要材料或证明' }).check()
   await next()
   await phone.getByLabel('在哪里、哪天、发生了什么？').fill('窗口打电话让我再开一张村里的证明')
   await next()
@@ -106,12 +106,12 @@ test('one birth application passes two departments, yields a verifiable certific
   await takeStep(await openTask('罗小琴', '出生一件事：待受理'), '受理')
   await decide('出生医学证明', '刀晓兰', '熊建华')
   await decide('出生登记（上户口）', '罗小琴', '赵国华')
-  await phone.getByRole('heading', { name: '各项都有了结果' }).waitFor()
+  await phone.getByRole('heading', { name: '已全部办结' }).waitFor()
   await checkPage(phone, 'station-birth-done')
-  await press(phone, '评价这次服务')
+  await press(phone, '服务评价')
   await phone.getByRole('radio', { name: '非常满意' }).check()
   await press(phone, '提交评价')
-  await phone.getByText('已经评价，谢谢您').waitFor()
+  await phone.getByText('感谢您的评价').waitFor()
 
   await phone.getByRole('link', { name: /出生医学证明/ }).click()
   const certificate = await downloadFile(phone, phone.getByRole('button', { name: '下载证照（PDF）' }))
@@ -143,7 +143,7 @@ test('an offline counter accepts an allowance by mandate and an instant certific
     await receipt.waitFor()
     return receipt.locator('b').allInnerTexts()
   }
-  await begin('F2', '请村服务站代办')
+  await begin('F2', '委托代办')
   await counter.keyboard.type(`${grandfather.name} ${grandfather.number}\n`)
   await counter.getByLabel('低保、救助、养老、婚姻').check()
   await counter.getByLabel('委托到哪天？').fill(addDays(today, 30))
@@ -154,7 +154,7 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await counter.evaluate(async () => void (await navigator.serviceWorker.ready))
   await counter.context().setOffline(true)
   await counter.goto(`${site.url}/console/counter`)
-  await counter.getByText('没有网络，照常收件').waitFor()
+  await counter.getByText('当前离线，可正常收件').waitFor()
   await begin('F2', '高龄津贴')
   await counter.keyboard.type(`${grandfather.name} ${grandfather.number}\n`)
   await counter.getByLabel('钱打到哪个账号？').fill('6230000000001234')
@@ -178,7 +178,7 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await decide('高龄津贴', '杨丽红', '马国栋', '50')
   await openTask('盘秀英', '高龄津贴')
   await counter.getByRole('row').filter({ hasText: grandfather.name }).filter({ hasText: '高龄津贴' }).click()
-  await takeStep(counter, '交给本人', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
+  await takeStep(counter, '登记领取', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
 
   /** Opens a case with only its receipt, without signing in. */
   const openByReceipt = ([caseNumber = '', secret = '']: string[]) =>

@@ -73,14 +73,14 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.getByRole('checkbox', { name: '支部党员大会' }).check()
   await phone.getByRole('checkbox', { name: '党课' }).check()
   await phone.getByLabel('标题').fill('支部党员大会：巡边排班和边疆治理党课')
-  await phone.getByRole('radio', { name: '现场和线上' }).check()
-  await phone.getByLabel('几点开始').fill(timeOf(new Date().toISOString()))
+  await phone.getByRole('radio', { name: '线上线下结合' }).check()
+  await phone.getByLabel('开始时间').fill(timeOf(new Date().toISOString()))
   await phone.getByLabel('地点').fill('隔界村党员活动室')
-  await phone.getByRole('button', { name: '加一项议题' }).click()
+  await phone.getByRole('button', { name: '添加议题' }).click()
   await phone.getByLabel('第 1 项议题').fill('讨论并通过冬季巡边排班')
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'story-2-plan')
-  await phone.getByRole('button', { name: '存下并发通知' }).click()
+  await phone.getByRole('button', { name: '发布通知' }).click()
   await phone.getByText('已通知').first().waitFor()
   await saveScreenshot(phone, 'story-2-notified')
   const address = new URL(phone.url()).pathname
@@ -95,14 +95,14 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   const desk = await site.openAs(recorder, '/console', { size: 'console' })
   const [, , organisationId = '', gatheringId = ''] = address.split('/')
   await desk.goto(`${site.url}/console/o/${organisationId}/gatherings/${organisationId}/${gatheringId}`)
-  await desk.getByRole('button', { name: '开始点名' }).click()
+  await desk.getByRole('button', { name: '开始考勤' }).click()
   const roll = desk.getByRole('grid', { name: '点名' })
   await roll.locator('tbody tr').nth(10).waitFor()
   expect(await roll.locator('tbody tr').count(), 'eleven members are expected').toBe(11)
 
   // The member signs in remotely with one tap.
   await member.goto(`${site.url}${address}/sign-in`)
-  await member.getByRole('button', { name: '确认我在线上' }).click()
+  await member.getByRole('button', { name: '线上签到' }).click()
   await member.getByText('没有记录位置').waitFor()
   await saveScreenshot(member, 'story-4-signed-in')
 
@@ -117,7 +117,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
     .waitFor()
   await saveScreenshot(desk, 'story-5-too-few')
   await desk.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
-  await desk.getByText('都已保存 ✓').waitFor()
+  await desk.getByText('已全部保存 ✓').waitFor()
   await desk
     .getByText(/第十一条/)
     .first()
@@ -125,8 +125,8 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await saveScreenshot(desk, 'story-5-roll')
 
   // The recorder writes the minutes per agenda item, with a resolution and its vote count.
-  await desk.getByLabel('议题 1 的情况').fill('商定十二月巡边分三组，每组三至四人，雨天由护边员带队。')
-  await desk.getByRole('button', { name: '这个议题有表决' }).click()
+  await desk.getByLabel('议题 1 讨论情况').fill('商定十二月巡边分三组，每组三至四人，雨天由护边员带队。')
+  await desk.getByRole('button', { name: '添加表决' }).click()
   await desk.getByLabel('主持人').selectOption({ label: secretary })
   await desk.getByLabel('会议内容').fill('会议由李阿普主持，学习边疆治理党课，讨论通过冬季巡边排班。')
   await desk.keyboard.press('Control+s')
@@ -154,7 +154,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await saveScreenshot(bigScreen, 'story-8-counted')
 
   // The page shows that the branch's duty is met.
-  await phone.getByRole('heading', { name: '这次活动完成了' }).waitFor()
+  await phone.getByRole('heading', { name: '本次完成事项' }).waitFor()
   await phone.getByText(/支部党员大会 1\/1/).waitFor()
   await phone.getByRole('button', { name: '归档', exact: true }).click()
   await phone.getByText('已归档').first().waitFor()

@@ -34,9 +34,9 @@ test('an offline subsidy application passes through six people and is paid', { t
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()
   await checkPage(phone, 'services-guide')
   await phone.getByRole('link', { name: '开始申请' }).click()
-  await phone.getByLabel('您住在哪里？').fill('金水河村')
+  await phone.getByLabel('居住地').fill('金水河村')
   await phone
-    .getByRole('list', { name: '找到的地方' })
+    .getByRole('list', { name: '搜索结果' })
     .getByRole('button', { name: /^金水河村/ })
     .click()
   await phone.context().setOffline(true)
@@ -60,7 +60,7 @@ test('an offline subsidy application passes through six people and is paid', { t
   await phone.getByText(father.name).waitFor()
   await checkPage(phone, 'services-check')
   await phone.getByRole('button', { name: '提交申请' }).click()
-  await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
+  await phone.getByRole('heading', { name: '已保存到本机，联网后自动提交' }).waitFor()
   await checkPage(phone, 'services-kept-here')
   await phone.context().setOffline(false)
   await phone.evaluate(() => void window.dispatchEvent(new Event('online')))
@@ -78,7 +78,7 @@ test('an offline subsidy application passes through six people and is paid', { t
     await page.getByLabel('哪天上门？申请人会看到').fill(addDays(dayOf(new Date()), 2))
     await page.getByRole('button', { name: '安排入户' }).click()
     await page.getByRole('button', { name: '登记核查结果' }).click()
-    await page.getByLabel('看到的情况').fill('家中一人，生活不能自理')
+    await page.getByLabel('核查情况').fill('家中一人，生活不能自理')
     await page.getByRole('radio', { name: '是' }).check()
     await page.getByRole('button', { name: '登记核查结果' }).click()
     await page.getByText('两部门审核中').waitFor()
@@ -158,10 +158,10 @@ test(
     await next()
     await next()
     await kiosk.getByRole('button', { name: '提交' }).click()
-    await kiosk.getByRole('heading', { name: '已约好下午' }).waitFor()
+    await kiosk.getByRole('heading', { name: '已预约（下午）' }).waitFor()
     await checkPage(kiosk, 'station-booked')
     await kiosk.getByRole('button', { name: /办事预约单/ }).click()
-    await kiosk.getByRole('dialog', { name: '这台机器上办不了这一项' }).getByRole('button').click()
+    await kiosk.getByRole('dialog', { name: '本终端不支持该功能' }).getByRole('button').click()
     expect(await readBrowserStorage(kiosk), 'browser storage during the session').toEqual({
       ...nothing,
       cookies: ['yigongli', 'yigongli_known'],
@@ -169,10 +169,10 @@ test(
 
     // She walks away.
     await kiosk.clock.fastForward(121_000)
-    await kiosk.getByRole('dialog', { name: '您还在吗？' }).waitFor()
+    await kiosk.getByRole('dialog', { name: '是否继续使用？' }).waitFor()
     await saveScreenshot(kiosk, 'station-kiosk-idle')
     await kiosk.clock.fastForward(30_000)
-    await kiosk.getByText('这台机器不保存您的信息').waitFor()
+    await kiosk.getByText('本终端不保存个人信息').waitFor()
     expect(await readBrowserStorage(kiosk)).toEqual(nothing)
     expect(await kiosk.content()).not.toMatch(/自美芳|盘阿婆/)
 
@@ -196,7 +196,7 @@ test(
     await desk.keyboard.press('1')
     await done('1号')
     await checkPage(desk, 'station-queue-booked')
-    await desk.getByRole('button', { name: '人到了，取号' }).press('Enter')
+    await desk.getByRole('button', { name: '签到取号' }).press('Enter')
     await done('2号')
     await desk.keyboard.press('n')
     await desk.getByRole('region', { name: '正在叫' }).getByText('2号', { exact: true }).waitFor()
@@ -205,7 +205,7 @@ test(
     await television.getByText('2号 请到1号窗口').waitFor()
     await checkPage(television, 'station-screen')
     await television.context().setOffline(true)
-    await television.getByText('网络断了，请听窗口叫号').waitFor()
+    await television.getByText('网络中断，请留意窗口叫号').waitFor()
     expect(await television.getByText('2号').count()).toBe(0)
     await Promise.all([desk, television].map((page) => page.context().close()))
   },
@@ -213,7 +213,7 @@ test(
 
 test('a visitor without a phone is served at the counter, and the receipt opens the case on any device', { timeout: 120_000 }, async () => {
   const counter = await site.openAs('罗小琴', '/console/cases', { size: 'console' })
-  await counter.getByRole('button', { name: '替人申请' }).click()
+  await counter.getByRole('button', { name: '代办申请' }).click()
   await counter.getByLabel('办什么事').and(counter.getByRole('combobox')).fill('老年人优待证')
   await counter.keyboard.press('Enter')
   await counter.getByLabel('姓名').fill('盘阿婆')

@@ -1,12 +1,14 @@
 /** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
-import { randomBytes } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
-import type { Browser, BrowserContext, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
+import type { ReturnsOf } from '#contract/operation'
+import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { demoId } from '#modules/directory/organisations'
 import { clockAhead, dateAhead, type App, readConfig } from '#platform'
 import { openWitness } from '#witness'
@@ -39,7 +41,7 @@ export interface TestSite {
   app: App
   browser: Browser
   /** Opens a page in a new browser context, which acts as a separate device. */
-  open(path: string, display?: DisplayOptions, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
+  open(path: string, display?: DisplayOptions, before?: (device: BrowserContext) => Promise<unknown>): Promise<Page>
   /** Opens a page and signs in as the demo user with this name. */
   openAs(name: string, path: string, display?: DisplayOptions): Promise<Page>
   /** Closes every open page. Call it in `afterEach` where tests share none, because an open page keeps polling. */
@@ -126,9 +128,8 @@ export async function createTestSite({
     browser,
     open,
     async openAs(person, path, display) {
-      const page = await open(path, display)
-      await page.locator('.sign-in-demo button', { hasText: person }).first().click()
-      await page.locator('.sign-in').waitFor({ state: 'detached' })
+      const page = await open(path, display, (context) => signInDevice(context, url, person))
+      await page.locator('.not-open-yet, .door').waitFor({ state: 'detached' })
       return page
     },
     closePages: () => Promise.all(contexts.splice(0).map((context) => context.close())),
@@ -143,6 +144,38 @@ export async function createTestSite({
         throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
     },
   }
+}
+
+/**
+ * Signs a new device in as a demo user through the API, which saves rendering the sign-in page.
+ * @param person a name or a post label
+ * @returns the device's id
+ */
+export async function signInDevice(context: BrowserContext, url: string, person: string): Promise<string> {
+  const deviceId = randomUUID()
+  const send = async ({ method, path }: { method: string; path: string }, data?: object) =>
+    (
+      await context.request.fetch(`${url}/api${path}`, {
+        method,
+        data,
+        headers: { 'x-device-id': deviceId, origin: url },
+        failOnStatusCode: true,
+      })
+    ).json()
+  const { items } = (await send(listDemoPeople)) as ReturnsOf<typeof listDemoPeople>
+  const phone = items.find(({ name, post }) => name === person || post.includes(person))?.phone
+  if (phone === undefined) throw new Error(`${person} is not a demo user`)
+  const { demoCode } = (await send(requestCode, { phone })) as ReturnsOf<typeof requestCode>
+  await send(signIn, { phone, code: demoCode, deviceId, deviceName: 'Linux · Chrome' })
+  await context.addInitScript((id) => void (location.protocol === 'http:' && (localStorage['yigongli.device'] ??= id)), deviceId)
+  return deviceId
+}
+
+/** Signs in as a demo user on the open sign-in page. */
+export async function chooseDemoUser(page: Page, name: string): Promise<void> {
+  await page.locator('.sign-in-demo summary').click()
+  await page.locator('.demo-people button', { hasText: name }).first().click()
+  await page.locator('.sign-in').waitFor({ state: 'detached' })
 }
 
 /** Reports Content Security Policy violations, such as `eval`, which the browser otherwise blocks silently. */
@@ -229,18 +262,21 @@ export async function checkBothThemes(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light' })
 }
 
-const pagesByWorkArea: Record<string, string> = {
-  组织: '概况 党员 流动党员 调整文件 规则',
-  活动: '会议和活动 年度安排 应办事项 民主评议',
-  宣教: '学习',
-  服务: '办件 本机构和部门',
+/** Clicks a link of the console's side menu, after opening its group. */
+export async function clickMenuLink(link: Locator): Promise<void> {
+  const closedGroup = link.locator('xpath=ancestor::li/*[@aria-expanded="false"]')
+  if ((await closedGroup.count()) > 0) await closedGroup.click()
+  await link.click()
 }
 
-/** Navigates to a console page as a user would: clicks its work area in the sidebar, then its tab unless it is the first. */
-export async function goToConsolePage(page: Page, name: string): Promise<void> {
-  const [area = name, pages = name] = Object.entries(pagesByWorkArea).find(([, all]) => all.split(' ').includes(name)) ?? []
-  await page.locator('.rail').getByRole('link', { name: area, exact: true }).click()
-  if (!pages.startsWith(name)) await page.locator('.tabs').getByRole('link', { name, exact: true }).click()
+/** Opens a console page by its title, as a user would: from the side menu, or by search if the menu has no such entry. */
+export async function goToConsolePage(page: Page, title: string): Promise<void> {
+  await page.locator('.rail').waitFor()
+  const link = page.locator('.rail').getByRole('link', { name: title, exact: true, includeHidden: true }).first()
+  if ((await link.count()) > 0) return clickMenuLink(link)
+  await page.locator('.head-find').click()
+  await page.locator('.find input').fill(title)
+  await page.locator('.find b').getByText(title, { exact: true }).first().click()
 }
 
 /** Checks accessibility and horizontal overflow, and saves a screenshot. */

@@ -56,9 +56,9 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   const now = await planGathering(phone)
   await phone.goto(`${site.url}${now.href}`)
   await phone.getByRole('button', { name: '开始', exact: true }).click()
-  await phone.getByRole('link', { name: '记名单' }).waitFor()
+  await phone.getByRole('link', { name: '考勤登记' }).waitFor()
   await saveScreenshot(phone, 'use-started')
-  await phone.getByRole('button', { name: '还没有开始' }).click()
+  await phone.getByRole('button', { name: '撤销开始' }).click()
   await phone.getByRole('button', { name: '开始', exact: true }).waitFor()
 
   // If the month already has a gathering, the form offers to combine the two and asks for the lecturer.
@@ -66,10 +66,10 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   await phone.getByText(/已有主题党日，把党课加进去？/).waitFor()
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'use-same-month')
-  await phone.getByRole('link', { name: '加进去' }).click()
+  await phone.getByRole('link', { name: '合并召开' }).click()
   await phone.getByRole('checkbox', { name: '党课' }).waitFor()
   expect(await phone.getByRole('checkbox', { name: '党课' }).isChecked()).toBe(true)
-  await phone.getByLabel('谁讲党课').fill('普志华')
+  await phone.getByLabel('授课人').fill('普志华')
   await saveScreenshot(phone, 'use-lecturer')
   await phone.getByRole('button', { name: '存下', exact: true }).click()
   await phone.locator('.agenda').getByText('党课：普志华').waitFor()
@@ -83,9 +83,9 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   await desk.getByText(/已有.*主题党日.*，把支部党员大会加进去？/).waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'use-same-month-console')
-  await desk.getByRole('button', { name: '加进去' }).click()
-  await desk.getByLabel('谁讲党课').waitFor()
-  expect(await desk.getByLabel('谁讲党课').inputValue()).toBe('普志华')
+  await desk.getByRole('button', { name: '合并召开' }).click()
+  await desk.getByLabel('授课人').waitFor()
+  expect(await desk.getByLabel('授课人').inputValue()).toBe('普志华')
   expect(await desk.getByRole('checkbox', { name: '支部党员大会' }).isChecked()).toBe(true)
 })
 
@@ -107,7 +107,7 @@ test('when the secretary writes the minutes, another committee member is asked o
   await seated.getByRole('button', { name: '获取验证码' }).click()
   await seated.getByRole('status').getByText(/\d{6}/).waitFor()
   await seated.getByRole('button', { name: '登录', exact: true }).click()
-  const taskCard = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '请您确认' })
+  const taskCard = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '待您确认' })
   await taskCard.waitFor()
   expect(await a11yViolations(seated)).toEqual([])
   await saveScreenshot(seated, 'use-her-turn')
@@ -127,7 +127,7 @@ test('a long roll call can be filtered to unmarked people and searched by name',
   await phone.goto(`${site.url}${href}/roll`)
   const names = phone.locator('.names li')
   await names.nth(40).waitFor()
-  await phone.getByLabel('找名字').fill('盘文')
+  await phone.getByLabel('搜索姓名').fill('盘文')
   await expect.poll(() => names.count()).toBe(1)
   await names.first().getByRole('button').click()
   await phone.locator('.name-present_onsite').waitFor()
@@ -148,16 +148,16 @@ test('a long roll call can be filtered to unmarked people and searched by name',
 test('a merge at a township asks for both organisations and never defaults to the township', { timeout: 240_000 }, async () => {
   const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
-  await goToConsolePage(desk, '调整文件')
-  await desk.getByRole('button', { name: '新文件' }).first().click()
+  await goToConsolePage(desk, '党组织设置与调整')
+  await desk.getByRole('button', { name: '新建调整文件' }).first().click()
   const preview = desk.locator('.change-preview')
   await desk.getByLabel('办什么').selectOption('DISSOLVE')
-  await desk.getByLabel('要撤销的党组织').waitFor()
+  await desk.getByLabel('拟撤销党组织').waitFor()
   await preview.getByText('填好左边').waitFor()
   await desk.getByLabel('办什么').selectOption('MERGE')
   for (const [label, name] of [
-    ['被合并的党组织', '隔界村党支部'],
-    ['并入哪个党组织', '金水河村第一党支部'],
+    ['被合并党组织', '隔界村党支部'],
+    ['拟并入党组织', '金水河村第一党支部'],
   ] as const) {
     await desk.getByLabel(label).fill(name)
     await desk.locator('.ant-select-item-option-active', { hasText: name }).waitFor()
@@ -182,6 +182,6 @@ test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by th
   await desk.locator('.member-name', { hasText: '盘文亮' }).waitFor()
   await find('主题党日', '主题党日')
   await desk.locator('.gathering-head').waitFor()
-  await find('tzwj', '调整文件')
-  await expect.poll(() => desk.locator('.tabs a[aria-current]').textContent()).toBe('调整文件')
+  await find('tzwj', '党组织设置与调整')
+  await expect.poll(() => desk.locator('.tabs a[aria-current]').textContent()).toBe('党组织设置与调整')
 })

@@ -116,7 +116,7 @@ test('every outcome shows its title, explanation and next step, with no accessib
     expect(cardText).not.toContain('王小明')
     await saveScreenshot(page, `verify-${outcome.toLowerCase()}`)
     expect(await a11yViolations(page)).toEqual([])
-    await page.getByRole('button', { name: '清除，核对下一个' }).click()
+    await page.getByRole('button', { name: '清除并继续' }).click()
     await page.locator('.verdict-card').waitFor({ state: 'detached' })
   }
 })
@@ -148,11 +148,11 @@ test('the page works in the dark theme, in large text, in English and at desktop
 
 test('the camera scans a code automatically and can be turned off', async () => {
   const page = await open()
-  await page.getByRole('button', { name: '打开摄像头扫码' }).click()
+  await page.getByRole('button', { name: '扫码核验' }).click()
   await page.locator('.verdict-card[data-outcome=VALID]').waitFor({ timeout: 30_000 })
   await saveScreenshot(page, 'verify-camera')
   expect(await a11yViolations(page)).toEqual([])
-  await page.getByRole('button', { name: '关掉摄像头' }).click()
+  await page.getByRole('button', { name: '关闭摄像头' }).click()
   await page.locator('video').waitFor({ state: 'detached' })
 })
 
@@ -194,7 +194,7 @@ test('after one visit the page works offline, shows the age of its lists and ref
   const context = page.context()
   await context.setOffline(true)
   const offlinePage = await open({ at: later(60) }, context)
-  await offlinePage.getByText('现在没有网络，按这份名单核对').waitFor()
+  await offlinePage.getByText('当前离线，使用本机名单核验').waitFor()
   expect(await check(offlinePage, textOf('VALID_PAPER'))).toBe('VALID_PAPER')
   expect(await check(offlinePage, textOf('PROOF_OLD'))).toBe('PROOF_OLD')
   await saveScreenshot(offlinePage, 'verify-offline')

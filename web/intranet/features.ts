@@ -6,7 +6,7 @@ import { rights } from './rights/manifest.ts'
 import { servants } from './servants/manifest.ts'
 import { features as consoleFeatures } from '../console/features.ts'
 import type { Feature, Page } from '../console/ui/feature.ts'
-import { areas } from './areas.ts'
+import { areas } from '../console/ui/areas.ts'
 
 const intranetFeatures: Feature[] = [appointments, files, judging, rights, servants]
 const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays', 'status']

@@ -1,16 +1,17 @@
 /** The phone app's routes, built from the feature manifests. Only the home page is part of the first visit. */
-import { type ReactElement, Suspense, useEffect } from 'react'
-import { Route, Switch } from 'wouter'
+import { type ReactElement, type ReactNode, Suspense, useEffect, useState } from 'react'
+import { Link, Redirect, Route, Switch, useSearchParams } from 'wouter'
 import { DemoBanner } from '../shared/DemoBanner.tsx'
 import { isKiosk, loadLocal } from '../shared/device.ts'
+import { useT } from '../shared/i18n.ts'
 import { lazyPage } from '../shared/lazyPage.ts'
 import { LocalRules } from '../shared/localRules.ts'
 import { OrganisationPostScope, type Post, SessionGate } from '../shared/session.tsx'
 import { Loading } from '../shared/states.tsx'
 import { Background } from './Background.tsx'
 import { features } from './features.ts'
-import { Home } from './home/Home.tsx'
-import { MyReports } from './home/MyReports.tsx'
+import { Home, VisitorHome } from './home/Home.tsx'
+import { Icon } from './ui/Icon.tsx'
 import { NotFoundPage } from './ui/NotFoundPage.tsx'
 import { SyncStatusBar } from './portal/sync/SyncStatusBar.tsx'
 import './mobile.css'
@@ -59,15 +60,47 @@ export function Mobile(): ReactElement {
 
 const loadReports = (): Promise<unknown> => import('./pages/reports.ts')
 
+/** Any page that needs an account shows the sign-in form at its own address, so the user continues there. */
+function VisitorRoutes({ signInPage, hasEnded }: { signInPage: ReactNode; hasEnded: boolean }): ReactElement {
+  const t = useT()
+  const [searchParams] = useSearchParams()
+  const [hasDeclined, setDeclined] = useState(false)
+  const mayBrowse = !searchParams.has('activate') && (!hasEnded || hasDeclined)
+  return (
+    <Switch>
+      {mayBrowse && <Route path="/" component={VisitorHome} />}
+      {mayBrowse && pages.filter((page) => page.visitors).map(toRoute)}
+      <Route>
+        {!isKiosk && (
+          <nav className="to-home" data-tours={searchParams.has('tours')} aria-label={t('homePage.backHome')}>
+            <Link href="/" onClick={() => setDeclined(true)}>
+              <Icon name="back" />
+              {t('homePage.backHome')}
+            </Link>
+          </nav>
+        )}
+        {signInPage}
+      </Route>
+    </Switch>
+  )
+}
+
 function SignedInRoutes(): ReactElement {
   return (
-    <SessionGate face="mobile" prefers={hasPhoneWork} outside={<MyReports />}>
+    <SessionGate
+      face="mobile"
+      prefers={hasPhoneWork}
+      renderVisitor={(signInPage, hasEnded) => <VisitorRoutes signInPage={signInPage} hasEnded={hasEnded} />}
+    >
       <DemoBanner />
       <LocalRules />
       {!isKiosk && <SyncStatusBar />}
       <Suspense fallback={<Loading />}>
         <Switch>
           <Route path="/" component={Home} />
+          <Route path="/sign-in">
+            <Redirect to="/" replace />
+          </Route>
           {pages.filter((page) => !page.public).map(toRoute)}
           <Route component={NotFoundPage} />
         </Switch>

@@ -6,15 +6,19 @@ import { rooms } from './core/rooms/manifest.ts'
 import { agencies } from './directory/agencies/manifest.ts'
 import { members } from './directory/members/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
+import { home } from './home/manifest.ts'
 import { admission } from './membership/admission/manifest.ts'
 import { dues } from './membership/dues/manifest.ts'
 import { transfers } from './membership/transfers/manifest.ts'
+import { branch } from './party-life/branch/manifest.ts'
 import { floating } from './party-life/floating/manifest.ts'
 import { meetings } from './party-life/meetings/manifest.ts'
 import { plans } from './party-life/plans/manifest.ts'
 import { reviews } from './party-life/reviews/manifest.ts'
 import { study } from './party-life/study/manifest.ts'
 import { identity } from './portal/identity/manifest.ts'
+import { legal } from './portal/legal/manifest.ts'
+import { search } from './portal/search/manifest.ts'
 import { papers } from './portal/papers/manifest.ts'
 import { sync } from './portal/sync/manifest.ts'
 import { ratings } from './public-services/ratings/manifest.ts'
@@ -35,12 +39,16 @@ export const features: Feature[] = [
   admission,
   dues,
   transfers,
+  branch,
   floating,
   meetings,
   plans,
   reviews,
   study,
   identity,
+  home,
+  legal,
+  search,
   papers,
   sync,
   ratings,

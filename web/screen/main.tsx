@@ -5,6 +5,7 @@ import zhScreen from '../shared/i18n/zh/screen.json'
 import { startWebApp } from '../shared/start.tsx'
 import { Screen } from './Screen.tsx'
 import './screen.css'
+import './decoration.css'
 
 startBranding()
 void startWebApp({

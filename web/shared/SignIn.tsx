@@ -1,5 +1,5 @@
 /** The sign-in page of all three apps: phone number with an SMS code or a password. In demo mode it also lists one-tap demo users. */
-import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
+import { lazy, Suspense, useId, useState, type FormEvent } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
@@ -15,12 +15,12 @@ import './sign-in.css'
 addTranslations({ signIn: zh }, { signIn: en })
 
 const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).Activate }))
+const DemoSignIn = lazy(async () => ({ default: (await import('./demo/DemoSignIn.tsx')).DemoSignIn }))
 
 interface SignInProps {
   face: 'mobile' | 'console' | 'screen'
   /** True if the previous session ended without a sign-out on this device. */
   ended?: boolean
-  above?: ReactNode
   onSignedIn: () => void
 }
 
@@ -47,7 +47,7 @@ function deviceName(): string {
   return [system, browser].filter((part) => part !== undefined).join(' · ')
 }
 
-export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) {
+export function SignIn({ face, ended = false, onSignedIn }: SignInProps) {
   const t = useT()
   const language = useLanguage()
   const largeText = useLargeText()
@@ -112,7 +112,6 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
           </p>
         </header>
         <p className="quiet">{t(isIntranet ? 'shared.signIn.inside' : 'shared.signIn.holds')}</p>
-        {above}
         {isActivating ? (
           <Suspense>
             <Activate initialPhone={phone} deviceName={deviceName()} onSignedIn={onSignedIn} onBack={() => setActivating(false)} />
@@ -245,52 +244,24 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
             </form>
           </>
         )}
+        {!isIntranet && (
+          <p className="sign-in-sent">
+            <a href="/terms">{t('signIn.terms')}</a> · <a href="/privacy">{t('signIn.privacy')}</a> ·{' '}
+            <a href="/help/">{t('signIn.help')}</a>
+          </p>
+        )}
       </section>
-      <DemoPeople
-        face={face}
-        busy={signInAction.busy || codeRequest.busy}
-        onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
-      />
+      {siteInfo !== undefined && siteInfo.items.length > 0 && (
+        <Suspense>
+          <DemoSignIn
+            people={siteInfo.items}
+            app={face}
+            busy={signInAction.busy || codeRequest.busy}
+            onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
+          />
+        </Suspense>
+      )}
     </main>
-  )
-}
-
-/**
- * Lists demo users by scenario, in the order in which they act. Scenarios that use this app come first. Renders nothing outside demo mode.
- */
-function DemoPeople({ face, busy, onChoose }: { face: SignInProps['face']; busy: boolean; onChoose: (phone: string) => void }) {
-  const t = useT()
-  const people = useOperation(listDemoPeople, {}).data?.items ?? []
-  if (people.length === 0) return null
-  const stories = [...new Set(people.map((person) => person.tale))].map((tale) => ({
-    tale,
-    people: people.filter((person) => person.tale === tale),
-  }))
-  const usesThisApp = (story: (typeof stories)[number]) => story.people.some((person) => person.face === face)
-  return (
-    <section className="sign-in-demo" aria-label={t('shared.signIn.demo')}>
-      <h2>{t('shared.signIn.demo')}</h2>
-      <p>{t('shared.signIn.demoNote')}</p>
-      <div className="sign-in-stories">
-        {[...stories.filter(usesThisApp), ...stories.filter((story) => !usesThisApp(story))].map((story) => (
-          <section key={story.tale} aria-label={story.tale}>
-            <h3>{story.tale}</h3>
-            <ol>
-              {story.people.map((person) => (
-                <li key={person.phone}>
-                  <button type="button" disabled={busy} data-phone={person.phone} onClick={() => onChoose(person.phone)}>
-                    <b>{person.name}</b>
-                    <span>{person.post}</span>
-                    {person.face !== face && <i>{t(`shared.face.${person.face}`)}</i>}
-                    <small>{person.story}</small>
-                  </button>
-                </li>
-              ))}
-            </ol>
-          </section>
-        ))}
-      </div>
-    </section>
   )
 }
 

@@ -1,7 +1,8 @@
-/** The installation's display name and logo. They are stored on the device, so they show at once and without a network. */
+/** The installation's display name, colour and logo. They are stored on the device, so they show at once and without a network. */
 import { useSyncExternalStore } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getBranding, getLogo, getManifest } from '#contract/administration/setup'
+import { setBrandColour } from './appearance.ts'
 import { buildApiUrl, callAnonymously } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
 import { setAppName } from './i18n.ts'
@@ -9,7 +10,7 @@ import { setAppName } from './i18n.ts'
 type Branding = ReturnsOf<typeof getBranding>
 
 const listeners = new Set<() => void>()
-let current: Branding = { displayName: null, logoVersion: null, needsSetup: false }
+let current: Branding = { displayName: null, brandColour: null, logoVersion: null, needsSetup: false }
 
 const logoAddress = ({ logoVersion }: Branding): string =>
   logoVersion === null ? '/icon.svg' : buildApiUrl(getLogo, { query: { version: logoVersion } })
@@ -17,6 +18,7 @@ const logoAddress = ({ logoVersion }: Branding): string =>
 function apply(branding: Branding): void {
   const before = current
   current = branding
+  setBrandColour(branding.brandColour)
   if (branding.displayName !== null) {
     document.title = document.title.replace(setAppName(branding.displayName), () => branding.displayName ?? '')
     const app = location.pathname.startsWith('/console') ? 'console' : 'mobile'

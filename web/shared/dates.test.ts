@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
-import { endAt } from './dates.ts'
+import { endAt, formatDateTime } from './dates.ts'
 
 // Regression: the corrected end of a meeting that ran past midnight was before its start.
 test('an end time earlier than the start time falls on the next day', () => {
   expect(endAt('2026-12-31', '23:00', '00:20')).toBe('2027-01-01T00:20:00+08:00')
   expect(endAt('2026-12-31', '19:30', '21:00')).toBe('2026-12-31T21:00:00+08:00')
+})
+
+test('a Chinese date has its weekday in brackets', () => {
+  expect(formatDateTime('2020-12-30T11:30:00Z', 'zh')).toBe('2020年12月30日（周三）19:30')
 })

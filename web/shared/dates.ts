@@ -12,14 +12,17 @@ function getFormatter(language: Language, name: string, options: Intl.DateTimeFo
   return formatter
 }
 
+/** Puts the weekday of a formatted Chinese date in brackets: 12月5日周六 → 12月5日（周六）. */
+export const bracketWeekday = (text: string): string => text.replace(/\s*(\u5468.)\s*/, '（$1）')
+
 /**
- * Formats as 12月5日周六 19:30, adding the year if it is not the current one.
+ * Formats as 12月5日（周六）19:30, adding the year if it is not the current one.
  * @param moment ISO 8601
  */
 export function formatDateTime(moment: string, language: Language): string {
   const date = new Date(moment)
   const year = dayOf(date).slice(0, 4) === dayOf(new Date()).slice(0, 4) ? {} : { year: 'numeric' as const }
-  return getFormatter(language, `moment${Object.keys(year).length}`, {
+  const formatter = getFormatter(language, `moment${Object.keys(year).length}`, {
     ...year,
     month: language === 'zh' ? 'long' : 'short',
     day: 'numeric',
@@ -27,7 +30,8 @@ export function formatDateTime(moment: string, language: Language): string {
     hour: '2-digit',
     minute: '2-digit',
     hourCycle: 'h23',
-  }).format(date)
+  })
+  return bracketWeekday(formatter.format(date))
 }
 
 /**

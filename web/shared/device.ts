@@ -13,6 +13,7 @@ type LocalKey =
   | 'posts'
   | 'language'
   | 'theme'
+  | 'tour'
   | 'elder'
   | 'study.text'
   | 'reports'

@@ -42,7 +42,7 @@ interface ReadOptions {
 }
 
 /** Builds the query key and fetch function for an operation. */
-const queryOptionsFor = <O extends Operation>(operation: O, input: Input<O>): UseQueryOptions<ReturnsOf<O>, Problem> => ({
+export const queryOptionsFor = <O extends Operation>(operation: O, input: Input<O>): UseQueryOptions<ReturnsOf<O>, Problem> => ({
   queryKey: [operation.id, input],
   queryFn: ({ signal, client, queryKey }) =>
     call(operation, input, signal, { late: (response) => void client.setQueryData(queryKey, response) }),

@@ -37,6 +37,16 @@ export function useSession(): Session {
   return session
 }
 
+/** Returns the session, or null for a visitor and outside `SessionGate`. */
+export const useOptionalSession = (): Session | null => useContext(SessionContext)
+
+/** Returns the user and their post if they are already known. It makes no request, so public pages stay anonymous. */
+export function useKnownUser(): Pick<Session, 'me' | 'post'> | null {
+  const session = useOptionalSession()
+  const me = useOperation(meOperation, {}, { enabled: false }).data
+  return session ?? (me === undefined ? null : { me, post: me.posts.find(({ id }) => id === loadLocal('post')) ?? null })
+}
+
 /** Returns whether the user can select this post. A guest post is applied automatically instead. */
 export const isSelectablePost = ({ role }: Post): boolean => role !== 'GUEST'
 
@@ -86,15 +96,16 @@ interface SessionGateProps {
   face: 'mobile' | 'console' | 'screen'
   /** Picks the initial post if none has been selected on this device. */
   prefers?: (post: Post) => boolean
-  /** Rendered above the sign-in form. */
-  outside?: ReactNode
+  /** Renders the app for a visitor. `hasEnded` is true if this device had a session and the user did not sign out here. */
+  renderVisitor?: (signInPage: ReactNode, hasEnded: boolean) => ReactNode
   children: ReactNode
 }
 
 /** Renders its children for a signed-in user, and otherwise the sign-in page. */
-export function SessionGate({ face, prefers, outside, children }: SessionGateProps) {
+export function SessionGate({ face, prefers, renderVisitor, children }: SessionGateProps) {
   const queries = useQueryClient()
   const [signedOut, setSignedOut] = useState(() => !mayBeSignedIn())
+  const [hadAccount] = useState(() => loadLocal('account') !== null)
   const [warned, setWarned] = useState(false)
   /** True if the user signed out here. Otherwise the sign-in page explains that the session was ended elsewhere. */
   const [signedOutHere, setSignedOutHere] = useState(false)
@@ -121,9 +132,8 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
   const isOfflineWithoutAccount =
     face === 'mobile' && me === undefined && request.error?.code === 'OFFLINE' && loadLocal('account') === null
   if (signedOut || isOfflineWithoutAccount || request.error?.code === 'NOT_SIGNED_IN' || isLostPost(request.error)) {
-    return (
+    const signInPage = (
       <SignIn
-        above={outside}
         face={face}
         ended={signedOut && me !== undefined && !signedOutHere}
         onSignedIn={() => {
@@ -134,6 +144,7 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
         }}
       />
     )
+    return renderVisitor?.(signInPage, (hadAccount || me !== undefined) && !signedOutHere) ?? signInPage
   }
   if (me === undefined)
     return (

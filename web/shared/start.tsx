@@ -1,15 +1,18 @@
 /** Starts a front-end app: applies the theme, loads translations, and renders the page inside the error boundary and the query client. */
 import { QueryClientProvider } from '@tanstack/react-query'
-import { StrictMode, type ReactNode } from 'react'
+import { lazy, StrictMode, Suspense, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
+import { loadLocal } from './device.ts'
 import { initTranslations, type Translations } from './i18n.ts'
 import { refreshInstallation } from './installation.ts'
 import { initAppearance, type ThemeChoice } from './appearance.ts'
 import { newQueryClient } from './query.ts'
 import { prefetchCurrentUser } from './session.tsx'
 import { AppErrorBoundary } from './AppErrorBoundary.tsx'
+
+const TourGuide = lazy(async () => ({ default: (await import('./demo/TourGuide.tsx')).TourGuide }))
 
 interface WebAppOptions {
   name: 'mobile' | 'console' | 'screen'
@@ -32,7 +35,14 @@ export async function startWebApp({ name, unchosen, zh, english, page }: WebAppO
   createRoot(root).render(
     <StrictMode>
       <AppErrorBoundary home={name === 'mobile' ? '/' : `/${name}`}>
-        <QueryClientProvider client={queries}>{page}</QueryClientProvider>
+        <QueryClientProvider client={queries}>
+          {loadLocal('tour') !== null && (
+            <Suspense>
+              <TourGuide />
+            </Suspense>
+          )}
+          {page}
+        </QueryClientProvider>
       </AppErrorBoundary>
     </StrictMode>,
   )

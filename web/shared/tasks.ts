@@ -18,6 +18,9 @@ export interface PendingTask {
   votes: boolean
   /** The post to use for the task, if it differs from the selected one. */
   postId?: string | null
+  /** The due date, and the time of day for limits in minutes. */
+  due?: string | null
+  time?: string | undefined
   /** Badge texts for severity (`grave`) and for being overdue (`late`). */
   grave?: string | undefined
   late?: string | undefined
@@ -86,6 +89,8 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
       href: isOfficer && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),
       postId,
+      due,
+      time,
       grave: grave && localize(grave),
       late: formatOverdue(due === null ? undefined : daysLate(due, time)),
     })),

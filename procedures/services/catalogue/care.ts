@@ -6,14 +6,14 @@ export const care: readonly ItemDraft[] = [
     code: 'old-age-allowance',
     name: ['高龄津贴', 'Old-age allowance'],
     about: [
-      '本地户口、年满80周岁的老人可以领，金额由当地规定。工作人员可能上门看望核实。',
-      'For people of 80 and older who are registered here; the place sets the amount. Somebody may visit to confirm.',
+      '本地户籍、年满80周岁的老人可申领，标准按当地规定执行。工作人员可能上门核实。',
+      'For locally registered residents aged 80 or over, at local rates. Staff may visit to verify.',
     ],
     is: ['BENEFIT', 'OLD_AGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国老年人权益保障法 第三十三条', '云南省老年人权益保障条例'],
     conditions: [
       ['年满80周岁', '80 years or older'],
-      ['户口在本县', 'Registered in this county', '云南省老年人权益保障条例'],
+      ['具有本县户籍', 'Registered in this county', '云南省老年人权益保障条例'],
     ],
     papers: [
       'household-book',
@@ -30,15 +30,18 @@ export const care: readonly ItemDraft[] = [
   },
   {
     code: 'home-adaptation',
-    name: ['困难老年人居家适老化改造', 'Making an old person’s home safe'],
+    name: ['困难老年人居家适老化改造', 'Home adaptations for older people in need'],
     about: [
-      '给困难的高龄、失能、残疾老人家里装扶手、做防滑、平整地面。',
-      'Handrails, floors that do not slip and level thresholds for poor people who are very old, frail or disabled.',
+      '为困难的高龄、失能、残疾老人家庭提供扶手安装、防滑处理、地面平整等改造。',
+      'Handrails, non-slip floors and level access for low-income older people of advanced age or with care needs or disabilities.',
     ],
     is: ['PUBLIC_SERVICE', 'OLD_AGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['关于加快实施老年人居家适老化改造工程的指导意见'],
     conditions: [
-      ['属于特困供养等困难家庭的高龄、失能或残疾老年人', 'Very old, frail or disabled, and destitute or in another eligible poor family'],
+      [
+        '属于特困供养等困难家庭的高龄、失能或残疾老年人',
+        'An older person of advanced age, or with care needs or a disability, in an eligible low-income household',
+      ],
     ],
     papers: ['identity-card', 'minimum-living-record', { key: 'owner-consent', when: 'rents' }],
     questions: ['site'],
@@ -48,23 +51,30 @@ export const care: readonly ItemDraft[] = [
   },
   {
     code: 'care-home-admission',
-    name: ['特困人员入住敬老院', 'A place in a care home for the destitute'],
-    about: ['在家供养的特困人员，想住敬老院的，就近安排。', 'Somebody destitute who is supported at home can move to a care home nearby.'],
+    name: ['特困人员入住敬老院', 'Care home placement for people in extreme hardship'],
+    about: [
+      '分散供养的特困人员可申请就近入住敬老院。',
+      'People receiving extreme hardship support at home can move to a nearby care home.',
+    ],
     is: ['PUBLIC_SERVICE', 'OLD_AGE', 'CIVIL_AFFAIRS', 'TOWNSHIP'],
     basis: ['中华人民共和国社会救助法 第十六条', '国务院关于进一步健全特困人员救助供养制度的意见'],
-    conditions: [['已认定为特困人员，本人愿意集中供养', 'Recognised as destitute, and wishes to live in a home']],
+    conditions: [['已认定为特困人员，本人愿意集中供养', 'Recognised as in extreme hardship and willing to enter residential care']],
     papers: ['identity-card', 'minimum-living-record', { key: 'medical-report', later: true }],
     times: [defaultLimit, workingDays(10)],
     trips: [1, 0],
   },
   {
     code: 'care-home-filing',
-    name: ['养老机构备案', 'Filing of a care home'],
+    name: ['养老机构备案', 'Care home filing'],
     about: ['养老机构收住老人后10个工作日内向民政部门备案。', 'A care home files within ten working days of taking in its first resident.'],
     is: ['FILING', 'OLD_AGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国老年人权益保障法', '养老机构管理办法'],
     conditions: [
-      ['已经登记，符合建筑、消防、食品等方面的要求', 'Registered, and it meets the rules on buildings, fire and food', '养老机构管理办法'],
+      [
+        '已依法登记，符合建筑、消防、食品等方面的要求',
+        'Registered and compliant with building, fire and food regulations',
+        '养老机构管理办法',
+      ],
     ],
     papers: ['business-licence', 'premises-paper', 'standards-promise'],
     questions: ['businessName', 'premises'],
@@ -76,8 +86,8 @@ export const care: readonly ItemDraft[] = [
     code: 'disability-card',
     name: ['残疾人证申领', 'Disability card'],
     about: [
-      '经指定医院评定后发证，十年有效。出不了门的可以申请上门评定。',
-      'Issued for ten years after an appraisal at a named hospital. Whoever cannot leave home can be appraised there.',
+      '经指定医院评定后发证，有效期十年。行动不便的可申请上门评定。',
+      'Valid for ten years, after assessment at a designated hospital. Home assessment is available for housebound applicants.',
     ],
     is: ['CONFIRMATION', 'DISABILITY', 'DISABILITY', 'COUNTY'],
     basis: ['中华人民共和国残疾人证管理办法'],
@@ -99,7 +109,7 @@ export const care: readonly ItemDraft[] = [
     code: 'assistive-device',
     name: ['残疾人辅助器具适配', 'Aids for people with disabilities'],
     about: [
-      '申请轮椅、助听器、拐杖、假肢等，评估后配发或给补贴。',
+      '可申请轮椅、助听器、拐杖、假肢等辅助器具，经评估后配发或给予补贴。',
       'A wheelchair, hearing aid, crutch or artificial limb, given or subsidised after an assessment.',
     ],
     is: ['PUBLIC_SERVICE', 'DISABILITY', 'DISABILITY', 'COUNTY'],
@@ -115,14 +125,14 @@ export const care: readonly ItemDraft[] = [
     code: 'child-rehabilitation',
     name: ['残疾儿童康复救助', 'Rehabilitation for a child with a disability'],
     about: [
-      '残疾儿童和孤独症儿童做手术、配辅具、康复训练，费用按标准由政府和定点机构结算。',
-      'The government pays named centres, up to its rates, for the surgery, aids and training of children with a disability or autism.',
+      '残疾儿童和孤独症儿童的手术、辅具适配及康复训练费用，由政府按标准与定点机构结算。',
+      'The government pays designated centres, at set rates, for surgery, aids and rehabilitation for children with disabilities or autism.',
     ],
     is: ['BENEFIT', 'DISABILITY', 'DISABILITY', 'COUNTY'],
     basis: ['国务院关于建立残疾儿童康复救助制度的意见'],
     conditions: [
       [
-        '孩子有视力、听力、言语、肢体、智力残疾或孤独症，年龄符合本省规定',
+        '视力、听力、言语、肢体、智力残疾儿童或孤独症儿童，年龄符合本省规定',
         'The child has a disability or autism, and is of the age that the province covers',
       ],
     ],

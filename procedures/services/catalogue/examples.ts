@@ -1,5 +1,5 @@
 /**
- * Generates example items that fill the catalogue to the province's size, so that lists, search and import run at full scale. They are not
+ * Generates example items that fill the catalogue to the province's size, so that tests of the catalogue run at full scale. They are not
  * real services.
  */
 import { ruleInteger, nationalDefault, type LocalizedText } from '#rules'

@@ -4,16 +4,24 @@ import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 export const family: readonly ItemDraft[] = [
   {
     code: 'marriage-registration',
-    name: ['结婚登记预审', 'Preparing the registration of a marriage'],
+    name: ['结婚登记预审', 'Marriage registration pre-check'],
     about: [
-      '这里先预审，两人须亲自到登记机关当场领证，不能代办。不用户口簿，也不用回户口所在地。',
-      'Checked here beforehand; both must then come to the registry in person. Any registry will do, and no household register is needed.',
+      '预审通过后，双方须亲自到登记机关领证，不得代办。无需户口簿，不受户籍地限制。',
+      'After the pre-check, both parties must attend any registry in person. No household booklet is needed.',
     ],
     is: ['PUBLIC_SERVICE', 'MARRIAGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国民法典 第一千零四十九条', '婚姻登记条例'],
     conditions: [
-      ['双方完全自愿，男方年满22周岁，女方年满20周岁', 'Both are willing; he is at least 22, she at least 20', '婚姻登记条例'],
-      ['双方都没有配偶，不是直系血亲或三代以内旁系血亲', 'Neither is married, and they are no close blood relatives', '婚姻登记条例'],
+      [
+        '双方完全自愿，男方年满22周岁，女方年满20周岁',
+        'Both parties consent; the man is at least 22 and the woman at least 20',
+        '婚姻登记条例',
+      ],
+      [
+        '双方均无配偶，且无直系血亲或三代以内旁系血亲关系',
+        'Neither party is married, and they are not close blood relatives',
+        '婚姻登记条例',
+      ],
     ],
     papers: ['identity-card', 'couple-photo'],
     questions: ['spouse'],
@@ -23,10 +31,10 @@ export const family: readonly ItemDraft[] = [
   },
   {
     code: 'divorce-registration',
-    name: ['离婚登记预审', 'Preparing the registration of a divorce'],
+    name: ['离婚登记预审', 'Divorce registration pre-check'],
     about: [
-      '这里只预审材料。双方须亲自到登记机关申请，过30天冷静期后，再在30天内一起去领证。不能代办。',
-      'Only the papers are checked here. Both apply at the registry in person. After 30 days to reconsider they have 30 days to come again together.',
+      '本事项仅预审材料。双方须亲自到登记机关申请，并在30日冷静期届满后30日内共同领证，不得代办。',
+      'Document pre-check only. Both parties must apply in person, then return together within 30 days after the 30-day cooling-off period.',
     ],
     is: ['PUBLIC_SERVICE', 'MARRIAGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国民法典 第一千零七十六条', '婚姻登记条例'],
@@ -40,10 +48,10 @@ export const family: readonly ItemDraft[] = [
   {
     code: 'marriage-certificate-replacement',
     name: ['补领结婚证', 'Replacement of a marriage certificate'],
-    about: ['结婚证丢了或坏了，查到登记档案后补发。', 'A lost or damaged certificate is replaced once the record is found.'],
+    about: ['结婚证丢失或损毁的，经查证登记档案后补发。', 'A lost or damaged certificate is replaced once the record is found.'],
     is: ['PUBLIC_SERVICE', 'MARRIAGE', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['婚姻登记条例'],
-    conditions: [['依法登记过结婚，现在仍是夫妻', 'The marriage was registered and still stands']],
+    conditions: [['已依法登记结婚，且婚姻关系存续', 'The marriage was registered and still stands']],
     papers: ['identity-card', 'marriage-certificate', 'couple-photo'],
     questions: ['spouse'],
     times: [defaultLimit, workingDays(3)],
@@ -54,18 +62,18 @@ export const family: readonly ItemDraft[] = [
     code: 'adoption-registration',
     name: ['收养登记', 'Registration of an adoption'],
     about: [
-      '收养关系从登记之日起成立。民政部门要做收养评估，当事人须亲自到场。',
-      'An adoption holds from its registration. The family is assessed first, and those concerned come in person.',
+      '收养关系自登记之日起成立。须经民政部门收养评估，当事人须亲自到场。',
+      'Adoption takes effect on registration. An assessment is required, and the parties must attend in person.',
     ],
     is: ['CONFIRMATION', 'ADOPTION', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国民法典 第一千一百零五条', '中国公民收养子女登记办法'],
     conditions: [
       [
-        '收养人年满30周岁，有抚养、教育和保护孩子的能力',
+        '收养人年满30周岁，有抚养、教育和保护被收养人的能力',
         'The adopter is at least 30 and able to raise, teach and protect the child',
         '中国公民收养子女登记办法',
       ],
-      ['孩子年满8周岁的，须本人同意', 'A child of eight or older agrees', '中国公民收养子女登记办法'],
+      ['被收养人年满8周岁的，须经本人同意', 'A child of eight or older agrees', '中国公民收养子女登记办法'],
     ],
     papers: [
       'identity-card',
@@ -86,13 +94,10 @@ export const family: readonly ItemDraft[] = [
   {
     code: 'only-child-certificate-replacement',
     name: ['补领独生子女父母光荣证', 'Replacement of the certificate for parents of an only child'],
-    about: [
-      '以前领过的光荣证丢了或坏了，可以补领。现在不再新发。',
-      'Replaces a lost or damaged certificate. New ones are no longer given.',
-    ],
+    about: ['原光荣证丢失或损毁的，可申请补领。现已停止新办。', 'Replaces a lost or damaged certificate. New ones are no longer given.'],
     is: ['PUBLIC_SERVICE', 'FAMILY_PLANNING', 'HEALTH', 'TOWNSHIP'],
     basis: ['中华人民共和国人口与计划生育法', '云南省人口与计划生育条例'],
-    conditions: [['以前领过光荣证，现在仍符合条件', 'Held the certificate and still qualifies']],
+    conditions: [['曾领取光荣证，且仍符合条件', 'Held the certificate and still qualifies']],
     papers: ['identity-card', 'family-planning-record', { key: 'photo', later: true }],
     times: [defaultLimit, workingDays(5)],
     result: 'only-child-certificate',
@@ -100,16 +105,16 @@ export const family: readonly ItemDraft[] = [
   },
   {
     code: 'rural-family-award',
-    name: ['农村部分计划生育家庭奖励扶助', 'Award for rural parents who kept to family planning'],
+    name: ['农村部分计划生育家庭奖励扶助', 'Rural family planning award'],
     about: [
-      '当年只生一个孩子或两个女孩的农村父母，满60周岁后每年领奖励扶助金。',
+      '按当时政策生育一个子女或两个女孩的农村父母，年满60周岁后可按年领取奖励扶助金。',
       'Rural parents who had one child or two daughters get a yearly award from the age of 60.',
     ],
     is: ['AWARD', 'FAMILY_PLANNING', 'HEALTH', 'COUNTY'],
     basis: ['中华人民共和国人口与计划生育法', '农村部分计划生育家庭奖励扶助制度试点方案（试行）'],
     conditions: [
       [
-        '农村居民，年满60周岁，当年没有违反计划生育规定生育',
+        '农村居民，年满60周岁，未违反当时的计划生育规定生育',
         'A rural resident of 60 or older who kept to the rules of the time',
         '农村部分计划生育家庭奖励扶助制度试点方案（试行）',
       ],
@@ -129,7 +134,7 @@ export const family: readonly ItemDraft[] = [
   {
     code: 'special-family-help',
     name: ['计划生育家庭特别扶助', 'Help for parents whose only child died or is disabled'],
-    about: ['独生子女去世或伤残的父母，可以领特别扶助金。', 'A regular payment for parents whose only child has died or is disabled.'],
+    about: ['独生子女去世或伤残的，其父母可申领特别扶助金。', 'A regular payment for parents whose only child has died or is disabled.'],
     is: ['BENEFIT', 'FAMILY_PLANNING', 'HEALTH', 'COUNTY'],
     basis: ['中华人民共和国人口与计划生育法', '全国独生子女伤残死亡家庭扶助制度试点方案'],
     conditions: [

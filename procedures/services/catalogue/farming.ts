@@ -4,15 +4,15 @@ import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } f
 export const farming: readonly ItemDraft[] = [
   {
     code: 'soil-subsidy',
-    name: ['耕地地力保护补贴', 'Subsidy for keeping arable land fertile'],
+    name: ['耕地地力保护补贴', 'Farmland fertility subsidy'],
     about: [
-      '有承包耕地的农户按面积领补贴，每年核实一次，在村里公示。',
+      '按农户承包耕地面积发放，每年核实并在村内公示。',
       'Paid by area to families with contracted arable land, checked and posted every year.',
     ],
     is: ['BENEFIT', 'FARM_SUBSIDIES', 'AGRICULTURE', 'COUNTY'],
     basis: ['财政部、农业部关于全面推开农业“三项补贴”改革工作的通知'],
     conditions: [
-      ['拥有耕地承包权，耕地没有改变用途或长年抛荒', 'Holds the contract, and the land is neither used otherwise nor long abandoned'],
+      ['拥有耕地承包权，耕地未改变用途且未长年抛荒', 'Holds the land contract, and the land has not been converted or long abandoned'],
     ],
     papers: ['identity-card', 'farmland-contract'],
     questions: ['mu', 'account'],
@@ -25,7 +25,7 @@ export const farming: readonly ItemDraft[] = [
     code: 'crop-insurance',
     name: ['政策性农业保险投保登记', 'Signing up for subsidised farm insurance'],
     about: [
-      '给水稻、玉米、生猪等投保，保费大部分由财政补贴。村里统一登记，保险公司出单后才生效。',
+      '水稻、玉米、生猪等可投保，保费主要由财政补贴。由村统一登记，保险公司出单后生效。',
       'The state pays most of the premium for rice, maize, pigs and more. The village lists you; cover begins with the insurer’s policy.',
     ],
     is: ['PUBLIC_SERVICE', 'FARM_SUBSIDIES', 'AGRICULTURE', 'VILLAGE'],
@@ -38,11 +38,11 @@ export const farming: readonly ItemDraft[] = [
   },
   {
     code: 'subsidy-account-change',
-    name: ['惠民惠农补贴“一卡通”账户变更', 'Change of the account for subsidies'],
-    about: ['换了卡，改一次账号，各项补贴都打到新卡上。', 'One change, and all subsidies go to the new card.'],
+    name: ['惠民惠农补贴“一卡通”账户变更', 'Change of subsidy account'],
+    about: ['换卡后办理账号变更，各项补贴统一发放至新账户。', 'Update your account once to receive all subsidies on the new card.'],
     is: ['PUBLIC_SERVICE', 'FARM_SUBSIDIES', 'FINANCE', 'TOWNSHIP'],
     basis: ['关于进一步加强惠民惠农财政补贴资金“一卡通”管理的指导意见'],
-    conditions: [['新账户是补贴对象本人的', 'The new account is the recipient’s own']],
+    conditions: [['新账户为补贴对象本人所有', 'The new account is the recipient’s own']],
     papers: ['identity-card', { key: 'bank-card', original: true }],
     questions: ['account'],
     times: [defaultLimit, workingDays(3)],
@@ -50,10 +50,10 @@ export const farming: readonly ItemDraft[] = [
   },
   {
     code: 'seed-seller',
-    name: ['种子经营备案', 'Filing of a seed seller'],
+    name: ['种子经营备案', 'Seed business filing'],
     about: [
-      '只卖不再分装的包装种子，或受委托代销的，不用办许可证，备案即可。',
-      'Whoever sells only sealed packets, or sells for a licensed firm, files instead of being licensed.',
+      '仅经营不再分装的包装种子或受委托代销的，实行备案，无需办理许可证。',
+      'Sellers of sealed seed packets and commissioned agents need only file. No licence is required.',
     ],
     is: ['FILING', 'CROPS', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国种子法', '农作物种子生产经营许可管理办法'],
@@ -68,14 +68,14 @@ export const farming: readonly ItemDraft[] = [
     code: 'pesticide-seller',
     name: ['农药经营许可', 'Licence to sell pesticides'],
     about: [
-      '卖农药要办许可证，五年有效。限制使用的农药另行审批。',
-      'Needed to sell pesticides, for five years. Restricted ones need a licence of their own.',
+      '经营农药须办理许可证，有效期五年。限制使用农药另行审批。',
+      'Required to sell pesticides; valid for five years. Restricted pesticides need separate approval.',
     ],
     is: ['LICENCE', 'CROPS', 'AGRICULTURE', 'COUNTY'],
     basis: ['农药管理条例 第二十四条', '农药经营许可管理办法'],
     conditions: [
       [
-        '经营人员懂农药和病虫害防治，店面、仓库与生活区和水源隔开',
+        '经营人员具备农药和病虫害防治知识，营业及仓储场所与生活区、水源有效隔离',
         'The staff know pesticides and pests; shop and store are apart from homes and water',
       ],
     ],
@@ -90,10 +90,10 @@ export const farming: readonly ItemDraft[] = [
   {
     code: 'plant-quarantine',
     name: ['农业植物调运检疫', 'Quarantine certificate for moving plants'],
-    about: ['种子、苗木等运出本县前要检疫，凭证调运。', 'Seed and seedlings are inspected before they leave the county.'],
+    about: ['种子、苗木等运出本县前须经检疫，凭证调运。', 'Seed and seedlings are inspected before they leave the county.'],
     is: ['LICENCE', 'CROPS', 'AGRICULTURE', 'COUNTY'],
     basis: ['植物检疫条例 第七条'],
-    conditions: [['没有发现检疫性有害生物', 'No quarantine pest is found']],
+    conditions: [['未发现检疫性有害生物', 'No quarantine pest is found']],
     papers: ['identity-card', { key: 'origin-quarantine', when: 'inspectedInField' }],
     questions: ['produce', 'destination'],
     times: [workingDays(20), workingDays(3)],
@@ -105,13 +105,17 @@ export const farming: readonly ItemDraft[] = [
     code: 'animal-quarantine',
     name: ['动物产地检疫申报', 'Quarantine of animals before sale'],
     about: [
-      '出售或运输猪、牛、羊、禽之前，提前三天申报，官方兽医到场检疫。',
+      '出售或运输猪、牛、羊、禽的，应提前三天申报，由官方兽医现场检疫。',
       'Report three days before selling or moving pigs, cattle, sheep or poultry; an official vet inspects them.',
     ],
     is: ['LICENCE', 'LIVESTOCK', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国动物防疫法 第四十九条', '动物检疫管理办法'],
     conditions: [
-      ['来自非封锁区，已按规定强制免疫，临床检查健康', 'From no closed zone, vaccinated as required, and healthy', '动物检疫管理办法'],
+      [
+        '来自非封锁区，已按规定强制免疫，临床检查健康',
+        'From outside quarantine zones, vaccinated as required and clinically healthy',
+        '动物检疫管理办法',
+      ],
     ],
     papers: ['identity-card', 'vaccination-record'],
     questions: ['produce', 'head', 'destination', 'plannedOn'],
@@ -122,10 +126,10 @@ export const farming: readonly ItemDraft[] = [
   },
   {
     code: 'livestock-farm',
-    name: ['畜禽养殖场备案', 'Filing of a livestock farm'],
+    name: ['畜禽养殖场备案', 'Livestock farm filing'],
     about: [
-      '达到规模标准的养殖场要备案，取得畜禽标识代码。散养户不用办。',
-      'A farm above the set size files and gets its code. A household with a few animals need not.',
+      '达到规模标准的养殖场应备案并取得畜禽标识代码，散养户无需办理。',
+      'Farms at or above the size threshold must file for an identification code. Smallholders are exempt.',
     ],
     is: ['FILING', 'LIVESTOCK', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国畜牧法'],
@@ -146,7 +150,7 @@ export const farming: readonly ItemDraft[] = [
     name: ['强制扑杀补偿', 'Compensation for culled animals'],
     about: [
       '为防控疫病被强制扑杀的畜禽，政府按标准补偿。',
-      'The government pays its rates for animals that it had killed to stop a disease.',
+      'Compensation at set rates for animals compulsorily culled for disease control.',
     ],
     is: ['BENEFIT', 'LIVESTOCK', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国动物防疫法'],
@@ -162,12 +166,12 @@ export const farming: readonly ItemDraft[] = [
     code: 'machine-subsidy',
     name: ['农机购置与应用补贴', 'Subsidy for farm machines'],
     about: [
-      '先自己买补贴范围内的农机，再申请补贴，核验机具后打款。',
-      'Buy a listed machine first; the subsidy is paid once it has been seen.',
+      '自主购置补贴范围内的农机后申请，机具核验通过后发放补贴。',
+      'Apply after buying an eligible machine. The subsidy is paid after inspection.',
     ],
     is: ['BENEFIT', 'MACHINERY', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国农业机械化促进法 第二十七条'],
-    conditions: [['从事农业生产，所购农机在本省补贴范围内', 'Farms, and the machine is on the province’s list']],
+    conditions: [['从事农业生产，所购农机在本省补贴范围内', 'Engaged in farming, and the machine is on the provincial subsidy list']],
     papers: ['identity-card', { key: 'purchase-invoice', original: true }, 'machine-registration'],
     questions: ['model', 'account'],
     times: [defaultLimit, workingDays(15)],
@@ -178,7 +182,7 @@ export const farming: readonly ItemDraft[] = [
   {
     code: 'tractor-registration',
     name: ['拖拉机和联合收割机登记', 'Registration of a tractor or harvester'],
-    about: ['新买的拖拉机、联合收割机，登记领牌后才能使用。', 'A new tractor or combine needs its plate before it is used.'],
+    about: ['新购拖拉机、联合收割机须登记领牌后方可使用。', 'A new tractor or combine needs its plate before it is used.'],
     is: ['LICENCE', 'MACHINERY', 'AGRICULTURE', 'COUNTY'],
     basis: ['农业机械安全监督管理条例 第二十一条', '拖拉机和联合收割机登记规定'],
     conditions: [['来历合法，安全检验合格或依法免检', 'Lawfully acquired, and found safe or exempt from the test']],
@@ -197,7 +201,7 @@ export const farming: readonly ItemDraft[] = [
   {
     code: 'tractor-licence',
     name: ['拖拉机和联合收割机驾驶证申领', 'Licence to drive a tractor or harvester'],
-    about: ['考试合格后发证，六年有效。', 'Issued for six years after a test.'],
+    about: ['考试合格后发证，有效期六年。', 'Issued for six years after a test.'],
     is: ['LICENCE', 'MACHINERY', 'AGRICULTURE', 'COUNTY'],
     basis: ['农业机械安全监督管理条例 第二十二条', '拖拉机和联合收割机驾驶证管理规定'],
     conditions: [
@@ -211,8 +215,11 @@ export const farming: readonly ItemDraft[] = [
   },
   {
     code: 'aquaculture-permit',
-    name: ['水域滩涂养殖证', 'Permit to farm fish'],
-    about: ['使用国家所有的水库、河湖水面养鱼的，要办养殖证。', 'Needed to farm fish in reservoirs, rivers or lakes that the state owns.'],
+    name: ['水域滩涂养殖证', 'Aquaculture permit'],
+    about: [
+      '使用国有水库、河湖水域从事养鱼等养殖生产的，须办理养殖证。',
+      'Needed to farm fish in reservoirs, rivers or lakes that the state owns.',
+    ],
     is: ['LICENCE', 'FISHERY', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国渔业法', '水域滩涂养殖发证登记办法'],
     conditions: [['水域在规划允许养殖的范围内', 'The plan allows fish farming in that water']],
@@ -226,7 +233,7 @@ export const farming: readonly ItemDraft[] = [
   {
     code: 'fry-permit',
     name: ['水产苗种生产许可', 'Permit to breed fry'],
-    about: ['繁育鱼苗出售的要办许可证，自育自用的不用办。', 'Needed to breed fry for sale, not for your own ponds.'],
+    about: ['繁育并销售鱼苗须办理许可证，自育自用的除外。', 'Needed to breed fry for sale, not for your own ponds.'],
     is: ['LICENCE', 'FISHERY', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国渔业法', '水产苗种管理办法'],
     conditions: [
@@ -247,12 +254,12 @@ export const farming: readonly ItemDraft[] = [
   {
     code: 'cooperative-registration',
     name: ['农民专业合作社设立登记', 'Registration of a farmers’ cooperative'],
-    about: ['五名以上成员可以办合作社，登记不收费。', 'Five or more members can found one; registration is free.'],
+    about: ['五名以上成员可设立合作社，免费登记。', 'Five or more members can found one; registration is free.'],
     is: ['LICENCE', 'COOPERATIVES', 'MARKET', 'COUNTY'],
     basis: ['中华人民共和国农民专业合作社法 第十六条'],
     conditions: [
-      ['有五名以上成员，其中农民至少占百分之八十', 'At least five members, four in five of them farmers'],
-      ['有章程、组织机构、名称、住所和成员出资', 'It has statutes, officers, a name, a seat and members’ capital'],
+      ['有五名以上成员，其中农民至少占百分之八十', 'At least five members, of whom at least 80% are farmers'],
+      ['有章程、组织机构、名称、住所和成员出资', 'Has articles of association, a governing body, a name, an address and members’ capital'],
     ],
     papers: ['identity-card', 'founding-minutes', 'statutes', 'members-capital', 'premises-paper'],
     questions: ['businessName', 'premises', 'goods'],
@@ -264,12 +271,12 @@ export const farming: readonly ItemDraft[] = [
     code: 'family-farm',
     name: ['家庭农场名录登记', 'Listing of a family farm'],
     about: [
-      '以家庭为主、有一定规模的种养户，列入名录后可以申请相关扶持。',
-      'A family that farms at some scale can ask for support once it is listed.',
+      '以家庭经营为主、达到一定规模的种养户，列入名录后可申请扶持。',
+      'Family farms of a qualifying size can apply for support once listed.',
     ],
     is: ['PUBLIC_SERVICE', 'COOPERATIVES', 'AGRICULTURE', 'COUNTY'],
     basis: ['关于实施家庭农场培育计划的指导意见'],
-    conditions: [['以家庭成员为主要劳动力，经营规模达到当地标准', 'The family does most of the work, at the scale that the place sets']],
+    conditions: [['以家庭成员为主要劳动力，经营规模达到当地标准', 'Mainly family labour, and meets the local size standard']],
     papers: ['identity-card', 'farmland-contract', { key: 'lease-of-land', when: 'leasesLand' }],
     questions: ['site', 'produce', 'mu'],
     times: [defaultLimit, workingDays(7)],
@@ -279,7 +286,7 @@ export const farming: readonly ItemDraft[] = [
     code: 'machine-accident',
     name: ['农机事故损害赔偿调解', 'Mediation after an accident with a farm machine'],
     about: [
-      '农机在田间、场院出了事故，对赔偿有争议的，可以请农机部门调解。',
+      '农机在田间、场院发生事故，对赔偿有争议的，可向农机部门申请调解。',
       'The farm machinery office mediates over damages for an accident in a field or yard.',
     ],
     is: ['OTHER_POWER', 'MACHINERY', 'AGRICULTURE', 'COUNTY'],

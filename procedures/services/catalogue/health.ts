@@ -4,14 +4,14 @@ import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 export const health: readonly ItemDraft[] = [
   {
     code: 'resident-health-insurance',
-    name: ['城乡居民医保参保登记', 'Joining the residents’ health insurance'],
+    name: ['城乡居民医保参保登记', 'Residents’ health insurance enrolment'],
     about: [
-      '没有职工医保的，登记后按年缴费。错过集中缴费期再参保，会有等待期。',
-      'For those without employees’ insurance, paid by the year. Whoever misses the yearly period must wait before being covered.',
+      '未参加职工医保的居民可登记参保，按年缴费。未在集中缴费期参保的，设有待遇等待期。',
+      'For residents without employees’ insurance, paid annually. Late enrolment carries a waiting period.',
     ],
     is: ['PUBLIC_SERVICE', 'HEALTH_INSURANCE', 'HEALTH_INSURANCE', 'TOWNSHIP'],
     basis: ['中华人民共和国社会保险法 第二十五条', '全国医疗保障经办政务服务事项清单'],
-    conditions: [['没有参加职工医保，也没有在别处参加居民医保', 'Not in the employees’ scheme, and not insured elsewhere']],
+    conditions: [['未参加职工医保，且未在其他地区参加居民医保', 'Not in the employees’ scheme, and not insured elsewhere']],
     papers: ['identity-card', 'household-book'],
     times: [workingDays(10)],
     trips: [1, 0],
@@ -20,7 +20,7 @@ export const health: readonly ItemDraft[] = [
     code: 'care-elsewhere',
     name: ['跨省异地就医备案', 'Filing for treatment in another province'],
     about: [
-      '到外省居住、打工或转院前先备案，在那里看病就能直接报销。',
+      '跨省居住、务工（打工）或转院前办理备案，异地看病费用可直接结算报销。',
       'File before living, working or being treated in another province, and bills are settled there directly.',
     ],
     is: ['FILING', 'HEALTH_INSURANCE', 'HEALTH_INSURANCE', 'COUNTY'],
@@ -39,7 +39,7 @@ export const health: readonly ItemDraft[] = [
     code: 'family-account-sharing',
     name: ['职工医保个人账户家庭共济', 'Sharing a health account with family'],
     about: [
-      '把职工医保个人账户里的钱给近亲属看病、买药、缴居民医保用。',
+      '职工医保个人账户资金可用于近亲属看病、购药及缴纳居民医保费。',
       'Lets close relatives use an employee’s personal account for treatment, medicine and their own contributions.',
     ],
     is: ['PUBLIC_SERVICE', 'HEALTH_INSURANCE', 'HEALTH_INSURANCE', 'COUNTY'],
@@ -52,9 +52,9 @@ export const health: readonly ItemDraft[] = [
   },
   {
     code: 'hospital-reimbursement',
-    name: ['住院费用手工报销', 'Repayment of a hospital bill'],
+    name: ['住院费用手工报销', 'Hospital cost reimbursement'],
     about: [
-      '出院时没能直接报销、自己付了全款的，凭票据申请报销。',
+      '出院时未直接结算、由个人全额垫付的，可凭票据申请报销。',
       'For a stay that was paid in full because it could not be settled at the hospital.',
     ],
     is: ['BENEFIT', 'MEDICAL_BILLS', 'HEALTH_INSURANCE', 'COUNTY'],
@@ -76,8 +76,8 @@ export const health: readonly ItemDraft[] = [
     code: 'chronic-illness',
     name: ['门诊慢特病待遇认定', 'Recognition of a chronic illness'],
     about: [
-      '得了糖尿病、高血压、癌症等规定病种的，认定后门诊费用可以多报销。',
-      'With diabetes, hypertension, cancer or another listed illness, more of the outpatient bills is repaid.',
+      '患糖尿病、高血压、癌症等规定病种的，认定后可提高门诊报销待遇。',
+      'Higher outpatient reimbursement for diabetes, hypertension, cancer and other listed conditions.',
     ],
     is: ['CONFIRMATION', 'MEDICAL_BILLS', 'HEALTH_INSURANCE', 'COUNTY'],
     basis: ['全国医疗保障经办政务服务事项清单'],
@@ -90,16 +90,13 @@ export const health: readonly ItemDraft[] = [
   {
     code: 'medical-assistance',
     name: ['医疗救助', 'Medical assistance'],
-    about: [
-      '医保报销后自己负担仍然很重的困难家庭，可以再申请救助。',
-      'For poor families whose share of the bills is still heavy after the insurance has paid.',
-    ],
+    about: ['经医保报销后个人负担仍较重的困难家庭，可申请救助。', 'For low-income households with high medical costs after insurance.'],
     is: ['BENEFIT', 'MEDICAL_BILLS', 'HEALTH_INSURANCE', 'COUNTY'],
     basis: ['中华人民共和国社会救助法 第二十四条', '国务院办公厅关于健全重特大疾病医疗保险和救助制度的意见'],
     conditions: [
       [
         '属于特困人员，或低保、低保边缘、刚性支出困难家庭的大病患者',
-        'Destitute, or gravely ill in a family that is on the allowance, near the line or overwhelmed by necessary costs',
+        'In extreme hardship, or seriously ill in a household on or near the minimum living allowance or with high essential costs',
       ],
     ],
     papers: [
@@ -117,7 +114,7 @@ export const health: readonly ItemDraft[] = [
     code: 'family-doctor',
     name: ['家庭医生签约', 'Signing up with a family doctor'],
     about: [
-      '和村医、卫生院的医生签约，有人随访慢性病、指导用药、帮助转诊。',
+      '与村医或卫生院医生签约，享受慢性病随访、用药指导、转诊等服务。',
       'The village doctor and the township clinic follow up chronic illness, advise on medicine and refer you on.',
     ],
     is: ['PUBLIC_SERVICE', 'PUBLIC_HEALTH', 'HEALTH', 'VILLAGE'],
@@ -129,10 +126,10 @@ export const health: readonly ItemDraft[] = [
   },
   {
     code: 'elder-check-up',
-    name: ['老年人免费体检登记', 'Free check-up for the old'],
+    name: ['老年人免费体检登记', 'Free health check for older people'],
     about: [
-      '65岁以上的老人每年可以免费体检一次，在村里登记，等卫生院通知。',
-      'Once a year from the age of 65. Sign up in the village, and the clinic says when.',
+      '65岁及以上老人每年可免费体检一次，在村登记后由卫生院通知。',
+      'Available annually from age 65. Register in the village and the clinic will notify you.',
     ],
     is: ['PUBLIC_SERVICE', 'PUBLIC_HEALTH', 'HEALTH', 'VILLAGE'],
     basis: ['国家基本公共卫生服务规范（第三版）'],
@@ -144,7 +141,7 @@ export const health: readonly ItemDraft[] = [
   {
     code: 'pregnancy-check',
     name: ['免费孕前优生健康检查预约', 'Free check-up before a pregnancy'],
-    about: ['准备要孩子的夫妻，可以免费做一次孕前检查。', 'A couple who plan a child can be examined free of charge.'],
+    about: ['计划怀孕的夫妻可免费接受一次孕前检查。', 'A couple who plan a child can be examined free of charge.'],
     is: ['PUBLIC_SERVICE', 'PUBLIC_HEALTH', 'HEALTH', 'COUNTY'],
     basis: ['国家免费孕前优生健康检查项目试点工作技术服务规范（试行）'],
     conditions: [['夫妻计划怀孕，至少一方常住本地', 'The couple plan a pregnancy, and one of them lives here']],
@@ -157,13 +154,13 @@ export const health: readonly ItemDraft[] = [
     code: 'village-doctor',
     name: ['乡村医生执业注册', 'Registration of a village doctor'],
     about: [
-      '在村卫生室行医，须先注册。证书五年有效，到期前三个月申请再注册。',
-      'Needed to practise at a village clinic. It holds five years; apply again three months before it ends.',
+      '在村卫生室行医须先注册。证书有效期五年，期满前三个月申请再注册。',
+      'Required to practise at a village clinic. Valid for five years; renew three months before expiry.',
     ],
     is: ['LICENCE', 'CLINICS', 'HEALTH', 'COUNTY'],
     basis: ['乡村医生从业管理条例'],
     conditions: [
-      ['具备规定的学历或资格，已被村医疗卫生机构聘用', 'Has the schooling or qualification, and a village clinic will employ them'],
+      ['具备规定的学历或资格，已被村医疗卫生机构聘用', 'Has the required education or qualification and is employed by a village clinic'],
     ],
     papers: ['identity-card', 'diploma', 'employer-recommendation', { key: 'photo', later: true }],
     questions: ['employer'],
@@ -174,8 +171,8 @@ export const health: readonly ItemDraft[] = [
   },
   {
     code: 'clinic-filing',
-    name: ['诊所备案', 'Filing of a clinic'],
-    about: ['开诊所实行备案，领到备案凭证后才能接诊。', 'A clinic may see patients once it is filed.'],
+    name: ['诊所备案', 'Clinic filing'],
+    about: ['开办诊所实行备案管理，取得备案凭证后方可接诊。', 'A clinic may see patients once it is filed.'],
     is: ['FILING', 'CLINICS', 'HEALTH', 'COUNTY'],
     basis: ['医疗机构管理条例', '诊所备案管理暂行办法'],
     conditions: [
@@ -195,8 +192,8 @@ export const health: readonly ItemDraft[] = [
     code: 'traditional-doctor',
     name: ['中医医术确有专长人员医师资格考核', 'Examination of a skilled traditional healer'],
     about: [
-      '跟师学中医或多年行医确有专长的，经省里考核合格，可以取得中医（专长）医师资格。',
-      'Whoever learnt Chinese medicine from a master or by long practice can qualify by the province’s examination.',
+      '以师承方式学习中医或经多年实践确有专长的，经省级考核合格，可取得中医（专长）医师资格。',
+      'Chinese medicine practitioners trained by apprenticeship or long practice can qualify through a provincial examination.',
     ],
     is: ['CONFIRMATION', 'CLINICS', 'HEALTH', 'PROVINCE'],
     basis: ['中华人民共和国中医药法 第十五条', '中医医术确有专长人员医师资格考核注册管理暂行办法'],

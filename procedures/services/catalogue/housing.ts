@@ -6,17 +6,17 @@ export const housing: readonly ItemDraft[] = [
     code: 'homestead',
     name: ['农村宅基地审批', 'Approval of a house plot'],
     about: [
-      '村民建房先批宅基地，一户只能有一处。批准后才能动工。',
+      '村民建房须先申请宅基地，实行一户一宅，批准后方可动工。',
       'A villager needs the plot approved before building. A household has one plot only.',
     ],
     is: ['LICENCE', 'HOMESTEAD', 'AGRICULTURE', 'TOWNSHIP'],
     basis: ['中华人民共和国土地管理法 第六十二条', '农业农村部、自然资源部关于规范农村宅基地审批管理的通知'],
     conditions: [
       [
-        '是本集体经济组织成员，符合一户一宅，面积不超过省里的标准',
+        '属于本集体经济组织成员，符合一户一宅，面积不超过本省标准',
         'A member of the collective with no other plot, and within the province’s size',
       ],
-      ['符合村庄规划，不占永久基本农田', 'It fits the village plan and takes no permanent farmland'],
+      ['符合村庄规划，不占永久基本农田', 'Complies with the village plan and uses no permanent basic farmland'],
     ],
     papers: [
       'identity-card',
@@ -35,12 +35,12 @@ export const housing: readonly ItemDraft[] = [
     code: 'rural-building-permit',
     name: ['乡村建设规划许可（村民住宅）', 'Planning permit for a village house'],
     about: [
-      '新建、改建、扩建住房前办理，可以和宅基地一起申请。',
+      '新建、改建、扩建住房前办理，可与宅基地审批一并申请。',
       'Needed before a house is built, altered or enlarged; it can be asked for with the plot.',
     ],
     is: ['LICENCE', 'HOMESTEAD', 'LAND', 'TOWNSHIP'],
     basis: ['中华人民共和国城乡规划法 第四十一条', '云南省城乡规划条例'],
-    conditions: [['符合乡规划、村庄规划', 'It fits the plans of township and village']],
+    conditions: [['符合乡规划、村庄规划', 'Complies with township and village plans']],
     papers: ['identity-card', 'land-approval', 'village-resolution', 'house-design'],
     questions: ['site', 'area', 'storeys'],
     times: [workingDays(20), workingDays(10)],
@@ -52,7 +52,7 @@ export const housing: readonly ItemDraft[] = [
     code: 'house-acceptance',
     name: ['农村宅基地和建房验收', 'Acceptance of a finished house'],
     about: [
-      '房子建好后，乡镇到场核对位置、面积和层数。验收后可以办不动产登记。',
+      '房屋竣工后，由乡镇现场核验位置、面积和层数。验收合格后可办理不动产登记。',
       'The township checks place, size and storeys of the finished house, which can then be registered.',
     ],
     is: ['OTHER_POWER', 'HOMESTEAD', 'AGRICULTURE', 'TOWNSHIP'],
@@ -69,7 +69,7 @@ export const housing: readonly ItemDraft[] = [
     code: 'unsafe-house',
     name: ['农村危房改造补助', 'Grant for an unsafe house'],
     about: [
-      '低收入农户住的是危房的，经鉴定后补助修缮或重建，验收合格后拨款。',
+      '低收入农户住房经鉴定为危房的，可申请修缮或重建补助，验收合格后拨付。',
       'For poor rural families whose home is found unsafe; paid when the repair or new house is accepted.',
     ],
     is: ['BENEFIT', 'HOUSING_HELP', 'HOUSING', 'COUNTY'],
@@ -88,15 +88,15 @@ export const housing: readonly ItemDraft[] = [
     code: 'public-rental',
     name: ['公租房申请', 'Public rental housing'],
     about: [
-      '在城镇没有住房、收入不高的家庭和稳定就业的外来务工人员可以申请，通过后排队配租。',
+      '城镇中低收入无房家庭和稳定就业的外来务工人员可申请，审核通过后轮候配租。',
       'For families of modest income and settled migrant workers without a home in town. Those accepted join a waiting list.',
     ],
     is: ['CONFIRMATION', 'HOUSING_HELP', 'HOUSING', 'COUNTY'],
     basis: ['公共租赁住房管理办法 第七条'],
     conditions: [
       [
-        '在本地没有住房或面积低于标准，收入和财产低于规定标准',
-        'No home here or too small a one, with income and property under the limits',
+        '在本地无住房或住房面积低于标准，收入和财产低于规定标准',
+        'No local home or floor area below the standard, with income and assets below the limits',
       ],
     ],
     papers: [
@@ -115,14 +115,14 @@ export const housing: readonly ItemDraft[] = [
     code: 'housing-fund-rent',
     name: ['租房提取住房公积金', 'Withdrawal of the housing fund for rent'],
     about: [
-      '在缴存地没有住房、租房住的，可以提取公积金付房租。',
+      '在缴存地无自有住房且租房居住的，可提取公积金支付房租。',
       'Pays rent from the fund for those who own no home where they contribute.',
     ],
     is: ['PUBLIC_SERVICE', 'HOUSING_FUND', 'HOUSING', 'COUNTY'],
     basis: ['住房公积金管理条例', '关于放宽提取住房公积金支付房租条件的通知'],
     conditions: [
       [
-        '连续足额缴存满三个月，本人和配偶在缴存地没有住房',
+        '连续足额缴存满三个月，本人及配偶在缴存地无自有住房',
         'Three months of full contributions, and neither spouse owns a home there',
         '关于放宽提取住房公积金支付房租条件的通知',
       ],
@@ -137,8 +137,8 @@ export const housing: readonly ItemDraft[] = [
     code: 'housing-fund-loan',
     name: ['住房公积金贷款申请', 'Loan from the housing fund'],
     about: [
-      '缴存公积金的职工买房、建房、大修自住房，可以申请低息贷款。合同要当面签。',
-      'A cheap loan for contributors who buy, build or repair their own home. The contract is signed in person.',
+      '缴存职工买房、建房或大修自住住房的，可申请低息贷款。合同须当面签订。',
+      'A low-interest loan for contributors to buy, build or overhaul their home. The contract is signed in person.',
     ],
     is: ['PUBLIC_SERVICE', 'HOUSING_FUND', 'HOUSING', 'COUNTY'],
     basis: ['住房公积金管理条例'],
@@ -152,8 +152,8 @@ export const housing: readonly ItemDraft[] = [
     code: 'house-registration',
     name: ['宅基地使用权及房屋所有权首次登记', 'First registration of a village house'],
     about: [
-      '给合法建成的农房办不动产权证，房和地登在一本证上。证书工本费按登记机构公布的规定办理。',
-      'One title for a lawfully built house and its plot. The registry says whether the booklet itself is charged for.',
+      '为合法建成的农房办理房地一体不动产权证。工本费按登记机构公布的规定执行。',
+      'A single title for a lawfully built house and its plot. The registry’s published certificate fee applies.',
     ],
     is: ['CONFIRMATION', 'REAL_ESTATE', 'LAND', 'COUNTY'],
     basis: ['不动产登记暂行条例', '不动产登记暂行条例实施细则'],
@@ -175,8 +175,8 @@ export const housing: readonly ItemDraft[] = [
     code: 'house-inheritance',
     name: ['农村房屋继承登记', 'Registration of an inherited village house'],
     about: [
-      '把去世亲人的农房登记到继承人名下。不强制公证；不公证的，继承人要一起到场确认。费用按登记机构公布的规定办理。',
-      'Registers a house in the heir’s name. No notary is required; without one the heirs come together to confirm. The registry says what it charges.',
+      '将去世亲人的农房转移登记至继承人名下。不强制公证；未公证的，继承人须共同到场确认。费用按登记机构公布的规定执行。',
+      'Transfers a house to the heir. Without notarisation, all heirs must confirm in person. The registry’s published fees apply.',
     ],
     is: ['CONFIRMATION', 'REAL_ESTATE', 'LAND', 'COUNTY'],
     basis: ['不动产登记暂行条例', '不动产登记暂行条例实施细则'],
@@ -197,8 +197,11 @@ export const housing: readonly ItemDraft[] = [
   },
   {
     code: 'property-search',
-    name: ['不动产登记资料查询', 'Search in the register of real estate'],
-    about: ['查询本人名下的房屋、土地登记情况，出具查询结果证明。', 'States what is registered in your name.'],
+    name: ['不动产登记资料查询', 'Property register search'],
+    about: [
+      '查询本人名下的房屋、土地登记情况，出具查询结果证明。',
+      'Provides a certificate of the property and land registered in your name.',
+    ],
     is: ['PUBLIC_SERVICE', 'REAL_ESTATE', 'LAND', 'COUNTY'],
     basis: ['不动产登记暂行条例', '不动产登记资料查询暂行办法'],
     conditions: [['查询本人的不动产', 'It is the applicant’s own property']],

@@ -6,7 +6,7 @@ export const labour: readonly ItemDraft[] = [
     code: 'work-injury-recognition',
     name: ['工伤认定', 'Recognition of an injury at work'],
     about: [
-      '因工作受伤或得职业病的，单位30天内不申请，本人或家属可以在一年内自己申请。',
+      '因工受伤或患职业病，单位30日内未申请的，本人或家属可在一年内申请。',
       'If the employer does not apply within 30 days of an injury or occupational disease, the worker or family can within a year.',
     ],
     is: ['CONFIRMATION', 'WORK_INJURY', 'LABOUR', 'PREFECTURE'],
@@ -20,9 +20,9 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'work-capacity-appraisal',
-    name: ['工伤劳动能力鉴定', 'Appraisal of the capacity to work'],
+    name: ['工伤劳动能力鉴定', 'Work capacity assessment'],
     about: [
-      '工伤治疗后留下残疾的，鉴定伤残等级。本人要到场检查。',
+      '工伤治疗后存在残疾的，可申请伤残等级鉴定，须本人到场检查。',
       'Grades a disability left by an injury at work. The worker is examined in person.',
     ],
     is: ['CONFIRMATION', 'WORK_INJURY', 'LABOUR', 'PREFECTURE'],
@@ -36,10 +36,13 @@ export const labour: readonly ItemDraft[] = [
   {
     code: 'work-injury-grant',
     name: ['一次性伤残补助金', 'Lump sum for a disability from work'],
-    about: ['工伤鉴定为一至十级伤残的，由工伤保险基金付一笔补助金。', 'The insurance fund pays once for a disability of grade one to ten.'],
+    about: [
+      '工伤鉴定为一至十级伤残的，由工伤保险基金支付一次性补助金。',
+      'The insurance fund pays once for a disability of grade one to ten.',
+    ],
     is: ['BENEFIT', 'WORK_INJURY', 'LABOUR', 'COUNTY'],
     basis: ['中华人民共和国社会保险法 第三十八条', '工伤保险条例'],
-    conditions: [['参加了工伤保险，已鉴定伤残等级', 'Insured against injury at work, and the disability is graded']],
+    conditions: [['已参加工伤保险并完成伤残等级鉴定', 'Insured against injury at work, and the disability is graded']],
     papers: ['identity-card', 'contribution-record', 'capacity-conclusion'],
     questions: ['account'],
     times: [defaultLimit, workingDays(10)],
@@ -50,7 +53,7 @@ export const labour: readonly ItemDraft[] = [
     code: 'unpaid-wages',
     name: ['拖欠工资投诉', 'Complaint about unpaid wages'],
     about: [
-      '老板拖欠工资的，向劳动保障监察投诉。没有签合同也可以投诉，向用工所在地提出。',
+      '用人单位（老板）拖欠工资的，可向用工所在地劳动保障监察机构投诉，未签订合同的也可投诉。',
       'Tell the labour inspectors of the place where you worked. No written contract is needed.',
     ],
     is: ['OTHER_POWER', 'LABOUR_RIGHTS', 'LABOUR', 'COUNTY'],
@@ -71,7 +74,7 @@ export const labour: readonly ItemDraft[] = [
     code: 'labour-arbitration',
     name: ['劳动争议仲裁申请', 'Labour arbitration'],
     about: [
-      '和单位因工资、辞退、工伤待遇有争议的，申请仲裁，不收费。开庭要到场。',
+      '与单位因工资、辞退、工伤待遇发生争议的，可免费申请仲裁，开庭时须到场。',
       'For a dispute with an employer over pay, dismissal or injury benefits. It is free; the hearing is in person.',
     ],
     is: ['PUBLIC_SERVICE', 'LABOUR_RIGHTS', 'LABOUR', 'COUNTY'],
@@ -91,7 +94,7 @@ export const labour: readonly ItemDraft[] = [
     code: 'legal-aid',
     name: ['法律援助申请', 'Legal aid'],
     about: [
-      '请不起律师的，可以申请免费律师。农民工讨薪、要工伤赔偿的，不核查经济状况。',
+      '经济困难的可申请免费律师服务。农民工讨薪或请求工伤赔偿的，免予核查经济状况。',
       'A free lawyer for those who cannot pay one. Migrant workers who claim wages or injury compensation are not means-tested.',
     ],
     is: ['BENEFIT', 'LEGAL_AID', 'JUSTICE', 'COUNTY'],
@@ -107,9 +110,9 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'notarial-authority',
-    name: ['委托公证预审', 'Preparing a notarised power of attorney'],
+    name: ['委托公证预审', 'Power of attorney notarisation pre-check'],
     about: [
-      '先把材料交公证处预审，再去一次当面签字。公证费由公证处另按公布的标准收取。',
+      '材料经公证处预审后，到场一次签字即可。公证费由公证处按公布标准另行收取。',
       'The notary checks the papers first, so that one visit to sign is enough. The notary charges its published fee separately.',
     ],
     is: ['PUBLIC_SERVICE', 'LEGAL_AID', 'JUSTICE', 'COUNTY'],
@@ -125,12 +128,12 @@ export const labour: readonly ItemDraft[] = [
     code: 'mediation',
     name: ['人民调解申请', 'People’s mediation'],
     about: [
-      '邻里、家庭、借款等纠纷，请村调解委员会调解。双方自愿，不收费。',
-      'The village’s mediators help with quarrels among neighbours, in families or over loans. It is voluntary and free.',
+      '邻里、家庭、借款等纠纷可申请村调解委员会调解，双方自愿，不收费。',
+      'Free, voluntary village mediation for neighbour, family and loan disputes.',
     ],
     is: ['PUBLIC_SERVICE', 'DISPUTES', 'JUSTICE', 'VILLAGE'],
     basis: ['中华人民共和国人民调解法 第十七条'],
-    conditions: [['属于民间纠纷，对方没有明确拒绝调解', 'A dispute among residents, and the other side has not refused mediation']],
+    conditions: [['属于民间纠纷，对方未明确拒绝调解', 'A dispute among residents, and the other side has not refused mediation']],
     papers: ['identity-card'],
     questions: ['otherSide', 'story'],
     times: [days(30), days(15)],
@@ -138,14 +141,14 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'land-dispute',
-    name: ['土地使用权争议处理', 'Ruling on who may use land'],
+    name: ['土地使用权争议处理', 'Land use dispute ruling'],
     about: [
-      '个人之间、个人和单位之间争土地使用权，协商不成的，由乡镇政府处理。',
-      'The township government rules where a person and a neighbour or a unit cannot agree whose land it is to use.',
+      '个人之间、个人与单位之间发生土地使用权争议，协商不成的，由乡镇政府处理。',
+      'The township government rules on unresolved land use disputes between individuals, or an individual and an organisation.',
     ],
     is: ['RULING', 'DISPUTES', 'LAND', 'TOWNSHIP'],
     basis: ['中华人民共和国土地管理法 第十四条', '土地权属争议调查处理办法'],
-    conditions: [['和争议的土地有直接利害关系，协商没有结果', 'Directly concerned, and talks have failed']],
+    conditions: [['与争议土地有直接利害关系，且协商未果', 'Has a direct interest in the land, and negotiation has failed']],
     papers: ['identity-card', 'title-evidence', { key: 'boundary-sketch', later: true }],
     questions: ['otherSide', 'site', 'story'],
     times: [days(180), days(90)],
@@ -155,16 +158,16 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'forest-dispute',
-    name: ['林木林地权属争议处理', 'Ruling on whose trees or forest land it is'],
+    name: ['林木林地权属争议处理', 'Forest ownership dispute ruling'],
     about: [
-      '个人之间、个人和单位之间争林木或林地的，由乡镇政府处理。争议解决前不得砍伐。',
+      '个人之间、个人与单位之间的林木、林地争议，由乡镇政府处理。争议解决前不得砍伐。',
       'The township government rules on a person’s dispute over trees or forest land. Nothing may be felled meanwhile.',
     ],
     is: ['RULING', 'DISPUTES', 'LAND', 'TOWNSHIP'],
     basis: ['中华人民共和国森林法 第二十二条', '林木林地权属争议处理办法'],
     conditions: [
       [
-        '对林木所有权或林地使用权有争议，协商没有结果',
+        '对林木所有权或林地使用权有争议，且协商未果',
         'The trees or the use of the land are disputed, and talks have failed',
         '林木林地权属争议处理办法',
       ],
@@ -178,14 +181,14 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'river-damage',
-    name: ['违反河道管理造成损失的赔偿处理', 'Ruling on damage done in a river'],
+    name: ['违反河道管理造成损失的赔偿处理', 'Compensation ruling for river management violations'],
     about: [
-      '别人违反河道管理规定，给你造成经济损失的，可以请河道主管机关处理。',
-      'The river authority rules on a loss that somebody caused by breaking the rules for rivers.',
+      '因他人违反河道管理规定遭受经济损失的，可申请河道主管机关处理。',
+      'The river authority rules on losses caused by a breach of river regulations.',
     ],
     is: ['RULING', 'DISPUTES', 'WATER', 'COUNTY'],
     basis: ['中华人民共和国河道管理条例'],
-    conditions: [['因他人违反河道管理规定受到经济损失', 'The loss came from somebody’s breach of the rules for rivers']],
+    conditions: [['因他人违反河道管理规定受到经济损失', 'The loss resulted from another party’s breach of river regulations']],
     papers: ['identity-card', 'loss-evidence'],
     questions: ['otherSide', 'site', 'story'],
     times: [defaultLimit, workingDays(20)],
@@ -197,15 +200,15 @@ export const labour: readonly ItemDraft[] = [
     code: 'company-name-dispute',
     name: ['企业名称争议裁决', 'Ruling on a company’s name'],
     about: [
-      '认为别的企业名称侵犯了本企业名称权益的，请给对方登记的机关处理。',
-      'A company whose name another infringes asks the office that registered the other.',
+      '认为其他企业名称侵犯本企业名称权益的，可向对方的登记机关申请处理。',
+      'If another company’s name infringes yours, apply to that company’s registration authority.',
     ],
     is: ['RULING', 'DISPUTES', 'MARKET', 'COUNTY'],
     basis: ['企业名称登记管理规定 第二十一条', '企业名称登记管理规定实施办法'],
     conditions: [
       [
         '申请人是企业，有明确的被申请人和具体理由',
-        'A company applies, against a named other and with reasons',
+        'The applicant is a company, with a named respondent and specific grounds',
         '企业名称登记管理规定实施办法',
       ],
     ],
@@ -217,9 +220,9 @@ export const labour: readonly ItemDraft[] = [
   },
   {
     code: 'consumer-complaint',
-    name: ['消费投诉', 'A consumer’s complaint'],
+    name: ['消费投诉', 'Consumer complaint'],
     about: [
-      '买到假货、次品，和商家协商不成的，向市场监管部门投诉。7个工作日内告知处理情况，调解另需时间。',
+      '因假货、次品与商家协商不成的，可向市场监管部门投诉。7个工作日内告知处理情况，调解时间另计。',
       'For fake or faulty goods that the seller will not put right. You hear within seven working days; mediation takes longer.',
     ],
     is: ['OTHER_POWER', 'DISPUTES', 'MARKET', 'COUNTY'],

@@ -6,12 +6,12 @@ export const land: readonly ItemDraft[] = [
     code: 'farmland-registration',
     name: ['土地承包经营权登记', 'Registration of contracted land'],
     about: [
-      '给家庭承包地登记发证，全部家庭成员都列在证上。以前发的证继续有效，不用换。',
+      '为家庭承包地登记发证，证书载明全部家庭成员。原有证书继续有效，无需换发。',
       'A title for a family’s contracted land that names all its members. Older certificates stay valid.',
     ],
     is: ['CONFIRMATION', 'FARMLAND', 'LAND', 'COUNTY'],
     basis: ['中华人民共和国农村土地承包法 第二十四条', '不动产登记暂行条例实施细则'],
-    conditions: [['已和发包方签订土地承包合同', 'A contract for the land has been signed']],
+    conditions: [['已与发包方签订土地承包合同', 'A contract for the land has been signed']],
     papers: ['identity-card', 'household-book', 'farmland-contract', 'cadastral-survey'],
     questions: ['site', 'mu'],
     times: [workingDays(30), workingDays(15)],
@@ -20,9 +20,9 @@ export const land: readonly ItemDraft[] = [
   },
   {
     code: 'farmland-lease',
-    name: ['土地经营权流转合同备案', 'Filing of a lease of farmland'],
+    name: ['土地经营权流转合同备案', 'Farmland lease filing'],
     about: [
-      '把承包地出租或入股给别人种的，告知发包方，合同交乡镇存档，以后有纠纷有据可查。',
+      '以出租或入股方式流转承包地的，应告知发包方，并将合同交乡镇存档。',
       'A family that lets its land tells the collective, and the township keeps the contract in case of dispute.',
     ],
     is: ['FILING', 'FARMLAND', 'AGRICULTURE', 'TOWNSHIP'],
@@ -44,13 +44,16 @@ export const land: readonly ItemDraft[] = [
     code: 'farmland-arbitration',
     name: ['农村土地承包经营纠纷仲裁', 'Arbitration over contracted land'],
     about: [
-      '因承包、流转、收回承包地起纠纷的，可以申请仲裁，不收费。征地补偿争议不在此列。',
+      '因承包、流转、收回承包地发生纠纷的，可免费申请仲裁，征地补偿争议除外。',
       'Free arbitration over contracting, letting or taking back land; not over compensation for expropriation.',
     ],
     is: ['PUBLIC_SERVICE', 'FARMLAND', 'AGRICULTURE', 'COUNTY'],
     basis: ['中华人民共和国农村土地承包经营纠纷调解仲裁法'],
     conditions: [
-      ['和纠纷有直接利害关系，在知道权利被侵害之日起两年内提出', 'Directly concerned, and within two years of learning of the wrong'],
+      [
+        '与纠纷有直接利害关系，自知道权利被侵害之日起两年内提出',
+        'Has a direct interest and applies within two years of learning of the infringement',
+      ],
     ],
     papers: ['identity-card', 'farmland-contract', { key: 'title-evidence', later: true }],
     questions: ['otherSide', 'story'],
@@ -61,7 +64,7 @@ export const land: readonly ItemDraft[] = [
     code: 'farm-facility-land',
     name: ['设施农业用地备案', 'Filing of land for farm buildings'],
     about: [
-      '建养殖圈舍、大棚看护房、烘干房等用地的，向乡镇备案。不得改作住宅或经营场所。',
+      '养殖圈舍、大棚看护房、烘干房等设施用地应向乡镇备案，不得改作住宅或经营场所。',
       'For sheds, pens and drying rooms. They must not become homes or shops.',
     ],
     is: ['FILING', 'LAND_USE', 'LAND', 'TOWNSHIP'],
@@ -80,7 +83,7 @@ export const land: readonly ItemDraft[] = [
     code: 'temporary-land',
     name: ['临时用地审批', 'Temporary use of land'],
     about: [
-      '工程施工、地质勘查临时用地，一般不超过两年，用完要复垦。占耕地的由州市审批。',
+      '工程施工、地质勘查临时用地一般不超过两年，期满须复垦。占用耕地的由州市审批。',
       'For building works or surveys, as a rule for two years at most, and restored afterwards. The prefecture decides on arable land.',
     ],
     is: ['LICENCE', 'LAND_USE', 'LAND', 'COUNTY'],
@@ -98,7 +101,7 @@ export const land: readonly ItemDraft[] = [
     code: 'felling-permit',
     name: ['林木采伐许可', 'Permit to fell trees'],
     about: [
-      '砍林地上的树要先办证。砍自留地和房前屋后自家的零星树木不用办，古树名木和保护树种除外。',
+      '在林地采伐林木（砍树）须办理许可证。自留地和房前屋后个人所有的零星树木无需办理，古树名木和保护树种除外。',
       'Needed for trees on forest land; not for a few of your own by the house or on a private plot, unless they are ancient or protected.',
     ],
     is: ['LICENCE', 'FOREST', 'LAND', 'COUNTY'],
@@ -117,7 +120,7 @@ export const land: readonly ItemDraft[] = [
     name: ['森林防火期野外用火审批', 'Permit for a fire in the forest fire season'],
     about: [
       '防火期内在森林防火区确需用火的，须先批准。禁火令期间不予批准。',
-      'A fire that is really needed in a protected zone must be approved first. None is approved while a ban is in force.',
+      'Essential burning in a forest fire control zone needs prior approval. No permits are issued during a fire ban.',
     ],
     is: ['LICENCE', 'FOREST', 'LAND', 'COUNTY'],
     basis: ['森林草原防灭火条例'],
@@ -134,7 +137,7 @@ export const land: readonly ItemDraft[] = [
     name: ['野生动物致害补偿', 'Compensation for damage by wild animals'],
     about: [
       '野象、野猪、黑熊等伤人、伤畜或毁坏庄稼的，可以申请补偿。请保留现场，尽快报告。',
-      'For harm to people, animals or crops by elephants, boar, bears and the like. Leave the traces and report soon.',
+      'For harm to people, livestock or crops by elephants, boar, bears or other wildlife. Preserve the scene and report promptly.',
     ],
     is: ['BENEFIT', 'FOREST', 'LAND', 'COUNTY'],
     basis: ['中华人民共和国野生动物保护法 第十九条'],
@@ -150,7 +153,7 @@ export const land: readonly ItemDraft[] = [
     code: 'forest-ranger',
     name: ['生态护林员选聘报名', 'Applying to be a forest ranger'],
     about: [
-      '脱贫人口可以报名当生态护林员，就近巡山，领管护报酬。',
+      '脱贫人口可报名担任生态护林员，就近巡护并领取管护报酬。',
       'People lifted out of poverty can be paid to look after the forest near home.',
     ],
     is: ['PUBLIC_SERVICE', 'FOREST', 'LAND', 'TOWNSHIP'],

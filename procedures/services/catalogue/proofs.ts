@@ -4,14 +4,14 @@ import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } f
 export const proofs: readonly ItemDraft[] = [
   {
     code: 'residence-proof',
-    name: ['在本村居住情况证明', 'Proof of living in the village'],
+    name: ['在本村居住情况证明', 'Proof of village residence'],
     about: [
-      '村委会就自己掌握的居住情况当场出具。户籍、亲属关系、婚姻等证明不由村里开。',
-      'The village committee states on the spot what it knows of where somebody lives. It does not certify registration, kinship or marriage.',
+      '村委会根据掌握的居住情况当场出具。户籍、亲属关系、婚姻等证明不在出具范围内。',
+      'Issued on the spot by the village committee. It does not certify household registration, kinship or marriage.',
     ],
     is: ['PUBLIC_SERVICE', 'PROOFS', 'ANY', 'VILLAGE'],
     basis: ['关于改进和规范基层群众性自治组织出具证明工作的指导意见'],
-    conditions: [['确实住在本村，村委会能够核实', 'Lives in the village, and the committee can confirm it']],
+    conditions: [['在本村实际居住，且村委会能够核实', 'Lives in the village, and the committee can confirm it']],
     papers: ['identity-card'],
     questions: ['purpose'],
     times: [workingDays(1)],
@@ -22,13 +22,10 @@ export const proofs: readonly ItemDraft[] = [
   {
     code: 'no-criminal-record',
     name: ['无犯罪记录证明', 'Proof of no criminal record'],
-    about: [
-      '查询本人有没有犯罪记录，没有的由派出所出具证明。',
-      'The police station looks up your own record and certifies that there is none.',
-    ],
+    about: ['经查询本人无犯罪记录的，由派出所出具证明。', 'The police station looks up your own record and certifies that there is none.'],
     is: ['PUBLIC_SERVICE', 'PROOFS', 'POLICE', 'TOWNSHIP'],
     basis: ['公安机关办理犯罪记录查询工作规定'],
-    conditions: [['查询的是本人的记录', 'It is the applicant’s own record']],
+    conditions: [['仅限查询本人记录', 'It is the applicant’s own record']],
     papers: ['identity-card'],
     questions: ['purpose'],
     times: [workingDays(3), workingDays(3)],
@@ -51,7 +48,7 @@ export const proofs: readonly ItemDraft[] = [
     code: 'passport',
     name: ['普通护照申领', 'Passport'],
     about: [
-      '出国要用。本人须到出入境窗口拍照、录指纹，办好可以邮寄。',
+      '用于出国。须本人到出入境窗口采集人像和指纹，证件可邮寄送达。',
       'For going abroad. Photo and fingerprints are taken in person at the exit and entry office; the passport can be posted.',
     ],
     is: ['LICENCE', 'TRAVEL', 'POLICE', 'COUNTY'],
@@ -60,7 +57,7 @@ export const proofs: readonly ItemDraft[] = [
       '国家发展改革委、财政部关于降低部分行政事业性收费标准的通知',
       '中华人民共和国普通护照和出入境通行证签发管理办法',
     ],
-    conditions: [['中国公民，没有依法不予签发护照的情形', 'A Chinese citizen to whom the law does not deny a passport']],
+    conditions: [['中国公民，没有依法不予签发护照的情形', 'A Chinese citizen not legally barred from holding a passport']],
     papers: ['identity-card', 'photo', { key: 'guardian-consent', when: 'underSixteen', original: true }],
     times: [days(15), days(15)],
     fee: { fen: 12000, basis: '国家发展改革委、财政部关于降低部分行政事业性收费标准的通知' },
@@ -71,12 +68,12 @@ export const proofs: readonly ItemDraft[] = [
     code: 'border-area-pass',
     name: ['边境管理区通行证', 'Pass for the border area'],
     about: [
-      '不住在边境管理区的人，去那里探亲、务工、经商或旅游前办理。',
+      '非边境管理区居民前往探亲、务工、经商或旅游的，须事先办理。',
       'For those from outside who go to a controlled border area to visit, work, trade or travel.',
     ],
     is: ['LICENCE', 'TRAVEL', 'POLICE', 'COUNTY'],
     basis: ['国务院对确需保留的行政审批项目设定行政许可的决定', '中华人民共和国边境管理区通行证管理办法'],
-    conditions: [['有前往边境管理区的正当事由', 'Has a proper reason to go there', '中华人民共和国边境管理区通行证管理办法']],
+    conditions: [['有前往边境管理区的正当事由', 'Has a valid reason to visit the border area', '中华人民共和国边境管理区通行证管理办法']],
     papers: ['identity-card'],
     questions: ['destination', 'purpose'],
     times: [defaultLimit, workingDays(1)],
@@ -87,7 +84,7 @@ export const proofs: readonly ItemDraft[] = [
   {
     code: 'driving-licence-renewal',
     name: ['驾驶证期满换证', 'Renewal of a driving licence'],
-    about: ['驾驶证到期前90天内换新证，先到医院体检。', 'Renew in the 90 days before the licence runs out, after a medical check.'],
+    about: ['驾驶证到期前90日内申请换证，须先到医院体检。', 'Renew within 90 days before expiry, after a medical check.'],
     is: ['LICENCE', 'DRIVING', 'POLICE', 'PREFECTURE'],
     basis: [
       '中华人民共和国道路交通安全法',
@@ -95,7 +92,7 @@ export const proofs: readonly ItemDraft[] = [
       '机动车驾驶证申领和使用规定',
     ],
     conditions: [
-      ['身体条件合格，交通违法已经处理完', 'Medically fit, and no traffic offence is outstanding', '机动车驾驶证申领和使用规定'],
+      ['身体条件合格，交通违法已处理完毕', 'Medically fit, and no traffic offence is outstanding', '机动车驾驶证申领和使用规定'],
     ],
     papers: ['identity-card', 'driving-licence', 'driver-medical', 'photo'],
     times: [workingDays(1), workingDays(1)],
@@ -107,7 +104,7 @@ export const proofs: readonly ItemDraft[] = [
     code: 'electric-bicycle',
     name: ['电动自行车登记上牌', 'Registration of an electric bicycle'],
     about: [
-      '电动自行车登记上牌后才能上路，要查验车辆。',
+      '电动自行车经查验、登记上牌后方可上路行驶。',
       'An electric bicycle needs a plate before it goes on the road, and is inspected for it.',
     ],
     is: ['LICENCE', 'DRIVING', 'POLICE', 'COUNTY'],

@@ -6,7 +6,7 @@ export const publicWorks: readonly ItemDraft[] = [
     code: 'road-junction',
     name: ['公路增设平面交叉道口许可', 'Permit for a new junction with a road'],
     about: [
-      '要在县道、乡道上开路口，须先批准，按标准修建。',
+      '在县道、乡道增设路口的，须经批准并按标准修建。',
       'A new access to a county or township road must be approved and built to the standard.',
     ],
     is: ['LICENCE', 'ROADS', 'TRANSPORT', 'COUNTY'],
@@ -23,7 +23,7 @@ export const publicWorks: readonly ItemDraft[] = [
     code: 'roadside-trees',
     name: ['公路护路林更新采伐许可', 'Permit to fell roadside trees'],
     about: [
-      '公路用地上的树不能随意砍，确需更新的先批准，砍后补种。',
+      '公路用地上的树木不得任意砍伐；确需更新的，须经批准并补种。',
       'Trees on a road’s land are felled only with approval, and replanted.',
     ],
     is: ['LICENCE', 'ROADS', 'TRANSPORT', 'COUNTY'],
@@ -38,10 +38,10 @@ export const publicWorks: readonly ItemDraft[] = [
   },
   {
     code: 'freight-licence',
-    name: ['道路普通货运经营许可', 'Licence to carry goods'],
+    name: ['道路普通货运经营许可', 'Road freight licence'],
     about: [
-      '用总质量4.5吨以上的货车跑运输要办许可证，4.5吨及以下的不用办。',
-      'Needed for lorries of more than 4.5 tonnes in all, not for lighter ones.',
+      '使用总质量超过4.5吨的货车从事运输经营须办理许可证，4.5吨及以下的无需办理。',
+      'Required for goods vehicles with a gross weight over 4.5 tonnes.',
     ],
     is: ['LICENCE', 'HAULAGE', 'TRANSPORT', 'COUNTY'],
     basis: ['中华人民共和国道路运输条例', '道路货物运输及站场管理规定'],
@@ -55,7 +55,7 @@ export const publicWorks: readonly ItemDraft[] = [
   {
     code: 'taxi-driver',
     name: ['出租汽车驾驶员从业资格', 'Qualification of a taxi driver'],
-    about: ['开出租车、网约车，须通过背景核查和考试。', 'Driving a taxi or a hailed car needs a background check and a test.'],
+    about: ['从事出租车、网约车营运的，须通过背景核查和考试。', 'Taxi and ride-hailing drivers must pass a background check and a test.'],
     is: ['LICENCE', 'HAULAGE', 'TRANSPORT', 'PREFECTURE'],
     basis: ['国务院对确需保留的行政审批项目设定行政许可的决定', '出租汽车驾驶员从业资格管理规定'],
     conditions: [
@@ -65,7 +65,7 @@ export const publicWorks: readonly ItemDraft[] = [
         '出租汽车驾驶员从业资格管理规定',
       ],
       [
-        '没有交通肇事犯罪、危险驾驶犯罪、暴力犯罪、吸毒和酒驾记录',
+        '无交通肇事犯罪、危险驾驶犯罪、暴力犯罪、吸毒和酒驾记录',
         'No record of traffic crime, violent crime, drugs or drink-driving',
         '出租汽车驾驶员从业资格管理规定',
       ],
@@ -80,7 +80,7 @@ export const publicWorks: readonly ItemDraft[] = [
     code: 'water-abstraction',
     name: ['取水许可', 'Permit to take water'],
     about: [
-      '直接从河湖或地下取水要先批准，工程验收后发证。家庭生活、零星养畜少量取水，用本集体水塘的水，不用办。',
+      '直接从河湖或地下取水须经批准，工程验收后发证。家庭生活、零星养畜少量取水及使用本集体水塘的，无需办理。',
       'Needed to take water from rivers, lakes or the ground; not for a household, a few animals or the collective’s own pond.',
     ],
     is: ['LICENCE', 'WATER', 'WATER', 'COUNTY'],
@@ -101,14 +101,14 @@ export const publicWorks: readonly ItemDraft[] = [
   },
   {
     code: 'river-sand',
-    name: ['河道采砂许可', 'Permit to dig sand in a river'],
+    name: ['河道采砂许可', 'River sand mining permit'],
     about: [
-      '在河道里采砂、取土，须先批准，按批准的范围和方式作业。',
-      'Sand and earth are dug from a river only where and how it was approved.',
+      '在河道内采砂、取土须经批准，并按批准的范围和方式作业。',
+      'Extracting sand or earth from a river requires approval of the area and method.',
     ],
     is: ['LICENCE', 'WATER', 'WATER', 'COUNTY'],
     basis: ['中华人民共和国水法 第三十九条', '中华人民共和国河道管理条例'],
-    conditions: [['符合采砂规划，不在禁采区和禁采期', 'It fits the plan, and is in no closed zone or season']],
+    conditions: [['符合采砂规划，不在禁采区和禁采期', 'Complies with the mining plan and is outside closed zones and seasons']],
     papers: ['business-licence', 'works-design', 'third-party-statement'],
     questions: ['site'],
     times: [workingDays(20), workingDays(15)],
@@ -118,16 +118,16 @@ export const publicWorks: readonly ItemDraft[] = [
   },
   {
     code: 'reservoir-resettler',
-    name: ['水库移民后期扶持人口核定', 'Recognition of somebody resettled for a reservoir'],
+    name: ['水库移民后期扶持人口核定', 'Eligibility for reservoir resettlement support'],
     about: [
-      '因修大中型水库搬迁的农村移民，核定后享受后期扶持，扶持期限按国家规定。',
-      'Rural people moved for a large or medium reservoir get later support, for as long as the state lays down.',
+      '大中型水库农村移民经核定后享受后期扶持，期限按国家规定执行。',
+      'Support for rural residents resettled for a large or medium reservoir, for the nationally set period.',
     ],
     is: ['CONFIRMATION', 'WATER', 'WATER', 'COUNTY'],
     basis: ['大中型水利水电工程建设征地补偿和移民安置条例', '国务院关于完善大中型水库移民后期扶持政策的意见'],
     conditions: [
       [
-        '是大中型水库的农村移民',
+        '属于大中型水库农村移民',
         'A rural resident resettled for a large or medium reservoir',
         '国务院关于完善大中型水库移民后期扶持政策的意见',
       ],
@@ -139,14 +139,14 @@ export const publicWorks: readonly ItemDraft[] = [
   },
   {
     code: 'impact-registration',
-    name: ['建设项目生态环境影响登记表备案', 'Filing of a project with little effect on the environment'],
+    name: ['建设项目生态环境影响登记表备案', 'Environmental impact registration'],
     about: [
       '对环境影响很小的项目，如一般规模的养殖场，投产前填表备案。',
-      'A project with very little effect, such as a smaller livestock farm, files a form before it starts.',
+      'Low-impact projects, such as smaller livestock farms, must file before operating.',
     ],
     is: ['FILING', 'ENVIRONMENT', 'ENVIRONMENT', 'COUNTY'],
     basis: ['中华人民共和国生态环境法典', '建设项目环境影响登记表备案管理办法'],
-    conditions: [['按分类管理名录，项目应当填报登记表', 'The official list asks only for a form for such a project']],
+    conditions: [['按分类管理名录，项目应当填报登记表', 'The project is classified as requiring a registration form']],
     papers: ['business-licence'],
     questions: ['site', 'goods'],
     times: [workingDays(1)],
@@ -157,15 +157,15 @@ export const publicWorks: readonly ItemDraft[] = [
     code: 'discharge-permit',
     name: ['排污许可（简化管理）', 'Permit to discharge pollutants'],
     about: [
-      '列入简化管理的加工厂、养殖场等，排污前要领许可证，五年有效。',
-      'A plant or farm on the simplified list needs it before it discharges, for five years.',
+      '实行简化管理的加工厂、养殖场等，排污前须取得许可证，有效期五年。',
+      'Plants and farms under simplified management need a permit before discharging. Valid for five years.',
     ],
     is: ['LICENCE', 'ENVIRONMENT', 'ENVIRONMENT', 'PREFECTURE'],
     basis: ['中华人民共和国生态环境法典', '排污许可管理条例'],
     conditions: [
       [
-        '已办环评手续，污染防治设施能做到达标排放，有自行监测方案',
-        'Its impact was assessed, it can meet the limits, and it will monitor itself',
+        '已办理环评手续，污染防治设施满足达标排放要求，有自行监测方案',
+        'Has an environmental assessment, compliant pollution controls and a self-monitoring plan',
         '排污许可管理条例',
       ],
     ],
@@ -181,11 +181,13 @@ export const publicWorks: readonly ItemDraft[] = [
     name: ['大型户外广告设置审批', 'Permit for a large outdoor advertisement'],
     about: [
       '在县城、建制镇设置大型户外广告，须先经市容管理部门同意。',
-      'A large advertisement in a town needs the consent of those who keep its streets.',
+      'Large outdoor advertisements in towns require the urban management department’s approval.',
     ],
     is: ['LICENCE', 'STREETS', 'URBAN', 'COUNTY'],
     basis: ['城市市容和环境卫生管理条例 第十一条'],
-    conditions: [['符合设置规划，内容健康、外形美观、安全牢固', 'It fits the plan, and is decent, neat and safe']],
+    conditions: [
+      ['符合设置规划，内容健康、外形美观、安全牢固', 'Complies with the plan and with content, appearance and safety standards'],
+    ],
     papers: ['business-licence', 'sign-design', { key: 'owner-consent', when: 'rents' }],
     questions: ['site', 'area'],
     times: [workingDays(20), workingDays(5)],
@@ -195,9 +197,9 @@ export const publicWorks: readonly ItemDraft[] = [
   },
   {
     code: 'street-occupation',
-    name: ['临时占用城市道路许可', 'Permit to occupy a street for a time'],
+    name: ['临时占用城市道路许可', 'Temporary road occupation permit'],
     about: [
-      '因建房、装修等要临时占用街道的，先批准，用完恢复原状。占道费另按省里的标准核定。',
+      '因建房、装修等临时占用街道的，须经批准，期满恢复原状。占道费按本省标准另行核定。',
       'For building work that needs part of a street, which is restored afterwards. A charge is assessed separately by the province’s rates.',
     ],
     is: ['LICENCE', 'STREETS', 'URBAN', 'COUNTY'],
@@ -213,12 +215,12 @@ export const publicWorks: readonly ItemDraft[] = [
     code: 'building-waste',
     name: ['建筑垃圾处置核准', 'Approval to dispose of building waste'],
     about: [
-      '在城镇拆房、施工产生的建筑垃圾，核准后运到指定的地方。',
-      'Rubble from works in a town goes, once approved, to the place that is named.',
+      '城镇拆房、施工产生的建筑垃圾，经核准后运至指定场所。',
+      'Urban construction waste must go to a designated site after approval.',
     ],
     is: ['LICENCE', 'STREETS', 'URBAN', 'COUNTY'],
     basis: ['国务院对确需保留的行政审批项目设定行政许可的决定', '城市建筑垃圾管理规定'],
-    conditions: [['有合规的运输单位和消纳场所', 'A lawful carrier and a lawful tip are arranged', '城市建筑垃圾管理规定']],
+    conditions: [['有合规的运输单位和消纳场所', 'Has a compliant carrier and disposal site', '城市建筑垃圾管理规定']],
     papers: ['identity-card', 'waste-contract'],
     questions: ['site', 'plannedOn'],
     times: [workingDays(20), workingDays(5)],

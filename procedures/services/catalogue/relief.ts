@@ -6,8 +6,8 @@ export const relief: readonly ItemDraft[] = [
     code: 'minimum-living',
     name: ['最低生活保障', 'Minimum living allowance'],
     about: [
-      '全家人均收入低于当地低保标准的，按月补助。工作人员会入户调查。',
-      'A monthly payment for a family whose income per head is below the local line. Somebody visits the home.',
+      '家庭人均收入低于当地低保标准的，按月发放补助，须经入户调查。',
+      'A monthly payment for households with per-person income below the local threshold. A home visit is required.',
     ],
     is: ['BENEFIT', 'MINIMUM_LIVING', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国社会救助法 第十八条', '最低生活保障审核确认办法'],
@@ -32,8 +32,8 @@ export const relief: readonly ItemDraft[] = [
     code: 'low-income-family',
     name: ['低保边缘家庭认定', 'Recognition of a family near the poverty line'],
     about: [
-      '收入比低保标准略高的家庭，认定后可以申请医疗、教育、住房等救助。',
-      'A family a little above the line can then ask for help with medical bills, school and housing.',
+      '收入略高于低保标准的家庭，认定后可申请医疗、教育、住房等救助。',
+      'Households just above the threshold can qualify for medical, education and housing assistance.',
     ],
     is: ['CONFIRMATION', 'MINIMUM_LIVING', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国社会救助法 第二十一条'],
@@ -50,16 +50,16 @@ export const relief: readonly ItemDraft[] = [
   },
   {
     code: 'destitute-support',
-    name: ['特困人员救助供养', 'Support for the destitute'],
+    name: ['特困人员救助供养', 'Extreme hardship support'],
     about: [
-      '无依无靠的老人、残疾人和孩子，由政府供养，可以住家里，也可以住敬老院。',
-      'The government supports old people, people with disabilities and children who have nobody, at home or in a care home.',
+      '无依无靠的老人、残疾人和未成年人由政府供养，可选择居家或入住敬老院。',
+      'Government support, at home or in a care home, for older people, people with disabilities and children with no other support.',
     ],
     is: ['BENEFIT', 'HARDSHIP', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['中华人民共和国社会救助法 第十六条', '特困人员认定办法'],
     conditions: [
-      ['没有劳动能力，没有生活来源', 'Cannot work and has no means'],
-      ['没有法定赡养、抚养、扶养义务人，或者义务人没有能力', 'Nobody is bound to support them, or able to'],
+      ['无劳动能力、无生活来源', 'Unable to work and has no income'],
+      ['无法定赡养、抚养、扶养义务人，或义务人无履行义务能力', 'Has no legally responsible supporter who is able to provide support'],
     ],
     papers: ['identity-card', 'household-book', 'disability-card', { key: 'means-consent', original: true }],
     questions: ['account'],
@@ -72,16 +72,13 @@ export const relief: readonly ItemDraft[] = [
     code: 'temporary-relief',
     name: ['小额临时救助', 'Temporary relief'],
     about: [
-      '遇到火灾、车祸、重病等，一时过不下去的，给一次性救助。情况紧急的先救助、后补手续。',
-      'A single payment when fire, accident or illness leaves a family without means. In an emergency help comes before the papers.',
+      '因火灾、车祸、重病等导致基本生活暂时困难的，给予一次性救助。情况紧急的可先救助、后补手续。',
+      'A one-off payment for hardship after fire, accident or serious illness. In emergencies, paperwork can follow.',
     ],
     is: ['BENEFIT', 'HARDSHIP', 'CIVIL_AFFAIRS', 'TOWNSHIP'],
     basis: ['中华人民共和国社会救助法 第二十九条'],
     conditions: [
-      [
-        '遭遇突发、紧迫或灾难性的困难，基本生活暂时严重困难',
-        'A sudden, pressing or calamitous hardship leaves too little to live on for a time',
-      ],
+      ['遭遇突发、紧迫或灾难性的困难，基本生活暂时严重困难', 'Temporary severe hardship caused by a sudden, urgent or catastrophic event'],
     ],
     papers: [
       'identity-card',
@@ -96,10 +93,10 @@ export const relief: readonly ItemDraft[] = [
   },
   {
     code: 'poverty-watch',
-    name: ['防止返贫监测对象申报', 'Asking for help against falling into poverty'],
+    name: ['防止返贫监测对象申报', 'Poverty risk monitoring application'],
     about: [
-      '因病、因灾、因意外可能返贫致贫的农户，可以自己申报，核实后安排帮扶。',
-      'A rural family that illness, disaster or accident may make poor can say so, and is helped once that is confirmed.',
+      '因病、因灾、因意外存在返贫致贫风险的农户可自主申报，核实后给予帮扶。',
+      'Rural households at risk of poverty from illness, disaster or accident can apply for support, subject to verification.',
     ],
     is: ['PUBLIC_SERVICE', 'HARDSHIP', 'AGRICULTURE', 'COUNTY'],
     basis: ['中共中央、国务院关于实现巩固拓展脱贫攻坚成果同乡村振兴有效衔接的意见'],
@@ -114,12 +111,12 @@ export const relief: readonly ItemDraft[] = [
     code: 'orphan-allowance',
     name: ['孤儿基本生活费', 'Allowance for an orphan'],
     about: [
-      '失去父母的未成年人，由监护人申请，按月领基本生活费。',
+      '失去父母的未成年人可按月领取基本生活费，由监护人申请。',
       'The guardian of a child without parents applies for a monthly allowance.',
     ],
     is: ['BENEFIT', 'CHILDREN_IN_NEED', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['国务院办公厅关于加强孤儿保障工作的意见', '民政部、财政部关于发放孤儿基本生活费的通知'],
-    conditions: [['未满18周岁，父母都已去世或查找不到', 'Under 18, and both parents have died or cannot be found']],
+    conditions: [['未满18周岁，父母均已去世或查找不到', 'Under 18, and both parents have died or cannot be found']],
     papers: ['household-book', 'parents-death-papers', { key: 'photo', later: true }],
     questions: ['childName', 'childBorn', 'account'],
     times: [defaultLimit, workingDays(10)],
@@ -128,16 +125,16 @@ export const relief: readonly ItemDraft[] = [
   },
   {
     code: 'unsupported-child',
-    name: ['事实无人抚养儿童基本生活补贴', 'Allowance for a child whose parents cannot care for it'],
+    name: ['事实无人抚养儿童基本生活补贴', 'Allowance for children without parental care'],
     about: [
-      '父母因重残、重病、服刑、失联等都不能抚养的孩子，参照孤儿发生活补贴。',
-      'Paid as for an orphan when grave disability, illness, prison or disappearance keeps both parents from caring.',
+      '父母因重残、重病、服刑、失联等均无法抚养的儿童，参照孤儿标准发放生活补贴。',
+      'Paid at the orphan rate when neither parent can provide care because of severe disability, illness, imprisonment or loss of contact.',
     ],
     is: ['BENEFIT', 'CHILDREN_IN_NEED', 'CIVIL_AFFAIRS', 'COUNTY'],
     basis: ['关于进一步加强事实无人抚养儿童保障工作的意见'],
     conditions: [
       [
-        '父母双方都不能抚养，或一方去世、失踪而另一方不能抚养',
+        '父母双方均无法抚养，或一方去世、失踪且另一方无法抚养',
         'Neither parent can care for the child, or one is dead or missing and the other cannot',
       ],
     ],
@@ -151,7 +148,7 @@ export const relief: readonly ItemDraft[] = [
     code: 'disaster-relief',
     name: ['受灾人员冬春生活救助', 'Winter relief after a disaster'],
     about: [
-      '当年受了灾，冬天和来年春天吃饭、穿衣、取暖有困难的，可以申请救助。',
+      '当年受灾，冬季及次年春季口粮、衣被、取暖存在困难的，可申请救助。',
       'For those whom this year’s disaster leaves short of food, clothes or warmth in winter and spring.',
     ],
     is: ['BENEFIT', 'DISASTER', 'EMERGENCY', 'COUNTY'],
@@ -168,12 +165,17 @@ export const relief: readonly ItemDraft[] = [
     code: 'disaster-rebuilding',
     name: ['因灾倒损住房恢复重建补助', 'Grant to rebuild after a disaster'],
     about: [
-      '住房因地震、洪水、滑坡等倒塌或损坏的，经村里评议公示后给予补助。',
-      'For a home that an earthquake, flood or landslide destroyed or damaged, after the village has discussed and posted it.',
+      '住房因地震、洪水、滑坡等倒塌或损坏的，经村级评议、公示后给予补助。',
+      'For homes destroyed or damaged by earthquake, flood or landslide, after village review and public notice.',
     ],
     is: ['BENEFIT', 'DISASTER', 'EMERGENCY', 'COUNTY'],
     basis: ['自然灾害救助条例 第二十条'],
-    conditions: [['住房因自然灾害损毁，重建或修缮有困难', 'A natural disaster damaged the home, and the family can hardly rebuild']],
+    conditions: [
+      [
+        '住房因自然灾害损毁，重建或修缮有困难',
+        'A natural disaster damaged the home, and the household has difficulty rebuilding or repairing it',
+      ],
+    ],
     papers: ['household-book', 'disaster-record', { key: 'house-photos', later: true }],
     questions: ['site', 'happenedOn', 'account'],
     times: [defaultLimit, workingDays(15)],

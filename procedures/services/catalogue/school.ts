@@ -6,13 +6,16 @@ export const school: readonly ItemDraft[] = [
     code: 'school-enrolment',
     name: ['小学入学报名', 'Enrolment in primary school'],
     about: [
-      '满6周岁的孩子免试就近入学，不收学费、杂费。请在当地公布的时间内报名。',
-      'A child of six goes to a school nearby, without tests or fees. Apply in the period that the place announces.',
+      '年满6周岁的儿童免试就近入学，免收学费、杂费。请在当地公布的时间内报名。',
+      'Children aged six can enrol nearby without tests or fees. Apply during the local enrolment period.',
     ],
     is: ['PUBLIC_SERVICE', 'SCHOOL', 'EDUCATION', 'COUNTY'],
     basis: ['中华人民共和国义务教育法 第十二条'],
     conditions: [
-      ['孩子年满6周岁，户口在本地或随父母在本地居住', 'The child is six, and is registered here or lives here with its parents'],
+      [
+        '儿童年满6周岁，具有本地户籍或随父母在本地居住',
+        'The child is at least six and is registered locally or lives locally with their parents',
+      ],
     ],
     papers: ['household-book', 'residence-record', { key: 'dwelling-paper', when: 'registeredElsewhere' }],
     questions: ['childName', 'childBorn', 'childSex'],
@@ -22,11 +25,16 @@ export const school: readonly ItemDraft[] = [
   },
   {
     code: 'school-transfer',
-    name: ['义务教育转学', 'Change of school'],
-    about: ['因搬家或父母工作变动给孩子转学，学籍跟着转。', 'Moves a child and its school record when the family moves.'],
+    name: ['义务教育转学', 'School transfer'],
+    about: [
+      '因搬家或父母工作变动可申请转学，学籍同步转移。',
+      'Transfer a pupil and their school record after a move or a parent’s job change.',
+    ],
     is: ['PUBLIC_SERVICE', 'SCHOOL', 'EDUCATION', 'COUNTY'],
     basis: ['中华人民共和国义务教育法', '中小学生学籍管理办法'],
-    conditions: [['户口或居住地变了，转入的学校有学位', 'The family has moved, and the new school has a place', '中小学生学籍管理办法']],
+    conditions: [
+      ['户籍或居住地变更，且转入学校有空余学位', 'The family has moved, and the new school has a place', '中小学生学籍管理办法'],
+    ],
     papers: ['household-book', 'school-record', 'dwelling-paper'],
     questions: ['childName', 'school'],
     times: [defaultLimit, workingDays(10)],
@@ -34,11 +42,11 @@ export const school: readonly ItemDraft[] = [
   },
   {
     code: 'school-deferral',
-    name: ['延缓入学或休学审批', 'Putting off or pausing school'],
-    about: ['孩子因身体原因要晚上学或休学的，由父母申请。', 'Parents apply when a child’s health means starting later or pausing.'],
+    name: ['延缓入学或休学审批', 'School deferral or leave of absence'],
+    about: ['因身体原因需延缓上学或休学的，由父母提出申请。', 'Parents can apply to defer enrolment or take leave on health grounds.'],
     is: ['LICENCE', 'SCHOOL', 'EDUCATION', 'TOWNSHIP'],
     basis: ['中华人民共和国义务教育法 第十一条'],
-    conditions: [['孩子因身体状况需要延缓入学或休学', 'The child’s health requires it']],
+    conditions: [['适龄儿童、少年因身体状况需要延缓入学或休学', 'The child’s health requires it']],
     papers: ['household-book', 'diagnosis'],
     questions: ['childName', 'childBorn'],
     times: [workingDays(20), workingDays(5)],
@@ -47,14 +55,14 @@ export const school: readonly ItemDraft[] = [
   },
   {
     code: 'pupil-living-subsidy',
-    name: ['义务教育家庭经济困难学生生活补助', 'Living subsidy for poor pupils'],
+    name: ['义务教育家庭经济困难学生生活补助', 'Living subsidy for pupils from low-income families'],
     about: [
-      '家庭困难的小学生、初中生可以领生活补助，住校不住校都可以申请。',
-      'For pupils of primary and junior secondary schools from poor families, boarders or not.',
+      '家庭经济困难的小学生、初中生可申领生活补助，寄宿生和非寄宿生均可申请。',
+      'For primary and junior secondary pupils from low-income families, whether boarding or not.',
     ],
     is: ['BENEFIT', 'STUDENT_AID', 'EDUCATION', 'COUNTY'],
     basis: ['中华人民共和国义务教育法 第四十四条', '教育部等六部门关于做好家庭经济困难学生认定工作的指导意见'],
-    conditions: [['在义务教育学校就读，家庭经济困难', 'At a school of compulsory education, and the family is poor']],
+    conditions: [['在义务教育学校就读，家庭经济困难', 'In compulsory education and from a low-income family']],
     papers: ['school-record', 'minimum-living-record', 'poverty-record'],
     questions: ['childName', 'school', 'account'],
     times: [defaultLimit, workingDays(15)],
@@ -65,13 +73,13 @@ export const school: readonly ItemDraft[] = [
     code: 'student-loan',
     name: ['生源地信用助学贷款申请', 'Student loan'],
     about: [
-      '家庭困难的大学生在户口所在县申请，不用担保，在校期间不付利息。首次贷款要和共同借款人去签合同。',
+      '家庭经济困难的大学生可向户籍所在县申请，无需担保，在校期间免付利息。首次贷款须与共同借款人到场签订合同。',
       'For students from poor families: no security, and no interest while studying. The first contract is signed in person with a co-borrower.',
     ],
     is: ['PUBLIC_SERVICE', 'STUDENT_AID', 'EDUCATION', 'COUNTY'],
     basis: ['财政部、教育部、国家开发银行关于在部分地区开展生源地信用助学贷款试点的通知'],
     conditions: [
-      ['已被高校录取或在读，家庭经济困难，户口在本县', 'Admitted to or at a college, from a poor family, and registered in this county'],
+      ['已被高校录取或在读，家庭经济困难，具有本县户籍', 'Admitted to or at a college, from a poor family, and registered in this county'],
     ],
     papers: ['identity-card', 'household-book', { key: 'admission-letter', original: true }],
     questions: ['school', 'loanWanted'],
@@ -82,12 +90,17 @@ export const school: readonly ItemDraft[] = [
     code: 'rain-dew-subsidy',
     name: ['“雨露计划”职业教育补助', 'Subsidy for vocational students from formerly poor families'],
     about: [
-      '脱贫家庭和监测对象家庭的孩子读中职、高职的，可以申请补助，范围和标准按当年政策。',
-      'For vocational students from families lifted out of poverty or at risk of it; the year’s policy sets who and how much.',
+      '脱贫家庭和监测对象家庭子女就读中职、高职的，可申请补助，范围和标准按当年政策执行。',
+      'For vocational students from families lifted out of or at risk of poverty. Eligibility and rates follow the current year’s policy.',
     ],
     is: ['BENEFIT', 'STUDENT_AID', 'AGRICULTURE', 'COUNTY'],
     basis: ['关于加强雨露计划支持农村贫困家庭新成长劳动力接受职业教育的意见'],
-    conditions: [['来自脱贫家庭或监测对象家庭，在中职、高职或技工院校就读', 'From such a family, and at a vocational school or college']],
+    conditions: [
+      [
+        '来自脱贫家庭或监测对象家庭，在中职、高职或技工院校就读',
+        'From a family lifted out of or at risk of poverty, and enrolled at a vocational school or college',
+      ],
+    ],
     papers: ['household-book', 'poverty-record', 'school-record'],
     questions: ['school', 'account'],
     times: [defaultLimit, workingDays(15)],
@@ -104,7 +117,9 @@ export const school: readonly ItemDraft[] = [
     ],
     is: ['LICENCE', 'TEACHING', 'EDUCATION', 'COUNTY'],
     basis: ['中华人民共和国教师法 第十三条', '教师资格条例'],
-    conditions: [['学历、考试、普通话和体检都合格', 'Schooling, examination, Mandarin and health are all as required', '教师资格条例']],
+    conditions: [
+      ['学历、考试、普通话和体检均符合要求', 'Meets the education, examination, Mandarin and health requirements', '教师资格条例'],
+    ],
     papers: [
       'identity-card',
       'teacher-examination',
@@ -119,7 +134,7 @@ export const school: readonly ItemDraft[] = [
   {
     code: 'private-kindergarten',
     name: ['民办幼儿园设立审批', 'Licence of a private kindergarten'],
-    about: ['办幼儿园须先取得办学许可证。', 'A kindergarten needs a licence before it opens.'],
+    about: ['举办幼儿园须先取得办学许可证。', 'A kindergarten needs a licence before it opens.'],
     is: ['LICENCE', 'TEACHING', 'EDUCATION', 'COUNTY'],
     basis: ['中华人民共和国学前教育法', '中华人民共和国民办教育促进法'],
     conditions: [

@@ -4,16 +4,16 @@ import { type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 export const trades: readonly ItemDraft[] = [
   {
     code: 'food-stall-filing',
-    name: ['食品摊贩备案', 'Filing of a food stall'],
+    name: ['食品摊贩备案', 'Food stall filing'],
     about: [
-      '摆摊卖小吃、熟食的，备案后领卡经营。承诺符合条件就当场发卡，事后核查。',
-      'For selling food from a stall. Whoever promises that the conditions are met gets the card at once and is checked afterwards.',
+      '摆摊经营小吃、熟食的，须备案领卡。可选择告知承诺制，先发卡、后核查。',
+      'Required to sell food from a stall. The card can be issued on a declaration of compliance, subject to later inspection.',
     ],
     is: ['FILING', 'FOOD', 'MARKET', 'TOWNSHIP'],
     basis: ['中华人民共和国食品安全法 第三十六条', '云南省食品生产加工小作坊和食品摊贩管理办法'],
     conditions: [
       ['摊位卫生、无毒、无害，符合食品安全要求', 'The stall is clean and safe for food'],
-      ['在划定的地点和时段经营', 'It stands where and when stalls are allowed', '云南省食品生产加工小作坊和食品摊贩管理办法'],
+      ['在划定的地点和时段经营', 'Operates in designated areas and hours', '云南省食品生产加工小作坊和食品摊贩管理办法'],
     ],
     papers: ['identity-card', 'health-certificate'],
     questions: ['goods', 'premises'],
@@ -25,13 +25,16 @@ export const trades: readonly ItemDraft[] = [
   {
     code: 'food-licence',
     name: ['食品经营许可', 'Licence for a food business'],
-    about: ['开饭馆、卖散装食品要办许可证，五年有效。', 'Needed for a restaurant or to sell loose food, for five years.'],
+    about: [
+      '开饭馆、销售散装食品须办理许可证，有效期五年。',
+      'Required to run a restaurant or sell unpackaged food. Valid for five years.',
+    ],
     is: ['LICENCE', 'FOOD', 'MARKET', 'COUNTY'],
     basis: ['中华人民共和国食品安全法 第三十五条', '食品经营许可和备案管理办法'],
     conditions: [
       [
         '场所、设备和布局符合要求，有食品安全管理人员和制度',
-        'Premises, equipment and layout are fit, with somebody and rules for food safety',
+        'Compliant premises, equipment and layout, with food safety staff and procedures',
         '食品经营许可和备案管理办法',
       ],
     ],
@@ -46,10 +49,10 @@ export const trades: readonly ItemDraft[] = [
   {
     code: 'packaged-food',
     name: ['仅销售预包装食品备案', 'Filing for selling packaged food only'],
-    about: ['小卖部只卖有包装的食品，不用办许可证，备案即可。', 'A shop that sells only packaged food files and needs no licence.'],
+    about: ['小卖部等仅销售预包装食品的，实行备案，无需办理许可证。', 'A shop that sells only packaged food files and needs no licence.'],
     is: ['FILING', 'FOOD', 'MARKET', 'COUNTY'],
     basis: ['中华人民共和国食品安全法 第三十五条', '食品经营许可和备案管理办法'],
-    conditions: [['已有营业执照，只销售预包装食品', 'Has a business licence and sells only packaged food']],
+    conditions: [['已取得营业执照，且仅销售预包装食品', 'Has a business licence and sells only packaged food']],
     papers: ['business-licence'],
     questions: ['businessName', 'premises'],
     times: [workingDays(5), workingDays(1)],
@@ -58,7 +61,7 @@ export const trades: readonly ItemDraft[] = [
   {
     code: 'food-workshop',
     name: ['食品生产加工小作坊登记', 'Registration of a small food workshop'],
-    about: ['做米线、豆腐、酿酒、榨油等的小作坊，登记后才能生产。', 'For small makers of noodles, tofu, spirits, oil and the like.'],
+    about: ['从事米线、豆腐加工及酿酒、榨油等的小作坊，登记后方可生产。', 'For small makers of noodles, tofu, spirits, oil and the like.'],
     is: ['LICENCE', 'FOOD', 'MARKET', 'COUNTY'],
     basis: ['中华人民共和国食品安全法 第三十六条', '云南省食品生产加工小作坊和食品摊贩管理办法'],
     conditions: [
@@ -79,12 +82,12 @@ export const trades: readonly ItemDraft[] = [
     code: 'banquet-notice',
     name: ['农村集体聚餐报告', 'Notice of a village banquet'],
     about: [
-      '办红白喜事请客，事先告诉村里，会有人来指导食品安全。只报告，不审批。',
-      'Tell the village before a wedding or funeral meal, and somebody advises on food safety. No approval is needed.',
+      '举办红白喜事等聚餐应事先向村报告，由工作人员指导食品安全，无需审批。',
+      'Notify the village before a wedding or funeral banquet to receive food safety guidance. No approval is needed.',
     ],
     is: ['PUBLIC_SERVICE', 'FOOD', 'MARKET', 'VILLAGE'],
     basis: ['国务院食品安全办关于进一步强化农村集体聚餐食品安全风险防控的指导意见'],
-    conditions: [['在餐馆以外的地方举办集体聚餐', 'The meal is not held in a restaurant']],
+    conditions: [['在餐饮经营场所以外举办集体聚餐', 'The meal is not held in a restaurant']],
     papers: ['identity-card'],
     questions: ['plannedOn', 'guests', 'site'],
     times: [workingDays(1)],
@@ -94,7 +97,7 @@ export const trades: readonly ItemDraft[] = [
     code: 'tobacco-retail',
     name: ['烟草专卖零售许可', 'Licence to sell tobacco'],
     about: [
-      '卖烟要办许可证，由县烟草专卖局审批。中小学、幼儿园周边不能设点。',
+      '零售烟草制品（卖烟）须办理许可证，由县烟草专卖局审批。中小学、幼儿园周边不得设点。',
       'Decided by the county’s tobacco bureau. No outlet is allowed near a school or kindergarten.',
     ],
     is: ['LICENCE', 'LICENSED_GOODS', 'MARKET', 'COUNTY'],
@@ -115,14 +118,14 @@ export const trades: readonly ItemDraft[] = [
   },
   {
     code: 'pharmacy',
-    name: ['药品零售许可', 'Licence of a pharmacy'],
-    about: ['开药店要办药品经营许可证，五年有效。', 'Needed to sell medicine, for five years.'],
+    name: ['药品零售许可', 'Pharmacy licence'],
+    about: ['开办药店须办理药品经营许可证，有效期五年。', 'Required to open a pharmacy. Valid for five years.'],
     is: ['LICENCE', 'LICENSED_GOODS', 'MARKET', 'COUNTY'],
     basis: ['中华人民共和国药品管理法 第五十一条', '药品经营和使用质量监督管理办法'],
     conditions: [
       [
         '有合格的药学技术人员、场所设备和质量管理制度',
-        'Qualified pharmacy staff, fit premises and rules for quality',
+        'Qualified pharmacy staff, suitable premises and quality procedures',
         '药品经营和使用质量监督管理办法',
       ],
     ],
@@ -136,8 +139,8 @@ export const trades: readonly ItemDraft[] = [
   },
   {
     code: 'guest-house',
-    name: ['旅馆业特种行业许可', 'Police licence of a guest house'],
-    about: ['开旅馆、客栈要办特种行业许可证，住客须实名登记。', 'Needed for a hotel or inn, whose guests must be registered by name.'],
+    name: ['旅馆业特种行业许可', 'Special trade licence for hotels'],
+    about: ['开办旅馆、客栈须办理特种行业许可证，住客须实名登记。', 'Needed for a hotel or inn, whose guests must be registered by name.'],
     is: ['LICENCE', 'TOURISM', 'POLICE', 'COUNTY'],
     basis: ['国务院对确需保留的行政审批项目设定行政许可的决定', '旅馆业治安管理办法'],
     conditions: [
@@ -156,10 +159,10 @@ export const trades: readonly ItemDraft[] = [
   },
   {
     code: 'public-hygiene',
-    name: ['公共场所卫生许可', 'Hygiene licence of a public place'],
+    name: ['公共场所卫生许可', 'Public premises hygiene licence'],
     about: [
-      '开民宿、旅店、理发店、浴室要办卫生许可证，可以承诺后当场领证。',
-      'For guest houses, barbers and baths; given at once on a promise.',
+      '开办民宿、旅店、理发店、浴室须办理卫生许可证，可选择告知承诺制，先发证、后核查。',
+      'For guest houses, hotels, barbers and bathhouses. Can be issued on a declaration of compliance, subject to later inspection.',
     ],
     is: ['LICENCE', 'TOURISM', 'HEALTH', 'COUNTY'],
     basis: ['公共场所卫生管理条例', '公共场所卫生管理条例实施细则'],
@@ -180,7 +183,9 @@ export const trades: readonly ItemDraft[] = [
     ],
     is: ['CONFIRMATION', 'TOURISM', 'ANY', 'COUNTY'],
     basis: ['云南省非物质文化遗产保护条例'],
-    conditions: [['熟练掌握该项目，有代表性和影响，积极开展传承', 'Masters it, is known for it, and teaches it']],
+    conditions: [
+      ['熟练掌握该项目，有代表性和影响，积极开展传承', 'A skilled, recognised practitioner who actively passes on the tradition'],
+    ],
     papers: ['identity-card', 'skill-summary', 'work-achievements'],
     questions: ['trade'],
     times: [defaultLimit, workingDays(20)],
@@ -191,13 +196,16 @@ export const trades: readonly ItemDraft[] = [
   {
     code: 'fireworks-retail',
     name: ['烟花爆竹零售许可', 'Licence to sell fireworks'],
-    about: ['卖烟花爆竹要办许可证，店面不能和住处在同一栋房子里。', 'Needed to sell fireworks, never in a building where people live.'],
+    about: [
+      '零售烟花爆竹须办理许可证，经营场所不得与居住场所设在同一建筑物内。',
+      'Required to sell fireworks. The shop must not share a building with homes.',
+    ],
     is: ['LICENCE', 'SAFETY', 'EMERGENCY', 'COUNTY'],
     basis: ['烟花爆竹安全管理条例', '烟花爆竹经营许可实施办法'],
     conditions: [
       [
         '符合零售点布局，负责人经过安全培训，场所和消防器材符合要求',
-        'The plan allows an outlet, the owner is trained, and premises and extinguishers are fit',
+        'Complies with the outlet plan, with a safety-trained manager and compliant premises and fire equipment',
         '烟花爆竹经营许可实施办法',
       ],
     ],
@@ -210,9 +218,9 @@ export const trades: readonly ItemDraft[] = [
   },
   {
     code: 'special-operations',
-    name: ['特种作业操作证申领', 'Certificate for dangerous work'],
+    name: ['特种作业操作证申领', 'Special operations certificate'],
     about: [
-      '做电工、焊工、高处作业的，经培训考试合格后持证上岗。',
+      '从事电工、焊工、高处作业的，须经培训考试合格，持证上岗。',
       'Electricians, welders and those who work at height need it, after training and a test.',
     ],
     is: ['LICENCE', 'SAFETY', 'EMERGENCY', 'PROVINCE'],
@@ -220,7 +228,7 @@ export const trades: readonly ItemDraft[] = [
     conditions: [
       [
         '年龄、学历和身体条件符合规定，考试合格',
-        'Of the required age, schooling and health, and passed the test',
+        'Meets the age, education and health requirements and has passed the test',
         '特种作业人员安全技术培训考核管理规定',
       ],
     ],

@@ -4,16 +4,16 @@ import { type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 export const work: readonly ItemDraft[] = [
   {
     code: 'unemployment-registration',
-    name: ['失业登记', 'Registration as unemployed'],
+    name: ['失业登记', 'Unemployment registration'],
     about: [
-      '没有工作、想找工作的，登记后可以免费得到岗位介绍和培训。农村户口也能登记。',
-      'Opens free placement and training to those who look for work, rural residents too.',
+      '有就业意愿的失业人员登记后，可免费享受职业介绍和培训。农村户籍人员也可登记。',
+      'Free job placement and training for job seekers, including rural residents.',
     ],
     is: ['PUBLIC_SERVICE', 'UNEMPLOYMENT', 'LABOUR', 'TOWNSHIP'],
     basis: ['中华人民共和国就业促进法', '就业服务与就业管理规定'],
     conditions: [
       [
-        '在劳动年龄内，有劳动能力和就业要求，现在没有工作',
+        '在劳动年龄内，有劳动能力和就业要求，处于无业状态',
         'Of working age, able and willing to work, and without a job',
         '就业服务与就业管理规定',
       ],
@@ -26,12 +26,12 @@ export const work: readonly ItemDraft[] = [
   {
     code: 'unemployment-benefit',
     name: ['失业保险金申领', 'Unemployment benefit'],
-    about: ['不是自己辞职而失业的，可以按月领失业保险金。', 'A monthly payment for those who lost their job against their will.'],
+    about: ['非因本人意愿失业的，可按月领取失业保险金。', 'A monthly payment for people who are involuntarily unemployed.'],
     is: ['BENEFIT', 'UNEMPLOYMENT', 'LABOUR', 'COUNTY'],
     basis: ['中华人民共和国社会保险法 第四十五条', '社会保险经办条例'],
     conditions: [
-      ['失业前缴失业保险费满一年，不是因本人意愿中断就业', 'Insured for at least a year, and did not leave by choice'],
-      ['已办失业登记，有求职要求', 'Registered as unemployed and looking for work'],
+      ['失业前缴纳失业保险费满一年，非因本人意愿中断就业', 'Insured for at least a year, and did not leave by choice'],
+      ['已办理失业登记，有求职要求', 'Registered as unemployed and looking for work'],
     ],
     papers: ['identity-card', 'contribution-record'],
     questions: ['account'],
@@ -41,14 +41,14 @@ export const work: readonly ItemDraft[] = [
   },
   {
     code: 'job-seeking',
-    name: ['求职登记', 'Looking for a job'],
+    name: ['求职登记', 'Job seeker registration'],
     about: [
-      '在村里登记想做什么工作，有合适的岗位就通知你，不收费。',
-      'Say in the village what work you want, and hear of jobs that fit. It is free.',
+      '需要找工作的，可在村登记求职意向，免费获取岗位推荐。',
+      'Register your job preferences in the village for free vacancy referrals.',
     ],
     is: ['PUBLIC_SERVICE', 'JOBS', 'LABOUR', 'VILLAGE'],
     basis: ['中华人民共和国就业促进法 第三十五条'],
-    conditions: [['有劳动能力，想找工作', 'Able and willing to work']],
+    conditions: [['有劳动能力和就业意愿', 'Able and willing to work']],
     papers: ['identity-card'],
     questions: ['trade'],
     times: [workingDays(1)],
@@ -56,14 +56,16 @@ export const work: readonly ItemDraft[] = [
   },
   {
     code: 'hard-to-employ',
-    name: ['就业困难人员认定', 'Recognition as hard to employ'],
+    name: ['就业困难人员认定', 'Employment hardship recognition'],
     about: [
-      '因年龄大、残疾、失地等难找工作的，认定后可以申请公益性岗位和社保补贴。',
-      'Opens public-interest jobs and insurance subsidies to those whom age, disability or loss of land keeps from work.',
+      '因大龄、残疾、失地等难以就业的，认定后可申请公益性岗位和社保补贴。',
+      'Public welfare jobs and insurance subsidies for people unable to find work because of age, disability or loss of land.',
     ],
     is: ['CONFIRMATION', 'JOBS', 'LABOUR', 'COUNTY'],
     basis: ['中华人民共和国就业促进法 第五十二条', '就业服务与就业管理规定'],
-    conditions: [['已办失业登记，属于省里规定的就业困难人员', 'Registered as unemployed, and in a group that the province names']],
+    conditions: [
+      ['已办理失业登记，属于本省规定的就业困难人员', 'Registered as unemployed and in an eligible group under provincial rules'],
+    ],
     papers: [
       'identity-card',
       'employment-record',
@@ -79,8 +81,8 @@ export const work: readonly ItemDraft[] = [
     code: 'migrant-travel-subsidy',
     name: ['跨省务工一次性交通补助', 'Travel subsidy for work in another province'],
     about: [
-      '脱贫人口和监测对象到省外务工的，可以申请交通补助，范围和标准按当年政策。',
-      'For people lifted out of poverty or at risk of it who work in another province; the year’s policy sets who and how much.',
+      '脱贫人口和监测对象到省外务工的，可申请交通补助，范围和标准按当年政策执行。',
+      'For people lifted out of or at risk of poverty who work in another province. Eligibility and rates follow the current year’s policy.',
     ],
     is: ['BENEFIT', 'JOBS', 'LABOUR', 'COUNTY'],
     basis: ['关于切实加强就业帮扶巩固拓展脱贫攻坚成果助力乡村振兴的指导意见'],
@@ -94,14 +96,14 @@ export const work: readonly ItemDraft[] = [
   },
   {
     code: 'training-enrolment',
-    name: ['职业技能培训报名', 'Signing up for training'],
+    name: ['职业技能培训报名', 'Vocational training enrolment'],
     about: [
-      '想学电工、焊工、家政、烹饪等手艺的，在村里报名，开班时通知你。',
-      'Sign up in the village to learn wiring, welding, home care or cooking, and hear when a class begins.',
+      '可在村报名参加电工、焊工、家政、烹饪等技能培训，开班时间另行通知。',
+      'Enrol in the village for electrical, welding, domestic service or cookery training. You will be notified of the start date.',
     ],
     is: ['PUBLIC_SERVICE', 'TRAINING', 'LABOUR', 'VILLAGE'],
     basis: ['中华人民共和国就业促进法'],
-    conditions: [['年满16周岁，有就业和培训的愿望', 'At least 16, and wants to train for work']],
+    conditions: [['年满16周岁，有就业和培训意愿', 'At least 16, and wants to train for work']],
     papers: ['identity-card'],
     questions: ['trade'],
     times: [workingDays(1)],
@@ -110,7 +112,7 @@ export const work: readonly ItemDraft[] = [
   {
     code: 'training-subsidy',
     name: ['职业培训补贴', 'Training subsidy'],
-    about: ['自己花钱参加培训并取得证书的，可以申请补贴。', 'Repays part of a course that you paid for and passed.'],
+    about: ['自费参加培训并取得证书的，可申请补贴。', 'Repays part of a course that you paid for and passed.'],
     is: ['BENEFIT', 'TRAINING', 'LABOUR', 'COUNTY'],
     basis: ['中华人民共和国就业促进法', '就业补助资金管理办法'],
     conditions: [
@@ -131,12 +133,12 @@ export const work: readonly ItemDraft[] = [
     code: 'start-up-loan',
     name: ['创业担保贷款资格审核', 'Eligibility for a guaranteed start-up loan'],
     about: [
-      '返乡农民工、农村创业者等可以申请财政贴息的贷款。这里审资格，贷不贷由银行决定。',
+      '返乡农民工、农村创业者等可申请财政贴息贷款。本事项仅审核资格，贷款由银行审批。',
       'For returning workers, rural founders and others: a loan with subsidised interest. This confirms eligibility; the bank decides the loan.',
     ],
     is: ['PUBLIC_SERVICE', 'START_UP', 'LABOUR', 'COUNTY'],
     basis: ['中华人民共和国就业促进法', '普惠金融发展专项资金管理办法'],
-    conditions: [['属于重点就业群体，正在自主创业', 'In an eligible group, and running an own business', '普惠金融发展专项资金管理办法']],
+    conditions: [['属于重点就业群体，正在自主创业', 'In an eligible group and running their own business', '普惠金融发展专项资金管理办法']],
     papers: ['identity-card', 'business-licence', { key: 'business-plan', later: true }],
     questions: ['businessName', 'loanWanted'],
     times: [defaultLimit, workingDays(7)],
@@ -147,8 +149,8 @@ export const work: readonly ItemDraft[] = [
     code: 'start-up-subsidy',
     name: ['一次性创业补贴', 'Start-up grant'],
     about: [
-      '第一次办小微企业或做个体经营、正常经营一年以上的，可以申请一次。',
-      'Once, for a first small business that has run for a year.',
+      '首次创办小微企业或从事个体经营，且正常经营一年以上的，可申领一次。',
+      'A one-off grant for a first small business that has operated for at least a year.',
     ],
     is: ['BENEFIT', 'START_UP', 'LABOUR', 'COUNTY'],
     basis: ['就业补助资金管理办法'],
@@ -170,12 +172,12 @@ export const work: readonly ItemDraft[] = [
     code: 'professional-title',
     name: ['初级职称评审', 'Junior professional title'],
     about: [
-      '在基层做农技、工程等专业技术工作的，可以申报初级职称。',
+      '在基层从事农技、工程等专业技术工作的，可申报初级职称。',
       'For those who do technical work at the grassroots, in farming, engineering and the like.',
     ],
     is: ['CONFIRMATION', 'QUALIFICATIONS', 'LABOUR', 'COUNTY'],
     basis: ['职称评审管理暂行规定'],
-    conditions: [['符合本专业的学历、年限和业绩条件', 'Has the schooling, years and achievements that the field asks for']],
+    conditions: [['符合本专业的学历、年限和业绩条件', 'Meets the field’s education, experience and performance requirements']],
     papers: ['identity-card', 'diploma', 'work-achievements', 'employer-recommendation'],
     questions: ['trade'],
     times: [defaultLimit, workingDays(20)],
@@ -192,7 +194,7 @@ export const work: readonly ItemDraft[] = [
     conditions: [
       [
         '学历和考试合格，在基层法律服务所实习期满',
-        'Has the schooling, passed the examination and finished the traineeship',
+        'Meets the education and examination requirements and has completed the traineeship',
         '基层法律服务工作者管理办法',
       ],
     ],

@@ -85,7 +85,7 @@ export class Witness {
   async #json(method: 'GET' | 'POST', path: string, content?: Buffer): Promise<{ text: string; signature: string }> {
     const { body, signature, publicKey } = await this.#ask(method, path, content)
     if (!isSigned(body, publicKey, signature)) {
-      throw new WitnessError('NOT_KNOWN', '答复的不是所设定的见证方 / what answered is not the witness that was named (WITNESS_KEY)')
+      throw new WitnessError('NOT_KNOWN', '见证服务身份与配置不符 / the witness does not match the configured key (WITNESS_KEY)')
     }
     return { text: body.toString(), signature }
   }
@@ -93,7 +93,7 @@ export class Witness {
   async #ask(method: 'GET' | 'POST', path: string, content?: Buffer) {
     assertNoTransaction('the witness')
     const endpoint = this.#place()
-    if (endpoint === undefined) throw new WitnessError('AWAY', '见证方还没有启动 / the witness has not started')
+    if (endpoint === undefined) throw new WitnessError('AWAY', '见证服务未启动 / the witness has not started')
     const { url, publicKey } = endpoint
     let response: Response
     let body: Buffer
@@ -105,12 +105,12 @@ export class Witness {
       })
       body = Buffer.from(await response.arrayBuffer())
     } catch (error) {
-      throw new WitnessError('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
+      throw new WitnessError('AWAY', `无法连接见证服务 ${url} / the witness cannot be reached`, error)
     }
     if (response.status === 409) throw new WitnessError('OTHER_END', 'the journal does not end at the expected entry')
     if (!response.ok) {
       const reason = body.toString().slice(0, 200)
-      throw new WitnessError('REFUSED', `见证方没有接受（${response.status}）/ the witness did not take it: ${reason}`)
+      throw new WitnessError('REFUSED', `见证服务拒绝请求（${response.status}）/ the witness rejected the request: ${reason}`)
     }
     return { body, publicKey, signature: response.headers.get('signature') ?? '' }
   }

@@ -119,7 +119,7 @@ export class Credentials {
       retryAfter: seconds,
       sentence: {
         zh: `同一手机号${seconds}秒内只能获取一次验证码，请稍后再试。`,
-        en: `A number gets one code in ${seconds} seconds. Please try again shortly.`,
+        en: `You can request one code every ${seconds} seconds. Please try again shortly.`,
       },
     })
   }

@@ -66,14 +66,14 @@ export async function withdrawTrust(ctx: Context, purpose: string, kid: string, 
   if (key === undefined) throw new DomainError('NOT_FOUND')
   const moment = new Date(Math.max(Date.parse(asOf), Date.parse(key.from)))
   if (moment.getTime() > ctx.now.getTime() + clockSkewMilliseconds) {
-    throw validationError('DATES_DISAGREE', 'body.since', '时间不能在将来。', 'The moment lies in the future.')
+    throw validationError('DATES_DISAGREE', 'body.since', '时间不得晚于当前时间。', 'The time must not be in the future.')
   }
   if (key.withdrawnAsOf !== null && moment.getTime() > Date.parse(key.withdrawnAsOf)) {
     throw validationError(
       'DATES_DISAGREE',
       'body.since',
-      '这把密钥已经停用，停用的时间只能提前，不能推后。',
-      'This key is withdrawn already; the moment can only be moved earlier.',
+      '该密钥已停用，停用时间只能提前，不能推后。',
+      'This key is already revoked. The revocation time can only be moved earlier.',
     )
   }
   await ctx.query(sql`

@@ -194,7 +194,7 @@ function filterPending(migrations: readonly Migration[], applied: readonly Appli
     const known = migrations.find((migration) => migration.name === name)
     if (known === undefined)
       throw new Error(
-        `数据比程序新：本程序没有迁移 ${name}。请安装较新的版本，或用 npm run restore 恢复升级前的备份。\n` +
+        `数据版本高于程序版本：本程序缺少迁移 ${name}。请安装较新的版本，或用 npm run restore 恢复升级前的备份。\n` +
           `The data is newer than this code, which lacks migration ${name}. Install the newer release, or use npm run restore with a backup from before the upgrade.`,
       )
     if (sha256 !== known.sha256 && sha256 !== formerHashes[name])

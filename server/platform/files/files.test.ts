@@ -74,7 +74,7 @@ describe('a picture', () => {
     ]) {
       expect(await upload(bytes)).toMatchObject({
         status: 400,
-        body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('重拍') },
+        body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('重新选择或拍摄') },
       })
     }
   })

@@ -44,7 +44,7 @@ export type FileDescription = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
 const anonymousFileTypeError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
-    sentence: { zh: '这里只收照片和录音。', en: 'Only photos and voice notes are taken here.' },
+    sentence: { zh: '仅支持上传照片和录音。', en: 'Only photos and voice recordings can be uploaded.' },
   })
 
 const [yes, no] = [() => true, () => false]
@@ -133,7 +133,7 @@ export class Files {
       }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
     )
     if (used + upload.bytes <= quotaOf(accountId)) return undefined
-    throw domainError('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
+    throw domainError('QUOTA_FULL', '您的文件空间已满，请清理后重试。', 'Your file storage is full. Delete unused files and try again.')
   }
 
   /**
@@ -293,12 +293,7 @@ export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], 
     select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.account.id}`)
   const missing = fileIds.findIndex((id) => added.includes(id) && !own.some((file) => file.id === id))
   if (missing < 0) return
-  throw validationError(
-    'INVALID',
-    `body.fileIds.${missing}`,
-    '没有找到这个文件，请重新上传。',
-    'There is no such file of yours; upload it again.',
-  )
+  throw validationError('INVALID', `body.fileIds.${missing}`, '文件不存在，请重新上传。', 'File not found. Upload it again.')
 }
 
 /** Excludes files attached to an official record from the uploader's quota, because a clerk scans documents all day. */

@@ -36,8 +36,8 @@ const heifError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
     sentence: {
-      zh: '这是 HEIC 格式的照片，很多手机和电脑打不开。请用微信把它发给“文件传输助手”，保存收到的那张，再来上传。以后拍照前，可在苹果手机“设置—相机—格式”里选“兼容性最佳”。',
-      en: 'This photo is in the format HEIC, which many phones and computers cannot open. Save or export it as JPG and choose that. For later photos, choose “Most Compatible” in Settings, Camera, Formats of the iPhone.',
+      zh: '暂不支持 HEIC 格式，请转为 JPG 后上传（可通过微信发送至“文件传输助手”后保存）。苹果手机可在“设置—相机—格式”中选择“兼容性最佳”。',
+      en: 'HEIC photos are not supported. Convert to JPG and upload again. On iPhone, select “Most Compatible” in Settings › Camera › Formats.',
     },
   })
 
@@ -45,8 +45,8 @@ const fileTypeError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
     sentence: {
-      zh: '这种文件不能上传。请用 JPG、PNG、WebP 图片，PDF，MP3、M4A、WAV 音频或 MP4 视频。',
-      en: 'This kind of file is not accepted. Use a JPG, PNG or WebP picture, a PDF, MP3, M4A or WAV sound, or MP4 video.',
+      zh: '不支持该文件格式。请上传 JPG、PNG、WebP、PDF、MP3、M4A、WAV 或 MP4 文件。',
+      en: 'Unsupported file type. Upload a JPG, PNG, WebP, PDF, MP3, M4A, WAV or MP4 file.',
     },
   })
 
@@ -58,8 +58,8 @@ async function stripMediaMetadata(upload: Buffer): Promise<{ mediaType: string; 
   throw new DomainError('FILE_NOT_READABLE', {
     status: 400,
     sentence: {
-      zh: '音频或视频打不开，可能没有传完整。请重新选择或重录。',
-      en: 'The recording cannot be opened; it may be incomplete. Choose it again or make another.',
+      zh: '音视频无法打开，文件可能不完整，请重新选择或录制。',
+      en: 'The recording cannot be opened and may be incomplete. Select or record it again.',
     },
   })
 }
@@ -78,13 +78,13 @@ async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdg
     if (String(error).includes('pixel limit'))
       throw new DomainError('FILE_NOT_READABLE', {
         status: 400,
-        sentence: { zh: '图片太大，请缩小或存成 JPG 再传。', en: 'The picture is too large; make it smaller or save it as JPG.' },
+        sentence: { zh: '图片过大，请压缩或转为 JPG 后上传。', en: 'The image is too large. Resize it or convert it to JPG.' },
       })
     throw new DomainError('FILE_NOT_READABLE', {
       status: 400,
       sentence: {
-        zh: '图片打不开，可能没有传完整。请重新选择或重拍。',
-        en: 'The picture cannot be opened; it may be incomplete. Choose it again or take another.',
+        zh: '图片无法打开，文件可能不完整，请重新选择或拍摄。',
+        en: 'The image cannot be opened and may be incomplete. Select it again or retake it.',
       },
     })
   }

@@ -107,9 +107,9 @@ function renderFields(schema: Schema): string {
 
 function renderAccess(call: ApiCall): string {
   const access = call['x-access']
-  if (access.public === true) return '任何人 / anybody'
-  if (access.secret === true) return '持有查询码或密钥的 / whoever holds the secret or key'
-  if (access.self === true) return '登录的人，只涉及本人 / whoever has signed in, for themselves'
+  if (access.public === true) return '公开 / public'
+  if (access.secret === true) return '需查询码或密钥 / requires a secret or key'
+  if (access.self === true) return '已登录用户，仅限本人数据 / signed-in users, own data only'
   const roles = Object.entries(access.expect ?? {}).map(([role, relations]) => `${code(role)} ${escapeHtml(relations.join(', '))}`)
   return `${code(access.may)} — ${roles.join(' · ')}`
 }
@@ -122,7 +122,7 @@ function renderOperation(path: string, method: string, call: ApiCall, shared: Ap
   const responses = Object.values(call.responses['200']?.content ?? {}).map(({ schema }) => renderType(schema))
   return `<section id="${escapeHtml(call.operationId)}"><h3><span class="method">${escapeHtml(method.toUpperCase())}</span> ${code(path)}</h3>
 <p><strong>${escapeHtml(call.summary)}</strong> <span class="dim">${escapeHtml(call.description)}</span></p>
-<p>谁可以 / who: ${renderAccess(call)}</p>
+<p>访问权限 / access: ${renderAccess(call)}</p>
 ${parameters.length === 0 ? '' : `<table>${parameters.join('')}</table>`}
 ${body.length === 0 ? '' : `<p>发送 / send</p><table>${body.join('')}</table>`}
 <p>返回 / returns: ${responses.join('')}</p>

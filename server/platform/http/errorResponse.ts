@@ -38,8 +38,8 @@ const apiErrorCodes: Record<string, string> = {
 
 /** Message for a statement timeout: a retry helps under high load, but too large a query must be narrowed. */
 const timeoutMessage = {
-  zh: '没有在规定时间内办完，什么都没有改。如果查的范围很大，请缩小范围（更小的地方、较短的时间或更具体的词）；否则请稍候再试。',
-  en: 'It was not done in the time given, and nothing was changed. Where much was asked for, ask for less (a smaller place, a shorter time, a longer word); otherwise try again shortly.',
+  zh: '请求超时，数据未变更。请缩小查询范围（地区、时间或关键词），或稍后重试。',
+  en: 'The request timed out and nothing was changed. Narrow the area, dates or keywords, or try again later.',
 }
 
 /** Converts any error to a DomainError. An unknown one becomes UNEXPECTED and keeps its cause for the log. */

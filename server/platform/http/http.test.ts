@@ -221,8 +221,8 @@ describe('a response', () => {
       const { problem } = await send({ body: '{"muted":[],"digest":true,"x":1}', headers: { 'accept-language': header } })
       return [problem.title, problem.fields[0]?.message]
     }
-    const english = ['Some fields need correcting; see those marked.', 'no such field; remove it']
-    const chinese = ['有几处需要修改，请看标出的字段。', '不认识这个字段，请删去后再发']
+    const english = ['Please correct the highlighted fields.', 'no such field; remove it']
+    const chinese = ['填写内容有误，请修改标记项。', '未知字段，请删除后重试']
     for (const header of ['en', 'en-GB,en;q=0.9', 'fr, en;q=0.8, zh;q=0.5', 'zh;q=0.1, en'])
       expect(await errorTexts(header), header).toEqual(english)
     for (const header of ['', 'zh-CN,zh;q=0.9,en;q=0.8', 'fr', 'en;q=0.1, zh', '*'])

@@ -5,8 +5,8 @@
 import { DomainError } from '../runtime/errors.ts'
 
 export const clientBusyMessage = {
-  zh: '您前面的几项还没有办完，请等它们完成后再继续。',
-  en: 'What you asked for before is still being done; wait until it is finished.',
+  zh: '您有操作正在处理中，请稍后再试。',
+  en: 'Your earlier requests are still being processed. Please wait.',
 }
 
 /** Created once, because a flood triggers them hundreds of times a second. */

@@ -69,8 +69,7 @@ const currentDeviceSql = (ctx: Context) => sql`(select device_id from platform.s
 /** Subscribes this session's device, and unsubscribes any earlier user of the same browser. @throws DomainError INVALID */
 export async function subscribeToPush(ctx: Context, secrets: Secrets, subscription: Subscription): Promise<void> {
   if (!isPushService(subscription.endpoint)) {
-    const message =
-      '这不是浏览器推送服务的地址，请换一个浏览器，或改用短信。/ not the address of a push service; use another browser, or text messages'
+    const message = '推送服务地址无效，请更换浏览器或改用短信。/ invalid push service address; use another browser or SMS'
     throw new DomainError('INVALID', { fields: [{ path: 'body.endpoint', message }] })
   }
   const hash = secrets.lookup('push-address', subscription.endpoint)

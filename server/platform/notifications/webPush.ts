@@ -32,7 +32,7 @@ export const pushKeyOf = ({ push: [pair] }: Secrets): string => (pair === undefi
 /** The same text for every user, so that onlookers and eavesdroppers learn nothing. */
 const pushPayload = {
   title: { zh: '消息提醒', en: 'Notification' },
-  body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
+  body: { zh: '您有新消息，请点击查看。', en: 'You have a new notification. Tap to view.' },
   href: '/notices',
 }
 

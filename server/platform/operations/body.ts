@@ -16,10 +16,10 @@ export const maxReportedErrors = 20
 const isStorable = (text: string): boolean => !text.includes('\0') && text.isWellFormed()
 
 const invalidCharacterMessage =
-  '含有无法保存的字符（空字符或不完整的字符），请删去后再发 / holds a character that cannot be kept (null or half a character); remove it'
-const unknownFieldMessage = '不认识这个字段，请删去后再发 / no such field; remove it'
-const tooManyValuesMessage = '内容太多，请分几次发送 / holds too much; send it in several parts'
-const tooDeepMessage = '层次太多，请减少嵌套 / nested too deeply'
+  '含有无效字符（空字符或不完整字符），请删除后重试 / contains an invalid (null or incomplete) character; remove it'
+const unknownFieldMessage = '未知字段，请删除后重试 / no such field; remove it'
+const tooManyValuesMessage = '数据量过大，请分批提交 / too much data; submit it in batches'
+const tooDeepMessage = '嵌套层级过多，请减少嵌套 / nested too deeply'
 
 /** Joiners and variation selectors inside an emoji. They are invisible, but removing them breaks the emoji. */
 const emojiJoiner = String.raw`(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f])\u200d(?=\p{Extended_Pictographic})|(?<=\p{Extended_Pictographic})\ufe0f|\ufe0f(?=\u20e3)`

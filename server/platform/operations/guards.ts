@@ -42,7 +42,7 @@ export async function enforceGuards<C>(
 ): Promise<void> {
   const only = 'only' in access ? access.only?.[ctx.post.role] : undefined
   if (only !== undefined && (await named?.(ctx, call)) !== true) {
-    throw domainError('NOT_ALLOWED', `这件事由${only.zh}办理。`, `This is up to ${only.en}.`)
+    throw domainError('NOT_ALLOWED', `该事项须由${only.zh}办理。`, `This must be handled by ${only.en}.`)
   }
   if ('side' in access && sidesOf !== undefined) assertSide(access.side ?? 'EITHER', await sidesOf(ctx, call))
   if ('notSameAs' in access && access.notSameAs !== undefined && hands !== undefined) {
@@ -56,7 +56,7 @@ function assertSide(requiredSide: Side | 'EITHER', callerSides: readonly Side[])
   const { zh, en } = sides[requiredSide]
   throw new DomainError('NOT_YOURS', {
     status: 403,
-    sentence: { zh: `这件事由${zh}办理，请与对方联系。`, en: `This is up to ${en}; ask there.` },
+    sentence: { zh: `该事项须由${zh}办理，请与其联系。`, en: `This must be handled by ${en}. Please contact them.` },
   })
 }
 
@@ -83,7 +83,7 @@ async function assertNotContributor(ctx: Context, contributorLabel: LocalizedTex
   const instead = await contributors.instead?.()
   throw domainError(
     'SAME_PERSON',
-    `${contributorLabel.zh}不能自己办这一步，须由另一个人办理。${instead?.zh ?? ''}`,
+    `${contributorLabel.zh}不能办理此环节，须由其他人员办理。${instead?.zh ?? ''}`,
     `${contributorLabel.en} cannot take this step; another person does. ${instead?.en ?? ''}`.trim(),
   )
 }

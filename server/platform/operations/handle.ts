@@ -138,8 +138,8 @@ export function handleGuarded<O extends Operation>(
 }
 
 const wrongSecretMessage = {
-  zh: '编号或查询码不对，请对照回执再填一次。',
-  en: 'The number or the code is not right; compare them with the receipt.',
+  zh: '编号或查询码错误，请核对回执后重新输入。',
+  en: 'Incorrect number or tracking code. Check your receipt.',
 }
 
 /** Wrong secrets allowed per hour: per record and network, and per network in total, which many people may share. */

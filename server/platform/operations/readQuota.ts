@@ -16,8 +16,8 @@ const quotaExceededError = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
     retryAfter: 3600,
     sentence: {
-      zh: `今天您已查看${maxPeoplePerDay}人的资料，明天可以继续。请按姓名查找，或只看需要的范围。`,
-      en: `You have read the records of ${maxPeoplePerDay} people today; go on tomorrow. Look for a name, or read only the place you need.`,
+      zh: `今日查阅人数已达上限（${maxPeoplePerDay}人），请明日再试。建议按姓名搜索或缩小范围。`,
+      en: `You have reached today’s limit of ${maxPeoplePerDay} personal records. Try again tomorrow, searching by name or in a narrower scope.`,
     },
   })
 

@@ -30,7 +30,7 @@ export type TaskSource = (ctx: Context, keys: { secrets: Secrets; dataDir: strin
 export function formatNameList(names: readonly string[], count = names.length): LocalizedText {
   const few = names.slice(0, 2)
   return count > few.length
-    ? { zh: `${few.join('、')}等${count}人`, en: `${few.join(', ')} and others, ${count} in all` }
+    ? { zh: `${few.join('、')}等${count}人`, en: `${few.join(', ')} and others (${count} in total)` }
     : { zh: few.join('、'), en: few.join(', ') }
 }
 

@@ -6,8 +6,8 @@ import { sanitize, JsonText, maxReportedErrors, readForm, readJson } from './bod
 import { DomainError, type FieldProblem } from '../runtime/errors.ts'
 
 const errorMaps = { zh: zhCN().localeError, en: en().localeError }
-const unknownFieldMessage = '不认识这个字段，请删去后再发 / no such field; remove it'
-const noBodyMessage = '这个操作不需要请求内容，请不要发送 / this operation takes no body; send none'
+const unknownFieldMessage = '未知字段，请删除后重试 / no such field; remove it'
+const noBodyMessage = '该操作不接受请求体，请移除 / this operation takes no body; send none'
 const emptySchema = z.strictObject({})
 
 type InputLocation = 'path' | 'query' | 'body'
@@ -29,8 +29,8 @@ const assertNoProblems = (fields: FieldProblem[]) => {
 }
 
 const formRequiredMessage = {
-  zh: '请用 application/x-www-form-urlencoded 提交，这里不收 multipart 和文件。',
-  en: 'Send application/x-www-form-urlencoded; multipart and files are not taken here.',
+  zh: '请使用 application/x-www-form-urlencoded 提交，不支持 multipart 和文件。',
+  en: 'Use application/x-www-form-urlencoded. Multipart and files are not supported.',
 }
 
 /** Path and query. @throws DomainError INVALID */
@@ -75,8 +75,8 @@ export function validateBody(operation: Operation, rawBody: unknown, language: '
 }
 
 const bytesRequiredMessage = {
-  zh: '请把文件内容直接作为请求内容发送，类型为 application/octet-stream。',
-  en: 'Send the content of the file itself as the body, as application/octet-stream.',
+  zh: '请将文件内容作为请求体发送，类型为 application/octet-stream。',
+  en: 'Send the raw file as the request body, using application/octet-stream.',
 }
 
 /** For tests: checks that the response matches its schema and has no extra fields. @throws Error */

@@ -167,21 +167,21 @@ export function readConfig(environment: Record<string, string | undefined>): Con
   }
   if (!isLocal(e.HOST) && e.PUBLIC_URL === undefined) {
     throw new Error(
-      `HOST=${e.HOST} 让别的机器也能访问，请用 PUBLIC_URL 写明大家使用的网址，例如 http://192.168.1.5:${e.PORT}\n` +
+      `HOST=${e.HOST} 允许其他设备访问，请通过 PUBLIC_URL 设置访问地址，例如 http://192.168.1.5:${e.PORT}\n` +
         `HOST=${e.HOST} opens the platform to other machines: name the address people use with PUBLIC_URL, for example http://192.168.1.5:${e.PORT}`,
     )
   }
   if (production && e.CLOCK !== undefined)
     throw new Error('NODE_ENV=production 不能用 CLOCK / production shows the real time: remove CLOCK')
   if ((e.WITNESS_URL === undefined) !== (e.WITNESS_KEY === undefined)) {
-    throw new Error('WITNESS_URL 和 WITNESS_KEY 要一起设置 / WITNESS_URL and WITNESS_KEY belong together; npm run witness prints both')
+    throw new Error('WITNESS_URL 和 WITNESS_KEY 须同时设置 / WITNESS_URL and WITNESS_KEY must be set together; npm run witness prints both')
   }
   for (const [one, other] of [
     ['JANUS_URL', 'JANUS_SECRET'],
     ['TURN_URLS', 'TURN_SECRET'],
   ] as const) {
     if ((e[one] === undefined) !== (e[other] === undefined))
-      throw new Error(`${one} 和 ${other} 要一起设置 / ${one} and ${other} belong together`)
+      throw new Error(`${one} 和 ${other} 须同时设置 / ${one} and ${other} must be set together`)
   }
   return {
     zone: e.ZONE,

@@ -35,76 +35,68 @@ export function preferredLanguage(header: string | undefined): 'zh' | 'en' {
 const standardErrors = {
   NOT_FOUND: [
     404,
-    '没有找到，或不在您的范围内。请检查链接，或切换岗位后再试。',
-    'Not found, or outside your scope. Check the address or change the post you act in.',
+    '内容不存在或无权查看，请检查链接或切换岗位后重试。',
+    'Not found, or outside your scope. Check the link or switch role.',
   ],
-  NOT_SIGNED_IN: [401, '请先登录。您已填写的内容仍在本机。', 'Please sign in. What you have typed is still on this device.'],
+  NOT_SIGNED_IN: [401, '请先登录。已填写内容仍保留在本机。', 'Please sign in. Your input is still on this device.'],
   NOT_ALLOWED: [
     403,
-    '当前岗位没有这项权限。如确需办理，请切换岗位或联系上级。',
-    'This post may not do that. Change post, or ask your superior.',
+    '当前岗位无此权限，请切换岗位或联系上级。',
+    'Your current role does not have permission. Switch role or contact your supervisor.',
   ],
-  INVALID: [400, '有几处需要修改，请看标出的字段。', 'Some fields need correcting; see those marked.'],
-  TOO_LARGE: [413, '内容太大，请压缩或分开发送。', 'Too large; please make it smaller or send it in parts.'],
-  BAD_ADDRESS: [400, '网址写法不对，请检查链接是否完整。', 'The address is malformed; check that the link is complete.'],
-  BAD_REQUEST: [400, '请求格式不对，无法处理。', 'The request is malformed and cannot be handled.'],
+  INVALID: [400, '填写内容有误，请修改标记项。', 'Please correct the highlighted fields.'],
+  TOO_LARGE: [413, '内容超过大小上限，请压缩或分批提交。', 'The size limit is exceeded. Compress the content or submit it in parts.'],
+  BAD_ADDRESS: [400, '网址格式错误，请检查链接是否完整。', 'Invalid URL. Check that the link is complete.'],
+  BAD_REQUEST: [400, '请求格式错误，无法处理。', 'The request is malformed.'],
   HEADERS_TOO_LARGE: [
     431,
-    '请求头太大，请清除本站的 Cookie 后再试。',
-    'The headers are too large; clear the cookies of this site and try again.',
+    '请求头过大，请清除本站 Cookie 后重试。',
+    'The request headers are too large. Clear this site’s cookies and try again.',
   ],
-  TOO_SLOW: [408, '请求发送得太慢，连接已关闭，请再试一次。', 'The request came too slowly and the connection was closed; try again.'],
+  TOO_SLOW: [408, '请求发送超时，连接已关闭，请重试。', 'The request timed out and the connection was closed. Try again.'],
   NOT_JSON: [400, '请求内容不是有效的 JSON。', 'The body is not valid JSON.'],
-  BODY_TYPE: [415, '请求内容的类型不对，应为 application/json。', 'The body must be application/json.'],
-  WRONG_ORIGIN: [403, '请求来自别的网站，已拒绝。请从本平台页面操作。', 'The request came from another site and was refused.'],
-  BUSY: [503, '现在办理的人很多，请稍候几秒再试，已填内容不会丢。', 'Very busy just now. Try again in a few seconds; nothing is lost.'],
+  BODY_TYPE: [415, '请求内容类型错误，应为 application/json。', 'The body must be application/json.'],
+  WRONG_ORIGIN: [403, '已拒绝跨站请求，请在本平台页面操作。', 'Cross-site request rejected. Use this platform’s own pages.'],
+  BUSY: [503, '系统繁忙，请稍后重试，已填写内容不会丢失。', 'The system is busy. Try again shortly; your input is kept.'],
   STORAGE_FULL: [
     507,
-    '服务器存储空间不足，本次提交的内容没有保存。请联系系统管理员。',
-    'The server has no space left; this was not saved. Tell the system administrator.',
+    '服务器存储空间不足，本次提交未保存，请联系系统管理员。',
+    'Not saved: server storage is full. Contact the system administrator.',
   ],
   DATABASE_AWAY: [
     503,
-    '数据库暂时不可用，请稍候再试，已确认的内容不会丢。',
-    'The database is away for the moment. Try again shortly; nothing acknowledged is lost.',
+    '数据库暂时不可用，请稍后重试，已保存的数据不受影响。',
+    'The database is temporarily unavailable. Try again shortly; saved data is not affected.',
   ],
-  UNEXPECTED: [500, '系统出现意外错误，已记录。请稍后再试。', 'Something unexpected happened and was recorded. Please try again later.'],
+  UNEXPECTED: [500, '系统异常，请稍后重试。', 'A system error occurred. Please try again later.'],
   STALE_VERSION: [
     409,
-    '这条记录刚被别人改过。请看最新内容，再决定是否覆盖。',
-    'Somebody changed this record meanwhile. Look at the latest version and decide.',
+    '该记录已被他人修改，请查看最新内容后再操作。',
+    'Another user has changed this record. Review the latest version first.',
   ],
-  ID_TAKEN: [
-    409,
-    '这个编号已用于另一条记录。请重新生成编号后再发。',
-    'This id already belongs to another record. Make a new one and send again.',
-  ],
+  ID_TAKEN: [409, '该编号已被占用，请重新生成后提交。', 'This ID is already in use. Generate a new one and resubmit.'],
   SAME_PERSON: [
     409,
-    '同一步骤须由另一个人办理：记录人不能确认自己的记录。',
-    'This step needs another person: who recorded it may not confirm it.',
+    '此环节须由其他人员办理，记录人不能确认本人的记录。',
+    'Another person must complete this step. Recorders cannot confirm their own records.',
   ],
   ENDED: [
     409,
-    '这里已经撤销，不能再登记新的内容；原有的记录仍可查阅和办完。',
-    'This place has ended and takes nothing new; what is on record there can be read and finished.',
+    '该单位已撤销，无法新增内容；原有记录仍可查阅和办结。',
+    'This organisation is dissolved and accepts no new records. Existing records can still be viewed and completed.',
   ],
   REPLACED: [410, '该办理方式已停用，请更新程序。', 'This is no longer supported; update the program.'],
-  WRONG_STATE: [409, '当前状态不能这样办理。', 'Not possible in the present state.'],
+  WRONG_STATE: [409, '当前状态不支持此操作。', 'This action is unavailable in the current status.'],
   PURPOSE_NEEDED: [
     400,
-    '请写明查看用途（会留痕，本人可见）。',
-    'Say why you need to see it; the purpose is recorded and shown to the person.',
+    '请填写查阅用途（将记录并对当事人可见）。',
+    'Enter the purpose of access. It is logged and visible to the person concerned.',
   ],
-  SECRET_NEEDED: [401, '请填写回执上的查询码。', 'Enter the code that stands on the receipt.'],
+  SECRET_NEEDED: [401, '请输入回执上的查询码。', 'Enter the tracking code on your receipt.'],
   PASSWORD_CHANGE_NEEDED: [403, '请先修改初始密码。', 'Change your initial password first.'],
-  PROOF_NEEDED: [
-    403,
-    '这一步需要再次确认是您本人：请输入短信验证码或密码。',
-    'Prove once more that it is you: by a code to your phone or by your password.',
-  ],
+  PROOF_NEEDED: [403, '此操作需验证身份，请输入短信验证码或密码。', 'Verify your identity with an SMS code or your password.'],
   TOO_MANY_ATTEMPTS: [429, '尝试次数过多，请稍后再试。', 'Too many attempts; please try again later.'],
-  SIGN_IN_REFUSED: [401, '手机号、验证码或密码不对，请核对后重试。', 'The number, code or password is not right.'],
+  SIGN_IN_REFUSED: [401, '手机号、验证码或密码错误，请核对后重试。', 'Incorrect mobile number, code or password.'],
 } as const satisfies Record<string, readonly [number, string, string]>
 
 /** An error a person can act on. `code` is stable; modules add their own messages through `sentence`. */
@@ -154,7 +146,7 @@ export function assertNoViolation(
 
 /** The error for a malformed pagination cursor. */
 export const invalidCursor = (): DomainError =>
-  validationError('INVALID', 'query.cursor', '翻页标记无效，请从第一页开始。', 'Start from the first page.')
+  validationError('INVALID', 'query.cursor', '分页参数无效，请返回第一页。', 'Invalid page cursor. Return to the first page.')
 
 /** The body of a problem+json response in the reader's language. */
 export function toProblemJson(error: DomainError, language: 'zh' | 'en', instance: string) {

@@ -24,14 +24,14 @@ import type { Logger } from 'pino'
 
 /** What each key is for. */
 export const purposes = {
-  seal: '数据库里的个人号码和密封内容 / personal numbers and sealed texts in the database',
-  find: '按号码查找用的散列 / keyed hashes by which sealed numbers are found',
+  seal: '数据库中的个人号码和加密内容 / personal numbers and encrypted text in the database',
+  find: '号码检索散列 / keyed hashes for looking up encrypted numbers',
   code: '验证码和限流，几分钟到一天 / one-time codes and throttles, good for minutes up to a day',
-  sign: '平台的声明 / what the platform states',
-  certifier: '最高一级的签发根密钥 / the root that certifies the keys of others',
-  certificate: '发给群众的证照 / certificates that people are issued',
-  package: '设备之间代带的包裹 / packages that devices carry for each other',
-  receipt: '包裹的回执 / receipts for packages',
+  sign: '平台签名 / platform signatures',
+  certifier: '签发根密钥 / root key that certifies other keys',
+  certificate: '电子证照 / issued certificates',
+  package: '离线数据包 / offline packages',
+  receipt: '离线数据包回执 / offline package receipts',
   push: '浏览器推送 / Web Push',
 } as const
 export type Purpose = keyof typeof purposes
@@ -310,7 +310,7 @@ function readIfExists(path: string): string | undefined {
     return readFileSync(path, 'utf8')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw new Error(`读不到密钥文件 ${path} / cannot read the key file`, { cause: error })
+    throw new Error(`无法读取密钥文件 ${path} / cannot read the key file`, { cause: error })
   }
 }
 

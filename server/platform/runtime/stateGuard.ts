@@ -16,7 +16,7 @@ export function assertState<State extends string>(
   if (step.from.includes(state)) return
   throw domainError(
     'WRONG_STATE',
-    `${record.zh}现在是“${states[state].zh}”，不能${step.zh}。只有${step.from.map((each) => `“${states[each].zh}”`).join('、')}时可以。`,
-    `Now ${record.en} is ${states[state].en}; one can ${step.en} only while it is ${step.from.map((each) => states[each].en).join(', ')}.`,
+    `${record.zh}当前状态为“${states[state].zh}”，不能${step.zh}。仅${step.from.map((each) => `“${states[each].zh}”`).join('、')}状态可操作。`,
+    `Cannot ${step.en}: ${record.en} is ${states[state].en}. Required status: ${step.from.map((each) => states[each].en).join(', ')}.`,
   )
 }

@@ -17,19 +17,10 @@ import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/urls.ts'
-import { areas } from '../ui/areas.ts'
-import { isWorkOf, kindPages, workPages } from '../ui/casePages.ts'
-import { areaOf, findPage, pageTitle, pathOf } from '../ui/navigation.ts'
+import { casePageOf, isWorkOf } from '../ui/casePages.ts'
+import { pageTitle } from '../ui/navigation.ts'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
-
-interface SearchResult {
-  key: string
-  name: string
-  /** The name in pinyin and as initials. */
-  spelt?: string
-  note: string
-  path: string
-}
+import { type SearchResult, usePageResults } from './pageResults.ts'
 
 interface CommandPaletteProps {
   /** The selected organisation, whose pages are offered. Null if the post cannot read organisations. */
@@ -78,16 +69,7 @@ export function CommandPalette({ organisationId, onClose }: CommandPaletteProps)
   )
   useEffect(() => dialog.current?.showModal(), [])
 
-  const pageResults: SearchResult[] = pagesOf()
-    .filter((page) => organisationId !== null || !pathOf(page, '').startsWith('/o/'))
-    .map((page) => ({
-      key: page,
-      name: t(pageTitle(page)),
-      spelt: findPage(page)?.keywords ?? '',
-      note: t((areaOf(page) ?? areas.today).title),
-      path: pathOf(page, organisationId ?? ''),
-    }))
-    .filter((result) => searchText === '' || `${result.name} ${result.spelt}`.toLowerCase().includes(searchText.toLowerCase()))
+  const pageResults = usePageResults(searchText, organisationId ?? '')
   const organisations: SearchResult[] =
     searchText === ''
       ? []
@@ -115,11 +97,10 @@ export function CommandPalette({ organisationId, onClose }: CommandPaletteProps)
     )
     .flatMap((kind) => {
       const { code: key, area, agencies, begins } = kind
-      // This procedure has its own page, which is already in the page results.
-      if (key in kindPages) return []
       const name = localize(kind.words)
-      const inArea = { key, name, note: t((areaOf(workPages[area]) ?? areas.services).title), path: workPath(area, key) }
-      if (!handlesCases) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
+      if (pageResults.some((page) => page.name === name)) return []
+      const inArea = { key, name, note: t(pageTitle(casePageOf(kind))), path: workPath(area, key) }
+      if (!handlesCases) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(casePageOf(kind)) ? [inArea] : []
       // An agency's own procedures open in their work area. Residents' applications open at the counter.
       if (agencies && begins !== null) return [inArea]
       return isCounterProcedure(kind) ? [{ key, name, note: t('console.cases.open'), path: `/cases?new=${key}` }] : []
@@ -138,7 +119,16 @@ export function CommandPalette({ organisationId, onClose }: CommandPaletteProps)
       path: `/catalogue?q=${encodeURIComponent(name.zh)}&item=${code}`,
     }),
   )
-  const results = [...organisations, ...pageResults, ...items, ...recordResults, ...caseResults, ...catalogueResults]
+  const isNamed = ({ name }: SearchResult) => name === searchText
+  const results = [
+    ...pageResults.filter(isNamed),
+    ...organisations,
+    ...pageResults.filter((page) => !isNamed(page)),
+    ...items,
+    ...recordResults,
+    ...caseResults,
+    ...catalogueResults,
+  ]
   const isLoading =
     isLoadingOrganisations ||
     (handlesCases &&
@@ -156,7 +146,7 @@ export function CommandPalette({ organisationId, onClose }: CommandPaletteProps)
     setEntered(false)
     if (result === undefined) return
     // The big screen is a separate app, so it needs a full page load.
-    if (result.key === 'screen') location.assign(result.path)
+    if (result.path === '/screen') location.assign(result.path)
     else navigate(result.path)
     dialog.current?.close()
     // Move the focus to the page, so that keyboard users can continue there.

@@ -1,24 +1,37 @@
-import { BellOutlined, DownOutlined, LogoutOutlined, FontSizeOutlined, MoonOutlined, SearchOutlined, SunOutlined } from '@ant-design/icons'
+import {
+  BellOutlined,
+  DownOutlined,
+  LogoutOutlined,
+  FontSizeOutlined,
+  MenuOutlined,
+  MoonOutlined,
+  QuestionCircleOutlined,
+  SearchOutlined,
+  SunOutlined,
+} from '@ant-design/icons'
 import { Link, useLocation } from 'wouter'
 import { zones } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
 import { setLanguage, useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { setLargeText, chooseTheme, useLargeText, useTheme } from '../../shared/appearance.ts'
+import { Logo, useBranding } from '../../shared/branding.tsx'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { clearAllDrafts } from '../ui/field/draft.ts'
 import { usePermission } from '../ui/permissions.ts'
 
 interface ConsoleHeaderProps {
+  menu: { open: boolean; onToggle: () => void }
   onFind: () => void
   /** The selected organisation and the state of the tree. Undefined if the post cannot read organisations. */
   scope: { id: string; open: boolean; onOpen: () => void } | undefined
 }
 
-export function ConsoleHeader({ onFind, scope }: ConsoleHeaderProps) {
+export function ConsoleHeader({ menu, onFind, scope }: ConsoleHeaderProps) {
   const t = useT()
   const language = useLanguage()
+  const { displayName } = useBranding()
   const theme = useTheme()
   const largeText = useLargeText()
   const { me, signOut } = useSession()
@@ -26,13 +39,14 @@ export function ConsoleHeader({ onFind, scope }: ConsoleHeaderProps) {
   const unread = useOperation(listNotifications, { query: { limit: 1 } }).data?.unread ?? 0
   return (
     <header className="head">
-      {scope ? (
-        <ScopeButton {...scope} />
-      ) : (
-        <Link href="/" className="head-name">
-          {t('shared.name')}
-        </Link>
-      )}
+      <button type="button" className="icon" aria-label={t('frame.menu')} aria-expanded={menu.open} onClick={menu.onToggle}>
+        <MenuOutlined aria-hidden />
+      </button>
+      <Link href="/" className="head-name">
+        <Logo size={28} />
+        <span>{displayName ?? t('shared.name')}</span>
+      </Link>
+      {scope && <ScopeButton {...scope} />}
       <span className="head-zone tag" data-zone={me.zone}>
         {t(zones.words[me.zone])}
       </span>
@@ -48,6 +62,9 @@ export function ConsoleHeader({ onFind, scope }: ConsoleHeaderProps) {
           {t('console.toPhone')}
         </a>
       )}
+      <a href="/help/" target="_blank" rel="noreferrer" className="head-help">
+        <QuestionCircleOutlined aria-hidden /> {t('frame.help')}
+      </a>
       <Link href="/me/inbox" className="icon" aria-label={t('console.inbox.unread', { count: unread })}>
         <BellOutlined aria-hidden />
         {unread > 0 && <span className="head-unread">{unread}</span>}

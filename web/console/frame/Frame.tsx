@@ -1,4 +1,5 @@
-/** The console's layout: the navigation rail, the header with the selected organisation, and the page. */
+/** The console's layout: the side menu, the header with the selected organisation, and the page. */
+import { Layout } from 'antd'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { Redirect, Route, Router, Switch, useLocation, useSearch } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
@@ -12,32 +13,38 @@ import { findPage, pageAt } from '../ui/navigation.ts'
 import { ConsoleHeader } from './ConsoleHeader.tsx'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 import { StandaloneLayout } from './StandaloneLayout.tsx'
-import { Rail } from './Rail.tsx'
+import { SideMenu } from './SideMenu.tsx'
 import { OrganisationLayout } from './OrganisationLayout.tsx'
+import { useMenu } from '../ui/useMenu.ts'
+import './translations.ts'
 
 const Calls = lazy(async () => ({ default: (await import('../core/rooms/Calls.tsx')).Calls }))
 const RoomPage = lazy(async () => ({ default: (await import('../core/rooms/RoomPage.tsx')).RoomPage }))
 
-/** Checks whether the tree fits next to the page. The breakpoint matches narrow.css. */
-const isWide = () => matchMedia('(min-width: 720px)').matches
+const wideScreen = matchMedia('(min-width: 720px)')
+
+/** Checks whether the menu or the tree fits next to the page. The breakpoint matches narrow.css. */
+const isWide = () => wideScreen.matches
 
 export function Frame() {
   return (
     <Router base="/console">
-      <Layout />
+      <Shell />
     </Router>
   )
 }
 
 const pollMilliseconds = 15_000
 
-function Layout() {
+function Shell() {
   const t = useT()
   const { me, post } = useSession()
   const may = usePermission()
   const pagesOf = usePermittedPages()
   const [path] = useLocation()
   const [isPaletteOpen, setPaletteOpen] = useState(false)
+  const [isMenuOpen, setMenuOpen] = useMenuOpen()
+  useDocumentTitle()
   const [tree, setTree] = useState({ open: false, path })
   // On a narrow screen the tree closes after a selection.
   const treeOpen = tree.open && (isWide() || tree.path === path)
@@ -55,43 +62,77 @@ function Layout() {
   const scope = useScope(path, post)
   const page = pageAt(path)
   return (
-    <div className="frame" data-tree={canReadOrganisations && treeOpen ? 'open' : 'shut'}>
+    <Layout className="frame">
       <a className="skip" href="#main">
         {t('console.skip')}
       </a>
-      <Rail scope={scope} />
       <ConsoleHeader
+        menu={{ open: isMenuOpen, onToggle: () => setMenuOpen(!isMenuOpen) }}
         onFind={() => setPaletteOpen(true)}
         scope={canReadOrganisations ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
       />
       {!findPage(page)?.worksOffline && <OfflineBanner />}
-      {canReadOrganisations && treeOpen && (
-        <nav className="frame-tree" aria-label={t('console.tree.title')}>
-          <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />
-        </nav>
-      )}
-      <main id="main" className="frame-main" tabIndex={-1}>
-        <Switch>
-          {canReadOrganisations && (
-            <Route path="/floating/*?">{({ '*': rest }) => <FloatingRedirect organisationId={post.organisationId} rest={rest} />}</Route>
-          )}
-          {canReadOrganisations && (
-            <Route path="/o/:organisationId/*?">{({ organisationId }) => <OrganisationLayout organisationId={organisationId} />}</Route>
-          )}
-          <Route path="/rooms/:roomId">
-            {({ roomId }) => (
-              <Suspense fallback={<Loading />}>
-                <RoomPage roomId={roomId} />
-              </Suspense>
+      <Layout hasSider className="frame-body">
+        {isMenuOpen && (
+          <Layout.Sider theme="light" width="var(--rail)" className="frame-menu" role="presentation">
+            <SideMenu key={post?.id} scope={scope} onChoose={() => setMenuOpen(isWide())} />
+          </Layout.Sider>
+        )}
+        {canReadOrganisations && treeOpen && (
+          <nav className="frame-tree" aria-label={t('console.tree.title')}>
+            <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />
+          </nav>
+        )}
+        <main id="main" className="frame-main" tabIndex={-1}>
+          <Switch>
+            {canReadOrganisations && (
+              <Route path="/floating/*?">{({ '*': rest }) => <FloatingRedirect organisationId={post.organisationId} rest={rest} />}</Route>
             )}
-          </Route>
-          <Route>{page !== undefined && pagesOf().includes(page) ? <StandaloneLayout page={page} /> : <Redirect to="/" replace />}</Route>
-        </Switch>
-      </main>
+            {canReadOrganisations && (
+              <Route path="/o/:organisationId/*?">{({ organisationId }) => <OrganisationLayout organisationId={organisationId} />}</Route>
+            )}
+            <Route path="/screen" component={ScreenRedirect} />
+            <Route path="/rooms/:roomId">
+              {({ roomId }) => (
+                <Suspense fallback={<Loading />}>
+                  <RoomPage roomId={roomId} />
+                </Suspense>
+              )}
+            </Route>
+            <Route>{page !== undefined && pagesOf().includes(page) ? <StandaloneLayout page={page} /> : <Redirect to="/" replace />}</Route>
+          </Switch>
+        </main>
+      </Layout>
       <Suspense>{me.zone === 'extranet' && <Calls />}</Suspense>
       {isPaletteOpen && <CommandPalette organisationId={canReadOrganisations ? scope : null} onClose={() => setPaletteOpen(false)} />}
-    </div>
+    </Layout>
   )
+}
+
+/** The menu is open on a wide screen and closed on a narrow one, until the user toggles it. */
+function useMenuOpen(): [boolean, (open: boolean) => void] {
+  const [open, setOpen] = useState(isWide)
+  useEffect(() => {
+    const update = () => setOpen(isWide())
+    wideScreen.addEventListener('change', update)
+    return () => wideScreen.removeEventListener('change', update)
+  }, [])
+  return [open, setOpen]
+}
+
+function useDocumentTitle(): void {
+  const t = useT()
+  const { title } = useMenu()
+  const text = `${title ? `${t(title)} · ` : ''}${t('shared.name')}`
+  useEffect(() => {
+    document.title = text
+  }, [text])
+}
+
+/** The big screen is a separate app outside `/console`. */
+function ScreenRedirect() {
+  useEffect(() => location.replace(`/screen${location.search}`), [])
+  return <Loading />
 }
 
 /** Returns the id of the selected organisation. It persists across work areas until the user selects another or switches post. */

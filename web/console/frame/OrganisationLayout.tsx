@@ -1,5 +1,6 @@
-/** Layout for the pages of the selected organisation: breadcrumbs, name and tabs. */
-import { Suspense } from 'react'
+/** Layout for the pages of the selected organisation: title, breadcrumbs and tabs. */
+import { Breadcrumb } from 'antd'
+import { lazy, Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
 import { getOrganisation } from '#contract/directory/organisations'
 import { formatDate } from '../../shared/dates.ts'
@@ -8,14 +9,16 @@ import { LocalRules } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Loading } from '../../shared/states.tsx'
-import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
 import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/urls.ts'
-import { findPage, pageAt } from '../ui/navigation.ts'
+import { findPage, pageAt, pageTitle } from '../ui/navigation.ts'
 import { usePermittedPages } from '../ui/permissions.ts'
 import { NotFoundPage } from '../ui/NotFoundPage.tsx'
 import { Tabs } from '../ui/Tabs.tsx'
+import { useMenu } from '../ui/useMenu.ts'
+
+const GatheringPage = lazy(async () => ({ default: (await import('../party-life/meetings/gathering/GatheringPage.tsx')).GatheringPage }))
 
 export function OrganisationLayout({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -24,6 +27,7 @@ export function OrganisationLayout({ organisationId }: { organisationId: string 
   const { me } = useSession()
   const [path] = useLocation()
   const page = pageAt(path)
+  const { title = pageTitle(page ?? 'organisation') } = useMenu()
   const permitted = page && pagesOf().includes(page) ? findPage(page) : undefined
   const PageComponent = permitted?.hasSubpages || path === pathTo(organisationId, page) ? permitted?.component : undefined
   const request = useOperation(getOrganisation, { params: { organisationId }, query: {} })
@@ -33,21 +37,16 @@ export function OrganisationLayout({ organisationId }: { organisationId: string 
         <div className="selected">
           <LocalRules county={organisation.county} />
           <header className="selected-head">
-            <div className="selected-place">
-              <Breadcrumbs trail={organisation.trail.filter(({ id }) => id !== organisation.id)} />
-              <h1>
-                {organisation.shortName}
-                {organisation.dissolvedOn !== null && (
-                  <>
-                    {' '}
-                    <StatusBadge tone="late">
-                      {t('console.organisation.ended', { day: formatDate(organisation.dissolvedOn, language) })}
-                    </StatusBadge>
-                  </>
-                )}
-              </h1>
+            <div className="selected-title">
+              <h1>{t(title)}</h1>
+              <Breadcrumbs trail={organisation.trail.filter(({ id }) => id !== organisation.id)} current={organisation.shortName} />
+              {organisation.dissolvedOn !== null && (
+                <StatusBadge tone="late">
+                  {t('console.organisation.ended', { day: formatDate(organisation.dissolvedOn, language) })}
+                </StatusBadge>
+              )}
               {me.zone === 'intranet' && (page === 'organisation' || page === 'members') && (
-                <p className="quiet selected-copy">{t('console.organisation.copy')}</p>
+                <p className="quiet">{t('console.organisation.copy')}</p>
               )}
             </div>
             <Tabs organisationId={organisation.id} />
@@ -74,23 +73,13 @@ export function OrganisationLayout({ organisationId }: { organisationId: string 
   )
 }
 
-function Breadcrumbs({ trail }: { trail: { id: string; name: string }[] }) {
+function Breadcrumbs({ trail, current }: { trail: { id: string; name: string }[]; current: string }) {
   const t = useT()
   const { post } = useSession()
   // Organisations above the post's own are out of scope, so they are not links.
   const ownIndex = trail.findIndex(({ id }) => id === post?.organisationId)
-  if (trail.length === 0) return null
-  return (
-    <nav className="trail" aria-label={t('console.trail')}>
-      {trail.map(({ id, name }, n) =>
-        ownIndex === -1 || n < ownIndex ? (
-          <span key={id}>{name}</span>
-        ) : (
-          <Link key={id} href={pathTo(id)}>
-            {name}
-          </Link>
-        ),
-      )}
-    </nav>
-  )
+  const ancestors = trail.map(({ id, name }, n) => ({
+    title: ownIndex === -1 || n < ownIndex ? name : <Link href={pathTo(id)}>{name}</Link>,
+  }))
+  return <Breadcrumb aria-label={t('console.trail')} items={[...ancestors, { title: current }]} />
 }

@@ -6,16 +6,21 @@ import { Loading } from '../../shared/states.tsx'
 import { areas } from '../ui/areas.ts'
 import { areaOf, findPage, type PageId, pageTitle } from '../ui/navigation.ts'
 import { Tabs } from '../ui/Tabs.tsx'
+import { useMenu } from '../ui/useMenu.ts'
 
 export function StandaloneLayout({ page }: { page: PageId }) {
   const t = useT()
   const { me, post } = useSession()
+  const { title = pageTitle(page) } = useMenu()
   const PageComponent = findPage(page)?.component as ComponentType | undefined
   const isAccountPage = areaOf(page) === areas.me
   return (
     <div className="selected">
       <header className="selected-head">
-        <h1>{page === 'today' ? t(pageTitle('today')) : isAccountPage || post === null ? me.name : post.organisationName}</h1>
+        <div className="selected-title">
+          <h1>{t(title)}</h1>
+          <span className="quiet">{isAccountPage || post === null ? me.name : post.organisationName}</span>
+        </div>
         <Tabs organisationId={post?.organisationId ?? ''} />
       </header>
       <Suspense fallback={<Loading />}>

@@ -4,16 +4,15 @@ import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
 import { type ReactNode, useMemo } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
-import { type Theme, useLargeText, useTheme } from '../../shared/appearance.ts'
-import { dark, darkHighContrast, light, lightHighContrast } from '../../shared/tokens.ts'
+import { type Theme, useColours, useLargeText, useTheme } from '../../shared/appearance.ts'
+import type { Colours } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
 
 /** Input borders need a 3:1 contrast with their background. The stylesheet has the same colours as `--edge`. */
-const borderColours: Record<Theme, string> = { light: '#8a9591', dark: '#66766f' }
+const borderColours: Record<Theme, string> = { light: '#878e99', dark: '#6b7380' }
 
-function themeOf(name: Theme, largeText: boolean): ThemeConfig {
-  const colours = name === 'dark' ? { ...dark, ...(largeText && darkHighContrast) } : { ...light, ...(largeText && lightHighContrast) }
+function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig {
   return {
     algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
     token: {
@@ -23,8 +22,9 @@ function themeOf(name: Theme, largeText: boolean): ThemeConfig {
       colorPrimaryHover: colours.accent,
       colorPrimaryActive: colours.accent,
       colorPrimaryBg: colours.accentSoft,
-      colorLink: colours.accent,
-      colorLinkHover: colours.accent,
+      colorInfo: colours.service,
+      colorLink: colours.service,
+      colorLinkHover: colours.service,
       colorTextLightSolid: colours.accentInk,
       colorSuccess: colours.ok,
       colorWarning: colours.wait,
@@ -57,7 +57,18 @@ function themeOf(name: Theme, largeText: boolean): ThemeConfig {
       motionDurationMid: '0.12s',
       motionDurationSlow: '0.16s',
     },
-    components: { Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 } },
+    components: {
+      Menu: {
+        itemHeight: largeText ? 46 : 38,
+        itemMarginBlock: 2,
+        itemMarginInline: 8,
+        activeBarBorderWidth: 0,
+        subMenuItemBg: 'transparent',
+        itemSelectedColor: colours.accent,
+        subMenuItemSelectedColor: colours.accent,
+      },
+      Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 },
+    },
   }
 }
 
@@ -65,7 +76,8 @@ export function ThemeProvider({ children }: { children: ReactNode }) {
   const name = useTheme()
   const language = useLanguage()
   const largeText = useLargeText()
-  const theme = useMemo(() => themeOf(name, largeText), [name, largeText])
+  const colours = useColours()
+  const theme = useMemo(() => themeOf(name, largeText, colours), [name, largeText, colours])
   return (
     <ConfigProvider
       csp={{ nonce }}

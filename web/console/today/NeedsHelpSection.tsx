@@ -9,9 +9,7 @@ import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/urls.ts'
 
-const maxItems = 6
-
-export function NeedsHelpSection({ organisationId }: { organisationId: string }) {
+export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisationId: string; maxItems?: number }) {
   const t = useT()
   const localize = useLocalize()
   const today = useToday()

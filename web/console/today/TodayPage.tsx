@@ -1,5 +1,5 @@
 /**
- * Today (今天), the home page: the user's tasks, the branch's duties, case counts, organisations that need help, and upcoming gatherings.
+ * The workbench (工作台): the user's tasks, the branch's duties, key figures, trends, warnings, and upcoming gatherings.
  */
 import { listNotifications } from '#contract/portal/notifications'
 import { formatDate } from '../../shared/dates.ts'
@@ -12,6 +12,7 @@ import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { usePermission } from '../ui/permissions.ts'
 import { PlaceLink } from '../ui/PlaceLink.tsx'
+import { WorkbenchFigures } from '../portal/overview/WorkbenchFigures.tsx'
 import { NeedsHelpSection } from './NeedsHelpSection.tsx'
 import { Figures } from './Figures.tsx'
 import { innerRoles } from '#contract/roles'
@@ -27,21 +28,23 @@ export function TodayPage() {
   const today = useToday()
   const { me, post } = useSession()
   const canReadOrganisations = post !== null && may('read:organisation')
+  const hasFigures = post !== null && may('take:case', post.organisationId) && !innerRoles.includes(post.role)
   // Suggest switching post only if the user has more than one.
   const note = may('run:system') ? 'console.today.machine' : post ? me.posts.length > 1 && 'console.noDomain' : 'console.noPost'
   return (
-    <div className="page today reading">
+    <div className="page today overview">
       <p className="quiet">
         {formatDate(today, language)}
         {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
       </p>
       <TaskSection quiet={canReadOrganisations && may('read:gathering')} />
       {canReadOrganisations && may('write:gathering') && <OwnDuties organisationId={post.organisationId} />}
-      {post !== null && may('take:case', post.organisationId) && !innerRoles.includes(post.role) && (
-        <Figures organisationId={post.organisationId} />
-      )}
-      {canReadOrganisations && !may('write:gathering') && may('read:duty') && <NeedsHelpSection organisationId={post.organisationId} />}
-      {canReadOrganisations && may('read:gathering') && <UpcomingGatherings organisationId={post.organisationId} />}
+      {hasFigures && me.zone !== 'intranet' && <WorkbenchFigures organisationId={post.organisationId} />}
+      {hasFigures && <Figures organisationId={post.organisationId} />}
+      <div className="overview-columns">
+        {canReadOrganisations && !may('write:gathering') && may('read:duty') && <NeedsHelpSection organisationId={post.organisationId} />}
+        {canReadOrganisations && may('read:gathering') && <UpcomingGatherings organisationId={post.organisationId} />}
+      </div>
       {!canReadOrganisations && !may('read:audit') && !may('grant:post') && !may('handle:case') && note !== false && (
         <p className="note">{t(note)}</p>
       )}

@@ -5,9 +5,9 @@ import { TodayPage } from './TodayPage.tsx'
 export const today = defineFeature({
   pages: {
     today: {
-      title: { zh: '今天', en: 'Today' },
-      keywords: 'jintian jt',
-      area: areas.today,
+      title: { zh: '工作台', en: 'Workbench' },
+      keywords: 'gongzuotai gzt jintian jt',
+      area: areas.workbench,
       order: 10,
       path: '/',
       component: TodayPage,
@@ -16,7 +16,7 @@ export const today = defineFeature({
       title: { zh: '大屏', en: 'Big screen' },
       keywords: 'daping dp',
       area: areas.data,
-      order: 20,
+      order: 90,
       path: '/screen',
       needs: ['read:governance'],
     },

@@ -1,16 +1,10 @@
-import { type MouseEvent, useRef } from 'react'
+import { useRef } from 'react'
 import { Link } from 'wouter'
 
 interface TabLinksProps {
   className: string
   label: string
   links: readonly { key: string; href: string; name: string; current: boolean }[]
-}
-
-/** Navigates with a full page load, because the big screen is a separate app. */
-function loadFullPage(event: MouseEvent) {
-  event.preventDefault()
-  window.location.assign(event.currentTarget.getAttribute('href') ?? '/')
 }
 
 /** Renders a row of page links. Arrow keys move between them, as with tabs. */
@@ -22,7 +16,6 @@ export function TabLinks({ className, label, links }: TabLinksProps) {
         <Link
           key={key}
           href={href}
-          {...(key === 'screen' ? { onClick: loadFullPage } : {})}
           aria-current={current ? 'page' : undefined}
           onKeyDown={(event) => {
             const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0

@@ -1,16 +1,15 @@
 import { useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { areaOf, pageAt, pageTitle, pathOf } from './navigation.ts'
+import { pageAt, pageTitle, pathOf } from './navigation.ts'
 import { TabLinks } from './TabLinks.tsx'
-import { usePermittedPages } from './permissions.ts'
+import { useMenu } from './useMenu.ts'
 
-/** Renders tabs for the pages of the current work area, unless it has only one. */
+/** Renders tabs for the pages of the current menu entry, unless it has only one. */
 export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const t = useT()
-  const pagesOf = usePermittedPages()
   const [path] = useLocation()
   const currentPage = pageAt(path)
-  const pages = pagesOf(areaOf(currentPage))
+  const pages = useMenu().current?.pages ?? []
   if (pages.length < 2) return null
   const links = pages.map((page) => ({
     key: page,

@@ -1,8 +1,8 @@
 /** Which console page lists which kind of case. */
 import type { PageId } from './navigation.ts'
 
-/** The page for each `area` of a procedure definition. */
-export const workPages = {
+/** The page for a procedure that `pageKinds` does not name, by the `area` of its definition. */
+const workPages = {
   services: 'cases',
   membership: 'standing',
   education: 'making',
@@ -11,8 +11,28 @@ export const workPages = {
   data: 'figures',
 } as const satisfies Record<string, PageId>
 
-/** Procedures that have a page of their own. */
-export const kindPages: Readonly<Record<string, PageId>> = { election: 'elections' }
+/** The procedures of each page, the main one first. */
+export const pageKinds: Partial<Record<PageId, readonly string[]>> = {
+  elections: ['election'],
+  talent: ['talent'],
+  corrections: ['figure'],
+  governing: ['event'],
+  handovers: ['handover', 'shift-swap'],
+  films: ['film'],
+  classes: ['training-class', 'enrolment', 'training-need'],
+  visits: ['visit', 'branch-visit'],
+  whistles: ['whistle'],
+  projects: ['project', 'co-building', 'project-say'],
+  topics: ['topic', 'topic-say', 'neighbour', 'volunteer-hours'],
+  disclosures: ['disclosure', 'open-question'],
+  inspections: ['inspection'],
+}
+
+/** The page that lists a procedure's cases. */
+export const casePageOf = ({ area, code }: { area: string; code: string }): PageId =>
+  (Object.keys(pageKinds) as PageId[]).find((page) => pageKinds[page]?.includes(code)) ??
+  workPages[area as keyof typeof workPages] ??
+  'cases'
 
 /** Whether a post sees this procedure: agencies handle an area's cases, and party posts handle an organisation's cases. */
 export const isWorkOf = (isParty: boolean, { of, agencies, local }: { of: string; agencies: boolean; local?: true | undefined }): boolean =>

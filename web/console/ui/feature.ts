@@ -5,6 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import type { Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import type { Area } from './areas.ts'
+import type { Audience } from './audience.ts'
 
 /** Only a page under `/o/:scope` receives the organisation. */
 type PageComponent = ComponentType<{ organisation: ReturnsOf<typeof getOrganisation> }>
@@ -14,8 +15,12 @@ export interface Page {
   /** Further search terms for Ctrl-K, such as pinyin. */
   keywords?: string
   area: Area
-  /** Position among the area's tabs, lowest first. Leave gaps of ten. */
+  /** Position within the area, lowest first. Leave gaps of ten. */
   order: number
+  /** Pages with the same entry share one line of the menu, and appear there as tabs. */
+  entry?: Words
+  /** Only these audiences have the page in their menu. Links still open it for any post that `needs` admits. */
+  audiences?: readonly Audience[]
   /** The path below `/console`. Use `/o/:scope/<name>` for a page about the organisation selected in the tree. */
   path: string
   /** The post needs one of these permissions. Without `needs`, every signed-in user sees the page. */

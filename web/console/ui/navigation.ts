@@ -36,7 +36,7 @@ export function registerFeatures(features: readonly Feature[], isAvailable: (id:
 
 export const findPage = (id: PageId | undefined): Page | undefined => pages.get(id ?? '')
 
-function getPage(id: PageId): Page {
+export function getPage(id: PageId): Page {
   const page = pages.get(id)
   if (page === undefined) throw new Error(`page ${id} is not registered`)
   return page
@@ -45,9 +45,6 @@ function getPage(id: PageId): Page {
 export const pageTitle = (id: PageId): Words => getPage(id).title
 
 export const areaOf = (id: PageId | undefined): Area | undefined => findPage(id)?.area
-
-/** The areas that have a page, in menu order. */
-export const listAreas = (): Area[] => [...new Set(available.map((id) => getPage(id).area))]
 
 /** @param scope id of the selected organisation */
 export const pathOf = (id: PageId, scope: string): string => getPage(id).path.replace(':scope', scope)

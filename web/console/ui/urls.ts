@@ -4,7 +4,7 @@
  */
 import { useEffect } from 'react'
 import { useLocation, useSearch } from 'wouter'
-import { kindPages, workPages } from './casePages.ts'
+import { casePageOf } from './casePages.ts'
 import { type PageId, pathOf } from './navigation.ts'
 
 /** Returns the path of an organisation's page. */
@@ -51,5 +51,4 @@ export function useRememberFilters(path: string): void {
 export const pathWithLastFilters = (path: string): string => (lastSearchByPath.get(path) ? `${path}?${lastSearchByPath.get(path)}` : path)
 
 /** Returns the path of the case list for one procedure. */
-export const workPath = (area: string, code: string): string =>
-  `${pathOf(kindPages[code] ?? workPages[area as keyof typeof workPages] ?? 'cases', '')}?kind=${code}`
+export const workPath = (area: string, code: string): string => `${pathOf(casePageOf({ area, code }), '')}?kind=${code}`

@@ -29,7 +29,7 @@ export async function runAppraisal(
   const phone = await stage.open(secretary, '/')
   await phone.getByRole('link', { name: /写述职/ }).click()
   await phone.getByLabel('述职', { exact: true }).fill('偏远道班的党课开得少。明年书记每季度到道班讲一次。')
-  await phone.getByRole('button', { name: '交述职' }).click()
+  await phone.getByRole('button', { name: '提交述职报告' }).click()
   await phone.getByText('已交。').waitFor()
   await checkBothThemes(phone, 'appraisal-report')
 
@@ -47,15 +47,15 @@ export async function runAppraisal(
   await voting.getByRole('link', { name: /去投票/ }).click()
   await voting.getByRole('group', { name: ownReport.name, exact: true }).getByLabel('较好').check()
   await checkBothThemes(voting, 'appraisal-ballot')
-  await voting.getByRole('button', { name: '投进票箱' }).click()
-  await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
+  await voting.getByRole('button', { name: '提交投票' }).click()
+  await voting.getByRole('dialog').getByRole('button', { name: '提交投票' }).click()
   await voting.getByText('您已投票').waitFor()
   const rows = reports.map(({ memberId }) => ({ memberId, grade: 'GOOD' as const }))
   for (const voter of others)
     await voteOnSecretaries(voter, new Person(stage.app.http), { organisationId: params.organisationId, year: String(year) }, rows)
 
   await step('截止计票')
-  await desk.getByRole('button', { name: '反馈给书记' }).waitFor()
+  await desk.getByRole('button', { name: '反馈结果' }).waitFor()
   await desk.getByRole('row', { name: ownReport.unitName }).click()
   await desk.getByLabel('点评').fill('问题找得实，道班党课要落到日子上。')
   await desk.getByLabel('综合评价').selectOption({ label: '好' })
@@ -66,7 +66,7 @@ export async function runAppraisal(
     const body = { remark: '', comment: '工作扎实，继续保持。', band: 'FAIRLY_GOOD' as const, version }
     if (band === null) await office.call(putComment, { params: { ...params, secretaryId: memberId }, body })
   }
-  await step('反馈给书记')
+  await step('反馈结果')
   await desk.locator('[aria-current=step]').getByText('已反馈').waitFor()
 
   await phone.reload()

@@ -24,7 +24,7 @@ export async function draftAndPublishScheme(
 ): Promise<SchemeParams> {
   const desk = await stage.open(office, '/console/scheme', { size: 'console' })
   const press = (name: string) => desk.getByRole('button', { name, exact: true }).click()
-  await press('照上一年的方案起草')
+  await press('沿用上年方案')
   await desk.getByText('这一版还没有试算').waitFor()
   const params = { organisationId, assessmentId: new URL(desk.url()).searchParams.get('assessment') ?? '' }
 
@@ -37,11 +37,11 @@ export async function draftAndPublishScheme(
   expect(await desk.locator('.formula mark').textContent()).toBe('themeOwd')
   await checkBothThemes(desk, 'assessment-scheme-editor')
   await formula.fill('min(1, (themeMet + 1) /')
-  await press('应开展的主题党日')
+  await press('应开展主题党日')
   await desk.keyboard.type(')')
   await desk.getByText('min(1, (已开展的主题党日 + 1) ÷ 应开展的主题党日)').waitFor()
   await press('保存为第2版')
-  await desk.getByText('分值合计99.9分，还差0.1分才到100分。').waitFor()
+  await desk.getByText('分值合计99.9分，应为100分，尚差0.1分。').waitFor()
   await desk.getByLabel('支部党员大会的分值').fill('10')
   await desk.keyboard.press('Control+s')
 
@@ -64,7 +64,7 @@ export async function draftAndPublishScheme(
   await phone.getByRole('button', { name: /^应开的党员大会/ }).click()
   await phone.locator('.fact-rows li').nth(2).scrollIntoViewIfNeeded()
   await checkBothThemes(phone, 'assessment-unit-rows')
-  await phone.getByRole('button', { name: '提意见' }).click()
+  await phone.getByRole('button', { name: '填写意见' }).click()
   await phone.keyboard.type('汛期抢通的月份，主题党日能不能合到下个月？')
   await phone.getByRole('button', { name: '提交意见' }).click()
   await phone.getByText('等待答复').waitFor()
@@ -75,7 +75,7 @@ export async function draftAndPublishScheme(
     .getByRole('link', { name: /答复意见/ })
     .first()
     .click()
-  await desk.getByLabel('采纳还是不采纳，为什么？').fill('今年的公式已经允许少一次；确有困难的可以申请例外。')
+  await desk.getByLabel('采纳情况及理由').fill('今年的公式已经允许少一次；确有困难的可以申请例外。')
   await checkBothThemes(desk, 'assessment-scheme-comments')
   await press('答复')
   await press('发布方案')

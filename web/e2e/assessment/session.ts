@@ -50,11 +50,11 @@ export async function runLiveSession(
   await desk.locator('.room').waitFor()
   const phone = await stage.open(secretary, '/')
   await stage.task('进入考核视频', phone, async () => {
-    await openTask(phone, '进入视频')
+    await openTask(phone, '进入会议')
     await Promise.all([waitForRemoteVideo(phone), waitForRemoteVideo(desk)])
   })
   await press(desk, '录像')
-  await press(phone, '同意录我')
+  await press(phone, '同意录制')
 
   await desk.getByRole('navigation', { name: '议程' }).locator(`[data-code="${item.code}"] button`).click()
   await phone.getByText(`正在谈：${item.name}`).waitFor()
@@ -68,10 +68,10 @@ export async function runLiveSession(
   const sample = desk.getByRole('region', { name: '随机抽查' })
   await sample.getByText(/不再重抽|没有可抽的/).waitFor()
   if ((await sample.getByText('不再重抽').count()) > 0) {
-    await sample.getByText('看会议记录').first().click()
+    await sample.getByText('查看会议记录').first().click()
     await sample.locator('article').waitFor()
   }
-  await desk.getByRole('textbox', { name: '记一句' }).fill('书记对道班党员的情况很熟。')
+  await desk.getByRole('textbox', { name: '请输入笔记' }).fill('书记对道班党员的情况很熟。')
   await desk.keyboard.press('Enter')
   await desk.getByRole('listitem').filter({ hasText: '情况很熟' }).waitFor()
   await desk.locator('.session-parts > *').evaluateAll((parts) => parts.forEach((part) => part.scrollTo(0, 0)))
@@ -82,7 +82,7 @@ export async function runLiveSession(
   await press(desk, '中断')
   await phone.getByText('暂时中断').waitFor()
   await press(desk, '继续')
-  await phone.getByText('正在谈').waitFor()
+  await phone.getByText('当前议题').waitFor()
   await press(desk, '结束考核会')
   await press(desk, '确定结束')
   await phone.getByText('考核会已经结束').waitFor()
@@ -90,7 +90,7 @@ export async function runLiveSession(
   await desk.context().setOffline(true)
   const pad = desk.getByRole('form', { name: '我的评分' })
   for (const field of await pad.getByRole('textbox').all()) await field.fill('88')
-  await pad.getByText('已存本机').waitFor()
+  await pad.getByText('已保存到本机').waitFor()
   await press(desk, '提交评分')
   await press(desk, '确定提交')
   await desk.getByText('一联网就自动提交').waitFor()
@@ -107,7 +107,7 @@ export async function runLiveSession(
   const fields = expertPhone.getByRole('form', { name: '我的评分' }).getByRole('textbox')
   await fields.first().waitFor()
   for (const [n, field] of (await fields.all()).entries()) await field.fill(n === 0 ? '55' : '87')
-  await expertPhone.getByText('草稿已存到平台').waitFor()
+  await expertPhone.getByText('草稿已同步').waitFor()
   await checkBothThemes(expertPhone, 'session-pad')
   await press(expertPhone, '提交评分')
   await press(expertPhone, '确定提交')
@@ -119,7 +119,7 @@ export async function runLiveSession(
 
   await desk.getByText('从55改为84').waitFor()
   await checkBothThemes(desk, 'session-calibration')
-  await press(desk, '确定评分')
-  await watching.getByRole('row', { name: unitName }).getByText('评分已定').waitFor()
+  await press(desk, '确认评分')
+  await watching.getByRole('row', { name: unitName }).getByText('评分已确认').waitFor()
   return { desk, phone, watching, own: expertPhone }
 }

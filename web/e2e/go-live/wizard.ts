@@ -104,7 +104,7 @@ export async function loadCounty(county: County, admin: Page): Promise<void> {
   await importWorkbook(admin, '党员名册', roster, 4)
 
   const approver = await county.open('/console')
-  await press(approver, '用密码登录')
+  await press(approver, '密码登录')
   await approver.getByLabel('手机号').fill(phones.approver)
   await approver.getByLabel('密码', { exact: true }).fill(password)
   await press(approver, '登录')

@@ -70,9 +70,9 @@ export async function becomeMember(stage: Scenario, look: (page: Page, what: str
   await passTo(addDays(began, 6))
   const home = await stage.open(officers.secretary, '/')
   await stage.task('记入党谈话', home, async () => {
-    await home.getByRole('article').filter({ hasText: name }).getByRole('link', { name: '记谈话' }).click()
+    await home.getByRole('article').filter({ hasText: name }).getByRole('link', { name: '登记谈话' }).click()
     await home.getByLabel('谈话要点').fill('种橡胶，参加巡边三年，想像老党员那样为大家办事。')
-    await home.getByRole('button', { name: '记谈话' }).click()
+    await home.getByRole('button', { name: '登记谈话' }).click()
     await home.getByText('“记谈话”已记下。').waitFor()
   })
 

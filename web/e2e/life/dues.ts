@@ -28,7 +28,7 @@ export async function payDues(stage: Scenario, { clerk, admin, member }: Partici
   const { name } = await fetchAccount()
   const beginning = await stage.open(clerk, '/dues/book')
   await beginning.getByLabel('每月几号收').fill('1')
-  await press(beginning, '定下，并告诉党员')
+  await press(beginning, '保存并通知党员')
   await beginning.getByRole('button', { name: /^核定这/ }).waitFor()
 
   const phone = await stage.open(clerk, '/')
@@ -40,12 +40,12 @@ export async function payDues(stage: Scenario, { clerk, admin, member }: Partici
     await row.getByLabel('税后月工资').fill('3000.01')
     await row.getByText('3000.01 × 1% ≈ 30.00元').waitFor()
     await press(phone, /^核定这/)
-    await phone.getByRole('button', { name: '谁交了就勾谁' }).waitFor()
+    await phone.getByRole('button', { name: '请选择已交纳党员' }).waitFor()
   })
 
   await phone.goto(stage.faces.url)
   await stage.task('收三个人的党费', phone, async () => {
-    await phone.getByRole('link', { name: '去收党费' }).click()
+    await phone.getByRole('link', { name: '去收缴' }).click()
     await phone.getByRole('checkbox', { name }).first().check()
     for (let n = 0; n < 2; n += 1) await phone.getByRole('checkbox', { checked: false }).first().click()
     await press(phone, /^收下3人的/)
@@ -55,10 +55,10 @@ export async function payDues(stage: Scenario, { clerk, admin, member }: Partici
   const memberPhone = await stage.open(member, '/')
   await stage.task('查看并交纳本人党费', memberPhone, async () => {
     await memberPhone.getByRole('link', { name: '我', exact: true }).click()
-    await memberPhone.getByRole('link', { name: '我的党员生活' }).click()
+    await memberPhone.getByRole('link', { name: '党员服务' }).click()
     await memberPhone.getByRole('link', { name: '我的党费' }).click()
     await memberPhone.getByText('全额按1%计算：3000.01 × 1% ≈ 30.00元').waitFor()
-    await press(memberPhone, '提前交')
+    await press(memberPhone, '预交党费')
     await press(memberPhone, '测试支付')
     await press(memberPhone, '确认支付')
     await memberPhone.getByText('网上交纳').waitFor()

@@ -64,13 +64,13 @@ export async function electSecretary(
   const more = phone.getByRole('button', { name: /还有/ })
   await phone.locator('.duty-card').first().waitFor()
   if ((await more.count()) > 0) await more.first().click()
-  await phone.getByRole('link', { name: '办选举' }).first().click()
+  await phone.getByRole('link', { name: '办理选举' }).first().click()
   await phone.getByLabel('打算哪天选举？').fill(stage.today())
   const hasCommittee = (await phone.getByLabel('选几名委员').inputValue()) !== '0'
   if (hasCommittee) await phone.getByLabel('选几名委员').fill('3')
   for (const deputy of await phone.getByRole('button', { name: '副书记', pressed: true }).all()) await deputy.click()
   await checkPageFromTop(phone, 'election-request')
-  await press(phone, '向上级报请示')
+  await press(phone, '提交请示')
   await phone.getByRole('heading', { name: '请示待批复' }).waitFor()
   const { runningId } = await clerk.call(getElectionOutlook, { params })
   const election: TestElection = {
@@ -80,14 +80,14 @@ export async function electSecretary(
   }
   await press(await openSuperiorStep(stage, superior, '请示待批复', '同意'), '同意')
 
-  await clickLink(phone, '报候选人')
+  await clickLink(phone, '上报候选人')
   const { names, day } = await fetchElection(election)
   const [name = '', ...others] = [memberId, ...day.electable.filter((id) => id !== memberId)].map((id) => names[id] ?? '')
   const candidates = hasCommittee ? [name, ...others.slice(0, 3)] : []
   for (const one of candidates) await choose(phone, '委员候选人', one)
   await choose(phone, '书记候选人（几人的', name)
   await checkPageFromTop(phone, 'election-candidates')
-  await press(phone, '报候选人')
+  await press(phone, '上报候选人')
   await phone.getByRole('heading', { name: '候选人待审查' }).waitFor()
   await press(await openSuperiorStep(stage, superior, '候选人待审查', '同意候选人'), '同意候选人')
 
@@ -99,11 +99,11 @@ export async function electSecretary(
     await clickLink(phone, '清点人数')
     await choose(phone, '监票人', scrutineer)
     await checkPageFromTop(phone, 'election-heads')
-    await press(phone, '人数够了，开始投票')
+    await press(phone, '确认人数并开始投票')
     await phone.getByRole('heading', { name: '投票计票' }).waitFor()
   }
   const fillTally = async (returned: number, votes: readonly (readonly [name: string, votes: number])[]) => {
-    await clickLink(phone, '填计票单')
+    await clickLink(phone, '填写计票单')
     await phone.getByLabel('收回选票').click()
     const onBallot = await phone.locator('.election-line p:first-child b').allTextContents()
     for (const n of [returned, ...onBallot.map((one) => votes.find(([whose]) => whose === one)?.[1] ?? 0)]) {
@@ -113,14 +113,14 @@ export async function electSecretary(
     await phone.getByText(/应选\d人，当选\d人。/).waitFor()
   }
   const send = async () => {
-    await press(phone, '和签字的计票单一致，记下')
+    await press(phone, '确认与计票单一致并提交')
     await phone.getByRole('heading', { name: /待开委员会会议|选举结果待上报/ }).waitFor()
   }
   const all = day.electable.length
   if (hasCommittee) {
     await stage.keepPaper('委员选票', await downloadElectionDocument(election, '委员选票'))
     await startSitting(others[3] ?? '')
-    await stage.task('填计票单', phone, async () => {
+    await stage.task('填写计票单', phone, async () => {
       await fillTally(
         all,
         candidates.map((one, n) => [one, [all, all, all - 1, 1][n] ?? 0]),
@@ -130,7 +130,7 @@ export async function electSecretary(
   }
   await startSitting(others[0] ?? '')
   const voters = hasCommittee ? 3 : all
-  await stage.task(hasCommittee ? '填书记的计票单' : '填计票单', phone, async () => {
+  await stage.task(hasCommittee ? '填书记的计票单' : '填写计票单', phone, async () => {
     await fillTally(voters, [[name, voters]])
     await send()
   })
@@ -141,7 +141,7 @@ export async function electSecretary(
   await phone.getByRole('heading', { name: '选举结果待批复' }).waitFor()
   const desk = await openSuperiorStep(stage, superior, '选举结果待批复', '批复同意')
   await desk.getByLabel('批复的文号').fill(`党发〔${stage.today().slice(0, 4)}〕12号`)
-  await desk.getByLabel('书记本人说的手机号').fill(phoneNumber)
+  await desk.getByLabel('书记手机号（本人提供）').fill(phoneNumber)
   await checkPageFromTop(desk, 'election-reply')
   await press(desk, '批复同意')
   await desk.getByText('已批复，新班子到任').first().waitFor()
@@ -156,7 +156,7 @@ export async function electSecretary(
   const secretaryPhone = await stage.open(secretary, '/')
   await secretaryPhone.getByText(`您担任${branch.name}的支部书记`).waitFor()
   await secretaryPhone.locator('a[href="/meetings/plan"]').first().click()
-  await secretaryPhone.getByRole('heading', { name: '安排活动' }).waitFor()
+  await secretaryPhone.getByRole('heading', { name: '发起组织生活' }).waitFor()
   const filed = [
     '请示',
     '请示的批复',

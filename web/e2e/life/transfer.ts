@@ -48,17 +48,17 @@ export async function moveToAnotherPrefecture(
     await phone.getByRole('radio', { name: '工作变动' }).click()
     await press(phone, '下一步')
     await press(phone, '提交')
-    await phone.getByRole('heading', { name: '等支部核对' }).waitFor()
+    await phone.getByRole('heading', { name: '待支部核对' }).waitFor()
   })
   const caseId = new URL(phone.url()).pathname.split('/').at(-1) ?? ''
   await confirmTransfer({ who: oldSecretary, at: stage.village }, caseId)
 
   const desk = await stage.open(sender, '/console', { size: 'console' })
-  await taskLink(desk, '等转出党委审批').waitFor()
+  await taskLink(desk, '待转出党委审批').waitFor()
   await stage.task('审批转出', desk, async () => {
-    await taskLink(desk, '等转出党委审批').click()
+    await taskLink(desk, '待转出党委审批').click()
     await press(desk, '同意转出')
-    await desk.getByText('等接收党委接收').first().waitFor()
+    await desk.getByText('待接收党委接收').first().waitFor()
   })
   await checkPage(desk, 'transfer-approved')
   const township = { who: sender, at: stage.township }
@@ -66,18 +66,18 @@ export async function moveToAnotherPrefecture(
   for (const part of [`${name}同志系中共正式党员`, `${committee.name}：`, '有效期30天', '党费已交至']) expect(letter).toContain(part)
 
   const receiverPhone = await stage.open(admin, '/', { size: 'phone' })
-  await taskLink(receiverPhone, '等接收党委接收').click()
-  await clickLink(receiverPhone, '接收，编入支部')
+  await taskLink(receiverPhone, '待接收党委接收').click()
+  await clickLink(receiverPhone, '接收并编入支部')
   await receiverPhone.getByRole('button', { name: branch.name }).click()
   await press(receiverPhone, '提交')
-  await receiverPhone.getByRole('heading', { name: '等党员到新支部报到' }).waitFor()
+  await receiverPhone.getByRole('heading', { name: '待党员报到' }).waitFor()
   expect(await signedInMember.call(getMyMember)).toMatchObject({ organisationId: stage.village.id })
 
   const secretaryPhone = await stage.open(secretary, '/', { size: 'phone' })
-  await taskLink(secretaryPhone, '等党员到新支部报到').waitFor()
+  await taskLink(secretaryPhone, '待党员报到').waitFor()
   await stage.task('确认党员报到', secretaryPhone, async () => {
-    await taskLink(secretaryPhone, '等党员到新支部报到').click()
-    await clickLink(secretaryPhone, '人已报到')
+    await taskLink(secretaryPhone, '待党员报到').click()
+    await clickLink(secretaryPhone, '确认报到')
     await press(secretaryPhone, '提交')
     await secretaryPhone.getByRole('heading', { name: '已报到，转接完成' }).waitFor()
   })

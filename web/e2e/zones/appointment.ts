@@ -48,7 +48,7 @@ export async function decideAndPublishAppointment(zones: TestZones): Promise<voi
   await desk.getByRole('row', { name: /农业农村局局长.*空缺 1/ }).waitFor()
   await desk.getByRole('button', { name: '模拟调整' }).click()
   await fillForm(desk.getByRole('group', { name: '第1人' }), { 谁: '普永祥', 任什么职位: '金平县农业农村局局长' })
-  await desk.getByRole('button', { name: '再加一人' }).click()
+  await desk.getByRole('button', { name: '添加人员' }).click()
   await fillForm(desk.getByRole('group', { name: '第2人' }), { 谁: '刘红梅', 任什么职位: '金平县财政局副局长' })
   await desk.getByRole('button', { name: '核对', exact: true }).click()
   await desk
@@ -56,7 +56,7 @@ export async function decideAndPublishAppointment(zones: TestZones): Promise<voi
     .getByText(/邓志强.*应当回避/)
     .waitFor()
   await checkBothThemes(desk, 'appointment-simulation')
-  await desk.getByRole('button', { name: '就此动议' }).click()
+  await desk.getByRole('button', { name: '发起动议' }).click()
   const motion = desk.locator('form.member-form')
   await fillForm(motion, { 任免理由: '局长空缺，该同志熟悉农业农村工作。' })
   await motion.locator('[type=submit]').click()
@@ -106,7 +106,7 @@ export async function takeOffice(zones: TestZones): Promise<string> {
 export async function confirmAppointment(zones: TestZones): Promise<void> {
   await runJobToEnd(zones.inner.app, 'cases.keepTime')
   const head = await openTask(zones, 'head', '试用期满')
-  await takeStep(head, '胜任，正式任职', { 考核的结论: '一年来履职情况好，胜任现职。' }, '正式任职')
+  await takeStep(head, '批准正式任职', { 考核的结论: '一年来履职情况好，胜任现职。' }, '正式任职')
   await head.getByRole('link', { name: '正式任职通知' }).waitFor()
   await head.context().close()
 }

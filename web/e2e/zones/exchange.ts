@@ -50,18 +50,18 @@ export async function pairZones({ outer, inner }: TestZones): Promise<void> {
   const downloadCard = async (stage: Scenario) => {
     const { maker, approver } = await signInOfficers(stage)
     const page = await stage.open(maker, '/console/exchange', consoleSize)
-    const card = await download(page, button(page, '下载本网名片'))
+    const card = await download(page, button(page, '下载本网公钥'))
     return { stage, approver, page, card, fingerprint: await page.locator('.facts code').first().innerText() }
   }
   const [one, other] = await Promise.all([downloadCard(outer), downloadCard(inner)])
   const join = async (here: typeof one, there: typeof one) => {
-    await here.page.getByLabel('录入对方名片').setInputFiles(there.card)
+    await here.page.getByLabel('导入对方公钥').setInputFiles(there.card)
     await here.page.getByText('须由另一个人核对指纹').waitFor()
     const page = await here.stage.open(here.approver, '/console', consoleSize)
     await openTask(page, '去核对')
-    await page.getByLabel('对方屏幕上的指纹').fill(there.fingerprint)
+    await page.getByLabel('对方显示的校验码').fill(there.fingerprint)
     if (here === other) await checkBothThemes(page, 'exchange-pairing')
-    await page.getByLabel('对方屏幕上的指纹').press('Enter')
+    await page.getByLabel('对方显示的校验码').press('Enter')
     await page.locator('.facts code', { hasText: there.fingerprint }).waitFor()
     await Promise.all([page.context().close(), here.page.context().close()])
   }
@@ -89,16 +89,16 @@ export async function exchangeViaUi(zones: TestZones, from: Zone): Promise<void>
     const row = approving.locator('.exchange-row', { hasText: `第 ${number} 号包` })
     await approving
       .getByRole('complementary', { name: `第 ${number} 号包` })
-      .getByRole('button', { name: '批准带出' })
+      .getByRole('button', { name: '批准导出' })
       .waitFor()
     if (n === 0) await checkBothThemes(approving, `exchange-approving-${from}`)
-    await button(approving, '批准带出').click()
+    await button(approving, '批准导出').click()
     await receiving.getByLabel('导入交换包或回执').setInputFiles(await download(approving, row.getByRole('button', { name: /下 ?载/ })))
     await receiving.getByText(`已收齐到第 ${number} 号包`).waitFor()
   }
-  await approving.getByLabel('对方的八位回执码').fill(await receiving.locator('p', { hasText: '已收齐到第' }).locator('code').innerText())
-  await approving.getByLabel('对方的八位回执码').press('Enter')
-  await approving.getByLabel('对方的八位回执码').waitFor({ state: 'detached' })
+  await approving.getByLabel('对方回执码（8位）').fill(await receiving.locator('p', { hasText: '已收齐到第' }).locator('code').innerText())
+  await approving.getByLabel('对方回执码（8位）').press('Enter')
+  await approving.getByLabel('对方回执码（8位）').waitFor({ state: 'detached' })
   await Promise.all([making, approving, receiving].map((page) => page.context().close()))
   await applyImportedItems(target)
   expect((await receiver.call(getExchange)).refused).toEqual([])

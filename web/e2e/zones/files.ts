@@ -13,9 +13,9 @@ export async function openFileFromRoster({ inner, office }: TestZones, name: str
   const page = await inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console/files', { size: 'console' })
   await page.getByRole('button', { name: '档案维护和审核' }).click()
   await page.getByRole('button', { name: '建立档案' }).click()
-  await page.getByRole('combobox', { name: '党员名册里的哪一位？' }).fill(name)
+  await page.getByRole('combobox', { name: '关联党员' }).fill(name)
   await page.locator('.ant-select-item-option', { hasText: name }).first().click()
-  await page.getByRole('button', { name: '从名册建立' }).click()
+  await page.getByRole('button', { name: '从名册建档' }).click()
   // The roster's data is prefilled.
   await page.getByRole('region', { name: '基本情况' }).getByText('出生日期').waitFor()
 

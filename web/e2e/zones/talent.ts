@@ -21,9 +21,9 @@ const name = '李阿香'
 export async function applyOnExtranet({ outer }: TestZones): Promise<Page> {
   const phone = await outer.faces.openAs(name, '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()
-  await phone.getByLabel('您住在哪里？').fill('金水河村')
+  await phone.getByLabel('居住地').fill('金水河村')
   await phone
-    .getByRole('list', { name: '找到的地方' })
+    .getByRole('list', { name: '搜索结果' })
     .getByRole('button', { name: /^金水河村/ })
     .click()
   await next()
@@ -62,14 +62,14 @@ async function openTask(inner: Scenario, who: string, role: Role, label: string)
 /** Runs the expert review and the decision. The application must already be imported into the intranet. */
 export async function judgeOnIntranet({ inner }: TestZones): Promise<void> {
   const [first, ...others] = ['苏文澜', '木建华', '刀玉兰']
-  const office = await openTask(inner, '沈立群', 'PERSONNEL_OFFICER', '去请专家')
+  const office = await openTask(inner, '沈立群', 'PERSONNEL_OFFICER', '分配专家')
   for (const reviewer of [first, ...others]) await office.locator('.chip', { hasText: reviewer }).click()
   await checkPage(office, 'talent-giving')
-  await office.getByRole('button', { name: '交给专家' }).click()
-  await office.getByRole('button', { name: '换专家' }).waitFor()
+  await office.getByRole('button', { name: '提交评审' }).click()
+  await office.getByRole('button', { name: '更换专家' }).waitFor()
 
   const reviewer = await openTask(inner, first, 'EXPERT', '去评审')
-  await reviewer.locator('.beside-record').getByLabel('您的意见').selectOption('FOR')
+  await reviewer.locator('.beside-record').getByLabel('评审意见').selectOption('FOR')
   await reviewer.getByLabel('理由').fill('方法简单，村里学得会。')
   expect(await reviewer.locator('body').innerText()).not.toMatch(/李阿香|残疾人联合会|木建华/)
   await checkPage(reviewer, 'talent-reviewing')

@@ -1,4 +1,4 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const appointments = defineFeature({
@@ -6,17 +6,17 @@ export const appointments = defineFeature({
     appointments: {
       title: { zh: '选拔任用', en: 'Appointments' },
       keywords: 'appointments',
-      area: areas.appointments,
-      order: 10,
+      area: areas.cadres,
+      order: 110,
       path: '/appointments',
       needs: ['keep:personnel'],
       load: async () => (await import('./pages.tsx')).CadreAppointmentsPage,
     },
     establishment: {
-      title: { zh: '编制职数', en: 'Establishment' },
+      title: { zh: '编制职数', en: 'Staffing quotas' },
       keywords: 'establishment',
-      area: areas.appointments,
-      order: 20,
+      area: areas.cadres,
+      order: 120,
       path: '/establishment',
       needs: ['keep:personnel'],
       load: async () => (await import('./EstablishmentPage.tsx')).EstablishmentPage,
@@ -24,8 +24,8 @@ export const appointments = defineFeature({
     travel: {
       title: { zh: '因私出国（境）', en: 'Travel abroad' },
       keywords: 'travel',
-      area: areas.appointments,
-      order: 30,
+      area: areas.cadres,
+      order: 130,
       path: '/travel',
       needs: ['keep:personnel'],
       load: async () => (await import('./pages.tsx')).CadreTravelPage,
@@ -33,8 +33,8 @@ export const appointments = defineFeature({
     documents: {
       title: { zh: '证件保管', en: 'Travel documents' },
       keywords: 'documents',
-      area: areas.appointments,
-      order: 40,
+      area: areas.cadres,
+      order: 140,
       path: '/documents',
       needs: ['keep:personnel'],
       load: async () => (await import('./pages.tsx')).TravelDocumentsPage,

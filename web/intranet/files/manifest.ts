@@ -1,10 +1,10 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const files = defineFeature({
   pages: {
     files: {
-      title: { zh: '干部档案', en: 'Files' },
+      title: { zh: '干部档案', en: 'Personnel files' },
       keywords: 'files',
       area: areas.cadres,
       order: 10,

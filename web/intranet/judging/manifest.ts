@@ -1,10 +1,10 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const judging = defineFeature({
   pages: {
     judging: {
-      title: { zh: '人才评审', en: 'Judging talents' },
+      title: { zh: '人才评审', en: 'Talent review' },
       keywords: 'judging',
       area: areas.talent,
       order: 20,

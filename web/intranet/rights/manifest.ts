@@ -1,13 +1,13 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const rights = defineFeature({
   pages: {
     looks: {
-      title: { zh: '查阅记录', en: 'Who looked' },
+      title: { zh: '查阅记录', en: 'Access log' },
       keywords: 'looks',
       area: areas.cadres,
-      order: 20,
+      order: 200,
       path: '/looks',
       needs: ['decide:personnel'],
       load: async () => (await import('./FileAccessLogPage.tsx')).FileAccessLogPage,

@@ -11,6 +11,7 @@ import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useFileDownload } from '../../shared/download.ts'
 import { useOffice } from './office.ts'
+import { DataTable } from '../../console/ui/list/DataTable.tsx'
 
 const columns = ['all', 'women', 'minorities'] as const
 
@@ -39,28 +40,21 @@ export function FiguresPage() {
           <div className="headcount">
             {tables.map(({ words, rows }) => (
               <div className="card" key={words.zh}>
-                <table className="plain counted">
-                  <thead>
-                    <tr>
-                      <th scope="col">{t(words)}</th>
-                      {columns.map((column) => (
-                        <th key={column} scope="col">
-                          {t(`servants.${column}`)}
-                        </th>
-                      ))}
-                    </tr>
-                  </thead>
-                  <tbody>
-                    {rows.map((row) => (
-                      <tr key={row.words.zh}>
-                        <th scope="row">{t(row.words)}</th>
-                        {columns.map((column) => (
-                          <td key={column}>{row[column]}</td>
-                        ))}
-                      </tr>
-                    ))}
-                  </tbody>
-                </table>
+                <DataTable
+                  embedded
+                  label={t(words)}
+                  rows={rows}
+                  idOf={(row) => row.words.zh}
+                  columns={[
+                    { key: 'name', title: t(words), namesRow: true, cell: (row) => t(row.words) },
+                    ...columns.map((column) => ({
+                      key: column,
+                      title: t(`servants.${column}`),
+                      number: true,
+                      cell: (row: (typeof rows)[number]) => row[column],
+                    })),
+                  ]}
+                />
               </div>
             ))}
           </div>

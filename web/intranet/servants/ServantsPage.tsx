@@ -23,6 +23,7 @@ import { useOperation } from '../../shared/query.ts'
 import { useFileDownload } from '../../shared/download.ts'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
+import { DataTable } from '../../console/ui/list/DataTable.tsx'
 
 type ServantList = ReturnsOf<typeof listServants>
 type Servant = ServantList['items'][number]
@@ -99,28 +100,24 @@ function QuotaTable({ lines }: { lines: ServantList['quota'] }) {
   const t = useT()
   return (
     <div className="card quota">
-      <table className="plain counted">
-        <thead>
-          <tr>
-            {['title', 'sum', 'most', 'held', 'free'].map((head) => (
-              <th key={head} scope="col">
-                {t(dynamicKey(`servants.quota.${head}`))}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {lines.map(({ words, sum, most, held }) => (
-            <tr key={words.zh}>
-              <th scope="row">{t(words)}</th>
-              <td>{t(sum)}</td>
-              <td>{most}</td>
-              <td>{held}</td>
-              <td className={held > most ? 'late' : undefined}>{most - held}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        embedded
+        label={t('servants.quota.title')}
+        rows={lines}
+        idOf={({ words }) => words.zh}
+        columns={[
+          { key: 'title', title: t('servants.quota.title'), namesRow: true, cell: ({ words }) => t(words) },
+          { key: 'sum', title: t('servants.quota.sum'), number: true, cell: ({ sum }) => t(sum) },
+          { key: 'most', title: t('servants.quota.most'), number: true, cell: ({ most }) => most },
+          { key: 'held', title: t('servants.quota.held'), number: true, cell: ({ held }) => held },
+          {
+            key: 'free',
+            title: t('servants.quota.free'),
+            number: true,
+            cell: ({ most, held }) => <span className={held > most ? 'late' : undefined}>{most - held}</span>,
+          },
+        ]}
+      />
     </div>
   )
 }

@@ -19,6 +19,7 @@ import { useAction, useOperation } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
+import { DataTable } from '../../console/ui/list/DataTable.tsx'
 
 const selectableYearCount = 6
 
@@ -83,38 +84,40 @@ function AssessmentTable({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getY
         <span className="quiet">{t(sentence)}</span>
       </p>
       <div className="card">
-        <table className="plain">
-          <thead>
-            <tr>
-              <th scope="col">{t('servants.name')}</th>
-              <th scope="col">{t('servants.outcome')}</th>
-              <th scope="col">{t('servants.note')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(({ id, name, outcome, is, may, why, ifUnfit }) => (
-              <tr key={id}>
-                <th scope="row">{name}</th>
-                <td>
-                  {outcome === null ? (
-                    <NativeSelect
-                      aria-label={t('servants.outcomeOf', { name })}
-                      value={is}
-                      options={may}
-                      nameOf={nameOf}
-                      onChoose={(chosen = is) => draft.change({ [id]: chosen })}
-                    />
-                  ) : (
-                    nameOf(outcome)
-                  )}
-                </td>
-                <td className={is === 'UNFIT' ? 'late' : 'quiet'}>
+        <DataTable
+          embedded
+          label={t('servants.outcome')}
+          rows={rows}
+          idOf={({ id }) => id}
+          columns={[
+            { key: 'name', title: t('servants.name'), namesRow: true, cell: ({ name }) => name },
+            {
+              key: 'outcome',
+              title: t('servants.outcome'),
+              cell: ({ id, name, outcome, is, may }) =>
+                outcome === null ? (
+                  <NativeSelect
+                    aria-label={t('servants.outcomeOf', { name })}
+                    value={is}
+                    options={may}
+                    nameOf={nameOf}
+                    onChoose={(chosen = is) => draft.change({ [id]: chosen })}
+                  />
+                ) : (
+                  nameOf(outcome)
+                ),
+            },
+            {
+              key: 'note',
+              title: t('servants.note'),
+              cell: ({ outcome, is, why, ifUnfit }) => (
+                <span className={is === 'UNFIT' ? 'late' : 'quiet'}>
                   {is === 'UNFIT' ? t(ifUnfit) : outcome === null ? why && t(why) : t('servants.onRecord')}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+                </span>
+              ),
+            },
+          ]}
+        />
       </div>
       {unassessed.length > 0 && (
         <>

@@ -1,10 +1,10 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const servants = defineFeature({
   pages: {
     servants: {
-      title: { zh: '名册和职级', en: 'People and grades' },
+      title: { zh: '名册和职级', en: 'Roster and grades' },
       keywords: 'servants',
       area: areas.servants,
       order: 10,
@@ -13,7 +13,7 @@ export const servants = defineFeature({
       load: async () => (await import('./ServantsPage.tsx')).ServantsPage,
     },
     decisions: {
-      title: { zh: '审批', en: 'Decisions' },
+      title: { zh: '审批', en: 'Approvals' },
       keywords: 'decisions',
       area: areas.servants,
       order: 20,
@@ -22,7 +22,7 @@ export const servants = defineFeature({
       load: async () => (await import('./DecisionsPage.tsx')).DecisionsPage,
     },
     yearly: {
-      title: { zh: '年度考核', en: 'Yearly assessment' },
+      title: { zh: '年度考核', en: 'Annual assessment' },
       keywords: 'yearly',
       area: areas.servants,
       order: 30,

@@ -2,10 +2,10 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
-import { type Duty, isElectionDuty, isReviewDuty, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
+import { type Duty, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
-import { type GatheringRow, gatheringHref } from '../party-life/meetings/meeting/gathering.ts'
-import { formatShortDay, today } from '../ui/days.ts'
+import type { GatheringRow } from '../party-life/meetings/meeting/gathering.ts'
+import { today } from '../ui/days.ts'
 import { RuleSheet } from '../ui/RuleSheet.tsx'
 import { formatDuty } from './formatDuty.ts'
 
@@ -16,9 +16,8 @@ export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonl
   const language = useLanguage()
   const [isRuleOpen, setRuleOpen] = useState(false)
   const missed = duty.state === 'MISSED'
-  const inReview = isReviewDuty(duty)
   const suggestion = suggestDutyAction(duty, gatherings, today())
-  const { title, by, how } = formatDuty(duty, suggestion, { t, say: localize, language })
+  const { title, by, how, action } = formatDuty(duty, suggestion, { t, say: localize, language })
   return (
     <article className="card duty-card">
       <h3>{title}</h3>
@@ -28,29 +27,9 @@ export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonl
       </p>
       <p className="quiet">{how}</p>
       <div className="card-acts">
-        {isElectionDuty(duty) && (
-          <Link href="/services/election/apply" className="button small">
-            {t('shared.dutyWay.toElect')}
-          </Link>
-        )}
-        {inReview && (
-          <Link href="/reviews/branch" className="button small">
-            {t('shared.dutyWay.toReview')}
-          </Link>
-        )}
-        {!inReview && suggestion?.how === 'PLAN' && (
-          <Link href={`/meetings/plan?kind=${duty.kind}&day=${missed ? duty.periodEnd : suggestion.day}`} className="button small">
-            {missed ? t('mobile.duty.makeUp') : t('mobile.duty.plan', { day: formatShortDay(suggestion.day, language) })}
-          </Link>
-        )}
-        {!inReview && suggestion?.how === 'TOGETHER' && (
-          <Link href={`${gatheringHref(suggestion.gathering.row)}/edit?kind=${duty.kind}`} className="button small">
-            {t('mobile.duty.add', { day: formatShortDay(suggestion.gathering.day, language) })}
-          </Link>
-        )}
-        {!inReview && (suggestion?.how === 'CONFIRM' || suggestion?.how === 'UNDER_WAY') && (
-          <Link href={gatheringHref(suggestion.gathering.row)} className="button outline small">
-            {t('mobile.duty.look')}
+        {action && (
+          <Link href={action.href} className="button outline small">
+            {action.name}
           </Link>
         )}
         <button type="button" className="text" onClick={() => setRuleOpen(true)}>

@@ -16,7 +16,7 @@ export function TaskCard({ turn: { title, grave, late, note, act, href, postId, 
       <p className="quiet">{note}</p>
       <div className="card-acts">
         {href !== null && (
-          <PlaceLink href={href} className="button small" onClick={() => postId && postId !== post?.id && choosePost(postId)}>
+          <PlaceLink href={href} className="button outline small" onClick={() => postId && postId !== post?.id && choosePost(postId)}>
             {act}
           </PlaceLink>
         )}

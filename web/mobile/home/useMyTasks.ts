@@ -10,6 +10,8 @@ import { hasUserInput, getCommandPage } from '../portal/sync/kinds.ts'
 export interface MyTask extends PendingTask {
   /** Records that the user voted on paper. Stored only on this device, because the voting method must stay secret. */
   onPaper?: () => void
+  /** Listed first, whatever its due date. */
+  urgent?: boolean
 }
 
 /** Task kinds to leave out, because the home page derives them from the gatherings. */
@@ -40,5 +42,6 @@ function useRejectedCommandTasks(): MyTask[] {
     act: t(hasUserInput(act) ? 'mobile.sync.again' : 'mobile.duty.look'),
     href: getCommandPage(act),
     votes: false,
+    urgent: true,
   }))
 }

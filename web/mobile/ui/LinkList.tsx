@@ -1,6 +1,6 @@
 /** List of links, each with a name and an optional note. */
-import { Link } from 'wouter'
 import { Icon } from './Icon.tsx'
+import { PlaceLink } from './PlaceLink.tsx'
 
 interface LinkListProps {
   /** The list's accessible name. */
@@ -14,13 +14,13 @@ export function LinkList({ label, rows }: LinkListProps) {
     <ul className="rows card" aria-label={label}>
       {rows.map(({ href, name, note }) => (
         <li key={href}>
-          <Link href={href}>
+          <PlaceLink href={href}>
             <span>
               {name}
               {note !== undefined && <small>{note}</small>}
             </span>
             <Icon name="forward" />
-          </Link>
+          </PlaceLink>
         </li>
       ))}
     </ul>

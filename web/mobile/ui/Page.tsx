@@ -3,15 +3,19 @@ import { useEffect, useRef, type MouseEvent, type ReactNode } from 'react'
 import { Link, useLocation } from 'wouter'
 import { isKiosk } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
+import { useKnownUser } from '../../shared/session.tsx'
 import { Icon } from './Icon.tsx'
 import { Tabs } from './Tabs.tsx'
+import { listTabs } from './tabSets.ts'
 
 interface PageProps {
   title: string
-  /** Target of the back button if the app has no history, for example after following an external link. Omit it on tab pages. */
+  /** Target of the back button if the app has no history, for example after following an external link. Omit it to keep the tab bar. */
   back?: string
   /** Rendered beside the title. */
   aside?: ReactNode
+  /** Rendered in the header, below the title. */
+  banner?: ReactNode
   /** Fixed footer for the page's main action. */
   foot?: ReactNode
   children: ReactNode
@@ -29,9 +33,13 @@ window.addEventListener('popstate', () => {
 /** The path of the last rendered page. */
 let lastPath = window.location.pathname
 
-export function Page({ title, back, aside, foot, children }: PageProps) {
+export function Page({ title, back, aside, banner, foot, children }: PageProps) {
   const t = useT()
-  const [, navigate] = useLocation()
+  const [path, navigate] = useLocation()
+  const tabs = listTabs(useKnownUser())
+  // The same page can be a tab for one user and a subpage for another. A form's footer takes the place of the tab bar.
+  const isTab = !isKiosk && foot === undefined && tabs.some(({ href }) => href === path)
+  const hasTabs = isTab || (!isKiosk && back === undefined)
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     // A remount at the same path (after loading) is not a navigation.
@@ -47,15 +55,15 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
   function goBack(event: MouseEvent) {
     event.preventDefault()
     // Replace the entry page in the history. Otherwise "back" on the parent page would return here in an endless loop.
-    if (historyDepth === 0 && back !== undefined) navigate(back, { replace: true })
+    if (historyDepth === 0) navigate(back ?? '/', { replace: true })
     else window.history.back()
   }
 
   return (
-    <div className={`page${foot === undefined ? '' : ' has-foot'}${back === undefined ? ' has-tabs' : ''}`}>
-      <header className="bar">
-        {back !== undefined && (
-          <Link href={back} className="bar-back" aria-label={t('mobile.back')} onClick={goBack}>
+    <div className={`page${foot === undefined ? '' : ' has-foot'}${hasTabs ? ' has-tabs' : ''}`}>
+      <header className={isTab ? 'bar brand-bar' : 'bar'}>
+        {!isTab && (
+          <Link href={back ?? '/'} className="bar-back" aria-label={t('mobile.back')} onClick={goBack}>
             <Icon name="back" />
           </Link>
         )}
@@ -63,10 +71,11 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
           {title}
         </h1>
         {aside !== undefined && <div>{aside}</div>}
+        {banner !== undefined && <div className="bar-banner">{banner}</div>}
       </header>
       <main>{children}</main>
       {foot !== undefined && <footer className="foot">{foot}</footer>}
-      {back === undefined && !isKiosk && <Tabs />}
+      {hasTabs && <Tabs tabs={tabs} />}
     </div>
   )
 }

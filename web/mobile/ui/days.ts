@@ -1,5 +1,5 @@
 /** Formatting and arithmetic for legal dates (`YYYY-MM-DD`, Asia/Shanghai) and months (`YYYY-MM`). */
-import { dayOf } from '../../shared/dates.ts'
+import { bracketWeekday, dayOf } from '../../shared/dates.ts'
 import type { Language } from '../../shared/i18n.ts'
 
 const noon = (day: string) => new Date(`${day}T12:00:00+08:00`)
@@ -19,18 +19,17 @@ export function addMonths(month: string, months: number): string {
 export const firstDayOfMonth = (month: string): string => `${month}-01`
 export const lastDayOfMonth = (month: string): string => addDays(firstDayOfMonth(addMonths(month, 1)), -1)
 
-/** Formats a date as 12月5日 周六, adding the year if it is not the current one. */
+/** Formats a date as 12月5日（周六）, adding the year if it is not the current one. */
 export function formatShortDay(day: string, language: Language): string {
   const year = day.slice(0, 4) === thisYear() ? {} : { year: 'numeric' as const }
-  return new Intl.DateTimeFormat(locale(language), {
+  const formatter = new Intl.DateTimeFormat(locale(language), {
     timeZone: 'Asia/Shanghai',
     ...year,
     month: language === 'zh' ? 'long' : 'short',
     day: 'numeric',
     weekday: 'short',
   })
-    .format(noon(day))
-    .replace(/(?<=\u65e5)(?=\u5468)/, ' ')
+  return bracketWeekday(formatter.format(noon(day)))
 }
 
 /** Formats the weekday, such as 周六. */

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react'
 import { holds, type Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import type { Session } from '../../shared/session.tsx'
+import type { TileIconName } from './TileIcon.tsx'
 
 /** The signed-in user and their current post. */
 export type Viewer = Pick<Session, 'me' | 'post'>
@@ -10,6 +11,8 @@ export type Viewer = Pick<Session, 'me' | 'post'>
 interface PageOptions {
   /** The page needs no sign-in. */
   public?: true
+  /** The page opens for visitors too, and gets the session if there is one (`useOptionalSession`). */
+  visitors?: true
   /** Switches to the user's post at the path's `:organisationId`, and loads that area's rules. */
   switchPost?: true
   /** Matched instead of the path. Its named groups are the path's parameters. */
@@ -24,19 +27,22 @@ export interface Page extends PageOptions {
 }
 
 export interface MenuEntry {
-  /** `branch` is the 支部 tab and `services` the 办事 tab. The others are the groups on 我: party life, account, notifications. */
-  section: 'branch' | 'services' | 'life' | 'account' | 'looks'
+  /** The group on 全部. `branch` is also listed on 党务, `services` on 服务, and the last three on 我的. */
+  section: 'party' | 'branch' | 'government' | 'services' | 'life' | 'account' | 'looks'
   /** Position in the section, lowest first. Leave gaps of ten. */
   order: number
   title: Words
-  href: string | ((viewer: Viewer) => string)
-  /** Without it, every signed-in user sees the entry. */
+  icon?: TileIconName
+  /** Synonyms for the search, separated by spaces. */
+  keywords?: string
+  href: string | ((viewer: Viewer | null) => string)
+  /** Without it, every signed-in user sees the entry, and visitors see it in `government` and `services`. */
   visible?: (viewer: Viewer) => boolean
 }
 
 export interface Feature {
   pages: Page[]
-  /** The search on 办事 also finds these entries. */
+  /** The search also finds these entries. */
   menu?: MenuEntry[]
   /** Imports the feature's `translations.ts` before one of its pages is shown. */
   translations?: () => Promise<unknown>

@@ -67,7 +67,7 @@ function RecordFacts({ record }: { record: GatheringRecord }) {
 function RecordBody({ record }: { record: GatheringRecord }) {
   const t = useT()
   const localize = useLocalize()
-  const formatVerdict = useVerdictStyle()
+  const formatVerdict = useVerdictStyle(record.state)
   const language = useLanguage()
   return (
     <ScrollRegion className="record-body" label={record.title}>
@@ -77,7 +77,7 @@ function RecordBody({ record }: { record: GatheringRecord }) {
           <b className={formatVerdict(verdict).tone}>
             {formatVerdict(verdict).sign} {t(segmentKinds.words[verdict.kind])} {formatVerdict(verdict).word}
           </b>
-          <span>{localize(verdict.sentence)}</span>
+          <span>{formatVerdict(verdict).summary}</span>
         </p>
       ))}
       <h2>{t('screen.record.agenda')}</h2>

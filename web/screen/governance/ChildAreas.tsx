@@ -12,7 +12,6 @@ import {
   type Governance,
   formatFigure,
   measureOf,
-  allCasesLine,
   reportsLine,
   countAtThisLevel,
   digitCountStyle,
@@ -64,15 +63,12 @@ export function ChildAreas({ governance, line }: { governance: Governance; line:
   )
 }
 
-/** Tile with the open and overdue counts. The all-cases view adds reports. The shade shows only whether there is any activity. */
+/** Tile with the open, overdue and this month's counts. The shade shows only whether there is any activity. */
 function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePosition | undefined; line: string; size: CSSProperties }) {
   const t = useT()
   const open = getFigureValue(child, { line, measure: 'open' })
   const late = getFigureValue(child, { line, measure: 'late' }) ?? 0
-  const secondaryFigure: Figure =
-    line === allCasesLine || line === reportsLine
-      ? { line: reportsLine, measure: line === allCasesLine ? 'open' : 'received' }
-      : { line, measure: 'opened' }
+  const secondaryFigure: Figure = line === reportsLine ? { line: reportsLine, measure: 'received' } : { line, measure: 'opened' }
   const secondaryValue = getFigureValue(child, secondaryFigure) ?? 0
   return (
     <ScreenLink
@@ -91,10 +87,7 @@ function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePos
       <span className="tile-note" data-tone="late">
         {late > 0 && `${t(measureOf({ line, measure: 'late' }).words)} ${formatFigure(late)}`}
       </span>
-      <span className="tile-note">
-        {secondaryValue > 0 &&
-          `${t(line === allCasesLine ? 'screen.governance.reports' : 'screen.governance.month')} ${formatFigure(secondaryValue)}`}
-      </span>
+      <span className="tile-note">{secondaryValue > 0 && `${t('screen.governance.month')} ${formatFigure(secondaryValue)}`}</span>
     </ScreenLink>
   )
 }

@@ -9,7 +9,7 @@ import { ScreenHeader } from '../overview/ScreenHeader.tsx'
 import { navigateToParent, buildBreadcrumbs } from '../overview/breadcrumbs.ts'
 import { useKeyboardNavigation } from '../steer/useKeyboardNavigation.ts'
 import { useScreenNavigate } from '../steer/ScreenLink.tsx'
-import { type Figure, allCasesLine, reportsLine } from './lines.ts'
+import { type Figure, residentCasesLine, reportsLine } from './lines.ts'
 import { FigureDetail } from './FigureDetail.tsx'
 import { ChildAreas } from './ChildAreas.tsx'
 import { Systems } from './Systems.tsx'
@@ -23,7 +23,7 @@ const refetchMilliseconds = { centre: 2000, lobby: 15_000 }
 /** Governance dashboard (治理和服务): cases and resident reports for an area and each of its direct children. */
 export function GovernancePage({ post, organisationId }: { post: Post; organisationId: string }) {
   const navigate = useScreenNavigate()
-  const [chosen, choose] = useState(allCasesLine)
+  const [chosen, choose] = useState(residentCasesLine)
   const [opened, setOpened] = useState<{ at: string; figure: Figure; from: Element | null } | null>(null)
   // The detail panel is shown only for the organisation where it was opened.
   const open = opened?.at === organisationId ? opened.figure : null
@@ -34,7 +34,7 @@ export function GovernancePage({ post, organisationId }: { post: Post; organisat
     { refetchInterval: refetchMilliseconds[isCentre ? 'centre' : 'lobby'] },
   )
   const governance = query.data
-  const line = chosen === reportsLine && governance?.reports === null ? allCasesLine : chosen
+  const line = chosen === reportsLine && governance?.reports === null ? residentCasesLine : chosen
   const trail = buildBreadcrumbs(post, organisationId, governance)
   const close = () => {
     if (opened?.from instanceof HTMLElement) opened.from.focus()

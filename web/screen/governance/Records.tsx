@@ -11,7 +11,6 @@ import { useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { ScrollRegion } from '../ScrollRegion.tsx'
-import { allCasesLine } from './lines.ts'
 
 const limit = 20
 
@@ -22,7 +21,7 @@ export function CaseRecords({
   organisationId: string
   figure: { line: string; measure: CaseMeasure }
 }) {
-  const query = { view: measure, system: line === allCasesLine ? undefined : line, limit }
+  const query = { view: measure, system: line, limit }
   const list = usePagedOperation(listCases, { params: { organisationId }, query }, { staleTime: 0 })
   return <Records list={list} rows={list.data?.items} />
 }

@@ -7,7 +7,7 @@ import {
   toAreaFigures,
   formatFigure,
   measureOf,
-  allCasesLine,
+  residentCasesLine,
   reportsLine,
   digitCountStyle,
   toneOf,
@@ -24,14 +24,16 @@ interface SystemsProps {
   onOpen: (figure: Figure) => void
 }
 
-/** Tables of figures for reports, all cases and each system. A row name selects that line for the map; a number opens its details. */
+/** Tables of figures for reports, residents' cases and other work. A row name selects that line for the map; a number opens its details. */
 export function Systems({ governance, line: chosen, open, onLine, onOpen }: SystemsProps) {
   const t = useT()
   const nameOf = useLineName(governance)
   const currentArea = toAreaFigures(governance)
-  const size = digitCountStyle([reportsLine, allCasesLine].flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)))
+  const size = digitCountStyle(
+    [reportsLine, residentCasesLine].flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)),
+  )
   const row = (line: string) => (
-    <tr key={line} className={line === allCasesLine || line === reportsLine ? 'systems-sum' : undefined}>
+    <tr key={line} className={line === residentCasesLine || line === reportsLine ? 'systems-sum' : undefined}>
       <th scope="row">
         <button type="button" aria-pressed={line === chosen} onClick={() => onLine(line)}>
           {nameOf(line)}
@@ -55,28 +57,28 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
       })}
     </tr>
   )
-  const table = (first: string, others: readonly string[]) => (
-    <table aria-label={nameOf(first)} style={size}>
+  const table = (name: string, corner: string, lines: readonly string[]) => (
+    <table aria-label={name} style={size}>
       <thead>
         <tr>
-          <th scope="col">{t('screen.governance.unit')}</th>
-          {getLineFigures(first).map((figure) => (
+          <th scope="col">{corner}</th>
+          {getLineFigures(lines[0] ?? residentCasesLine).map((figure) => (
             <th key={figure.measure} scope="col">
               {t(measureOf(figure).words)}
             </th>
           ))}
         </tr>
       </thead>
-      <tbody>{[first, ...others].map(row)}</tbody>
+      <tbody>{lines.map(row)}</tbody>
     </table>
   )
+  const headline = (line: string) => table(nameOf(line), t('screen.governance.unit'), [line])
+  const others = governance.systems.map(({ code }) => code).filter((code) => code !== residentCasesLine)
   return (
     <ScrollRegion className="systems" label={t('screen.boards.governance')}>
-      {governance.reports !== null && table(reportsLine, [])}
-      {table(
-        allCasesLine,
-        governance.systems.map(({ code }) => code),
-      )}
+      {governance.reports !== null && headline(reportsLine)}
+      {headline(residentCasesLine)}
+      {table(t('screen.governance.others'), t('screen.governance.others'), others)}
     </ScrollRegion>
   )
 }

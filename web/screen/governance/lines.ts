@@ -1,4 +1,4 @@
-/** The dashboard's figures are grouped in table rows, called lines: resident reports, all cases, and one for each system. */
+/** The dashboard's figures are grouped in table rows, called lines: resident reports, and one for each system. */
 import type { CSSProperties } from 'react'
 import {
   type CaseMeasure,
@@ -7,17 +7,18 @@ import {
   type ReportMeasure,
   reportMeasureNames,
   reportMeasures,
+  residentSystem,
 } from '#contract/portal/measures'
 import type { ReturnsOf } from '#contract/operation'
 import type { getGovernance } from '#contract/portal/overview'
-import { formatCount } from '../overview/figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
 
 export type Governance = ReturnsOf<typeof getGovernance>
 export type AreaFigures = Governance['below'][number]
 
-/** IDs of the two summary lines. System codes never contain `*`. */
+/** IDs of the two headline rows. System codes never contain `*`. */
 export const reportsLine = '*reports'
-export const allCasesLine = '*all'
+export const residentCasesLine = residentSystem
 
 /** Identifies one number on the dashboard. */
 export type Figure = { line: typeof reportsLine; measure: ReportMeasure } | { line: string; measure: CaseMeasure }
@@ -35,8 +36,7 @@ export const toAreaFigures = (governance: Governance): AreaFigures => ({
 /** Returns a figure's value: null if it is suppressed for privacy, undefined if the area has no such figure. */
 export function getFigureValue({ systems, reports }: Pick<AreaFigures, 'systems' | 'reports'>, figure: Figure): number | null | undefined {
   if (isReportFigure(figure)) return reports?.[figure.measure]
-  const lines = figure.line === allCasesLine ? Object.values(systems) : [systems[figure.line]]
-  return lines.reduce((sum, figures) => sum + (figures?.[figure.measure] ?? 0), 0)
+  return systems[figure.line]?.[figure.measure] ?? 0
 }
 
 /** Returns the part of a figure that was received at this level and not in a child area. Always 0 for reports. */

@@ -1,8 +1,8 @@
 import { useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { attendanceShare, formatCount, dutyShare, formatPercent } from './figures.ts'
+import { attendanceShare, formatCount, dutyShare, formatPercent } from '../../shared/portal/overview/figures.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
-import type { Overview } from './figures.ts'
+import type { Overview } from '../../shared/portal/overview/figures.ts'
 
 interface ChildTableProps {
   below: Overview['children']

@@ -1,7 +1,7 @@
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { monthName, thisMonth } from '../gathering/month.ts'
-import { attendanceShare, formatCount, dutyShare, formatPercent, seriesOf } from './figures.ts'
-import type { Figure, Overview } from './figures.ts'
+import { attendanceShare, formatCount, dutyShare, formatPercent, seriesOf } from '../../shared/portal/overview/figures.ts'
+import type { Figure, Overview } from '../../shared/portal/overview/figures.ts'
 import { Sparkline } from './Sparkline.tsx'
 import type { Metric } from './metrics.ts'
 
@@ -93,16 +93,17 @@ function CounterSparkline({ figure, overview }: { figure: Figure; overview: Over
   const t = useT()
   const { series } = overview
   const values = seriesOf(figure, overview)
+  const isRate = figure !== 'gatherings'
   const [first, last] = [series[0], series.at(-1)]
   if (first === undefined || last === undefined) return null
   const formatValue = (value: number | null | undefined) =>
-    value === null || value === undefined ? t('screen.map.none') : figure === 'duties' ? `${formatPercent(value)} %` : formatCount(value)
+    value === null || value === undefined ? t('screen.map.none') : isRate ? `${formatPercent(value)} %` : formatCount(value)
   const label = t('screen.counter.line', {
     from: first.month,
     first: formatValue(values[0]),
     to: last.month,
     last: formatValue(values.at(-1)),
   })
-  const most = figure === 'duties' ? 1 : Math.max(...values.map((value) => value ?? 0))
+  const most = isRate ? 1 : Math.max(...values.map((value) => value ?? 0))
   return <Sparkline values={values} most={most} unfinished={last.month === thisMonth()} label={`${t(`screen.line.${figure}`)}: ${label}`} />
 }

@@ -5,7 +5,7 @@ import { periodNameWithYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
 import { monthEnd } from '../gathering/month.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
-import { formatCount } from './figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
 
 /** Shows the progress of all branches on each duty of this month, quarter and year. */
 export function DutyProgress({ organisationId, month }: { organisationId: string; month: string }) {

@@ -1,7 +1,7 @@
 import { useT } from '../../shared/i18n.ts'
 import { thisMonth } from '../gathering/month.ts'
-import { formatCount } from './figures.ts'
-import type { Overview } from './figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
+import type { Overview } from '../../shared/portal/overview/figures.ts'
 import type { Metric } from './metrics.ts'
 
 interface FactsProps {

@@ -1,8 +1,8 @@
 import { segmentKinds } from '#contract/party-life/meetings'
 import { useT } from '../../shared/i18n.ts'
-import { formatCount } from './figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
-import type { Measures } from './figures.ts'
+import type { Measures } from '../../shared/portal/overview/figures.ts'
 
 /** The month's gatherings by kind. A gathering can have several kinds, so the sum may exceed the total. */
 export function GatheringsByKind({ measures }: { measures: Measures }) {

@@ -1,23 +1,18 @@
-import { lazy, Suspense, useEffect, useRef, type ComponentType } from 'react'
+import { useEffect, useRef } from 'react'
 import { measures as defined } from '#contract/portal/measures'
 import { dayOf, formatDate, formatDateTime } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import type { MonthlyChartProps } from '../chart/MonthlyChart.tsx'
+import { MonthlyChart } from './MonthlyChart.tsx'
 import { Gatherings } from '../gathering/Gatherings.tsx'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { Duties } from './Duties.tsx'
-import { formatCount } from './figures.ts'
-import type { Overview } from './figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
+import type { Overview } from '../../shared/portal/overview/figures.ts'
 import { GatheringsByKind } from './GatheringsByKind.tsx'
 import { contributionOf, isMonthly, isToday } from './metrics.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { Metric } from './metrics.ts'
 import { DutyProgress } from './DutyProgress.tsx'
-
-/** The chart is lazy-loaded. If it fails to load, the panel works without it. */
-const MonthlyChart = lazy<ComponentType<MonthlyChartProps>>(() =>
-  import('../chart/MonthlyChart.tsx').catch(() => ({ default: () => null })),
-)
 
 interface MetricPanelProps {
   opening: Metric
@@ -44,11 +39,7 @@ export function MetricPanel({ opening, overview, onClose }: MetricPanelProps) {
       </header>
       <div className="opening-about">
         <MetricDefinition opening={opening} overview={overview} />
-        {isMonthly(opening) && (
-          <Suspense fallback={<div className="chart" />}>
-            <MonthlyChart figure={opening} overview={overview} />
-          </Suspense>
-        )}
+        {isMonthly(opening) && <MonthlyChart figure={opening} overview={overview} />}
       </div>
       <div className="opening-rows">
         {opening === 'duties' && <DutyProgress organisationId={overview.organisationId} month={overview.month} />}

@@ -53,6 +53,9 @@ export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderP
           </li>
         </ol>
       </nav>
+      <p className="head-banner">
+        {t('shared.name')} · {t('screen.title')}
+      </p>
       {children}
       <ClockAndDataAge freshness={freshness} />
     </header>

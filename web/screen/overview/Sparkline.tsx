@@ -23,6 +23,7 @@ export function Sparkline({ values, most, unfinished, label }: SparklineProps) {
   const formatPoint = ({ x, y }: { x: number; y: number }) => `${x.toFixed(1)} ${y.toFixed(1)}`
   return (
     <svg className="line" viewBox={`-3 -4 ${width + 6} ${height + 8}`} preserveAspectRatio="none" role="img" aria-label={label}>
+      <path className="line-area" d={`M${points.map(formatPoint).join('L')}V${height}H${points[0]?.x}z`} />
       {completePoints.length > 1 && <path d={`M${completePoints.map(formatPoint).join('L')}`} />}
       {unfinished && points.length > 1 && <path className="line-open" d={`M${points.slice(-2).map(formatPoint).join('L')}`} />}
       <path className="line-dot" d={`M${formatPoint(last)}h0.01`} />

@@ -1,7 +1,7 @@
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { attendanceShare, formatCount, dutyShare, formatPercent, shadeOf } from './figures.ts'
-import type { Figure, Measures, Overview } from './figures.ts'
+import { attendanceShare, formatCount, dutyShare, formatPercent, shadeOf } from '../../shared/portal/overview/figures.ts'
+import type { Figure, Measures, Overview } from '../../shared/portal/overview/figures.ts'
 import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
 
 interface TileProps {

@@ -1,6 +1,6 @@
 import { useT } from '../../shared/i18n.ts'
-import { figures } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { figures } from '../../shared/portal/overview/figures.ts'
+import type { Figure } from '../../shared/portal/overview/figures.ts'
 
 /** Selects the figure that colours the tiles, and shows the legend. */
 export function TileLegend({ figure, onFigure }: { figure: Figure; onFigure: (figure: Figure) => void }) {

@@ -1,5 +1,5 @@
 import type { Post } from '../../shared/session.tsx'
-import type { Overview } from './figures.ts'
+import type { Overview } from '../../shared/portal/overview/figures.ts'
 import type { Breadcrumb } from './ScreenHeader.tsx'
 
 /**

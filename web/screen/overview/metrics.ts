@@ -1,6 +1,6 @@
 /** The figures that have a detail panel, and each child organisation's contribution to them. */
-import { attendanceShare, formatCount, dutyShare, formatPercent } from './figures.ts'
-import type { Measures } from './figures.ts'
+import { attendanceShare, formatCount, dutyShare, formatPercent } from '../../shared/portal/overview/figures.ts'
+import type { Measures } from '../../shared/portal/overview/figures.ts'
 
 /** A figure with a detail panel. */
 export type Metric = 'duties' | 'gatherings' | 'attendance' | 'branches' | 'members' | 'floating' | 'todayGatherings' | 'todaySignIns'

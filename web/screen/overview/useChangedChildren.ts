@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { findChangedChildren } from './figures.ts'
-import type { Overview } from './figures.ts'
+import { findChangedChildren } from '../../shared/portal/overview/figures.ts'
+import type { Overview } from '../../shared/portal/overview/figures.ts'
 
 /** How long an updated tile stays highlighted. */
 const highlightMilliseconds = 4000

@@ -1,4 +1,5 @@
 import { type CompiledCondition, type Field, getMaxTextLength } from '#procedures'
+import { isLargeText } from '../appearance.ts'
 import { yearsAround } from '../core/cases/fieldInput.ts'
 import { translate } from '../i18n.ts'
 import { optionsInOrder } from '../options.ts'
@@ -12,34 +13,43 @@ export interface ProcedureFieldProps extends ValueProps {
   error: string | undefined
 }
 
+/** The short label, with any instruction or declaration in the question as its hint. Large-type mode asks the whole question. */
+function getCaption({ words, short }: Field<CompiledCondition>): { label: string; hint?: string } {
+  const question = translate(words)
+  if (short === undefined || isLargeText()) return { label: question }
+  const label = translate(short)
+  const hint = question.replace(/^[^？?]*[？?]\s*/, '')
+  return hint === '' || hint === label ? { label } : { label, hint }
+}
+
 /** Adapts a field of a procedure or register to the form renderers. @param today YYYY-MM-DD */
 export function toFieldDefinition(field: Field<CompiledCondition>, today: string): FieldDefinition {
   const { type } = field
-  const label = translate(field.words)
+  const caption = getCaption(field)
   switch (type) {
     case 'text':
-      return { type: 'textarea', label, tall: field.long === true, maxLength: getMaxTextLength(field) }
+      return { type: 'textarea', ...caption, tall: field.long === true, maxLength: getMaxTextLength(field) }
     // A fallback: features render their `own` fields on their own pages.
     case 'own':
-      return { type: 'text', label, longest: getMaxTextLength(field) }
+      return { type: 'text', ...caption, longest: getMaxTextLength(field) }
     case 'number':
     case 'money':
     case 'account':
-      return { type, label }
+      return { type, ...caption }
     case 'day': {
       const min = field.notBefore === 'today' || field.lies === 'ahead' ? today : undefined
-      return { type: 'native date', label, min, max: field.lies === 'back' ? today : undefined }
+      return { type: 'native date', ...caption, min, max: field.lies === 'back' ? today : undefined }
     }
     case 'year':
-      return { type: 'radios', label, options: yearsAround(today.slice(0, 4)).map((year) => ({ value: year, label: year })) }
+      return { type: 'radios', ...caption, options: yearsAround(today.slice(0, 4)).map((year) => ({ value: year, label: year })) }
     case 'yes/no': {
       const options = [true, false].map((value) => ({ value, label: translate(value ? 'shared.answer.yes' : 'shared.answer.no') }))
-      return { type: 'radios', label, options }
+      return { type: 'radios', ...caption, options }
     }
     case 'one of':
     case 'some of': {
       const options = optionsInOrder(field.options ?? {}).map(([value, text]) => ({ value, label: translate(text) }))
-      return { type: type === 'one of' ? 'radios' : 'checkboxes', label, options }
+      return { type: type === 'one of' ? 'radios' : 'checkboxes', ...caption, options }
     }
     case 'person':
     case 'member':
@@ -47,6 +57,6 @@ export function toFieldDefinition(field: Field<CompiledCondition>, today: string
     case 'files':
     case 'spot':
     case 'outline':
-      return { type: 'custom', label }
+      return { type: 'custom', ...caption }
   }
 }

@@ -22,7 +22,7 @@ async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]
   throw domainError(
     'WRONG_STATE',
     `${name}是您本人，或在您的管理范围之外另有岗位，请由上级管理员办理。`,
-    `${name} is you, or also holds a post outside your scope. Ask a higher administrator.`,
+    `${name} is you, or also holds a role outside your scope. Ask a higher administrator.`,
   )
 }
 
@@ -133,7 +133,7 @@ export async function reset(ctx: Context, services: Services, personId: string, 
       zh: `由${ctx.account.name}办理。如非本人申请，请立即联系上级党组织。`,
       en: `${ctx.account.name} did this. If you did not ask for it, contact your superior organisation now.`,
     },
-    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    because: { zh: '您的登录方式已变更。', en: 'The way you sign in has changed.' },
     href: '/me',
     once: `activation.reset:${randomUUID()}`,
   })

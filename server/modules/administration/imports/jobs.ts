@@ -36,7 +36,7 @@ async function getUploader(ctx: Context, { identity }: Services, { accountId, po
   const posts = await identity.posts(ctx, accountId)
   const post = posts.find(({ id }) => id === postId)
   if (post === undefined)
-    throw domainError('NOT_ALLOWED', '导入人的岗位已结束，导入已中止。', 'The uploader’s post has ended, so the import stopped.')
+    throw domainError('NOT_ALLOWED', '导入人的岗位已结束，导入已中止。', 'The uploader’s role has ended, so the import stopped.')
   const account = await ctx.get(sql<{ name: string; subjectId: string | null; personId: string | null }>`
     select name, subject_id, person_id from platform.account where id = ${accountId}`)
   return onBehalfOf({ id: accountId, ...account, provenAt: ctx.now.toISOString(), posts }, post)

@@ -73,7 +73,7 @@ export async function authorizeImport(ctx: Context, kind: ImportKind, variant: s
     throw new DomainError('NOT_ALLOWED', {
       sentence: {
         zh: `当前岗位无权向“${node.name}”导入${zh}，请切换岗位或联系管理员。`,
-        en: `This post may not import “${en}” into ${node.name}. Switch posts or ask an administrator.`,
+        en: `This role cannot import “${en}” into ${node.name}. Switch roles or ask an administrator.`,
       },
     })
   }

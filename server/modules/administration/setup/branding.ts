@@ -9,7 +9,7 @@ const logoPixels = 192
 
 export const getBranding = (ctx: Context): Promise<z.output<typeof Branding>> =>
   ctx.get(sql<z.output<typeof Branding>>`
-    select display_name, left(encode(sha256(logo), 'hex'), 12) as logo_version,
+    select display_name, brand_colour, left(encode(sha256(logo), 'hex'), 12) as logo_version,
       not exists (select from organisations.organisation) as needs_setup
     from setup.installation`)
 
@@ -36,10 +36,15 @@ export async function resizeLogo(picture: Buffer): Promise<Buffer> {
   }
 }
 
-/** Saves the display name or logo. @param logo null restores the product's own icon */
-export async function saveBranding(ctx: Context, top: Node, change: { displayName: string } | { logo: Buffer | null }): Promise<void> {
+/** Saves the display name and colour, or the logo. @param logo null restores the product's own icon */
+export async function saveBranding(
+  ctx: Context,
+  top: Node,
+  change: { displayName: string; brandColour?: string | null | undefined } | { logo: Buffer | null },
+): Promise<void> {
   const assignment = 'logo' in change ? sql`logo = ${change.logo}` : sql`display_name = ${change.displayName}`
   await ctx.query(sql`update setup.installation set ${assignment}`)
+  if ('brandColour' in change) await ctx.query(sql`update setup.installation set brand_colour = ${change.brandColour}`)
   ctx.happened('setup.branding.changed', top, top.id)
 }
 

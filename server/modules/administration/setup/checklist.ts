@@ -46,7 +46,7 @@ export async function listTasks(ctx: Context): Promise<Task[]> {
       key: 'setup.finish',
       kind: 'setup.finish',
       title: { zh: '完成平台初始化', en: 'Finish the set-up' },
-      note: { zh: '导入党组织、党员和岗位，并查看上线检查。', en: 'Import organisations, members and posts, then review the checklist.' },
+      note: { zh: '导入党组织、党员和岗位，并查看上线检查。', en: 'Import organisations, members and roles, then review the checklist.' },
       act: { zh: '继续办理', en: 'Continue' },
       href: '/console/setup',
       postId: post.id,

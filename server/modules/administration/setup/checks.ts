@@ -60,14 +60,14 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
         unled === branches,
         'MISSING',
         '暂无支部书记账号。导入名册后，请安全管理员在“批量授岗”中审批。',
-        'No branch has a secretary. After the roster import, the security administrator approves the post batch.',
+        'No branch has a secretary. After the roster import, the security administrator approves the role batch.',
       ],
       [unled > 0, 'ADVISED', `还有 ${unled} 个党支部没有书记账号。`, `Branches without a secretary: ${unled}.`],
       [
         unmanaged > 0,
         'ADVISED',
         `还有 ${unmanaged} 个党（工）委没有党委管理员，请导入岗位表。`,
-        `Committees without an administrator: ${unmanaged}. Import a list of posts.`,
+        `Committees without an administrator: ${unmanaged}. Import a list of roles.`,
       ],
     ),
   ]
@@ -137,7 +137,7 @@ export async function listChecks(ctx: Context, services: Services, top: Node, ro
         withoutCode > 0,
         'MISSING',
         `${withoutCode} 名任职人员还无法登录。请配置短信，或为其打印激活码。`,
-        `Post holders who cannot sign in yet: ${withoutCode}. Configure SMS, or print activation codes.`,
+        `Staff who cannot sign in yet: ${withoutCode}. Configure SMS, or print activation codes.`,
       ],
       [
         !sms.configured,

@@ -27,7 +27,7 @@ test('the link sets up a county of another province once, and the checklist show
   const { stranger } = testApp
   const replaced = (await testApp.inside(createSetupToken)) ?? ''
   const secret = (await testApp.inside(createSetupToken)) ?? ''
-  expect(await stranger.call(contract.getBranding)).toEqual({ displayName: null, logoVersion: null, needsSetup: true })
+  expect(await stranger.call(contract.getBranding)).toEqual({ displayName: null, brandColour: null, logoVersion: null, needsSetup: true })
   expect((await stranger.refusal(contract.initialise, { secret: replaced, body })).code).toBe('SETUP_LINK_INVALID')
   const samePerson = { ...body, administrators: [administrator, { ...approver, phone: administrator.phone }] }
   expect((await stranger.refusal(contract.initialise, { secret, body: samePerson })).fields[0]?.path).toBe('body.administrators.1.phone')
@@ -56,6 +56,9 @@ test('the link sets up a county of another province once, and the checklist show
   const picture = await sharp({ create: { width: 600, height: 300, channels: 3, background: '#c8161d' } })
     .jpeg()
     .toBuffer()
+  await admin.call(contract.putDisplayName, { params, body: { displayName: '琼海党建', brandColour: '#1a66cc' } })
+  await admin.call(contract.putDisplayName, { params, body: { displayName: '琼海党建' } })
+  expect(await stranger.call(contract.getBranding), 'an omitted colour is kept').toMatchObject({ brandColour: '#1a66cc' })
   await admin.call(contract.putLogo, { params, body: picture })
   expect(await sharp((await stranger.call(contract.getLogo)) as Buffer).metadata()).toMatchObject({
     format: 'png',

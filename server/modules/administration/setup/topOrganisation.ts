@@ -20,7 +20,7 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
     throw validationError(
       'INVALID',
       'body.organisation.areaCode',
-      `没有区划代码 ${top.areaCode}，请核对。`,
+      `区划代码 ${top.areaCode} 不存在，请核对。`,
       `No area has the code ${top.areaCode}.`,
     )
   const id = uuidFromHash(hash('sha256', top.nameFull, 'buffer'))

@@ -46,7 +46,7 @@ function listProblems(settings: Settings): FieldProblem[] {
     endpoint: findEndpointProblem(settings.endpoint),
     ...Object.fromEntries(required.filter((field) => settings[field] === '').map((field) => [field, missing])),
   }
-  if (/[【】]/.test(settings.signature)) problems['signature'] = { zh: '签名不用带【】。', en: 'Enter the signature without brackets.' }
+  if (/[【】]/.test(settings.signature)) problems['signature'] = { zh: '签名无需包含【】。', en: 'Enter the signature without brackets.' }
   if (settings.certificateSha256 !== '' && !/^https:/i.test(settings.endpoint))
     problems['certificateSha256'] = { zh: '只有 https 地址才能填写证书指纹。', en: 'A fingerprint needs an https endpoint.' }
   if (needsTemplates && !settings.templateIds.CODE)

@@ -96,8 +96,8 @@ const duesMonths = perOrganisation(
       select m ->> 'month' as month, sum((m ->> 'fen')::bigint) as fen from dues.entry e cross join jsonb_array_elements(e.months) m
       where e.organisation_id = o.id and e.kind = 'DUES' group by 1)
     select ends as day, coalesce(p.fen, 0) <= 0 as lacks,
-      case when p.fen > 0 then ${localizedSql(sql`'这个月的党费已收'`, sql`'The dues of this month were collected'`)}
-        else ${localizedSql(sql`'这个月的党费没有入账'`, sql`'No dues of this month are in the book'`)} end as what
+      case when p.fen > 0 then ${localizedSql(sql`'当月党费已收缴'`, sql`'The dues of this month were collected'`)}
+        else ${localizedSql(sql`'当月党费未入账'`, sql`'No dues of this month are in the book'`)} end as what
     from generate_series(1, 12) n cross join lateral (select (${first}::date + n * interval '1 month')::date - 1 as ends) d
     left join paid p on p.month = to_char(ends, 'YYYY-MM')
     where ends <= ${last} and ends < ${dayOf(ctx.now)} and to_char(ends, 'YYYY-MM') >= (select min(month) from paid)

@@ -52,17 +52,16 @@ export async function assertNotOwnUnit(ctx: Context, session: Session): Promise<
     return
   throw domainError(
     'SAME_PERSON',
-    `您是${session.unitName}的人，这一步须由另一个人办理。`,
-    `You belong to ${session.unitName}; another person takes this step.`,
+    `您属于${session.unitName}，须由其他人员办理。`,
+    `You belong to ${session.unitName}, so another person must do this.`,
   )
 }
 
 /** @throws DomainError WRONG_STATE if the assessment has not begun or is closed */
 export function assertAssessmentInProgress({ state }: Assessment): void {
   if (state === 'CLOSED')
-    throw domainError('WRONG_STATE', '这次考核已经结束，结果不能再改。', 'This assessment is closed, and no result changes any more.')
-  if (state !== 'BEGUN')
-    throw domainError('WRONG_STATE', '第一场考核会开始以后才能办理。', 'This is done once the first session has begun.')
+    throw domainError('WRONG_STATE', '考核已结束，结果不可修改。', 'The assessment is closed. Results cannot be changed.')
+  if (state !== 'BEGUN') throw domainError('WRONG_STATE', '首场考核会开始后方可办理。', 'Available once the first session has started.')
 }
 
 /**
@@ -84,13 +83,13 @@ export async function recordFinding(
   const { kind = 'GROUP', weight = 0, formula } = assessment.scheme.indicators.find(({ code }) => code === body.code) ?? {}
   if (!['DEDUCTION', 'BONUS', 'VETO'].includes(kind) || formula !== undefined) {
     const en = 'Only a deduction, a bonus or a veto without a formula is found; the rest comes from records and from the panel.'
-    throw validationError('INVALID', 'body.code', '只能认定没有公式的扣分项、加分项和一票否决，其余按记录或由专家评分。', en)
+    throw validationError('INVALID', 'body.code', '仅可认定未设公式的扣分项、加分项和一票否决项。', en)
   }
   if (kind === 'VETO' && body.value > 1)
-    throw validationError('INVALID', 'body.value', '一票否决只有“有”和“没有”。', 'A veto holds or does not.')
+    throw validationError('INVALID', 'body.value', '一票否决仅可选择“是”或“否”。', 'A veto must be yes or no.')
   if (kind !== 'VETO' && body.value > weight)
-    throw validationError('INVALID', 'body.value', `这一项最多${formatPoints(weight)}分。`, `This one is ${formatPoints(weight)} at most.`)
+    throw validationError('INVALID', 'body.value', `本项最多${formatPoints(weight)}分。`, `The maximum is ${formatPoints(weight)}.`)
   if ((await listSessionFindings(ctx, session)).some(({ code, byAppeal }) => code === body.code && byAppeal))
-    throw domainError('WRONG_STATE', '这一项已经过申诉复核，不能再改。', 'This line was decided on appeal, and stays so.')
+    throw domainError('WRONG_STATE', '本项已经申诉复核，不可修改。', 'This item was decided on appeal and cannot be changed.')
   await addFinding(ctx, sitting, id, { ...body, byAppeal: false })
 }

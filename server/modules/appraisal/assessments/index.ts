@@ -23,6 +23,7 @@ import { sessionRoomKind } from './sessions/room.ts'
 import { sessionRoutes } from './sessions/routes.ts'
 import { sessionTasks } from './sessions/tasks.ts'
 import { tables, tablesWithPath } from './tables.ts'
+import { seedHistory } from './demo/history.ts'
 
 export const assessments: Module = {
   name: 'assessments',
@@ -46,4 +47,5 @@ export const assessments: Module = {
   jobs: () => [sessionReminderJob],
   projections: [createMovePathsProjection('assessments', tablesWithPath), memberNamesProjection],
   seed,
+  seedHistory,
 }

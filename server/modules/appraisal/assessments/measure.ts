@@ -74,7 +74,7 @@ export async function listFactRows(
 ): Promise<z.output<typeof FactRows>> {
   if (!/^\d{1,7}$/.test(cursor)) throw invalidCursor()
   if (!factsUsedBy(scheme).includes(fact))
-    throw validationError('INVALID', 'query.fact', '这个方案不看这项记录。', 'This scheme does not read that fact.')
+    throw validationError('INVALID', 'query.fact', '本方案未使用该数据项。', 'The scheme does not use this data item.')
   const rows = (await createFactReader(ctx, path, year)(fact)).toSorted(
     (a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day),
   )

@@ -169,7 +169,7 @@ describe('releasing results', () => {
 
   test('is rejected before scores are settled, or if the result changed after the office read it', async () => {
     const only = (unit: Unit, seen: number) => ({ params: office, body: { units: [{ sessionId: sessions[unit], seen }] } })
-    expect((await releaser.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分还没有定')
+    expect((await releaser.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分尚未确认')
     const { seen } = await releaser.call(contract.getResult, { params: atOffice('second') })
     await makeFinding(findingAuthor, atOffice('second'), '5', 1, '9月发生重大责任事故')
     expect(await releaser.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
@@ -179,8 +179,8 @@ describe('releasing results', () => {
     const params = atOffice('first')
     const { draft, seen } = await releaser.call(contract.getResult, { params })
     expect(draft).toMatchObject({
-      strengths: '党费收缴做得好。',
-      help: expect.stringContaining('作用发挥：争取做到“急难任务都有党员在前”'),
+      strengths: '党费收缴成效较好。',
+      help: expect.stringContaining('作用发挥：力争做到“急难任务都有党员在前”'),
     })
     const body = { seen, strengths: '党费月月按时。', help: draft?.help ?? '', toMend: ['1.1', '2', '3'] }
     expect(await releaser.refusal(contract.tellResult, { params, body: { ...body, toMend: ['1.2'] } })).toMatchObject({ status: 400 })
@@ -195,8 +195,8 @@ describe('releasing results', () => {
       '15×100%＝15',
       '5位专家，去掉最高分和最低分，平均85.51分；60×85.51%＝51.31',
       '7月因台账不实被通报',
-      '没有',
-      '没有',
+      '无',
+      '无',
     ])
     expect(await tasksOf(releaser, 'assessments.tell')).toEqual([])
     expect(await tasksOf(secretary, 'assessments.read')).toMatchObject([{ due: '2026-03-09', href: `/assessed/${sessions.first}` }])
@@ -237,11 +237,11 @@ describe('an appeal', () => {
   test('is allowed once per line that lost points, and is not listed among the procedures to open', async () => {
     const against = (code: string, number = 1, unit: Unit = 'first') =>
       appealRequest({ ...atUnit('first'), sessionId: sessions[unit] }, number, code, '不对')
-    expect((await secretary.refusal(openCase, against('1.2'))).detail).toContain('没有失分')
+    expect((await secretary.refusal(openCase, against('1.2'))).detail).toContain('未失分')
     expect(await secretary.refusal(openCase, against('3', 2))).toMatchObject({ code: 'STALE_VERSION' })
     expect(await secretary.refusal(openCase, against('5', 1, 'second'))).toMatchObject({ status: 404 })
     ;({ id: caseId } = await submitAppeal(secretary, atUnit('first'), '3', '通报的是另一个支部'))
-    expect((await recorder.refusal(openCase, against('3'))).detail).toContain('已经申诉过')
+    expect((await recorder.refusal(openCase, against('3'))).detail).toContain('本项已申诉')
     expect(await readOwnResult()).toMatchObject({ state: 'APPEALED', appeals: [{ code: '3', state: 'ASKED', dueOn: '2026-03-16' }] })
     const { codes } = await releaser.call(listOpenable, { params: { organisationId: office.organisationId } })
     expect(codes.filter((code) => code.startsWith('assessment'))).toEqual([])
@@ -263,16 +263,16 @@ describe('an appeal', () => {
   test('when upheld, can only improve the line, and the new version lists the changes and reasons', async () => {
     const uphold = (corrected: number) =>
       takeResultStep(uninvolved, office.organisationId, caseId, 'uphold', { corrected, reason: '通报的确是别的支部' })
-    await expect(uphold(5)).rejects.toThrow('原来扣4分')
+    await expect(uphold(5)).rejects.toThrow('原扣分（4分）')
     await uphold(0)
-    await expect(makeFinding(findingAuthor, atOffice('first'), '3', 400, '还是要扣')).rejects.toThrow('已经过申诉复核')
+    await expect(makeFinding(findingAuthor, atOffice('first'), '3', 400, '还是要扣')).rejects.toThrow('已经申诉复核')
     expect(await readOwnResult()).toMatchObject({ state: 'CHANGED', appeals: [{ state: 'UPHELD', reason: '通报的确是别的支部' }] })
     expect(await tasksOf(releaser, 'assessments.tellAgain')).toMatchObject([{ href: expect.stringContaining(`&unit=${sessions.first}`) }])
     await sendAllResults(releaser, office)
     const { versions, mending } = await readOwnResult()
     expect(versions).toMatchObject([{ number: 2, total: 8923, strengths: '党费月月按时。' }, { total: 8523 }])
     expect([...(versions[0]?.causes ?? []), ...(versions[0]?.changes ?? [])].map(({ zh }) => zh)).toEqual([
-      '“受表彰”另有认定：查无表彰',
+      '“受表彰”已重新认定：查无表彰',
       '对“被通报”的申诉成立：通报的确是别的支部',
       '被通报：-4分 → 0分',
       '总分：85.23分 → 89.23分',
@@ -302,7 +302,7 @@ describe('a recusal after the result was released', () => {
     await acceptResult(secretary, atUnit('first'))
     expect(await readOwnResult()).toMatchObject({ state: 'FINAL', appealUntil: null })
     expect(await tasksOf(secretary, 'assessments.read')).toEqual([])
-    await expect(submitAppeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('不能再申诉了')
+    await expect(submitAppeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('申诉期已结束')
     setClock('2026-03-04T10:00:00+08:00')
     await testApp.inside((ctx) =>
       ctx.query(
@@ -312,12 +312,12 @@ describe('a recusal after the result was released', () => {
     await setState('first', 'CALIBRATING')
     expect([(await readOwnResult()).state, await sendAllResults(releaser, office)]).toEqual(['REOPENED', 0])
     await setState('first', 'SETTLED')
-    expect(await titlesOf(releaser, 'assessments.tell')).toEqual(['考核结果有变化，请重新反馈'])
+    expect(await titlesOf(releaser, 'assessments.tell')).toEqual(['考核结果已变更，请重新反馈'])
     await sendAllResults(releaser, office)
     const { versions, appealUntil } = await readOwnResult()
     expect(appealUntil).toBe('2026-03-11')
     expect(versions[0]).toMatchObject({ number: 3, total: 8692, causes: [{ zh: '有专家回避，其评分不再计入，专家组重新合议。' }] })
-    expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果有更正'])
+    expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果已更正'])
   })
 })
 
@@ -326,7 +326,7 @@ describe('rectification', () => {
 
   test('is verified from records for a formula indicator, and by a short report for the others', async () => {
     expect(await mending()).toEqual([
-      ['1.1', 'OPEN', '按2026年的记录，做到了0%。'],
+      ['1.1', 'OPEN', '根据2026年记录，完成率为0%。'],
       ['2', 'OPEN', undefined],
     ])
     await holdThemeDay(recorder, secretary, testApp.node(units.first))
@@ -338,7 +338,7 @@ describe('rectification', () => {
     await expect(takeResultStep(unitMember, office.organisationId, caseId, 'verify')).rejects.toThrow('SAME_PERSON')
     await takeResultStep(releaser, office.organisationId, caseId, 'verify')
     expect(await mending()).toEqual([
-      ['1.1', 'VERIFIED', '按2026年的记录，做到了100%。'],
+      ['1.1', 'VERIFIED', '根据2026年记录，完成率为100%。'],
       ['2', 'VERIFIED', '成立了党员抢险队'],
     ])
   })
@@ -370,7 +370,7 @@ describe('closing', () => {
     await makeFinding(findingAuthor, atOffice('third'), '4', 300, '获省级表彰')
     await sendAllResults(releaser, office)
     setClock('2026-03-11T23:50:00+08:00')
-    expect((await releaser.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈，申诉期内')
+    expect((await releaser.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈（申诉期内）')
     expect(await releaser.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'WRONG_STATE' })
     const { id } = await submitAppeal(town, atUnit('third'), '2', '连线中断，没有看到现场')
     await takeResultStep(uninvolved, office.organisationId, id, 'uphold', { corrected: 41.11, reason: '补看了现场' })
@@ -379,7 +379,7 @@ describe('closing', () => {
     expect(versions[0]?.lines[2]).toMatchObject({ points: 4111, byAppeal: true })
     await acceptResult(town, atUnit('third'))
     setClock('2026-03-12T00:10:00+08:00')
-    await expect(submitAppeal(secretary, atUnit('first'), '2', '晚了')).rejects.toThrow('申诉期到2026年3月11日为止')
+    await expect(submitAppeal(secretary, atUnit('first'), '2', '晚了')).rejects.toThrow('申诉期已结束（截至2026年3月11日')
     expect(await titlesOf(releaser, 'assessments.close')).toHaveLength(1)
   })
 
@@ -389,7 +389,7 @@ describe('closing', () => {
     expect(await unitMember.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
     await releaser.call(contract.closeAssessment, { params: office, body: {} })
     expect(await testApp.inside((ctx) => listPostHolders(ctx, office.organisationId, ['EXPERT']))).toEqual([])
-    await expect(makeFinding(findingAuthor, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')
+    await expect(makeFinding(findingAuthor, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('考核已结束')
     expect(await tasksOf(releaser, 'assessments.')).toEqual([])
   })
 

@@ -332,9 +332,7 @@ test('the office gets a task for an overdue session that is not ended, lacks mar
   texts.push(await officeTaskTexts())
   await giveAllMarks(third, params, 8000)
   texts.push(await officeTaskTexts())
-  expect(texts.map(String)).toEqual(
-    [/还没有结束/, /还在等专家3.*递补/, /还在等专家1.*不再等待/].map((words) => expect.stringMatching(words)),
-  )
+  expect(texts.map(String)).toEqual([/尚未结束/, /待专家3.*递补/, /待专家1.*登记缺评/].map((words) => expect.stringMatching(words)))
 })
 
 test('a recusal after settling drops the marks, and the replacement sees no marks before submitting', async () => {

@@ -132,7 +132,7 @@ describe('a subsidy application', () => {
     expect((await people.town.call(contract.takeStep, act)).entries).toHaveLength(2)
     expect(await stepError('town', first.id, 'accept')).toMatchObject({
       code: 'WRONG_STATE',
-      detail: expect.stringContaining('不能办这一步') as string,
+      detail: expect.stringContaining('无法执行该操作') as string,
     })
   })
 
@@ -154,7 +154,9 @@ describe('a subsidy application', () => {
     const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }
     expect(await resident.refusal(contract.moveMyCase, wrong)).toMatchObject({ fields: [{ path: 'body.answers.grade' }] })
     await resident.call(contract.moveMyCase, step)
-    expect(await stepError('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
+    expect(await stepError('town', id, 'return', { what: '还缺' })).toMatchObject({
+      detail: expect.stringContaining('已达1次上限') as string,
+    })
   })
 
   test('cannot be granted by its reviewer, and is escalated when the office has no other head', async () => {
@@ -337,7 +339,7 @@ test('bulk acceptance reports a reason for each case that fails', async () => {
   const body = { step: 'accept', answers: {}, cases: ids.map((caseId) => ({ caseId, seen: 1 })) }
   const { items } = await people.town.call(contract.takeSteps, { params: { organisationId: offices.town, batchId: randomUUID() }, body })
   expect(items.map(({ done }) => done)).toEqual([true, false, true])
-  expect(items[1]?.why?.zh).toContain('不能办这一步')
+  expect(items[1]?.why?.zh).toContain('无法执行该操作')
 })
 
 test('after erasure no answer, name or identity number is recoverable, even with all keys', async () => {

@@ -61,7 +61,7 @@ const openAsMember = (procedure: string, answers: Record<string, unknown>) =>
 async function postComment(caseId: string, view: string, hurts = false) {
   const { name, organisationId, leads } = await readPublicCase(caseId)
   const { id } = await openAsMember(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
-  expect((await community.waiting()).join()).toContain('的意见：待答复')
+  expect((await community.waiting()).join()).toContain('意见：待答复')
   await community.take(id, 'answer', { answer: '记下了', hurts })
   return (await testApp.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
 }
@@ -74,8 +74,8 @@ test('a unit can be called once the community approves its agreement, and only c
     terms: '出水电工',
     until: inDays(20),
   })
-  await expect(openWhistle('HARD')).rejects.toThrow('不在列表里')
-  expect(await community.waiting()).toEqual(['单位报到：待社区同意'])
+  await expect(openWhistle('HARD')).rejects.toThrow('该选项已失效')
+  expect(await community.waiting()).toEqual(['单位报到：待社区审核'])
   await community.take(id, 'agree')
   for (const { person } of [community, town])
     expect((await choices(person, 'whistle', 'unit'))[0]).toMatchObject({ name: '物业党支部', reason: { zh: '共建单位' } })
@@ -84,16 +84,16 @@ test('a unit can be called once the community approves its agreement, and only c
 
 test('a unit can have only one open agreement with a community', async () => {
   const agreement = { contact: '找办公室', community: await asChoice(community), terms: '修路灯', until: inDays(20) }
-  await expect(estate.open('co-building', agreement)).rejects.toThrow(/已经有一件.*共建中/)
+  await expect(estate.open('co-building', agreement)).rejects.toThrow(/已有一件.*共建中/)
   const id = await town.open('co-building', agreement)
-  await expect(town.open('co-building', agreement)).rejects.toThrow('待社区同意')
+  await expect(town.open('co-building', agreement)).rejects.toThrow('待社区审核')
   await community.take(id, 'refuse', { reason: '写得太笼统' })
   await community.take(await town.open('co-building', agreement), 'refuse', { reason: '还是笼统' })
 })
 
 test('each kind of whistle has its own deadlines', async () => {
   const [urgent, hard] = [await openWhistle('EMERGENCY'), await openWhistle('HARD')]
-  expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('不能')
+  expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('当前不符合')
   for (const [step, minutes, days] of [
     ['acknowledge', 10, 1],
     ['arrive', 30, 3],
@@ -114,7 +114,7 @@ test('called units progress independently, and an unresponsive unit does not blo
   await housing.take(id, 'acknowledge')
   expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
   await housing.take(id, 'arrive')
-  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待应哨'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：办理中', '吹哨报到：待应哨'])
   expect(await estate.refused(id, 'arrive')).toContain('待应哨')
   await housing.take(id, 'finish', { result: '疏通了' })
   expect(await pendingTitles(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
@@ -134,13 +134,13 @@ test('the caller tracks the whistle on 今天, and sees the overdue unit there, 
   const { due, time } = asked ?? {}
   expect(await tasksOf(housing)).toMatchObject([{ due, time }])
   expect(await tasksOf(community)).toMatchObject([
-    { due, time, note: { zh: expect.stringMatching(/还在等金平县住房和城乡建设局$/) as string } },
+    { due, time, note: { zh: expect.stringMatching(/待金平县住房和城乡建设局办理$/) as string } },
   ])
   const { items } = await community.person.call(listNotifications, { query: {} })
   expect(items.filter(({ href }) => href?.includes(id))).toMatchObject([
     {
       title: { zh: expect.stringContaining('已超时') as string },
-      body: { zh: expect.stringMatching(/^还在等金平县住房和城乡建设局。/) as string },
+      body: { zh: expect.stringMatching(/^待金平县住房和城乡建设局办理。/) as string },
     },
   ])
   expect((await readCase(id)).waitsFor.map(({ late }) => late)).toEqual([true, false])
@@ -148,10 +148,12 @@ test('the caller tracks the whistle on 今天, and sees the overdue unit there, 
   expect(await tasksOf(community)).toEqual([])
 })
 
-test('the button on 今天 has a neutral label, because it only opens the case', async () => {
+test('a task button has a neutral label unless its step has a form', async () => {
   const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await asChoice(housing) })
   for (const step of ['acknowledge', 'arrive', 'finish']) {
-    expect(await tasksOf(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
+    expect(await tasksOf(housing)).toMatchObject([
+      { act: { zh: step === 'finish' ? '提交结果' : '去办理' }, href: expect.stringMatching(/^\/cases/) as string },
+    ])
     await housing.take(id, step, step === 'finish' ? { result: '疏通了' } : {})
   }
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
@@ -166,10 +168,10 @@ test('while the superior rules on one unit, the other units continue and keep th
   // The lead unit has not seen the other unit's refusal.
   await housing.person.call(contract.takeStep, { params, body: { step: 'acknowledge', answers: {}, seen: 1 } })
   await housing.take(id, 'arrive')
-  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：办理中', '', '吹哨报到：待上级裁定'])
   const ruling = { ruling: '都去', unit: await asChoice(housing), second: await asChoice(estate) }
   await town.take(id, 'rule', ruling)
-  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场', ''])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：办理中', '吹哨报到：待到场', ''])
   await community.take(id, 'appeal', { reason: '物业还是不来' })
   await housing.take(id, 'finish', { result: '疏通了' })
   expect(await pendingTitles(housing, estate, town)).toEqual(['', '吹哨报到：待到场', '吹哨报到：待上级裁定'])
@@ -183,7 +185,7 @@ test('when a ruling swaps the lead and the helper, each keeps its own progress',
   for (const step of ['acknowledge', 'arrive']) await housing.take(id, step)
   await estate.take(id, 'refuse', { reason: '不在小区里' })
   await town.take(id, 'rule', { ruling: '物业牵头', unit: await asChoice(estate), second: await asChoice(housing) })
-  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：办理中', '吹哨报到：待到场'])
   await estate.take(id, 'arrive')
   await community.take(id, 'withdraw', { reason: '演练' })
 })
@@ -194,7 +196,7 @@ test('a refusal goes to the superior for a binding ruling, and the caller rates 
   await housing.take(id, 'refuse', { reason: '小区里的管子归物业' })
   expect(await town.waiting()).toEqual(['吹哨报到：待上级裁定'])
   const ruling = { ruling: '堵的是市政管', unit: await asChoice(housing) }
-  expect(await community.refused(id, 'rule', ruling)).toContain('别的部门')
+  expect(await community.refused(id, 'rule', ruling)).toContain('其他部门')
   await town.take(id, 'rule', ruling)
   expect([await housing.waiting(), await estate.waiting()]).toEqual([['吹哨报到：待到场'], []])
   expect(await housing.refused(id, 'refuse', { reason: '还是不去' })).toContain('待到场')
@@ -220,7 +222,7 @@ const countListingsPerDesk = (procedure: string) => Promise.all([community, town
 test("a member's registration with a community is visible only to that community, until the member leaves", async () => {
   const offer = { community: await asChoice(community), kinds: ['CARE'], times: ['WEEKEND'], contact: '3栋201' }
   const { id } = await openAsMember('neighbour', offer)
-  await expect(openAsMember('neighbour', offer)).rejects.toThrow('已经有一件')
+  await expect(openAsMember('neighbour', offer)).rejects.toThrow('已有一件')
   expect(await community.waiting()).toEqual(['党员到社区报到：待社区联系'])
   await community.take(id, 'welcome')
   expect(await countListingsPerDesk('neighbour')).toEqual([1, 0, 0])
@@ -257,10 +259,10 @@ test('every stage of a topic is public, but insulting comments are hidden', asyn
   await postComment(id, '都怪老王', true)
   expect(await postComment(id, '桶太少')).toEqual(['桶太少'])
   for (const [state, step, answers] of [
-    ['正在商量', 'sumUp', { views: '多数人说桶不够' }],
-    ['待定方案', 'plan', { plan: '加四个桶', dueOn: inDays(9) }],
-    ['正在办', 'finish', { result: '加了四个' }],
-    ['待回头看', 'review', { solved: 'YES', remark: '没有再堆' }],
+    ['协商中', 'sumUp', { views: '多数人说桶不够' }],
+    ['待制定方案', 'plan', { plan: '加四个桶', dueOn: inDays(9) }],
+    ['实施中', 'finish', { result: '加了四个' }],
+    ['待评估', 'review', { solved: 'YES', remark: '没有再堆' }],
   ] as const) {
     expect(await community.waiting()).toEqual([`社区议事：${state}`])
     await community.take(id, step, answers)
@@ -300,12 +302,12 @@ test("a project ranks resources by kind, time and distance, and collects residen
   const caseId = await community.open('project', { what: '楼道灯不亮', kind: 'REPAIR', day: inDays(9), time: 'WEEKEND' })
   const found = await choices(community.person, 'project', 'resource', { caseId })
   expect(found.map(({ name, reason }) => `${name}：${reason?.zh}`)).toEqual([
-    '值班电工：类别对口，时间合适，本社区',
-    '镇电工：类别对口，时间合适，本乡镇',
-    '路灯队：类别对口，时间合适，本县市',
-    '白班电工：类别对口，时间不合，本社区',
-    '借来的梯车：类别对口，时间不合，本乡镇',
-    '保洁：类别不同，时间合适，本社区',
+    '值班电工：类别匹配，时间匹配，本社区',
+    '镇电工：类别匹配，时间匹配，本乡镇',
+    '路灯队：类别匹配，时间匹配，本县市',
+    '白班电工：类别匹配，时间不符，本社区',
+    '借来的梯车：类别匹配，时间不符，本乡镇',
+    '保洁：类别不符，时间匹配，本社区',
   ])
   const [near, , far] = found.map(({ entryId, name, organisationId }) => ({ resource: { entryId, name, organisationId } }))
   await community.take(caseId, 'ask', near)
@@ -317,11 +319,11 @@ test("a project ranks resources by kind, time and distance, and collects residen
   expect((await readPublicCase(caseId)).forms).toMatchObject({ plan: { budget: 90_000 }, result: { spent: 81_000, hours: 12 } })
   expect(await postComment(caseId, '亮堂了')).toEqual(['亮堂了'])
   const verdict = { solved: 'YES', remark: '都说亮了' }
-  expect(await community.refused(caseId, 'rate', verdict)).toContain('请居民说说')
+  expect(await community.refused(caseId, 'rate', verdict)).toContain('征求意见中')
   setClock(new Date(`${inDays(30)}T09:00:00+08:00`))
   await runJobToEnd(testApp.app, 'cases.keepTime')
   await signIn()
   expect(await community.waiting()).toEqual(['共建项目：待社区评价'])
   await community.take(caseId, 'rate', verdict)
-  await expect(openWhistle('HARD'), 'the agreement has ended meanwhile').rejects.toThrow('不在列表里')
+  await expect(openWhistle('HARD'), 'the agreement has ended meanwhile').rejects.toThrow('该选项已失效')
 })

@@ -34,7 +34,7 @@ export async function assertLocalLeader(ctx: Context, node: Node): Promise<void>
   throw validationError(
     'INVALID',
     'body.procedure',
-    '这件事由社区（村）或乡镇党组织发起。本组织就是的，请上级在“更正基本信息”中核对行政区划和所属领域。',
+    '该事项仅限社区（村）或乡镇党组织发起。如本组织属于此类，请联系上级在“更正基本信息”中核对行政区划和所属领域。',
     en,
   )
 }
@@ -78,7 +78,7 @@ const listUnitChoices: ChoiceProvider = async (ctx, search) => {
     where u.id <> ${search.from.id} and ${matchesSearch(search, sql`u.id`, placeName(sql`u.id`))} group by u.id order by agreed desc, name limit ${maxChoices}`)
   return rows.map(({ agreed, ...unit }) => ({
     ...unit,
-    reason: agreed ? { zh: '共建单位', en: 'Co-building unit' } : { zh: '部门', en: 'Department' },
+    reason: agreed ? { zh: '共建单位', en: 'Partner unit' } : { zh: '部门', en: 'Department' },
   }))
 }
 
@@ -106,8 +106,8 @@ const listResourceChoices: ChoiceProvider = async (ctx, search) => {
     order by fits desc, free desc, distance, e.name limit ${maxChoices}`)
   return rows.map(({ fits, free, distance, ...resource }) => {
     const parts = [
-      fits ? { zh: '类别对口', en: 'the right kind' } : { zh: '类别不同', en: 'another kind' },
-      free ? { zh: '时间合适', en: 'free then' } : { zh: '时间不合', en: 'not free then' },
+      fits ? { zh: '类别匹配', en: 'category matches' } : { zh: '类别不符', en: 'different category' },
+      free ? { zh: '时间匹配', en: 'available' } : { zh: '时间不符', en: 'unavailable' },
       distances[distance],
     ]
     return { ...resource, reason: { zh: parts.map(({ zh }) => zh).join('，'), en: parts.map(({ en }) => en).join(', ') } }

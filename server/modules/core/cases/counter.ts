@@ -194,7 +194,7 @@ export async function assertNoDuplicateCase(ctx: Context, services: Keys, id: st
   throw validationError(
     'INVALID',
     `body.answers.${field}`,
-    `同样的申请已经在办（尾号${end}），不用再交。在“我的办件”里，或凭窗口回执上的编号和查询码查看。`,
-    `The same application is running already (…${end}). Find it among your cases, or by the number and code on the counter's receipt.`,
+    `相同申请正在办理（尾号${end}），请勿重复提交。可在“我的办件”中或凭回执编号和查询码查看。`,
+    `This application is already in progress (…${end}). See My applications, or use the number and code on your receipt.`,
   )
 }

@@ -40,7 +40,7 @@ const unitChoice = async (who: 'land' | 'health') => nodeAnswer(testApp, desks[w
 test('a routine emergency stays with the township, which decides when the dispatched unit is done', async () => {
   const { town, land } = desks
   const id = await town.open('event', report('水管爆了', 'ROUTINE'))
-  expect(await town.waiting()).toEqual(['指挥调度：待乡镇派人'])
+  expect(await town.waiting()).toEqual(['指挥调度：待乡镇指派'])
   expect(await desks.county.waiting(), 'the county gets no task').toEqual([])
   await town.take(id, 'call', { unit: await unitChoice('land'), task: '先关总阀' })
   expect(await land.waiting()).toEqual(['指挥调度：待到场'])
@@ -52,9 +52,9 @@ test('a routine emergency stays with the township, which decides when the dispat
   await land.take(id, 'finish', { result: '路面填平了' })
   await town.take(id, 'close')
   const detail = await town.person.call(contract.getCase, { params: { organisationId: town.organisationId, caseId: id } })
-  expect(detail).toMatchObject({ end: 'done', stateWords: { zh: '已处置完' } })
+  expect(detail).toMatchObject({ end: 'done', stateWords: { zh: '已处置' } })
   expect(detail.entries[0]).toMatchObject({
-    words: { zh: '写下' },
+    words: { zh: '提交' },
     by: { zh: '金水河镇便民服务中心' },
     at: expect.stringMatching(/T/) as string,
   })
@@ -64,9 +64,9 @@ test('a serious emergency goes to the county, which dispatches two units, confir
   const { town, county, second, land, health } = desks
   const id = await town.open('event', report('山体滑坡，两户被埋', 'III'), inVillage)
   expect(await town.waiting()).toEqual([])
-  expect(await titles(county, id)).toEqual(['指挥调度：待县里定级派人', '指挥调度：待向上级报告'])
+  expect(await titles(county, id)).toEqual(['指挥调度：待上报', '指挥调度：待县级定级指派'])
   const call = { level: 'II', expected: '到明天中午', unit: await unitChoice('land'), second: await unitChoice('health'), task: '先救人' }
-  expect(await town.refused(id, 'dismiss', { dismissal: '小事' }), 'the town cannot dismiss a county task').toContain('待县里定级派人')
+  expect(await town.refused(id, 'dismiss', { dismissal: '小事' }), 'the town cannot dismiss a county task').toContain('待县级定级指派')
   await county.take(id, 'respond', call)
   await county.take(id, 'reportUp', { reported: '9:10 电话报告州总值班室' })
   await land.take(id, 'arrive')
@@ -76,7 +76,7 @@ test('a serious emergency goes to the county, which dispatches two units, confir
   await town.take(id, 'tell', { news: '路通了，挖机进来了' })
   await health.take(id, 'finish', { result: '送医 3 人，没有生命危险' })
   await land.take(id, 'finish', { result: '人都救出来了，下方 6 户已转移' })
-  expect(await county.waiting()).toEqual(['指挥调度：待县里确认'])
+  expect(await county.waiting()).toEqual(['指挥调度：待县级确认'])
   expect(await county.refused(id, 'standDown'), 'the final report to superiors is required').toBe('body.answers.final')
   await county.take(id, 'standDown', { final: '14:20 电话报告州总值班室' })
   expect(await second.waiting()).toEqual(['指挥调度：待复盘'])
@@ -97,9 +97,9 @@ test('the township can escalate, and when one unit declines the others continue 
   const id = await town.open('event', report('养殖场死了一批猪', 'ROUTINE'))
   await town.take(id, 'call', { unit: await unitChoice('land'), task: '看看是什么病' })
   await land.take(id, 'decline', { reason: '不归自然资源局管' })
-  expect(await town.waiting()).toEqual(['指挥调度：待乡镇派人'])
+  expect(await town.waiting()).toEqual(['指挥调度：待乡镇指派'])
   await town.take(id, 'handUp', { level: 'IV', need: '派兽医' })
-  expect(await county.waiting()).toContain('指挥调度：待县里定级派人')
+  expect(await county.waiting()).toContain('指挥调度：待县级定级指派')
   await county.take(id, 'respond', {
     level: 'IV',
     unit: await unitChoice('health'),
@@ -114,8 +114,8 @@ test('the township can escalate, and when one unit declines the others continue 
   await county.take(id, 'arriveNoted')
   await land.take(id, 'finish', { result: '路口设了卡' })
   await health.take(id, 'finish', { result: '不是传染病' })
-  expect(await county.waiting(), 'the report to superiors is still pending').toEqual(['指挥调度：待向上级报告'])
-  expect(await county.refused(id, 'standDown', { final: '已报州里' })).toContain('先办“已向上级报告”')
+  expect(await county.waiting(), 'the report to superiors is still pending').toEqual(['指挥调度：待上报'])
+  expect(await county.refused(id, 'standDown', { final: '已报州里' })).toContain('请先完成“登记上报情况”')
   await county.take(id, 'reportUp', { reported: '电话报告州总值班室' })
   await county.take(id, 'standDown', { final: '已报州里' })
 })
@@ -127,8 +127,8 @@ test('an emergency with no dispatch after 30 minutes is escalated at once', asyn
   await minutesLater(0)
   expect(await above.waiting()).toEqual([])
   await minutesLater(31)
-  expect(await above.waiting()).toEqual(['指挥调度：待乡镇派人'])
-  expect(await town.waiting(), 'the town keeps its task').toEqual(['指挥调度：待乡镇派人'])
+  expect(await above.waiting()).toEqual(['指挥调度：待乡镇指派'])
+  expect(await town.waiting(), 'the town keeps its task').toEqual(['指挥调度：待乡镇指派'])
   await town.take(id, 'dismiss', { dismissal: '供电所已经扶起来了' })
   expect([await above.waiting(), await town.waiting()]).toEqual([[], []])
 })
@@ -146,9 +146,9 @@ test('an emergency can be escalated to the prefecture and the province, and is s
   const province = await deskAt(testApp, '吴值班', '530000000000', 'EMERGENCY')
   const id = await town.open('event', report('强烈地震，多处房屋倒塌', 'II'))
   await county.take(id, 'toPrefecture', { level: 'II', need: '救援队' })
-  expect(await prefecture.waiting()).toEqual(['指挥调度：待州市接手指挥'])
+  expect(await prefecture.waiting()).toEqual(['指挥调度：待州市接管'])
   await prefecture.take(id, 'toProvince', { level: 'I', need: '直升机' })
-  expect(await province.waiting()).toEqual(['指挥调度：待省里接手指挥'])
+  expect(await province.waiting()).toEqual(['指挥调度：待省级接管'])
   await province.take(id, 'provinceCommands', {
     level: 'I',
     expected: '七天',
@@ -184,20 +184,20 @@ test('a serious emergency reaches the county head, and a clerk can neither dismi
     stateWords: { zh: '待县领导阅批' },
     time: expect.stringMatching(/:/) as string,
   })
-  expect(await county.refused(id, 'dismissAbove', { dismissal: '是误报，没有这回事' })).toContain('不能')
+  expect(await county.refused(id, 'dismissAbove', { dismissal: '是误报，没有这回事' })).toContain('当前不符合')
   expect(await head.refused(id, 'dismissAbove', { dismissal: '无' })).toBe('body.answers.dismissal')
   await head.take(id, 'dismissAbove', { dismissal: '和前一件是同一件事' })
   expect(await tasksFor(county, id)).toEqual([])
 
   const other = await town.open('event', report('客车翻下山', 'II'))
   await county.take(other, 'respond', { level: 'ROUTINE', unit: await unitChoice('land'), task: '去看看' })
-  expect([await titles(head, other), await titles(county, other)]).toEqual([['指挥调度：待县领导阅批'], ['指挥调度：待向上级报告']])
+  expect([await titles(head, other), await titles(county, other)]).toEqual([['指挥调度：待县领导阅批'], ['指挥调度：待上报']])
 })
 
 test('each emergency has its own task on 今天, which its commanders keep while it runs', async () => {
   const { town, county, head } = desks
   const ids = [await town.open('event', report('泥石流', 'I')), await town.open('event', report('森林起火', 'II'))]
-  for (const id of ids) expect(await titles(county, id)).toContain('指挥调度：待县里定级派人')
+  for (const id of ids) expect(await titles(county, id)).toContain('指挥调度：待县级定级指派')
   const [id = ''] = ids
   await county.take(id, 'respond', await respond('I'))
   await county.take(id, 'reportUp', { reported: '电话报告州总值班室' })
@@ -220,7 +220,7 @@ test('the township cannot downgrade or direct an emergency that the county comma
     ['finishNoted', { whom, result: '好了' }],
     ['more', { fourth: whom }],
   ] as const)
-    expect(await town.refused(id, step, answers)).toContain('按现有情况不能')
+    expect(await town.refused(id, step, answers)).toContain('当前不符合')
 })
 
 test('after escalating to the prefecture, the county can still dispatch units and escalate again', async () => {
@@ -230,7 +230,7 @@ test('after escalating to the prefecture, the county can still dispatch units an
   await county.take(id, 'takeBack', await respond('II'))
   expect([await titles(land, id), await titles(prefecture, id)]).toEqual([['指挥调度：待到场'], ['指挥调度（跟进）：待到场']])
   await county.take(id, 'toPrefecture', { level: 'II', need: '还是要舟桥' })
-  expect(await titles(prefecture, id)).toEqual(['指挥调度：待州市接手指挥'])
+  expect(await titles(prefecture, id)).toEqual(['指挥调度：待州市接管'])
 })
 
 test('only the overdue unit is escalated, once, and the duty room can report for it or release it', async () => {
@@ -254,6 +254,6 @@ test('only the overdue unit is escalated, once, and the duty room can report for
     expect(waitsFor.map(({ name }) => name.zh)).toEqual(['金平县卫生健康局、金平县人民政府'])
     expect(await county.refused(id, step, { whom: await nodeAnswer(testApp, town.organisationId), ...answers })).toBe('body.answers.whom')
     await county.take(id, step, { whom: await unitChoice('health'), ...answers })
-    expect([await titles(health, id), await titles(above, id), await titles(desks.second, id)]).toEqual([[], [], ['指挥调度：待县里确认']])
+    expect([await titles(health, id), await titles(above, id), await titles(desks.second, id)]).toEqual([[], [], ['指挥调度：待县级确认']])
   }
 })

@@ -1,5 +1,5 @@
 /**
- * Tests disputed figures (数字不对): the owner of the records corrects or explains the figure, and the next level makes the final decision.
+ * Tests disputed figures (数据纠错): the owner of the records corrects or explains the figure, and the next level makes the final decision.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -34,18 +34,18 @@ const readOwnCase = (who: Person, caseId: string) => who.call(contract.getMyCase
 
 test('when a superior disputes a figure, the branch corrects its records and the superior may still insist', async () => {
   const { id } = await above.person.call(contract.openMyCase, await disputeRequest(above.person, branch))
-  expect(await recorder.waiting()).toEqual(['数字不对：待核对'])
+  expect(await recorder.waiting()).toEqual(['数据纠错：待核实'])
   await recorder.take(id, 'correct', { correction: '12月8日主题党日的记录补确认了' })
   expect(await readOwnCase(above.person, id)).toMatchObject({
     end: null,
-    stateWords: { zh: '记录已改，数字跟着变' },
+    stateWords: { zh: '已更正' },
     steps: [{ step: 'insist' }],
   })
   expect(await readLatestDocument(testApp, above.person, id)).toMatch(
-    /数据更正单.*已经更正：12月8日主题党日的记录补确认了。.*甲村党支部（盖章）/s,
+    /数据更正单.*现已更正：12月8日主题党日的记录补确认了。.*甲村党支部（盖章）/s,
   )
   await testApp.catchUp()
-  expect((await above.person.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('数字不对')
+  expect((await above.person.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('数据纠错')
 })
 
 test("a branch that disputes a township's figure gets an explanation and can appeal to the next level", async () => {
@@ -53,7 +53,7 @@ test("a branch that disputes a township's figure gets an explanation and can app
   await committee.take(id, 'explain', { explanation: '还没有另一人确认，确认了才算' })
   const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'insist', seen: 2 } }
   await recorder.person.call(contract.moveMyCase, step)
-  expect(await above.waiting()).toEqual(['数字不对：待上级核对'])
+  expect(await above.waiting()).toEqual(['数据纠错：待上级复核'])
   await above.take(id, 'confirm', { explanation: '同镇里的说明' })
   expect(await readOwnCase(recorder.person, id)).toMatchObject({ end: 'refused' })
   expect(await readLatestDocument(testApp, recorder.person, id), 'signed by the checking office').toMatch(
@@ -66,7 +66,7 @@ test("the superior checks a figure that is disputed by the branch's only recorde
   expect(await alone.call(contract.openMyCase, await disputeRequest(alone, '乙村党支部'))).toMatchObject({
     waitsFor: [{ name: { zh: town } }],
   })
-  expect(await committee.waiting()).toEqual(['数字不对：待核对'])
+  expect(await committee.waiting()).toEqual(['数据纠错：待核实'])
 })
 
 test('disputing a figure of an unrelated organisation is rejected', async () => {

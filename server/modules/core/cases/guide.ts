@@ -27,21 +27,22 @@ const levelLabels: Readonly<Record<Extract<Side, { matter: string }>['level'], L
   PROVINCE: { zh: '省级部门', en: 'the province' },
 }
 
-const publisher: LocalizedText = { zh: '发布的单位', en: 'whoever published it' }
+const system: LocalizedText = { zh: '系统自动办理', en: 'the system' }
+const publisher: LocalizedText = { zh: '发布单位', en: 'the publisher' }
 
 const describeSide = (side: Side | undefined): LocalizedText =>
   side === 'applicant' || side === undefined
     ? { zh: '您', en: 'you' }
     : side === 'machine'
-      ? { zh: '系统自动办理', en: 'the system' }
+      ? system
       : 'named' in side
-        ? { zh: '责任人', en: 'whoever was named' }
+        ? { zh: '责任人', en: 'the assignee' }
         : 'matter' in side
           ? levelLabels[side.level]
           : 'whose' in side
-            ? { zh: '对方单位', en: 'whose it is' }
+            ? { zh: '对方单位', en: 'the unit concerned' }
             : 'above' in side
-              ? { zh: '上级党组织', en: 'the superior organisation' }
+              ? { zh: '上级党组织', en: 'the parent organisation' }
               : { zh: '党组织', en: 'the organisation' }
 
 /** Summarises a procedure: its name, who may open it, and what its cases belong to. */
@@ -112,7 +113,9 @@ export function getProcedureGuide(code: string, version: number | undefined): Re
   if (defined === undefined) throw new DomainError('NOT_FOUND')
   const { basis, forms, opens, whole, filed, states } = defined
   const when = { ...nationalDefault, on: dayOf(new Date()) }
-  const [promised] = whole
+  const way = listUsualSteps(defined)
+  // If the system alone decides the usual case, the time limit applies only to exceptions.
+  const [promised] = way.length > 0 && way.every(({ by }) => by === system) ? [] : whole
   return {
     ...summarizeProcedure(defined),
     source: defined.source ?? cite(basis),
@@ -120,7 +123,7 @@ export function getProcedureGuide(code: string, version: number | undefined): Re
     opens: opens.form,
     filed: filed ?? null,
     byMinutes: Object.values(states).some(({ within }) => within !== undefined && endsAtExactTime(resolveTimeLimit(within, when))),
-    way: listUsualSteps(defined),
+    way,
     spot: findInstantStep(defined),
     promised: promised === undefined ? null : formatTimeLimit(resolveTimeLimit(promised.within, when)),
   }

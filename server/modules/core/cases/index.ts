@@ -2,6 +2,7 @@
 import { createMovePathsProjection, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import type { Found } from '#procedures'
+import { seedHistory } from './demo/history/seed.ts'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
 import { visitHooks } from './bookings.ts'
@@ -26,13 +27,16 @@ import { tables } from './tables.ts'
 import { listCaseTasks } from './tasks.ts'
 import { caseNotificationsProjection } from './notifications.ts'
 
+export * from './demo/history/index.ts'
 export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type PastStep } from './open.ts'
 export { listIdentitySuffixes, loadListedAnswers, listOwnOpenCaseIds, listMemberCaseAnswers } from './list.ts'
 export { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from './storage/bulkImport.ts'
+export { isLocalLeader } from './community.ts'
 export { packEntries } from './storage/packed.ts'
 export {
   listCountingNodes,
   countDepartmentCases,
+  countDepartmentCasesByMonth,
   sumCaseFigures,
   isCountedFor,
   isDepartment,
@@ -99,5 +103,6 @@ export const cases: Module = {
     migrateLegacyCaseJob(services),
     packClosedCasesJob(services),
   ],
+  seedHistory,
 }
 export * from './deprecated.ts'

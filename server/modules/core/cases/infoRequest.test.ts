@@ -41,7 +41,7 @@ const requestAnswers = {
   firstOn: addDays(today, 10),
 }
 const until = addDays(today, 20)
-const taskTitle = `报材料：${requestAnswers.rest}`
+const taskTitle = `材料报送：${requestAnswers.rest}`
 const visibleRequests = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
 const readCase = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
 /** Creates an approved request and returns its id. */
@@ -62,7 +62,7 @@ test('a request for data that the platform already has is rejected at once with 
   const id = await desks.clerk.open('info-request', { known: ['CASES', 'REGISTERS'] })
   expect(await readCase(desks.clerk, id)).toMatchObject({
     end: 'refused',
-    stateWords: { zh: expect.stringContaining('平台上已经有') as string },
+    stateWords: { zh: expect.stringContaining('平台已有数据') as string },
   })
   expect(await desks.head.waiting(), 'no approval task is created').toEqual([])
 })
@@ -112,7 +112,7 @@ test('a second person sees the workload and approves the request, then the addre
   const id = await desks.head.open('info-request', { ...requestAnswers, until })
   expect(await desks.head.waiting(), 'the author cannot approve').toEqual([])
   expect((await desks.government.person.call(listMyTasks)).items).toMatchObject([
-    { title: { zh: '向下级要材料：待同意' }, note: { zh: expect.stringContaining('独居老人用火安全情况') as string } },
+    { title: { zh: '报表任务下发：待审核' }, note: { zh: expect.stringContaining('独居老人用火安全情况') as string } },
   ])
   expect((await readCase(desks.government, id)).entries[0]?.answers).toMatchObject({ units: 14, times: 1, hours: 7 })
   expect(await visibleRequests(desks.town)).toEqual([])
@@ -142,12 +142,12 @@ test('a second person sees the workload and approves the request, then the addre
 test('a recipient objects anonymously, the requester replies, and the next level can stop the request', async () => {
   const id = await createApprovedRequest()
   const objection = await openObjection(id)
-  expect(await desks.head.waiting()).toEqual(['这份材料不该报：待答复'])
+  expect(await desks.head.waiting()).toEqual(['减负问题反映：待答复'])
   expect(JSON.stringify(await readCase(desks.head, objection))).not.toContain('罗小琴')
   await desks.head.take(objection, 'answer', { answer: '消防站要的是单位，不是住户' })
   const step = { params: { caseId: objection, entryId: randomUUID() }, body: { step: 'appeal', seen: 2 } }
   await desks.town.person.call(contract.moveMyCase, step)
-  expect(await desks.government.waiting()).toEqual(['这份材料不该报：待上级裁定'])
+  expect(await desks.government.waiting()).toEqual(['减负问题反映：待上级裁定'])
   await desks.government.take(objection, 'overrule', { ruling: '用消防站的数，民政局不再要' })
   expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'withdrawn', stateWords: { zh: '已停报' } })
   expect(await visibleRequests(desks.town)).toEqual([])
@@ -156,12 +156,12 @@ test('a recipient objects anonymously, the requester replies, and the next level
 test('excusing the objecting unit leaves the request active for the others', async () => {
   const id = await createApprovedRequest()
   const nameless = await openObjection(id)
-  expect(await desks.head.refused(nameless, 'excuse'), 'an anonymous objector cannot be excused').toContain('按现有情况不能')
+  expect(await desks.head.refused(nameless, 'excuse'), 'an anonymous objector cannot be excused').toContain('当前不符合')
   const objection = await openObjection(id, { own: true })
   expect(JSON.stringify(await readCase(desks.head, objection))).toContain('金水河镇便民服务中心')
   expect(await desks.town.waiting(), 'the task stays until the objection is decided').toEqual([taskTitle])
   await desks.head.take(objection, 'excuse')
-  expect(await readCase(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
+  expect(await readCase(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '反映单位已免报' } })
   expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [taskTitle]])
   await desks.clerk.take(id, 'stop')
 })
@@ -198,7 +198,7 @@ test('a recurring request creates a task for each due date', async () => {
 test('a request closes automatically after its end date', async () => {
   const id = await createApprovedRequest({ firstOn: until })
   await testApp.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
-  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
+  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '已到期停报' } })
 })
 
 test('a request lasts at most a year, even with a later end date', async () => {
@@ -226,7 +226,7 @@ test('a party organisation can make requests in the same way', async () => {
     firstOn: addDays(until, 30),
     until: addDays(until, 30),
   })
-  expect(await above.waiting(), 'escalated because the committee has no other head').toContain('向下级要材料：待同意')
+  expect(await above.waiting(), 'escalated because the committee has no other head').toContain('报表任务下发：待审核')
   await above.take(id, 'agree')
   const secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), testApp.node('甲村党支部').id)
   expect(await visibleRequests(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])

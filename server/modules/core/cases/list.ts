@@ -23,6 +23,7 @@ import { addDays, dayOf } from '#rules'
 import { decryptCaseKey } from './storage/answers.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
 import { measureConditions, isCounted, isCountedFor, isDepartment, caseKindSql, kindsOfSystem } from './measures.ts'
+import { addOffices, isReadableWithin } from './lowerLevels.ts'
 import { decryptTimelineRow, timelineRows } from './storage/packed.ts'
 import { formatTimeOfDay } from './serialize.ts'
 import { findCasesByName, hasTurn, hasTurnWithin, joinCase } from './search.ts'
@@ -212,7 +213,7 @@ export async function listOfficeCases(
   ctx: Context,
   services: Keys,
   node: Node,
-  { view, month, procedure, system, state, filed, about, area, q, cursor, limit }: QueryOf<typeof listCases>,
+  { view, below, month, procedure, system, state, filed, about, area, q, cursor, limit }: QueryOf<typeof listCases>,
 ): Promise<ReturnsOf<typeof listCases>> {
   const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const counts =
@@ -247,8 +248,11 @@ export async function listOfficeCases(
   const page = { day, id, filters, limit }
   // These filters have their own indexes, and match fewer cases than a large office has.
   const isNarrow = about !== undefined || (area !== undefined && !area.endsWith('000'))
-  const rows =
-    q !== undefined
+  // A department has no lower levels.
+  const includesBelow = below !== undefined && !isDepartment(node) && (view === 'all' || q !== undefined)
+  const rows = includesBelow
+    ? await listCasesWithin(ctx, services, node, q, page)
+    : q !== undefined
       ? await searchCases(ctx, services, node, q, page)
       : counts !== undefined
         ? await listNewestCases(ctx, isCountedFor(node), page)
@@ -270,7 +274,7 @@ export async function listOfficeCases(
             from cases.turn t ${joinCase(filters)} where t.node_id = ${node.id} and t.first
               and ${day === undefined ? sql`true` : sql`(t.since, t.case_id) < (${day}::date, ${id}::uuid)`}
             order by t.since desc, t.case_id desc limit ${limit + 1}`)
-  const pageRows = rows.slice(0, limit)
+  const pageRows = includesBelow ? await addOffices(ctx, node, rows.slice(0, limit)) : rows.slice(0, limit)
   const last = rows.length > limit ? pageRows.at(-1) : undefined
   const acts = holds(ctx.post.role, 'take:case', ctx.post.node.id === node.id)
   const actsFor: ActsForSide = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
@@ -329,6 +333,32 @@ async function searchAnswers(ctx: Context, services: Keys, node: Node, searchTex
   const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'>>`
     select k.id, k.county, k.procedure, k.version from cases.turn t ${joinCase()}
     where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${maxCasesToDecrypt}`)
+  return matchAnswers(ctx, services, rows, searchText)
+}
+
+/** Lists the cases of an office and the levels below it, newest first. */
+async function listCasesWithin(
+  ctx: Context,
+  services: Keys,
+  node: Node,
+  searchText: string | undefined,
+  page: Page,
+): Promise<CaseListRow[]> {
+  const isReadable = isReadableWithin(ctx, node)
+  if (searchText === undefined) return listNewestCases(ctx, isReadable, page)
+  const numbered = matchByNumber(services, searchText)
+  if (numbered !== undefined) return listNewestCases(ctx, sql`${isReadable} and ${numbered}`, page)
+  const rows = await listNewestCases(ctx, isReadable, { ...page, limit: maxCasesToDecrypt })
+  const ids = await matchAnswers(ctx, services, rows, searchText)
+  return rows.filter(({ id, name }) => ids.includes(id) || name.includes(searchText))
+}
+
+async function matchAnswers(
+  ctx: Context,
+  services: Keys,
+  rows: Parameters<typeof loadListedAnswers>[2],
+  searchText: string,
+): Promise<string[]> {
   const matches = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(searchText)
   return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => (Object.values(answers).some(matches) ? [id] : []))
 }

@@ -102,6 +102,21 @@ export async function countDepartmentCases(ctx: Context, department: Node): Prom
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }
 
+/** Counts the cases that a department took part in, by month of opening and of closing. Months before `firstMonth` are incomplete. */
+export async function countDepartmentCasesByMonth(
+  ctx: Context,
+  department: Node,
+  firstMonth: string,
+): Promise<Map<string, Record<string, number>>> {
+  const rows = await ctx.query(sql<{ month: string; numbers: Record<string, number> }>`
+    select to_char(month, 'YYYY-MM') as month, json_object_agg(measure, value) as numbers from (
+      select ${monthStartSql(sql`m.day`)} as month, ${measureKeySql(sql`m.name`)} as measure, count(*) as value
+      from cases.case k cross join lateral (values ('opened', k.opened_on), ('closed', k.closed_on)) m(name, day)
+      where ${isCountedFor(department)} and ${isCounted} and ${isRecent(`${firstMonth}-01`)} and m.day is not null group by 1, 2) counted
+    group by 1`)
+  return new Map(rows.map(({ month, numbers }) => [month, numbers]))
+}
+
 const zeroFigures = (): Record<CaseMeasure, number> => ({ open: 0, late: 0, opened: 0, closed: 0 })
 
 /** The measure keys of each procedure. */

@@ -63,6 +63,6 @@ test('a request by the only officer of a branch is decided by the superior', asy
   expect((await officer.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')).toEqual([])
   expect((await above.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('借用活动室：待答复')
   const step = { params: { organisationId: testApp.node(small).id, caseId, entryId: randomUUID() }, body: { step: 'lend', seen: 1 } }
-  expect((await officer.refusal(contract.takeStep, step)).detail).toContain('可以办理的是周丽萍')
+  expect((await officer.refusal(contract.takeStep, step)).detail).toContain('可办理人员：周丽萍')
   await above.call(contract.takeStep, { ...step, params: { ...step.params, organisationId: testApp.node('甲镇党委').id } })
 })

@@ -22,10 +22,10 @@ interface MovedCase {
 }
 
 const reasons = {
-  applicant: { zh: '这是您申请的。', en: 'You applied for it.' },
-  owner: { zh: '这件事由您负责。', en: 'You are to see to it.' },
-  named: { zh: '这件事是给您办的。', en: 'It is about you.' },
-  writer: { zh: '这是您写下的。', en: 'You wrote it down.' },
+  applicant: { zh: '您是该办件的申请人。', en: 'You are the applicant.' },
+  owner: { zh: '您是该事项的责任人。', en: 'You are the assignee.' },
+  named: { zh: '您是该事项的当事人。', en: 'This case concerns you.' },
+  writer: { zh: '您是该事项的提交人。', en: 'You submitted this.' },
 }
 
 export const caseNotificationsProjection: Projection = {
@@ -97,10 +97,10 @@ async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], event
           },
           body:
             states[state]?.end !== undefined
-              ? { zh: '已经办结，点开看结果。', en: 'It has ended: open it to see how.' }
+              ? { zh: '已办结，请查看办理结果。', en: 'Closed. View the result.' }
               : waitsForPerson(procedure, version, state)
-                ? { zh: '现在等您办理，点开就能办。', en: 'It waits for you: open it and go on.' }
-                : { zh: '点开看下一步由谁办、什么时候办完。', en: 'Open it to see who has it now and until when.' },
+                ? { zh: '待您办理，请及时处理。', en: 'Your action is required.' }
+                : { zh: '请查看办理进度。', en: 'View progress for details.' },
           because: reasons[tells],
           href: tells === 'writer' ? `/cases/${id}?of=${organisationId}` : `/cases/${id}`,
           once: `cases.moved:${id}:${isNews ? event?.id : arrived}`,
@@ -153,11 +153,11 @@ async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise
       accountId,
       kind: 'cases.toHandle',
       title: {
-        zh: `有办件等您办理：${count}${count === maxCounted ? '件以上' : '件'}`,
-        en: `Cases that wait for you: ${count}${count === maxCounted ? ' or more' : ''}`,
+        zh: `待处理办件：${count}${count === maxCounted ? '件以上' : '件'}`,
+        en: `Pending cases: ${count}${count === maxCounted ? ' or more' : ''}`,
       },
-      body: { zh: '最先到期的排在最前面。', en: 'The first due stands first.' },
-      because: { zh: '您在这个单位办理办件。', en: 'You handle cases at this office.' },
+      body: { zh: '按到期时间排序。', en: 'Sorted by due date.' },
+      because: { zh: '您是该单位的经办人员。', en: 'You handle cases at this office.' },
       href: innerRoles.includes(role) ? '/console/' : holds(role, 'read:organisation') ? '/organisation/cases' : '/console/cases',
       once: keyOf(nodeId, role),
     })),
@@ -180,9 +180,9 @@ async function notifyFollowers(ctx: Context, { id: eventId, county, subjectId: i
       return {
         accountId,
         kind: 'cases.moved',
-        title: { zh: `${words.zh}（尾号${number.slice(-4)}）：已超时`, en: `${words.en} (…${number.slice(-4)}): late` },
-        body: { zh: `${zh}。已告知上级，急事请打电话。`, en: `${en}. Those above have been told; ring if it is urgent.` },
-        because: { zh: '您的单位在跟进这件事。', en: 'Your office follows it.' },
+        title: { zh: `${words.zh}（尾号${number.slice(-4)}）：已超时`, en: `${words.en} (…${number.slice(-4)}): overdue` },
+        body: { zh: `${zh}。已通知上级，紧急事项请电话联系。`, en: `${en}. The higher level has been notified. Call if urgent.` },
+        because: { zh: '本单位正在跟进该事项。', en: 'Your office is following this case.' },
         href: `/cases/${id}?of=${nodeId}`,
         once: `cases.moved:${id}:${eventId}`,
         insteadOf: `cases.moved:${id}`,

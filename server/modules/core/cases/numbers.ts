@@ -74,8 +74,8 @@ export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: s
   const digits = last === undefined ? firstLeased : Number(last.first.slice(10)) + last.count
   if (digits + count > beyondLeased || own + count > maxLeasedPerAccount) {
     const sentence = {
-      zh: '本月可以预领的编号已经领完。照常收件，编号在送达时给出。',
-      en: 'No more numbers can be leased this month. Go on taking cases; each is numbered when it arrives.',
+      zh: '本月备用编号已领完。可正常收件，同步后生成编号。',
+      en: 'No reserve numbers remain this month. Keep receiving cases; numbers are assigned on sync.',
     }
     throw new DomainError('WRONG_STATE', { sentence })
   }
@@ -97,7 +97,7 @@ export async function getLeaseTime(ctx: Context, node: Pick<Node, 'id'>, number:
   throw validationError(
     'INVALID',
     'body.number',
-    '这个编号不是本单位领的，请换一个编号再送。',
-    'This number was not leased to this office; send it with another.',
+    '该编号不属于本单位，请更换后重新提交。',
+    'This number is not reserved for your office. Resubmit with another.',
   )
 }

@@ -57,8 +57,8 @@ export function getRequestedProcedure({ procedure, version }: Pick<Opening, 'pro
   throw validationError(
     'INVALID',
     'body.procedure',
-    '这件事的办理办法已经更新，请重新打开再填。',
-    'This procedure has changed; open it again.',
+    '办理流程已更新，请重新打开后填写。',
+    'This procedure has been updated. Reopen the form.',
   )
 }
 
@@ -155,7 +155,7 @@ export async function assertOncePerYear(
     await advisoryLock(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
     const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
     if ((await findCasesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
-    const zh = '一年只能申请一次，这个身份证号今年已经申请过。'
+    const zh = '每年限申请一次，该身份证号本年度已申请。'
     throw validationError('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
   }
   await advisoryLock(ctx, `once ${code} ${applicantId}`)
@@ -166,8 +166,8 @@ export async function assertOncePerYear(
   throw validationError(
     'INVALID',
     'body.procedure',
-    `一年只能申请一次，今年已经申请过（尾号${end}）。`,
-    `Once a year, and this year you have (…${end}).`,
+    `每年限申请一次，本年度已申请（尾号${end}）。`,
+    `Limited to once a year. You have already applied (…${end}).`,
   )
 }
 
@@ -190,8 +190,8 @@ async function assertOneOpenAtATime(
   throw validationError(
     'INVALID',
     `body.answers.${field}`,
-    `在${about.name}已经有一件“${words.zh}”（尾号${end}，${stateLabel.zh}）。等它结束了再写新的。`,
-    `There is one with ${about.name} already (…${end}: ${stateLabel.en}). Write a new one once that has ended.`,
+    `${about.name}已有一件“${words.zh}”（尾号${end}，${stateLabel.zh}），请在其结束后再提交。`,
+    `A case with ${about.name} is already open (…${end}: ${stateLabel.en}). Submit again after it closes.`,
   )
 }
 
@@ -273,7 +273,7 @@ async function insertCase(
   const own = owner !== undefined && defined.local === true ? await withGeographicCounty(ctx, owner) : owner
   const areaCode = own === undefined ? place : `${own.county}000000`
   if (areaCode === undefined)
-    throw validationError('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
+    throw validationError('INVALID', 'body.areaCode', '请选择居住地所在乡镇或村。', 'Choose the township or village.')
   const county = areaCode.slice(0, 6)
   const organisationId = organisation?.id ?? null
   const openedOn = past[0]?.on ?? dayOf(ctx.now)
@@ -287,7 +287,7 @@ async function insertCase(
   if (offices.size > 0 && missing.some((office) => 'level' in office && ['PREFECTURE', 'PROVINCE'].includes(office.level)))
     throw decidedAboveError()
   if (missing.length > 0) {
-    const zh = '这个地方还没有办这件事的单位。请选到您所在的乡镇或村。'
+    const zh = '该地区暂无受理单位，请选择您所在的乡镇或村。'
     throw validationError('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
   }
   const { key, sealed } = createCaseKey(services)
@@ -368,7 +368,7 @@ export async function assertMembersOnRoster(
     if (roster.some((member) => member.memberId === memberId && member.name === name)) continue
     const filed = form[field]?.onFile === true ? await findMemberInCounty(ctx, organisation.county, memberId) : undefined
     if (filed?.organisationId === organisation.id && filed.name === name) continue
-    const zh = '这不是本支部的党员，请从名单中选择。'
+    const zh = '该人员不是本支部党员，请从名单中选择。'
     throw validationError('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
   }
 }

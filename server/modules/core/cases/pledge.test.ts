@@ -59,7 +59,7 @@ test('a member can make and update a pledge while acting in any post', async () 
 test('a member cannot pledge for a past date, but the branch can record such a pledge afterwards', async () => {
   const refused = await member.refusal(contract.openMyCase, pledgeRequest(randomUUID(), { dueOn: yesterday }))
   expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.dueOn' }] })
-  expect(refused.detail).toContain('“办成日期”已经过去')
+  expect(refused.detail).toContain('“完成期限”不能早于今天')
   await member.call(contract.openMyCase, pledgeRequest(randomUUID(), { dueOn: today }))
   const recorder = await testApp.signIn('RECORDER', branch)
   const [named] = await testApp.inside((ctx) =>

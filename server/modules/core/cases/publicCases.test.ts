@@ -63,7 +63,7 @@ test('a disclosure becomes public only after a second person approves it', async
   expect(await titles(testApp.stranger)).toEqual([])
   expect((await testApp.stranger.refusal(getShown, { params: { caseId } })).status).toBe(404)
   expect((await secretary.call(listMyTasks)).items).toMatchObject([
-    { title: { zh: '党务、村（居）务、财务公开：待审核' }, note: { zh: '三季度集体收支 · 财务', en: '三季度集体收支 · Accounts' } },
+    { title: { zh: '党务、村（居）务、财务公开：待审核' }, note: { zh: '三季度集体收支 · 财务', en: '三季度集体收支 · Finances' } },
   ])
   await secretary.call(contract.takeStep, stepRequest('sendBack', 1, { fault: '少写了一笔' }))
   await recorder.call(contract.takeStep, stepRequest('correct', 2, answers))
@@ -103,7 +103,7 @@ test("any user can ask about a disclosure, and the publisher's answer is shown w
     fields: [{ path: 'body.answers.about' }],
   })
   expect(await resident.call(contract.openMyCase, ask({ about, question }))).toMatchObject({ waitsFor: [{ name: { zh: village } }] })
-  expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('对公开事项提问：待答复')
+  expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('公开事项咨询：待答复')
   expect(await titles(testApp.stranger, { about: caseId }), 'not yet answered').toEqual([])
   const answered = stepRequest('answer', 1, { answer: '镇里的补助，收据在村委会。', others: false })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: questionId } })
@@ -189,5 +189,5 @@ test('the pending cases of a dissolved branch move to its superior', async () =>
   await testApp.catchUp()
   await runJobToEnd(testApp.app, 'cases.keepTime')
   const states = (await above.waiting()).map((title) => title.split('：')[1])
-  expect(new Set(states)).toEqual(new Set(['收回改正中', '待审核']))
+  expect(new Set(states)).toEqual(new Set(['撤回修改中', '待审核']))
 })

@@ -331,8 +331,8 @@ function assertShiftDate(form: Form<CompiledCondition>, answers: Answers, shift:
   throw validationError(
     'INVALID',
     `body.answers.${key}`,
-    `这个班到${zh}就交班了，请填它当班的那天。`,
-    `This shift ends on ${en}: give the day on which it is held.`,
+    `该班次于${zh}结束，请填写当班日期。`,
+    `This shift ends on ${en}. Enter the date of the shift.`,
   )
 }
 
@@ -360,17 +360,12 @@ export async function assertValidChoicesAndFiles(
         : await ctx.query(sql`
             select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.caller.account?.id ?? null}`)
       if (own.length < new Set(added).size)
-        throw validationError(
-          'INVALID',
-          `body.answers.${key}`,
-          '没有找到这个文件，请重新上传。',
-          'There is no such file of yours; send it again.',
-        )
+        throw validationError('INVALID', `body.answers.${key}`, '文件不存在，请重新上传。', 'File not found. Upload it again.')
       if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await exemptFromQuota(ctx, added)
     }
     if (among === undefined || !isChosen(chosen)) continue
     if (Object.entries(form).some(([other]) => other < key && isChosen(answers[other]) && answers[other].entryId === chosen.entryId))
-      throw validationError('INVALID', `body.answers.${key}`, `“${chosen.name}”已经选过了。`, `“${chosen.name}” has been chosen already.`)
+      throw validationError('INVALID', `body.answers.${key}`, `“${chosen.name}”已选择，请勿重复。`, `“${chosen.name}” is already selected.`)
     const found = isId(chosen.entryId) ? await findChoice(ctx, services, among, chosen.entryId, organisationId, before) : undefined
     const isTheirs = !('naming' in among) || chosen.organisationId === organisationId
     if (found !== undefined && 'until' in found && typeof found.until === 'string') assertShiftDate(form, answers, key, found.until)
@@ -378,8 +373,8 @@ export async function assertValidChoicesAndFiles(
     throw validationError(
       'INVALID',
       `body.answers.${key}`,
-      '这一项已经不在列表里，请重新选择。',
-      'This is no longer in the list; choose again.',
+      '该选项已失效，请重新选择。',
+      'This option is no longer available. Select another.',
     )
   }
 }

@@ -153,14 +153,14 @@ test('a film goes from proposal to release, and is unpublished automatically whe
   const driver = await createReviewedFilm('草果怎么种')
   expect(await driver.refusal(maker, 'release', rights), 'the author cannot release the film').toBe('SAME_PERSON')
   expect(await driver.refusal(editor, 'release', { ...rights, agreed: false }), 'consent is missing').toBe('INVALID')
-  expect(await driver.take(editor, '党员教育片：待核授权', 'release', rights)).toBe('SHOWN')
+  expect(await driver.take(editor, '党员教育片：待核验授权', 'release', rights)).toBe('SHOWN')
   expect(await driver.paper(editor)).toMatch(/播出单.*课程《草果怎么种》.*初审：钱编导；复审：孙主任；终审：王海燕.*授字2026-12号.*甲县委/s)
   expect(await driver.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'the licence has expired').toBe(
     'INVALID',
   )
   expect(await driver.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
   const other = await createReviewedFilm('草果怎么卖')
-  await other.take(editor, '党员教育片：待核授权', 'release', rights)
+  await other.take(editor, '党员教育片：待核验授权', 'release', rights)
   expect((await titles(testApp.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
   const { forms } = await testApp.stranger.call(getShown, { params: { caseId: driver.caseId } })
   expect(Object.keys(forms), 'the licence and reviews are hidden').toEqual(['topic', 'film'])

@@ -88,7 +88,7 @@ describe('a rectification item', () => {
     })
     expect(await member(5).refusal(contract.openMyCase, { params: { caseId: randomUUID() }, body: item(5) })).toMatchObject({ status: 403 })
     expect(await member(5).refusal(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '办好了' }))).toMatchObject({ status: 404 })
-    expect((await member(0).call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：报办结')
+    expect((await member(0).call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：提交整改情况')
     await member(0).call(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '连续三个月按时' }))
     expect(await secretary.refusal(contract.takeStep, officeStepRequest(id, 'verify', { verdict: '属实' }))).toMatchObject({
       code: 'SAME_PERSON',

@@ -47,15 +47,15 @@ export async function assertCapacity(ctx: Context, services: Keys, detail: CaseD
   const waits = states[queue[0] ?? '']?.words
   const sentence =
     related.closedOn !== null
-      ? { zh: '它已经结束或取消了。', en: 'It is over, or was called off.' }
+      ? { zh: '关联事项已结束或已取消。', en: 'The related item has ended or was cancelled.' }
       : twice
-        ? { zh: '这个人已经有名额了，是重复报名。', en: 'This person has a place already, and was enrolled twice.' }
+        ? { zh: '该人员已录取，请勿重复报名。', en: 'Duplicate enrolment: this person is already admitted.' }
         : taken >= places
-          ? { zh: `一共${places}个名额，已经满了。`, en: `All ${places} places are taken.` }
+          ? { zh: `名额已满（共${places}个）。`, en: `All ${places} places are taken.` }
           : waiting > 0
             ? {
-                zh: `还有${waiting}件是“${waits?.zh}”，请先给它们办“${moveUp?.words.zh}”。`,
-                en: `${waiting} stand at “${waits?.en}”, and come first: do “${moveUp?.words.en}” there.`,
+                zh: `尚有${waiting}件处于“${waits?.zh}”状态，请先办理“${moveUp?.words.zh}”。`,
+                en: `${waiting} still marked “${waits?.en}”. Use “${moveUp?.words.en}” on those first.`,
               }
             : undefined
   if (sentence !== undefined) throw new DomainError('WRONG_STATE', { sentence })
@@ -84,8 +84,8 @@ export async function assertCapacityCoversPlaces(ctx: Context, detail: CaseDetai
       throw validationError(
         'INVALID',
         `body.answers.${key}`,
-        `已安排${taken}人，名额不能少于${taken}个。如需减少，请先让学员让出名额。`,
-        `${taken} places are taken. Enter at least ${taken}, or have places given back first.`,
+        `已录取${taken}人，名额不能少于${taken}个。如需减少，请先由学员放弃名额。`,
+        `${taken} places are taken. Enter at least ${taken}, or release places first.`,
       )
   }
 }

@@ -289,7 +289,7 @@ async function prepareOwnOpening(ctx: Context, opening: BodyOf<typeof contract.o
 }
 
 const membersOnlyError = () =>
-  validationError('INVALID', 'body.procedure', '这件事由党员向所在党支部申请。', 'Members ask their own branch for this.')
+  validationError('INVALID', 'body.procedure', '该事项须由党员向所在党支部申请。', 'Members must apply to their own branch.')
 
 /**
  * Returns the caller's home branch.

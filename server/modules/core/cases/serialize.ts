@@ -49,16 +49,16 @@ export function maskAnswers({ defined }: Pick<CaseDetail, 'defined'>, answers: A
 }
 
 const appliedLabel: LocalizedText = { zh: '申请', en: 'Applied' }
-const recordedLabel: LocalizedText = { zh: '写下', en: 'Written down' }
-const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'by the receipt' }
+const recordedLabel: LocalizedText = { zh: '提交', en: 'Submitted' }
+const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'via receipt' }
 const you: LocalizedText = { zh: '您', en: 'you' }
 const theApplicant: LocalizedText = { zh: '申请人', en: 'the applicant' }
-const theReporter: LocalizedText = { zh: '反映人', en: 'whoever reported it' }
+const theReporter: LocalizedText = { zh: '反映人', en: 'the reporter' }
 const reportedLabel: LocalizedText = { zh: '反映', en: 'Reported' }
-const systemLabel: LocalizedText = { zh: '系统自动办理', en: 'done by the system' }
+const systemLabel: LocalizedText = { zh: '系统自动办理', en: 'automatic' }
 const provisionalNote: LocalizedText = {
   zh: '（当年节假日公布后再核定）',
-  en: ' (to be confirmed when the holidays of that year are published)',
+  en: ' (subject to that year’s holiday schedule)',
 }
 
 const formatOptionalDay = (day: string | null): LocalizedText => (day === null ? { zh: '', en: '' } : formatDay(day, ''))
@@ -67,11 +67,11 @@ const formatOptionalDay = (day: string | null): LocalizedText => (day === null ?
 function formatDeadline({ since, time, within, due, stops, stopped }: CaseClock, county: string): LocalizedText {
   const span = formatTimeLimit(time)
   const source = citeTimeLimit(within)
-  if (since === null) return { zh: `受理后${span.zh}。依据：${source.zh}`, en: `${span.en} from its acceptance. Source: ${source.en}` }
+  if (since === null) return { zh: `受理后${span.zh}。依据：${source.zh}`, en: `${span.en} from acceptance. Source: ${source.en}` }
   if (due === null)
     return {
-      zh: `现在不计时：${stopped?.zh ?? ''}。依据：${source.zh}`,
-      en: `The clock stands still: ${stopped?.en ?? ''}. Source: ${source.en}`,
+      zh: `暂停计时：${stopped?.zh ?? ''}。依据：${source.zh}`,
+      en: `Time limit paused: ${stopped?.en ?? ''}. Source: ${source.en}`,
     }
   const unsure = due.provisional ? provisionalNote : { zh: '', en: '' }
   const skipped = stops.filter(({ from, until }) => from !== until)
@@ -80,7 +80,7 @@ function formatDeadline({ since, time, within, due, stops, stopped }: CaseClock,
   const without =
     skipped.length === 0
       ? { zh: '', en: '' }
-      : { zh: `，${spans('至', 'zh').join('、')}不计`, en: `, without ${spans(' to ', 'en').join(', ')}` }
+      : { zh: `，${spans('至', 'zh').join('、')}不计`, en: `, excluding ${spans(' to ', 'en').join(', ')}` }
   const late = changesBetween(since, due.day, county)
   const changed = {
     zh: late.map(({ day, works, source: by }) => `，${formatOptionalDay(day).zh}按${by}改为${works ? '上班' : '放假'}`).join(''),
@@ -189,7 +189,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
       // Separation of duties may bar the caller, while colleagues at the same office can still act.
       const yours = isReadersSide && (!isOffice(defined.sides[side]) || steps.some((step) => can(step, side)))
       const isHere = turns.some((turn) => turn.side === side && turn.nodeId === ctx.caller.post?.node.id)
-      const called = isHere && isReadersSide && !yours ? { zh: `${known}的另一位同事`, en: `another person at ${known}` } : undefined
+      const called = isHere && isReadersSide && !yours ? { zh: `${known}其他工作人员`, en: `another officer at ${known}` } : undefined
       const name = called ?? (known === undefined ? applicantLabel : { zh: known, en: known })
       return {
         name,

@@ -28,7 +28,7 @@ afterAll(() => testApp.close())
 test('a handover completes only when a different person takes over', async () => {
   const id = await outgoing.open('handover', { happened: '金水河水位涨了 30 厘米', left: '明早 8 点再看一次水位' })
   expect(await outgoing.waiting()).toEqual([])
-  expect(await outgoing.refused(id, 'takeOver')).toContain('须由另一个人办理')
+  expect(await outgoing.refused(id, 'takeOver')).toContain('须由其他人员办理')
   expect(await incoming.waiting()).toEqual(['交接班：待接班'])
   await incoming.take(id, 'takeOver')
   expect(await incoming.waiting()).toEqual([])
@@ -52,13 +52,13 @@ test('a shift swap that the head approves and a colleague accepts updates the ro
     await expect(outgoing.open('shift-swap', { shift, day: other }), 'not the day of that shift').rejects.toThrow('body.answers.day')
 
   const id = await outgoing.open('shift-swap', { shift, day, wish: '李接班，我替你值周日' })
-  expect([await incoming.waiting(), await head.waiting()]).toEqual([[], ['换班：待负责人同意']])
+  expect([await incoming.waiting(), await head.waiting()]).toEqual([[], ['换班申请：待负责人审批']])
   await head.take(id, 'allow')
-  expect(await incoming.waiting()).toEqual(['换班：等人替班'])
+  expect(await incoming.waiting()).toEqual(['换班申请：待替班'])
   expect(await outgoing.waiting()).toEqual([])
-  expect(await incoming.refused(id, 'withdraw')).toContain('只有提出的人')
+  expect(await incoming.refused(id, 'withdraw')).toContain('仅限申请人本人')
   await incoming.take(id, 'take')
-  expect(await readLastStepDocument(incoming, id)).toMatch(/^换班单.*周四夜班.*赵镇长同意换.*李接班我来值/)
+  expect(await readLastStepDocument(incoming, id)).toMatch(/^换班单.*周四夜班.*赵镇长同意换.*李接班确认替班/)
   expect((await incoming.person.call(listEntries, { params, query: {} })).items).toMatchObject([
     { answers: { who: '李接班、王大山' }, version: 1 },
   ])
@@ -66,6 +66,6 @@ test('a shift swap that the head approves and a colleague accepts updates the ro
   await head.take(again, 'allow')
   const body = { answers: { ...answers, who: '王大山' }, until: addDays(day, 1), version: 1 }
   await head.person.call(putEntry, { params: { ...params, entryId }, body })
-  expect(await outgoing.refused(again, 'take'), 'the roster was changed meanwhile').toContain('已经不是李接班的了')
+  expect(await outgoing.refused(again, 'take'), 'the roster was changed meanwhile').toContain('已由李接班变更为')
   await incoming.take(again, 'withdraw')
 })

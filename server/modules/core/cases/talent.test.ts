@@ -46,7 +46,7 @@ async function advanceToNotice(name: string, n: number): Promise<{ id: string; a
   const { id } = await applicant.call(contract.openMyCase, await applicationRequest(n))
   const steps: [keyof typeof desks, string, string, object?][] = [
     ['employer', '待单位推荐', 'recommend', { recommendation: '属实', three: false }],
-    ['county', '待县里形式审查', 'accept'],
+    ['county', '待县级形式审查', 'accept'],
     ['prefecture', '待州市审查', 'forward'],
     ['province', '专家评审中', 'choose'],
     ['reviewer', '评审通过，待审核', 'publish'],
@@ -83,7 +83,7 @@ test('civil servants cannot apply, and a person can apply only once a year', asy
     await another.refusal(contract.openMyCase, second),
     await officer.person.refusal(contract.openCase, atCounter),
   ])
-    expect(refusal.fields).toEqual([{ path: 'body.answers.person', message: '一年只能申请一次，这个身份证号今年已经申请过。' }])
+    expect(refusal.fields).toEqual([{ path: 'body.answers.person', message: '每年限申请一次，该身份证号本年度已申请。' }])
   const own = await another.call(contract.openMyCase, await applicationRequest(2))
   await desks.employer.take(own.id, 'recommend', { recommendation: '属实', three: false })
   await desks.county.take(own.id, 'sendBack', { fault: '号码不对' })
@@ -98,10 +98,10 @@ test('civil servants cannot apply, and a person can apply only once a year', asy
   await applicant.call(contract.moveMyCase, withdraw)
   const again = await applicant.call(contract.openMyCase, await applicationRequest(1, { programme: 'YOUNG' }))
   await desks.employer.take(again.id, 'decline', { reason: '不在本系统工作' })
-  expect(await stateLabel(applicant, again.id)).toBe('单位没有推荐，可以换单位再报')
+  expect(await stateLabel(applicant, again.id)).toBe('未获推荐（可更换单位申报）')
   const third = await applicant.call(contract.openMyCase, await applicationRequest(1, { programme: 'YOUNG' }))
   await advanceDays(third.id, 30)
-  expect(await stateLabel(applicant, third.id), 'the unit has not answered').toBe('单位没有答复，待县里核实')
+  expect(await stateLabel(applicant, third.id), 'the unit has not answered').toBe('单位未答复，待县级核实')
   await desks.county.take(third.id, 'reject', { reason: '年龄超过' })
 })
 
@@ -119,7 +119,7 @@ test('an application leads to an award, followed by yearly reports until the sup
   await desks.employer.take(id, 'sign')
   for (const year of ['第一年', '第二年', '第三年', '第四年']) {
     await advanceDays(id, 370)
-    expect(await desks.employer.waiting()).toEqual(['申报兴滇英才支持计划：待单位报年度情况'])
+    expect(await desks.employer.waiting()).toEqual(['申报兴滇英才支持计划：待报送年度情况'])
     await desks.employer.take(id, 'follow', { year: `${year}：带出两名医生，仍在县医院` })
   }
   await advanceDays(id, 370)
@@ -135,11 +135,11 @@ test('when an objection is upheld, the applicant can respond before being disqua
   const body = { procedure: 'talent-objection', version: 1, answers: { notice, text: '论文不是本人写的，原作者在州医院' } }
   const objection = await neighbour.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
   await advanceDays(id, 12)
-  expect(await desks.head.refused(id, 'award'), 'an open objection blocks the award').toContain('还有1件“对公示人选提异议”没有办结')
-  expect(await desks.province.waiting()).toEqual(['对公示人选提异议：核实中'])
+  expect(await desks.head.refused(id, 'award'), 'an open objection blocks the award').toContain('尚有1件“公示人选异议”未办结')
+  expect(await desks.province.waiting()).toEqual(['公示人选异议：核实中'])
   await desks.province.take(objection.id, 'uphold', { finding: '经核实，署名有误' })
   await desks.province.take(id, 'question', { charge: '两篇论文的署名有误' })
-  expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：说明'])
+  expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：提交说明'])
   const { entries } = await applicant.call(contract.getMyCase, { params: { caseId: id } })
   expect(entries.at(-1)?.answers).toEqual({ charge: '两篇论文的署名有误' })
   const explain = { step: 'explain', seen: entries.length, answers: { hearing: '署名是编辑部加的' } }
@@ -159,20 +159,20 @@ test('the talent card is issued on signing, lists the eligible services, and is 
   const card = async (who = applicant) => (await who.call(getMyTalentCard)).card
   await advanceDays(id, 20)
   await desks.head.take(id, 'award', { decision: '云人才8号' })
-  expect(await refused('SCHOOL')).toContain('没有有效的人才服务卡')
+  expect(await refused('SCHOOL')).toContain('暂无有效的人才服务卡')
   await desks.employer.take(id, 'sign')
   expect(await readLatestDocument(testApp, applicant, id)).toMatch(/人才服务卡.*专项名医.*有效期/s)
   const matched = (await card())?.policies.filter(({ holds }) => holds)
   expect(matched?.map(({ code }) => code)).toEqual(['HEALTH', 'RESIDENCE', 'SCHOOL', 'HOUSING', 'SPOUSE'])
-  expect(await refused('ASSISTANT')).toBe('限第1层次，名医是第2层次。请选别的服务。')
+  expect(await refused('ASSISTANT')).toBe('限第1层次，名医属第2层次。请选择其他服务。')
   const stranger = await resident('郑旁人')
-  expect([await card(stranger), await refused('SCHOOL', stranger)]).toEqual([null, expect.stringContaining('没有有效的')])
+  expect([await card(stranger), await refused('SCHOOL', stranger)]).toEqual([null, expect.stringContaining('暂无有效的')])
 
   const school = claim('SCHOOL')
   await applicant.call(contract.openMyCase, school)
   await applicant.call(contract.openMyCase, school)
-  expect(await refused('SCHOOL')).toContain('已经在办')
-  expect(await desks.county.waiting()).toEqual(['凭人才服务卡申请服务：待指定联系人'])
+  expect(await refused('SCHOOL')).toContain('正在办理')
+  expect(await desks.county.waiting()).toEqual(['人才服务申请：待指定联系人'])
   await desks.county.take(school.params.caseId, 'name', { contact: '钱人社', telephone: '0873-5221234' })
   const claimed = (await card())?.policies.flatMap((policy) => policy.claimed ?? [])
   expect(claimed).toMatchObject([{ contact: '钱人社', telephone: '0873-5221234', dueOn: expect.any(String) as string }])
@@ -189,5 +189,5 @@ test('the talent card is issued on signing, lists the eligible services, and is 
 
   await desks.head.take(id, 'stop', { reason: '已调出云南' })
   expect((await applicant.call(getMyCertificate, { params: { caseId: id } })).certificate?.state).toBe('TAKEN_BACK')
-  expect([await card(), await refused('HEALTH')]).toEqual([null, expect.stringContaining('没有有效的')])
+  expect([await card(), await refused('HEALTH')]).toEqual([null, expect.stringContaining('暂无有效的')])
 })

@@ -151,15 +151,12 @@ function toTask({ post, now }: Context, row: TaskRow, listedAnswers: Answers): T
   const level = grave?.answers.find((answer) => answer === listedAnswers[grave.by])
   const { [level === undefined ? '' : (grave?.by ?? '')]: _marked, ...others } = listedAnswers
   const stateLabel = getPendingActionLabel(defined, stands)
-  const more = follows ? { zh: '（跟进）', en: ' (followed)' } : count > 1 ? { zh: `${count}件`, en: ` (${count})` } : { zh: '', en: '' }
+  const more = follows ? { zh: '（跟进）', en: ' (following)' } : count > 1 ? { zh: `${count}件`, en: ` (${count})` } : { zh: '', en: '' }
   return {
     key: `cases ${post.id} ${procedure} ${stands}${count === 1 && (dueAt ?? follows) ? ` ${id}` : ''}`,
     kind: follows ? 'cases.follow' : 'cases.handle',
     title: { zh: `${words.zh}${more.zh}：${stateLabel.zh}`, en: `${words.en}${more.en}: ${stateLabel.en}` },
-    note:
-      count > 1
-        ? { zh: '最先到期的排在前面。', en: 'The first due stands first.' }
-        : summarizeCase(defined, row, others, until, dayOf(now)),
+    note: count > 1 ? { zh: '按到期时间排序。', en: 'Sorted by due date.' } : summarizeCase(defined, row, others, until, dayOf(now)),
     act: actionLabel(defined, row),
     href: taskHref(defined, row, post.node),
     postId: post.id,
@@ -200,14 +197,13 @@ function summarizeCase(
 
 /**
  * Chooses the label of the task's button, which only opens the case. The label is generic if several steps are possible or the step is
- * conditional. It is also generic if the step's name would suggest that the click completes it: a step without a form (已到场), or one
- * worded as done (办完了).
+ * conditional. It is also generic if the step's name would suggest that the click completes it: a step without a form (已到场).
  */
 function actionLabel(defined: Procedure<CompiledCondition>, { stands, count, follows }: TaskRow): LocalizedText {
-  if (follows) return { zh: '看进展', en: 'See how it goes' }
+  if (follows) return { zh: '查看进度', en: 'View progress' }
   const [[, next] = [], ...others] = getAwaitedSteps(defined, stands)
   const only = defined.steps[stands] ?? (others.length === 0 && next?.when === undefined ? next : undefined)
-  return count > 1 || only?.form === undefined || only.words.zh.endsWith('了') ? { zh: '去办理', en: 'Handle' } : only.words
+  return count > 1 || only?.form === undefined ? { zh: '去办理', en: 'Handle' } : only.words
 }
 
 /** Returns the task's link. Applications to an agency open in the console. Other cases open in the user's current app. */

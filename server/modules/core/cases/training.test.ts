@@ -107,16 +107,16 @@ test('a branch reports a training need and gets a task when a class is offered',
   expect((await recorder.call(listShown, { query: { procedure: 'training-class' } })).items).toMatchObject([{ id: classId }])
   expect((await testApp.stranger.call(listShown, { query: { procedure: 'training-class' } })).items).toEqual([])
   await organiser.call(contract.takeStep, officeStepRequest(town, needId, 'offer', { class: classChoice() }))
-  expect(await taskTitles(recorder)).toEqual(['培训需求：培训通知已发，请报名'])
+  expect(await taskTitles(recorder)).toEqual(['培训需求：待报名'])
 })
 
 test.each([
-  ['hours', { lastDay: addDays(today, 5), hours: 500 }, '1天的班最多8学时'],
+  ['hours', { lastDay: addDays(today, 5), hours: 500 }, '1天最多计8学时'],
   ['hours', { hours: 0 }, '之间的数'],
   ['places', { places: 0 }, '之间的整数'],
   ['places', { places: 2.5 }, '之间的整数'],
   ['firstDay', { firstDay: addDays(today, -730) }, '请核对年份'],
-  ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '已经过去'],
+  ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '不能早于今天'],
 ])('a class with invalid %s is rejected on creation and on change', async (key, more, message) => {
   const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(message) as string }]
   const params = { organisationId: testApp.node(town).id, caseId: randomUUID() }
@@ -138,11 +138,11 @@ describe('an enrolled member', () => {
 
   test('gets a place while places are free', async () => {
     for (const n of [0, 1, 2] as const) await enrol(n)
-    expect(await taskTitles(organiser)).toEqual(['培训报名3件：待安排名额'])
+    expect(await taskTitles(organiser)).toEqual(['培训报名3件：待审核'])
     const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
     const params = { organisationId: testApp.node(town).id, batchId: randomUUID() }
     const { items } = await organiser.call(contract.takeSteps, { params, body: { step: 'place', cases } })
-    expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '一共2个名额，已经满了。'])
+    expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '名额已满（共2个）。'])
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'queue'))
     const again = randomUUID()
     const answers = { class: classChoice(), member: { memberId: member(0).memberId, name: member(0).name } }
@@ -150,13 +150,13 @@ describe('an enrolled member', () => {
     expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, again, 'place'))).detail).toContain('重复报名')
     await organiser.call(contract.takeStep, officeStepRequest(town, again, 'refuse', { reason: '重复' }))
     await testApp.catchUp()
-    expect(await notificationTitles(0)).toContain('培训报名：有名额，请按时参加')
-    expect(await notificationTitles(2)).toContain('培训报名：候补')
+    expect(await notificationTitles(0)).toContain('培训报名：已录取')
+    expect(await notificationTitles(2)).toContain('培训报名：候补中')
   })
 
   test('moves up from the waiting list when a place is released', async () => {
     await member(0).person.call(contract.moveMyCase, memberStepRequest(enrolments[0], 'giveBack'))
-    expect(await taskTitles(organiser)).toEqual(['培训报名：让出了名额，可以安排候补'])
+    expect(await taskTitles(organiser)).toEqual(['培训报名：已退出，待递补'])
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[0], 'noted'))
     const newcomer = randomUUID()
     await open(recorder, branch, newcomer, 'enrolment', {
@@ -164,9 +164,9 @@ describe('an enrolled member', () => {
       member: { memberId: member(0).memberId, name: member(0).name },
     })
     const { detail } = await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))
-    expect(detail, 'the waiting list has priority').toBe('还有1件是“候补”，请先给它们办“递补”。')
+    expect(detail, 'the waiting list has priority').toBe('尚有1件处于“候补中”状态，请先办理“递补”。')
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'moveUp'))
-    expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('已经满了')
+    expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('名额已满')
     await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'queue'))
     await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'refuse', { reason: '来电话说来不了' }))
     expect(await taskTitles(organiser)).toEqual([])
@@ -181,7 +181,7 @@ describe('an enrolled member', () => {
     const answers = content({ firstDay: tomorrow, lastDay: tomorrow, hours: 8 })
     await organiser.call(contract.takeStep, officeStepRequest(town, classId, 'change', answers))
     await runTriggeredSteps()
-    expect(await notificationTitles(1)).toContain('培训报名：培训班有变动，请看时间和地点')
+    expect(await notificationTitles(1)).toContain('培训报名：培训安排变更')
     const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
     expect(entries.at(-1)?.answers).toEqual({ firstDay: answers.firstDay, lastDay: answers.lastDay, hours: 8, room })
     expect(entries.filter((entry) => entry.step === 'changed')).toHaveLength(1)
@@ -190,7 +190,7 @@ describe('an enrolled member', () => {
   test('is credited with the hours after the class ends and another person confirms attendance', async () => {
     await testApp.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
     await runTriggeredSteps()
-    expect(await taskTitles(organiser)).toEqual(['培训报名2件：待登记是否参加'])
+    expect(await taskTitles(organiser)).toEqual(['培训报名2件：待登记考勤'])
     const self = await testApp.signIn('COMMITTEE_ADMIN', town, { name: member(1).name, memberId: member(1).memberId })
     expect(await self.refusal(contract.takeStep, officeStepRequest(town, enrolments[1], 'attended'))).toMatchObject({ code: 'SAME_PERSON' })
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[1], 'attended'))
@@ -200,7 +200,7 @@ describe('an enrolled member', () => {
     expect(await ledger(2)).toMatchObject({ learning: { tenths: 0 }, classes: [] })
 
     await member(2).person.call(contract.moveMyCase, memberStepRequest(enrolments[2], 'object', { fault: '第一天我在' }))
-    expect(await taskTitles(organiser)).toEqual(['培训报名：待登记是否参加'])
+    expect(await taskTitles(organiser)).toEqual(['培训报名：待登记考勤'])
     const { fields } = await organiser.refusal(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 80 }))
     expect(fields, 'attendance exceeds the class length').toMatchObject([{ path: 'body.answers.part' }])
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 4 }))
@@ -234,10 +234,10 @@ test('cancelling a class closes its enrolments and shows the reason', async () =
   const about = { ...classChoice(), entryId: offId, name: '电脑使用' }
   await open(recorder, branch, caseId, 'enrolment', { class: about, member: { memberId: member(0).memberId, name: member(0).name } })
   await organiser.call(contract.takeStep, officeStepRequest(town, offId, 'callOff', { reason: '进村的路塌方' }))
-  expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, caseId, 'place'))).detail).toContain('已经结束或取消')
+  expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, caseId, 'place'))).detail).toContain('已结束或已取消')
   await runTriggeredSteps()
   const off = await member(0).person.call(contract.getMyCase, { params: { caseId } })
-  expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班取消了' } })
+  expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班已取消' } })
   expect(off.entries.at(-1)?.answers).toEqual({ off: '进村的路塌方' })
 })
 
@@ -307,11 +307,11 @@ test("a member's death frees their place, closes their requests and returns thei
   await testApp.catchUp()
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
   expect(await Promise.all([waiting, pledge, item].map(stateOf))).toEqual(['WITHDRAWN', 'CLOSED', 'UNASSIGNED'])
-  expect(await taskTitles(organiser)).toContain('培训报名：让出了名额，可以安排候补')
+  expect(await taskTitles(organiser)).toContain('培训报名：已退出，待递补')
   await organiser.call(contract.takeStep, officeStepRequest(town, next, 'moveUp'))
   expect(await taskTitles(recorder)).toContain('整改事项：待变更责任人')
   await recorder.call(contract.takeStep, officeStepRequest(branch, item, 'reassign', { ...work, owner: memberAnswer(0) }))
-  expect(await taskTitles(member(0).person)).toContain('整改事项：报办结')
+  expect(await taskTitles(member(0).person)).toContain('整改事项：提交整改情况')
 })
 
 test('the nightly check frees the place of a member whose suspension no event has reported, and no other place', async () => {
@@ -321,4 +321,26 @@ test('the nightly check frees the place of a member whose suspension no event ha
   await runJobToEnd(testApp.app, 'cases.findDepartures')
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
   expect(await Promise.all(placed.map(stateOf))).toEqual(['GIVEN_BACK', 'PLACED'])
+})
+
+test('a superior lists, finds and opens the classes of lower levels, and another township does not', async () => {
+  const caseId = randomUUID()
+  await open(
+    organiser,
+    town,
+    caseId,
+    'training-class',
+    content({ subject: '茶叶种植培训班', firstDay: addDays(today, 200), lastDay: addDays(today, 201) }),
+  )
+  const query = { view: 'all', procedure: 'training-class', below: 'yes' } as const
+  const top = smallTree[0]?.name ?? ''
+  const superior = await testApp.signIn('ORG_DEPARTMENT', top)
+  const params = { organisationId: testApp.node(top).id }
+  const openAt = testApp.node(town).id
+  expect((await superior.call(contract.listCases, { params, query })).items.map(({ id }) => id)).toContain(caseId)
+  const found = await superior.call(contract.listCases, { params, query: { ...query, q: '茶叶' } })
+  expect(found.items).toMatchObject([{ id: caseId, openAt, receivedByName: town }])
+  await superior.call(contract.getCase, { params: { organisationId: openAt, caseId } })
+  const neighbour = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
+  expect((await neighbour.call(contract.listCases, { params: { organisationId: testApp.node('乙镇党委').id }, query })).items).toEqual([])
 })

@@ -17,8 +17,8 @@ async function assertHoursFitDays({ firstDay, lastDay, hours }: Answers, at: str
   throw validationError(
     'INVALID',
     'body.answers.hours',
-    `一天最多计${daily}学时，${days}天的班最多${days * daily}学时`,
-    `A day counts ${daily} hours at most, so this class has ${days * daily} at most`,
+    `每天最多计${daily}学时，${days}天最多计${days * daily}学时`,
+    `The daily limit is ${daily} hours, or ${days * daily} for this class`,
   )
 }
 

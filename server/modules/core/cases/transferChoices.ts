@@ -52,7 +52,7 @@ export const listCommitteeChoices: ChoiceProvider = async (ctx, { from, q = '', 
     const above = canTransferMembers(row) ? row : ancestorsOf(row.path, superiors).findLast(canTransferMembers)
     if (above === undefined || (id !== undefined && above !== row)) return []
     const trail = ancestorsOf(above.path, superiors).slice(1)
-    const reason = above === row ? {} : { reason: { zh: `下辖${row.name}`, en: `above ${row.name}` } }
+    const reason = above === row ? {} : { reason: { zh: `下辖${row.name}`, en: `parent of ${row.name}` } }
     return [
       {
         entryId: above.id,
@@ -82,6 +82,6 @@ export const listBranchChoices: ChoiceProvider = async (ctx, { from, answers = {
     where ${new Scope(committee.path).covers(sql`o.path`)} and o.dissolved_on is null and o.kind in ('BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG') and o.id <> ${from?.id ?? null}::uuid
       and ${id === undefined ? sql`position(${q.toLowerCase()} in o.name || ' ' || o.short_name || ' ' || o.pinyin || ' ' || o.initials) > 0` : sql`o.id = ${id}`}
     order by guest desc, o.pinyin limit ${maxChoices}`)
-  const reason = { zh: '现在就在这里参加活动', en: 'takes part here already' }
+  const reason = { zh: '现参加该组织活动', en: 'currently attends here' }
   return rows.map(({ guest, ...branch }) => ({ ...branch, organisationName: '', ...(guest && { reason }) }))
 }

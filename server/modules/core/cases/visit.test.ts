@@ -62,20 +62,20 @@ test('a school accepts a proposed date, visits and leaves feedback', async () =>
   await teacher.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'visit', version: 1, answers: visitAnswers() } })
   const [task] = await caseTasks(guide)
   expect(task).toMatchObject({
-    title: { zh: '预约参观展厅：待答复' },
+    title: { zh: '展厅预约：待答复' },
     note: { zh: expect.stringMatching(/^三年级一班 · \d+月\d+日 · 上午$/) },
   })
   await takeHallStep(guide, caseId, 'propose', { day: addDays(today, 4), half: 'AFTERNOON', guide: '罗美花', meet, reason: '那天检修' })
-  expect((await caseTasks(teacher)).map(({ title }) => title.zh)).toEqual(['预约参观展厅：这天可以'])
+  expect((await caseTasks(teacher)).map(({ title }) => title.zh)).toEqual(['展厅预约：同意改期'])
   const seen = () => teacher.call(contract.getMyCase, { params: { caseId } })
   expect(await seen()).toMatchObject({ agreed: false, waitsFor: [{ yours: true }] })
   await takeVisitorStep('agree')
   expect(await seen(), 'the hall has no pending step').toMatchObject({ agreed: true, waitsFor: [] })
   expect((await teacher.call(contract.listMyCases)).items).toMatchObject([{ due: addDays(today, 4), agreed: true }])
-  expect(await readLatestDocument(testApp, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
+  expect(await readLatestDocument(testApp, teacher, caseId)).toMatch(/参观预约单.*已预约\d+年.*参观.*集合地点和电话/s)
   const day = { zh: expect.stringMatching(/\d+月\d+日/) }
   expect(await caseTasks(guide), 'the task has a date but no deadline').toMatchObject([
-    { title: { zh: '预约参观展厅：已约好' }, note: day, due: null },
+    { title: { zh: '展厅预约：已预约' }, note: day, due: null },
   ])
   await expect(takeHallStep(guide, caseId, 'guided', { came: 40 }), 'before the booked day').rejects.toThrow('WRONG_STATE')
   today = addDays(today, 4)
@@ -94,7 +94,7 @@ test('a branch books a visit, and another of its officers can accept the propose
   await recorder.call(contract.openCase, { params: { organisationId: testApp.node(branch).id, caseId: id }, body })
   await takeHallStep(guide, id, 'propose', { day: addDays(today, 5), half: 'MORNING', guide: '罗美花', meet, reason: '那天检修' })
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '陈国安' })
-  expect((await caseTasks(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：另提了日期，待答复'])
+  expect((await caseTasks(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：改期待确认'])
   const at = { organisationId: testApp.node(branch).id, caseId: id, entryId: randomUUID() }
   expect(await secretary.call(contract.takeStep, { params: at, body: { step: 'agree', seen: 2, answers: {} } })).toMatchObject({
     state: 'BOOKED',

@@ -140,7 +140,7 @@ test('reissuing voids the previous edition, is idempotent, and is limited for th
   const { certificate } = await testApp.stranger.call(contract.getFollowedCertificate, { params: { number }, secret })
   expect(certificate).toMatchObject({ state: 'VALID', changes: [{ state: 'REPLACED', reason: '遗失' }], may: { reissue: false } })
   for (let n = 0; n < 4; n += 1) await resident.call(contract.reissueMyCertificate, lossRequest(id))
-  expect((await resident.refusal(contract.reissueMyCertificate, lossRequest(id))).detail).toContain('已经补发过5次')
+  expect((await resident.refusal(contract.reissueMyCertificate, lossRequest(id))).detail).toContain('已补发5次')
   expect((await clerk.person.call(contract.reissueCertificate, officeRequest(clerk, id, '本人到窗口申请'))).certificate?.edition).toBe(7)
 })
 
@@ -257,7 +257,7 @@ test('the receipt and the acceptance notice keep their original pages, originals
   }
   await clerk.take(caseId, 'accept')
   const then = await papers()
-  expect(then[0]).toMatch(/收件回执.*扫描件1页.*收取的原件.*亲子.*收件不是受理/)
+  expect(then[0]).toMatch(/收件回执.*扫描件1页.*已收原件.*亲子.*收件不代表受理/)
   expect(then[1]).toMatch(/受理通知书.*承诺办结2个工作日，\d+年.*法定期限.*不收费/)
   await clerk.take(caseId, 'stop', { reason: '已在别处登记' })
   expect(await papers()).toEqual(then)

@@ -12,7 +12,7 @@ interface ChangeRequest {
 
 type EndedState = 'REPLACED' | 'TAKEN_BACK'
 
-const alreadyRevokedError = () => domainError('WRONG_STATE', '这份证照已经撤销。', 'This certificate has been taken back.')
+const alreadyRevokedError = () => domainError('WRONG_STATE', '该证照已撤销。', 'This certificate has been revoked.')
 
 /**
  * Returns the error that prevents a reissue now, if any.
@@ -22,14 +22,15 @@ export function findReissueError(ctx: Context, certificate: Certificate, byIssue
   const state = currentCertificateState(ctx, certificate)
   if (certificate.whole.key === undefined) return new DomainError('ENDED')
   if (state === 'TAKEN_BACK') return alreadyRevokedError()
-  if (state === 'EXPIRED') return domainError('WRONG_STATE', '已过有效期，不能补发，请重新申请。', 'It has expired; apply for a new one.')
+  if (state === 'EXPIRED')
+    return domainError('WRONG_STATE', '已过有效期，不能补发，请重新申请。', 'This certificate has expired. Apply for a new one.')
   const maxReissues = ruleInteger('SVC-CERTIFICATE', 'reissues', nationalDefault)
   if (byIssuer || certificate.earlier.length < maxReissues) return undefined
   const { name } = certificate.issuer
   return domainError(
     'WRONG_STATE',
-    `已经补发过${maxReissues}次，再要补发请找${name}。`,
-    `It was issued again ${maxReissues} times; ask ${name} for another.`,
+    `已补发${maxReissues}次，如需再次补发请联系${name}。`,
+    `Already reissued ${maxReissues} times. Contact ${name} for another.`,
   )
 }
 
@@ -45,8 +46,8 @@ export async function reissueEdition(ctx: Context, certificate: Certificate, req
   await endEdition(ctx, certificate, request, 'REPLACED')
   await putEdition(ctx, whole, { edition: present.edition + 1, place: null, office: issuer.name, issuedAt: ctx.now.toISOString() })
   await notifyHolder(ctx, certificate, request, {
-    title: { zh: '已补发', en: 'issued again' },
-    body: { zh: '原来的那份已经作废，请下载或打印新的。', en: 'The earlier one is void; fetch or print the new one.' },
+    title: { zh: '已补发', en: 'reissued' },
+    body: { zh: '原证照已作废，请下载或打印新证照。', en: 'The original is void. Download or print the new certificate.' },
   })
 }
 
@@ -62,10 +63,10 @@ export async function revokeCertificate(ctx: Context, keys: Services, certificat
   await endEdition(ctx, certificate, request, 'TAKEN_BACK')
   await applyAutomaticStep(ctx, keys, certificate.whole, 'takeBack')
   await notifyHolder(ctx, certificate, request, {
-    title: { zh: '已撤销', en: 'taken back' },
+    title: { zh: '已撤销', en: 'revoked' },
     body: {
-      zh: '点开看理由和决定书。不服可以在 60 天内申请行政复议，或者 6 个月内向法院起诉。',
-      en: 'Open it for the reason and the decision. You may ask for a review within 60 days, or go to court within 6 months.',
+      zh: '请查看理由和决定书。如不服，可在 60 日内申请行政复议，或在 6 个月内向人民法院起诉。',
+      en: 'View the reason and decision. You may seek administrative review within 60 days or go to court within 6 months.',
     },
   })
 }
@@ -115,7 +116,7 @@ async function notifyHolder(
       kind: 'certificates.changed',
       title: { zh: `${title.zh}${message.title.zh}`, en: `${title.en}: ${message.title.en}` },
       body: message.body,
-      because: { zh: '这是您申请的。', en: 'You applied for it.' },
+      because: { zh: '您是该办件的申请人。', en: 'You are the applicant.' },
       href: `/cases/${whole.id}`,
       once: `certificates.changed:${whole.id}:${actId}`,
       insteadOf: `certificates.changed:${whole.id}`,

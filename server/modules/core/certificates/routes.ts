@@ -76,10 +76,10 @@ export function routes(services: Services): RouteHandler[] {
 
 /** @throws DomainError WRONG_STATE if there is no certificate, or the caller has none of the given roles */
 function requireCertificateRole({ certificate, part }: CertificateAccess, roles: readonly CertificateRole[]): Certificate {
-  if (certificate === undefined) throw domainError('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
+  if (certificate === undefined) throw domainError('WRONG_STATE', '该办件未签发证照。', 'No certificate was issued for this case.')
   if (roles.includes(part)) return certificate
   const { name } = certificate.issuer
-  throw domainError('WRONG_STATE', `这份证照是${name}发的，请找发证机关办理。`, `${name} issued this certificate; ask there.`)
+  throw domainError('WRONG_STATE', `该证照由${name}签发，请联系发证机关办理。`, `Contact the issuing office, ${name}.`)
 }
 
 const reloadAndSerialize = async (ctx: Context, read: CertificateAccess) =>

@@ -109,8 +109,8 @@ export async function acceptReceiptCode(ctx: Context, services: Services, typed:
     throw validationError(
       'WRONG_CODE',
       'body.code',
-      '回执码不对。请对照对方屏幕上的八位字符再输一次。',
-      'The code is not right. Compare it with the eight characters on the screen of the other zone.',
+      '回执码不正确，请核对对方显示的8位回执码后重新输入。',
+      'Incorrect receipt code. Enter the eight characters shown in the other zone.',
     )
   return recordFindings(ctx, await saveAcknowledgements(ctx, services, applyReceiptCode(link, sent, one)))
 }
@@ -127,21 +127,21 @@ const rejectionError = (zh: string, en: string) => new DomainError('REFUSED', { 
 async function applyItem(ctx: Context, services: Services, { stream: name, key, valueSealed }: StagedItem): Promise<void> {
   const stream = ctx.hooks.find(streamsHook, name)
   if (stream === undefined || stream.from === services.zone)
-    throw rejectionError('本网不接收这类内容。请核对两个网的版本。', 'This zone takes nothing of the kind. Compare the versions of both.')
+    throw rejectionError('本网不支持此类数据，请核对内外网版本。', 'This data type is not supported. Check the versions of both zones.')
   const parsed = stream.schema.nullable().safeParse(JSON.parse(services.secrets.open(valueSealed)))
   if (!parsed.success) {
     const field = parsed.error.issues[0]?.path.join('.') ?? ''
     throw rejectionError(
-      `内容不合格式（${field}）。请对方改正后再发。`,
-      `It is not as it must be (${field}). Have it corrected and sent again.`,
+      `数据格式有误（${field}），请对方更正后重发。`,
+      `Invalid data (${field}). Ask the sender to correct and resend it.`,
     )
   }
   await stream.receive(ctx, services, key, parsed.data)
 }
 
 const unexpectedErrorMessage: LocalizedText = {
-  zh: '入库时出错，已记入日志。请重试；仍不行请联系系统管理员。',
-  en: 'Entering it failed, which was logged. Try again, then ask the system administrator.',
+  zh: '入库失败，请重试。如仍失败，请联系系统管理员。',
+  en: 'Import failed. Try again or contact the system administrator.',
 }
 
 const markItemProcessed = (ctx: Context, { stream, key, stamp }: StagedItem, refusal: LocalizedText | null) =>

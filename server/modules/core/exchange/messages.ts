@@ -4,50 +4,44 @@ import type { Finding } from './protocol.ts'
 
 const messages: Record<Finding['code'], [string, string]> = {
   TAKEN: ['第 # 号包已导入。', 'Package # was imported.'],
-  RECEIPT: ['对方已收到第 # 号及以前的包。', 'The other zone holds every package up to #.'],
-  TWICE: ['第 # 号包以前导入过，这次没有任何改动。', 'Package # was imported before; nothing was changed.'],
-  LATE: [
-    '第 # 号包比后面的包到得晚，已补上；其中已有更新的内容没有被改回去。',
-    'Package # came after a later one and was taken; nothing newer was overwritten.',
-  ],
-  GAP: ['还缺第 # 号包。请把回执带给对方，对方会重发。', 'Still missing: package #. Carry a receipt across, which asks for it.'],
-  ASKED: ['对方缺第 # 号包，请重新下载带去。', 'The other zone lacks package #; download it and carry it again.'],
+  RECEIPT: ['对方已接收第 # 号及之前的交换包。', 'The other zone has received all packages up to #.'],
+  TWICE: ['第 # 号包重复导入，数据未变更。', 'Package # was already imported. Nothing was changed.'],
+  LATE: ['第 # 号包已补充导入，未覆盖较新数据。', 'Package # was imported out of order. Newer data was kept.'],
+  GAP: ['缺少第 # 号包，请将回执送交对方以便重发。', 'Package # is missing. Send a receipt to request it again.'],
+  ASKED: ['对方缺少第 # 号包，请重新下载并送交。', 'The other zone is missing package #. Download and resend it.'],
   EMPTIED: [
-    '第 # 号包的内容已到期清除，再下载只是补编号的空包。原来的光盘还在的，请先导入光盘；不在的，重新配对让名册全部重发，其他事项请核对后重新办理。',
-    'Package # was emptied when its time was up; its download only closes the gap. Import its first disc if you have it. If not, pair again, which sends all rosters anew, and check and redo the rest.',
+    '第 # 号包内容已到期清除，重新下载仅用于补齐编号。请优先导入原光盘；如已遗失，请重新配对以重发名册，其他事项核对后重新办理。',
+    'Package # has expired; downloading it only fills the sequence gap. Import the original disc if available. Otherwise pair again to resend the rosters, then check and redo other items.',
   ],
   THEY_WERE_RESTORED: [
-    '对方看来恢复过备份，涉及第 # 号包。请对方核对备份之后办过的事。',
-    'The other zone seems to have been restored from a backup (package #). Ask there what was done after it.',
+    '对方可能恢复过备份，涉及第 # 号包。请对方核对备份后办理的业务。',
+    'The other zone may have been restored from a backup (package #). Ask them to check work done since the backup.',
   ],
   WE_WERE_RESTORED: [
-    '对方收到过本网已无记录的包：本网看来恢复过备份。备份之后发出的内容仍留在对方，请核对后重新办理。',
-    'The other zone holds packages of which this one knows nothing: it seems to have been restored from a backup. What was sent after it still stands there; check it and do it again.',
+    '对方已接收的部分交换包在本网无记录，本网可能恢复过备份。备份后发送的数据仍在对方留存，请核对后重新办理。',
+    'The other zone has packages not recorded here, so this zone may have been restored from a backup. Data sent since then remains there. Check and redo that work.',
   ],
-  NOT_A_PACKAGE: [
-    '这个文件不是交换包，没有导入。请选择 .yglx 文件。',
-    'This file is no package and was not imported. Choose a .yglx file.',
-  ],
+  NOT_A_PACKAGE: ['导入失败：该文件不是交换包，请选择 .yglx 文件。', 'Import failed: not an exchange package. Select a .yglx file.'],
   DAMAGED: [
-    '文件已损坏或不完整，没有导入。请对方重新下载、重新刻盘。',
-    'The file is damaged or incomplete and was not imported. Have it downloaded and written again.',
+    '导入失败：文件已损坏或不完整，请对方重新下载并刻盘。',
+    'Import failed: the file is damaged or incomplete. Ask the sender for a new disc.',
   ],
   FORGED: [
-    '文件在签名之后被人改动过，没有导入。请保留介质并报告安全管理员。',
-    'The file was altered after it was signed and was not imported. Keep the disc and tell the security administrator.',
+    '导入失败：文件签名后被篡改，请保留介质并报告安全管理员。',
+    'Import failed: the file was altered after signing. Keep the disc and report it to the security administrator.',
   ],
-  CARRIED_BACK: ['这是本网自己发出的文件，没有导入。请带到对方导入。', 'This zone made the file itself. Import it in the other zone.'],
+  CARRIED_BACK: ['导入失败：该文件由本网生成，请在对方网络导入。', 'This file was created in this zone. Import it in the other zone.'],
   WRONG_ZONE: [
-    '这个文件是发给别的网的，或用的是本网已停用的密钥，没有导入。请退回；如本网换过密钥，请重新配对。',
-    'The file is for another zone, or for a key that this one no longer has. Give it back; after a change of keys, pair again.',
+    '导入失败：接收方不是本网，或密钥已停用。请退回文件；如本网已更换密钥，请重新配对。',
+    'The file is for another zone or a retired key. Return it, and pair again if the keys have changed.',
   ],
   UNKNOWN_SENDER: [
-    '签名的不是已配对的对方，没有导入。如对方换过密钥，请重新配对；否则请报告安全管理员。',
-    'It is not signed by the zone that this one is paired with. If its keys were changed, pair again; otherwise tell the security administrator.',
+    '导入失败：签名方与配对方不符。如对方已更换密钥，请重新配对；否则请报告安全管理员。',
+    'The file is not signed by the paired zone. Pair again if its keys have changed; otherwise report it to the security administrator.',
   ],
   NOT_RELEASED: [
-    '有 # 条内容不在准许带出内网的清单上，已丢弃。请报告安全管理员。',
-    'Items that are not on the list of released things were dropped: #. Tell the security administrator.',
+    '# 条数据不在内网准许导出范围内，已丢弃。请报告安全管理员。',
+    'Items discarded as not cleared for export: #. Report this to the security administrator.',
   ],
 }
 

@@ -16,7 +16,7 @@ const Notice = z
   .strictObject({ organisationId: Id, title: line(120), text: line(20_000), fromOn: Day, untilOn: Day })
   .refine(({ fromOn, untilOn }) => fromOn <= untilOn && untilOn <= addDays(fromOn, maxNoticeDays), {
     path: ['untilOn'],
-    message: '公示的最后一天应在第一天之后的一年以内。 / The last day of a notice lies within a year from its first.',
+    message: '公示截止日期须在开始日期后一年内。 / The notice must end within a year of its start.',
   })
   .superRefine((notice, check) => {
     for (const field of ['title', 'text'] as const) {
@@ -51,7 +51,7 @@ export const noticeShownHook = defineHook<(ctx: Context, services: Services, id:
 
 export const noticePublicationStream: Stream<z.output<typeof Publication>> = {
   name: 'notice-shown',
-  words: { zh: '公示实际公开的日期', en: 'Days on which notices really stand' },
+  words: { zh: '实际公示日期', en: 'Actual notice dates' },
   from: 'extranet',
   schema: Publication,
   line: ({ fromOn, untilOn }) => `${fromOn} 至 ${untilOn}`,

@@ -43,7 +43,7 @@ async function packQueuedItems(ctx: Context, { zone, secrets }: Services, node: 
     summed as (select stream, key, sum(size) over (order by ${isBulk}, turn) - size as before from first)
     select stream, key, o.value_sealed from summed s join exchange.outgoing o using (stream, key) where s.before < ${sizeLimitBytes} order by s.before
     for update of o`)
-  if (rows.length === 0) throw domainError('NOTHING_WAITS', '没有等候带出的内容。', 'Nothing waits to be carried.')
+  if (rows.length === 0) throw domainError('NOTHING_WAITS', '暂无待导出数据。', 'There is nothing to export.')
   const all = rows.map(({ stream, key, valueSealed }): Item => ({ stream, key, value: JSON.parse(secrets.open(valueSealed)) }))
   const { true: items = [], false: dropped = [] } = Object.groupBy(all, (item) => `${mayLeaveZone(zone, item)}`)
   if (dropped.length > 0) {
@@ -105,21 +105,17 @@ export async function approvePackage(ctx: Context, { zone, secrets }: Services, 
   if ((await ctx.find(sql`select from exchange.package p where p.id = ${id} and ${isCallersAccount(ctx, sql`p.made_by`)}`)) !== undefined)
     throw domainError(
       'SAME_PERSON',
-      '制作人不能自己批准，须由另一个人办理。',
-      'Whoever made the package cannot approve it; another person does.',
+      '制作人不能审批本人的交换包，须由其他人员办理。',
+      'You created this package, so another person must approve it.',
     )
   if ((await ctx.find(sql`select from exchange.package where number < ${number} and approved_by_name is null`)) !== undefined)
-    throw domainError(
-      'EARLIER_FIRST',
-      '前面还有没审批的包，请按编号先后审批。',
-      'An earlier package is not approved yet; go by their numbers.',
-    )
+    throw domainError('EARLIER_FIRST', '前序交换包尚未审批，请按编号顺序审批。', 'Approve earlier packages first.')
   const superseded = sql`select from exchange.package p where id = ${id} and p.count > (select count(*) from exchange.outgoing where package_id = p.id)`
   if (zone === 'intranet' && (await ctx.find(superseded)) !== undefined)
     throw domainError(
       'STALE_VERSION',
-      '包里有内容在打包之后被更正或撤回了。请退回，重新打包。',
-      'Something in it was corrected or taken back after it was packed. Unpack it and pack again.',
+      '部分数据在打包后已更正或撤回，请退回后重新打包。',
+      'Some items were corrected or withdrawn after packing. Return the package and create a new one.',
     )
   await ctx.query(sql`update exchange.package set approved_by_name = ${ctx.account.name} where id = ${id}`)
   await ctx.query(sql`delete from exchange.outgoing where package_id = ${id}`)
@@ -133,7 +129,7 @@ export async function discardPackage(ctx: Context, node: Node, id: string, keptB
   const stored = await ctx.find(sql<{ number: number; by: string | null }>`
     select number, approved_by_name as by from exchange.package where id = ${id}`)
   if (stored === undefined) return
-  if (stored.by !== null) throw domainError('WRONG_STATE', '已批准的包不能退回。', 'A package that is approved cannot be unpacked.')
+  if (stored.by !== null) throw domainError('WRONG_STATE', '已批准的交换包不可退回。', 'An approved package cannot be returned.')
   const { length: rows } = await ctx.query(
     sql`update exchange.outgoing set kept_by = ${ctx.account.name} where package_id = ${id} and ${isAmongItems(keptBack)} returning key`,
   )
@@ -157,13 +153,13 @@ export interface PackageFile {
 /** Builds an approved package's file. It is encrypted on each call, with the current keys. */
 export async function writePackage(ctx: Context, { zone, secrets }: Services, id: string): Promise<PackageFile> {
   const stored = await getPackage(ctx, id)
-  if (!stored.isApproved) throw domainError('NOT_APPROVED', '这个包还没有批准，不能带出。', 'The package is not approved and cannot leave.')
+  if (!stored.isApproved) throw domainError('NOT_APPROVED', '交换包尚未批准，无法导出。', 'The package must be approved before export.')
   const payload = JSON.parse(secrets.open(stored.letterSealed)) as PackagePayload
   if (!payload.items.every((item) => mayLeaveZone(zone, item)))
     throw domainError(
       'NOT_RELEASED',
-      '包里有已不准带出的内容，请报告安全管理员。',
-      'It holds what is no longer released; tell the security administrator.',
+      '交换包含有已禁止导出的数据，请报告安全管理员。',
+      'The package contains data no longer cleared for export. Report it to the security administrator.',
     )
   const bytes = await encodePackage(zone, secrets, getPeerCard(await findLink(ctx)), stored, payload)
   await ctx.query(sql`update exchange.package set has_left = true where id = ${id}`)

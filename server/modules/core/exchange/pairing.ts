@@ -28,7 +28,7 @@ export const saveLink = (ctx: Context, link: Partial<Link>) => ctx.query(put('ex
 
 export function getPeerCard(link: Link | undefined): KeyCard {
   if (link?.peer) return link.peer
-  throw domainError('NOT_PAIRED', '两个网还没有配对。请先交换公钥名片。', 'The zones are not paired yet. Exchange their cards first.')
+  throw domainError('NOT_PAIRED', '内外网尚未配对，请先交换公钥文件。', 'The zones are not paired. Exchange public key files first.')
 }
 
 export const listReceivedPackages = (ctx: Context) =>
@@ -74,15 +74,15 @@ export async function offerPeerCard(ctx: Context, { zone, secrets }: Services, n
     throw validationError(
       'NOT_A_CARD',
       'body.card',
-      '这不是公钥名片。请选择对方下载的名片文件。',
-      'This is no card. Choose the file of the other zone.',
+      '文件无效，请选择对方的公钥文件。',
+      'Invalid file. Select the other zone’s public key file.',
     )
   if (offered.zone === zone || offered.signers.some((key) => secrets.signers.includes(key)))
     throw validationError(
       'NOT_A_CARD',
       'body.card',
-      '这张名片不是对方的，或两个网用了同一份密钥。请用对方下载的名片。',
-      'This is not the card of the other zone, or both have the same keys. Use the one downloaded there.',
+      '该公钥文件不属于对方，或内外网使用了相同密钥。请使用对方下载的公钥文件。',
+      'This key is not the other zone’s, or both zones share the same keys. Use the file downloaded there.',
     )
   await saveLink(ctx, { offered, offeredBy: ctx.account.id, offeredByName: ctx.account.name })
   ctx.happened('exchange.card.offered', node, node.id)
@@ -108,16 +108,12 @@ export async function confirmPeerCard(ctx: Context, node: Node, typed: string): 
     throw validationError(
       'WRONG_FINGERPRINT',
       'body.fingerprint',
-      '指纹和录入的名片对不上。请对照对方屏幕再输一次；仍不对，说明名片被换过，请重新录入。',
-      'The fingerprint is not that of the card. Type it again from the other screen; if it still differs, the card was swapped: enter it anew.',
+      '校验码与公钥文件不符，请核对后重新输入。如仍不符，文件可能已被替换，请重新导入。',
+      'The fingerprint does not match the key file. Enter it again. If it still differs, the file was replaced: import it again.',
     )
   if (offered === null) return
   if (await callerOfferedCard(ctx))
-    throw domainError(
-      'SAME_PERSON',
-      '录入名片的人不能自己核对，须由另一个人办理。',
-      'Whoever entered the card cannot confirm it; another person does.',
-    )
+    throw domainError('SAME_PERSON', '公钥文件须由导入人以外的人员核对。', 'You imported this key, so another person must verify it.')
   if (peer !== null) await resetLink(ctx, link)
   await saveLink(ctx, { peer: offered, offered: null, offeredBy: null, offeredByName: null })
   ctx.happened('exchange.zones.paired', node, node.id)

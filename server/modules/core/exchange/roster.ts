@@ -46,16 +46,16 @@ async function assertSafeTreeChange(ctx: Context, id: string, copy: z.output<typ
   if (!hasOwnPath || !keepsTop)
     throw domainError(
       'REFUSED',
-      '这样的组织变动在外网办不出来，没有入库。请报告安全管理员。',
-      'No act in the extranet changes the tree in this way, so it was not entered. Tell the security administrator.',
+      '组织变动异常，未入库。请报告安全管理员。',
+      'Invalid organisation change; not imported. Report it to the security administrator.',
     )
   const activePosts = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
   const changes = existing !== undefined && (existing.path !== copy.path || existing.county !== copy.county || copy.dissolvedOn !== null)
   if (changes && (await ctx.find(activePosts)) !== undefined)
     throw domainError(
       'REFUSED',
-      '这个组织撤销了，或换了上级、所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
-      'It is dissolved, or has another superior or county, and posts of the intranet stand at it. A security administrator checks that and ends them; then try again, and grant them anew.',
+      '该组织已撤销或变更了上级、所在县，但内网仍有在任岗位。请安全管理员核实并终止相关岗位后重试，再重新授岗。',
+      'The organisation was dissolved or moved but still has intranet roles. Ask a security administrator to verify and end them, then retry and grant them again.',
     )
 }
 

@@ -9,11 +9,7 @@ import { getExchangeStatus, isAtTop } from './status.ts'
 const handleAtTop = <O extends Operation>(operation: O, work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>) =>
   handle(operation, (ctx, call) => {
     if (isAtTop(call.node)) return work(ctx, call)
-    throw domainError(
-      'NOT_AT_TOP',
-      '内外网交换由最高一级党委的交换员办理。',
-      'The exchange is up to the officers of the highest committee.',
-    )
+    throw domainError('NOT_AT_TOP', '内外网交换由最高一级党委的交换员办理。', 'Only exchange officers of the top committee can do this.')
   })
 
 const mediaType = 'application/octet-stream'

@@ -80,14 +80,14 @@ export async function getExchangeStatus(ctx: Context, { zone, secrets }: Service
 
 /** The title and button label of each task. `#` is replaced by the count. */
 const taskLabels = {
-  pair: ['核对对方的指纹，完成配对', 'Compare the fingerprint of the other zone', '去核对', 'Compare'],
-  approve: ['# 个交换包等您审批', 'Packages to approve: #', '去审批', 'Read'],
-  carry: ['# 个交换包等着带到对方', 'Packages to carry across: #', '去下载', 'Download'],
-  silent: ['# 个交换包发出一周还没有回执', 'Packages without a receipt after a week: #', '去核对', 'Check'],
-  make: ['# 条内容等着打包', 'Items to pack: #', '去打包', 'Pack'],
-  kept: ['# 条内容被扣下，还没有处理', 'Items that were kept back: #', '去处理', 'Settle'],
-  missing: ['缺对方的 # 个交换包', 'Packages of the other zone that are missing: #', '去取回执', 'Get a receipt'],
-  refused: ['# 条收到的内容没有入库', 'Items that could not be entered: #', '去查看', 'Look'],
+  pair: ['核对对方校验码，完成配对', 'Verify the other zone’s fingerprint', '去核对', 'Verify'],
+  approve: ['# 个交换包待审批', 'Packages to approve: #', '去审批', 'Review'],
+  carry: ['# 个交换包待导出', 'Packages to export: #', '去下载', 'Download'],
+  silent: ['# 个交换包发出一周未收到回执', 'Packages without a receipt after a week: #', '去核对', 'Check'],
+  make: ['# 条数据待打包', 'Items to pack: #', '去打包', 'Pack'],
+  kept: ['# 条暂扣数据待处理', 'Withheld items: #', '去处理', 'Resolve'],
+  missing: ['缺少对方 # 个交换包', 'Missing incoming packages: #', '下载回执', 'Download receipt'],
+  refused: ['# 条数据入库失败', 'Items not imported: #', '去查看', 'View'],
 } as const
 
 export const exchangeTasks: TaskSource = async (ctx) => {
@@ -112,7 +112,7 @@ export const exchangeTasks: TaskSource = async (ctx) => {
     const count = String(counts[what as keyof typeof taskLabels])
     if (count === '0') return []
     const title = { zh: zh.replace('#', count), en: en.replace('#', count) }
-    const labels = { title, note: { zh: '内外网交换', en: 'Exchange between the zones' }, act: { zh: actZh, en: actEn } }
+    const labels = { title, note: { zh: '内外网交换', en: 'Data exchange' }, act: { zh: actZh, en: actEn } }
     return [
       { key: `exchange.${what}`, kind: `exchange.${what}`, ...labels, href: '/console/exchange', postId: post.id, since: null, due: null },
     ]

@@ -151,7 +151,7 @@ describe('a notice', () => {
   test('is rejected if it contains a mobile number or has invalid dates', async () => {
     await expect(releaseTestNotice({ text: '电话 13812345678' })).rejects.toMatchObject({
       fields: [{ path: 'body.text' }],
-      sentence: { zh: '公开的内容里不能有个人手机号，请改留办公电话。' },
+      sentence: { zh: '公开内容不得包含个人手机号，请改用办公电话。' },
     })
     await expect(releaseTestNotice({ untilOn: '2026-03-01' })).rejects.toMatchObject({ fields: [{ path: 'body.untilOn' }] })
   })

@@ -36,10 +36,10 @@ export async function setRecording(ctx: Context, engine: VideoServices, room: Ro
     room,
     on
       ? {
-          zh: `${host.name}开始录像。只录同意的人，最多保存${retentionMonths()}个月。`,
-          en: `${host.name} has begun to record. Only those who consent are recorded; it is kept for ${retentionMonths()} months at most.`,
+          zh: `${host.name}已开始录像。仅录制已同意的人员，最多保存${retentionMonths()}个月。`,
+          en: `${host.name} started recording. Only participants who consent are recorded. Recordings are kept for up to ${retentionMonths()} months.`,
         }
-      : { zh: `${host.name}停止了录像。`, en: `${host.name} has stopped the recording.` },
+      : { zh: `${host.name}已停止录像。`, en: `${host.name} stopped recording.` },
   )
   await recordRoomEvent(ctx, on ? 'rooms.recording.begun' : 'rooms.recording.stopped', room)
   await syncEngineAfterCommit(ctx, engine, room)
@@ -48,19 +48,18 @@ export async function setRecording(ctx: Context, engine: VideoServices, room: Ro
 export const wrongRoleError = (zh: string, en: string) => domainError('NOT_FOR_THIS_PART', zh, en)
 
 export async function recordConsent(ctx: Context, engine: VideoServices, room: Room, seat: Seat, consents: boolean): Promise<void> {
-  if (seat.part === 'WATCHER') throw wrongRoleError('旁看的人不会被录，不用表态。', 'Who only watches is never recorded, and is not asked.')
-  if (room.recordingSince === null)
-    throw domainError('NOT_RECORDING', '现在没有在录像。再录的时候会重新问您。', 'Nothing is being recorded. You will be asked when it is.')
+  if (seat.part === 'WATCHER') throw wrongRoleError('旁听人员不会被录制，无需确认。', 'Observers are not recorded and need not consent.')
+  if (room.recordingSince === null) throw domainError('NOT_RECORDING', '当前未在录像。', 'No recording is in progress.')
   if (seat.consents === consents) return
   await setConsent(ctx, room, seat, consents)
   await announce(
     ctx,
     room,
     consents
-      ? { zh: `${seat.name}同意录像。`, en: `${seat.name} consents to the recording.` }
+      ? { zh: `${seat.name}同意录像。`, en: `${seat.name} agreed to be recorded.` }
       : {
-          zh: `${seat.name}不同意录像：不录这一方的声音和画面，照常参加。`,
-          en: `${seat.name} does not consent: their sound and picture are not recorded, and they take part as before.`,
+          zh: `${seat.name}不同意录像，其声音和画面不予录制。`,
+          en: `${seat.name} declined and will not be recorded.`,
         },
   )
   await recordRoomEvent(ctx, consents ? 'rooms.consent.given' : 'rooms.consent.refused', room)
@@ -83,7 +82,7 @@ export async function setRemoved(
   if (other.removed === removed) return
   const personSeats = sql`${belongsToRoom(room)} and (id = ${other.id} or account_id = ${other.accountId})`
   if (removed && (await ctx.find(sql`select from rooms.seat where ${personSeats} and part = 'HOST'`)))
-    throw wrongRoleError('主持人不能被请离开。', 'A host cannot be removed.')
+    throw wrongRoleError('无法移出主持人。', 'A host cannot be removed.')
   await ctx.query(sql`update rooms.seat set removed = ${removed}, consents = nullif(consents, true) where ${personSeats}`)
   if (removed) {
     const link = sql`(select invitation_id from rooms.seat where ${personSeats})`
@@ -91,7 +90,7 @@ export async function setRemoved(
     await ctx.query(
       sql`update rooms.seat set removed = true where ${belongsToRoom(room)} and invitation_id in ${link} and not ${isConnectedSql}`,
     )
-    await announce(ctx, room, { zh: `${host.name}请${other.name}离开了。`, en: `${host.name} has removed ${other.name}.` })
+    await announce(ctx, room, { zh: `${host.name}已将${other.name}移出会议。`, en: `${host.name} has removed ${other.name}.` })
   }
   await recordRoomEvent(ctx, removed ? 'rooms.seat.removed' : 'rooms.seat.restored', room)
   await syncEngineAfterCommit(ctx, engine, room)

@@ -29,8 +29,8 @@ const mayCall = (post: Post, place: Node): boolean =>
 const outOfReachError = () =>
   domainError(
     'OUT_OF_REACH',
-    '视频呼叫要用工作岗位，可以打给下级、直接上级和本地区的单位。请切换岗位，或改打电话。',
-    'Video calls are made in an office: to places below, the one directly above, and those of your own area. Change post, or telephone.',
+    '仅可使用工作岗位呼叫下级、直接上级和本地区单位。请切换岗位或电话联系。',
+    'Video calls need a work role and can reach subordinates, your direct superior and local units. Switch roles or call by phone.',
   )
 
 /** Returns those of the accounts whose names are on the shift. */
@@ -58,13 +58,13 @@ export async function startCall(ctx: Context, services: Services, callId: string
     throw duty === undefined
       ? domainError(
           'NOBODY_ANSWERS',
-          `${place.name}没有别的人能接视频，请打电话。`,
-          `Nobody else at ${place.name} can take a video call; telephone.`,
+          `${place.name}暂无其他可接听人员，请电话联系。`,
+          `No one else at ${place.name} can take a video call. Call by phone.`,
         )
       : domainError(
           'NOBODY_ANSWERS',
-          '这个班的值班人在这里没有账号，或就是您自己。请打值班电话。',
-          'Who is on duty has no account here, or is you. Ring the duty telephone.',
+          '当前值班人员未开通账号或为您本人，请拨打值班电话。',
+          'The duty officer has no account, or is you. Call the duty phone.',
         )
   await rateLimit(ctx, 'call', services.secrets.passing('caller', me), ...callLimits.inAll)
   await rateLimit(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...callLimits.toOne)

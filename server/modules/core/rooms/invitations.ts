@@ -19,7 +19,7 @@ export async function createInvitation(ctx: Context, services: Services, room: R
   if (existing === undefined) {
     if (invitations.length >= limits.links) throw new DomainError('TOO_MANY_ATTEMPTS')
     await ctx.query(insert('rooms.invitation', { ...roomKey(room), id, byName: host.name, until }))
-    await announce(ctx, room, { zh: `${host.name}生成了邀请链接。`, en: `${host.name} has made an invitation link.` })
+    await announce(ctx, room, { zh: `${host.name}已生成邀请链接。`, en: `${host.name} created an invitation link.` })
     await recordRoomEvent(ctx, 'rooms.invitation.made', room)
   }
   return { url: invitationUrl(services, room, id), until }
@@ -45,7 +45,7 @@ export async function revokeAllInvitations(ctx: Context, engine: VideoServices, 
 const invitationExpiredError = () =>
   domainError(
     'INVITATION_OVER',
-    '这个邀请已过期或已作废，请向邀请您的人要一个新的。',
+    '邀请已过期或已作废，请联系邀请人重新获取。',
     'This invitation has expired or was revoked; ask for a new one.',
   )
 

@@ -26,18 +26,15 @@ export type RunAtSeat = <T>(work: (ctx: Context, room: Room, seat: Seat) => Prom
  * refused the last one.
  */
 async function getSnapshotSubject(ctx: Context, room: Room, seat: Seat, subjectSeatId: string): Promise<Seat> {
-  if (seat.part === 'GUEST') throw wrongRoleError('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
+  if (seat.part === 'GUEST') throw wrongRoleError('来宾不能拍照留证。', 'Guests cannot take snapshots.')
   const subject = await getSeat(ctx, room, subjectSeatId)
   if (subject.part === 'WATCHER' || subject.removed || !(await isSeatConnected(ctx, room, subject)))
-    throw wrongRoleError(
-      `${subject.name}现在没有画面，等这一方连上再拍。`,
-      `${subject.name} shows nothing now; take the picture when they are connected.`,
-    )
+    throw wrongRoleError(`${subject.name}暂无画面，请待连接后重试。`, `${subject.name} has no video. Try again once they are connected.`)
   if (!(subject.consents ?? room.recordingSince === null))
     throw domainError(
       'NO_CONSENT',
-      `${subject.name}没有同意录像，不能留下这一方的画面。请用文字记下看到的情况。`,
-      `${subject.name} has not consented to being recorded, so no picture of theirs is kept. Write down what you saw.`,
+      `${subject.name}未同意录像，无法拍照，请改用文字记录。`,
+      `${subject.name} has not agreed to be recorded. Take written notes instead.`,
     )
   return subject
 }
@@ -56,7 +53,7 @@ export async function putPicture(
 ): Promise<void> {
   const use = subjectSeatId === undefined ? 'DOCUMENT' : 'EVIDENCE'
   const validate = async (ctx: Context, room: Room, seat: Seat) => {
-    if (seat.part === 'WATCHER') throw wrongRoleError('旁看的人不能发图片。', 'Who only watches sends no pictures.')
+    if (seat.part === 'WATCHER') throw wrongRoleError('旁听人员不能发送图片。', 'Observers cannot send images.')
     const id = uuidFromHash(hashOf([seat.id, clientId.toLowerCase()]))
     const existing = await ctx.query(sql<{ id: string }>`select id from rooms.picture where ${belongsToRoom(room)} and use = ${use}`)
     if (existing.some((picture) => picture.id === id)) return undefined
@@ -73,8 +70,8 @@ export async function putPicture(
     throw new DomainError('FILE_TYPE_REFUSED', {
       status: 415,
       sentence: {
-        zh: '这里只能发 JPG、PNG 图片。别的材料请拍一张照片，或在电脑上共享屏幕。',
-        en: 'Only JPG and PNG pictures can be shown. Photograph anything else, or share the screen of a computer.',
+        zh: '仅支持 JPG、PNG 图片，其他材料请拍照或通过电脑共享屏幕。',
+        en: 'Only JPG and PNG images are supported. Photograph other materials or share your computer screen.',
       },
     })
   await runAtSeat(async (ctx, room, seat) => {
@@ -87,8 +84,8 @@ export async function putPicture(
     if (subject === undefined) await ctx.query(sql`update rooms.room set shown_id = ${id} where ${isRoom(room)}`)
     else {
       await announce(ctx, room, {
-        zh: `${seat.name}拍下了${subject.name}的画面，留作佐证。`,
-        en: `${seat.name} has taken a picture of what ${subject.name} shows, for the evidence.`,
+        zh: `${seat.name}已对${subject.name}的画面拍照留证。`,
+        en: `${seat.name} took a snapshot of ${subject.name} as evidence.`,
       })
       await recordRoomEvent(ctx, 'rooms.picture.taken', room)
     }

@@ -40,9 +40,9 @@ export async function startRinging(ctx: Context, room: Room, accountIds: readonl
   await ctx.query(put('rooms.ring', ['county', 'roomId', 'accountId'], rings))
   await notifyAll(ctx, people, {
     kind: 'rooms.called',
-    title: { zh: `${byName}视频呼叫您`, en: `${byName} called you by video` },
+    title: { zh: `${byName}的视频来电`, en: `Video call from ${byName}` },
     body: { zh: room.title, en: room.title },
-    because: { zh: `呼叫的是${whom}。`, en: `The call was for ${whom}.` },
+    because: { zh: `呼叫对象：${whom}。`, en: `The call was for ${whom}.` },
     href: room.href,
     once: `rooms.called:${room.id}:${ctx.now.getTime()}`,
     insteadOf: `rooms.called:${room.id}`,
@@ -86,7 +86,7 @@ export async function incomingCallTasks(ctx: Context): Promise<Task[]> {
   return (await listUnanswered(ctx, taskMinutes * 60, ctx.account.id)).map(({ roomId, title, byName, href }) => ({
     key: `rooms.answer:${roomId}`,
     kind: 'rooms.answer',
-    title: { zh: `${byName}在视频里等您`, en: `${byName} is waiting for you by video` },
+    title: { zh: `${byName}邀请您视频通话`, en: `${byName} invites you to a video call` },
     note: { zh: title, en: title },
     act: { zh: '接听', en: 'Answer' },
     href,

@@ -81,7 +81,7 @@ export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, h
 }
 
 export function assertRoomOpen({ endedAt }: Room): void {
-  if (endedAt !== null) throw domainError('ROOM_ENDED', '这次视频已经结束。', 'This video room has ended.')
+  if (endedAt !== null) throw domainError('ROOM_ENDED', '视频会议已结束。', 'The video meeting has ended.')
 }
 
 /** Posts a system message for current and later participants. */

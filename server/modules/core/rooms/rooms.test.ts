@@ -316,13 +316,13 @@ describe('in a room', () => {
     const bytes = (await host.do(rooms.getShown, { params: { pictureId: shown?.pictureId ?? '' } })) as Buffer
     expect((await sharp(bytes).metadata()).format).toBe('jpeg')
     const pdf = { params: { pictureId: randomUUID() }, body: Buffer.from('%PDF-1.4') }
-    expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('拍一张照片')
+    expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('其他材料请拍照')
     const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: page.body }
     expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NOT_FOR_THIS_PART' })
     await connectAndWait(called, host)
     await host.do(rooms.putPicture, taken)
     await host.do(rooms.putPicture, taken)
-    expect((await called.sees()).messages.map(({ text }) => text.zh)).toEqual(['周丽萍拍下了李阿普的画面，留作佐证。'])
+    expect((await called.sees()).messages.map(({ text }) => text.zh)).toEqual(['周丽萍已对李阿普的画面拍照留证。'])
     await host.do(rooms.endRoom)
     expect((await caller.call(rooms.getRoomRecord, { params: { roomId } })).pictures).toMatchObject([{ ofName: '李阿普' }])
     expect(await runSql(sql`select from platform.file where id = ${shown?.pictureId}`)).toEqual([])
@@ -344,7 +344,7 @@ describe('a recording', () => {
     await expect.poll(recorded, pollOptions).toEqual(['周丽萍', '李阿普'])
     await consent(false)
     await expect.poll(recorded, pollOptions).toEqual(['周丽萍'])
-    expect((await host.sees()).messages.at(-1)?.text.zh).toBe('李阿普不同意录像：不录这一方的声音和画面，照常参加。')
+    expect((await host.sees()).messages.at(-1)?.text.zh).toBe('李阿普不同意录像，其声音和画面不予录制。')
     const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: await picture() }
     expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NO_CONSENT' })
     await host.do(rooms.putRecording, { body: { on: false } })

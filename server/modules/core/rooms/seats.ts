@@ -34,8 +34,8 @@ export function getRoomIdBySecret({ caller }: Context, secrets: Secrets, kind: S
   if (isId(roomId) && timingSafeEqual(hashOf(caller.secret), hashOf(deriveRoomSecret(secrets, kind, roomId, id)))) return roomId
   throw new DomainError('NOT_FOUND', {
     sentence: {
-      zh: '这个链接不对或不完整，请向邀请您的人再要一次。',
-      en: 'This link is wrong or incomplete; ask whoever invited you for it again.',
+      zh: '链接无效或不完整，请联系邀请人重新获取。',
+      en: 'The link is invalid or incomplete. Ask the sender for a new one.',
     },
   })
 }
@@ -87,10 +87,10 @@ export function atSeat<T>(
 }
 
 export const removedError = (): DomainError =>
-  domainError('REMOVED', '主持人已请您离开。要再进来，请联系主持人。', 'The host has removed you. To come in again, ask the host.')
+  domainError('REMOVED', '您已被移出会议，如需重新加入请联系主持人。', 'You were removed from the meeting. Contact the host to rejoin.')
 
 export function assertHost({ part }: Seat): void {
-  if (part !== 'HOST') throw domainError('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
+  if (part !== 'HOST') throw domainError('NOT_HOST', '仅主持人可操作。', 'Only a host can do that.')
 }
 
 /** Gives the signed-in user a seat with their role. Locks the room, so that a second seat cannot escape a concurrent removal. */

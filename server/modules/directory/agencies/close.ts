@@ -26,15 +26,16 @@ const disciplineOfficeId = ({ county }: Node) => agencyId(`${county}000000`, 'DI
 
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
 async function assertCanClose(ctx: Context, node: Node): Promise<void> {
-  if (ctx.post.node.id === node.id) throw domainError('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
+  if (ctx.post.node.id === node.id)
+    throw domainError('ASK_SUPERIOR', '撤销本机构须由上级机构办理。', 'Only the parent agency can close this agency.')
   if (node.id === disciplineOfficeId(node))
     throw domainError(
       'KIND_NOT_APPLICABLE',
-      '纪委监委信访室的办件不能交给别的机构，不能撤销。',
-      'No other office may have its cases, so it stays.',
+      '纪委监委信访室的办件不得移交，该机构不可撤销。',
+      'The discipline office cannot be closed because its cases cannot be transferred.',
     )
   if ((await ctx.find(sql`select from agencies.agency where parent_id = ${node.id} and closed_on is null limit 1`)) !== undefined)
-    throw domainError('KIND_NOT_APPLICABLE', '它下面还有机构，请先撤销下面的。', 'There are agencies below it; close those first.')
+    throw domainError('KIND_NOT_APPLICABLE', '该机构存在下级机构，请先撤销下级机构。', 'Close this agency’s subordinate agencies first.')
 }
 
 /**
@@ -57,16 +58,16 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
     throw validationError(
       'INVALID',
       'body.successorId',
-      '请选它的上级，或同一上级下的同类机构。',
-      'Choose the agency above it, or one of its kind below that.',
+      '请选择其上级机构或同一上级的同类机构。',
+      'Select the parent agency, or an agency of the same type under it.',
     )
   await requireApproval(ctx, services, {
     operation: contract.closeAgency,
     needs: 'change:agency',
     node,
     about: {
-      zh: `撤销${name}，由${successor.name}接办；它的岗位和对接密钥随即结束，不能恢复。依据：${input.source}`,
-      en: `Close ${name} for good; ${successor.name} takes over, and its posts and keys end. ${input.source}`,
+      zh: `撤销${name}，由${successor.name}承接；相关岗位和对接密钥同时失效，不可恢复。依据：${input.source}`,
+      en: `Permanently close ${name} and revoke its roles and keys. ${successor.name} takes over. ${input.source}`,
     },
     asked: { params: { agencyId: id }, body: input },
   })
@@ -75,12 +76,12 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
   await ctx.query(sql`update agencies.charge set agency_id = ${successor.id} where agency_id = ${id}`)
   await notifyAll(ctx, await endPostsAt(ctx, id), {
     kind: 'agencies.closed',
-    title: { zh: `${name}已经撤销`, en: `${name} has been closed` },
+    title: { zh: `${name}已撤销`, en: `${name} has been closed` },
     body: {
-      zh: `它的事由${successor.name}接办。您在那里的岗位随之结束；新的岗位请找安全管理员授予。`,
-      en: `${successor.name} takes over. Your post there ends with it; the security administrator grants a new one.`,
+      zh: `相关业务由${successor.name}承接，您的原岗位已终止。如需新岗位，请联系安全管理员。`,
+      en: `${successor.name} takes over and your role has ended. Contact the security administrator for a new role.`,
     },
-    because: { zh: `您在${name}有岗位。`, en: `You held a post at ${name}.` },
+    because: { zh: `您曾在${name}任职。`, en: `You held a role at ${name}.` },
     href: '/me',
     once: `agencies.closed:${id}`,
   })

@@ -113,11 +113,11 @@ test('closing a station moves mandates and cases to its successor, cancels booki
 
   const booked = await resident.call(getMyCase, { params: { caseId } })
   expect(booked.entries.at(-1)).toMatchObject({ step: 'callOff', answers: { reason: expect.stringContaining('金水河村便民服务站') } })
-  expect(await notificationTitles(resident)).toContain('那天办不了')
+  expect(await notificationTitles(resident)).toContain('网点已取消')
   expect((await resident.refusal(openMyCase, book())).fields[0]?.path).toBe('body.answers.station')
   expect((await old.person.call(me)).posts).toEqual([])
-  expect(await notificationTitles(old.person)).toContain('已经撤销')
-  expect(await notificationTitles(desks.deputy.person), 'the approval request is removed').not.toContain('请您同意')
+  expect(await notificationTitles(old.person)).toContain('已撤销')
+  expect(await notificationTitles(desks.deputy.person), 'the approval request is removed').not.toContain('待复核')
 
   // Now close the successor too.
   await closeWithApproval(desks.chief, next.organisationId, agencyId(town))

@@ -19,7 +19,7 @@ export {
   searchAgencies,
   successorOf,
 } from './nodes.ts'
-export { getAgencyAreaCode, listResponsibleAgencies, type Office, officesFor, updateAgencyContacts } from './read.ts'
+export { findAgency, getAgencyAreaCode, listResponsibleAgencies, type Office, officesFor, updateAgencyContacts } from './read.ts'
 export { assertServed, findCatalogueOffice, findServedArea, findTopArea } from './servedArea.ts'
 export { findStandIn, isStaffed, receiverOf, staffOf } from './staffing.ts'
 export { getBounds, getMapBounds } from './bounds.ts'

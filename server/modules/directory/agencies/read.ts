@@ -13,6 +13,9 @@ const queryAgencies = (ctx: Context, clauses: RawBuilder<unknown>): Promise<Agen
       array(select c.matter from agencies.charge c where c.agency_id = g.id and c.area_code = g.area_code order by c.matter) as matters
     from agencies.agency g join areas.area a on a.code = g.area_code ${clauses}`)
 
+export const findAgency = async (ctx: Context, id: string): Promise<Agency | undefined> =>
+  (await queryAgencies(ctx, sql`where g.id = ${id}`))[0]
+
 /**
  * Lists the responsible agency at each level, nearest first: the one assigned to the matter, or else the office for general matters
  * (`ANY`).

@@ -17,13 +17,13 @@ async function setResponsibleAgency(ctx: Context, node: Node, matter: string, an
   const agency = await getAgencySummary(ctx, node.id)
   if (agency.kind === 'DEPARTMENT') {
     throw new DomainError('KIND_NOT_APPLICABLE', {
-      sentence: { zh: '部门分工由本级政府规定，请由政府办理。', en: 'Who answers for what is laid down by the government of the place.' },
+      sentence: { zh: '部门分工须由本级政府设置。', en: 'Only the local government can assign department responsibilities.' },
     })
   }
   const target = await ctx.find(
     sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${agency.areaCode} and closed_on is null`,
   )
-  if (target === undefined) throw validationError('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
+  if (target === undefined) throw validationError('INVALID', 'body.answeredBy', '请选择本地部门。', 'Select a local department.')
   await assignMatter(ctx, agency.areaCode, matter, answeredBy)
   ctx.happened('agencies.agency.charged', node, node.id)
   return getAgencyDetail(ctx, node.id)

@@ -54,8 +54,8 @@ export const lockAgencies = (ctx: Context) => advisoryLock(ctx, 'closing agencie
 export function findMattersProblem(before: readonly string[], after: readonly string[]): LocalizedText | undefined {
   if (before.includes('DISCIPLINE') ? !isDeepStrictEqual(before, after) : after.includes('DISCIPLINE'))
     return {
-      zh: '纪检监察机关的职责不能调整，也不能交给其他机构。',
-      en: 'The matters of the discipline office cannot be changed or moved.',
+      zh: '纪检监察机关的职责不可调整或移交。',
+      en: 'The discipline office’s responsibilities cannot be changed or transferred.',
     }
   if (before.includes('ANY') && !after.includes('ANY'))
     return {
@@ -140,7 +140,7 @@ export async function putAgency(
       'This area has an agency of that name. Choose another name.',
     )
   if (details.phone !== '' && !/^\d.*\d$/.test(details.phone))
-    throw validationError('INVALID', 'body.phone', '请填写完整的电话，如 0873-5221234。', 'Enter a whole number, such as 0873-5221234.')
+    throw validationError('INVALID', 'body.phone', '请填写完整的电话，如 0873-5221234。', 'Enter the full number, such as 0873-5221234.')
   const problem = findMattersProblem(before?.matters ?? [], details.matters)
   if (problem !== undefined) throw validationError('INVALID', 'body.matters', problem.zh, problem.en)
   await writeAgency(ctx, { ...details, id, areaCode }, before)

@@ -21,11 +21,11 @@ export async function saveArea(
   const invalidCode = (zh: string, en: string) => validationError('INVALID', 'body.areaCode', zh, en)
   if (parent === undefined)
     throw invalidCode(
-      `没有上级区划 ${parentCode}。请核对代码，或先新增所在乡镇。`,
+      `上级区划 ${parentCode} 不存在。请核对代码，或先新增所在乡镇。`,
       `There is no area ${parentCode}. Check the code, or add the township first.`,
     )
   if (!isNew && stored === undefined)
-    throw invalidCode('没有这个区划代码，请核对，或改为新增。', 'No area has this code. Check it, or add the area.')
+    throw invalidCode('该区划代码不存在，请核对或改为新增。', 'No area has this code. Check it, or add the area.')
   if (isNew && stored !== undefined && stored.shortName !== short)
     throw invalidCode(
       `该代码属于${stored.shortName}，请核对，或改为更名。`,

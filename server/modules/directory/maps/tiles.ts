@@ -32,8 +32,8 @@ export function parseTileUrl(text: string): string {
   throw validationError(
     'INVALID',
     'body.source',
-    `请填天地图 vec_w 或 img_w 的地址，带上密钥，如 ${example}`,
-    `Give the address of Tianditu’s vec_w or img_w with its key, such as ${example}`,
+    `请输入含密钥的天地图 vec_w 或 img_w 地址，如 ${example}`,
+    `Enter the Tianditu vec_w or img_w URL with its key, such as ${example}`,
   )
 }
 
@@ -65,8 +65,8 @@ async function download(address: string): Promise<Tile | undefined> {
 }
 
 const tileUnavailableMessage = {
-  zh: '天地图没有给出底图。请管理员检查密钥、配额和服务器的网络。',
-  en: 'Tianditu gave no tile. The administrator should check the key, its quota and the network of the server.',
+  zh: '天地图底图加载失败，请管理员检查密钥、配额和服务器网络。',
+  en: 'Tianditu tiles failed to load. Ask the administrator to check the key, quota and server network.',
 }
 
 /** Caches recent tiles in memory, because an API key has a daily quota. */

@@ -19,14 +19,14 @@ function parseBoundaryFile(text: string, areaCode: string) {
   const corners = boundaries.flatMap(({ rings }) => rings.flat())
   if (corners.length > maxVertices)
     throw sourceError(
-      `文件超过${maxVertices}个点，请向提供单位要简化版。`,
-      `The file has over ${maxVertices} corners; ask its makers for a simpler one.`,
+      `文件超过${maxVertices}个顶点，请向提供单位获取简化版。`,
+      `The file has more than ${maxVertices} vertices. Ask the provider for a simplified version.`,
     )
   const { west, east, south, north } = getMapBounds(areaCode)
   if (corners.some(([e, n]) => e < west || e > east || n < south || n > north))
     throw sourceError(
-      '文件里有远在省外的边界，请只导出本地的。',
-      'The file has boundaries far outside the province; export those of this area only.',
+      '文件包含省外边界，请仅导出本地边界。',
+      'The file contains boundaries outside the province. Export local boundaries only.',
     )
   return boundaries
 }
@@ -41,7 +41,7 @@ async function clearBaseMap(ctx: Context, node: Node, kind: BaseMapInput['kind']
     throw domainError(
       'KIND_NOT_APPLICABLE',
       '底图由县级以上政府的负责人管理。',
-      'Base maps are kept by the head of a government, from the county up.',
+      'Base maps are managed by government heads at county level or above.',
     )
   const areaCode = await getAgencyAreaCode(ctx, node.id)
   await advisoryLock(ctx, `map ${areaCode}`)

@@ -65,7 +65,7 @@ export async function correctBranchSince(
   const elsewhere = await ctx.find(sql`
     select from members.affiliation where ${matchesMember} and organisation_id <> ${organisationId} and (valid_to is null or valid_to > greatest(valid_from, ${day}::date))`)
   if (elsewhere !== undefined) {
-    const [zh, en] = ['这一天党员还在别的支部，请核对日期', 'the member belonged to another branch on that day']
+    const [zh, en] = ['该日期党员尚在其他支部，请核对日期', 'the member belonged to another branch on that day']
     throw new DomainError('DATES_DISAGREE', {
       status: 400,
       sentence: { zh: `${zh}。`, en: `Please check the dates: ${en}.` },

@@ -73,8 +73,8 @@ async function lockMember(ctx: Context, county: string, memberId: string): Promi
 const notApplicableError = ({ name }: OnFile) =>
   domainError(
     'KIND_NOT_APPLICABLE',
-    `${name}现在的党籍情况不能这样变更，请打开党员信息核对。`,
-    `This does not fit what is on record of ${name} now. Open the record and check it.`,
+    `${name}当前的党籍状态不支持此变更，请核对党员信息。`,
+    `The current status of ${name} does not allow this change. Check the member record.`,
   )
 
 async function branchOf(ctx: Context, { organisationId }: OnFile): Promise<Node> {
@@ -137,8 +137,8 @@ async function assertNoSecondRecord(ctx: Context, county: string, memberId: stri
   if (old === undefined) return
   throw domainError(
     'KIND_NOT_APPLICABLE',
-    '此人已经重新申请入党。请先终止那次申请，在这份党员信息里重新填上身份证号，再恢复。',
-    'They have applied again. Have that application ended and enter the identity number in this record again; then restore it.',
+    '该人员已重新申请入党。请先终止该申请，并在本条党员信息中补填身份证号，再办理恢复。',
+    'This person has reapplied. Terminate that application and re-enter the identity number in this record before restoring it.',
   )
 }
 
@@ -161,7 +161,11 @@ export async function changeMemberStatus(
   const [applies, effect] = decisions[kind]
   if (!applies(before)) throw notApplicableError(before)
   if (on > dayOf(ctx.now))
-    throw domainError('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
+    throw domainError(
+      'DATES_DISAGREE',
+      '未到所填日期，请于当日或之后办理。',
+      'This date is in the future. Try again on or after that date.',
+    )
   await applyStatusChange(ctx, services, [before, { ...before, ...effect(on, before) }], decision)
   if (kind === 'MADE_FULL' && approvedOn > on) await recordRightsSuspension(ctx, county, memberId, on, addDays(approvedOn, -1))
 }

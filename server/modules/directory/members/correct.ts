@@ -54,14 +54,14 @@ export async function correctMemberStatus(
     throw validationError(
       'INVALID',
       'body.reason',
-      `${zh}：情况变了的，请点“登记变动”办理；原来录错了的，请写明更正原因。`,
-      `You change ${en}. If something has happened, choose “Write down a change”; if it was entered wrongly, say why.`,
+      `${zh}：情况发生变化的，请通过“登记变动”办理；录入有误的，请填写更正原因。`,
+      `You are changing ${en}. For a status change, use “Record change”. For an entry error, enter a reason.`,
     )
   const gain = memberCountDelta(before, after)
-  const ends = gain < 0 ? { zh: '，岗位同时结束', en: ', and posts end with it' } : { zh: '', en: '' }
+  const ends = gain < 0 ? { zh: '，岗位同时终止', en: ', which also ends their roles' } : { zh: '', en: '' }
   const what = {
     zh: `更正录入错误，${zh}${ends.zh}。原因：${reason}`,
-    en: `a wrong entry is corrected, ${en}${ends.en}. Reason: ${reason}`,
+    en: `entry error corrected, ${en}${ends.en}. Reason: ${reason}`,
   }
   const kind = gain === 0 ? 'CORRECTED' : gain > 0 ? 'CORRECTED_IN' : 'CORRECTED_OUT'
   await applyStatusChange(ctx, services, [before, after], { kind, on: dayOf(ctx.now), paper: reason }, ({ accounts }) =>

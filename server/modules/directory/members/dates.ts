@@ -10,7 +10,7 @@ type DateCheck = readonly [wrong: boolean, field: keyof Input, zh: string, en: s
 /** Dates that must not be in the future. */
 const pastDateFields = [
   ['bornOn', '出生日期', 'birth'],
-  ['branchSince', '进入当前党支部日期', 'coming to the branch'],
+  ['branchSince', '进入当前党支部日期', 'joining the branch'],
   ['joinedOn', '入党日期', 'joining'],
   ['fullMemberOn', '转正日期', 'becoming a full member'],
   ['lostContactSince', '失去联系日期', 'losing contact'],
@@ -30,32 +30,32 @@ export function checkDates(input: Input, today: string): void {
       `${zh}不能晚于今天`,
       `the date of ${en} is in the future`,
     ]),
-    [isMember && joinedOn === null, 'joinedOn', '党员需要填写入党日期', 'a member needs the date of joining'],
+    [isMember && joinedOn === null, 'joinedOn', '党员须填写入党日期', 'the joining date is required'],
     [joinedOn !== null && joinedOn <= bornOn, 'joinedOn', '入党日期应晚于出生日期', 'the date of joining must be after birth'],
-    [stage === 'FULL' && fullMemberOn === null, 'fullMemberOn', '正式党员需要填写转正日期', 'a full member needs the date of becoming one'],
+    [stage === 'FULL' && fullMemberOn === null, 'fullMemberOn', '正式党员须填写转正日期', 'the full membership date is required'],
     [
       stage === 'PROBATIONARY' && fullMemberOn !== null,
       'fullMemberOn',
-      '预备党员还没有转正日期，请删去',
-      'a member on probation has no such date yet',
+      '预备党员不应填写转正日期',
+      'a probationary member cannot have a full membership date',
     ],
     [
       joinedOn !== null && fullMemberOn !== null && fullMemberOn < joinedOn,
       'fullMemberOn',
       '转正日期不能早于入党日期',
-      'a member cannot become full before joining',
+      'the full membership date cannot be before the joining date',
     ],
     [
       contact === 'IN_CONTACT' && lostContactSince !== null,
       'lostContactSince',
-      '未失联的党员不填失去联系日期',
-      'only a member who lost contact has that date',
+      '未失联党员不应填写失去联系日期',
+      'the lost contact date applies only to members out of contact',
     ],
     [
       contact === 'LOST_CONTACT' && lostContactSince === null,
       'lostContactSince',
-      '失联党员需要填写失去联系日期',
-      'a member who lost contact needs the date',
+      '失联党员须填写失去联系日期',
+      'the lost contact date is required',
     ],
   ]
   const failures = all.filter(([isWrong]) => isWrong)

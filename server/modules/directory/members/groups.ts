@@ -68,14 +68,9 @@ export async function saveGroup(
   const memberIds = input.ended ? [] : input.memberIds
   const leaderId = input.ended ? null : input.leaderId
   if (memberIds.some((id) => !people.some((person) => person.id === id)))
-    throw validationError(
-      'INVALID',
-      'body.memberIds',
-      '名单里有人不在本支部，请重新选择',
-      'somebody on the list does not belong to this branch',
-    )
+    throw validationError('INVALID', 'body.memberIds', '名单中有非本支部人员，请重新选择', 'the list includes a person outside this branch')
   if (leaderId !== null && !memberIds.includes(leaderId))
-    throw validationError('INVALID', 'body.leaderId', '组长从本小组的党员中选择', 'the leader is one of the members of the group')
+    throw validationError('INVALID', 'body.leaderId', '组长须从本小组党员中选择', 'the leader must be a member of the group')
   if (!input.ended) await createOrRenameGroup(ctx, branch, groupId, input.name)
   const group = await findNode(ctx, groupId)
   if (group?.kind !== 'GROUP' || group.parentId !== branch.id) throw new DomainError('NOT_FOUND')
@@ -123,12 +118,12 @@ async function assignLeaderPost(ctx: Context, services: Services, group: Node, l
   if (accountId === ctx.account.id) return
   await notifyAll(ctx, [accountId], {
     kind: 'members.group',
-    title: { zh: `您担任${group.name}的${roles[role].zh}`, en: `You lead ${group.name} now` },
+    title: { zh: `您担任${group.name}的${roles[role].zh}`, en: `You are now the leader of ${group.name}` },
     body: {
-      zh: '请召集小组的第一次党小组会：在首页换到这个岗位，就能安排、点名、写记录。',
-      en: 'Call the first meeting of the group: change to this post on the first page to plan it, call the roll and write the record.',
+      zh: '请在首页切换至该岗位，召集首次党小组会。',
+      en: 'Switch to this role on Home to convene the first group meeting.',
     },
-    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/',
     once: `members.leads:${postId}`,
   })
@@ -139,12 +134,12 @@ async function notifyNewMembers(ctx: Context, group: Node, memberIds: readonly s
   const accounts = [...(await findAccountsBySubject(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
   await notifyAll(ctx, accounts, {
     kind: 'members.group',
-    title: { zh: `您编入${group.name}`, en: `You are in ${group.name} now` },
+    title: { zh: `您已编入${group.name}`, en: `You have been assigned to ${group.name}` },
     body:
       leader === undefined
-        ? { zh: '开会时会通知您。', en: 'You will be told of its meetings.' }
-        : { zh: `组长是${leader}，开会时会通知您。`, en: `It is led by ${leader}; you will be told of its meetings.` },
-    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+        ? { zh: '会议安排将另行通知。', en: 'You will be notified of meetings.' }
+        : { zh: `组长为${leader}，会议安排将另行通知。`, en: `The group leader is ${leader}. You will be notified of meetings.` },
+    because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
     href: '/meetings',
     once: `members.group:${group.id}:${ctx.now.toISOString()}`,
   })

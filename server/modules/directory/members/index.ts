@@ -10,6 +10,8 @@ import { missingSecretaryProjection } from './secretaries.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
+export { type DemoSite, featuredCommitteeIds, listDemoSites } from './demo/branches.ts'
+export { fakeIdentityNumber } from './demo/people.ts'
 export { correctBranchSince } from './affiliation.ts'
 export { correctStageEnd, registerApplicant, linkAccount, releaseApplicant } from './applicants.ts'
 export { disambiguateNames } from './disambiguateNames.ts'

@@ -75,7 +75,7 @@ test('a new phone number becomes the sign-in number after the superior approves'
   )
   const change = { params: memberParams('甲村党支部', id), body: { ...body, phone: now, version: 1 } }
   const error = await secretary.refusal(putMember, change)
-  expect(error).toMatchObject({ code: 'AGREEMENT_NEEDED', detail: expect.stringContaining('以后用手机号199****0089登录') as string })
+  expect(error).toMatchObject({ code: 'AGREEMENT_NEEDED', detail: expect.stringContaining('登录手机号变更为199****0089') as string })
   await withApproval(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), () => secretary.call(putMember, change))
   const opened = (phone: string) => testApp.inside(async (ctx) => (await identity.findAccount(ctx, phone))?.id)
   expect([await opened(now), await opened(old)]).toEqual([account, undefined])
@@ -116,7 +116,7 @@ test('a phone number that another member uses is rejected until it is confirmed 
   const one = memberInput({ name: '刀玉香', phone, sharesPhone: false })
   const id = await register(one)
   const other = { params: memberParams('甲村党支部', randomUUID()), body: memberInput({ name: '盘文亮', phone, sharesPhone: false }) }
-  const detail = expect.stringContaining('刀玉香登记的也是这个手机号') as string
+  const detail = expect.stringContaining('该手机号已由刀玉香登记') as string
   expect(await secretary.refusal(putMember, other)).toMatchObject({ code: 'PHONE_SHARED', detail, fields: [{ path: 'body.phone' }] })
   await secretary.call(putMember, { ...other, body: { ...other.body, sharesPhone: true } })
   await secretary.call(putMember, { params: memberParams('甲村党支部', id), body: { ...one, work: '村医，兼护林员', version: 1 } })

@@ -95,14 +95,14 @@ export async function requirePhoneChangeApproval(
   // The new number's owner gets all of the account's posts.
   const protectedPost = findProtectedPost(ctx, branch, posts)
   if (protectedPost !== undefined) {
-    const zh = `此人还担任${protectedPost.node.name}的${roles[protectedPost.role].zh}，登录的号码不能由支部改。请先由安全管理员结束那个岗位，再用新号码授予。`
+    const zh = `该人员兼任${protectedPost.node.name}的${roles[protectedPost.role].zh}，支部无权修改其登录手机号。请先由安全管理员终止该岗位，再按新号码授予。`
     const en = `This person is also ${roles[protectedPost.role].en.toLowerCase()} at ${protectedPost.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to end that post and give it to the new number.`
     throw validationError('ASK_SUPERIOR', 'body.phone', zh, en)
   }
   const phone = maskPhone(body.phone)
   const what = {
-    zh: `以后用手机号${phone}登录，原来的号码不再有效`,
-    en: `signs in with ${phone} from now on, and no more with the number before`,
+    zh: `登录手机号变更为${phone}，原号码失效`,
+    en: `the sign-in number changes to ${phone} and the old number stops working`,
   }
   await requireSuperiorApproval(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
 }
@@ -124,12 +124,12 @@ export async function changeAccountPhone(
   ctx.after(() => forget(accountId))
   await notifyAll(ctx, [accountId], {
     kind: 'members.phone',
-    title: { zh: `您以后用${maskPhone(phone)}登录`, en: `You sign in with ${maskPhone(phone)} from now on` },
+    title: { zh: `您的登录手机号已变更为${maskPhone(phone)}`, en: `Your sign-in number is now ${maskPhone(phone)}` },
     body: {
-      zh: `由${ctx.account.name}按您在支部的登记更改。如果不对，请马上告诉支部书记。`,
-      en: `Changed by ${ctx.account.name}, as your branch has it on record. If it is wrong, tell the secretary at once.`,
+      zh: `由${ctx.account.name}根据支部登记信息变更。如有误，请立即联系支部书记。`,
+      en: `Changed by ${ctx.account.name} to match branch records. If this is incorrect, contact the secretary immediately.`,
     },
-    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    because: { zh: '您的登录方式已变更。', en: 'Your sign-in details have changed.' },
     href: '/me',
     once: `members.phone:${ctx.now.toISOString()}`,
   })
@@ -157,7 +157,7 @@ export async function requireSuperiorApproval(
     node: { id, path, county },
     about: {
       zh: `${name}的${before.name}（${before.identityMasked}）：${what.zh}。请对照批准文件。`,
-      en: `${before.name} (${before.identityMasked}) of ${name}: ${what.en}. Compare the document that approves it.`,
+      en: `${before.name} (${before.identityMasked}) of ${name}: ${what.en}. Check against the approval document.`,
     },
     asked: { params: { organisationId: id, memberId }, body },
     concerns: accounts,
@@ -167,12 +167,12 @@ export async function requireSuperiorApproval(
 const notifyMembershipEnded = (ctx: Context, branch: Node, accounts: readonly string[]): Promise<unknown> =>
   notifyAll(ctx, accounts, {
     kind: 'members.left',
-    title: { zh: '您的党籍状态有变化', en: 'Your membership has changed' },
+    title: { zh: '您的党籍状态已变更', en: 'Your membership status has changed' },
     body: {
-      zh: `${branch.name}登记您不再是党员，您的岗位随之结束。如有异议，请向上级党组织提出。`,
-      en: `${branch.name} has recorded that you are no member any more; your posts end with it. If you disagree, turn to the superior organisation.`,
+      zh: `${branch.name}已登记您不再具有党员身份，相关岗位同时终止。如有异议，请向上级党组织提出。`,
+      en: `${branch.name} has recorded the end of your membership and roles. To object, contact the superior organisation.`,
     },
-    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
     href: '/me',
     once: `members.left:${dayOf(ctx.now)}`,
   })
@@ -229,10 +229,10 @@ const askSuperiorError = ({ role, node }: Post) =>
   new DomainError('ASK_SUPERIOR', {
     status: 409,
     sentence: {
-      zh: `此人还担任${node.name}的${roles[role].zh}。请先由${apart.includes(role) ? '安全管理员' : '上级党组织'}结束这个岗位，再改党籍状态。`,
-      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) ? 'security administrator' : 'superior organisation'} to end that post first.`,
+      zh: `该人员兼任${node.name}的${roles[role].zh}。请先由${apart.includes(role) ? '安全管理员' : '上级党组织'}终止该岗位，再变更党籍状态。`,
+      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) ? 'security administrator' : 'superior organisation'} to end that role first.`,
     },
-    fields: [{ path: 'body.membership', message: '先结束岗位 / end the post first' }],
+    fields: [{ path: 'body.membership', message: '请先终止岗位 / end the role first' }],
   })
 
 /** @throws DomainError ASK_SUPERIOR if the member has a post that does not end with the membership and that the caller may not end */

@@ -23,12 +23,12 @@ async function endOffices(ctx: Context, event: Event): Promise<void> {
   const into = event.type.endsWith('.merged') ? await findNode(ctx, eventString(event, 'into')) : undefined
   await notifyAll(ctx, holders, {
     kind: 'members.officeEnded',
-    title: { zh: `${name}已经撤销`, en: `${name} has been dissolved` },
+    title: { zh: `${name}已撤销`, en: `${name} has been dissolved` },
     body: {
-      zh: `${into === undefined ? '' : `党员都转到${into.name}。`}您在那里的岗位随之结束；还没有确认的记录由上级党组织办完。`,
-      en: `${into === undefined ? '' : `Its members belong to ${into.name} now. `}Your post there ends with it; records that wait for confirmation are finished by the superior organisation.`,
+      zh: `${into === undefined ? '' : `全体党员已转至${into.name}。`}您的原岗位同时终止，待确认的记录由上级党组织办理。`,
+      en: `${into === undefined ? '' : `Its members have been transferred to ${into.name}. `}Your role there has ended. The superior organisation will handle unconfirmed records.`,
     },
-    because: { zh: `您在${name}有岗位。`, en: `You held a post at ${name}.` },
+    because: { zh: `您曾在${name}任职。`, en: `You held a role at ${name}.` },
     href: '/me',
     once: `members.officeEnded:${nodeId}`,
   })
@@ -63,8 +63,8 @@ export async function findGroupMemberBlockers(ctx: Context, { id, county }: { id
   const { inGroup } = await ctx.get(sql<{ inGroup: number }>`
     select count(*)::int as "inGroup" from members.member where county = ${county} and group_id = ${id} and membership in ('NORMAL', 'NONE')`)
   const blocker = {
-    zh: `还有${inGroup}名党员编在这个党小组，请先为他们另选党小组。`,
-    en: `${inGroup} members are in this group; choose another group for them first.`,
+    zh: `该党小组仍有${inGroup}名党员，请先调整至其他党小组。`,
+    en: `This group still has ${inGroup} members. Reassign them first.`,
   }
   return { effects: [], blockers: inGroup > 0 ? [blocker] : [] }
 }

@@ -4,11 +4,14 @@ import { type Context, put, sql } from '#platform'
 /** SQL condition: this row of members.member counts in the denominator of a vote today. Must match `rightsOf`. */
 export const isVoterSql = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
 
-/** SQL: the aggregates for all, full and floating members, over rows of members.member. */
+/**
+ * SQL: the aggregates for all, full and floating members, over rows of members.member. Row-level security hides members who have left,
+ * but not from the owner, who writes the demo.
+ */
 export const tallyAggregates = sql`
-  count(*) filter (where stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL'),
-  count(*) filter (where stage = 'FULL' and membership = 'NORMAL'),
-  count(*) filter (where mobility = 'FLOW_OUT' and membership = 'NORMAL')`
+  count(*) filter (where left_on is null and stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL'),
+  count(*) filter (where left_on is null and stage = 'FULL' and membership = 'NORMAL'),
+  count(*) filter (where left_on is null and mobility = 'FLOW_OUT' and membership = 'NORMAL')`
 
 /**
  * Recounts one branch. This is cheap: a branch has tens of members, rarely hundreds. A separate statement locks the tally row first, so a

@@ -21,7 +21,7 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { recordMemberChange } from './ledger.ts'
 import { loadMemberAccounts, assertNoProtectedPost } from './membership.ts'
 import { recountBranch } from './tallies.ts'
@@ -203,7 +203,7 @@ async function notifyTransfer(
 ): Promise<void> {
   const names = people.map(({ name }) => name)
   const message: LocalizedText = {
-    zh: `${names.join('、')}自${day}起从${from.name}转到${to.name}。`,
+    zh: `${names.join('、')}自${formatDayWithYear(day).zh}起由${from.name}转至${to.name}。`,
     en: `From ${day} on ${names.join(', ')} belong${names.length === 1 ? 's' : ''} to ${to.name}, no longer to ${from.name}.`,
   }
   const once = `members.transferred:${randomUUID()}`
@@ -216,28 +216,28 @@ async function notifyTransfer(
     ...own.map((accountId) => ({
       ...common,
       accountId,
-      title: { zh: `您的组织关系转到了${to.name}`, en: `You belong to ${to.name} now` },
+      title: { zh: `您的组织关系已转至${to.name}`, en: `Your membership has been transferred to ${to.name}` },
       body: {
-        zh: `自${day}起，您参加${to.name}的组织生活，不再参加${from.name}的。有疑问请问上级党组织。`,
-        en: `From ${day} on you take part in the life of ${to.name}, no longer of ${from.name}. If this is wrong, ask the superior organisation.`,
+        zh: `自${formatDayWithYear(day).zh}起，您由${from.name}转至${to.name}参加组织生活。如有疑问，请联系上级党组织。`,
+        en: `From ${day}, you attend meetings at ${to.name} instead of ${from.name}. Contact the superior organisation with any questions.`,
       },
-      because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+      because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
       href: '/me',
     })),
     ...old.map((accountId) => ({
       ...common,
       accountId,
-      title: { zh: `${people.length}名党员转出${from.name}`, en: `Members who left ${from.name}: ${people.length}` },
+      title: { zh: `${people.length}名党员转出${from.name}`, en: `Members transferred from ${from.name}: ${people.length}` },
       body: message,
-      because: { zh: `您负责${from.name}。`, en: `You look after ${from.name}.` },
+      because: { zh: `您负责${from.name}。`, en: `You manage ${from.name}.` },
       href: '/meetings',
     })),
     ...next.map((accountId) => ({
       ...common,
       accountId,
-      title: { zh: `${people.length}名党员转入${to.name}`, en: `Members who came to ${to.name}: ${people.length}` },
+      title: { zh: `${people.length}名党员转入${to.name}`, en: `Members transferred to ${to.name}: ${people.length}` },
       body: message,
-      because: { zh: `您负责${to.name}。`, en: `You look after ${to.name}.` },
+      because: { zh: `您负责${to.name}。`, en: `You manage ${to.name}.` },
       href: '/meetings',
     })),
   ])
@@ -266,13 +266,13 @@ export async function transferOne(
   if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
   if (!holdsMembers(to.kind)) throw noDirectMembersError(to.name)
   if (to.ended) throw new DomainError('ENDED')
-  if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
+  if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '日期不能晚于今天', 'the date cannot be in the future')
   if (member.came !== null && since < member.came)
     throw validationError(
       'DATES_DISAGREE',
       'body.since',
-      `党员${member.came}才到${from.name}`,
-      `the member came to ${from.name} on ${member.came}`,
+      `不得早于党员转入${from.name}的日期（${member.came}）`,
+      `the member did not join ${from.name} until ${member.came}`,
     )
   await assertNoPendingDecision(ctx, from, memberId)
   await transferMembersToBranch(ctx, from, to, [memberId], { on: since })

@@ -45,7 +45,7 @@ type Input = BodyOf<typeof putMember>
 /** Returns true for the kinds of organisation that have direct members. */
 export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
 export const noDirectMembersError = (name: string) =>
-  domainError('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
+  domainError('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择党支部。`, `${name} does not manage members directly. Select a branch.`)
 
 /**
  * Registers or updates a member of this branch. A changed status is treated as a correction. Idempotent.
@@ -171,7 +171,7 @@ export async function assertIdentityNumberFree(
   if (taken === 'ID') throw new DomainError('ID_TAKEN')
   await recordIdentityHit(ctx, secrets, county ?? branch.county, whose)
   const { zh, en } = (await describeExistingMember(ctx, whose)) ?? {
-    zh: '这个身份证号已登记在册。请核对号码，或联系上级党组织查找该党员的组织关系。',
+    zh: '该身份证号已登记在册。请核对号码，或联系上级党组织查询该党员的组织关系。',
     en: 'This identity number is already registered. Check it, or ask the superior organisation to find the member.',
   }
   throw new DomainError('IDENTITY_NUMBER_TAKEN', {
@@ -190,8 +190,8 @@ async function describeExistingMember(ctx: Context, memberId: string | null): Pr
   if (member === undefined) return undefined
   const branch = (await findNode(ctx, member.organisationId))?.name ?? ''
   return {
-    zh: `这是${branch}的${member.name}，已经登记在册：请打开${member.name}的党员信息，点“转接组织关系”。`,
-    en: `This is ${member.name} of ${branch}, who is registered already: open that record and choose “Transfer”.`,
+    zh: `${member.name}已在${branch}登记在册，请在其党员信息中点击“转接组织关系”。`,
+    en: `${member.name} is already registered in ${branch}. Open the member record and select “Transfer”.`,
   }
 }
 
@@ -206,7 +206,7 @@ async function assertPhoneNotShared(ctx: Context, { secrets }: Services, memberI
       and ${ctx.scope.covers(sql`m.path`)} order by m.id limit 1`)
   if (other === undefined) return
   const { name } = other
-  const zh = `${name}登记的也是这个手机号。请核对；确是两人共用，可以照样保存，但只有先登录的一个人能用它登录。`
+  const zh = `该手机号已由${name}登记，请核对。确属共用的可继续保存，但仅首位登录者可使用该号码登录。`
   const en = `${name} has left the same number. Check it; if they do share a telephone it can be saved all the same, but only the first of them to sign in can do so with it.`
   throw validationError('PHONE_SHARED', 'body.phone', zh, en)
 }

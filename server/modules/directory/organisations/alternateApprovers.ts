@@ -77,13 +77,13 @@ export const withAlternateApprovers = (
 function formatApprovers(approvers: readonly AlternateApprover[]): LocalizedText {
   if (approvers.length === 0) {
     return {
-      zh: '现在没有别人可以办理：请上级党组织为另一名同志授予岗位。',
-      en: 'Nobody else holds such a post now: ask the superior organisation to give one to another person.',
+      zh: '暂无其他可办理人员，请联系上级党组织为其他同志授予岗位。',
+      en: 'No other approver is available. Ask the superior organisation to assign the role to another person.',
     }
   }
   const named = approvers.slice(0, 3)
   return {
-    zh: `可以办理的是${named.map(({ name, organisationName, role }) => `${name}（${organisationName}${role.zh}）`).join('、')}。`,
-    en: `It is up to ${named.map(({ name, organisationName, role }) => `${name} (${role.en}, ${organisationName})`).join(', ')}.`,
+    zh: `可办理人员：${named.map(({ name, organisationName, role }) => `${name}（${organisationName}${role.zh}）`).join('、')}。`,
+    en: `Available approvers: ${named.map(({ name, organisationName, role }) => `${name} (${role.en}, ${organisationName})`).join(', ')}.`,
   }
 }

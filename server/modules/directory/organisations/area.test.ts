@@ -83,7 +83,7 @@ describe('under a prefecture committee whose subordinates copied its area', () =
       const body = { areaCode, version: (await read(organisationId)).version }
       return JSON.stringify(await admin.refusal(putBasics, { params: { organisationId }, body }))
     }
-    expect(await refusal(emptyId, '999999000000')).toContain('没有代码为')
+    expect(await refusal(emptyId, '999999000000')).toContain('不存在，请从列表中选择')
     expect(await refusal(emptyId, city)).toContain('不在镇党委所在的行政区划内')
     expect(await refusal(townshipId, community)).toContain('由上级党组织更正')
     expect((await admin.refusal(putChange, creationRequest(townshipId, '某党委', { areaCode: city }))).detail).toContain('不在镇党委')

@@ -12,7 +12,7 @@ export async function findAreaProblem(ctx: Context, code: string, anywhere = fal
       select from organisations.organisation o where o.id = ${ctx.post.node.id} and o.area_code = any(a.above || a.code)) as is_inside
     from areas.area a where a.code = ${code}`)
   if (area === undefined)
-    return { zh: `没有代码为${code}的行政区划，请从列表中选择。`, en: `There is no area ${code}; choose one from the list.` }
+    return { zh: `行政区划代码${code}不存在，请从列表中选择。`, en: `There is no area ${code}; choose one from the list.` }
   if (area.isInside || anywhere) return undefined
   return {
     zh: `${area.name}不在${ctx.post.node.name}所在的行政区划内，请重新选择，或请上级党组织办理。`,

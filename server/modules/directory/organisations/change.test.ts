@@ -240,8 +240,8 @@ describe('a move', () => {
   })
 
   test.each([
-    ['西镇党委', '大村党总支', '大村党总支在西镇党委之内'],
-    ['大村党总支', '西镇党委', '已经隶属于'],
+    ['西镇党委', '大村党总支', '大村党总支属于西镇党委'],
+    ['大村党总支', '西镇党委', '已隶属于'],
     ['西镇党委', '独村党支部', '不能设在党支部之下'],
   ])('of %s under %s is rejected with the reason', async (what, where, reason) => {
     const error = await captureError(applyDocument('省委', what, { kind: 'MOVE', newParentId: node(where).id }))
@@ -252,7 +252,7 @@ describe('a move', () => {
   test("cannot take effect before the new parent's own last move", async () => {
     const under = { kind: 'MOVE', newParentId: node('大村党总支').id } as const
     const error = await captureError(applyDocument('省委', '独村党支部', under, { decidedOn: '2026-03-01', effectiveOn: '2026-03-30' }))
-    expect(error.sentence.zh).toContain('已有自2026-03-31起生效的记录')
+    expect(error.sentence.zh).toContain('已有自2026年3月31日起生效的记录')
   })
 
   test("to a parent outside the caller's scope returns NOT_FOUND", async () => {
@@ -275,23 +275,23 @@ describe('a document', () => {
       await adminAt('西镇党委'),
     )
     expect(preview.effects.map(({ zh }) => zh).join('')).toContain(
-      '文号金组发〔2026〕3号已经用过：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
+      '文号金组发〔2026〕3号已使用：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
     )
-    expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级之下已有中心学校党支部，请换一个简称。'])
+    expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级已下设中心学校党支部，请修改简称。'])
     // `takesTwo`: the change needs a second person's approval.
     expect(preview.takesTwo).toBe(true)
   })
 
   test('cannot be entered before its effective day', async () => {
     const error = await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { effectiveOn: '2026-04-01' }))
-    expect(error.sentence.zh).toContain('还没有到，请在当天或之后录入')
+    expect(error.sentence.zh).toContain('请于当日或之后录入')
   })
 
   test('cannot take effect before the latest recorded change or its own decision date', async () => {
     const early = { decidedOn: '2026-03-01', effectiveOn: '2026-03-02' }
     expect(
       (await captureError(applyDocument('省委', '大村党总支', { kind: 'MOVE', newParentId: node('东镇党委').id }, early))).sentence.zh,
-    ).toContain('已有自2026-03-31起生效的记录')
+    ).toContain('已有自2026年3月31日起生效的记录')
     expect(
       (await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { ...early, decidedOn: '2026-03-03' }))).sentence.zh,
     ).toContain('晚于生效日期')
@@ -315,9 +315,9 @@ describe('members', () => {
   })
 
   test('block the dissolution of their branch, but not a merger within the county', async () => {
-    expect((await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有9名党员')
+    expect((await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('仍有9名党员')
     expect((await captureError(applyDocument('西镇党委', '大村党总支', { kind: 'DISSOLVE' }))).sentence.zh).toContain(
-      '还有2个直接下级党组织',
+      '仍有2个直接下级党组织',
     )
     expect((await captureError(applyDocument('省委', '独村党支部', { kind: 'MERGE', into: node('南村党支部').id }))).sentence.zh).toContain(
       '不在同一县',
@@ -337,7 +337,7 @@ describe('members', () => {
     expect([ended.dissolvedOn, before.dissolvedOn]).toEqual(['2026-03-31', null])
     expect(
       (await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'RENAME', name: '甲', shortName: '甲' }))).sentence.zh,
-    ).toContain('已经撤销')
+    ).toContain('已撤销')
   })
 })
 

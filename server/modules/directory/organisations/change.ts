@@ -21,7 +21,7 @@ import {
   type Services,
   sql,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { findOpenWork } from './hooks.ts'
 import { findingsOf } from './findings.ts'
 import { planMerge, planSplit } from './mergeAndSplit.ts'
@@ -70,12 +70,12 @@ function planChange(request: ChangeContext): Promise<ChangePlan> {
 function checkDates(document: ChangeDocument, today: string): LocalizedText[] {
   return compactMessages(
     document.effectiveOn > today && {
-      zh: `生效日期${document.effectiveOn}还没有到，请在当天或之后录入。`,
+      zh: `未到生效日期${formatDayWithYear(document.effectiveOn).zh}，请于当日或之后录入。`,
       en: `The change takes effect on ${document.effectiveOn}; please enter it on that day or later.`,
     },
     document.decidedOn > document.effectiveOn && {
-      zh: `决定日期${document.decidedOn}晚于生效日期${document.effectiveOn}，请核对文件。`,
-      en: `It was decided on ${document.decidedOn}, after it takes effect on ${document.effectiveOn}; check the document.`,
+      zh: `决定日期${formatDayWithYear(document.decidedOn).zh}晚于生效日期${formatDayWithYear(document.effectiveOn).zh}，请核对文件。`,
+      en: `The decision date ${document.decidedOn} is after the effective date ${document.effectiveOn}. Check the document.`,
     },
   )
 }
@@ -116,7 +116,7 @@ async function findReusedNumberWarning(ctx: Context, documentNo: string): Promis
   if (rows.length === 0) return undefined
   const named = rows.map(({ name, day }) => `${name}（${day}）`).join('、')
   return {
-    zh: `文号${documentNo}已经用过：${named}。如果不是同一份文件，请核对文号。`,
+    zh: `文号${documentNo}已使用：${named}。如非同一文件，请核对文号。`,
     en: `The number ${documentNo} has been used: ${named}. If that was another document, check the number.`,
   }
 }

@@ -4,7 +4,7 @@ import type { BodyOf } from '#contract/operation'
 import type { putBasics } from '#contract/directory/organisations'
 import { holds } from '#contract/roles'
 import { type Context, DomainError, type Node, relation, sql, validationError } from '#platform'
-import { addDays, dayOf } from '#rules'
+import { formatDayWithYear, addDays, dayOf } from '#rules'
 import { findAreaProblem } from './area.ts'
 import { lockTree } from './change.ts'
 import { toFounding } from './founding.ts'
@@ -96,7 +96,7 @@ async function checkFounding(ctx: Context, id: string, day: string): Promise<voi
     throw validationError(
       'INVALID',
       'body.establishedOn',
-      `成立日期不能晚于${latest}，请核对。`,
+      `成立日期不能晚于${formatDayWithYear(latest).zh}，请核对。`,
       `The founding date cannot be after ${latest}.`,
     )
 }

@@ -1,5 +1,5 @@
 /** Plans the changes that move no members: a rename, an approved exception, a term of office. */
-import { addYears, findRule, rule } from '#rules'
+import { formatDayWithYear, addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
 import { toPinyin } from '#modules/directory/areas'
 import { recordRename } from './affiliations.ts'
@@ -24,8 +24,8 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
   return {
     effects: [
       {
-        zh: `${organisation.shortName}自${document.effectiveOn}起称${change.shortName}；此前的记录仍用原名。`,
-        en: `${organisation.shortName} is called ${change.shortName} from ${document.effectiveOn}; earlier records keep the old name.`,
+        zh: `${organisation.shortName}自${formatDayWithYear(document.effectiveOn).zh}起更名为${change.shortName}，历史记录保留原名。`,
+        en: `${organisation.shortName} is renamed ${change.shortName} from ${document.effectiveOn}. Earlier records keep the old name.`,
       },
     ],
     blockers: compactMessages(
@@ -48,7 +48,7 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
 
 /** Plans an exception (例外): the superior allows a threshold to be missed. */
 export async function planException({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'EXCEPTION'>): Promise<ChangePlan> {
-  const until = change.until === null ? '' : `，至${change.until}止`
+  const until = change.until === null ? '' : `，至${formatDayWithYear(change.until).zh}止`
   return {
     effects: [
       {
@@ -58,17 +58,17 @@ export async function planException({ ctx, organisation, document }: ChangeConte
     ],
     blockers: compactMessages(
       !thresholdRuleIds.includes(change.ruleId) && {
-        zh: `“${change.ruleId}”不是可以批准例外的设置标准，请从列表中选择。`,
-        en: `${change.ruleId} is not a threshold that can be excepted; choose one from the list.`,
+        zh: `“${change.ruleId}”不属于可批准例外的设置标准，请从列表中选择。`,
+        en: `${change.ruleId} does not allow exceptions. Select a standard from the list.`,
       },
       ctx.post.node.id === organisation.id && {
-        zh: '例外由上级党组织批准，本组织不能批准自己。',
-        en: 'An exception is approved by the superior; an organisation cannot approve its own.',
+        zh: '例外须由上级党组织批准，不得自行批准。',
+        en: 'Only the superior organisation can approve an exception.',
       },
       change.until !== null &&
         change.until < document.effectiveOn && {
           zh: '截止日期早于生效日期，请核对。',
-          en: 'The last day is before the first; check the dates.',
+          en: 'The end date is before the effective date. Check the dates.',
         },
     ),
     async apply() {
@@ -123,7 +123,7 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
   return {
     effects: [
       {
-        zh: `${organisation.shortName}第${term.seq}届任期${term.startOn}至${term.extendedTo ?? term.nominalEndOn}，班子${term.seats.length}人。`,
+        zh: `${organisation.shortName}第${term.seq}届任期${formatDayWithYear(term.startOn).zh}至${formatDayWithYear(term.extendedTo ?? term.nominalEndOn).zh}，班子${term.seats.length}人。`,
         en: `Term ${term.seq} of ${organisation.shortName} runs from ${term.startOn} to ${term.extendedTo ?? term.nominalEndOn}, with ${term.seats.length} seats.`,
       },
     ],
@@ -136,17 +136,17 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
         },
       term.extendedTo !== null &&
         term.extendedTo > latestEnd && {
-          zh: `延期一般不超过${years}年（最迟${latestEnd}），请先安排换届。`,
+          zh: `延期一般不超过${years}年（最迟${formatDayWithYear(latestEnd).zh}），请先安排换届。`,
           en: `An extension is generally at most ${years} year (until ${latestEnd}); hold the election first.`,
         },
       current !== null &&
         term.seq !== current.seq &&
         term.seq !== current.seq + 1 && {
-          zh: `现在是第${current.seq}届，只能修改本届或登记第${current.seq + 1}届。`,
+          zh: `当前为第${current.seq}届，仅可修改本届或登记第${current.seq + 1}届。`,
           en: `This is term ${current.seq}; change it or enter term ${current.seq + 1}.`,
         },
       strangers.length > 0 && {
-        zh: `没有找到${strangers.join('、')}：班子成员从${organisation.shortName}和下级组织的党员中选择；组织关系在别处的，先转接到这里。`,
+        zh: `未找到${strangers.join('、')}。班子成员须从${organisation.shortName}及下级组织的党员中选择，其他党员请先转入组织关系。`,
         en: `Not among the members of ${organisation.shortName} or below: ${strangers.join(', ')}. Have their membership transferred here first.`,
       },
       secretaries.length > 1 && { zh: '同一时间只能有一名书记。', en: 'There can be only one secretary at a time.' },

@@ -12,18 +12,18 @@ export function findNoElectionReason({ kind, name, ended }: Node): LocalizedText
   if (ended) return alreadyDissolvedMessage(name)
   if (!(kind in kindRules))
     return {
-      zh: `${name}不是党组织。村（居）民委员会由村（居）民依法选举，不在这里办。`,
-      en: `${name} is no party organisation. Villagers' and residents' committees are elected under their own law, not here.`,
+      zh: `${name}不是党组织。村（居）民委员会由村（居）民依法选举，不在本平台办理。`,
+      en: `${name} is not a Party organisation. Villagers’ and residents’ committee elections are not handled here.`,
     }
   const { zh, en } = nameOfKind(kind as Kind)
   if (kind === 'LOCAL_COMMITTEE')
-    return { zh: `${zh}由党的代表大会选举，不在这里办。`, en: `A ${en} is elected by its congress, not here.` }
+    return { zh: `${zh}由党的代表大会选举，不在本平台办理。`, en: `A ${en} is elected by its congress, not here.` }
   if (kind === 'GROUP')
-    return { zh: '党小组长由支部指定或本组推荐，不办换届。', en: 'The leader of a group is named by its branch; there is no election.' }
+    return { zh: '党小组长由支部指定或本组推荐，无需换届。', en: 'Group leaders are appointed by the branch. No election is required.' }
   if (kindRules[kind as Kind].elects) return undefined
   return {
-    zh: `${zh}不换届，负责人由上级指定：请上级在“调整文件”里登记。`,
-    en: `A ${en} holds no election: the superior appoints its leaders, and enters them by a document.`,
+    zh: `${zh}不进行换届，负责人由上级指定，请上级在“党组织设置与调整”中登记。`,
+    en: `A ${en} holds no election. The superior appoints its leaders and records them under “Organisation changes”.`,
   }
 }
 

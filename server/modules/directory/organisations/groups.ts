@@ -21,7 +21,7 @@ export async function assertGroupOfBranch(ctx: Context, branch: Pick<Node, 'id'>
   const group = await findNode(ctx, groupId)
   if (group?.kind === 'GROUP' && group.parentId === branch.id) return
   const en = 'This is not a group of the branch; choose one from the list.'
-  throw validationError('INVALID', 'body.groupId', '这不是本支部的党小组，请从列表中选择。', en)
+  throw validationError('INVALID', 'body.groupId', '该党小组不属于本支部，请从列表中选择。', en)
 }
 
 /**
@@ -34,7 +34,7 @@ export async function createOrRenameGroup(ctx: Context, branch: Node, id: string
   if (existing?.name === name) return
   const groups = await groupsOf(ctx, branch.id)
   if (groups.some((group) => group.id !== id && group.name === name))
-    throw validationError('INVALID', 'body.name', '支部已经有这个名称的党小组', 'the branch has a group of this name')
+    throw validationError('INVALID', 'body.name', '本支部已有同名党小组', 'the branch already has a group with this name')
   if (existing !== undefined) return applyGroupChange(ctx, existing, { kind: 'RENAME', name, shortName: name })
   const { sector } = await getStoredOrganisation(ctx, branch.id)
   const to = { parentId: branch.id, name, shortName: name, organisationKind: 'GROUP', sector } as const

@@ -4,6 +4,7 @@ import { measures } from './hierarchyQueries.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
+import { seedHistory } from './demo/history.ts'
 
 export { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
 export { withGeographicCounty } from './area.ts'
@@ -16,6 +17,8 @@ export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from 
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
 export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths } from './paths.ts'
+export { appointDemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
+export { openDemoCase } from './demo/openCase.ts'
 export { demoId } from './demo/data.ts'
 export { type Kind, findParentKindProblem } from './kinds.ts'
 export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, formatBreadcrumbBetween, ancestorsOf } from './nodes.ts'
@@ -61,5 +64,6 @@ export const organisations: Module = {
   handlers: routes,
   measures,
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

@@ -43,6 +43,6 @@ export function findParentKindProblem(kind: Kind, superior: Kind): LocalizedText
   const [own, above] = [nameOfKind(kind), nameOfKind(superior)]
   return {
     zh: `${own.zh}不能设在${above.zh}之下，请选择合适的上级党组织。`,
-    en: `A ${own.en} cannot stand under a ${above.en}; choose another superior.`,
+    en: `A ${own.en} cannot be placed under a ${above.en}. Select another superior.`,
   }
 }

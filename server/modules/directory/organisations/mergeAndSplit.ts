@@ -1,4 +1,5 @@
 /** Plans mergers and splits. The members module moves the members when it receives the events. */
+import { formatDayWithYear } from '#rules'
 import type { Context, LocalizedText } from '#platform'
 import { addOrganisations } from './add.ts'
 import { adjustAncestorCounts, endOrganisation, latestAffiliationStart } from './affiliations.ts'
@@ -21,8 +22,8 @@ import { fullName, findChildrenBlocker, findTooEarlyBlocker } from './structure.
 import { seatsOf } from './terms.ts'
 
 const noMembersBlocker = (name: string) => ({
-  zh: `${name}不直接管理党员，不能这样合并或拆分；请用隶属调整或撤销。`,
-  en: `No members belong to ${name} directly; move or dissolve it instead.`,
+  zh: `${name}不直接管理党员，无法合并或拆分，请办理隶属调整或撤销。`,
+  en: `${name} does not manage members directly. Change its affiliation or dissolve it instead.`,
 })
 
 /** Plans a merger (合并): the members move to another organisation, and this one is dissolved. */
@@ -32,17 +33,17 @@ export async function planMerge({ ctx, organisation, document }: ChangeContext, 
   return {
     effects: [
       {
-        zh: `${organisation.shortName}的${members.all}名党员自${document.effectiveOn}起编入${into.shortName}。`,
+        zh: `${organisation.shortName}的${members.all}名党员自${formatDayWithYear(document.effectiveOn).zh}起编入${into.shortName}。`,
         en: `The ${members.all} members of ${organisation.shortName} belong to ${into.shortName} from ${document.effectiveOn}.`,
       },
       {
-        zh: `${organisation.shortName}同日撤销；它的记录保留，仍可查阅。`,
-        en: `${organisation.shortName} is dissolved the same day; its records stay and can be read.`,
+        zh: `${organisation.shortName}同日撤销，历史记录保留备查。`,
+        en: `${organisation.shortName} is dissolved on the same date. Its records remain available.`,
       },
     ],
     blockers: compactMessages(
       into.id === organisation.id && {
-        zh: '不能与自己合并，请选择另一个党组织。',
+        zh: '不能与本组织合并，请选择其他党组织。',
         en: 'An organisation cannot be merged into itself; choose another.',
       },
       into.dissolvedOn !== null && alreadyDissolvedMessage(into.shortName),
@@ -50,11 +51,11 @@ export async function planMerge({ ctx, organisation, document }: ChangeContext, 
       !kindRules[into.kind].holdsMembers && noMembersBlocker(into.shortName),
       into.kind === 'TEMP_BRANCH' &&
         organisation.kind !== 'TEMP_BRANCH' && {
-          zh: `${into.shortName}是临时党支部，不收党费，接不了别的支部的党员和党费账；请选择一个正式的党支部。`,
-          en: `${into.shortName} is temporary and collects no dues, so it cannot take over the members and the book of a branch; choose a lasting one.`,
+          zh: `${into.shortName}为临时党支部，不收缴党费，无法接收其他支部的党员和党费台账，请选择正式党支部。`,
+          en: `${into.shortName} is temporary and cannot take over members or a dues ledger. Select a permanent branch.`,
         },
       into.county !== organisation.county && {
-        zh: '两个党组织不在同一县（市、区），不能合并：请办“整建制转接”，或逐个转接党员。',
+        zh: '两个党组织不在同一县（市、区），无法合并，请办理“整建制转接”或逐一转接党员。',
         en: 'The two are in different counties and cannot be merged: transfer the whole organisation, or its members one by one.',
       },
       findChildrenBlocker(organisation),
@@ -82,8 +83,8 @@ async function describeEndingSeats(
   const mustElect = seats.some(({ role }) => role === '书记')
   return [
     {
-      zh: `其中${seats.map(({ name, role }) => `${name}是${role}`).join('、')}，职务随之结束${mustElect ? `，${shortName}需要另选书记` : ''}。`,
-      en: `Among them ${seats.map(({ name }) => name).join(', ')} with a seat in the committee, which ends${mustElect ? `; ${shortName} must elect another secretary` : ''}.`,
+      zh: `其中${seats.map(({ name, role }) => `${name}任${role}`).join('、')}，职务同时终止${mustElect ? `，${shortName}须另选书记` : ''}。`,
+      en: `Committee positions end for ${seats.map(({ name }) => name).join(', ')}${mustElect ? `; ${shortName} must elect a new secretary` : ''}.`,
     },
   ]
 }
@@ -100,10 +101,10 @@ export async function planSplit({ ctx, organisation, document }: ChangeContext, 
   return {
     effects: [
       {
-        zh: `自${document.effectiveOn}起，从${organisation.shortName}分出${change.shortName}，${leaving}名党员编入新组织，${members.all - leaving}名留下。`,
-        en: `From ${document.effectiveOn} ${change.shortName} is split off ${organisation.shortName}: ${leaving} members go, ${members.all - leaving} stay.`,
+        zh: `自${formatDayWithYear(document.effectiveOn).zh}起，从${organisation.shortName}分设${change.shortName}，${leaving}名党员编入新组织，${members.all - leaving}名留在原组织。`,
+        en: `From ${document.effectiveOn}, ${change.shortName} is split from ${organisation.shortName}: ${leaving} members transfer and ${members.all - leaving} remain.`,
       },
-      ...(names.length === 0 ? [] : [{ zh: `编入新组织的是${names.join('、')}。`, en: `Those who go are ${names.join(', ')}.` }]),
+      ...(names.length === 0 ? [] : [{ zh: `编入新组织的党员：${names.join('、')}。`, en: `Members transferring: ${names.join(', ')}.` }]),
       ...(await describeEndingSeats(ctx, organisation, ids)),
     ],
     blockers: compactMessages(

@@ -57,7 +57,7 @@ export const compactMessages = (...sentences: (LocalizedText | false | undefined
   sentences.filter((s): s is LocalizedText => s !== undefined && s !== false)
 
 export const alreadyDissolvedMessage = (name: string): LocalizedText => ({
-  zh: `${name}已经撤销，不能再调整。`,
+  zh: `${name}已撤销，无法调整。`,
   en: `${name} has been dissolved and cannot be changed.`,
 })
 
@@ -76,8 +76,8 @@ export async function findSiblingNameBlocker(
   return same === undefined
     ? undefined
     : {
-        zh: `同一上级之下已有${shortName}，请换一个简称。`,
-        en: `There is a ${shortName} under the same superior already; choose another short name.`,
+        zh: `同一上级已下设${shortName}，请修改简称。`,
+        en: `${shortName} already exists under this superior. Use another short name.`,
       }
 }
 

@@ -1,6 +1,6 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
 import { type Context, type LocalizedText, sql } from '#platform'
-import { cite } from '#rules'
+import { formatDayWithYear, cite } from '#rules'
 import { areaNames } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
 import { adjustAncestorCounts, endOrganisation, latestAffiliationStart, moveSubtree, currentPathSince } from './affiliations.ts'
@@ -27,7 +27,7 @@ export async function planCreate({ ctx, document }: ChangeContext, change: Chang
   const superior = await getOtherOrganisation(ctx, change.parentId)
   const path = pathUnder(superior.path, change.newId)
   const affected = {
-    zh: `${superior.shortName}之下成立${change.shortName}，自${document.effectiveOn}起。`,
+    zh: `自${formatDayWithYear(document.effectiveOn).zh}起成立${change.shortName}，隶属于${superior.shortName}。`,
     en: `${change.shortName} is founded under ${superior.shortName} from ${document.effectiveOn}.`,
   }
   const isGroup = change.organisationKind === 'GROUP'
@@ -45,7 +45,7 @@ export async function planCreate({ ctx, document }: ChangeContext, change: Chang
   return {
     effects: compactMessages(
       isNew ? affected : registered,
-      areaName !== undefined && { zh: `所在行政区划：${areaName}。`, en: `Its area is ${areaName}.` },
+      areaName !== undefined && { zh: `所在行政区划：${areaName}。`, en: `Area: ${areaName}.` },
     ),
     blockers: compactMessages(
       superior.dissolvedOn !== null && alreadyDissolvedMessage(superior.shortName),
@@ -109,7 +109,7 @@ const findBeforeParentBlocker = (day: string, superior: { shortName: string; est
   day >= superior.establishedOn
     ? undefined
     : {
-        zh: `${superior.shortName}于${superior.establishedOn}成立，生效日期不能早于这一天。`,
+        zh: `${superior.shortName}于${formatDayWithYear(superior.establishedOn).zh}成立，生效日期不得早于该日。`,
         en: `${superior.shortName} was founded on ${superior.establishedOn}; the change cannot take effect earlier.`,
       }
 
@@ -128,28 +128,28 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
   return {
     effects: [
       {
-        zh: `${organisation.shortName}及其下级共${moved}个党组织改隶${superior.shortName}，自${document.effectiveOn}起；此前的统计不变。`,
-        en: `${organisation.shortName} and those below, ${moved} in all, stand under ${superior.shortName} from ${document.effectiveOn}; earlier figures stay.`,
+        zh: `自${formatDayWithYear(document.effectiveOn).zh}起，${organisation.shortName}及其下级共${moved}个党组织改隶${superior.shortName}，历史统计不变。`,
+        en: `${organisation.shortName} and its subordinates (${moved} in total) report to ${superior.shortName} from ${document.effectiveOn}. Past statistics are unchanged.`,
       },
       {
-        zh: `${members.all}名党员的组织关系随所在支部一并调整，不需本人办理。`,
-        en: `${members.all} members go along with their branches and need do nothing.`,
+        zh: `${members.all}名党员的组织关系随所在支部一并调整，无需本人办理。`,
+        en: `${members.all} members transfer automatically with their branches.`,
       },
     ],
     blockers: compactMessages(
       superior.dissolvedOn !== null && alreadyDissolvedMessage(superior.shortName),
       findParentKindProblem(organisation.kind, superior.kind),
       superior.path.startsWith(organisation.path) && {
-        zh: `${superior.shortName}在${organisation.shortName}之内，不能隶属于自己的下级。`,
-        en: `${superior.shortName} is part of ${organisation.shortName}; nothing can stand under its own subordinate.`,
+        zh: `${superior.shortName}属于${organisation.shortName}，不能设为其上级。`,
+        en: `${superior.shortName} is part of ${organisation.shortName} and cannot be its superior.`,
       },
       collision !== undefined && {
         zh: `${superior.shortName}之下已有路径相同的党组织，不能移入；请联系系统管理员。`,
         en: `An organisation with the same path exists under ${superior.shortName}; ask the system administrator.`,
       },
       superior.id === organisation.parentId && {
-        zh: `${organisation.shortName}已经隶属于${superior.shortName}。`,
-        en: `${organisation.shortName} already stands under ${superior.shortName}.`,
+        zh: `${organisation.shortName}已隶属于${superior.shortName}。`,
+        en: `${organisation.shortName} already reports to ${superior.shortName}.`,
       },
       organisation.parentId === null && {
         zh: '最高一级党组织没有上级，不能改隶。',
@@ -182,7 +182,7 @@ export const findTooEarlyBlocker = (day: string, latest: string): LocalizedText 
   day >= latest
     ? undefined
     : {
-        zh: `已有自${latest}起生效的记录，生效日期不能早于这一天。`,
+        zh: `已有自${formatDayWithYear(latest).zh}起生效的记录，生效日期不得早于该日。`,
         en: `There are records in effect from ${latest}; the change cannot take effect earlier.`,
       }
 
@@ -190,7 +190,7 @@ export const findChildrenBlocker = (organisation: { shortName: string; children:
   organisation.children === 0
     ? undefined
     : {
-        zh: `${organisation.shortName}还有${organisation.children}个直接下级党组织，请先调整它们的隶属关系。`,
+        zh: `${organisation.shortName}仍有${organisation.children}个直接下级党组织，请先调整其隶属关系。`,
         en: `${organisation.shortName} still has ${organisation.children} organisations directly below; move them first.`,
       }
 
@@ -200,14 +200,14 @@ export async function planDissolve({ ctx, organisation, document }: ChangeContex
   return {
     effects: [
       {
-        zh: `${organisation.shortName}自${document.effectiveOn}起撤销；它的记录保留，仍可查阅。`,
-        en: `${organisation.shortName} is dissolved from ${document.effectiveOn}; its records stay and can be read.`,
+        zh: `${organisation.shortName}自${formatDayWithYear(document.effectiveOn).zh}起撤销，历史记录保留备查。`,
+        en: `${organisation.shortName} is dissolved from ${document.effectiveOn}. Its records remain available.`,
       },
     ],
     blockers: compactMessages(
       findChildrenBlocker(organisation),
       members.all > 0 && {
-        zh: `${organisation.shortName}还有${members.all}名党员，请先转接组织关系，或改用合并。`,
+        zh: `${organisation.shortName}仍有${members.all}名党员，请先转接组织关系或办理合并。`,
         en: `${organisation.shortName} still has ${members.all} members; transfer them first, or merge it.`,
       },
       organisation.parentId === null && { zh: '最高一级党组织不能撤销。', en: 'The highest organisation cannot be dissolved.' },

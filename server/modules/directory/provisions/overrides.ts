@@ -13,6 +13,7 @@ import {
   sql,
 } from '#platform'
 import {
+  formatDayWithYear,
   citeRuleVersion,
   dayOf,
   defaultReason,
@@ -73,8 +74,8 @@ export async function putProvision(ctx: Context, services: Services, node: Node,
   if (node.kind !== 'LOCAL_COMMITTEE' && node.parentId !== null) {
     throw domainError(
       'KIND_NOT_APPLICABLE',
-      '规则由省、市、县统一规定，请由县委以上组织部办理。',
-      'Rules are laid down for a whole county, prefecture or province, by its organisation department.',
+      '规则须由县级以上党委组织部统一设置。',
+      'Rules are set by organisation departments at county level or above.',
     )
   }
   const hash = hashOf([node.id, input])
@@ -104,8 +105,8 @@ function describeProvision(node: Node, { ruleId, from, params, source }: Input):
   const name = findRule(ruleId)?.name_zh ?? ruleId
   if (params === null) {
     return {
-      zh: `${node.name}自${from}起不再另行规定“${name}”，执行上级规定。依据：${source}`,
-      en: `From ${from} on ${node.name} lays down nothing of its own for ${ruleId}. ${source}`,
+      zh: `${node.name}自${formatDayWithYear(from).zh}起不再另行规定“${name}”，执行上级规定。依据：${source}`,
+      en: `From ${from}, ${node.name} follows the superior’s rule for ${ruleId}. ${source}`,
     }
   }
   const was = new Map(parametersOf(now).map(({ path, value }) => [path, formatParameterValue(value)]))
@@ -116,10 +117,10 @@ function describeProvision(node: Node, { ruleId, from, params, source }: Input):
   })
   const summary =
     changes.length === 0
-      ? { zh: '内容不变', en: 'nothing changes' }
+      ? { zh: '内容不变', en: 'no change' }
       : { zh: changes.map(({ zh }) => zh).join('，'), en: changes.map(({ en }) => en).join(', ') }
   return {
-    zh: `${node.name}自${from}起对“${name}”另行规定：${summary.zh}。依据：${source}`,
-    en: `From ${from} on ${node.name} lays down for ${ruleId}: ${summary.en}. ${source}`,
+    zh: `${node.name}自${formatDayWithYear(from).zh}起对“${name}”另行规定：${summary.zh}。依据：${source}`,
+    en: `From ${from}, ${node.name} sets a local rule for ${ruleId}: ${summary.en}. ${source}`,
   }
 }

@@ -1,12 +1,14 @@
 /** Registers (名册): lists of things such as stations, rooms and teachers, defined in procedures/registers. */
 import { registerSyncHook } from '#modules/directory/agencies'
 import { type Module, transact } from '#platform'
+import { seedHistory } from './demo/history.ts'
 import { registerOwnersProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { addMissingStationEntries, syncStations } from './stations.ts'
 import { tables } from './tables.ts'
 
+export { demoPersonName, listDemoWorkplaces } from './demo/workplaces.ts'
 export { findGrid, listMapEntries } from './spatialQueries.ts'
 export {
   type Entry as RegisterEntry,
@@ -34,5 +36,6 @@ export const registers: Module = {
     await addMissingStationEntries(ctx)
     await seed(ctx, services)
   },
+  seedHistory,
 }
 export * from './deprecated.ts'

@@ -134,7 +134,7 @@ test('a row with a stale version does not overwrite a newer entry, but a row wit
     const { answers } = await county.call(contract.getEntry, { params: one })
     return [verdicts[0]?.verdict, answers['seats'], verdicts[0]?.why?.zh]
   }
-  expect(await send(20, 0)).toEqual(['newer', 35, '导出后改过。座位：现在是“35”，表里是“20”'])
+  expect(await send(20, 0)).toEqual(['newer', 35, '导出后数据已变更。座位：当前为“35”，表格中为“20”'])
   expect(await send(35, 0), 'the stale row matches the current value').toEqual(['same', 35, undefined])
   expect(await send(36, 1), 'no concurrent edit').toEqual(['changed', 36, undefined])
   expect(await send(20), 'a row without a version').toEqual(['changed', 20, undefined])
@@ -165,7 +165,7 @@ test('an invalid cell fails only its own row', async () => {
     [[20, 49_000.5], 'added'],
     [[20, new Date('1899-12-30T08:30:00Z')], noDay],
     [[20, new Date(Number.NaN)], noDay],
-    [[20, null, '村'.repeat(61)], expect.stringContaining('本单位和下级里没有') as string],
+    [[20, null, '村'.repeat(61)], expect.stringContaining('本单位及下级单位中未找到') as string],
     [[20, null, '甲村\0党支部\ud800'], 'added'],
     [[20, null, null, 1e20], 'added'],
     [['1e999'], noNumber],
@@ -184,7 +184,7 @@ test('an invalid cell fails only its own row', async () => {
 test('a phone field accepts only valid phone numbers', async () => {
   const shift = (phone: Cell, n: number) => [`${n}日夜班`, '李建明', '赵国华', phone]
   const phones = ['打村长', '---', '0873-5221234', '（0873） 5221234', 13_800_000_000, 110]
-  const wrong = expect.stringContaining('只写数字和短横') as string
+  const wrong = expect.stringContaining('数字或短横线') as string
   const outcomes = await dryRun('shifts', [['班次', '值班', '带班', '值班电话'], ...phones.map(shift)])
   expect(outcomes).toEqual([wrong, wrong, 'added', 'added', 'added', 'added'])
 })

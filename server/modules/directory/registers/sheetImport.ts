@@ -46,7 +46,7 @@ function staleRowVerdict(
   return {
     verdict: 'newer',
     why: {
-      zh: `导出后改过。${differ.map(({ zh, is, was }) => `${zh}：现在是“${formatCell(is)}”，表里是“${formatCell(was)}”`).join('；')}`,
+      zh: `导出后数据已变更。${differ.map(({ zh, is, was }) => `${zh}：当前为“${formatCell(is)}”，表格中为“${formatCell(was)}”`).join('；')}`,
       en: `Changed since the sheet was made. ${differ.map(({ en, is, was }) => `${en}: now “${formatCell(is)}”, in the sheet “${formatCell(was)}”`).join('; ')}`,
     },
   }
@@ -111,11 +111,14 @@ export async function putRows(
     const places = unit === '' || unit === node.name ? [node] : (units.get(unit) ?? [])
     const [place] = places
     if (place === undefined)
-      return invalidRow(`本单位和下级里没有“${cut(unit, maxNameLength)}”。`, `There is no “${cut(unit, maxNameLength)}” here or below.`)
+      return invalidRow(
+        `本单位及下级单位中未找到“${cut(unit, maxNameLength)}”。`,
+        `“${cut(unit, maxNameLength)}” was not found in this unit or its subordinates.`,
+      )
     if (places.length > 1)
       return invalidRow(
-        `下级里有${places.length}个“${unit}”，请由该单位自己登记。`,
-        `${places.length} places are called “${unit}”: each writes down its own.`,
+        `有${places.length}个下级单位名为“${unit}”，请由该单位自行登记。`,
+        `${places.length} units are named “${unit}”. The unit must add its own entries.`,
       )
     const ownerProblem = findEntryOwnerProblem(register.code, place)
     if (ownerProblem !== undefined) return { verdict: 'wrong', why: ownerProblem }
@@ -132,14 +135,14 @@ export async function putRows(
     }
     if (typeof row.until === 'string' && !Day.safeParse(row.until).success)
       return invalidRow(
-        `${untilHeader}：请写日历上有的日期，如2026-03-31；一直用就空着`,
-        'Used until: give a day of the calendar, such as 2026-03-31, or leave it empty',
+        `${untilHeader}：请填写有效日期，如2026-03-31；长期使用请留空`,
+        'Used until: enter a valid date, such as 2026-03-31, or leave blank',
       )
     const answers = normalizeAnswers(register, merged, ctx)
     const key = `${place.id} ${entryName(register, answers)}`
-    if (seen.has(key)) return invalidRow('表里前面已经有同名的一行。', 'An earlier row has the same name.')
+    if (seen.has(key)) return invalidRow('表格中存在同名记录。', 'An earlier row has the same name.')
     seen.add(key)
-    if (before === undefined && register.isPlace === true) return invalidRow('没有这个机构。', 'There is no such office.')
+    if (before === undefined && register.isPlace === true) return invalidRow('该机构不存在。', 'Agency not found.')
     const until = row.until === undefined ? (before?.until ?? null) : row.until
     // A replay of the same batch returns its original outcome.
     if (before !== undefined && isDeepStrictEqual([before.answers, before.until], [answers, until]))

@@ -115,7 +115,7 @@ export function findEntryViolation(ctx: Context, register: RegisterDefinition, a
   const fault = findViolation(register.fields, answers, { today: dayOf(ctx.now) })
   const length = entryName(register, answers).length
   if (length > 0 && length <= maxNameLength) return fault
-  const sentence = { zh: `名称写 1 到 ${maxNameLength} 个字`, en: `A name has 1 to ${maxNameLength} characters` }
+  const sentence = { zh: `名称须为 1 至 ${maxNameLength} 个字`, en: `The name must have 1 to ${maxNameLength} characters` }
   return fault ?? { key: nameField(register), sentence }
 }
 
@@ -125,12 +125,12 @@ export const normalizeAnswers = ({ fields }: RegisterDefinition, answers: Answer
 const nameTakenMessage = (name: string, ended: boolean): LocalizedText =>
   ended
     ? {
-        zh: `以前有过“${name}”，已经停用。还是它就更正那一条，不是就换个名称，比如写上年份。`,
-        en: `There was a “${name}” here, which has ended. Correct that one, or give this one another name, with the year for example.`,
+        zh: `存在已停用的同名记录“${name}”。请更正原记录，或修改名称（如加注年份）。`,
+        en: `An inactive entry named “${name}” exists. Correct it or use another name, such as one with the year.`,
       }
     : {
-        zh: `这里已经有“${name}”了。是同一个就更正那一条，不是就换个叫得开的名称。`,
-        en: `There is a “${name}” here already. Correct that one, or give this one a name of its own.`,
+        zh: `“${name}”已存在，请更正原记录或修改名称。`,
+        en: `“${name}” already exists. Correct that entry or use another name.`,
       }
 
 /**
@@ -184,15 +184,15 @@ export async function replaceName(ctx: Context, id: string, key: string, from: s
   const before = await ctx.find(sql<StoredEntry & { path: string }>`
     select ${entryColumns}, path from registers.entry where latest and not gone and id = ${id}`)
   if (before === undefined || register === undefined) {
-    const sentence = { zh: '名册里已经没有这一项了。', en: 'The register has no such entry any more.' }
+    const sentence = { zh: '该台账记录已不存在。', en: 'This register entry no longer exists.' }
     throw new DomainError('WRONG_STATE', { sentence })
   }
   const { [key]: now } = before.answers
   const text = typeof now === 'string' ? now : ''
   if (!text.includes(from)) {
     const sentence = {
-      zh: `“${before.name}”已经不是${from}的了，现在写着${text}。`,
-      en: `“${before.name}” is not ${from}’s any more: it says ${text}.`,
+      zh: `“${before.name}”已由${from}变更为${text}。`,
+      en: `“${before.name}” has changed from ${from} to ${text}.`,
     }
     throw new DomainError('WRONG_STATE', { sentence })
   }

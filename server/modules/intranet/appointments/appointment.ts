@@ -48,8 +48,8 @@ function assertMotionUnchanged(staffing: Staffing, motion: Answers): void {
   if ((motion['seat'] ?? seat) !== seat || (promotes && motion['promotes'] !== true))
     throw domainError(
       'WRONG_STATE',
-      '动议以后，职位的名称、层次或人选的现任职务变了。请撤回，重新动议。',
-      'The name or level of the position, or the candidate’s office, has changed since the motion. Withdraw it, and move it anew.',
+      '职位名称、层次或人选现任职务已变更，请撤回后重新动议。',
+      'The position’s name or level, or the candidate’s current position, has changed. Withdraw and start a new motion.',
     )
 }
 
@@ -69,16 +69,21 @@ function checkMove(staffing: Staffing, motion: Answers, stage: 'motion' | 'decis
   if (blockers.length > 0)
     throw domainError(
       'WRONG_STATE',
-      `${zh}。请先解决，或另选人选、职位。`,
-      `${en}. Settle that first, or choose another person or position.`,
+      `${zh}。请先处理，或另选人选、职位。`,
+      `${en}. Resolve this first, or select another candidate or position.`,
     )
   if (needException.length > 0 && stage === 'motion')
-    throw validationError('INVALID', 'body.answers.exception', `${zh}。请写明批准文号或理由。`, `${en}. Give the approval or the reason.`)
+    throw validationError(
+      'INVALID',
+      'body.answers.exception',
+      `${zh}。请填写批准文号或理由。`,
+      `${en}. Enter the approval number or reason.`,
+    )
   if (needException.length > 0)
-    throw domainError('WRONG_STATE', `${zh}。请撤回，写明依据后重新动议。`, `${en}. Withdraw it, and move it anew with the approval.`)
+    throw domainError('WRONG_STATE', `${zh}。请撤回，写明依据后重新动议。`, `${en}. Withdraw and start a new motion with the approval.`)
   return findings.length > 0
     ? joinMessages(findings.map(({ sentence }) => sentence))
-    : { zh: '职数、回避、任职年限都符合', en: 'Places, avoidance and years are in order' }
+    : { zh: '职数、回避、任职年限均符合规定', en: 'Quota, avoidance and service checks passed' }
 }
 
 function officesToLeave({ now }: Staffing, motion: Answers): Answers {
@@ -93,7 +98,7 @@ function assertNotBefore(input: Answers, key: string, earlier: unknown, what: Lo
       'INVALID',
       `body.answers.${key}`,
       `不能早于${what.zh}（${textOf(earlier)}）。`,
-      `It cannot lie before ${what.en} (${textOf(earlier)}).`,
+      `Cannot be earlier than ${what.en} (${textOf(earlier)}).`,
     )
 }
 
@@ -102,7 +107,7 @@ function assertRecommendationValid({ county, life: { answers } }: CaseDetail, da
   if (answers['recommendedOn'] === undefined) return
   const { day: last, sentence } = recommendedUntil(textOf(answers['recommendedOn']), county)
   if (textOf(day) > last)
-    throw domainError('WRONG_STATE', `${sentence.zh}。已经过期，请重新推荐。`, `${sentence.en}. That has passed: recommend anew.`)
+    throw domainError('WRONG_STATE', `${sentence.zh}。现已过期，请重新推荐。`, `${sentence.en}. It has expired. Repeat the recommendation.`)
 }
 
 /**
@@ -131,8 +136,8 @@ const recommend: StepHandler = (ctx, _office, detail, input) => {
     throw validationError(
       'INVALID',
       'body.answers.recommendedOn',
-      `${sentence.zh}。已经过期，请重新推荐。`,
-      `${sentence.en}. That has passed: recommend anew.`,
+      `${sentence.zh}。现已过期，请重新推荐。`,
+      `${sentence.en}. It has expired. Repeat the recommendation.`,
     )
   return { holds: sentence }
 }
@@ -146,7 +151,7 @@ const inspect: StepHandler = async (ctx, office, detail, input) => {
       'INVALID',
       'body.answers.team',
       '考察组至少两人，姓名之间用顿号隔开。',
-      'Name two at least, with commas between them.',
+      'Enter at least two names, separated by commas.',
     )
   return listPossibleRecusals(await loadStaffing(ctx, office), selectedId(answers, 'candidate'))
 }
@@ -158,7 +163,7 @@ const stepHandlers: Readonly<Record<string, StepHandler>> = {
   inspectAtOnce: inspect,
   async decide(ctx, office, detail, input) {
     const { answers } = detail.life
-    assertNotBefore(input, 'decidedOn', answers['inspectedOn'], { zh: '考察', en: 'the inspection' })
+    assertNotBefore(input, 'decidedOn', answers['inspectedOn'], { zh: '考察', en: 'the vetting' })
     assertNotBefore(input, 'decidedOn', answers['recommendedOn'], { zh: '民主推荐', en: 'the recommendation' })
     assertRecommendationValid(detail, input['decidedOn'])
     const { outcome, sentence } = evaluateAppointmentVote(input as unknown as Votes, { on: textOf(input['decidedOn']), at: detail.county })
@@ -166,8 +171,8 @@ const stepHandlers: Readonly<Record<string, StepHandler>> = {
       throw validationError(
         'INVALID',
         'body.answers.members',
-        `${sentence.zh}。这次决定无效，请另行开会。`,
-        `${sentence.en}. The decision is invalid: meet again.`,
+        `${sentence.zh}。本次决定无效，请重新召开会议。`,
+        `${sentence.en}. The decision is invalid. Hold another meeting.`,
       )
     if (outcome === 'PASSED') checkMove(await loadStaffing(ctx, office), answers, 'decision')
     return { outcome, count: sentence }
@@ -180,8 +185,8 @@ const stepHandlers: Readonly<Record<string, StepHandler>> = {
       throw validationError(
         'INVALID',
         'body.answers.elected',
-        '选举产生的不设试用期，所以这一步请负责人办理；负责人的“今天”上也有这件事。',
-        'An election takes the probation away, so a head takes this step. It is on their Today too.',
+        '选举产生的职务不设试用期，须由负责人在待办事项中办理。',
+        'Elected positions have no probation, so the head must complete this from their to-do list.',
       )
     await lockPositions(ctx, office)
     const staffing = await loadStaffing(ctx, office)
@@ -225,8 +230,8 @@ export const appointmentHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.candidate',
-        '这位人选任这个职位已经在办理，请在列表里找。',
-        'They are being appointed to it already: find it in the list.',
+        '该人选拟任此职位已在办理中，请在列表中查看。',
+        'This appointment is already in progress. See the list.',
       )
     const staffing = await loadStaffing(ctx, office)
     return {

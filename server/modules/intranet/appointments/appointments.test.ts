@@ -123,10 +123,10 @@ test('a sanction blocks a promotion, and a promotion one day early needs an exce
   await addCadreFact(officer, fileOf(warned), { kind: 'SANCTION', from: '2025-09-03', answers: { sanction: 'WARNING', by: '县监委' } })
   expect(JSON.stringify(await officer.refusal(openCase, motion(warned, chief, { exception: '特殊需要' })))).toContain('处分期间')
   expect((await officer.refusal(openCase, motion(early, chief))).fields).toMatchObject([
-    { path: 'body.answers.exception', message: expect.stringContaining('到2026年3月3日才满2年') as string },
+    { path: 'body.answers.exception', message: expect.stringContaining('至2026年3月3日满2年') as string },
   ])
   await openCadreCase(officer, motion(early, chief, { exception: '红组复〔3〕号' }))
-  expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已经在办理')
+  expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已在办理中')
 })
 
 test('an officer who is the candidate or a relative cannot select the file, or list, read or advance the case', async () => {
@@ -218,7 +218,7 @@ test('only one of two concurrent appointments gets the last place', async () => 
   expect(JSON.stringify(answers)).toMatch(/"IN_OFFICE"/)
   expect(JSON.stringify(answers)).toContain('职数1名，调整后有2人')
   const abolishing = { params: { ...params(), positionId: deputy.entryId }, body: {} }
-  expect(JSON.stringify(await head.refusal(contract.abolishPosition, abolishing))).toContain('还有1人担任')
+  expect(JSON.stringify(await head.refusal(contract.abolishPosition, abolishing))).toContain('尚有1人在任')
 })
 
 test('abolishing a position ends its pending appointment and withdraws the notice', async () => {
@@ -229,7 +229,7 @@ test('abolishing a position ends its pending appointment and withdraws the notic
   await transferPackages(intranet, extranet)
   expect(await publicNoticeTitles()).toContain('干部任前公示')
   for (const _ of [1, 2]) await head.call(contract.abolishPosition, { params: { ...params(), positionId: chief.entryId }, body: {} })
-  expect((await officer.call(getCase, { params: running })).stateWords.zh).toBe('职位已撤销，任用终止')
+  expect((await officer.call(getCase, { params: running })).stateWords.zh).toBe('已终止（职位撤销）')
   expect((await officer.refusal(openCase, motion(candidate, chief))).fields).toMatchObject([{ path: 'body.answers.position' }])
   await transferPackages(intranet, extranet)
   expect(await publicNoticeTitles()).toBe('[]')
@@ -261,9 +261,9 @@ test('a travel document is released after approval and due ten days after the tr
   }
   const journey = (backOn: string) =>
     cadreCaseRequest(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
-  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('2026-04-30到期')
+  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('有效期至2026年4月30日')
   const running = await openCadreCase(officer, journey('2026-03-06'))
-  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已经有一件')
+  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已有一件')
   expect(await stepError(officer, running, 'handOut')).toContain('待审批')
   await takeCadreStep(head, running, 'approve')
   await takeCadreStep(officer, running, 'handOut')
@@ -292,8 +292,8 @@ test('an appointment runs from motion to the end of probation, with a late packa
   const [running, stale] = [await advanceToInspected(candidate, chief), await advanceToInspected(slow, chief)]
   const failing = await advanceToDecided(unfit, (await createBureau(officer, office, '科技局')).chief)
   const { decide, publish, takeOffice } = defaultAppointmentAnswers(today)
-  expect(await stepError(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*这次决定无效/)
-  expect(await stepError(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避的人不参加表决')
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*本次决定无效/)
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避人员不参加表决')
   expect((await takeCadreStep(head, running, 'decide', { ...decide, agree: 5, defer: 3 })).state).toBe('INSPECTED')
   await takeCadreStep(head, running, 'decide', decide)
   expect(await stepError(officer, running, 'publish', { contact: '13812345678' })).toContain('body.answers.contact')
@@ -317,7 +317,7 @@ test('an appointment runs from motion to the end of probation, with a late packa
   await takeCadreStep(officer, running, 'object', { objection: '学历不实' })
   await advanceTo('2026-03-19')
   await runJobToEnd(intranet.app, 'cases.keepTime')
-  expect(await stepError(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
+  expect(await stepError(officer, running, 'takeOffice', takeOffice)).toContain('反映问题待核查')
   await takeCadreStep(head, running, 'clear', { answer: '学历属实' })
   expect(await stepError(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
   await takeCadreStep(officer, failing, 'takeOffice', takeOffice)
@@ -338,7 +338,7 @@ test('an appointment runs from motion to the end of probation, with a late packa
   await advanceTo('2027-03-18')
   await runJobToEnd(intranet.app, 'cases.keepTime')
   expect(await stepError(head, running, 'confirm', { assessed: '胜任' })).toContain('试用期')
-  expect(await stepError(head, stale, 'decide', defaultAppointmentAnswers(today).decide)).toContain('到2027年3月1日')
+  expect(await stepError(head, stale, 'decide', defaultAppointmentAnswers(today).decide)).toContain('至2027年3月1日')
   await advanceTo('2027-03-19')
   await runJobToEnd(intranet.app, 'cases.keepTime')
   expect((await takeCadreStep(head, running, 'confirm', { assessed: '胜任' })).end).toBe('done')

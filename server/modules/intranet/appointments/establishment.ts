@@ -66,15 +66,15 @@ export async function simulateMoves(
       throw validationError(
         'INVALID',
         `body.moves.${n}.cadreId`,
-        '同一个人只能调整一次，请去掉一行。',
-        'Each person moves once: take one line out.',
+        '同一人员仅可调整一次，请删除重复行。',
+        'Each person can move only once. Remove the duplicate.',
       )
     if (positionId !== null && !seats.some(({ id }) => id === positionId))
       throw validationError(
         'INVALID',
         `body.moves.${n}.positionId`,
-        '本级没有这个职位，请从列表里选。',
-        'This office has no such position: choose from the list.',
+        '本级无此职位，请从列表中选择。',
+        'Position not found. Select one from the list.',
       )
     // The findings reveal these sections of the file, so log the access.
     await readCadreFileAudited(ctx, services, node, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
@@ -115,8 +115,8 @@ export async function abolishPosition(ctx: Context, services: Services, office: 
   if (holderCount > 0)
     throw domainError(
       'WRONG_STATE',
-      `还有${holderCount}人担任${seat.name}。请先调任，或在档案里登记免职。`,
-      `${seat.name} is still held by ${holderCount}: move them first, or end the office in their file.`,
+      `${seat.name}尚有${holderCount}人在任，请先调任或在档案中登记免职。`,
+      `${seat.name} is still held by ${holderCount}. Transfer them or record their removal first.`,
     )
   await ctx.query(
     sql`update cadres.position set abolished_on = ${staffing.when.on}, version = version + 1 where county = ${office.county} and id = ${id}`,
@@ -144,9 +144,9 @@ export const kinConflictTasks: TaskSource = async (ctx) => {
     {
       key: `appointments kin ${post.node.id}`,
       kind: 'appointments.kin',
-      title: { zh: `${length}对亲属应当任职回避`, en: `Kin who must not serve together: ${length}` },
-      note: { zh: '调整其中一方的职位。', en: 'One of each two moves to another position.' },
-      act: { zh: '看是谁', en: 'See who' },
+      title: { zh: `${length}对亲属应当任职回避`, en: `Conflicts between relatives: ${length}` },
+      note: { zh: '请调整其中一方的职位。', en: 'Reassign one person in each pair.' },
+      act: { zh: '查看详情', en: 'View details' },
       href: '/console/establishment',
       postId: post.id,
       since: null,

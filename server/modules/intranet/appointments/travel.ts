@@ -1,4 +1,5 @@
 /** Travel documents in the office's custody, and the step hooks for private travel abroad. */
+import { formatDayWithYear } from '#rules'
 import {
   listConflictedAccounts,
   addFact,
@@ -60,8 +61,8 @@ export const travelHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.certificate',
-        `这本证件${until}到期，早于入境日期。请先换发。`,
-        `It ends on ${until}, before they are back: have it renewed first.`,
+        `该证件有效期至${formatDayWithYear(until).zh}，早于入境日期，请先换发。`,
+        `The document expires on ${until}, before the return date. Renew it first.`,
       )
     const due = calculateDueDate(backOn, resolveTimeLimit('CADRE-TRAVEL.交回证件', { on, at: office.county }), [], office.county)
     return { cadreId, traveller: name, dueOn: due?.day ?? backOn, apart: await listConflictedAccounts(ctx, office, [cadreId]) }

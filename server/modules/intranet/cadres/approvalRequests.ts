@@ -47,9 +47,9 @@ export const approvedImportTasks: TaskSource = async (ctx) => {
   return approved.map((request) => ({
     key: `cadres.import ${request.id}`,
     kind: 'cadres.import',
-    title: { zh: '负责人已同意，请再选一次同一个 .lrmx 文件', en: 'The head agrees: choose the same .lrmx file again' },
+    title: { zh: '负责人已批准，请重新导入同一 .lrmx 文件', en: 'Approved: import the same .lrmx file again' },
     note: request.about,
-    act: { zh: '去导入', en: 'Import it' },
+    act: { zh: '去导入', en: 'Import' },
     href: importPageUrl(request),
     postId: post.id,
     since: null,

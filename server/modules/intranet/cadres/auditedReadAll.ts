@@ -20,7 +20,7 @@ export function readRequiredSections(
   const [why, what] = [purposes.words[purpose], parts.words[closed]]
   throw domainError(
     'NOT_FOR_PURPOSE',
-    `因“${why.zh}”查阅，看不到“${what.zh}”。确有需要，请换一个查阅事由。`,
-    `“${why.en}” does not open “${what.en}”. If it is needed, open the file for another purpose.`,
+    `查阅事由为“${why.zh}”时，无权查看“${what.zh}”。确有需要的，请变更查阅事由。`,
+    `“${why.en}” does not give access to “${what.en}”. Select another purpose if needed.`,
   )
 }

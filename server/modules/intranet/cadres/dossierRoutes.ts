@@ -58,7 +58,7 @@ export const dossierRoutes = (services: Services): RouteHandler[] => [
   handle(contract.getScan, async (ctx, call) => {
     await readRequiredSections(ctx, services, call.node, call.params.cadreId, call.query.purpose, { only: archive })
     const fileId = await findScan(ctx, call)
-    if (fileId === null) throw domainError('NOT_SCANNED', '这一页还没有扫描。', 'This page has not been scanned yet.')
+    if (fileId === null) throw domainError('NOT_SCANNED', '本页尚未扫描。', 'This page has not been scanned yet.')
     call.answer.kept(await services.files.openHeld(ctx, fileId))
   }),
   handle(contract.decideAge, (ctx, call) => done(decideAge(ctx, call))),

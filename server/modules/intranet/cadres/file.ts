@@ -57,8 +57,8 @@ function isOwnOrKinFileOf(name: RawBuilder<unknown>, subjectId: RawBuilder<unkno
 export const ownFileError = () =>
   domainError(
     'OWN_FILE',
-    '本人和亲属的档案不能自己查阅、办理，请交给同事。',
-    'Nobody reads or keeps their own file or a relative’s: leave it to a colleague.',
+    '不得查阅、办理本人及亲属的档案，请由其他人员办理。',
+    'You cannot access your own or a relative’s file. Ask a colleague.',
   )
 
 /**
@@ -99,12 +99,7 @@ export async function putFile(
   if (
     (await ctx.find(sql`select from cadres.file where county = ${county} and member_id = ${input.memberId} and id <> ${id}`)) !== undefined
   )
-    throw validationError(
-      'HAS_FILE',
-      'body.memberId',
-      '这位党员已经有档案，请在列表里找。',
-      'This member has a file already: find it in the list.',
-    )
+    throw validationError('HAS_FILE', 'body.memberId', '该党员已建档，请在列表中查看。', 'This member already has a file. See the list.')
   const { pinyin, initials } = toPinyin(input.name)
   await ctx.query(
     save('cadres.file', before, { county, id }, { ...input, spelt: `${pinyin} ${initials}` }, { nodeId: office.id, path: office.path }),

@@ -151,7 +151,7 @@ test('an officer can correct a critical fact alone on the same day, and later ne
   const above = await testApp.signIn('PERSONNEL_HEAD', '省委')
   expect(JSON.stringify(await above.call(listAgreements, {}))).not.toContain('吴刚')
   const request = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('记过'))
-  expect(request?.about.zh).toBe('改动吴刚的档案：处分 2020-01-01– 记过 县监委 → （无）')
+  expect(request?.about.zh).toBe('修改吴刚的档案：处分 2020-01-01– 记过 县监委 → （无）')
   await head.call(decideAgreement, { params: { agreementId: request?.id ?? '' }, body: { agreed: true, reason: '' } })
   expect((await read(officer, file)).facts.map(({ kind }) => kind).toSorted()).toEqual(['OFFICE', 'PARTICULARS'])
 })

@@ -46,8 +46,8 @@ export async function openSealed(
     await requireHeadApproval(ctx, services, node, [cadreId], {
       operation: contract.openSealed,
       about: {
-        zh: `开启${file.name}档案的密封部分一天：${body.reason}`,
-        en: `Open the sealed part of the file of ${file.name} for a day: ${body.reason}`,
+        zh: `开启${file.name}档案的密封内容（1天）：${body.reason}`,
+        en: `Unseal the file of ${file.name} for one day: ${body.reason}`,
       },
       asked: { params, body },
       matter: [cadreId],
@@ -55,8 +55,8 @@ export async function openSealed(
   } else if (await ctx.find(sql`select from cadres.opening where account_id = ${accountId} and kind = 'EMERGENCY' and noted_by is null`)) {
     throw domainError(
       'NOT_NOTED',
-      '您上一次紧急开启，负责人还没有确认。请改为申请两人同意。',
-      'No head has taken note of your last emergency yet. Ask for it to be agreed instead.',
+      '上次紧急开启尚未经负责人确认，请申请双人复核。',
+      'Your last emergency access is not acknowledged yet. Request two-person approval instead.',
     )
   }
   const until = new Date(ctx.now.getTime() + openingMinutes[body.kind] * 60_000)
@@ -98,9 +98,9 @@ export const emergencyOpeningTasks: TaskSource = async (ctx) => {
   return waiting.map(({ id, byName, at: moment }) => ({
     key: `opening ${id}`,
     kind: 'cadres.note',
-    title: { zh: `${byName}紧急开启了一份档案的密封部分`, en: `${byName} opened the sealed part of a file in an emergency` },
-    note: { zh: '请看理由是否成立。确认后立即重新密封。', en: 'See whether the reason holds. Taking note seals it again at once.' },
-    act: { zh: '去确认', en: 'Take note' },
+    title: { zh: `${byName}已紧急开启档案密封内容`, en: `${byName} used emergency access to a sealed file` },
+    note: { zh: '请核实开启理由，确认后立即重新密封。', en: 'Review the reason. Acknowledging reseals the file immediately.' },
+    act: { zh: '去确认', en: 'Acknowledge' },
     href: '/console/looks?view=openings',
     postId: post.id,
     since: dayOf(new Date(moment)),

@@ -53,8 +53,8 @@ export async function openFromRoster(ctx: Context, services: Services, call: Cal
     throw validationError(
       'INVALID',
       'body.memberId',
-      '名册里没有这位党员的性别，请手工建档。',
-      'The roster does not say this member’s sex: open the file by hand.',
+      '名册中缺少该党员的性别，请手工建档。',
+      'The member’s sex is missing from the roster. Create the file manually.',
     )
   const isReplay = await fileExists(ctx, node.county, params.cadreId)
   const person = { name, sex: gender === '1' ? 'MALE' : 'FEMALE', memberId: body.memberId } as const
@@ -87,8 +87,8 @@ export async function importLrmx(
     throw validationError(
       'LRMX_UNREADABLE',
       'body',
-      '表上的姓名或性别不对，请在编辑器里改好再导入。',
-      'Name or sex on the form is not right: mend it in the editor first.',
+      '表中姓名或性别有误，请在编辑器中更正后导入。',
+      'The name or sex is invalid. Correct it in the editor first.',
     )
   const result = extractFacts(form, today)
   const person = { name: form.name, sex, memberId: null } as const
@@ -98,7 +98,7 @@ export async function importLrmx(
     const concerns = await findApprovalReasons(ctx, node, { id: cadreId, ...person }, details)
     if (query.trial !== undefined)
       return void result.notes.unshift(
-        ...concerns.doubts.map(({ zh, en }) => ({ zh: `须经负责人同意：${zh}。`, en: `A head must agree: ${en}.` })),
+        ...concerns.doubts.map(({ zh, en }) => ({ zh: `须经负责人同意：${zh}。`, en: `Approval by the head is required: ${en}.` })),
       )
     // The approval is bound to the form's hash, so the second upload may use a different file id.
     const asked = { params: { organisationId: node.id }, body: [hash('sha256', bytes), concerns] }

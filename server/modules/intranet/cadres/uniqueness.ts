@@ -37,7 +37,7 @@ export async function checkNamesakes(ctx: Context, office: Node, person: FileIde
   const particulars = await listCadreFacts(ctx, office, ['PARTICULARS'], possibleDuplicates)
   if (!particulars.some(({ answers }) => isSameBirth(String(answers['bornOn']), bornOn))) return namesakes
   await logCadreListAccess(ctx, office, 'KEEPING', ['BASIC'], null)
-  const zh = `${person.name}已经有档案（姓名和出生日期相同），一人只建一份。请在列表里找；找不到的请交给同事。`
+  const zh = `${person.name}已建档（姓名和出生日期相同），不可重复建档。请在列表中查看；无法查看的，请由其他人员办理。`
   const en = `${person.name} has a file already (same name and birthday), and nobody has two. Find it in the list; if it is not there, leave it to a colleague.`
   throw field === undefined ? domainError('HAS_FILE', zh, en) : validationError('HAS_FILE', field, zh, en)
 }
@@ -78,9 +78,12 @@ export async function findApprovalReasons(
   if (isKin) await logCadreListAccess(ctx, office, 'KEEPING', ['FAMILY'], null)
   const isLinkedToHead = isHead(person) && !isHead({ name: person.name })
   const doubts = [
-    cadreIds.length > 0 && { zh: '本级已有同名的档案，须确认不是同一人', en: 'a file of this name exists, so it must be another person' },
-    isKin && { zh: '涉及负责人的亲属，该负责人今后须回避', en: 'it makes kin of a head, who must then stand aside' },
-    isLinkedToHead && { zh: '对应的党员是负责人本人', en: 'the member it is linked to is a head' },
+    cadreIds.length > 0 && {
+      zh: '本级已有同名的档案，须确认不是同一人',
+      en: 'a file with this name exists; confirm that this is a different person',
+    },
+    isKin && { zh: '涉及负责人的亲属，该负责人今后须回避', en: 'this involves a relative of a head, who must then be recused' },
+    isLinkedToHead && { zh: '对应的党员是负责人本人', en: 'the linked member is a head' },
   ]
   return { doubts: doubts.filter((doubt) => doubt !== false), cadreIds }
 }

@@ -57,10 +57,10 @@ type Position = Omit<Establishment['positions'][number], 'id' | 'version' | 'uni
 
 const formatChange = (before: LocalizedText, after: LocalizedText): LocalizedText => ({
   zh: `修改编制和职数：${before.zh} → ${after.zh}`,
-  en: `Change the establishment: ${before.en} → ${after.en}`,
+  en: `Change staffing quota: ${before.en} → ${after.en}`,
 })
 
-const duplicateLabel: LocalizedText = { zh: '（已有同名的，再设一个）', en: '(a second one of this name)' }
+const duplicateLabel: LocalizedText = { zh: '（同名增设）', en: '(additional entry with the same name)' }
 
 const formatUnit = ({ name, kind, level, establishment, areaCode }: Unit): LocalizedText => ({
   zh: `${name}，${unitKinds.words[kind].zh}，${levels.words[level].zh}，编制${establishment}名${areaCode === null ? '' : `，辖区${areaCode}`}`,
@@ -72,7 +72,7 @@ function formatPosition({ units, positions }: Establishment, { name, level, plac
   const above = superior && `${units.find(({ id }) => id === superior.unitId)?.name}${superior.name}`
   const withName = (...all: (string | false | undefined)[]) => [name, ...all].filter(Boolean)
   return {
-    zh: withName(levels.words[level].zh, `职数${places}名`, above && `上级是${above}`, leads && '领导成员', guarded && '回避岗位').join(
+    zh: withName(levels.words[level].zh, `职数${places}名`, above && `上级为${above}`, leads && '领导成员', guarded && '回避岗位').join(
       '，',
     ),
     en: withName(
@@ -112,8 +112,8 @@ export async function putPosition(
       throw validationError(
         'INVALID',
         'body.reportsTo',
-        '上级职位不能是它自己或它的下级。',
-        'It cannot report to itself or to one below it.',
+        '上级职位不能是本职位或其下级。',
+        'A position cannot report to itself or a subordinate.',
       )
   const hasTwin = all.positions.some((one) => one.unitId === unitId && one.name === body.name && one.abolishedOn === null)
   await saveEstablishmentRow(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, () => {

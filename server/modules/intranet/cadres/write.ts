@@ -37,7 +37,7 @@ const lockFacts = (ctx: Context, { county }: Node, condition: RawBuilder<unknown
 
 async function assertUnsealed(ctx: Context, office: Node, { kind, cadreId }: StoredFact): Promise<void> {
   if (partOf[kind] === 'SEALED' && (await findOpening(ctx, office, cadreId)) === undefined)
-    throw domainError('SEALED', '这一项已密封，请先申请开启。', 'This is sealed: ask for it to be opened first.')
+    throw domainError('SEALED', '本项已密封，请先申请开启。', 'This entry is sealed. Request access first.')
 }
 
 const isProtected = ({ kind, decided, isSettled }: StoredFact) => decided || (isSettled && criticalFactKinds.includes(kind))
@@ -71,7 +71,7 @@ async function needsApproval(
 
 /** Formats a fact for the approver, with its linked unit, position or file. */
 async function formatFact(ctx: Context, { county }: Node, fact: FactContent | undefined): Promise<LocalizedText> {
-  if (fact === undefined) return { zh: '（无）', en: '(nothing)' }
+  if (fact === undefined) return { zh: '（无）', en: '(none)' }
   const { kind, from, until, answers, unitId, positionId, kinId } = fact
   const { linked } = await ctx.get(sql<{ linked: string }>`
     select concat((select name from cadres.unit where county = ${county} and id = ${unitId}::uuid),
@@ -86,7 +86,7 @@ async function formatFact(ctx: Context, { county }: Node, fact: FactContent | un
 }
 
 const formatChange = (name: string, before: LocalizedText, now: LocalizedText): LocalizedText => ({
-  zh: `改动${name}的档案：${before.zh} → ${now.zh}`,
+  zh: `修改${name}的档案：${before.zh} → ${now.zh}`,
   en: `Change the file of ${name}: ${before.en} → ${now.en}`,
 })
 
@@ -131,7 +131,7 @@ export async function requireNewFileApproval(
 ): Promise<void> {
   if (doubts.length === 0) return
   const { zh, en } = formatIdentity(who, doubts)
-  const about = { zh: `建立档案：${zh}`, en: `Open a file: ${en}` }
+  const about = { zh: `建立档案：${zh}`, en: `Create file: ${en}` }
   await requireApprovalUnlessHead(ctx, services, office, cadreIds, { matter: [office.id, who.name], ...request, about })
 }
 
@@ -152,7 +152,7 @@ export async function putCadre(ctx: Context, services: Services, { node, params,
     const bornOn = (await listCadreFacts(ctx, node, ['PARTICULARS'], [id])).at(-1)?.answers['bornOn']
     const { doubts, cadreIds } = await findApprovalReasons(ctx, node, { id, ...now }, { bornOn })
     if ((await loadHeadMatcher(ctx, node))(now)) doubts.push({ zh: '视为负责人本人的档案', en: 'counted as a head’s own file' })
-    const linked = before.memberId === now.memberId ? [] : [{ zh: '改动对应的党员', en: 'with another link to the roster' }]
+    const linked = before.memberId === now.memberId ? [] : [{ zh: '变更关联党员', en: 'linked member changed' }]
     const about = formatChange(before.name, formatIdentity(before, []), formatIdentity(now, [...linked, ...doubts]))
     if (doubts.length > 0 || facts.some(({ isSettled }) => isSettled))
       await requireApprovalUnlessHead(ctx, services, node, [id, ...cadreIds], { ...request, about })
@@ -167,7 +167,7 @@ export async function assertOfficeHasRow(ctx: Context, office: Node, table: stri
     (await ctx.find(sql`select from ${sql.table(table)} where county = ${office.county} and id = ${id} and node_id = ${office.id}`))
   )
     return
-  throw validationError('INVALID', field, '本级没有这一项，请从列表里选。', 'This office has no such thing: choose from the list.')
+  throw validationError('INVALID', field, '本级无此项，请从列表中选择。', 'Not found. Select from the list.')
 }
 
 export async function putFact(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putFact>) {
@@ -178,15 +178,15 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   const fault = findViolation(factForms[kind], body.answers, { today: dayOf(ctx.now) })
   if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
   if (until !== null && until < from)
-    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'It cannot end before it begins.')
+    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The end date cannot be before the start date.')
   if (kind === 'OFFICE' && from > dayOf(ctx.now))
     throw validationError(
       'INVALID',
       'body.from',
-      '还没有任职的不记入档案，请走选拔任用。',
-      'An office is written down once it is held: move an appointment.',
+      '尚未任职的不记入档案，请通过“选拔任用”办理。',
+      'Future positions cannot be recorded. Use Appointments.',
     )
-  if (kinId === cadreId) throw validationError('INVALID', 'body.kinId', '亲属不能是本人。', 'Nobody is their own relative.')
+  if (kinId === cadreId) throw validationError('INVALID', 'body.kinId', '亲属不能是本人。', 'A person cannot be their own relative.')
   await assertOfficeHasRow(ctx, node, 'cadres.unit', 'body.unitId', body.unitId)
   await assertOfficeHasRow(ctx, node, 'cadres.position', 'body.positionId', positionId)
   await assertOfficeHasRow(ctx, node, 'cadres.file', 'body.kinId', kinId)

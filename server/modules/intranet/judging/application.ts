@@ -58,9 +58,10 @@ export async function lockApplication(
 
 /** @throws DomainError WRONG_STATE if the application is withdrawn or decided */
 export function assertUndecided({ state }: ApplicationDetail): void {
-  if (state === 'WITHDRAWN') throw domainError('WRONG_STATE', '这份申报已经撤回，不用再评。', 'It was withdrawn, and needs no review.')
+  if (state === 'WITHDRAWN')
+    throw domainError('WRONG_STATE', '该申报已撤回，无需评审。', 'The application was withdrawn and needs no review.')
   if (!undecidedStates.includes(state))
-    throw domainError('WRONG_STATE', '这份申报已经审定，不能再改。', 'It has been decided, and stays so.')
+    throw domainError('WRONG_STATE', '该申报已审定，不可修改。', 'The application is decided and cannot be changed.')
 }
 
 /**
@@ -97,8 +98,8 @@ export const incomingApplicationStream: Stream<Application> = {
     if (office === undefined)
       throw domainError(
         'WRONG_STATE',
-        '内网还没有省委这个组织，请先导入组织。',
-        'The provincial committee is not known here; import the tree first.',
+        '内网暂无省委组织信息，请先导入党组织。',
+        'Provincial committee not found. Import the organisations first.',
       )
     const row = {
       ...office,

@@ -62,15 +62,15 @@ test('an application is checked on the extranet and reviewed blind on the intran
   const { caseId, params, text, giving, own } = await submitApplication('李春华', 1)
   const province = await deskAt(extranet, '李省人社', '530000000000', 'LABOUR')
   expect(await province.waiting(), 'extranet users cannot enter the result').toEqual([])
-  expect([text, await taskTitles(officer)]).toEqual(['某某在某某十二年，看了六万名儿童', ['1份人才申报待请专家']])
+  expect([text, await taskTitles(officer)]).toEqual(['某某在某某十二年，看了六万名儿童', ['1份人才申报待分配专家']])
 
   const colleague = await signInReviewer(intranet, extranet.node('省委'), '周同事', '金平县人民医院')
   const refused = async (input: ReturnType<typeof giving>) => (await officer.refusal(contract.putReviewers, input)).fields[0]?.message
-  expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请换一位。')
-  expect(await refused(giving([one, two, two]))).toBe('至少要3位专家，现在2位，请再选。')
-  expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('里面还有“李春华”，请改成“某某”，或换个说法。')
+  expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请另选专家。')
+  expect(await refused(giving([one, two, two]))).toBe('须至少3位专家，已选2位。')
+  expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('材料中仍含“李春华”，请改为“某某”或调整表述。')
   await officer.call(contract.putReviewers, giving([one, two, three]))
-  expect(await taskTitles(one)).toEqual(['1份人才申报请您评审'])
+  expect(await taskTitles(one)).toEqual(['1份人才申报待评审'])
 
   await reviewAll(one, organisationId, 'FOR', '基层儿科难得')
   const [seat] = await reviewsOf(two)
@@ -82,10 +82,10 @@ test('an application is checked on the extranet and reviewed blind on the intran
   await three.call(contract.declareTies, { params: { organisationId }, body: { unit: '云南省第一人民医院', ties: '李春华' } })
   expect([await reviewsOf(three), await taskTitles(officer)], 'an expert with a conflict of interest is removed').toEqual([
     [],
-    ['1份人才申报待请专家'],
+    ['1份人才申报待分配专家'],
   ])
-  expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现在有2份')
-  expect(await refused(giving([four], '另一份材料'))).toContain('不能再改')
+  expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现有2份')
+  expect(await refused(giving([four], '另一份材料'))).toContain('不可修改')
   await officer.call(contract.putReviewers, giving([four]))
   await reviewAll(four, organisationId, 'FOR', '同意')
 
@@ -113,7 +113,7 @@ test('a withdrawn application is erased on the intranet, and a result already in
   await applicant.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'giveUp', seen: 9 } })
   await head.call(contract.decideJudged, { params, body: { chosen: true } })
   await transferPackages(intranet, extranet)
-  expect((await own()).stateWords.zh).toBe('已放弃，今年不能再报')
+  expect((await own()).stateWords.zh).toBe('已放弃（本年度不可再申报）')
   await transferPackages(extranet, intranet)
   expect(await head.call(contract.getJudged, { params })).toMatchObject({ state: 'WITHDRAWN', name: '', text: '' })
 })

@@ -65,9 +65,9 @@ async function lockUnlessOwn(ctx: Context, keys: Keys, office: Node, id: string)
   return application
 }
 
-const undeclaredConflict: LocalizedText = { zh: '还没有申明单位', en: 'has not declared a unit yet' }
-const staffConflict: LocalizedText = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
-const formerReviewerConflict: LocalizedText = { zh: '已不是评审专家', en: 'is a reviewer no more' }
+const undeclaredConflict: LocalizedText = { zh: '尚未申报工作单位', en: 'has not declared an employer' }
+const staffConflict: LocalizedText = { zh: '从事人事工作，可查看申报人姓名', en: 'works in personnel and can see applicants’ names' }
+const formerReviewerConflict: LocalizedText = { zh: '已不是评审专家', en: 'is no longer a reviewer' }
 
 /** Lists the office's experts and the assigned reviewers, each with any conflict of interest. */
 async function listReviewerCandidates(ctx: Context, keys: Keys, office: Node, { said, seats }: ApplicationDetail) {
@@ -123,15 +123,15 @@ export async function putReviewers(
     throw validationError(
       'INVALID',
       'body.text',
-      `里面还有“${remainingName}”，请改成“某某”，或换个说法。`,
-      `“${remainingName}” still stands in it; take it out.`,
+      `材料中仍含“${remainingName}”，请改为“某某”或调整表述。`,
+      `The text still contains “${remainingName}”. Remove it.`,
     )
   if (seats.some(hasVerdict) && text !== application.text)
     throw validationError(
       'INVALID',
       'body.text',
-      '已经有专家按这份材料写了意见，材料不能再改。',
-      'Somebody has judged this text, so it stays.',
+      '已有专家提交意见，材料不可修改。',
+      'The text cannot be changed after a review is submitted.',
     )
   const candidates = await listReviewerCandidates(ctx, keys, office, application)
   for (const one of pending) {
@@ -140,7 +140,7 @@ export async function putReviewers(
       throw validationError(
         'INVALID',
         'body.reviewers',
-        `${name}${conflict.zh}，请换一位。`,
+        `${name}${conflict.zh}，请另选专家。`,
         `${name} ${conflict.en}; choose another.`.trim(),
       )
   }
@@ -149,8 +149,8 @@ export async function putReviewers(
     throw validationError(
       'INVALID',
       'body.reviewers',
-      `至少要${least}位专家，现在${have}位，请再选。`,
-      `${least} reviewers at least; there are ${have}.`,
+      `须至少${least}位专家，已选${have}位。`,
+      `Select at least ${least} reviewers (${have} selected).`,
     )
   await ctx.query(
     sql`delete from judging.seat where county = ${county} and application_id = ${id} and verdict is null and account_id <> all(${pending}::uuid[])`,
@@ -178,12 +178,16 @@ export async function decideApplication(ctx: Context, services: Services, office
   assertUndecided(application)
   const verdicts = application.seats.filter(hasVerdict)
   if (application.state !== 'TO_DECIDE') {
-    const zh = `请到的专家都写了意见、至少${minVerdicts()}份，才能审定；现在有${verdicts.length}份。`
+    const zh = `受邀专家全部提交意见且不少于${minVerdicts()}份方可审定，现有${verdicts.length}份。`
     throw domainError('WRONG_STATE', zh, `All who were asked answer first, ${minVerdicts()} at least; ${verdicts.length} have.`)
   }
   const reviewed = isContributorSql({ accounts: verdicts.map(({ accountId }) => accountId) })
   if (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${reviewed}`))
-    throw domainError('SAME_PERSON', '您评审过这份申报，须由另一位负责人审定。', 'You have reviewed it; another head decides.')
+    throw domainError(
+      'SAME_PERSON',
+      '您已参与该申报的评审，须由其他负责人审定。',
+      'You reviewed this application, so another head must decide.',
+    )
   await ctx.query(sql`update judging.application set state = ${state} where county = ${office.county} and id = ${id}`)
   await sendToOtherZone(ctx, services, results, id, { number: application.said.number, chosen })
   ctx.happened('judging.application.decided', office, id)

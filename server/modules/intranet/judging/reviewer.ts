@@ -111,6 +111,6 @@ export async function putVerdict(
   if (own?.verdict === verdict && own.opinion === opinion) return
   if (own === undefined || own.verdict === 'ASIDE') throw new DomainError('NOT_FOUND')
   assertUndecided(application)
-  if (verdict !== 'ASIDE' && opinion.trim() === '') throw validationError('INVALID', 'body.opinion', '请写几句理由。', 'Give your reasons.')
+  if (verdict !== 'ASIDE' && opinion.trim() === '') throw validationError('INVALID', 'body.opinion', '请填写理由。', 'Enter a reason.')
   await saveVerdict(ctx, keys, office, application, verdict, opinion)
 }

@@ -20,9 +20,9 @@ async function reviewerTasks(ctx: Context): Promise<Task[]> {
   if ((await findDeclaration(ctx, ctx.post.node)) === undefined)
     return [
       buildTask(ctx, 'judging.declare', 'reviewing?ties=mine', null, [
-        localized('申明您的单位和要回避的人', 'Declare your unit and your ties'),
-        localized('只填一次。之后不会请您评审他们的申报。', 'Once. You are then not asked to review them.'),
-        localized('去申明', 'Declare'),
+        localized('请申报工作单位和回避关系', 'Declare your employer and conflicts of interest'),
+        localized('仅需填写一次，用于评审回避。', 'Required once, to avoid conflicts of interest.'),
+        localized('去申报', 'Declare'),
       ]),
     ]
   const waiting = (await listOwnSeats(ctx, ctx.post.node)).filter(({ verdict }) => verdict === null)
@@ -30,8 +30,8 @@ async function reviewerTasks(ctx: Context): Promise<Task[]> {
     .slice(0, 1)
     .map(({ id, dueOn }) =>
       buildTask(ctx, 'judging.review', `reviewing?review=${id}`, dueOn, [
-        localized(`${waiting.length}份人才申报请您评审`, `Applications for you to review: ${waiting.length}`),
-        localized('材料已隐去姓名和单位。', 'Names and units were taken out.'),
+        localized(`${waiting.length}份人才申报待评审`, `Applications to review: ${waiting.length}`),
+        localized('材料已隐去姓名和单位。', 'Names and employers are hidden.'),
         localized('去评审', 'Review'),
       ]),
     )
@@ -57,12 +57,12 @@ export const tasks: TaskSource = async (ctx, keys) => {
   if (holds(role, 'decide:personnel', true))
     return officeTasks(ctx, keys, 'TO_DECIDE', (n) => [
       localized(`${n}份人才申报待审定`, `Applications to be decided: ${n}`),
-      localized('专家意见已经齐了。', 'All reviewers have answered.'),
+      localized('专家意见已全部提交。', 'All reviews are submitted.'),
       localized('去审定', 'Decide'),
     ])
   return officeTasks(ctx, keys, 'ARRIVED', (n) => [
-    localized(`${n}份人才申报待请专家`, `Applications that need reviewers: ${n}`),
-    localized('新到的，或者有专家回避了。', 'They are new, or somebody stands aside.'),
-    localized('去请专家', 'Choose reviewers'),
+    localized(`${n}份人才申报待分配专家`, `Applications that need reviewers: ${n}`),
+    localized('含新增申报及专家回避的申报。', 'These are new, or a reviewer was recused.'),
+    localized('分配专家', 'Assign reviewers'),
   ])
 }

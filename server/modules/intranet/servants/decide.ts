@@ -117,8 +117,8 @@ const forPerson =
     const person = (mustBeServant ? staff.servants : staff.people).find((each) => each.id === id)
     if (person === undefined)
       throw answerError('person', {
-        zh: '这位同志不是在职公务员，请先办理公务员登记。',
-        en: 'They are no civil servant: register them first.',
+        zh: '该人员不是在职公务员，请先办理公务员登记。',
+        en: 'This person is not a serving civil servant. Register them first.',
       })
     return { about: [id], ...evaluate(staff, person, answers) }
   }
@@ -157,8 +157,8 @@ function checkKinAvoidance(staff: Staff, person: Person, unit: { id: string; nam
   const en = `Kin serve in ${unit.name}: ${names.join(', ')}. They must not be directly under one leader or one another, nor one lead where the other does personnel, discipline, audit or finance work (${law.en})`
   if (answers['avoids'] !== undefined) return [{ zh, en }]
   throw answerError('avoids', {
-    zh: `${zh}。请写明岗位怎样回避，或换一个单位；已经提交的，撤回重办。`,
-    en: `${en}. Say how their posts are kept apart, or choose another unit; if it is handed in already, withdraw it and begin anew.`,
+    zh: `${zh}。请填写回避安排或另选单位；已提交的请撤回后重新办理。`,
+    en: `${en}. Enter the avoidance arrangements or select another unit. If already submitted, withdraw and start again.`,
   })
 }
 
@@ -166,14 +166,16 @@ function checkKinAvoidance(staff: Staff, person: Person, unit: { id: string; nam
 function checkCanJoinUnit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
   const unit = staff.units.find(({ id }) => id === selectedId(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
-    throw answerError('unit', { zh: '事业单位不登记公务员，请选一个机关。', en: 'An institution has no civil servants: choose an organ.' })
+    throw answerError('unit', {
+      zh: '事业单位不办理公务员登记，请选择机关单位。',
+      en: 'Public institutions cannot register civil servants. Select a party or government body.',
+    })
   const headcount = staff.servants.filter(({ unitId }) => unitId === unit.id).length
   const summary = {
     zh: `编制${unit.establishment}名，实有${headcount}人`,
-    en: `The establishment is ${unit.establishment}, and ${headcount} are there`,
+    en: `Authorised staff: ${unit.establishment}; actual: ${headcount}`,
   }
-  if (headcount >= unit.establishment)
-    throw answerError('unit', { zh: `${summary.zh}，没有空编。`, en: `${summary.en}: no place is free.` })
+  if (headcount >= unit.establishment) throw answerError('unit', { zh: `${summary.zh}，无空编。`, en: `${summary.en}. No vacancy.` })
   return joinMessages([
     summary,
     ...(grade === null ? [] : [requireGradeVacancy(staff, unit.id, null, grade, 'unit')]),
@@ -188,13 +190,16 @@ function requireLaterDate(answers: Answers, facts: readonly (Fact | undefined)[]
   if (conflict === undefined) return on
   throw answerError('on', {
     zh: `应在${formatDayWithYear(conflict).zh}之后，请核对日期。`,
-    en: `It must lie after ${formatDayWithYear(conflict).en}; check the day.`,
+    en: `The date must be after ${formatDayWithYear(conflict).en}.`,
   })
 }
 
 const register: PersonEvaluator = (staff, person, answers) => {
   if (person.registration)
-    throw answerError('person', { zh: '已经登记过了；换单位请办理转任。', en: 'They are registered; to move them, use an exchange.' })
+    throw answerError('person', {
+      zh: '该人员已登记，变更单位请办理转任。',
+      en: 'Already registered. Use a transfer to change their unit.',
+    })
   const earlier = person.facts.filter(({ kind }) => kind === 'REGISTRATION')
   const on = requireLaterDate(answers, earlier, ({ from, until }) => until ?? from)
   const grade = (answers['grade'] as Grade | undefined) ?? person.grade
@@ -208,9 +213,10 @@ const register: PersonEvaluator = (staff, person, answers) => {
 
 const endProbation: PersonEvaluator = (staff, person, answers) => {
   const until = probationEndDate(person, staff.at)
-  if (until === null) throw answerError('person', { zh: '这位同志不在试用期。', en: 'They are not on probation.' })
-  const summary = { zh: `试用期到${formatDayWithYear(until).zh}`, en: `Probation lasts until ${formatDayWithYear(until).en}` }
-  if (staff.on <= until) throw answerError('person', { zh: `${summary.zh}，期满后再办。`, en: `${summary.en}; come back after it.` })
+  if (until === null) throw answerError('person', { zh: '该人员不在试用期。', en: 'This person is not on probation.' })
+  const summary = { zh: `试用期至${formatDayWithYear(until).zh}`, en: `Probation lasts until ${formatDayWithYear(until).en}` }
+  if (staff.on <= until)
+    throw answerError('person', { zh: `${summary.zh}，请于期满后办理。`, en: `${summary.en}. Try again after it ends.` })
   if (answers['result'] === 'FAILED') return { brought: { checked: summary }, ends: { facts: employmentFacts(person), until: staff.on } }
   const grade = answers['grade'] as Grade
   const vacancy = requireGradeVacancy(staff, person.unitId, null, grade, 'grade')
@@ -220,17 +226,18 @@ const endProbation: PersonEvaluator = (staff, person, answers) => {
 const promote: PersonEvaluator = (staff, person, answers) => {
   const { to, from, lines } = promotionProspect(person, staff.on)
   const summary = joinMessages(lines)
-  if (to === null || from === null) throw answerError('person', { zh: `不能晋升：${summary.zh}。`, en: `No promotion. ${summary.en}.` })
+  if (to === null || from === null)
+    throw answerError('person', { zh: `不能晋升：${summary.zh}。`, en: `Not eligible for promotion. ${summary.en}.` })
   if (staff.on < from)
     throw answerError('person', {
-      zh: `${formatDayWithYear(from).zh}起才能晋升：${summary.zh}。`,
-      en: `Not before ${formatDayWithYear(from).en}. ${summary.en}.`,
+      zh: `${formatDayWithYear(from).zh}起方可晋升：${summary.zh}。`,
+      en: `Eligible from ${formatDayWithYear(from).en}. ${summary.en}.`,
     })
   // On approval, `answers.to` is the grade computed when the case was opened.
   if ((answers['to'] ?? to) !== to)
     throw answerError('person', {
-      zh: '公示以后职务或职级变了，请撤回重办。',
-      en: 'Their office or grade has changed since the notice: withdraw it and begin anew.',
+      zh: '公示后职务或职级已变更，请撤回后重新办理。',
+      en: 'The position or grade has changed since the notice. Withdraw and start again.',
     })
   return {
     brought: {
@@ -246,11 +253,11 @@ const promote: PersonEvaluator = (staff, person, answers) => {
 /** Moves a civil servant to another unit (转任). */
 const transfer: PersonEvaluator = (staff, person, answers) => {
   if (leadingOffices(person).length > 0)
-    throw answerError('what', { zh: '担任领导职务的，请通过选拔任用办理。', en: 'Whoever holds a leading office moves by an appointment.' })
+    throw answerError('what', { zh: '担任领导职务的，请通过选拔任用办理。', en: 'Use Appointments for leadership positions.' })
   if (probationEndDate(person, staff.at) !== null)
-    throw answerError('what', { zh: '任职定级以后才能转任。', en: 'Nobody is exchanged while on probation.' })
+    throw answerError('what', { zh: '任职定级后方可转任。', en: 'Transfers are not allowed during probation.' })
   if (person.unitId === selectedId(answers, 'unit'))
-    throw answerError('unit', { zh: '已经在这个单位，请选另一个。', en: 'They are there already: choose another unit.' })
+    throw answerError('unit', { zh: '该人员已在此单位，请另选单位。', en: 'This person is already in that unit. Select another.' })
   const facts = [person.registration, ...person.offices]
   return {
     brought: { checked: checkCanJoinUnit(staff, person, answers, person.grade) },
@@ -265,13 +272,13 @@ const demote: PersonEvaluator = (_staff, person, answers) => {
   const [why, to] = [pendingUnfitAction(person), person.grade && gradesHighToLow[gradesHighToLow.indexOf(person.grade) + 1]]
   if (why === null || !to)
     throw answerError('what', {
-      zh: '没有待处理的不称职，或没有更低的职级。',
-      en: 'No finding of unfitness waits for this, or there is no lower grade.',
+      zh: '无待处理的不称职考核结果，或已是最低职级。',
+      en: 'There is no pending “not competent” rating, or no lower grade.',
     })
   const on = requireLaterDate(answers, [person.graded])
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
-  if (on <= `${year}-12-31`) throw answerError('on', { zh: `应在${year}年度结束之后。`, en: `It must lie after the end of ${year}.` })
-  const checked = joinMessages([why, { zh: `降为${grades[to].zh}`, en: `Down to: ${grades[to].en}` }])
+  if (on <= `${year}-12-31`) throw answerError('on', { zh: `应在${year}年度结束之后。`, en: `The date must be after the end of ${year}.` })
+  const checked = joinMessages([why, { zh: `降为${grades[to].zh}`, en: `Demoted to: ${grades[to].en}` }])
   return { brought: { checked }, ends: { facts: [person.graded], until: addDays(on, -1) }, adds: [newGrade(person, to, on, answers)] }
 }
 

@@ -19,8 +19,8 @@ export async function exportRegistrationForm(ctx: Context, services: Services, o
   if (registration === undefined || probationEndDate(person, office.county) !== null)
     throw domainError(
       'WRONG_STATE',
-      '登记以后才有登记表；新录用的在任职定级以后。',
-      'The form follows registration, and for a recruit the end of probation.',
+      '完成登记后方可生成登记表，新录用人员须先任职定级。',
+      'The form is available after registration, or after probation for recruits.',
     )
   const { units } = await listUnitsAndPositions(ctx, office)
   const unitName = (id: string | null) => units.find((unit) => unit.id === id)?.name ?? ''

@@ -83,7 +83,7 @@ export const tasks: TaskSource = async (ctx) => {
       kind: `servants.${what}`,
       title,
       note,
-      act: { zh: '去办理', en: 'Deal with it' },
+      act: { zh: '去办理', en: 'Process' },
       href,
       postId: ctx.post.id,
       since: null,
@@ -100,22 +100,22 @@ export const tasks: TaskSource = async (ctx) => {
   remind(
     'trial',
     '试用期已满',
-    'Probation is over',
+    'Probation ended',
     { zh: '考核合格的任职定级，不合格的取消录用。', en: 'Give a grade, or cancel the recruitment.' },
     free.filter((person) => (probationEndDate(person, at) ?? on) < on),
   )
   remind(
     'retiring',
-    '已到或快到退休年龄',
-    'At or near the age of retirement',
-    { zh: '已按渐进式延迟退休算好月份。', en: 'The month is reckoned with the gradual delay.' },
+    '已到或临近退休年龄',
+    'At or near retirement age',
+    { zh: '退休时间已按渐进式延迟退休政策计算。', en: 'Dates reflect the gradual rise in retirement age.' },
     free.filter((person) => (retirementFor(person)?.month ?? '9') <= soon),
   )
   remind(
     'unfit',
     '考核不称职，待处理',
-    'Found unfit, and nothing has followed',
-    { zh: '降低一个层次；连续两年的予以辞退。', en: 'They go down one grade, or after two such years are dismissed.' },
+    'Rated not competent, action pending',
+    { zh: '降低一个层次；连续两年的予以辞退。', en: 'Demote by one grade, or dismiss after two consecutive years.' },
     free.filter((person) => pendingUnfitAction(person) !== null),
   )
   // The yearly assessment task appears from December to March.
@@ -127,10 +127,10 @@ export const tasks: TaskSource = async (ctx) => {
   })
   if (on <= `${year + 1}-03-31` && pendingUnits[0] !== undefined) {
     const title = {
-      zh: `${pendingUnits.length}个单位的${year}年度考核还没有报`,
-      en: `Units without their assessment of ${year}: ${pendingUnits.length}`,
+      zh: `${pendingUnits.length}个单位的${year}年度考核待报送`,
+      en: `Units yet to submit the ${year} assessment: ${pendingUnits.length}`,
     }
-    const note = { zh: '名单已经列好，只需改不是“称职”的人。', en: 'The sheet is ready: change only those who are not “competent”.' }
+    const note = { zh: '等次默认为“称职”，请按实际调整。', en: 'Ratings default to “Competent”. Adjust as needed.' }
     found.push(task('yearly', title, note, `/console/yearly?unit=${pendingUnits[0].id}&year=${year}`))
   }
   return found

@@ -82,9 +82,9 @@ test('a promotion one day early is rejected, also counting from 29 February, and
   const unit = await createUnit('财政局', 3)
   const two = [await createServant('周敏', unit), await createServant('白雪', unit)]
   const late = await createServant('马兰', unit, 'CLERK_1', '2024-03-01')
-  expect(await openingError('grade-promotion', promotion(two[0] ?? late))).toContain('2026年2月28日起才能晋升')
+  expect(await openingError('grade-promotion', promotion(two[0] ?? late))).toContain('2026年2月28日起方可晋升')
   await advanceTo('2026-02-28')
-  expect(await openingError('grade-promotion', promotion(late))).toContain('2026年3月1日起才能晋升')
+  expect(await openingError('grade-promotion', promotion(late))).toContain('2026年3月1日起方可晋升')
   const caseIds = await Promise.all(two.map((person) => openProcedure('grade-promotion', promotion(person))))
   expect(
     (await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseIds[0] ?? '', 'approve', paper))).code,
@@ -95,7 +95,7 @@ test('a promotion one day early is rejected, also counting from 29 February, and
   const steps = await Promise.all(caseIds.map((caseId) => caseStepRequest(head, office, caseId, 'approve', paper)))
   const answers = await Promise.all(steps.map((step) => head.ask(cases.takeStep, step)))
   expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 400])
-  expect(JSON.stringify(answers)).toContain('一至四级主任科员职数3×60%＝1.8，取1，已有1人，没有空缺')
+  expect(JSON.stringify(answers)).toContain('一至四级主任科员职数3×60%＝1.8，取1，已有1人，无空缺')
   for (const step of steps) await head.ask(cases.takeStep, step)
   const { items, quota } = await listUnit(unit)
   expect(items.map(({ name }) => name)).toEqual(['白雪', '马兰', '周敏'])
@@ -114,7 +114,7 @@ test('a sanction during the notice period blocks the promotion', async () => {
   expect(readPdf(notice as Buffer).text).toMatch(/何平同志拟晋升四级主任科员.*2026年4月9日.*陈思远2026-04-01/s)
   await advanceTo('2026-04-20')
   const { detail } = await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseId, 'approve', paper))
-  expect(detail).toContain('警告处分期间，到2026年9月30日为止不得晋升')
+  expect(detail).toContain('警告处分期间，2026年9月30日（含）前不得晋升')
 })
 
 test('the heaviest sanction of a year decides the allowed outcomes', async () => {
@@ -131,10 +131,10 @@ test('a recruit needs a vacancy to register, and gets a grade and the registrati
   const [unit, full] = [await createUnit('民政局', 1), await createUnit('统计局', 0)]
   const person = chosen((await createCadreFile(officer, office, '刀小玉')).cadreId, '刀小玉')
   const answers = { person, way: 'RECRUITED', on: '2025-05-07' }
-  expect(await openingError('servant-registration', { ...answers, unit: full })).toContain('编制0名，实有0人，没有空编')
+  expect(await openingError('servant-registration', { ...answers, unit: full })).toContain('编制0名，实有0人，无空编')
   await approve(await openProcedure('servant-registration', { ...answers, unit }))
   const passed = { person, result: 'PASSED', grade: 'CLERK_1', grounds: '合格' }
-  expect(await openingError('servant-probation', passed)).toContain('试用期到2026年5月6日')
+  expect(await openingError('servant-probation', passed)).toContain('试用期至2026年5月6日')
   expect((await officer.refusal(servants.getRegistrationPaper, { params: fileParams(person) })).code).toBe('WRONG_STATE')
   await advanceTo('2026-05-07')
   expect(await tasksOf(officer)).toContain('1名公务员试用期已满')
@@ -262,16 +262,16 @@ test('优秀 for 26 % of a unit is rejected, 21 % needs an approval, and 不称�
   const approval = { approval: '州组函〔2026〕3号' }
   expect(await openingError('yearly-assessment', sheet(3))).toContain('从当年12月起')
   await advanceTo('2027-01-05')
-  expect(await tasksOf(officer)).toContain('2026年度考核还没有报')
+  expect(await tasksOf(officer)).toContain('2026年度考核待报送')
   expect(await openingError('yearly-assessment', sheet(5, approval))).toContain(
     '优秀5人，请减少1人。参加考核19人，经批准优秀最多4人（19×25%＝4.75，取4）',
   )
   expect(await openingError('yearly-assessment', sheet(4))).toContain('或填写提高比例的批准文号')
   for (const outcomes of [7, 'x', [[]], { [randomUUID()]: 'EXCELLENT' }])
-    expect(await openingError('yearly-assessment', sheet(0, { outcomes }))).toContain('名单和单位现在的人员不一致')
+    expect(await openingError('yearly-assessment', sheet(0, { outcomes }))).toContain('名单与单位现有人员不一致')
   const confirmed = await approve(await openProcedure('yearly-assessment', sheet(4, approval)), {})
   expect(JSON.stringify(confirmed)).toContain('赵一：降低一个职务或职级层次')
-  expect(await openingError('yearly-assessment', sheet(0))).toContain('没有还要考核的人')
+  expect(await openingError('yearly-assessment', sheet(0))).toContain('暂无待考核人员')
   const [person = unit] = people
   expect(await tasksOf(officer)).toContain('1名公务员考核不称职')
   expect(await openingError('grade-promotion', promotion(person))).toContain('2026年度不称职')

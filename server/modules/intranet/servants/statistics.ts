@@ -62,7 +62,7 @@ export async function calculateStatistics(ctx: Context, office: Node, on: string
             : localized(`${maxAge - 4}至${maxAge}岁`, `${maxAge - 4} to ${maxAge}`),
         ] as const,
     ),
-    ['older', localized('56岁及以上', '56 and more')],
+    ['older', localized('56岁及以上', '56 and over')],
   ])
   const bandOf = (born: string) =>
     ageBands.filter((maxAge) => on < addYears(born, maxAge + 1)).map((maxAge) => `to ${maxAge}`)[0] ?? 'older'
@@ -81,20 +81,20 @@ export async function calculateStatistics(ctx: Context, office: Node, on: string
   const unitOf = ({ unitId }: Person) => units.find(({ id }) => id === unitId)
   const balance = [
     countRow(localized('上年末', 'End of last year'), before),
-    countRow(localized('本年增加', 'Came this year'), joined),
-    countRow(localized('本年减少', 'Went this year'), without(before, servants)),
-    countRow(localized('实有', 'On that day'), servants),
+    countRow(localized('本年增加', 'Joined this year'), joined),
+    countRow(localized('本年减少', 'Left this year'), without(before, servants)),
+    countRow(localized('实有', 'Headcount'), servants),
     countRow(
       localized('其中试用期', 'of these on probation'),
       servants.filter((person) => probationEndDate(person, at) !== null),
     ),
   ]
   const tables = [
-    { words: localized('总数和增减', 'In all'), rows: balance },
-    groupedTable(localized('进入方式（本年增加）', 'How they came this year'), joined, optionsOf('REGISTRATION', 'way'), (person) =>
+    { words: localized('总数和增减', 'Totals and changes'), rows: balance },
+    groupedTable(localized('进入方式（本年增加）', 'Entry route (this year)'), joined, optionsOf('REGISTRATION', 'way'), (person) =>
       factText(person.registration, 'way'),
     ),
-    groupedTable(localized('机关类别', 'Kind of unit'), servants, unitKinds.words, (person) => unitOf(person)?.kind),
+    groupedTable(localized('机关类别', 'Unit type'), servants, unitKinds.words, (person) => unitOf(person)?.kind),
     groupedTable(
       localized('单位', 'Unit'),
       servants,
@@ -107,7 +107,7 @@ export async function calculateStatistics(ctx: Context, office: Node, on: string
       levels.words,
       (person) => levels.find((level) => leadingOffices(person).some((officeFact) => factText(officeFact, 'level') === level)) ?? 'STAFF',
     ),
-    groupedTable(localized('职级', 'Grade'), servants, grades, ({ grade }) => grade, localized('没有职级', 'No grade')),
+    groupedTable(localized('职级', 'Grade'), servants, grades, ({ grade }) => grade, localized('无职级', 'No grade')),
     groupedTable(localized('年龄', 'Age'), servants, ages, (person) => bornOn(person) && bandOf(bornOn(person))),
     groupedTable(localized('学历', 'Education'), servants, educations, educationOf),
     groupedTable(
@@ -116,7 +116,7 @@ export async function calculateStatistics(ctx: Context, office: Node, on: string
       optionsOf('ASSESSMENT', 'outcome'),
       ({ outcomes }) => outcomes[year - 1],
     ),
-    groupedTable(localized('退休预测', 'Retirement ahead'), servants, ahead, retiresIn, localized('更晚或不详', 'Later, or not known')),
+    groupedTable(localized('退休预测', 'Retirement forecast'), servants, ahead, retiresIn, localized('更晚或不详', 'Later, or not known')),
   ]
   return { tables: tables.filter(({ rows }) => rows.length > 0) }
 }
@@ -134,7 +134,7 @@ export async function exportStatistics(ctx: Context, office: Node, on: string) {
   const rows = tables.flatMap((each) => each.rows.map((figures) => ({ ...figures, of: each.words })))
   const about = [
     `${office.name}　公务员统计　截至${formatDayWithYear(on).zh}`,
-    '由档案汇总，年龄按当天的周岁，学历按最近一次登记的。增减是与上年末相比；本级机关之间的转任不计增减。',
+    '数据来源于档案。年龄按统计日周岁计算，学历以最新登记为准。增减数与上年末相比，不含本级机关间转任。',
     await logCadreListAccess(ctx, office, 'GRADE', [], '公务员统计'),
   ]
   return async () => ({

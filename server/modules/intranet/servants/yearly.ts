@@ -19,16 +19,19 @@ const heaviestFirst = ['REMOVAL', 'DEMOTION', 'GRAVE_DEMERIT', 'DEMERIT', 'WARNI
 function allowedOutcomes(person: Person, year: number, at: string) {
   const { registration } = person
   if (registration && factText(registration, 'way') === 'RECRUITED' && recruitProbationEnd(registration.from, at) > `${year}-12-31`)
-    return { may: ['UNDETERMINED'], why: { zh: '试用期内，只写评语，不定等次', en: 'On probation: no outcome is given' } }
+    return { may: ['UNDETERMINED'], why: { zh: '试用期内，只写评语，不定等次', en: 'On probation: not rated' } }
   const sanction = sanctionsOf(person)
     .toSorted((a, b) => heaviestFirst.indexOf(a.name) - heaviestFirst.indexOf(b.name))
     .find(({ name, from, until }) => (name === 'WARNING' ? from : until) >= `${year}-01-01`)
   if (sanction === undefined) return { may: ['COMPETENT', 'EXCELLENT', ...lowerOutcomes], why: null }
   return sanction.name === 'WARNING'
-    ? { may: ['COMPETENT', ...lowerOutcomes], why: { zh: '当年受警告处分，不得确定为优秀', en: 'Warned this year: not excellent' } }
+    ? {
+        may: ['COMPETENT', ...lowerOutcomes],
+        why: { zh: '当年受警告处分，不得确定为优秀', en: 'Warned this year: cannot be rated excellent' },
+      }
     : {
         may: lowerOutcomes.toReversed(),
-        why: { zh: `${sanction.words.zh}，一般不定等次`, en: `${sanction.words.en}: as a rule no outcome is given` },
+        why: { zh: `${sanction.words.zh}，一般不定等次`, en: `${sanction.words.en}: normally not rated` },
       }
 }
 
@@ -62,20 +65,20 @@ export async function getSheet(ctx: Context, office: Node, unitId: string, year:
 export const evaluateSheet: Evaluator = async (ctx, office, answers) => {
   const year = Number(answers['year'])
   if (dayOf(ctx.now) < `${year}-12-01`)
-    throw answerError('year', { zh: `${year}年度考核从当年12月起办理。`, en: `The assessment of ${year} begins in its December.` })
+    throw answerError('year', { zh: `${year}年度考核从当年12月起办理。`, en: `The ${year} assessment opens in December of that year.` })
   const { on, items, cap, approvedCap } = await buildSheet(ctx, office, selectedId(answers, 'unit'), year)
   const submitted = new Map<string, unknown>(Object.entries(answers['outcomes'] ?? {}))
   const unassessed = items.filter(({ outcome }) => outcome === null)
   if (unassessed.length === 0)
-    throw answerError('year', { zh: '这一年没有还要考核的人。', en: 'Nobody is left to be assessed for that year.' })
+    throw answerError('year', { zh: '该年度暂无待考核人员。', en: 'Nobody is left to be assessed for that year.' })
   if (submitted.size !== unassessed.length || unassessed.some(({ id }) => !submitted.has(id)))
     throw answerError('outcomes', {
-      zh: '名单和单位现在的人员不一致，请重新打开考核表再报。',
-      en: 'These are not the people of the unit: open the sheet anew.',
+      zh: '名单与单位现有人员不一致，请刷新考核表后重新报送。',
+      en: 'The list does not match the unit’s staff. Reload the sheet.',
     })
   const invalid = unassessed.find(({ id, may }) => !may.includes(submitted.get(id) as string))
   if (invalid !== undefined) {
-    const { zh, en } = invalid.why ?? { zh: '请从列出的等次里选', en: 'choose one of the outcomes' }
+    const { zh, en } = invalid.why ?? { zh: '请选择考核等次', en: 'select a rating' }
     throw answerError('outcomes', { zh: `${invalid.name}：${zh}。`, en: `${invalid.name}: ${en}.` })
   }
   const having = (wanted: string) => items.filter(({ id, outcome }) => (outcome ?? submitted.get(id)) === wanted)
@@ -83,11 +86,11 @@ export const evaluateSheet: Evaluator = async (ctx, office, answers) => {
   if (excellent > most && [...submitted.values()].includes('EXCELLENT')) {
     const hint =
       excellent <= approvedCap.most
-        ? { zh: '，或填写提高比例的批准文号', en: ', or give the approval of the higher share' }
+        ? { zh: '，或填写提高比例的批准文号', en: ', or enter the approval number for a higher share' }
         : { zh: '', en: '' }
     throw answerError('outcomes', {
       zh: `优秀${excellent}人，请减少${excellent - most}人${hint.zh}。${sentence.zh}`,
-      en: `${excellent} are excellent: take ${excellent - most} away${hint.en}. ${sentence.en}`,
+      en: `${excellent} are rated excellent. Reduce by ${excellent - most}${hint.en}. ${sentence.en}`,
     })
   }
   const lines = Object.entries(outcomes).flatMap(([outcome, { zh, en }]) => {

@@ -132,7 +132,7 @@ test('an applicant becomes a full member, can see their own progress, and ends w
   const { id, memberId, next } = await applyForAdmission(secondBranch, '刀玉香', '2022-01-31', nextApplicantIdentityNumber(), phone)
   expect(next).toMatchObject({ number: stepNumber.talk, by: '乙村党支部', late: true, latest: { day: '2022-02-28' } })
   expect(await listTaskTitles(secondBranch.secretary)).toContain('发展党员：待派人谈话')
-  expect(await getStepError(secondBranch, id, 'talk', { talkedOn: '2022-01-30', gist: '谈了。' })).toContain('2022年1月31日，不能比它早')
+  expect(await getStepError(secondBranch, id, 'talk', { talkedOn: '2022-01-30', gist: '谈了。' })).toContain('的日期（2022年1月31日）')
   await advanceAdmission(secondBranch, id, stepNumber.fileActivist)
   expect(await listTaskTitles(secondBranch.admin)).toContain('发展党员：积极分子待党委备案')
   await advanceAdmission(secondBranch, id, stepNumber.examine)
@@ -150,18 +150,16 @@ test('an applicant becomes a full member, can see their own progress, and ends w
   expect(await (await signInAsApplicant(testApp.app, '刀玉香', '19800000002')).call(contract.getMyAdmission)).toBeNull()
 
   await advanceAdmission(secondBranch, id, stepNumber.train)
-  expect(await getStepError(secondBranch, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不到3天或24学时')
+  expect(await getStepError(secondBranch, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不足3天或24学时')
   await advanceAdmission(secondBranch, id, stepNumber.preliminaryReview)
-  expect(await getStepError(secondBranch, id, 'preview', { previewedOn: '2023-02-01', bookNumber: '1234' })).toContain(
-    '不在甲镇党委的库存里',
-  )
+  expect(await getStepError(secondBranch, id, 'preview', { previewedOn: '2023-02-01', bookNumber: '1234' })).toContain('不在甲镇党委库存中')
   await advanceAdmission(secondBranch, id, stepNumber.fillBooklet)
   await take(secondBranch, id, 'spoil', { reason: '写错了姓名' })
   await take(secondBranch, id, 'reissue')
   expect(
     await getStepError(secondBranch, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-01-01' }),
     'the public notice date is too early',
-  ).toContain('不能比它早')
+  ).toContain('不得早于')
   // 1 February is a Wednesday, so the five working days are 2, 3, 6, 7 and 8 February.
   await take(secondBranch, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-02-01' })
   expect(await getPrintedText(secondBranch, id, 'notice')).toContain('2023年2月1日至2023年2月8日')
@@ -175,7 +173,7 @@ test('an applicant becomes a full member, can see their own progress, and ends w
     counts: false,
   })
   await advanceAdmission(secondBranch, id, stepNumber.requestFullMembership)
-  expect(await listTaskTitles(own)).toEqual(['预备期快满了：请写转正申请书交给支部'])
+  expect(await listTaskTitles(own)).toEqual(['预备期即将届满，请向支部提交转正申请书'])
   await take(secondBranch, id, 'observe', { observedOn: '2023-08-09', findings: '带头调解纠纷。' })
   expect(await advanceAdmission(secondBranch, id, stepNumber.finished)).toMatchObject({ state: 'ARCHIVED', next: null })
   expect(await getMemberRecord(secondBranch, memberId)).toMatchObject({ stage: 'FULL', fullMemberOn: '2024-02-09', counts: true })
@@ -194,7 +192,7 @@ test('the printed file shows the dates that the test vectors expect', async () =
     talk: '最迟$。',
     target: '最早$可以',
     approval: '最迟$；',
-    special: '到$，再晚',
+    special: '至$止，逾期',
     probation: '到$止。',
     shortest: '延长到$至',
     longest: '至$之间',
@@ -252,7 +250,7 @@ describe('meetings', () => {
         new RegExp(`党员6人，实到${present}人；赞成${opinions}.*表决${passed ? '通过' : '未通过'}`),
       )
       if (passed) waiting.shift()
-      else expect(await getVoteError(admissionId)).toContain(present === 3 ? '还差1人' : '没有通过')
+      else expect(await getVoteError(admissionId)).toContain(present === 3 ? '尚缺1人' : '未通过')
       for (const id of ids) expect((await readAdmission(firstBranch, id)).state).toBe(waiting.includes(id) ? 'FILLED' : 'ADMITTED')
     }
     const { params, agenda } = last ?? expect.unreachable()
@@ -263,13 +261,13 @@ describe('meetings', () => {
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
     await withApproval(firstBranch.admin, () => firstBranch.secretary.call(amendGathering, amendment))
     await advanceAdmission(firstBranch, third, stepNumber.approve)
-    expect(await getStepError(firstBranch, third, 'approve', { approvedOn: '2023-04-01' })).toContain('更正以后')
+    expect(await getStepError(firstBranch, third, 'approve', { approvedOn: '2023-04-01' })).toContain('更正后')
   })
 
   test('an approval after three months needs a reason, and after six months the admission is repeated with a new application book', async () => {
     const [first = '', second = ''] = ids
     await advanceAdmission(firstBranch, first, stepNumber.approve)
-    expect(await getStepError(firstBranch, first, 'approve', { approvedOn: '2023-07-01' })).toContain('请写明特殊情况')
+    expect(await getStepError(firstBranch, first, 'approve', { approvedOn: '2023-07-01' })).toContain('请填写特殊情况')
     await take(firstBranch, first, 'approve', { approvedOn: '2023-09-30', delay: '汛期道路中断' })
     const { facts } = await advanceAdmission(firstBranch, second, stepNumber.approve)
     expect(await getStepError(firstBranch, second, 'approve', { approvedOn: '2023-10-01', delay: '忘了' })).toContain('重新履行入党手续')
@@ -310,7 +308,7 @@ test('a person cannot apply in two branches but can reapply after withdrawing; a
   const number = nextApplicantIdentityNumber()
   const { id } = await applyForAdmission(firstBranch, '罗小梅', today, number)
   expect((await secondBranch.secretary.refusal(openCase, buildOpenRequest(secondBranch, '罗小梅', today, number))).detail).toContain(
-    '只能在一个支部申请',
+    '不得重复申请',
   )
   await take(firstBranch, id, 'leave', { why: 'OWN' })
   expect(await applyForAdmission(secondBranch, '罗小梅', today, number)).toMatchObject({
@@ -362,7 +360,7 @@ test('a disqualified person can reapply in any branch from the date of disqualif
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
   expect(await listAuditRows(), 'the rejected attempt is audited').toHaveLength(length + 1)
   expect((await applyForAdmission(secondBranch, '岩再来', today, identityNumber, phone)).facts).toMatchObject([
-    { words: { zh: '曾有党籍，至' }, value: today },
+    { words: { zh: '原党籍终止日期' }, value: today },
   ])
   expect(await getMemberRecord(firstBranch, memberId), 'the former membership record is kept').toMatchObject({
     stage: 'FORMER',
@@ -387,9 +385,9 @@ test('a date correction records its reason, needs the committee once it has used
   await advanceAdmission(secondBranch, id, stepNumber.confirmTarget)
   const { person, asked } = await buildAdmissionStep(secondBranch, id, 'amend', amending('proposedOn', '2023-05-02'))
   const early = { ...asked, body: { ...asked.body, answers: amending('activistOn', '2022-02-01') } }
-  expect((await person.refusal(takeStep, early)).detail).toContain('请党委更正')
+  expect((await person.refusal(takeStep, early)).detail).toContain('请由党委更正')
   expect(await getStepError(secondBranch, id, 'rectify', amending('activistOn', '2022-05-02'))).toContain('最早2023年5月2日')
-  expect(await getStepError(secondBranch, id, 'rectify', amending('activistOn', '2022-01-19'))).toContain('不能比它早')
+  expect(await getStepError(secondBranch, id, 'rectify', amending('activistOn', '2022-01-19'))).toContain('不得早于')
   await person.call(takeStep, asked)
   await take(secondBranch, id, 'rectify', amending('activistOn', '2022-05-02'))
   expect(await getPrintedText(secondBranch, id)).toMatch(
@@ -408,7 +406,7 @@ test('the admission file moves with the candidate on a transfer and on a branch 
     params: { organisationId: firstBranch.committee.id, memberId },
     body: { branchId: small.branch.id, since: today },
   })
-  expect(await getStepError(secondBranch, id, 'file', {}), 'after the transfer, before the file has moved').toContain('已经转走')
+  expect(await getStepError(secondBranch, id, 'file', {}), 'after the transfer, before the file has moved').toContain('已转出')
   await settleAdmissions(testApp.app)
   expect((await readAdmission(secondBranch, id)).state).toBe('MOVED')
   expect((await listBranchAdmissions(small)).items).toMatchObject([{ memberId, next: { number: stepNumber.fileActivist } }])
@@ -494,7 +492,7 @@ test('the quota set by the superior is displayed but not enforced', async () => 
   expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
     planned: 1,
     admitted: 1,
-    sentence: { zh: expect.stringContaining('计划已用完') },
+    sentence: { zh: expect.stringContaining('计划名额已满') },
   })
 })
 
@@ -536,7 +534,7 @@ describe('a vote has no effect on an admission', () => {
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
     await withApproval(secondBranch.admin, () => secondBranch.secretary.call(amendGathering, amendment))
-    expect(await getStepError(secondBranch, admissionId, 'preview')).toContain('更正以后')
+    expect(await getStepError(secondBranch, admissionId, 'preview')).toContain('更正后')
   })
 })
 

@@ -25,10 +25,14 @@ export const listAncestors = async (ctx: Context, { path }: Pick<Node, 'path'>) 
  */
 export async function setBooks(ctx: Context, committee: Node, { first, last, kept }: BodyOf<typeof putBooks>): Promise<number> {
   if (!canApproveAdmissions(committee))
-    throw domainError('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
+    throw domainError(
+      'KIND_NOT_APPLICABLE',
+      '入党志愿书由党委保管，请选择党委。',
+      'Application books are held by committees. Select a committee.',
+    )
   const length = Number(last) - Number(first) + 1
   if (first.length !== last.length || length < 1 || length > maxBooksPerRequest) {
-    const zh = `末号要和首号位数相同、不小于首号，一次最多${maxBooksPerRequest}本。`
+    const zh = `末号须与首号位数相同且不小于首号，每次最多${maxBooksPerRequest}本。`
     throw validationError(
       'INVALID',
       'body.last',
@@ -42,7 +46,7 @@ export async function setBooks(ctx: Context, committee: Node, { first, last, kep
   const foreign = await ctx.find(sql<{ number: string }>`
     select number from admission.book where ${inRange} and organisation_id <> ${committee.id} order by number limit 1`)
   if (foreign !== undefined && kept) {
-    const zh = `${foreign.number}号已经登记在别的党委，请对照志愿书核对；确是发给这里的，请对方先退回。`
+    const zh = `${foreign.number}号已由其他党委登记，请核对志愿书编号；确属本党委的，请对方先退回。`
     throw validationError(
       'INVALID',
       'body.first',
@@ -77,12 +81,12 @@ export async function issueBook(ctx: Context, number: string, memberId: string):
   const { next } = await getBookStock(ctx, node)
   const { zh, en } =
     next === null
-      ? localized('没有库存了，请先在“发展党员”里登记领到的志愿书。', 'None is left: first take the books you have received into stock.')
-      : localized(`下一本是${next}号。`, `The next one is ${next}.`)
+      ? localized('暂无库存，请先在“发展党员”中登记已领取的志愿书。', 'Out of stock. Register received books under “Admissions” first.')
+      : localized(`下一可用编号为${next}。`, `The next available number is ${next}.`)
   throw validationError(
     'INVALID',
     'body.answers.bookNumber',
-    `这个编号不在${node.name}的库存里，或者已经发出。${zh}`,
+    `该编号不在${node.name}库存中或已发放。${zh}`,
     `This book is not in stock, or was issued. ${en}`,
   )
 }
@@ -93,7 +97,7 @@ export const voidBook = (ctx: Context, memberId: string): Promise<unknown> =>
 /** Sets the yearly quota of a subordinate organisation. @throws DomainError SAME_PERSON for the caller's own organisation */
 export async function setQuota(ctx: Context, node: Node, { year, planned }: BodyOf<typeof putQuota>): Promise<void> {
   if (node.id === ctx.post.node.id)
-    throw domainError('SAME_PERSON', '发展党员计划由上级下达，不能给自己定。', 'A quota is set by a superior, not for oneself.')
+    throw domainError('SAME_PERSON', '发展党员计划须由上级下达。', 'Only a superior organisation can set the quota.')
   await ctx.query(
     put('admission.quota', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, planned }),
   )
@@ -119,8 +123,8 @@ export async function findQuota(ctx: Context, node: Node): Promise<AdmissionList
       count(*) filter (where state = any(${inProgressStates}::text[]))::int as "underWay" from admission.way w where ${isWithin(place)}`)
   const isReached = counts.admitted + counts.underWay >= planned
   const sentence = localized(
-    `${place.name}${year}年发展计划${planned}名：已批准${counts.admitted}名，预审合格、正在办理${counts.underWay}名。${isReached ? '计划已用完，再发展请先请示上级。' : '计划是上限，不是任务。'}`,
-    `${place.name} may admit ${planned} in ${year}: ${counts.admitted} approved, ${counts.underWay} under way. ${isReached ? 'That is all; ask the superior before any more.' : 'It is a limit, not a target.'}`,
+    `${place.name}${year}年发展计划${planned}名：已批准${counts.admitted}名，预审合格、正在办理${counts.underWay}名。${isReached ? '计划名额已满，继续发展须请示上级。' : '计划数为年度上限。'}`,
+    `${year} quota for ${place.name}: ${planned}, with ${counts.admitted} approved and ${counts.underWay} in progress. ${isReached ? 'The quota is full. Consult the superior before admitting more.' : 'The quota is an upper limit.'}`,
   )
   return { planned, ...counts, sentence }
 }

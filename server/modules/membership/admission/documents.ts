@@ -282,7 +282,7 @@ function writeBallots(pdf: PdfDocument, { whole, called, branch, voters }: Admis
     pdf.centred(`${branch}${what}票决单`, small, true)
     const head = ['姓名', '赞成', '不赞成', '弃权'].map((text) => centred(text, true))
     pdf.table([2, 1, 1, 1], [[called, '', '', ''].map((text) => centred(text))], { head, height: 30 })
-    pdf.paragraph('请在一栏里画“○”，不写自己的姓名。多画的无效。', note, 0)
+    pdf.paragraph('请在其中一栏画“○”，不署名，多画无效。', note, 0)
     pdf.gap(44)
   }
 }
@@ -332,7 +332,7 @@ function writeTimeline(pdf: PdfDocument, { whole, person }: AdmissionFile, today
     )
   }
   if (textAnswer(progress.answers, 'formerUntil') !== '')
-    pdf.paragraph(`曾有党籍，至${formatDayWithYear(textAnswer(progress.answers, 'formerUntil')).zh}。`, note, 0)
+    pdf.paragraph(`原党籍于${formatDayWithYear(textAnswer(progress.answers, 'formerUntil')).zh}终止。`, note, 0)
   pdf.heading('时间核对', body)
   const adult =
     person.bornOn === undefined ? [] : [earliestApplicationDay(person.bornOn, { on: whole.openedOn, at: whole.county }).sentence]

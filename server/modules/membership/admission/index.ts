@@ -10,6 +10,7 @@ import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { admissionHooks } from './steps.ts'
 import { tables } from './tables.ts'
+import { seedHistory } from './demo/history.ts'
 
 export const admission: Module = {
   name: 'admission',
@@ -20,4 +21,5 @@ export const admission: Module = {
   hooks: [caseStepsHook.implement('admission', admissionHooks)],
   seed,
   jobs: (services) => [reconcileAdmissionJob(services)],
+  seedHistory,
 }

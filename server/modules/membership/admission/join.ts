@@ -38,8 +38,8 @@ function buildPastAnswers({ stage, bornOn, joinedOn }: CandidateRecord, body: Bo
       throw validationError(
         'INVALID',
         `body.${key}`,
-        '请照纸质材料填写，不能晚于今天。',
-        'Give the day that stands on the paper, not after today.',
+        '请按纸质材料填写，日期不能晚于今天。',
+        'Enter the date on the paper document. It cannot be in the future.',
       )
     assertAdult(bornOn, day, county, `body.${key}`)
     return day
@@ -75,8 +75,8 @@ async function requireStageApproval(ctx: Context, services: Services, branch: No
     needs: 'change:organisation',
     node: branch,
     about: {
-      zh: `${branch.name}的${file.name}接着办入党手续：${describeStage('zh').join('，')}。请对照党委的备案和审批材料。`,
-      en: `${file.name} of ${branch.name} goes on with their admission: ${describeStage('en').join(', ')}. Compare what the committee has on file.`,
+      zh: `${branch.name}的${file.name}接续办理入党手续：${describeStage('zh').join('，')}。请对照党委的备案和审批材料。`,
+      en: `Continue the admission of ${file.name} of ${branch.name}: ${describeStage('en').join(', ')}. Check against the committee’s records.`,
     },
     asked: { params: { organisationId: branch.id, admissionId: id }, body },
     matter: [body.memberId],
@@ -102,11 +102,11 @@ export async function continueAdmission(ctx: Context, services: Services, branch
   if (existing.length > 0 || !candidacy.is)
     throw domainError(
       'WRONG_STATE',
-      `${file.name}已经在办理，或者不在发展过程中。请刷新后再看。`,
-      `${file.name} is here already, or not on their way.`,
+      `${file.name}已在办理中或不在发展阶段，请刷新后重试。`,
+      `${file.name} already has an admission in progress or is not at an admission stage. Refresh and try again.`,
     )
   if (ctx.account.subjectId === memberId)
-    throw domainError('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+    throw domainError('SAME_PERSON', '本人的入党手续须由他人办理。', 'You cannot process your own admission.')
   if (file.stage !== 'APPLICANT') await requireStageApproval(ctx, services, branch, id, body, file)
   await openAtCurrentStage(ctx, services, branch, id, file, body, ctx.account)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })

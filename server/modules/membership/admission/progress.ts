@@ -56,34 +56,34 @@ const stages: readonly (readonly [LocalizedText, ...(readonly [zh: string, en: s
     localized('入党积极分子', 'Activist'),
     ['推荐和确定入党积极分子', 'Recommended as an activist', 'activistOn'],
     ['上级党委备案', 'Filed with the committee', 'filedOn'],
-    ['指定培养联系人', 'Mentors named'],
-    ['培养教育考察', 'Training and examinations', 'examinedOn'],
+    ['指定培养联系人', 'Mentors assigned'],
+    ['培养教育考察', 'Training and reviews', 'examinedOn'],
   ],
   [
     localized('发展对象', 'Development target'),
-    ['确定发展对象', 'Proposed as a target', 'proposedOn'],
+    ['确定发展对象', 'Proposed as development target', 'proposedOn'],
     ['报上级党委备案', 'Target filed with the committee', 'targetOn'],
-    ['确定入党介绍人', 'Introducers named'],
+    ['确定入党介绍人', 'Sponsors assigned'],
     ['政治审查', 'Political vetting', 'vettedOn'],
-    ['集中培训', 'Course', 'trainedOn'],
+    ['集中培训', 'Training course', 'trainedOn'],
   ],
   [
     localized('接收预备党员', 'Admission'),
     ['支部委员会审查', 'Review by the branch committee', 'reviewedOn'],
     ['上级党委预审', 'Preliminary review', 'previewedOn'],
     ['填写入党志愿书', 'Application book', 'filledOn'],
-    ['支部大会讨论接收', 'General meeting on the admission', 'admittedOn'],
+    ['支部大会讨论接收', 'Admission vote', 'admittedOn'],
     ['上级党委派人谈话', 'Interview', 'interviewedOn'],
     ['上级党委审批', 'Approval by the committee', 'approvedOn'],
-    ['再上一级组织部门备案', 'Filed with the department above', 'reportedOn'],
+    ['再上一级组织部门备案', 'Higher-level filing', 'reportedOn'],
   ],
   [
     localized('预备期和转正', 'Probation'),
-    ['编入党支部和党小组', 'Placed in branch and group'],
+    ['编入党支部和党小组', 'Branch and group assignment'],
     ['入党宣誓', 'Oath', 'swornOn'],
-    ['继续教育考察', 'Examinations on probation', 'observedOn'],
-    ['提出转正申请', 'Request to become a full member', 'requestedOn'],
-    ['支部大会讨论转正', 'General meeting on the probation', 'decidedOn'],
+    ['继续教育考察', 'Probation reviews', 'observedOn'],
+    ['提出转正申请', 'Full membership application', 'requestedOn'],
+    ['支部大会讨论转正', 'Full membership vote', 'decidedOn'],
     ['上级党委审批', 'Approval by the committee', 'settledOn'],
     ['材料归档', 'Archiving', 'archivedOn'],
   ],
@@ -127,7 +127,7 @@ export function getProbationEnd({ answers, county }: Pick<AdmissionProgress, 'an
   const { zh, en } = formatDayWithYear(until)
   return {
     day: until,
-    sentence: localized(`预备期已延长到${zh}，不能再延长。`, `Probation was extended until ${en}, and is not extended again.`),
+    sentence: localized(`预备期已延长至${zh}，不得再次延长。`, `Probation was extended until ${en} and cannot be extended again.`),
   }
 }
 
@@ -166,14 +166,14 @@ export function findEarliestDate(step: string, progress: Pick<AdmissionProgress,
   const { answers, county } = progress
   const before = (precedingDates[step] ?? []).flatMap((key): CalculatedDate[] => {
     const day = textAnswer(answers, key)
-    const [zh, en] = numberedSteps.find((one) => one[2] === key) ?? ['党委退回', 'Sent back']
+    const [zh, en] = numberedSteps.find((one) => one[2] === key) ?? ['党委退回', 'Returned by committee']
     return day === ''
       ? []
       : [
           {
             day,
             sentence: localized(
-              `“${zh}”在${formatDayWithYear(day).zh}，不能比它早。`,
+              `不得早于“${zh}”的日期（${formatDayWithYear(day).zh}）。`,
               `Not before “${en}” on ${formatDayWithYear(day).en}.`,
             ),
           },
@@ -238,7 +238,7 @@ export function formatNextMilestone(number: number, progress: AdmissionProgress)
     (number === 6 ? earliestTargetDay(textAnswer(progress.answers, 'activistOn'), progress.county) : getProbationEnd(progress)).day,
   )
   return number === 6
-    ? localized(`积极分子满一年：${zh}起`, `A year as an activist: from ${en}`)
+    ? localized(`积极分子满一年：${zh}起`, `One year as an activist: from ${en}`)
     : localized(`预备期满：${zh}`, `The probation ends on ${en}`)
 }
 

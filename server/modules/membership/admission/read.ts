@@ -51,10 +51,7 @@ async function withAnswers(ctx: Context, keys: Keys, rows: readonly StoredAdmiss
 /** Labels a deadline as the platform's suggestion, for steps where the regulations set none. */
 const suggestedDeadline = (day: string) => ({
   day,
-  sentence: localized(
-    '细则没有规定时限，这是平台建议的日子，过了会告诉上级。',
-    'The regulations give no time. After this day the superior is told.',
-  ),
+  sentence: localized('此为建议期限，逾期将提醒上级。', 'Suggested deadline. The superior is notified if it is missed.'),
 })
 
 async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Promise<z.output<typeof AdmissionRow>[]> {
@@ -198,7 +195,7 @@ const serializeFacts = (facts: readonly (readonly [zh: string, en: string, value
 const mentorFacts = (answers: Answers) =>
   [
     ['培养联系人', 'Mentors', formatMemberNames(answers, 'mentor', 'secondMentor')],
-    ['入党介绍人', 'Introducers', formatMemberNames(answers, 'introducer', 'secondIntroducer')],
+    ['入党介绍人', 'Sponsors', formatMemberNames(answers, 'introducer', 'secondIntroducer')],
   ] as const
 
 export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseDetail): Promise<AdmissionView> {
@@ -218,7 +215,7 @@ export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseD
     facts: serializeFacts([
       ...mentorFacts(answers),
       ['志愿书编号', 'Application book', state === 'TRAINED' || state === 'SPOILT' ? '' : textAnswer(answers, 'bookNumber')],
-      ['曾有党籍，至', 'Once a member, until', textAnswer(answers, 'formerUntil')],
+      ['原党籍终止日期', 'Previous membership ended', textAnswer(answers, 'formerUntil')],
       ['原党支部', 'Former branch', textAnswer(answers, 'formerBranch')],
     ]),
     sums: explainDates(progress),
@@ -275,8 +272,17 @@ export const listAdmissionTasks: TaskSource = async (ctx, keys) => {
     const detail = account?.subjectId ? await findOwnAdmission(ctx, keys, sql`state = 'PROBATION' and ask_on <= ${today}`) : undefined
     const { number, latest = null, askOn = null } = (detail && findNextStep(progressOf(detail), today)) ?? {}
     if (number !== 22 || latest === null) return []
-    const title = localized('预备期快满了：请写转正申请书交给支部', 'Your probation ends: write your request and give it to the branch')
-    const task = { key: 'admission own', kind: 'admission.request', title, note: latest.sentence, act: localized('看进程', 'See my way') }
+    const title = localized(
+      '预备期即将届满，请向支部提交转正申请书',
+      'Your probation ends soon. Submit your full membership application to the branch',
+    )
+    const task = {
+      key: 'admission own',
+      kind: 'admission.request',
+      title,
+      note: latest.sentence,
+      act: localized('查看进度', 'View progress'),
+    }
     return [{ ...task, href: '/me/admission', postId: null, since: askOn, due: latest.day }]
   }
   if (!canAdmit(post.node) || !holds(post.role, 'take:case')) return []
@@ -293,7 +299,7 @@ export const listAdmissionTasks: TaskSource = async (ctx, keys) => {
         title: localized(`发展党员：${candidate.name}，${next.words.zh}`, `Admission of ${candidate.name}: ${next.words.en}`),
         note:
           next.step === 'choose'
-            ? localized('申请已有一段时间，条件成熟的可以研究确定。', 'They applied a while ago: decide when they are ready.')
+            ? localized('条件成熟的，可研究确定为入党积极分子。', 'Consider confirming the applicant as an activist when ready.')
             : ((next.latest ?? next.earliest)?.sentence ?? next.words),
         act: admissionProcedure.steps[next.step]?.words ?? next.words,
         href: `/admissions/${row.id}?of=${post.node.id}`,

@@ -59,6 +59,6 @@ export function assertCanAdmit(branch: Node): void {
   throw domainError(
     'KIND_NOT_APPLICABLE',
     `${branch.name}不能发展党员。请到本人工作、学习或居住地的党支部办理。`,
-    `${branch.name} admits nobody. That is done by the branch where the person works, studies or lives.`,
+    `${branch.name} cannot admit members. Apply to the branch where the applicant works, studies or lives.`,
   )
 }

@@ -35,9 +35,9 @@ export function findDateViolation(
   const { day, atTheLatest, sentence } = admissionApprovalDeadline(textAnswer(progress.answers, 'admittedOn'), progress.county)
   const [on, { zh, en }] = [textAnswer(answers, 'approvedOn'), sentence]
   if (on > atTheLatest)
-    return { key: 'approvedOn', sentence: localized(`${zh}。请点“退回支部重新办”。`, `${en}. Send it back to the branch.`) }
+    return { key: 'approvedOn', sentence: localized(`${zh}。请点击“退回支部重新办理”。`, `${en}. Select “Return for reprocessing”.`) }
   const lacksReason = on > day && textAnswer(answers, 'delay') === ''
-  return lacksReason ? { key: 'delay', sentence: localized(`请写明特殊情况。${zh}`, `Give the special reason. ${en}`) } : undefined
+  return lacksReason ? { key: 'delay', sentence: localized(`请填写特殊情况说明。${zh}`, `Enter the special reason. ${en}`) } : undefined
 }
 
 export const isCorrection = (step: string): boolean => step === 'amend' || step === 'rectify'
@@ -66,15 +66,22 @@ export function listCorrectableDates({ rows, life }: CaseDetail, step: string): 
 export function assertValidCorrection(detail: CaseDetail, step: string, answers: Answers): void {
   const key = textAnswer(answers, 'which')
   if (!(key in detail.life.answers))
-    throw domainError('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
+    throw domainError('WRONG_STATE', '该环节尚未登记日期，请重新选择。', 'This step has no date yet. Select another.')
   if (!(key in listCorrectableDates(detail, step)))
-    throw domainError('WRONG_STATE', '党委已经按这个日子办过，请党委更正。', 'The committee has relied on that day; ask it to correct it.')
+    throw domainError(
+      'WRONG_STATE',
+      '党委已依据该日期办理，请由党委更正。',
+      'The committee has acted on this date. Ask the committee to correct it.',
+    )
   const rows = applyCorrections<Row>([...detail.rows, { step, side: '', answers }])
   for (const [n, row] of [...rows.entries()].slice(findEntryIndex(rows, key))) {
     const { sentence } = findDateViolation(row.step, { answers: answersAfter(rows.slice(0, n)), county: detail.county }, row.answers) ?? {}
     const { words = admissionProcedure.words } = admissionProcedure.steps[row.step] ?? {}
     if (sentence === undefined) continue
-    const [zh, en] = [`这样改，“${words.zh}”就不合规定：${sentence.zh}`, `Then “${words.en}” would break the rules: ${sentence.en}`]
+    const [zh, en] = [
+      `更正后“${words.zh}”将不符合规定：${sentence.zh}`,
+      `This change would make “${words.en}” non-compliant: ${sentence.en}`,
+    ]
     throw validationError('DATES_DISAGREE', 'body.answers.day', zh, en)
   }
 }

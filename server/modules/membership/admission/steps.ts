@@ -39,8 +39,8 @@ function assertAfterFormerMembership(formerUntil: string, day: string, path: str
   throw validationError(
     'DATES_DISAGREE',
     path,
-    `此人的党籍到${zh}为止，重新申请要在这以后。`,
-    `They were a member until ${en}, and apply again after that.`,
+    `该人员党籍于${zh}终止，重新申请日期须在此之后。`,
+    `The previous membership ended on ${en}. The new application must be dated later.`,
   )
 }
 
@@ -64,8 +64,8 @@ const onOpen: StepHooks['opens'] = async (ctx, services, { organisation: branch 
     throw validationError(
       'IDENTITY_NUMBER_TAKEN',
       'body.answers.person',
-      '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
-      'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
+      '该身份证号已登记在册，不得重复申请。本支部人员请在“发展党员”中接续办理；其他支部人员请由党委连同材料转入。',
+      'This identity number is already registered. For this branch, continue under “Admissions”. Otherwise ask the committee to transfer the applicant and their documents.',
     )
   })
   assertAfterFormerMembership(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
@@ -83,12 +83,12 @@ const onOpen: StepHooks['opens'] = async (ctx, services, { organisation: branch 
 async function assertCanTakeStep(ctx: Context, detail: CaseDetail, step: string): Promise<void> {
   const { memberId } = candidateOf(detail)
   if (ctx.account.subjectId === memberId)
-    throw domainError('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+    throw domainError('SAME_PERSON', '本人的入党手续须由他人办理。', 'You cannot process your own admission.')
   if (admissionProcedure.steps[step]?.by === 'committee' && !canApproveAdmissions(ctx.post.node))
     throw domainError(
       'NOT_ALLOWED',
-      '这一步由党委办理，党总支不能审批党员。',
-      'This step is for the committee; a general branch approves nobody.',
+      '该环节须由党委办理，党总支无权审批党员。',
+      'The committee must handle this step. A general branch cannot approve admissions.',
     )
   // A full member's file is archived even if their status changes later.
   if (progressOf(detail).state === 'FULL') return
@@ -96,8 +96,8 @@ async function assertCanTakeStep(ctx: Context, detail: CaseDetail, step: string)
   if (file?.organisationId !== detail.organisationId || !['NONE', 'NORMAL'].includes(file.membership))
     throw domainError(
       'WRONG_STATE',
-      '此人已经转走，或者党籍情况有变化，现在不能办。请打开党员信息核对。',
-      'This person has moved, or their standing has changed. Open their record and check it.',
+      '该人员已转出或党籍状态已变更，无法办理，请核对党员信息。',
+      'This person has transferred or their status has changed. Check the member record.',
     )
   const branch = await findNode(ctx, file.organisationId)
   if (branch !== undefined && step !== 'leave') assertCanAdmit(branch)
@@ -110,13 +110,13 @@ async function assertFullMembers(ctx: Context, detail: CaseDetail, answers: Answ
   const roster = branch === undefined ? [] : await rosterOf(ctx, branch)
   for (const [n, [key, { memberId, name }]] of named.entries()) {
     const path = `body.answers.${key}`
-    if (n > 0 && named[0]?.[1].memberId === memberId) throw validationError('INVALID', path, '请选另一名党员。', 'Choose another member.')
+    if (n > 0 && named[0]?.[1].memberId === memberId) throw validationError('INVALID', path, '请选择其他党员。', 'Choose another member.')
     if (roster.some((one) => one.memberId === memberId && one.hasVote)) continue
     throw validationError(
       'INVALID',
       path,
-      `${name}不是有表决权的正式党员，请另选一人。`,
-      `${name} is no full member with a vote; choose another.`,
+      `${name}不是有表决权的正式党员，请重新选择。`,
+      `${name} is not a full member with voting rights. Select another member.`,
     )
   }
 }
@@ -128,7 +128,7 @@ const answersFromMeeting: DeriveAnswers = async (ctx, detail) => {
   if (decided === undefined)
     throw domainError(
       'WRONG_STATE',
-      amiss?.zh ?? '还没有这项决议。请列入会议议程；记录确认后，这一步自动办好。',
+      amiss?.zh ?? '暂无该项决议，请列入会议议程。会议记录确认后，本环节自动完成。',
       amiss?.en ?? 'Nothing is resolved yet. Put it on an agenda; once the record is confirmed, this step is taken by itself.',
     )
   const { motion, heldOn, answers } = decided
@@ -211,7 +211,8 @@ const deriveAnswersByStep: Readonly<Record<string, DeriveAnswers>> = {
     await assertResolutionStillPassed(ctx, detail)
     const months = parseExtensionMonths(textAnswer(detail.life.answers, 'resolved')) ?? 0
     const violation = findExtensionViolation(progressOf(detail), months)
-    if (violation !== undefined) throw domainError('WRONG_STATE', `请退回支部复议。${violation.zh}`, `Send it back. ${violation.en}`)
+    if (violation !== undefined)
+      throw domainError('WRONG_STATE', `请退回支部复议。${violation.zh}`, `Return it for reconsideration. ${violation.en}`)
     return { months, extendedUntil: extendedProbationEnd(textAnswer(detail.life.answers, 'admittedOn'), months, detail.county).day }
   },
   hold: (_ctx, { life }, answers) => ({ held: [...new Set([life.answers['held'] ?? [], answers['held']].flat())] }),
@@ -220,8 +221,8 @@ const deriveAnswersByStep: Readonly<Record<string, DeriveAnswers>> = {
     if (missing.length === 0) return {}
     throw domainError(
       'WRONG_STATE',
-      `还缺${missing.map(({ zh }) => zh).join('、')}。找到原件后点“登记纸质材料”，再归档。`,
-      `Still missing: ${missing.map(({ en }) => en).join(', ')}. Note them once they are found.`,
+      `缺少${missing.map(({ zh }) => zh).join('、')}。请补齐原件并“登记纸质材料”后归档。`,
+      `Missing: ${missing.map(({ en }) => en).join(', ')}. Use “Record paper documents” before archiving.`,
     )
   },
 }

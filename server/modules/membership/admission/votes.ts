@@ -100,18 +100,18 @@ function findVoteViolation(
 ): LocalizedText | undefined {
   if (!listAllowedMotions(progress).includes(motion))
     return localized(
-      '预备期只能延长一次，这次只能转正或者取消资格。',
-      'A probation is extended once; now it is full membership or cancellation.',
+      '预备期只能延长一次，本次仅可表决转正或取消资格。',
+      'Probation can be extended only once. Vote on full membership or cancellation.',
     )
   if (!kinds.includes('GENERAL_MEETING') && !(motion === 'REVIEW' && kinds.includes('COMMITTEE_MEETING')))
     return motion === 'REVIEW'
-      ? localized('须在支委会或支部党员大会上审查。', 'That is for the branch committee or the general meeting.')
-      : localized('须由支部党员大会表决。', 'That is for the general meeting.')
+      ? localized('须在支委会或支部党员大会上审查。', 'This requires review by the branch committee or general meeting.')
+      : localized('须由支部党员大会表决。', 'This requires a general meeting vote.')
   if (motion !== 'REVIEW' && resolution.kind !== 'ADMISSION')
-    return localized('没有按“接收党员、转正”表决，请重新表决。', 'It was not voted on as an admission; vote again.')
+    return localized('未按“接收党员、转正”表决，请重新表决。', 'It was not voted on as an admission; vote again.')
   const earliest = findEarliestDate(motionStepsByState[progress.state]?.[motion] ?? '', progress)
   if (earliest !== null && heldOn < earliest.day)
-    return localized(`开早了。${earliest.sentence.zh}`, `It was too early. ${earliest.sentence.en}`)
+    return localized(`会议早于规定日期。${earliest.sentence.zh}`, `The meeting was held too early. ${earliest.sentence.en}`)
   if (!resolution.passed) return resolution.sentence
   return motion === 'EXTEND' ? findExtensionViolation(progress, parseExtensionMonths(resolution.title) ?? 0) : undefined
 }
@@ -156,11 +156,11 @@ export async function getVoteOutcome(ctx: Context, detail: CaseDetail): Promise<
     if (isNamesakes && resolution.title.includes('编号')) continue
     const why = isNamesakes
       ? localized(
-          '支部有同名的人，分不清是谁。请从这里列入议程再表决。',
+          '支部存在同名人员，请从本页列入议程后重新表决。',
           'Two people have this name. Put it on the agenda from here, and vote again.',
         )
       : named.length > 1
-        ? localized('两人以上须逐个讨论和表决，请一人一项重新表决。', 'People are voted on one by one; vote again, an item for each.')
+        ? localized('两人以上须逐个讨论和表决，请按一人一项重新表决。', 'Each person requires a separate agenda item. Vote again.')
         : findVoteViolation(vote, motion, progress)
     if (why === undefined) {
       const answers = { gathering: gatheringId, resolved: resolution.title, ...formatVoteCount(vote) }
@@ -183,8 +183,8 @@ export async function assertResolutionStillPassed(ctx: Context, detail: CaseDeta
   if (holds !== undefined) return
   throw domainError(
     'WRONG_STATE',
-    '会议记录更正以后，这项决议没有通过；或者会是在别的党委那里开的，无法核对。请退回支部重新办。',
-    'The record of the meeting was corrected, and the resolution did not pass; or it was held under another committee and cannot be checked. Send it back to the branch.',
+    '会议记录更正后该决议未通过，或会议在其他党委范围内召开、无法核对。请退回支部重新办理。',
+    'The corrected minutes show that the resolution failed, or the meeting was held under another committee and cannot be verified. Return the case to the branch.',
   )
 }
 
@@ -214,7 +214,7 @@ export function findExtensionViolation({ answers, county }: AdmissionProgress, m
   const { day } = extendedProbationEnd(textAnswer(answers, 'admittedOn'), months, county)
   const { earliest, latest, sentence } = probationExtendedUntil(textAnswer(answers, 'admittedOn'), county)
   if (day >= earliest && day <= latest) return undefined
-  return localized(`决议要写明延长几个月。${sentence.zh}`, `The resolution says by how many months. ${sentence.en}`)
+  return localized(`决议须写明延长月数。${sentence.zh}`, `The resolution must state the number of months. ${sentence.en}`)
 }
 
 /** Adds the motion to a gathering's agenda, or plans a new gathering for it. Idempotent. @throws DomainError WRONG_STATE, DATES_DISAGREE */
@@ -228,7 +228,11 @@ export async function putAgendaItem(
 ): Promise<void> {
   const progress = progressOf(detail)
   if (!listAllowedMotions(progress).includes(motion))
-    throw domainError('WRONG_STATE', '现在不能表决这一项，请看下一步是什么。', 'This cannot be voted on now; see what comes next.')
+    throw domainError(
+      'WRONG_STATE',
+      '当前环节无法表决该事项，请查看办理进度。',
+      'This cannot be voted on at this stage. Check the next step.',
+    )
   const violation = motion === 'EXTEND' ? findExtensionViolation(progress, months) : undefined
   if (violation !== undefined) throw validationError('DATES_DISAGREE', 'body.months', violation.zh, violation.en)
   const item = {
@@ -238,7 +242,7 @@ export async function putAgendaItem(
   }
   const planned = (await listUnconfirmedGatherings(ctx, branch.county, branch.id, '-infinity')).find(({ id }) => id === gatheringId)
   const on = planned?.day ?? day
-  if (on === undefined) throw validationError('INVALID', 'body.day', '请选开会的日子。', 'Choose the day of the meeting.')
+  if (on === undefined) throw validationError('INVALID', 'body.day', '请选择会议日期。', 'Select the meeting date.')
   const earliest = findEarliestDate(motionStepsByState[progress.state]?.[motion] ?? '', progress)
   if (earliest !== null && on < earliest.day)
     throw validationError('DATES_DISAGREE', 'body.day', earliest.sentence.zh, earliest.sentence.en)
@@ -251,7 +255,11 @@ export async function putAgendaItem(
     return
   }
   if (!planned.kinds.includes(kind))
-    throw domainError('KIND_NOT_APPLICABLE', '这次会议不能表决这一项，请另外安排。', 'That meeting cannot vote on this; plan another.')
+    throw domainError(
+      'KIND_NOT_APPLICABLE',
+      '所选会议无法表决该事项，请另行安排。',
+      'This meeting cannot vote on the item. Schedule another.',
+    )
   const { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests, version } = await storedGathering(
     ctx,
     branch,

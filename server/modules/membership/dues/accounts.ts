@@ -160,7 +160,7 @@ export async function lockAndLoadAccounts<Item extends { memberId: string }>(
     const [account, path] = [found.get(item.memberId), pathOf(n)]
     found.delete(item.memberId)
     if (account !== undefined) return { ...item, account, path }
-    const zh = '名单里有人不在本支部，或列了两次。党费交给组织关系所在的支部，请刷新名单再试。'
+    const zh = '名单中有非本支部人员或重复人员，请刷新后重试。党费应向组织关系所在支部交纳。'
     const en = 'Somebody is not in this branch, or is named twice. Dues are paid to the home branch; open the list again.'
     throw validationError('NOT_ON_ROSTER', `${path}.memberId`, zh, en)
   })
@@ -171,7 +171,7 @@ export function assertNotTooFarAhead(month: string, when: RuleContext, path: str
   const last = lastPayableMonth(when)
   if (month <= last) return
   const { zh, en } = formatMonthRange(last)
-  throw validationError('TOO_FAR_AHEAD', path, `现在最远只能办到${zh}。`, `Today nothing is done beyond ${en}.`)
+  throw validationError('TOO_FAR_AHEAD', path, `当前最多可办理至${zh}。`, `The latest available month is ${en}.`)
 }
 
 export const decryptAssessment = (secrets: Secrets, { sealed }: AssessmentRow): AssessmentSecret =>

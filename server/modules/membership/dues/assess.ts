@@ -90,8 +90,8 @@ function assertValidAssessment(
     throw validationError(
       'DATES_DISAGREE',
       `${path}.from`,
-      `${name}最早从${zh}算起：党费从支部大会通过入党的那个月交起，这里最早记到去年1月。`,
-      `${name} pays from ${en} at the earliest: from the month of the admission meeting, and here from January of last year.`,
+      `${name}的起始月份不得早于${zh}。党费自支部大会通过入党当月起交纳，最早可补录至上年1月。`,
+      `Dues for ${name} cannot start before ${en}. They start in the month of admission and can be backdated to January of last year.`,
     )
   }
   if (reason === undefined && letterStart !== undefined && from !== letterStart) {
@@ -114,15 +114,15 @@ function assertValidAssessment(
     throw validationError(
       'REASON_NEEDED',
       'body.reason',
-      `${name}这一年的党费已经核定，年内一般不变。要改请写明原因，如“3月起调资”。`,
-      `The dues of ${name} are set for that year. To change them say why, such as “a rise from March”.`,
+      `${name}该年度党费已核定。如需调整，请填写原因，如“3月起调资”。`,
+      `Dues for ${name} are already assessed for that year. To change them, enter a reason, such as “pay rise from March”.`,
     )
   if (anew === true && account.months.some(({ paid }) => paid !== 0))
     throw validationError(
       'DATES_DISAGREE',
       'body.anew',
-      `${name}在这里已经交过党费，不能再改从哪个月记起。`,
-      `${name} has paid here already, so the first month stays as it is.`,
+      `${name}已有交费记录，起始月份不可修改。`,
+      `${name} has payments on record, so the start month cannot be changed.`,
     )
 }
 
@@ -168,12 +168,12 @@ export async function assessDues(ctx: Context, secrets: Secrets, branch: Node, b
       return {
         accountId,
         kind: 'dues.assessed',
-        title: { zh: `您${since.zh}起的党费核定了`, en: `Your dues from ${since.en} are set` },
+        title: { zh: `您自${since.zh}起的党费已核定`, en: `Your dues from ${since.en} have been assessed` },
         body: {
-          zh: `请看看基数和算法，不对的告诉${ctx.account.name}。`,
-          en: `Look at the base and the sum; if they are wrong, tell ${ctx.account.name}.`,
+          zh: `请核对交纳基数和计算方式，如有误请联系${ctx.account.name}。`,
+          en: `Check the base and calculation. Report any error to ${ctx.account.name}.`,
         },
-        because: { zh: '是您本人的党费。', en: 'They are your own dues.' },
+        because: { zh: '涉及您的党费。', en: 'This concerns your dues.' },
         href: '/dues',
         once: `dues.assessed:${id}`,
       }

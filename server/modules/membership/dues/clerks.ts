@@ -35,7 +35,7 @@ export const hasLedger = (node: Pick<Node, 'kind'>): boolean => collectsDues(nod
 export const noLedgerError = ({ name }: Node) =>
   domainError(
     'KIND_NOT_APPLICABLE',
-    `${name}不收党费：党员把党费交给组织关系所在的支部，支部上缴党委。`,
+    `${name}不收缴党费。党员应向组织关系所在支部交纳，由支部上缴党委。`,
     `${name} collects no dues: members pay them to their home branch, which remits them to its committee.`,
   )
 
@@ -72,11 +72,11 @@ export async function getLedgerSettings(ctx: Context, node: Node): Promise<Ledge
 const notClerkError = ({ clerks }: LedgerSettings) => {
   const names = clerks.map(({ name }) => name)
   return names.length === 0
-    ? domainError('NOT_THE_CLERK', '请先定下支部由谁管党费。', 'Say first who keeps the dues of the branch.')
+    ? domainError('NOT_THE_CLERK', '请先设置支部党费管理员。', 'Assign a dues clerk for the branch first.')
     : domainError(
         'NOT_THE_CLERK',
-        `党费由${names.join('、')}管，基数和每个人的金额别人看不到。要换人，请支部书记办理。`,
-        `The dues are kept by ${names.join(', ')}; nobody else sees bases and single amounts. The secretary can name another clerk.`,
+        `交纳基数和个人金额仅党费管理员${names.join('、')}可查看。如需更换管理员，请联系支部书记。`,
+        `Only the dues clerk (${names.join(', ')}) can view individual bases and amounts. The secretary can change the clerk.`,
       )
 }
 
@@ -127,12 +127,7 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks }:
   if (!ledger.collects) throw noLedgerError(branch)
   const named = ledger.officers.filter(({ accountId }) => clerks.includes(accountId))
   if (named.length !== clerks.length)
-    throw validationError(
-      'INVALID',
-      'body.clerks',
-      '请从本支部的书记和记录人里选。',
-      'Choose among the secretary and the recorders of this branch.',
-    )
+    throw validationError('INVALID', 'body.clerks', '请从本支部书记和记录人中选择。', 'Select the secretary or a recorder of this branch.')
   if (day === ledger.day && named.length === ledger.clerks.length && named.every(({ keeps }) => keeps)) return
   if (!ledger.arranges) throw notClerkError(ledger)
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: branch.county, organisationId: branch.id, day, clerks }))
@@ -140,10 +135,10 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks }:
   const names = named.map(({ name }) => name)
   await notifyAll(ctx, await listMemberAccountIds(ctx, branch), {
     kind: 'dues.clerks',
-    title: { zh: `党费每月${day}日交给${names.join('、')}`, en: `Dues are paid to ${names.join(', ')} on day ${day} of each month` },
+    title: { zh: `请于每月${day}日向${names.join('、')}交纳党费`, en: `Dues are paid to ${names.join(', ')} on day ${day} of each month` },
     body: {
-      zh: `您的党费基数和金额，只有您本人和${names.join('、')}看得到。`,
-      en: `Your base and your amount are seen by you and by ${names.join(', ')} alone.`,
+      zh: `您的党费基数和金额仅本人及${names.join('、')}可见。`,
+      en: `Only you and ${names.join(', ')} can see your dues base and amount.`,
     },
     because: { zh: `您是${branch.name}的党员。`, en: `You belong to ${branch.name}.` },
     href: '/dues',
@@ -157,19 +152,19 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks }:
  */
 export async function setBankAccount(ctx: Context, node: Node, bank: BodyOf<typeof putBankAccount>): Promise<void> {
   const ledger = await getLedgerSettings(ctx, node)
-  if (ledger.collects) throw domainError('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'The account for dues is that of a committee.')
+  if (ledger.collects) throw domainError('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'Only a committee can register a dues account.')
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: node.county, organisationId: node.id, bank }))
   ctx.happened('dues.account.set', node, node.id)
   const others = ledger.clerks.filter(({ isMe }) => !isMe)
   const end = bank.number.slice(-4)
   await notifyAll(ctx, others, {
     kind: 'dues.account',
-    title: { zh: `${ctx.account.name}登记了党费专户`, en: `${ctx.account.name} has set the account for dues` },
+    title: { zh: `${ctx.account.name}已登记党费专户`, en: `${ctx.account.name} has registered the dues account` },
     body: {
-      zh: `${bank.name}，尾号${end}。不对的请马上改正。`,
+      zh: `${bank.name}，尾号${end}。如有误，请立即更正。`,
       en: `${bank.name}, ending in ${end}. If that is wrong, correct it at once.`,
     },
-    because: { zh: `您管${node.name}的党费。`, en: `You keep the dues of ${node.name}.` },
+    because: { zh: `您负责${node.name}的党费管理。`, en: `You manage dues for ${node.name}.` },
     href: '/dues/book',
     once: `dues.account:${node.id}:${ctx.now.getTime()}`,
   })

@@ -31,8 +31,8 @@ async function describeProxyPayer(ctx: Context, branch: Node, { through, items }
   const advanced = (zh: string, en: string) => validationError('ADVANCED', 'body.through', zh, en)
   if (items.length > 1)
     throw advanced(
-      '代交要一人一笔地记：不得替一批党员垫交、扣缴。',
-      'Write it for one member at a time: nobody advances or deducts the dues of many.',
+      '代交须逐人登记，不得批量垫交、扣缴。',
+      'Record proxy payments one member at a time. Dues must not be advanced or deducted.',
     )
   const { relative, memberId } = through
   if (relative !== undefined && memberId === undefined) return `亲属${relative}`
@@ -41,11 +41,11 @@ async function describeProxyPayer(ctx: Context, branch: Node, { through, items }
     throw validationError(
       'NOT_ON_ROSTER',
       'body.through',
-      '请写亲属的姓名，或选本支部的另一名党员。',
-      'Name a relative, or choose another member of the branch.',
+      '请填写亲属姓名，或选择本支部其他党员。',
+      'Enter a relative’s name or select another branch member.',
     )
   if (other.memberId === ctx.account.subjectId)
-    throw advanced('收党费的人不能同时是代交的人：不得垫交。', 'Whoever collects does not also bring the money: dues are never advanced.')
+    throw advanced('收款人不得同时为代交人，党费不得垫交。', 'The collector cannot pay on a member’s behalf. Dues must not be advanced.')
   return `党员${other.name}`
 }
 
@@ -61,14 +61,13 @@ async function assertValidDateAndGathering(
     throw validationError(
       'DATES_DISAGREE',
       'body.on',
-      `请填今天或最近${maxMonths}个月里的一天。`,
-      `Enter today, or a day of the last ${maxMonths} months.`,
+      `请选择今天或最近${maxMonths}个月内的日期。`,
+      `Select today or a date in the last ${maxMonths} months.`,
     )
   if (gatheringId === undefined) return
   const found = await ctx.find(sql`
     select from meetings.gathering where county = ${branch.county} and id = ${gatheringId} and ${ctx.scope.covers(sql`path`)}`)
-  if (found === undefined)
-    throw validationError('INVALID', 'body.gatheringId', '本支部没有这次活动。', 'This branch has no such gathering.')
+  if (found === undefined) throw validationError('INVALID', 'body.gatheringId', '本支部无此会议。', 'Meeting not found in this branch.')
 }
 
 /** Explains why a payment was skipped: the dues are not assessed, the amount has changed, or it is already paid. */
@@ -79,17 +78,17 @@ async function explainSkippedPayment(
   unpaid: number | null,
 ): Promise<LocalizedText> {
   if (assessed.length === 0)
-    return { zh: `${name}的党费还没有核定，没有记。`, en: `The dues of ${name} are not set yet; nothing was written.` }
+    return { zh: `${name}的党费尚未核定，本次未登记。`, en: `Not recorded: dues for ${name} have not been assessed.` }
   if (unpaid !== null)
     return {
-      zh: `${name}现在应交${formatFenAsYuan(unpaid)}元，和刚才看到的不同，没有记。请核对后再收。`,
-      en: `${name} has ${formatFenAsYuan(unpaid)} yuan to pay by now, not what was shown; nothing was written. Check and collect again.`,
+      zh: `${name}的应交金额已变更为${formatFenAsYuan(unpaid)}元，本次未登记，请核对后重试。`,
+      en: `Not recorded: the amount due from ${name} is now ${formatFenAsYuan(unpaid)} yuan. Check and try again.`,
     }
   const [last] = await listEntries(ctx, sql`e.member_id = ${memberId} and e.kind = 'DUES'`, 1)
   const [month, by] = [formatMonthRange(until), last?.way === 'ONLINE' ? undefined : last?.byName]
   return {
-    zh: `${name}到${month.zh}的党费已经交清${by === undefined ? '' : `（${by}收）`}，没有再记。多收的请退还本人。`,
-    en: `${name} has nothing open up to ${month.en}${by === undefined ? '' : ` (taken by ${by})`}; nothing more was written. Give back what was taken twice.`,
+    zh: `${name}截至${month.zh}的党费已交清${by === undefined ? '' : `（收款人：${by}）`}，未重复登记。多收款项请退还本人。`,
+    en: `Not recorded: ${name} has already paid up to ${month.en}${by === undefined ? '' : ` (collected by ${by})`}. Refund any duplicate payment.`,
   }
 }
 
@@ -135,7 +134,7 @@ export async function collectDues(
         'PAID_LATE',
         'body.reason',
         `${name}：${unpaid.late.zh}。支部同意补交的，请写明原因。`,
-        `${name}: ${unpaid.late.en}. If the branch agrees to take them, say why.`,
+        `${name}: ${unpaid.late.en}. If the branch accepts late payment, enter a reason.`,
       )
     const note = unpaid.late === null ? '' : (reason ?? '')
     entries.push({ id, kind: 'DUES', fen, memberId, name, months: unpaid.parts, way, through, gatheringId, onDay, note, contentHash })
@@ -163,20 +162,20 @@ export async function notifyPayers(ctx: Context, entries: readonly NewEntry[]): 
       const message =
         typeof reverses === 'string'
           ? {
-              title: { zh: '您的一笔党费记录冲销了', en: 'An entry of your dues was reversed' },
+              title: { zh: '您的一笔党费记录已冲销', en: 'One of your dues entries was reversed' },
               body: {
-                zh: `${by}写的原因：${note}。确实交过的，请告诉支部书记。`,
-                en: `${by} says why: ${note}. If you did pay, tell the secretary.`,
+                zh: `经办人：${by}；原因：${note}。如确已交纳，请联系支部书记。`,
+                en: `Reversed by ${by}: ${note}. If you did pay, contact the secretary.`,
               },
             }
           : {
-              title: { zh: '您的党费收到了，可以看收据', en: 'Your dues were received; the receipt is there' },
+              title: { zh: '您的党费已收讫，可查看收据', en: 'Dues received. Your receipt is available' },
               body: {
-                zh: `${by}收${through && `，${through}代交`}。不是您本人交的或托人交的，请告诉支部书记。`,
-                en: `Taken by ${by}${through && `, brought by ${through}`}. If you neither paid nor asked somebody to, tell the secretary.`,
+                zh: `收款人：${by}${through && `，由${through}代交`}。如非本人或委托他人交纳，请联系支部书记。`,
+                en: `Collected by ${by}${through && `, paid via ${through}`}. If you did not make or authorise this payment, contact the secretary.`,
               },
             }
-      const because = { zh: '是您本人的党费。', en: 'They are your own dues.' }
+      const because = { zh: '涉及您的党费。', en: 'This concerns your dues.' }
       return { accountId, kind: 'dues.entry', ...message, because, href: '/dues', once: `dues.entry:${id}` }
     }),
   )

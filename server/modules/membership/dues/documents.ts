@@ -50,13 +50,13 @@ export async function writeReceipt(entry: Entry) {
   if (months.length > 1) {
     pdf.gap(14)
     const rows = months.map((part) => [
-      centred(`${formatMonthRange(part.month).zh}${part.fen < 0 && entry.reverses === null ? '多交的，抵扣' : ''}`),
+      centred(`${formatMonthRange(part.month).zh}${part.fen < 0 && entry.reverses === null ? '多交抵扣' : ''}`),
       centred(formatFenAsYuan(part.fen)),
     ])
     pdf.table([1, 1], rows, { head: [centred('月份', true), centred('金额（元）', true)] })
   }
   pdf.gap(10)
-  if (kind === 'VOLUNTARY' && central > 0) pdf.paragraph('中央组织部收到后另给本人出具收据。', note, 0)
+  if (kind === 'VOLUNTARY' && central > 0) pdf.paragraph('中央组织部收讫后另向本人出具收据。', note, 0)
   pdf.paragraph(`依据：${citationOf('FEE-YEARLY')}`, note, 0)
   pdf.closing(organisationName, formatDay(on))
   return { content: await pdf.finish(1), name: fileName([title, name, number], 'pdf') }
@@ -78,17 +78,16 @@ export async function writePublication({ organisationName, year, on, byName, ope
     [
       line('上年结余', opening, true),
       ...of(false),
-      ...(central === 0 ? [] : [line('收入中应上缴中央的', central)]),
+      ...(central === 0 ? [] : [line('收入中应上缴中央部分', central)]),
       ...of(true),
-      ...uses.flatMap((use) => (rest.uses[use] === undefined ? [] : [line(`使用中：${uses.words[use].zh}`, rest.uses[use])])),
+      ...uses.flatMap((use) => (rest.uses[use] === undefined ? [] : [line(`其中：${uses.words[use].zh}`, rest.uses[use])])),
       line('结余', closing, true),
     ],
     { head: [centred('项目', true), centred('金额（元）', true)], height: 28 },
   )
   pdf.gap(10)
-  if (rest.withheld)
-    pdf.paragraph('本支部按收入交党费的人少，公布总数就能推算出个人收入，所以收缴、上缴的数额不在表内，由上级党委合并公布。', note, 0)
-  pdf.paragraph(`有疑问请问${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
+  if (rest.withheld) pdf.paragraph('为保护党员个人收入信息，本支部收缴、上缴数额由上级党委合并公布。', note, 0)
+  pdf.paragraph(`如有疑问，请联系${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
   pdf.closing(organisationName, formatDay(on))
   return { content: await pdf.finish(1), name: fileName([organisationName, title], 'pdf') }
 }
@@ -139,7 +138,7 @@ export async function prepareLedgerExport(ctx: Context, node: Node, year: string
   const about = [
     `${node.name}　${year}年党费台账`,
     `上年结余${formatFenAsYuan(opening)}元，年末结余${formatFenAsYuan(closing)}元，共${lines.length}笔。`,
-    '由金额能推算出党员的收入：只供管党费的同志使用，不得张贴、转发。',
+    '本表涉及党员收入信息，仅供党费管理人员使用，不得张贴、转发。',
   ]
   return async () => ({
     content: await workbook('党费台账', columns, lines, about),

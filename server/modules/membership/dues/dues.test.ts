@@ -246,7 +246,7 @@ test('only the member and the clerk can see the dues base and amount', async () 
     'NOT_THE_CLERK',
   )
   await appointDuesClerks(secretary, branch)
-  expect(await listNotificationTitles(member)).toContain('党费每月5日交给李阿普')
+  expect(await listNotificationTitles(member)).toContain('请于每月5日向李阿普交纳党费')
   expect(await refusals(clerk)).toEqual(['NOT_THE_CLERK'])
 })
 
@@ -270,7 +270,7 @@ test('a repeated payment is recorded once, even by two clerks at the same time; 
   const { id: reversalId } = await addDuesEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '勾错了人' })
   for (const id of [entryId, reversalId]) expect(await refused({ kind: 'REVERSAL', entryId: id, note: '再冲' })).toBe('WRONG_STATE')
   expect(await getOwnAccount(member)).toMatchObject({ paidUntil: null, months: [{ paid: 0 }, { paid: 20 }, { paid: 0 }] })
-  expect(await listNotificationTitles(member)).toContain('您的一笔党费记录冲销了')
+  expect(await listNotificationTitles(member)).toContain('您的一笔党费记录已冲销')
   expect(textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId } }))).toContain('已冲销，作废')
   const client = new pg.Client({ connectionString: testApp.url, options: `-c role=yigongli_app -c app.scope=${branch.path}` })
   await client.connect()
@@ -378,12 +378,12 @@ test('a merged branch passes on its ledger and unpaid months; a branch with a ba
   const { id: remittanceId } = await addDuesEntry(from.clerk, from.branch, { kind: 'REMITTED', fen: 1500 })
   await collectDues(from.clerk, from.branch, [from.one], { until: '2026-05' })
   const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
-  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
+  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费仍有结余')
   // Entering a false opening balance, spending it and reversing it gives a zero balance, but the dues are still not remitted.
   const { id: entryId } = await addApprovedEntry(from.clerk, admin, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
   await addDuesEntry(from.clerk, from.branch, { kind: 'USED', use: 'TRAINING', fen: 1500, note: '用了' })
   await addApprovedEntry(from.clerk, admin, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
-  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
+  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费仍有结余')
   // A temporary branch has no ledger to receive the balance.
   await expect(decide({ kind: 'MERGE', into: testApp.node('临时党支部').id })).rejects.toThrow('临时党支部')
   await decide({ kind: 'MERGE', into: into.branch.id })
@@ -412,10 +412,10 @@ test('an unconfirmed remittance blocks dissolution, and a later payment callback
   await testApp.inside((ctx) =>
     changeMemberStatus(ctx, testApp.app.services, town.county, gone.two, { kind: 'DIED', on: payingOn, paper: '' }),
   )
-  await expect(reorganise(gone.branch, { kind: 'DISSOLVE' })).rejects.toThrow('交给甲镇党委的党费没有核对')
+  await expect(reorganise(gone.branch, { kind: 'DISSOLVE' })).rejects.toThrow('转至甲镇党委的党费尚未核对')
   const { id: entryId } = await addDuesEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1500 })
   await reorganise(gone.branch, { kind: 'DISSOLVE' })
-  await expect(addDuesEntry(admin, town, { kind: 'REVERSAL', entryId, note: '看错' })).rejects.toThrow('对方已经撤销')
+  await expect(addDuesEntry(admin, town, { kind: 'REVERSAL', entryId, note: '看错' })).rejects.toThrow('对方党组织已撤销')
   await reorganise(next.branch, { kind: 'MERGE', into: last.branch.id })
   const before = (await fetchDuesLedger(admin, town)).money?.balance ?? 0
   for (const notice of [...notices, ...notices]) await testApp.stranger.call(contract.tellPaid, notice)
@@ -432,7 +432,7 @@ test('the sender records an allotment and the recipient confirms it, so both led
   expect(await refused({ kind: 'ALLOTTED', fen: 5000, note: '自己记的' })).toBe('KIND_NOT_APPLICABLE')
   const openingBalance = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
   await addApprovedEntry(giver, await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }), committee, openingBalance)
-  await expect(addDuesEntry(giver, committee, openingBalance)).rejects.toThrow('只记一次')
+  await expect(addDuesEntry(giver, committee, openingBalance)).rejects.toThrow('仅可登记一次')
   const allotment = { kind: 'USED', use: 'ALLOTMENT', fen: 5000, note: '订报' } as const
   for (const toId of [undefined, town.id]) await expect(addDuesEntry(giver, committee, { ...allotment, toId })).rejects.toThrow('body.toId')
   const { id: remittanceId } = await addDuesEntry(giver, committee, { ...allotment, toId: branch.id })
@@ -443,9 +443,9 @@ test('the sender records an allotment and the recipient confirms it, so both led
   expect([await both(), await listTaskKinds(clerk), await listNotificationTitles(giver)]).toEqual([
     [1, 4999],
     ['assess'],
-    ['丁村党支部核对下拨的党费，有情况要看'],
+    ['丁村党支部已反馈下拨党费的核对情况，请查看'],
   ])
-  await expect(addDuesEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })).rejects.toThrow('已经核对过')
+  await expect(addDuesEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })).rejects.toThrow('已核对')
   await addDuesEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '数错了' })
   expect(await both()).toEqual([0, 0])
   await addDuesEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })

@@ -7,6 +7,7 @@ import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { listDuesTasks } from './tasks.ts'
+import { seedHistory } from './demo/history.ts'
 
 export { paidUntil, recordLetterDues } from './accounts.ts'
 
@@ -17,4 +18,5 @@ export const dues: Module = {
   projections: [ledgerProjection],
   tasks: listDuesTasks,
   hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],
+  seedHistory,
 }

@@ -32,8 +32,8 @@ export async function createPaymentOrder(ctx: Context, services: Services, id: s
     throw validationError(
       'NO_PROVIDER',
       'body.provider',
-      '这里不能这样交，请把党费交给支部。',
-      'That way of paying is not offered; pay at your branch.',
+      '暂不支持该交纳方式，请向支部交纳。',
+      'This payment method is unavailable. Pay at your branch.',
     )
   const account = await findAccount(ctx, ctx.account.subjectId)
   const home = account?.isAtHome === true ? await findNode(ctx, account.organisationId) : undefined
@@ -50,11 +50,15 @@ export async function createPaymentOrder(ctx: Context, services: Services, id: s
     throw validationError(
       'NOT_THE_AMOUNT',
       'body.fen',
-      `现在应交${formatFenAsYuan(fen)}元，请刷新再看。`,
-      `${formatFenAsYuan(fen)} yuan are to pay by now; look again.`,
+      `当前应交${formatFenAsYuan(fen)}元，请刷新后重试。`,
+      `The amount due is now ${formatFenAsYuan(fen)} yuan. Refresh and try again.`,
     )
   if (late !== null)
-    throw domainError('PAID_LATE', `${late.zh}。请向支部说明情况后当面补交。`, `${late.en}. Tell your branch why, and pay there.`)
+    throw domainError(
+      'PAID_LATE',
+      `${late.zh}。请向支部说明情况后当面补交。`,
+      `${late.en}. Explain the delay to your branch and pay in person.`,
+    )
   const book = { county: home.county, organisationId: home.id, path: home.path, organisationName: home.name }
   await ctx.query(
     insert('dues.order', { ...book, id, memberId, name, accountId: ctx.account.id, provider: provider.code, fen, months, contentHash }),
@@ -98,7 +102,7 @@ export async function handlePaymentCallback(ctx: Context, services: Services, co
   const provider = listProviders(services).find((each) => each.code === code)
   if (provider === undefined) throw new DomainError('NOT_FOUND')
   const paid = provider.read(callback)
-  if (paid === undefined) throw validationError('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
+  if (paid === undefined) throw validationError('NOT_SIGNED', 'body.signature', '签名无效。', 'Invalid signature.')
   const { orderId: record, reference } = paid
   const { accountId, memberId, name, fen, months, organisationId } = await ctx.as(
     { ...ctx.caller, account: null, post: null, record },
@@ -107,14 +111,14 @@ export async function handlePaymentCallback(ctx: Context, services: Services, co
       select organisation_id, member_id, name, account_id, fen::float8, months
       from dues.order where id = ${record} and provider = ${code}`),
   )
-  if (paid.fen !== fen) throw validationError('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
+  if (paid.fen !== fen) throw validationError('NOT_THE_AMOUNT', 'body.message', '金额与订单不符。', 'The amount does not match the order.')
   await ctx.as({ ...onBehalfOf({ id: accountId, name, subjectId: memberId }), record }, async (memberCtx) => {
     await lockAccounts(memberCtx, [memberId])
     const contentHash = hashOf([code, reference])
     const existing = await memberCtx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${record}`)
     if (existing?.contentHash.equals(contentHash) === true) return
     if (existing !== undefined)
-      throw domainError('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
+      throw domainError('ID_TAKEN', '该订单已支付，请退回本笔款项。', 'This order has already been paid. Refund this payment.')
     const note = `${provider.words.zh} ${reference}`
     await recordEntries(memberCtx, await getLedgerForPayment(memberCtx, organisationId, memberId), [
       { id: record, kind: 'DUES', fen, memberId, name, months, way: 'ONLINE', note, contentHash },

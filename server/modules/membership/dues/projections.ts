@@ -59,13 +59,13 @@ export async function getDissolutionBlockers(ctx: Context, { id }: { id: string 
     listRemittances(ctx, sql`(e.organisation_id = ${id} or e.other_id = ${id})`),
   ])
   const balanceBlocker = {
-    zh: '党费账上还有结余，请先上缴或按规定用完。',
-    en: 'Its dues book still holds money; have it remitted or used first.',
+    zh: '党费仍有结余，请先上缴或按规定使用。',
+    en: 'A dues balance remains. Remit or use it first.',
   }
   const unchecked = new Set(sent.flatMap(({ received, to }) => (received === null ? [to] : [])))
   const waiting = Array.from(unchecked, (to) => ({
-    zh: `还有交给${to}的党费没有核对，请他们先核对。`,
-    en: `Dues sent to ${to} are not checked yet; have them checked there first.`,
+    zh: `转至${to}的党费尚未核对，请对方先行核对。`,
+    en: `Dues sent to ${to} are unconfirmed. Ask the recipient to confirm them first.`,
   }))
   return { effects: [], blockers: [...(balance > 0 || toRemit > 0 ? [balanceBlocker] : []), ...waiting] }
 }

@@ -32,7 +32,7 @@ export function signForTest({ secrets }: Services, paid: PaymentConfirmation): S
 
 const createTestProvider = ({ secrets }: Services): PaymentProvider => ({
   code: 'test',
-  words: { zh: '测试支付（不扣钱）', en: 'Test payment (takes no money)' },
+  words: { zh: '测试支付（不扣款）', en: 'Test payment (no charge)' },
   payAt: ({ id, fen }) => `/dues/test-payment/${id}?fen=${fen}`,
   read({ message, signature }) {
     const given = Buffer.from(signature, 'hex')

@@ -57,7 +57,7 @@ export async function isPublished(ctx: Context, node: Node, year: number): Promi
 export async function publishDues(ctx: Context, node: Node, year: number): Promise<Publication> {
   await advisoryLock(ctx, `book of ${node.id}`)
   if (!(await hasEntries(ctx, node, year)))
-    throw domainError('NOTHING_ON_RECORD', `${year}年账上没有收支。`, `The book has no entry in ${year}.`)
+    throw domainError('NOTHING_ON_RECORD', `${year}年暂无收支记录。`, `There are no ledger entries for ${year}.`)
   const figures = await getFiguresToPublish(ctx, node, year)
   const key = { county: node.county, organisationId: node.id, year }
   const { on } = ruleContextAt(ctx, node)
@@ -72,8 +72,8 @@ export async function publishDues(ctx: Context, node: Node, year: number): Promi
   ctx.happened('dues.year.published', node, node.id)
   await notifyAll(ctx, collectsDues(node) ? await listMemberAccountIds(ctx, node) : [], {
     kind: 'dues.published',
-    title: { zh: `${node.name}公布了${year}年党费收支`, en: `${node.name} has published its dues of ${year}` },
-    body: { zh: '收了多少、上缴多少、用在哪里。', en: 'What came in, what was remitted, what it was used for.' },
+    title: { zh: `${node.name}已公布${year}年党费收支`, en: `${node.name} has published its ${year} dues statement` },
+    body: { zh: '可查看党费收缴、上缴和使用情况。', en: 'View dues collected, remitted and spent.' },
     because: { zh: `您是${node.name}的党员。`, en: `You belong to ${node.name}.` },
     href: '/dues',
     once: `dues.published:${node.id}:${year}:${place}`,

@@ -27,8 +27,8 @@ export const reliefHooks: Partial<StepHooks> = {
     if (account?.isAtHome !== true)
       throw domainError(
         'NOT_ON_ROSTER',
-        '这名党员已经不在这里，请选“不批准”，由本人向现在的支部申请。',
-        'The member does not belong here any more. Refuse it; they ask their present branch.',
+        '该党员已转出，请选择“不予批准”，由本人向现所在支部申请。',
+        'This member has transferred. Reject the application so they can apply to their current branch.',
       )
     const { since, until, monthly = 0 } = life.answers as { since: string; until: string; monthly?: number }
     const months = { fromMonth: since.slice(0, 7), untilMonth: until.slice(0, 7), monthly }

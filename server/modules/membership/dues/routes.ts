@@ -54,15 +54,15 @@ export const routes = (services: Services): RouteHandler[] => [
   handlePaper(contract.getBankFile, async (ctx, { node, params: { entryId } }) => {
     const ledger = await requireClerk(ctx, node)
     const entry = await getEntry(ctx, entryId, sql`e.organisation_id = ${node.id} and e.kind = 'REMITTED' and e.reverses is null`)
-    if (entry.reversed) throw domainError('WRONG_STATE', '这一笔已经冲销，不要转账。', 'It was reversed; transfer nothing.')
+    if (entry.reversed) throw domainError('WRONG_STATE', '该笔账目已冲销，请勿转账。', 'This entry was reversed. Do not transfer funds.')
     const { otherId } = await ctx.get(sql<{ otherId: string | null }>`select other_id from dues.entry where id = ${entryId}`)
     const superior = otherId === null ? undefined : await findNode(ctx, otherId)
     const to = superior === undefined ? null : (await getLedgerSettings(ctx, superior)).account
     if (to === null)
       throw domainError(
         'NOTHING_ON_RECORD',
-        `${entry.name}还没有登记党费专户，请问他们。`,
-        `${entry.name} has not said its account yet; ask them.`,
+        `${entry.name}尚未登记党费专户，请与其联系。`,
+        `${entry.name} has not registered a dues account. Contact them.`,
       )
     return () => Promise.resolve(writeBankFile(entry, to, ledger.account))
   }),
@@ -77,7 +77,8 @@ export const routes = (services: Services): RouteHandler[] => [
   }),
   handlePaper(contract.getPublicationPaper, async (ctx, { node, params }) => {
     const published = (await listPublications(ctx, [node.id])).find(({ year }) => year === Number(params.year))
-    if (published === undefined) throw domainError('NOTHING_ON_RECORD', '这一年还没有公布。', 'That year is not published yet.')
+    if (published === undefined)
+      throw domainError('NOTHING_ON_RECORD', '该年度党费收支尚未公布。', 'The statement for this year has not been published.')
     return () => writePublication(published)
   }),
 ]

@@ -34,12 +34,9 @@ async function listMemberTasks(ctx: Context): Promise<TaskContent[]> {
   return [
     {
       what: 'pay',
-      title: localized(`交${months.zh}党费`, `Pay the dues of ${months.en}`),
-      note: localized(
-        `交给${names.join('、')}。别的党员看不到您交没交。`,
-        `Pay ${names.join(' or ')}. Other members do not see whether you have.`,
-      ),
-      act: localized('看看交多少', 'See how much'),
+      title: localized(`交纳${months.zh}党费`, `Pay dues for ${months.en}`),
+      note: localized(`请向${names.join('、')}交纳。`, `Pay ${names.join(' or ')}.`),
+      act: localized('交纳党费', 'Pay dues'),
       href: '/dues',
       due: lastDayOf(thisMonth(ctx)),
     },
@@ -55,16 +52,16 @@ async function listBranchTasks(ctx: Context, branch: Node, ledger: LedgerSetting
   const tasks: (TaskContent | false)[] = [
     unassessedCount > 0 && {
       what: 'assess',
-      title: localized(`核定${year}年党费：${unassessedCount}人`, `Set the dues of ${year}: ${unassessedCount} to go`),
-      note: localized('能填的已经填好，没有变化的按一下就行。', 'What is known is filled in; one press where nothing has changed.'),
-      act: localized('去核定', 'Set them'),
+      title: localized(`核定${year}年党费：${unassessedCount}人`, `Assess ${year} dues: ${unassessedCount} remaining`),
+      note: localized('信息已预填，无变化可直接确认。', 'Details are prefilled. Confirm if unchanged.'),
+      act: localized('去核定', 'Assess'),
       href: '/dues/book?part=assess',
     },
     unpaidCount > 0 && {
       what: 'collect',
-      title: localized(`收${month.zh}党费：还有${unpaidCount}人`, `Collect the dues of ${month.en}: ${unpaidCount} to go`),
-      note: localized('谁交了就勾谁，收据自动开好。', 'Tick whoever has paid; receipts follow.'),
-      act: localized('去收党费', 'Collect'),
+      title: localized(`收缴${month.zh}党费：${unpaidCount}人待交`, `Collect dues for ${month.en}: ${unpaidCount} unpaid`),
+      note: localized('请选择已交纳党员，收据自动生成。', 'Select the members who paid. Receipts are issued automatically.'),
+      act: localized('去收缴', 'Collect'),
       href: '/dues/book?part=collect',
       due: lastDayOf(now),
     },
@@ -77,7 +74,7 @@ async function listBranchTasks(ctx: Context, branch: Node, ledger: LedgerSetting
 const remitTask = (fen: number): TaskContent => ({
   what: 'remit',
   title: localized(`上缴党费${formatFenAsYuan(fen)}元`, `Remit ${formatFenAsYuan(fen)} yuan of dues`),
-  note: localized('记下上缴，上级核对到分。', 'Write it down; the superior checks it to the fen.'),
+  note: localized('登记上缴后由上级核对。', 'Record the remittance for the superior to confirm.'),
   act: localized('去上缴', 'Remit'),
   href: '/dues/book?part=money',
 })
@@ -94,9 +91,9 @@ async function listConfirmationTasks(ctx: Context, node: Node): Promise<TaskCont
     ([isAllotment, some]) => ({
       what: isAllotment ? 'allotted' : 'receive',
       title: isAllotment
-        ? localized(`核对上级下拨的党费：${some.length}笔`, `Check allotted dues: ${some.length}`)
-        : localized(`核对上缴的党费：${some.length}笔`, `Check remitted dues: ${some.length}`),
-      note: localized('对照银行到账或现金，相符的按一下就行。', 'Compare with the bank or the cash; one press where they agree.'),
+        ? localized(`核对上级下拨的党费：${some.length}笔`, `Confirm dues allocations: ${some.length}`)
+        : localized(`核对上缴的党费：${some.length}笔`, `Confirm dues remittances: ${some.length}`),
+      note: localized('请核对银行到账或现金金额。', 'Check against the bank statement or cash received.'),
       act: localized('去核对', 'Check'),
       href: '/dues/book?part=money',
       since: some.at(-1)?.on ?? null,
@@ -110,8 +107,8 @@ async function listPublicationTasks(ctx: Context, node: Node): Promise<TaskConte
   return [
     {
       what: 'publish',
-      title: localized(`向党员公布${last}年党费收支`, `Publish the dues of ${last}`),
-      note: localized('数字已经算好，只有总数，没有姓名。', 'The figures are ready: sums, and no names.'),
+      title: localized(`向党员公布${last}年党费收支`, `Publish the ${last} dues statement`),
+      note: localized('数据已汇总，不含个人信息。', 'Totals are ready and contain no names.'),
       act: localized('去公布', 'Publish'),
       href: '/dues/book?part=year',
     },
@@ -138,9 +135,9 @@ async function listOfficerTasks(ctx: Context, node: Node): Promise<TaskContent[]
   return [
     {
       what: 'name',
-      title: localized('定下支部由谁管党费', 'Say who keeps the dues of the branch'),
-      note: localized('这里有党费账，现在没有人管。', 'Dues are on record here, and nobody keeps them.'),
-      act: localized('去定人', 'Name a clerk'),
+      title: localized('设置支部党费管理员', 'Assign a branch dues clerk'),
+      note: localized('本支部已有党费台账，暂无管理员。', 'The branch has a dues ledger but no clerk.'),
+      act: localized('去设置', 'Assign'),
       href: '/dues/book',
     },
   ]

@@ -42,8 +42,8 @@ async function lockSender(ctx: Context, id: string): Promise<Node> {
   if (sender !== undefined) return sender
   throw domainError(
     'WRONG_STATE',
-    '对方已经撤销，账已结清，这一笔不能再改。有出入的请报告上级党委。',
-    'The sender was dissolved and its book is settled, so this stays. Report a difference to the superior.',
+    '对方党组织已撤销且账目已结清，无法修改。如有差额，请报告上级党委。',
+    'This entry cannot be changed: the sender was dissolved and its ledger is settled. Report any difference to the superior.',
   )
 }
 
@@ -60,11 +60,11 @@ async function buildRemittance(ctx: Context, node: Node, { fen }: InputOfKind<'R
   ])
   if (collectsDues(node) && fen !== toRemit)
     throw amountError(
-      `支部收到的党费要全额上缴，现在应上缴${formatFenAsYuan(toRemit)}元。`,
-      `A branch remits all that it has collected: ${formatFenAsYuan(toRemit)} yuan by now.`,
+      `支部收缴的党费须全额上缴，当前应上缴${formatFenAsYuan(toRemit)}元。`,
+      `Branches must remit all dues collected, currently ${formatFenAsYuan(toRemit)} yuan.`,
     )
   if (!collectsDues(node) && fen > balance)
-    throw amountError(`账上只有${formatFenAsYuan(balance)}元。`, `The book holds only ${formatFenAsYuan(balance)} yuan.`)
+    throw amountError(`余额不足，当前结余${formatFenAsYuan(balance)}元。`, `The balance is only ${formatFenAsYuan(balance)} yuan.`)
   const to = superior === undefined ? { name: centralDepartmentName } : counterpartyFields(await lockActiveLedger(ctx, superior))
   return { kind: 'REMITTED', fen, central: Math.min(central, fen), ...to }
 }
@@ -81,23 +81,23 @@ async function buildReceiptConfirmation(
   if (sent?.received !== null)
     throw domainError(
       'WRONG_STATE',
-      '这一笔已经核对过，或已被对方冲销。请刷新再看。',
-      'It was checked already, or reversed by its sender. Look again.',
+      '该笔账目已核对或已被对方冲销，请刷新后查看。',
+      'This entry was already confirmed or was reversed by the sender. Refresh the page.',
     )
   if (from.accountId === ctx.account.id)
-    throw domainError('SAME_PERSON', '这一笔是您交出的，须由另一个人核对。', 'You sent it; another person checks that it has arrived.')
+    throw domainError('SAME_PERSON', '该笔款项由您转出，须由他人核对。', 'You sent these funds. Another person must confirm receipt.')
   const [sentYuan, differenceYuan] = [formatFenAsYuan(sent.fen), formatFenAsYuan(Math.abs(sent.fen - fen))]
   if (sent.isAllotment && fen > sent.fen)
     throw amountError(
-      `${sent.from}只记了下拨${sentYuan}元。多到的请他们补记一笔。`,
-      `${sent.from} has allotted only ${sentYuan} yuan. Ask them to write the rest.`,
+      `${sent.from}仅登记下拨${sentYuan}元，超出部分请对方补登。`,
+      `${sent.from} recorded an allocation of only ${sentYuan} yuan. Ask them to record the rest.`,
     )
   if (fen !== sent.fen && note === undefined)
     throw validationError(
       'REASON_NEEDED',
       'body.note',
-      `对方${sent.isAllotment ? '下拨' : '上缴'}${sentYuan}元，相差${differenceYuan}元，请写明情况。`,
-      `${sentYuan} yuan were sent, a difference of ${differenceYuan}. Say what you found.`,
+      `对方${sent.isAllotment ? '下拨' : '上缴'}${sentYuan}元，相差${differenceYuan}元，请填写情况说明。`,
+      `${sentYuan} yuan was sent, a difference of ${differenceYuan}. Enter an explanation.`,
     )
   return {
     kind: sent.isAllotment ? 'ALLOTTED' : 'RECEIVED',
@@ -118,8 +118,8 @@ async function getAllotmentRecipient(ctx: Context, node: Node, { use, toId }: In
   throw validationError(
     'INVALID',
     'body.toId',
-    '下拨的，请选一个向这里上缴党费的党组织。',
-    'For an allotment, choose one of those who remit their dues here.',
+    '请选择向本级上缴党费的党组织作为下拨对象。',
+    'Select a recipient that remits dues to this organisation.',
   )
 }
 
@@ -129,8 +129,8 @@ async function buildCentralAllotment(ctx: Context, node: Node, input: InputOfKin
   const { name } = superior
   throw domainError(
     'KIND_NOT_APPLICABLE',
-    `请${name}先记下拨，再在这里核对到账。`,
-    `${name} writes the allotment first; then check here that it has arrived.`,
+    `请先由${name}登记下拨，再核对到账。`,
+    `${name} must record the allocation before you confirm receipt.`,
   )
 }
 
@@ -138,8 +138,8 @@ async function buildOpeningBalance(ctx: Context, node: Node, input: InputOfKind<
   if ((await calculateTotals(ctx, node.id)).kinds.CARRIED === 0) return input
   throw domainError(
     'WRONG_STATE',
-    '建账时的结余只记一次。记错了请先冲销那一笔。',
-    'What was held before is written once. If it is wrong, reverse that entry first.',
+    '期初余额仅可登记一次，如有误请先冲销。',
+    'The opening balance can be recorded only once. If it is wrong, reverse it first.',
   )
 }
 
@@ -149,8 +149,8 @@ async function buildSpending(ctx: Context, node: Node, input: InputOfKind<'USED'
   const { toUse } = await getBalances(ctx, node.id, collectsDues(node))
   if (fen <= toUse) return { kind: 'USED', use, fen, note, ...to }
   throw amountError(
-    `可以使用的只有${formatFenAsYuan(toUse)}元：${collectsDues(node) ? '支部只能使用上级下拨的党费' : '要上缴中央的不能动用'}。`,
-    `Only ${formatFenAsYuan(toUse)} yuan may be used: ${collectsDues(node) ? 'a branch uses what was allotted to it' : 'what goes to the centre is not touched'}.`,
+    `可用余额为${formatFenAsYuan(toUse)}元：${collectsDues(node) ? '支部只能使用上级下拨的党费' : '应上缴中央的党费不得动用'}。`,
+    `Only ${formatFenAsYuan(toUse)} yuan is available: ${collectsDues(node) ? 'branches may spend only allocated dues' : 'funds due to the Central Committee cannot be spent'}.`,
   )
 }
 
@@ -162,21 +162,21 @@ async function buildReversal(ctx: Context, node: Node, { entryId, note }: InputO
   if (reversed || reverses !== null)
     throw domainError(
       'WRONG_STATE',
-      '这一笔已经冲销，或本身就是冲销。要恢复请重新记一笔。',
-      'It is reversed already, or is a reversal. Write it anew instead.',
+      '该笔账目已冲销或为冲销记录，如需恢复请重新登记。',
+      'This entry is already reversed or is a reversal. Record a new entry instead.',
     )
   if (way === 'ONLINE')
     throw domainError(
       'WRONG_STATE',
-      '网上交的钱已经到账，不能冲销；多交的下次自动抵扣。',
-      'What was paid online has arrived; too much is set off next time.',
+      '网上交纳的党费已到账，不可冲销；多交部分下次自动抵扣。',
+      'Online payments cannot be reversed. Overpayments are credited to the next payment.',
     )
   const [sent] = await listRemittances(ctx, sql`e.id = ${entryId}`)
   if (typeof sent?.received === 'number')
     throw domainError(
       'WRONG_STATE',
-      `${name}已经核对过这一笔，请他们先冲销。`,
-      `${name} has checked it already; they reverse theirs first.`,
+      `${name}已核对该笔账目，请对方先行冲销。`,
+      `${name} has confirmed this entry and must reverse theirs first.`,
     )
   const sender = links.aboutId ? counterpartyFields(await lockSender(ctx, links.otherId ?? '')) : {}
   const back = months.map((part) => ({ ...part, fen: -part.fen }))
@@ -240,15 +240,15 @@ export async function writeLedgerEntry(ctx: Context, services: Services, node: N
 async function notifySender(ctx: Context, { name }: Node, { id, kind, otherId, reverses, note = '' }: NewEntry): Promise<void> {
   const sender = await findNode(ctx, otherId ?? '')
   if (sender === undefined) return
-  const [zh, en] = kind === 'ALLOTTED' ? ['下拨', 'allotted'] : ['上缴', 'remitted']
+  const [zh, en] = kind === 'ALLOTTED' ? ['下拨', 'allocated'] : ['上缴', 'remitted']
   const isPlain = note === '' && typeof reverses !== 'string'
   await notifyAll(ctx, (await getLedgerSettings(ctx, sender)).clerks, {
     kind: 'dues.received',
     title: isPlain
-      ? { zh: `${zh}的党费${name}收到了`, en: `${name} has received the dues you ${en}` }
-      : { zh: `${name}核对${zh}的党费，有情况要看`, en: `${name} has something to say about the dues you ${en}` },
-    body: isPlain ? { zh: '核对无误。', en: 'The sums agree.' } : { zh: note, en: note },
-    because: { zh: `您管${sender.name}的党费。`, en: `You keep the dues of ${sender.name}.` },
+      ? { zh: `${name}已收到${zh}的党费`, en: `${name} has received the dues you ${en}` }
+      : { zh: `${name}已反馈${zh}党费的核对情况，请查看`, en: `${name} has commented on the dues you ${en}` },
+    body: isPlain ? { zh: '核对无误。', en: 'The amounts match.' } : { zh: note, en: note },
+    because: { zh: `您负责${sender.name}的党费管理。`, en: `You manage dues for ${sender.name}.` },
     href: '/dues/book?part=money',
     once: `dues.received:${id}`,
   })

@@ -29,10 +29,10 @@ export function writeBallot(pdf: PdfDocument, history: ElectionHistory, round: R
     )
   pdf.gap(10)
   const lines = [
-    '赞成的，在符号栏画“○”；不赞成的画“×”；不画是弃权。',
-    why === 'TIE' ? '这次只在上面的人中选，不能另选他人。' : '画了“×”才可以另选他人：写上姓名，再画“○”。弃权的不能另选。',
+    '赞成的在符号栏画“○”，不赞成的画“×”，不画符号视为弃权。',
+    why === 'TIE' ? '本次仅限在上列候选人中选举，不得另选他人。' : '画“×”的可另选他人，填写姓名后画“○”；弃权的不得另选他人。',
     `画“○”的等于或少于${seats}人有效，多于${seats}人全票无效。`,
-    '不写自己的名字。不能写票的，可以请不是候选人的人按您的意思代写。',
+    '选票不署名。不能写票的，可委托非候选人按本人意愿代写。',
   ]
   lines.forEach((line, n) => pdf.paragraph(`${n + 1}．${line}`, { size: 13, lead: 22 }, 0))
 }
@@ -53,7 +53,8 @@ export function writeBlankCountingSheet(pdf: PdfDocument, history: ElectionHisto
   pdf.gap(8)
   const met = listStepAnswers(history, 'meet').findLast(({ noted }) => noted.sitting.body === round.body)?.noted
   const sums = met === undefined ? [] : [...met.sums, describeVotesToWin(round, met.sitting, ruleContextOf(history))].map(({ zh }) => zh)
-  for (const line of [`应选${round.seats}人。先数收回的票：多于发出的，这次投票无效，不要计票。`, ...sums]) pdf.paragraph(line, note, 0)
+  for (const line of [`应选${round.seats}人。请先清点收回选票，多于发出数的，本次投票无效，不予计票。`, ...sums])
+    pdf.paragraph(line, note, 0)
   pdf.signatures([...tellerSignatures, '日期'])
 }
 

@@ -37,7 +37,7 @@ function listUpcomingBallots(detail: CaseDetail): ElectionDocument[] {
     },
     {
       paper: `sheet.${round.office}`,
-      words: roundDocumentTitle(round, '计票单（空白）', 'Empty counting sheet'),
+      words: roundDocumentTitle(round, '计票单（空白）', 'Blank tally sheet'),
       read: () => (pdf) => writeBlankCountingSheet(pdf, detail, round),
     },
   ])
@@ -71,7 +71,7 @@ function listEntryLetters(detail: CaseDetail, { id, step, on, nodeId, answers }:
 
 const electionMethodDocument = (snapshot: CaseDetail, entryId: string): ElectionDocument => ({
   paper: `method.${entryId}`,
-  words: { zh: '选举办法', en: 'Method of the election' },
+  words: { zh: '选举办法', en: 'Election rules' },
   read: () => (pdf) => {
     pdf.title(requestOf(snapshot).whose, '选举办法')
     pdf.centred('（草案，提请会议通过）', small)
@@ -86,7 +86,7 @@ export function listElectionDocuments(detail: CaseDetail): ElectionDocument[] {
   const filed = detail.rows.flatMap((row): ElectionDocument[] => {
     const counted = sheets.find(({ entryId }) => entryId === row.id)
     if (counted === undefined) return listEntryLetters(detail, row)
-    const [zh, en] = counted.struck ? ['（已作废）', ', struck out'] : counted.noted.isVoid ? ['（投票无效）', ', void'] : ['', '']
+    const [zh, en] = counted.struck ? ['（已作废）', ', cancelled'] : counted.noted.isVoid ? ['（投票无效）', ', void'] : ['', '']
     return [
       {
         paper: row.id,

@@ -169,11 +169,11 @@ test('a village election runs from the request to the reply, which transfers the
   expect(await electionStepError(election, 'approve', {}, branch)).toContain('WRONG_STATE')
   await takeElectionStep(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
   expect(await textOf(election, '请示的批复')).toMatch(/^甲镇党委关于同意换届选举的批复甲党发〔2026〕8号甲村党支部：/)
-  expect(await listElectionTasks(branch)).toEqual(['换届选举：酝酿候选人'])
+  expect(await listElectionTasks(branch)).toEqual(['换届选举：候选人酝酿中'])
 
   expect(await electionStepError(election, 'nominate', slate([li, pan, wang], [pan]))).toContain('至少提名4人')
   expect(await electionStepError(election, 'nominate', slate([li, pan, wang, young], [pan]))).toContain('有被选举权')
-  expect(await electionStepError(election, 'nominate', slate([li, pan, wang, otherWang], [deng]))).toContain('也要是委员候选人')
+  expect(await electionStepError(election, 'nominate', slate([li, pan, wang, otherWang], [deng]))).toContain('须同时为委员候选人')
   expect(await electionStepError(election, 'nominate', { slate: { candidates: 'all' } })).toContain('body.answers.slate.candidates')
   const away = [
     { memberId: yang, reason: 'BEDRIDDEN' },
@@ -207,13 +207,13 @@ test('a village election runs from the request to the reply, which transfers the
   await mark('PRESENT_ONLINE', pu)
   // Eight voters are in the room. That is one short of the quorum for eleven members, but enough for ten.
   expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 5 }))).toContain(
-    '须有9人（五分之四以上：8×5＜11×4），还差1人',
+    '须有9人（五分之四以上：8×5＜11×4），尚缺1人',
   )
   expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 8, scrutineers: [li] }))).toContain(
-    '不是候选人',
+    '非候选人',
   )
   expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 8, on: addDays(today, -1) }))).toContain(
-    '上级同意候选人',
+    '候选人获批',
   )
   await holdSitting(election, [], { agree: 8, scrutineers: [deng], counters: [luo] })
   expect(await textOf(election, '委员计票单（空白）')).toContain('至少6票')
@@ -228,7 +228,7 @@ test('a village election runs from the request to the reply, which transfers the
     await electionStepError(election, 'count', {
       tally: { handedOut: 3, returned: 3, invalid: 0, votes: [pan, li].map((memberId, n) => ({ memberId, agree: 2 - n, abstain: 0 })) },
     }),
-  ).toContain('能当选这个职位')
+  ).toContain('该职务的当选资格')
   expect(await submitTally(election, { [pan]: 3 })).toBe('ELECTED')
   await takeElectionStep(election, 'report', { duties: [{ memberId: wang, role: '组织委员' }] })
   expect(await textOf(election, '选举结果报告')).toContain(
@@ -236,7 +236,7 @@ test('a village election runs from the request to the reply, which transfers the
   )
 
   await mark('ABSENT', ma)
-  expect(await electionStepError(election, 'reply')).toContain('点名后来改过')
+  expect(await electionStepError(election, 'reply')).toContain('会议考勤已变更')
   await mark('PRESENT_ONSITE', ma)
   const phones = { secretaryPhone: '10000001002', recorderPhone: '10000001003' }
   expect(await postsAt(branch)).toEqual(['李阿普 BRANCH_SECRETARY', '白云芬 RECORDER'])
@@ -359,7 +359,7 @@ describe('test vectors, checked through the API and in the PDFs', () => {
       ids.push(...(await register('渐增党支部', more)))
       const election = await startElection(branch, 0)
       await nominate(election, slate([], ids.slice(0, 1)))
-      expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, ids.slice(elect - 1)))).toContain('还差1人')
+      expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, ids.slice(elect - 1)))).toContain('尚缺1人')
       await holdSitting(election, ids.slice(elect))
       expect(await textOf(election, '书记计票单（空白）')).toMatch(
         new RegExp(`党员${size}人，实到${elect}人，须有${elect}人.*至少${pass}票`),
@@ -412,7 +412,7 @@ describe('special cases', () => {
     // The losing candidate is not promoted, and one candidate is too few for a ballot.
     expect(await takeElectionStep(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
     expect((await refuser.person.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh)).toContain(
-      '已记下：您退出这次选举',
+      '已登记您退出本次选举',
     )
     await takeElectionStep(election, 'nominate', slate([f, g], [c], [b]))
     await takeElectionStep(election, 'consent', { consent: { on: today, excluded: [] } })
@@ -422,9 +422,9 @@ describe('special cases', () => {
     await submitTally(election, { [c]: 5 })
     await submitTally(election, { [b]: 3 })
     await takeElectionStep(election, 'report')
-    expect(await electionStepError(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('还在')
+    expect(await electionStepError(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('仍在册')
     await recordDeath(e)
-    expect(await electionStepError(election, 'reply')).toContain('有人退出')
+    expect(await electionStepError(election, 'reply')).toContain('登记退选')
     expect(await takeElectionStep(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toBe('NOMINATING')
     expect(await electionStepError(election, 'reduce', { agree: 12 })).toContain('须有13人')
     expect(await takeElectionStep(election, 'reduce', { agree: 13 })).toBe('ELECTED')
@@ -440,7 +440,7 @@ describe('special cases', () => {
     // Later the secretary dies too. A by-election fills one seat, and the deputy becomes secretary for the same term.
     await recordDeath(c)
     const second = await startElection(branch, 1, { what: 'BY_ELECTION' })
-    expect(await electionStepError(second, 'nominate', slate([d, f], [b]))).toContain('已经在任')
+    expect(await electionStepError(second, 'nominate', slate([d, f], [b]))).toContain('已在任')
     await nominate(second, slate([a, f], [b]))
     await holdSitting(second)
     await submitTally(second, { [f]: 20, [a]: 2 })
@@ -508,12 +508,12 @@ describe('special cases', () => {
       const there = { person: county, at: testApp.node(name) }
       const params = { organisationId: there.at.id }
       expect(JSON.stringify(await county.refusal(openCase, electionRequest(there, asked)))).toContain('负责人由上级指定')
-      expect((await county.call(getElectionOutlook, { params })).refusal?.zh).toContain('不换届')
+      expect((await county.call(getElectionOutlook, { params })).refusal?.zh).toContain('不进行换届')
       expect((await county.call(listOpenable, { params })).codes).not.toContain('election')
     }
     const { branch } = branchOfSize(40)
     expect(JSON.stringify(await branch.person.refusal(openCase, electionRequest(branch, { what: 'VILLAGE_COMMITTEE' })))).toContain(
-      '不是党内选举',
+      '不属于党内选举',
     )
   })
 })
@@ -542,12 +542,12 @@ test('a post is not granted to a phone number that only one person has verified'
   await submitTally(election, { [winner]: 3 })
   await takeElectionStep(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
   expect(JSON.stringify((await fetchElection(election)).advice), 'the advice covers every committee seat').toContain(
-    '岩组织登录用的手机号198****0074',
+    '岩组织的登录手机号198****0074',
   )
   expect(await electionStepError(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
   await withApproval(town.person, () => renumber(branch, 0, secretaryPhone, 2))
   expect((await intruder.ask(listMyTasks)).status, 'the intruder is signed out').toBe(401)
-  expect(await electionStepError(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
+  expect(await electionStepError(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('由您修改')
   await takeElectionStep(election, 'reply', { secretaryPhone })
   expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
   expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
@@ -588,10 +588,10 @@ test('an election can be brought forward or postponed by at most one year', asyn
     JSON.stringify(await branch.person.refusal(openCase, electionRequest(branch, answers)))
   const says: Record<string, string> = {
     TOO_EARLY: '提前换届不超过1年',
-    EARLY: '$选举是提前换届',
-    ON_TIME: '从$起提醒换届.*$选举是按期换届',
+    EARLY: '$选举属提前换届',
+    ON_TIME: '从$起提醒换届.*$选举属按期换届',
     LATE: '$选举已过届满之日',
-    granted: '本届任期延至$.*最迟到$',
+    granted: '本届任期延至$.*最迟至$',
     refused: '延期不超过1年',
   }
   for (const [endsOn, asked, day, gives] of vectors.electionDayVectors) {

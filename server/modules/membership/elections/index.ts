@@ -8,6 +8,7 @@ import { serializeElection, readElection } from './read.ts'
 import { getOutlook } from './request.ts'
 import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
 import { electionHooks } from './steps.ts'
+import { seedHistory } from './demo/history.ts'
 
 export const elections: Module = {
   name: 'elections',
@@ -24,4 +25,5 @@ export const elections: Module = {
   hooks: [caseStepsHook.implement('election', electionHooks)],
   projections: [lapsedElectionsProjection],
   jobs: (services) => [endLapsedElectionsJob(services)],
+  seedHistory,
 }

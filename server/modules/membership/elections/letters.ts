@@ -90,7 +90,7 @@ function formatCandidates(history: ElectionHistory): string[] {
     const order = office === 'MEMBER' ? '（按姓氏笔画为序）' : ''
     // The request may have planned a deputy for whom no candidate was nominated.
     if (ids.length === 0)
-      return office === 'DEPUTY' && getElectionState(history).open.DEPUTY > 0 ? ['这次不提名副书记候选人，副书记暂缺。'] : []
+      return office === 'DEPUTY' && getElectionState(history).open.DEPUTY > 0 ? ['本次不提名副书记候选人，副书记暂缺。'] : []
     return [`${electedOffices.words[office].zh}候选人${ids.length}名${order}：${ids.map((id) => names[id]).join('、')}。`]
   })
 }
@@ -135,11 +135,11 @@ export function buildElectionMethod(history: ElectionHistory): string[] {
   const base = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT' ? '实到会' : '应到会'
   return [
     `根据${citationOf('ELEC-QUORUM', when)}，制定本办法。`,
-    `这次以无记名投票方式，由${rounds.join('，')}。`,
+    `本次选举采用无记名投票方式，由${rounds.join('，')}。`,
     `候选人已经上级党组织审查同意。${formatCandidates(history).join('')}`,
     `${ruleName('ELEC-QUORUM')}，方可选举。${ruleName('ELEC-NO-PROXY')}。`,
     `${ruleName('ELEC-TELLERS')}。`,
-    '对候选人可以赞成、不赞成或者弃权；不赞成的可以另选他人，弃权的不能另选。不能写票的，可以请不是候选人的人按本人的意思代写。',
+    '对候选人可以赞成、不赞成或者弃权；不赞成的可以另选他人，弃权的不能另选。不能写票的，可委托非候选人按本人意愿代写。',
     '收回的选票不多于投票人数，选举有效；多于投票人数，应当重新投票。每张选票所选人数不多于应选人数的有效，多于的无效。',
     `赞成票超过${base}有选举权人数的半数，始得当选；过半数的人多于应选名额，得票多的当选。${ruleName('ELEC-TIE')}。`,
     `${ruleName('ELEC-FEWER')}。`,
@@ -202,9 +202,9 @@ const replyLetter: LetterBuilder = (history, { seq, startOn, nominalEndOn, seats
 /** The letter that each step produces. */
 export const letters: Readonly<Record<string, { zh: string; en: string; write: LetterBuilder; isReply?: true }>> = {
   open: { zh: '请示', en: 'Request', write: requestLetter },
-  approve: { zh: '请示的批复', en: 'Reply to the request', write: approvalLetter, isReply: true },
-  nominate: { zh: '候选人请示', en: 'Request on the candidates', write: nominationLetter },
-  consent: { zh: '候选人批复', en: 'Reply on the candidates', write: consentLetter, isReply: true },
-  report: { zh: '选举结果报告', en: 'Report of the result', write: reportLetter },
-  reply: { zh: '任职批复', en: 'Reply on the result', write: replyLetter, isReply: true },
+  approve: { zh: '请示的批复', en: 'Request approval', write: approvalLetter, isReply: true },
+  nominate: { zh: '候选人请示', en: 'Candidate submission', write: nominationLetter },
+  consent: { zh: '候选人批复', en: 'Candidate approval', write: consentLetter, isReply: true },
+  report: { zh: '选举结果报告', en: 'Election result report', write: reportLetter },
+  reply: { zh: '任职批复', en: 'Appointment approval', write: replyLetter, isReply: true },
 }

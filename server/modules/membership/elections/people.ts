@@ -83,14 +83,14 @@ export async function describeIneligible(
   return [...new Set(ids)]
     .filter((id) => !electable.includes(id))
     .map((id) => ({
-      zh: `${names[id]}已经不在${node.name}，或者没有被选举权：${remedy.zh}`,
+      zh: `${names[id]}已不在${node.name}或无被选举权：${remedy.zh}`,
       en: `${names[id]} has left ${node.name}, or cannot be elected: ${remedy.en}`,
     }))
 }
 
 export const dropOutAdvice: LocalizedText = {
-  zh: '请党组织按“有人退出”记下，再补足人选。',
-  en: 'the organisation notes it under “Somebody drops out” and fills the place.',
+  zh: '请党组织“登记退选”后补足人选。',
+  en: 'use “Record withdrawal”, then fill the vacancy.',
 }
 
 /** Lists meetings that no longer have a quorum because their attendance was corrected after the count. */
@@ -107,8 +107,8 @@ export async function listLostQuorums(ctx: Context, node: Node, detail: CaseDeta
     const { met, sentence } = electionQuorum({ eligible, present }, ruleContextOf(detail))
     if (!met)
       warnings.push({
-        zh: `会议的点名后来改过，请核对：${sentence.zh}`,
-        en: `The roll of the meeting has changed since; check it: ${sentence.en}`,
+        zh: `会议考勤已变更，请核对：${sentence.zh}`,
+        en: `Meeting attendance has changed. Check it: ${sentence.en}`,
       })
   }
   return warnings

@@ -24,7 +24,7 @@ import { listBlockers } from './steps.ts'
 /** Loads an election case that the caller may read, and audits the read. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
 export async function readElection(ctx: Context, services: Services, at: Node, caseId: string): Promise<CaseDetail> {
   const { whole } = await readOfficeCase(ctx, services, at, caseId)
-  if (whole.procedure !== 'election') throw domainError('WRONG_STATE', '这个办件不是换届选举。', 'This case is no election.')
+  if (whole.procedure !== 'election') throw domainError('WRONG_STATE', '该办件不属于换届选举。', 'This case is not an election.')
   if (whole.key === undefined) throw new DomainError('ENDED')
   ctx.audit({ operation: 'cases.getCase', county: whole.county, subjectId: whole.id, rows: 1 })
   return withCorrectedNames(ctx, whole)
@@ -41,12 +41,12 @@ async function getDefaultDay(ctx: Context, node: Node, detail: CaseDetail, { nex
 }
 
 const enteredByCandidateNote: LocalizedText = {
-  zh: '录入的人本人是被选举人，请对照监票人签字的计票单。',
-  en: 'Whoever entered it stood on this ballot: compare it with the signed sheet.',
+  zh: '录入人为被选举人，请对照监票人签字的计票单核对。',
+  en: 'A candidate entered this count. Check it against the signed tally sheet.',
 }
 const manualAttendanceNote: LocalizedText = {
-  zh: '到会名单是手填的，平台上没有这天的党员大会。',
-  en: 'Who came was entered by hand; the platform has no meeting of that day.',
+  zh: '参会名单为手工录入，平台无当日党员大会记录。',
+  en: 'Attendance was entered manually. No general meeting is on record for that date.',
 }
 
 export async function serializeElection(ctx: Context, detail: CaseDetail, on: string | undefined): Promise<z.output<typeof Election>> {

@@ -55,13 +55,9 @@ export async function validateElectionRequest(ctx: Context, node: Node, request:
   const when = { on: dayOf(ctx.now), at: node.county }
   if (refusal !== null) throw domainError('WRONG_STATE', refusal.zh, refusal.en)
   if (runningId !== null)
-    throw domainError(
-      'WRONG_STATE',
-      '已经有一件换届选举在办，请先把它办完或撤回。',
-      'An election is under way; finish or withdraw it first.',
-    )
+    throw domainError('WRONG_STATE', '已有换届选举正在办理，请先办结或撤回。', 'An election is under way; finish or withdraw it first.')
   if (request.what !== 'TERM' && term === null)
-    throw fieldError('what', localized('还没有登记过班子，请办换届。', 'No term is on record; elect for a new term.'))
+    throw fieldError('what', localized('尚未登记班子，请办理换届。', 'No term is on record. Hold a regular election.'))
   const seats = request.what === 'BY_ELECTION' ? ((await findTerm(ctx, node.id, when.on))?.seats ?? []) : []
   const plan: Plan = {
     members: request.seats ?? 0,
@@ -93,22 +89,22 @@ function assertValidPlan(
   if (timing?.is === 'TOO_EARLY') throw fieldError('meetOn', timing.sentence)
   if (timing?.is === 'EARLY' && reason === undefined) throw fieldError('reason', reasonRequired)
   if (what === 'BY_ELECTION' && plan.deputy && led.deputy)
-    throw fieldError('deputy', localized('副书记还在任，不用补选。', 'The deputy is in office.'))
+    throw fieldError('deputy', localized('副书记在任，无需补选。', 'The deputy is in office.'))
   if (plan.members === 0 && !plan.secretary && !plan.deputy)
-    throw fieldError('seats', localized('书记还在任。请写补选几名委员。', 'The secretary is in office; say how many members are elected.'))
+    throw fieldError('seats', localized('书记在任，请填写补选委员人数。', 'The secretary is in office. Enter the number of seats to fill.'))
   const size = plan.members + plan.staying.length
   const { fewest, hardMax } = recommendCommitteeSize(full, when)
   if (size < fewest && (plan.members > 0 || (what === 'TERM' && !isBranch)))
     throw fieldError(
       'seats',
-      localized(`委员会至少${fewest}人，这样只有${size}人。`, `A committee has ${fewest} members at least; this makes ${size}.`),
+      localized(`委员会不得少于${fewest}人，当前方案为${size}人。`, `A committee needs at least ${fewest} members. This plan has ${size}.`),
     )
   if (isBranch && size > hardMax)
     throw fieldError(
       'seats',
       localized(
-        `支部委员会不超过${hardMax}人，这样有${size}人。`,
-        `The committee of a branch has ${hardMax} members at most; this makes ${size}.`,
+        `支部委员会不得超过${hardMax}人，当前方案为${size}人。`,
+        `A branch committee may have at most ${hardMax} members. This plan has ${size}.`,
       ),
     )
   const { need, sentence } = minCandidates(plan.members, when)
@@ -116,8 +112,8 @@ function assertValidPlan(
     throw fieldError(
       'seats',
       localized(
-        `有被选举权的党员只有${full}人，还要留出监票人，请少选几名。${sentence.zh}`,
-        `Only ${full} can be elected, and one must watch the count: elect fewer. ${sentence.en}`,
+        `有被选举权的党员仅${full}人，且须保留监票人，请减少应选名额。${sentence.zh}`,
+        `Only ${full} members are eligible and a scrutineer is required. Reduce the seats. ${sentence.en}`,
       ),
     )
 }

@@ -51,8 +51,8 @@ export const listPhoneReminders = (node: Node, detail: CaseDetail): LocalizedTex
   listElectedSeats(detail, getElectionState(detail))
     .filter(({ role }) => !isCommittee(node) && role in phoneKeyByRole)
     .map(({ name }) => ({
-      zh: `请向${name}本人问手机号，批复时填上，岗位就给这个号码；不要照抄名册。不填，岗位以后由安全管理员授予。`,
-      en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
+      zh: `请向${name}本人核实手机号并在批复时填写，勿照抄名册，岗位将授予该号码。未填写的，由安全管理员另行授予。`,
+      en: `Confirm the mobile number with ${name} directly, not from the roster, and enter it on approval to grant the role. If left blank, the security administrator grants the role later.`,
     }))
 
 /**
@@ -62,8 +62,8 @@ export const listPhoneReminders = (node: Node, detail: CaseDetail): LocalizedTex
 export async function listPhoneWarnings(ctx: Context, detail: CaseDetail): Promise<LocalizedText[]> {
   const seated = listElectedSeats(detail, getElectionState(detail)).map(({ memberId }) => memberId)
   return (await listMembersWithReplacedPhone(ctx, seated)).map(({ name, phoneMasked }) => ({
-    zh: `${name}登录用的手机号${phoneMasked}由一个人改过，没有人核对。批复前请向本人核对；不对就退回，请支部改正。`,
-    en: `One person alone changed the number with which ${name} signs in, ${phoneMasked}. Ask them before you reply; if it is wrong, send it back to be corrected.`,
+    zh: `${name}的登录手机号${phoneMasked}变更后未经复核。批复前请向本人核实，如有误请退回支部更正。`,
+    en: `The sign-in number of ${name}, ${phoneMasked}, was changed without a second check. Confirm it with them before approving, or return the case for correction.`,
   }))
 }
 
@@ -85,13 +85,13 @@ async function verifyPhones(
     const [accountId, file] = [(await findAccountsBySubject(ctx, [memberId])).get(memberId), await getMemberPhone(ctx, secrets, memberId)]
     if (enteredPhone.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
       throw phoneError(
-        `${name}登记的不是这个号码。请再问一遍；没有问错，就请支部先改正党员信息里的手机号，或者空着不填。`,
-        `${name} is on record with another number. Ask again; if it is right, have the branch correct the record first, or leave this empty.`,
+        `该号码与${name}登记的手机号不一致，请再次核实。核实无误的，请支部先更正党员信息，或将此项留空。`,
+        `This number does not match the record of ${name}. If it is correct, have the branch update the record first, or leave this blank.`,
       )
     if (file.phoneBy === ctx.account.id)
       throw phoneError(
-        `${name}的号码是您本人改的，要由另一个人核对：请同事来批复，或者空着不填。`,
-        `You changed the number of ${name} yourself, so another person checks it: let a colleague reply, or leave this empty.`,
+        `${name}的手机号由您修改，须经他人复核。请由其他人员批复，或将此项留空。`,
+        `You changed the number of ${name}, so another person must verify it. Ask a colleague to approve, or leave this blank.`,
       )
     vouched.push(memberId)
   }
@@ -139,10 +139,10 @@ async function notifyWithdrawnCandidate(ctx: Context, detail: CaseDetail, { id }
   const superior = detail.offices.get('superior')?.name ?? ''
   await notifyAll(ctx, [...(await findAccountsBySubject(ctx, [leaving.memberId])).values()], {
     kind: 'elections.left',
-    title: { zh: '已记下：您退出这次选举', en: 'It was noted that you drop out of the election' },
+    title: { zh: '已登记您退出本次选举', en: 'Your withdrawal from the election has been recorded' },
     body: {
-      zh: `由${ctx.account.name}记下。不是您的意思，请马上找${superior}。`,
-      en: `Noted by ${ctx.account.name}. If that is not your will, turn to ${superior} at once.`,
+      zh: `登记人：${ctx.account.name}。如非本人意愿，请立即联系${superior}。`,
+      en: `Recorded by ${ctx.account.name}. If you did not request this, contact ${superior} immediately.`,
     },
     because: { zh: '您是候选人或当选人。', en: 'You were a candidate, or were elected.' },
     href: '/me',

@@ -59,7 +59,7 @@ function parseAnswer<S extends z.ZodType>(schema: S, answers: Answers, key: stri
   if (error === undefined) return data
   throw fieldError(
     [key, ...(error.issues[0]?.path ?? [])].join('.'),
-    localized('这一项填得不对，请重新填写。', 'This is not filled in rightly; fill it in again.'),
+    localized('此项填写有误，请重新填写。', 'This value is invalid. Enter it again.'),
   )
 }
 
@@ -78,8 +78,8 @@ async function nominate({ ctx, whole, node, course, said }: StepContext): Promis
     throw fieldError(
       'slate.candidates',
       localized(
-        `有两位${names[ambiguousId]}，选票上分不清：请先把两人编入不同的党小组。`,
-        `There are two ${names[ambiguousId]}, and a ballot could not tell them apart: put them into different groups first.`,
+        `存在两名${names[ambiguousId]}，选票无法区分，请先将两人编入不同的党小组。`,
+        `Two members are named ${names[ambiguousId]}. Assign them to different groups so the ballot can distinguish them.`,
       ),
     )
   const excludedIds = exclusions.map(({ memberId }) => memberId)
@@ -87,8 +87,8 @@ async function nominate({ ctx, whole, node, course, said }: StepContext): Promis
     throw fieldError(
       'slate.exclusions',
       localized(
-        '不计入应到会的，只能是不当候选人的正式党员，每人写一次。',
-        'Only a full member who is no candidate is left out, and each once.',
+        '不计入应到会的人员须为非候选人的正式党员，且不得重复。',
+        'Only full members who are not candidates can be excluded. List each once.',
       ),
     )
   const MEMBER = ids.filter((id) => candidates.MEMBER.includes(id))
@@ -97,10 +97,10 @@ async function nominate({ ctx, whole, node, course, said }: StepContext): Promis
 
 function consent({ ctx, whole, said }: StepContext): void {
   const { on, excluded } = parseAnswer(Consent, said, 'consent')
-  if (on > dayOf(ctx.now)) throw fieldError('consent.on', localized('这一天还没有到。', 'That day has not come yet.'))
+  if (on > dayOf(ctx.now)) throw fieldError('consent.on', localized('日期不能晚于今天。', 'The date cannot be in the future.'))
   const requested = findLastAnswers(whole, 'nominate')?.noted.exclusions ?? []
   if (excluded.some((id) => !requested.some(({ memberId }) => memberId === id)))
-    throw fieldError('consent.excluded', localized('只能同意请示里写到的人。', 'Consent is given only for those whom the request names.'))
+    throw fieldError('consent.excluded', localized('仅可批准请示中列明的人员。', 'Only people named in the request can be approved.'))
 }
 
 /**
@@ -111,14 +111,17 @@ function assertValidMeetingDay({ ctx, whole }: StepContext, on: string): void {
   const first =
     [findLastAnswers(whole, 'consent')?.consent.on ?? '', ...getElectionState(whole).elected.map((one) => one.on)].toSorted().at(-1) ?? ''
   if (on > dayOf(ctx.now))
-    throw fieldError('sitting.on', localized('这一天还没有到，请在开会时清点人数。', 'That day has not come: count heads at the meeting.'))
+    throw fieldError(
+      'sitting.on',
+      localized('未到会议日期，请在会议召开时清点人数。', 'This date is in the future. Count attendance at the meeting.'),
+    )
   const { zh, en } = formatDayWithYear(first)
   if (on < first)
     throw fieldError(
       'sitting.on',
       localized(
-        `要在上级同意候选人和上一次投票之后，最早是${zh}。`,
-        `It comes after the approval of the candidates and after the last ballot: ${en} or later.`,
+        `日期须在候选人获批及上一次投票之后，最早为${zh}。`,
+        `The date must follow candidate approval and the last ballot: ${en} or later.`,
       ),
     )
   if (what !== 'TERM' || noted.term === null || noted.isFree) return
@@ -160,8 +163,8 @@ async function count({ ctx, whole, node, course, said }: StepContext): Promise<S
     throw fieldError(
       'tally.votes',
       localized(
-        '另选的人要能当选这个职位，请从名单中选；写了别人的，那一票不计。',
-        'Whoever is written in must be able to hold the office; choose from the list. A vote for anybody else does not count.',
+        '另选人须具备该职务的当选资格，请从名单中选择；名单外人员的得票不计。',
+        'Write-in candidates must be eligible. Select from the list. Votes for others are not counted.',
       ),
     )
   const byCandidate = tally.votes.some(({ memberId }) => memberId === ctx.account.subjectId)
@@ -182,13 +185,13 @@ async function decline({ ctx, node, course, said }: StepContext): Promise<void> 
   const { memberId, reason } = parseAnswer(Leaving, said, 'leaving')
   const candidateIds = course.round === null ? [] : [...Object.values(course.slate ?? {}).flat(), ...course.round.candidates]
   if (![...candidateIds, ...course.elected.map((one) => one.memberId)].includes(memberId))
-    throw fieldError('leaving.memberId', localized('请从候选人或当选人中选。', 'Choose a candidate, or somebody who was elected.'))
+    throw fieldError('leaving.memberId', localized('请从候选人或当选人中选择。', 'Select a candidate or an elected member.'))
   if (reason === 'GONE' && (await listElectable(ctx, node, dayOf(ctx.now))).ids.includes(memberId))
     throw fieldError(
       'leaving.reason',
       localized(
-        '名册上这位党员还在，也有被选举权。请先办转出或登记变动。',
-        'The roster says that they are here and can be elected; record the change first.',
+        '该党员仍在册且有被选举权，请先办理转出或登记变动。',
+        'This member is still registered and eligible. Record the transfer or change first.',
       ),
     )
 }
@@ -204,8 +207,8 @@ function report({ course, said }: StepContext): void {
     throw fieldError(
       'duties',
       localized(
-        '只给这次当选的、不是书记副书记的委员分工，每人一项。',
-        'Duties go to those just elected who are neither secretary nor deputy, one each.',
+        '仅可为本次当选的委员（书记、副书记除外）分工，每人一项。',
+        'Assign one duty each to newly elected members other than the secretary and deputy.',
       ),
     )
 }
@@ -219,7 +222,7 @@ export async function listBlockers(ctx: Context, node: Node, detail: CaseDetail,
   if ((await findTerm(ctx, node.id, today))?.seq !== requestOf(detail).noted.term?.seq)
     return [
       localized(
-        '请示以后已经另外登记了新的一届，这件请撤回或请上级终止。',
+        '请示提交后已另行登记新一届班子，请撤回请示或由上级终止。',
         'Another term was entered after this request: withdraw it, or have the superior stop it.',
       ),
     ]
@@ -231,7 +234,7 @@ export async function listBlockers(ctx: Context, node: Node, detail: CaseDetail,
       detail,
       candidateIds,
       plannedDay(ctx, detail),
-      localized('请退回重新酝酿。', 'send the candidates back.'),
+      localized('请退回重新酝酿。', 'return the case for renomination.'),
     )
   }
   if (state !== 'ELECTED' && state !== 'REPORTED') return []
@@ -253,7 +256,7 @@ async function beforeStep(ctx: Context, detail: CaseDetail, taken: string, said:
   if (typeof said['documentNo'] === 'string' && said['documentNo'].length > maxDocumentNoLength)
     throw fieldError(
       'documentNo',
-      localized(`文号最多${maxDocumentNoLength}个字。`, `The number has ${maxDocumentNoLength} characters at most.`),
+      localized(`文号最多${maxDocumentNoLength}个字。`, `The document number cannot exceed ${maxDocumentNoLength} characters.`),
     )
   const snapshot = (await checks[step]?.({ ctx, whole, node, course, said })) as { names?: Names } | undefined
   const noted = { ...snapshot, names: { ...whole.correctedNames, ...snapshot?.names } }

@@ -42,37 +42,28 @@ function requireValue<T>(value: T | null | false, zh: string, en: string): T {
  * Calculates the earliest decision date of a change with a waiting period. @throws DomainError WRONG_STATE if the period has not started
  */
 function findEarliestDecisionDay(member: MemberStatus, input: Answers, county: string): Deadline | undefined {
-  const lost = () =>
-    requireValue(member.lostContactSince, '还没有登记失去联系，请先登记。', 'Lost contact is not on record; write that down first.')
+  const lost = () => requireValue(member.lostContactSince, '请先登记失去联系。', 'Record the loss of contact first.')
   const abroad = () =>
-    requireValue(
-      member.mobility === 'ABROAD' && member.abroadOn,
-      '还没有登记哪天出国（境），请先登记。',
-      'Write down first when they went abroad.',
-    )
+    requireValue(member.mobility === 'ABROAD' && member.abroadOn, '请先登记出国（境）日期。', 'Record the departure date first.')
   switch (input['what']) {
     case 'SUSPENDED_LOST':
       return earliestSuspensionDay(lost(), county)
     case 'SUSPENDED_STUDY':
       return abroadSuspensionFrom(abroad(), county)
     case 'SUSPENDED_SETTLED':
-      requireValue(member.mobility === 'ABROAD', '还没有登记出国（境），请先登记。', 'Write down first that they went abroad.')
+      requireValue(member.mobility === 'ABROAD', '请先登记出国（境）。', 'Record the departure abroad first.')
       return undefined
     case 'REMOVED_LOST':
       lost()
       return earliestRemovalDay(
-        requireValue(
-          member.suspendedOn,
-          '还没有停止党籍：失联的先停止党籍，再除名。',
-          'Whoever is out of contact is suspended first, and removed later.',
-        ),
+        requireValue(member.suspendedOn, '失联党员须先停止党籍，再办理除名。', 'A member out of contact must be suspended before removal.'),
         county,
       )
     case 'REMOVED_IDLE':
       requireValue(
         member.contact === 'IN_CONTACT',
-        '失联不是自行脱党：请先办理停止党籍。',
-        'Being out of contact is not dropping out: suspend the membership first.',
+        '失联不属于自行脱党，请先办理停止党籍。',
+        'Loss of contact is not abandonment. Suspend the membership first.',
       )
       return droppedOutFrom(String(input['idleSince']), county)
     default:
@@ -89,23 +80,24 @@ function validateChange(member: MemberStatus, input: Answers, county: string, to
   const { name } = memberIn(input)
   if (!isDecisionApplicable(kind, member))
     throw stateError(
-      `${name}现在的情况不能这样变动，请打开党员信息核对。`,
-      `This does not fit how ${name} stands now. Open the record and check it.`,
+      `${name}当前状态不支持此变更，请核对党员信息。`,
+      `The current status of ${name} does not allow this change. Check the member record.`,
     )
   if (member.mobility === 'FLOW_OUT' && (kind === 'LOST_CONTACT' || kind === 'FOUND'))
     throw stateError(
-      `${name}是流动党员，联系情况请在“流动党员”里登记。`,
-      `${name} works away: contact is written down under “Floating members”.`,
+      `${name}为流动党员，请在“流动党员”中登记联系情况。`,
+      `${name} is a floating member. Record contact under “Floating members”.`,
     )
   if (typeof input['on'] === 'string' && input['on'] < (member.joinedOn ?? ''))
     throw validationError(
       'DATES_DISAGREE',
       'body.answers.on',
-      '这一天在入党之前，请核对年份。',
-      'That is before they joined; check the year.',
+      '该日期早于入党日期，请核对年份。',
+      'This is before the joining date. Check the year.',
     )
   const first = findEarliestDecisionDay(member, input, county)
-  if (first !== undefined && today < first.day) throw stateError(`还没有到时候：${first.sentence.zh}。`, `Not yet. ${first.sentence.en}.`)
+  if (first !== undefined && today < first.day)
+    throw stateError(`未满规定期限：${first.sentence.zh}。`, `The required period has not passed. ${first.sentence.en}.`)
   return first
 }
 
@@ -126,8 +118,8 @@ async function assertNoLaterAttendance(
   throw validationError(
     'DATES_DISAGREE',
     input['what'] === 'LOST_CONTACT' ? 'body.answers.on' : 'body.answers.what',
-    `${name}${zh}还参加了组织生活，失去联系不能早于这一天。已经登记错了的，先登记恢复联系。`,
-    `${name} came to a meeting on ${en}, so contact was not lost before. If that is on record wrongly, first write down that they are in contact.`,
+    `${name}曾于${zh}参加组织生活，失去联系日期不得早于该日。原登记有误的，请先登记恢复联系。`,
+    `${name} attended a meeting on ${en}, so contact cannot have been lost earlier. If the record is wrong, record “Contact restored” first.`,
   )
 }
 

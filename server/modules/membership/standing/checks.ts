@@ -19,8 +19,8 @@ export async function getMemberForNewCase(ctx: Context, branch: Node | null, pro
   if (branch === null || !(await isOffered(ctx, branch)))
     throw domainError(
       'KIND_NOT_APPLICABLE',
-      '请在党员所在的党支部办理；临时党支部不办这件事。',
-      'Do this at the branch of the member; a temporary one does not.',
+      '请在党员所在党支部办理，临时党支部不办理此事项。',
+      'The member’s own branch must handle this, not a temporary branch.',
     )
   const { memberId, name } = memberIn(answers)
   await advisoryLock(ctx, `${procedure} ${memberId}`)
@@ -33,7 +33,7 @@ export async function getMemberForNewCase(ctx: Context, branch: Node | null, pro
       : await ctx.find(sql<{ number: string }>`select k.number ${openCasesAbout(branch.county, [procedure], memberId)}`)
   if (other === undefined) return member
   const end = other.number.slice(-4)
-  const zh = `${name}还有一件没有办完（尾号${end}），请先办完或撤回。`
+  const zh = `${name}有未办结事项（尾号${end}），请先办结或撤回。`
   throw validationError('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
 }
 
@@ -51,8 +51,8 @@ export async function assertNoPendingDecision(ctx: Context, county: string, memb
   if (open === undefined) return
   throw domainError(
     'WRONG_STATE',
-    `这位党员在原支部还有一件党务没有办完（尾号${open.end}），请转出党委先办完或终止，再转接。`,
-    `A matter about this member is still open at their branch (…${open.end}). The sending committee finishes or ends it before they move.`,
+    `该党员在原支部有未办结的党务事项（尾号${open.end}），请转出党委办结或终止后再转接。`,
+    `This member has an open case at their branch (…${open.end}). The sending committee must close it before the transfer.`,
   )
 }
 
@@ -66,8 +66,8 @@ export async function getCaseMember(ctx: Context, { county, life }: CaseDetail):
   if (member !== undefined) return member
   throw domainError(
     'WRONG_STATE',
-    `${name}已经不在这个支部，请交给上级党委办理。`,
-    `${name} has left this branch. Hand this to the committee.`,
+    `${name}已不在本支部，请移交上级党委办理。`,
+    `${name} has left this branch. Refer the case to the committee.`,
   )
 }
 
@@ -118,8 +118,8 @@ export async function getPassedVote(
   const day = formatDayWithYear(since)
   throw domainError(
     'WRONG_STATE',
-    `${day.zh}以来，还没有已确认的党员大会通过这件事。请在会议记录里记一项决议，一人一项，标题写“${standardTitle}”，确认记录后再来。`,
-    `Since ${day.en} no confirmed meeting of all members has passed this. Record a resolution about this person alone with the title “${standardTitle}”, have the record confirmed, and come back.`,
+    `${day.zh}以来，尚无已确认的党员大会决议通过该事项。请在会议记录中按一人一项登记决议，标题为“${standardTitle}”，记录确认后再办理。`,
+    `No confirmed general meeting has passed this since ${day.en}. Record a separate resolution titled “${standardTitle}” and try again once the minutes are confirmed.`,
   )
 }
 
@@ -134,8 +134,8 @@ export async function assertResolutionStillPassed(ctx: Context, { county, organi
   if (passed.some((one) => vote.startsWith(formatResolution(one)))) return
   throw domainError(
     'WRONG_STATE',
-    '会议记录更正以后，这项决议没有通过。这件不能再办，请撤回或不予批准。',
-    'The record of the meeting was corrected, and the resolution did not pass. This cannot go on: withdraw or refuse it.',
+    '会议记录更正后该决议未通过，无法继续办理，请撤回或不予批准。',
+    'The corrected minutes show that the resolution failed. Withdraw or reject the case.',
   )
 }
 

@@ -35,7 +35,7 @@ export const dispositionHooks: Partial<StepHooks> = {
   async brings(ctx, detail, step, answers) {
     const [{ county, rows, life }, today] = [detail, dayOf(ctx.now)]
     if (adverseSteps.includes(step) && !isDecisionApplicable('REMOVED', await getCaseMember(ctx, detail)))
-      throw domainError('WRONG_STATE', '此人已经不是党员，这件不必再办，请终止处置。', 'They are no member any more; drop it.')
+      throw domainError('WRONG_STATE', '该人员已不是党员，请终止处置。', 'This person is no longer a member. Terminate the case.')
     if (stepsAfterVote.includes(step)) await assertResolutionStillPassed(ctx, detail)
     if (step === 'voted')
       return { vote: await getPassedVote(ctx, detail, life.answers['measure'] as Measure, rows.at(-1)?.on ?? today), isVoted: true }

@@ -6,6 +6,7 @@ import { assertNoPendingDecision } from './checks.ts'
 import { statusChangeHooks } from './changes.ts'
 import { dispositionHooks } from './dispositions.ts'
 import { listDecisionTasks } from './tasks.ts'
+import { seedHistory } from './demo/history.ts'
 
 export const standing: Module = {
   name: 'standing',
@@ -16,4 +17,5 @@ export const standing: Module = {
     caseStepsHook.implement('standing', statusChangeHooks),
     caseStepsHook.implement('disposition', dispositionHooks),
   ],
+  seedHistory,
 }

@@ -80,31 +80,31 @@ async function getLastDocumentText({ id: caseId, entries }: Awaited<ReturnType<t
 test('lost contact, suspension and removal are separate changes, each with its own document and date', async () => {
   await setDay('2027-03-01')
   const member = await createMember()
-  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('还没有登记失去联系')
+  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('请先登记失去联系')
   expect(await getLastDocumentText(await openChange(member, 'LOST_CONTACT', { on: '2027-01-15' }))).toContain('党员状态变动登记表')
   expect(await getRecord(member)).toMatchObject({ contact: 'LOST_CONTACT', membership: 'NORMAL', counts: true })
-  expect(await getOpenError(member, 'REMOVED_IDLE', { idleSince: '2026-01-01' })).toContain('失联不是自行脱党')
+  expect(await getOpenError(member, 'REMOVED_IDLE', { idleSince: '2026-01-01' })).toContain('失联不属于自行脱党')
   expect(await getOpenError(member, 'REMOVED_LOST')).toContain('先停止党籍')
-  const invitation = `${member.name}仍然联系不上，可以研究停止党籍`
+  const invitation = `${member.name}仍处于失联状态，可研究停止党籍`
   await setDay('2027-07-14')
   expect(await listTaskTitles(secretary)).not.toContain(invitation)
   await setDay('2027-07-15')
   expect(await listTaskTitles(secretary)).toContain(invitation)
   const { id } = await openChange(member, 'SUSPENDED_LOST')
   expect(await listTaskTitles(secretary)).not.toContain(invitation)
-  expect(await listTaskTitles(committee)).toContain('党籍和状态变动：待党委审批')
-  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('还有一件没有办完')
+  expect(await listTaskTitles(committee)).toContain('党员信息变更：待党委审批')
+  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('有未办结事项')
   await secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'approve'))
   await takeCaseStep(committee, town, id, 'approve')
   expect([await findOnRoster(member, '2027-07-14'), await findOnRoster(member, '2027-07-15')]).toMatchObject([{ hasVote: true }, undefined])
 
   await setDay('2029-07-15')
-  expect(await listTaskTitles(secretary)).toContain(`${member.name}仍然联系不上，可以研究除名`)
+  expect(await listTaskTitles(secretary)).toContain(`${member.name}仍处于失联状态，可研究除名`)
   const removal = await openChange(member, 'REMOVED_LOST')
   await holdResolutionMeeting(recorder, secretary, branch, `慰问${member.name}的家属`)
   await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`, 2)
   expect((await recorder.refusal(cases.takeStep, await caseStepRequest(recorder, branch, removal.id, 'voted'))).detail).toContain(
-    '还没有已确认的党员大会通过',
+    '尚无已确认的党员大会决议通过',
   )
   await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`, 3)
   await takeCaseStep(recorder, branch, removal.id, 'voted')
@@ -114,7 +114,7 @@ test('lost contact, suspension and removal are separate changes, each with its o
   const { stage, changes } = await getRecord(member)
   expect([stage, ...changes.map(({ kind }) => kind)]).toEqual(['FORMER', 'REGISTERED', 'LOST_CONTACT', 'SUSPENDED', 'REMOVED'])
   expect(changes.at(-1)?.paper).toBe(`党籍变动批复 ${removal.number}`)
-  expect(await getOpenError(member, 'RESTORED')).toContain('不能这样变动')
+  expect(await getOpenError(member, 'RESTORED')).toContain('不支持此变更')
 })
 
 describe('waiting-period test vectors, checked through the API and in the PDFs', () => {
@@ -129,7 +129,7 @@ describe('waiting-period test vectors, checked through the API and in the PDFs',
     }
     const more = what === 'REMOVED_IDLE' ? { idleSince: since } : {}
     const [from, day] = [formatDay(since, '-'), formatDay(first, '-')]
-    const expectedText = new RegExp(`${from.zh}.+从${day.zh}起`)
+    const expectedText = new RegExp(`${from.zh}.+自${day.zh}起`)
     await setDay(addDays(first, -1))
     expect(await getOpenError(member, what, more)).toMatch(expectedText)
     await setDay(first)
@@ -162,13 +162,13 @@ test('a death takes effect on its date, and pending changes for the member can n
   const member = await createMember({ stage: 'PROBATIONARY', fullMemberOn: null })
   await openChange(member, 'LOST_CONTACT', { on: '2031-01-01' })
   const { id } = await openChange(member, 'SUSPENDED_LOST')
-  expect(await getOpenError(member, 'DIED', { on: '2003-12-28' })).toContain('在入党之前')
+  expect(await getOpenError(member, 'DIED', { on: '2003-12-28' })).toContain('早于入党日期')
   await openAndApprove(member, 'DIED', { on: '2031-12-28' })
   expect([await findOnRoster(member, '2031-12-27'), await findOnRoster(member, '2031-12-28')]).toMatchObject([
     { probationary: true },
     undefined,
   ])
-  expect((await committee.refusal(cases.takeStep, await caseStepRequest(committee, town, id, 'approve'))).detail).toContain('不能这样变动')
+  expect((await committee.refusal(cases.takeStep, await caseStepRequest(committee, town, id, 'approve'))).detail).toContain('不支持此变更')
 })
 
 test('voting rights are suspended for a date range without recording a reason', async () => {
@@ -228,12 +228,12 @@ test('a disposition goes through hearing, correction period, request to resign a
   }
   const isNotDropped = async () =>
     secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'withdraw', { reason: '算了' }))
-  expect(await listTaskTitles(own)).toContain('不合格党员组织处置：说明或申辩')
+  expect(await listTaskTitles(own)).toContain('不合格党员组织处置：提交说明或申辩')
   await takeMemberStep('answer', { view: '家里有病人' })
   await takeCaseStep(committee, town, id, 'allow')
   await pass(`对${member.name}限期改正`)
   const tooLong = await caseStepRequest(secretary, branch, id, 'giveTime', { mendBy: '2036-02-01' })
-  expect((await secretary.refusal(cases.takeStep, tooLong)).detail).toContain('最迟到2036年1月31日')
+  expect((await secretary.refusal(cases.takeStep, tooLong)).detail).toContain('最迟至2036年1月31日')
   expect(await getLastDocumentText(await takeCaseStep(secretary, branch, id, 'giveTime', { mendBy: '2036-01-31' }))).toContain(
     '2036年1月31日前改正',
   )
@@ -259,7 +259,7 @@ test('a disposition goes through hearing, correction period, request to resign a
   const { entries } = await takeCaseStep(secretary, branch, id, 'removed')
   expect(await getRecord(member)).toMatchObject({ stage: 'FORMER' })
   const paper = await (await own.elsewhere(testApp.app)).ask(getMyCasePaper, { params: { caseId: id, entryId: entries.at(-1)?.id ?? '' } })
-  expect(readPdf(paper.body as Buffer).text).toContain('2036年4月2日以前申诉')
+  expect(readPdf(paper.body as Buffer).text).toContain('2036年4月2日前）申诉')
 
   await setDay('2036-03-01')
   const forged = {
@@ -312,13 +312,13 @@ describe('safeguards', () => {
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const params = { organisationId: branch.id, gatheringId, amendmentId: randomUUID() }
     await withApproval(committee, () => secretary.call(amendGathering, { params, body }))
-    expect((await sent(committee, town, id, 'approve')).body).toMatchObject({ detail: expect.stringContaining('更正以后') })
+    expect((await sent(committee, town, id, 'approve')).body).toMatchObject({ detail: expect.stringContaining('更正后') })
   })
 
   test('lost contact cannot be dated before a meeting that the member attended', async () => {
     const member = await createMember()
     await holdResolutionMeeting(recorder, secretary, branch, '修路')
-    expect(await getOpenError(member, 'LOST_CONTACT', { on: '2036-01-01' })).toContain('还参加了')
+    expect(await getOpenError(member, 'LOST_CONTACT', { on: '2036-01-01' })).toContain('参加组织生活，失去联系日期不得早于')
   })
 
   test('the secretary cannot end a suspended membership without approval', async () => {
@@ -366,7 +366,7 @@ describe('safeguards', () => {
       body: { branchId: testApp.node('乙村党支部').id, since: '2037-03-01' },
     }
     for (const { body } of [await sent(committee, town, caseId, 'approve'), await committee.ask(transferMember, move)])
-      expect.soft(body).toMatchObject({ detail: expect.stringContaining('没有办完') })
+      expect.soft(body).toMatchObject({ detail: expect.stringContaining('未办结') })
     await takeCaseStep(secretary, branch, id, 'withdraw', { reason: '查无实据' })
     await takeCaseStep(committee, town, caseId, 'approve')
   })

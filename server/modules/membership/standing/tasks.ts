@@ -18,9 +18,9 @@ export const listDecisionTasks: TaskSource = async (ctx) => {
     return {
       key: `standing ${id} ${memberId}`,
       kind: 'standing.decide',
-      title: { zh: `${name}仍然联系不上，可以研究${zh}`, en: `${name} is still out of contact: ${en} can be decided` },
+      title: { zh: `${name}仍处于失联状态，可研究${zh}`, en: `${name} is still out of contact: consider ${en}` },
       note: sentence,
-      act: { zh: '去办理', en: 'Write it down' },
+      act: { zh: '去办理', en: 'Handle' },
       href: `/console/standing?${filled}`,
       postId: post.id,
       since: day,

@@ -100,7 +100,7 @@ export function parseRosterSheet({
     throw validationError(
       'INVALID',
       'body.items',
-      '表格要有“姓名”和“公民身份号码”两列',
+      '表格须包含“姓名”和“公民身份号码”两列',
       'the sheet needs columns for name and identity number',
     )
   return rows.map(({ line, cells }) => {
@@ -121,10 +121,11 @@ export function parseRosterSheet({
 export function findIdentityNumberProblem(number: string): LocalizedText | undefined {
   if (/E\+?\d+$|^\d{15}000$/.test(number))
     return {
-      zh: '身份证号的后三位被Excel改掉了。请把这一列设为“文本”再重新录入；号码确实以000结尾的，请在“党员”里登记。',
-      en: 'Excel has spoilt the last three digits of the identity number. Make the column text and enter it again; if it does end in 000, register the member by hand.',
+      zh: '身份证号后三位已被Excel改写。请将该列设为“文本”后重新录入；号码确以000结尾的，请在“党员”中登记。',
+      en: 'Excel altered the last three digits of the identity number. Format the column as text and re-enter it. If it does end in 000, register the member manually.',
     }
-  if (number.includes('*')) return { zh: '身份证号不完整，请填完整的18位。', en: 'The identity number is masked; enter all 18 characters.' }
+  if (number.includes('*'))
+    return { zh: '身份证号不完整，请填写完整的18位。', en: 'The identity number is masked; enter all 18 characters.' }
   const verdict = checkIdentityNumber(number)
   return verdict.ok ? undefined : verdict.reason
 }

@@ -76,18 +76,18 @@ async function loadRosterAndRecords(ctx: Context, services: Services, node: Node
 }
 
 const notes = {
-  twice: { zh: '全国系统的名册里这个人出现了两次。', en: 'The national roster lists this person twice.' },
+  twice: { zh: '该人员在全国系统名册中重复。', en: 'The national roster lists this person twice.' },
   alike: {
-    zh: '本平台有同名同生日的人，但不能凭身份证号认定是同一个人，请对照身份证核对。',
-    en: 'Somebody here has the same name and birthday, but the number does not say that they are the same. Compare the identity card.',
+    zh: '本平台存在姓名、出生日期相同的人员，但身份证号无法匹配，请对照身份证核对。',
+    en: 'A member has the same name and date of birth, but the identity number cannot be matched. Check the identity card.',
   },
   there: {
-    zh: '是本支部党员的，请登记或导入；已经转走或出党的，请到全国系统里办理。',
-    en: 'If they belong here, register or import them; if they have left, put the national system right.',
+    zh: '属本支部党员的，请登记或导入；已转出或出党的，请在全国系统中办理。',
+    en: 'Register or import this person if they are a branch member. If they have left, update the national system.',
   },
   here: {
-    zh: '请到全国系统里补上。这里的会议、党费照常办理。',
-    en: 'Add them to the national system. Meetings and dues go on here as usual.',
+    zh: '请在全国系统中补录，不影响参会和交纳党费。',
+    en: 'Add this member to the national system. Meetings and dues are unaffected.',
   },
 } satisfies Record<string, LocalizedText>
 
@@ -194,11 +194,7 @@ export async function acceptNationalValue(
   const [file, value] = [row?.file, row?.values[item]]
   if (row === undefined || file === undefined) throw new DomainError('NOT_FOUND')
   if (value === undefined || !canImportValue(row, item) || formatItemValue(item, value).zh !== there)
-    throw domainError(
-      'STALE_VERSION',
-      '上传的名册里已经不是这样写的了，请重新查看。',
-      'The uploaded roster does not say this any more. Look again.',
-    )
+    throw domainError('STALE_VERSION', '上传的名册已变更，请刷新后查看。', 'The uploaded roster has changed. Refresh the page.')
   if (file.values[item] !== value)
     await saveRosterRecord(ctx, services, file.branch.id, file.id, { ...file.values, [item]: value }, file.version)
 }

@@ -20,7 +20,7 @@ function formatStatus({ year, state, locked, counting }: Year, now: Date): strin
 }
 
 const methodNote =
-  '按12月31日的隶属关系统计，年龄按当天的周岁。党员总数不含停止党籍的；流动党员在组织关系所在的支部统计；内部转接不计增减。锁定之后才登记的变动，列为下一年的补报。'
+  '按12月31日的隶属关系和周岁年龄统计。党员总数不含停止党籍人员；流动党员在组织关系所在支部统计；内部转接不计增减。锁定后登记的变动列入下一年度补报。'
 
 /** Lists the opening member count, each change, and the closing count. */
 const listBalanceRows = ({ beginning, changes, unexplained, end }: Figures) => [
@@ -31,7 +31,7 @@ const listBalanceRows = ({ beginning, changes, unexplained, end }: Figures) => [
 
 export async function writePdf(year: Year, figures: Figures, now: Date): Promise<Buffer> {
   const title = `${year.name}${titleOf(year)}`
-  const foot = `${title}　指纹 ${figures.fingerprint.slice(0, 16)}`
+  const foot = `${title}　校验码 ${figures.fingerprint.slice(0, 16)}`
   const pdf = new PdfDocument(await fonts(), { title, foot, at: new Date(year.locked?.at ?? now) })
   const head = (...words: string[]) => words.map((text) => centred(text, true))
   pdf.title(year.name, titleOf(year))
@@ -88,5 +88,5 @@ export const writeExcel = (year: Year, figures: Figures, now: Date): Promise<Buf
       ...figures.tables.flatMap(({ words, rows }) => rows.map((row) => ({ ...row, table: words.zh, what: row.words.zh }))),
       ...listBalanceRows(figures).map((row) => ({ ...row, table: '增减变化', before: null })),
     ],
-    [`${year.name}　${titleOf(year)}`, formatStatus(year, now), figures.sentence.zh, methodNote, `指纹（SHA-256）${figures.fingerprint}`],
+    [`${year.name}　${titleOf(year)}`, formatStatus(year, now), figures.sentence.zh, methodNote, `校验码（SHA-256）${figures.fingerprint}`],
   )

@@ -31,8 +31,8 @@ const cellsOf = <Value extends string>(what: string, { words }: Vocabulary<Value
 /** Lists the cells for reasons of change. An internal transfer cancels out, unless one side locked the year before it was recorded. */
 const changeReasonCells = (within: number): Cell[] => [
   ...cellsOf('change', memberChanges, memberChanges),
-  ['change.BRANCH_IN', { zh: '整建制转入', en: 'Moved in with their branch' }],
-  ['change.BRANCH_OUT', { zh: '整建制转出', en: 'Moved out with their branch' }],
+  ['change.BRANCH_IN', { zh: '整建制转入', en: 'Transferred in with their branch' }],
+  ['change.BRANCH_OUT', { zh: '整建制转出', en: 'Transferred out with their branch' }],
   ...cellsOf('late', memberChanges, memberChanges).map(([cell, { zh, en }]): Cell => [
     cell,
     { zh: `补报${zh}`, en: `${en} (reported late)` },
@@ -41,14 +41,14 @@ const changeReasonCells = (within: number): Cell[] => [
     'within',
     {
       zh: `内部转接因一方先锁定而${within > 0 ? '增加' : '减少'}`,
-      en: `${within > 0 ? 'More' : 'Fewer'} by moves inside, one side having locked first`,
+      en: `${within > 0 ? 'Increase' : 'Decrease'} from internal transfers after one side locked`,
     },
   ],
 ]
 
 const unexplainedCells: readonly Cell[] = [
-  ['unexplained.MORE', { zh: '原因不明的增加', en: 'More without a reason on record' }],
-  ['unexplained.FEWER', { zh: '原因不明的减少', en: 'Fewer without a reason on record' }],
+  ['unexplained.MORE', { zh: '原因不明的增加', en: 'Unexplained increase' }],
+  ['unexplained.FEWER', { zh: '原因不明的减少', en: 'Unexplained decrease' }],
 ]
 
 export function buildFigures(sums: CellTotals, year: number, county: string): Figures {
@@ -86,7 +86,7 @@ export function buildFigures(sums: CellTotals, year: number, county: string): Fi
         ageBands(year, county).map(({ from, words }) => [`age.${from}`, words]),
       ),
       table('学历', 'Education', educationCells),
-      table('申请入党', 'Wanting to join', cellsOf('stage', stages, ['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'])),
+      table('申请入党', 'Membership applications', cellsOf('stage', stages, ['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'])),
       table('党组织', 'Organisations', nonZero(cellsOf('kind', organisationKinds, organisationKinds))),
     ],
     fingerprint: hashOf([year, counted.toSorted(([one], [other]) => (one < other ? -1 : 1))]).toString('hex'),

@@ -74,7 +74,7 @@ export async function lockStatisticsYear(ctx: Context, node: Node, year: number,
   if (dayOf(ctx.now) <= yearEnd(year))
     throw domainError(
       'DATES_DISAGREE',
-      `${year}年还没有过完，${year + 1}年1月1日起可以锁定。`,
+      `${year}年度尚未结束，${year + 1}年1月1日起可锁定。`,
       `${year} is not over: it can be locked from 1 January.`,
     )
   await lockSnapshots(ctx)
@@ -124,12 +124,12 @@ export const listLockTasks: TaskSource = async (ctx) => {
     {
       key: `statistics ${node.id} ${year}`,
       kind: 'statistics.lock',
-      title: { zh: `锁定${year}年党内统计`, en: `Lock the statistics of ${year}` },
+      title: { zh: `锁定${year}年党内统计`, en: `Lock ${year} statistics` },
       note: {
-        zh: '数字由记录自动算出，不用填表。先把去年的发展、转接、去世登记齐，核对后锁定。',
-        en: 'The figures follow from the records. See that last year’s admissions, transfers and deaths are entered, check them, and lock.',
+        zh: '请补全上年度发展、转接、去世等记录，核对后锁定。',
+        en: 'Complete last year’s admission, transfer and death records, then review and lock.',
       },
-      act: { zh: '去核对', en: 'Check them' },
+      act: { zh: '去核对', en: 'Review' },
       href: `/console/o/${node.id}/statistics?year=${year}`,
       postId: post.id,
       since: `${year + 1}-01-01`,

@@ -67,10 +67,10 @@ test('a dry run reports the result of each row, and repeating an import changes 
     '第3行',
     'Excel',
     'Excel',
-    '民族、出生日期看不懂',
-    '找不到',
+    '民族、出生日期无法识别',
+    '不存在或有重名',
     '转正日期不能早于',
-    '学历没有填',
+    '学历未填写',
   )
   expect(await importRows(committee, '甲镇党委', rows, true)).toEqual(verdicts)
   expect(await members()).toEqual([])
@@ -117,7 +117,7 @@ test('an import neither bypasses approvals nor creates approval requests', async
     { name: '李明', identityNumber: makeIdentityNumber(103), work: '别的支部的' },
   ]
   expect(await importRows(secretary, '甲村党支部', rows)).toEqual(
-    matching('^changed 工作岗位 — → 护林员；人员类别、党籍状态不按表格改', '^wrong .*上级同意', '^wrong'),
+    matching('^changed 工作岗位 — → 护林员；人员类别、党籍状态不可通过导入修改', '^wrong .*上级同意', '^wrong'),
   )
   expect(await recordOf('岩温')).toMatchObject({ id, stage: 'FULL', membership: 'NORMAL', work: '护林员', ethnicity: '46' })
   expect(await recordOf('白云芬')).toMatchObject({ phoneMasked: '100****0111', work: '' })
@@ -126,7 +126,7 @@ test('an import neither bypasses approvals nor creates approval requests', async
   // A dry run is audited, so it cannot be used to find out secretly who is a member elsewhere.
   const hits = () => testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
   const before = (await hits()).length
-  expect(await importRows(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(matching('^wrong 这个身份证号已登记在册'))
+  expect(await importRows(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(matching('^wrong 该身份证号已登记在册'))
   expect(await hits()).toHaveLength(before + 1)
 
   // Accepting a single value does request approval, like the member's edit page.

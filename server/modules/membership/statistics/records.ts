@@ -44,8 +44,8 @@ export function findRowBranch(branches: readonly Branch[], node: Node, { values:
 export const tooManyRecordsError = (limit: number) =>
   domainError(
     'TOO_MANY_RECORDS',
-    `一次最多${limit}人，请选择一个下级党组织。`,
-    `${limit} people at a time at most: choose an organisation below.`,
+    `每次最多${limit}人，请选择下级党组织。`,
+    `The limit is ${limit} people at a time. Select a subordinate organisation.`,
   )
 
 /**
@@ -155,5 +155,5 @@ export async function saveRosterRecord(
   })
   if (data !== undefined) return writeMember(ctx, services, branch, id, data)
   const { zh, en } = formatItemNames(nationalItems.filter((item) => error.issues.some(({ path }) => path[0] === item)))
-  throw domainError('INVALID', `${zh}没有填、太长或者写法不对，请核对。`, `Missing, too long or malformed: ${en}. Check it.`)
+  throw domainError('INVALID', `${zh}未填写、过长或格式不正确，请核对。`, `Missing, too long or malformed: ${en}. Check it.`)
 }

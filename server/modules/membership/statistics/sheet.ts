@@ -61,7 +61,7 @@ export async function prepareRosterExport(ctx: Context, services: Services, oper
       needs: 'agree:export',
       node,
       about: {
-        zh: `导出${node.name}的党员名册，带完整的身份证号和手机号，共${rows}人。用途：${purpose}`,
+        zh: `导出${node.name}的党员名册（含完整身份证号和手机号），共${rows}人。用途：${purpose}`,
         en: `Export the roster of ${node.name} with full identity and mobile numbers, ${rows} people. Purpose: ${purpose}`,
       },
       asked: { params: { organisationId: node.id }, query: { purpose } },
@@ -73,8 +73,8 @@ export async function prepareRosterExport(ctx: Context, services: Services, oper
   const today = dayOf(ctx.now)
   const about = [
     `${node.name}　党员名册　${today}　共 ${rows} 人　导出人：${ctx.account.name}`,
-    '各列按全国党员管理信息系统的顺序。改好后可以再导入：空着的格子不改动原有内容；人员类别、党籍、所在支部要凭文件办理，不按表格改。',
-    isFull ? '含完整的身份证号和手机号，用完请删除。' : '身份证号和手机号不完整；再导入时请不要改动它们和姓名。',
+    '各列按全国党员管理信息系统的顺序排列，修改后可重新导入。空白单元格不覆盖原有内容；人员类别、党籍、所在支部须凭文件办理，不可通过导入修改。',
+    isFull ? '含完整的身份证号和手机号，使用后请及时删除。' : '身份证号和手机号已脱敏，重新导入时请勿修改这两项及姓名。',
   ]
   return async () => ({
     content: await workbook('党员名册', columnsOf(isFull), files, about),
@@ -100,15 +100,15 @@ async function addMember(
   if (problem !== undefined) throw rowError(problem)
   if (branch === undefined)
     throw rowError({
-      zh: `找不到叫“${values.branch}”的党支部，或者不止一个。请在“所在党支部”填它的全称。`,
-      en: `No branch here is called “${values.branch}”, or several are. Enter its full name.`,
+      zh: `党支部“${values.branch}”不存在或有重名，请在“所在党支部”中填写全称。`,
+      en: `The branch “${values.branch}” was not found or is not unique. Enter its full name.`,
     })
   if (values.stage !== 'FULL' && values.stage !== 'PROBATIONARY')
-    throw rowError({ zh: '人员类别请填“正式党员”或“预备党员”。', en: 'The stage must be full or probationary member.' })
+    throw rowError({ zh: '人员类别请填写“正式党员”或“预备党员”。', en: 'The stage must be full or probationary member.' })
   await saveRosterRecord(ctx, services, branch.id, randomUUID(), { ...values, membership: values.membership || 'NORMAL' })
   const sameNameWarning = {
-    zh: '已有同名同生日的人，身份证号不同，按两个人登记。如果是同一个人，请先核对号码。',
-    en: 'Somebody has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
+    zh: '已有同名同生日但身份证号不同的党员，将按两人登记。如为同一人，请先核对号码。',
+    en: 'A member has the same name and date of birth but a different number, so a separate record is created. If they are the same person, check the number first.',
   }
   return { verdict: 'added', why: alike.length > 0 ? sameNameWarning : null }
 }
@@ -118,8 +118,8 @@ async function updateMember(ctx: Context, services: Services, file: RosterRecord
   if (differing.length === 0) return { verdict: 'same', why: null }
   if (differing.includes('name') && differing.includes('bornOn'))
     throw rowError({
-      zh: `这个身份证号是${file.values.name}的，姓名和出生日期都对不上。请看看是不是串行了；确实都要改的，请在本人的党员信息里办理。`,
-      en: `This number is that of ${file.values.name}; neither name nor birthday fits. See whether a column has slipped; if both are to change, do it in the record.`,
+      zh: `该身份证号属于${file.values.name}，姓名和出生日期均不一致。请检查是否串行；确需修改的，请在党员信息中办理。`,
+      en: `This number belongs to ${file.values.name}, but the name and date of birth do not match. Check for misaligned rows, or edit the member record.`,
     })
   const imported = differing.filter((item) => canImportValue(row, item))
   const values = { ...file.values, ...Object.fromEntries(imported.map((item) => [item, row.values[item]])) }
@@ -136,15 +136,15 @@ async function updateMember(ctx: Context, services: Services, file: RosterRecord
   return {
     verdict: imported.length > 0 ? 'changed' : 'kept',
     why: {
-      zh: describe('zh', `${ignored.zh}不按表格改，请在本人的党员信息里办理`),
+      zh: describe('zh', `${ignored.zh}不可通过导入修改，请在党员信息中办理`),
       en: describe('en', `not changed by a sheet, but in the member’s record: ${ignored.en}`),
     },
   }
 }
 
 const needsApprovalMessage = {
-  zh: '这个人的姓名或手机号要上级同意才能改，不能按表格改。请在本人的党员信息里办理。',
-  en: 'This person’s name or mobile number changes only when the superior agrees, never by a sheet. Do it in their record.',
+  zh: '该人员的姓名或手机号须经上级同意方可修改，请在党员信息中办理。',
+  en: 'Changing this name or mobile number requires superior approval. Edit the member record instead.',
 }
 
 /** Imports one row atomically. An error rolls back the row and any approval request that it created. */
@@ -175,9 +175,10 @@ export async function importRoster(
     const found = match(row)
     const who = found.file?.id ?? row.values.identityNumber
     const first = seen.get(who)
-    if (first !== undefined) throw rowError({ zh: `和第${first}行是同一个人。`, en: `The same person as in row ${first}.` })
+    if (first !== undefined) throw rowError({ zh: `与第${first}行为同一人。`, en: `The same person as in row ${first}.` })
     const unread = formatItemNames(row.unread)
-    if (row.unread.length > 0) throw rowError({ zh: `${unread.zh}看不懂，请核对写法。`, en: `Cannot be read: ${unread.en}. Check it.` })
+    if (row.unread.length > 0)
+      throw rowError({ zh: `${unread.zh}无法识别，请核对格式。`, en: `Not recognised: ${unread.en}. Check the format.` })
     const verdict = await (found.file
       ? updateMember(rowCtx, services, found.file, row)
       : addMember(rowCtx, services, findRowBranch(branches, node, row), row, found))

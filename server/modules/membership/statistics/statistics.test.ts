@@ -177,7 +177,7 @@ test('a locked year never changes, and backdated changes appear as late reports 
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '南一')
   expect((await secretary.refusal(lockStatistics, { params: paramsFor('南一', 2024), body: {} })).status).toBe(403)
   const thisYear = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
-  expect((await admin.refusal(lockStatistics, { params: paramsFor('南镇', thisYear), body: {} })).title).toContain('还没有过完')
+  expect((await admin.refusal(lockStatistics, { params: paramsFor('南镇', thisYear), body: {} })).title).toContain('尚未结束')
   await lockYear(admin, testApp.node('南镇'), 2024)
   const [printed, before] = [await getPdf('南镇', 2024), await admin.call(getStatistics, { params: paramsFor('南镇', 2024) })]
   expect(before).toMatchObject({ state: 'LOCKED', locked: { byName: '周丽萍' }, figures: { end: 2 } })

@@ -17,8 +17,7 @@ const maxDirectCount = 50_000
 
 /** @throws DomainError DATES_DISAGREE if the year has not begun */
 export function assertYearStarted(ctx: Context, year: number): void {
-  if (dayOf(ctx.now) <= yearEnd(year - 1))
-    throw validationError('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
+  if (dayOf(ctx.now) <= yearEnd(year - 1)) throw validationError('DATES_DISAGREE', 'path.year', '该年度尚未开始', 'this year has not begun')
 }
 
 export async function isLarge(ctx: Context, node: Node): Promise<boolean> {
@@ -91,7 +90,7 @@ export async function getYear(ctx: Context, node: Node, year: number): Promise<Y
   return { year, name: snapshot?.name ?? node.name, state, lockBy: statisticsLockDeadline(year, node.county), locked, counting, figures }
 }
 
-export const notCountedError = () => domainError('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
+export const notCountedError = () => domainError('WRONG_STATE', '数据尚未汇总完成，请先汇总。', 'Compile the statistics first.')
 
 /** Lists the counties that have rows for a cell, to be queried one by one. Returns `[null]` (one query) for a small organisation. */
 async function listCountiesForCell(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {

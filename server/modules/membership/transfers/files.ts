@@ -60,8 +60,8 @@ async function verifyTrustedFile<Content extends { madeOn: string }>(ctx: Contex
   throw validationError(
     'EXCHANGE_UNTRUSTED',
     'body.file',
-    `${name}的这把密钥已经停用，没有导入。请对方用新的密钥重签，或凭纸质件登记。`,
-    `This key of ${name} is withdrawn; nothing was taken in. Have it signed with the new one, or enter the paper.`,
+    `导入失败：${name}的密钥已停用。请对方使用新密钥重新签名，或凭纸质件登记。`,
+    `Import failed: this key of ${name} was revoked. Request a newly signed file or register the paper copy.`,
   )
 }
 
@@ -102,8 +102,8 @@ export async function exportSignedFile(
   if (arrival === undefined)
     throw domainError(
       'WRONG_STATE',
-      '签名文件只有两种：开往外省、还有效的介绍信，和外省党员报到后的回执，都由经办的党委下载。',
-      'There is a signed file of a valid letter to another province, and of the receipt once somebody from there has arrived; their committee takes it.',
+      '仅可下载发往外省的有效介绍信或外省党员报到后的回执，且须由经办党委下载。',
+      'Only the handling committee can download signed files: valid letters to other provinces, and receipts for members who have arrived from them.',
     )
   const { name } = life.answers['person'] as Person
   const receipt = {
@@ -157,8 +157,8 @@ async function importReceipt(ctx: Context, services: Services, node: Node, file:
     throw validationError(
       'NOT_FOUND',
       'body.file',
-      `${node.name}没有为${name}向${partner.name}开过${letterNo}号介绍信，请向对方核对。`,
-      `${node.name} wrote no letter ${letterNo} for ${name} to ${partner.name}; ask whoever sent this.`,
+      `${node.name}未曾为${name}向${partner.name}开具${letterNo}号介绍信，请与对方核对。`,
+      `${node.name} did not issue letter ${letterNo} for ${name} to ${partner.name}. Check with the sender.`,
     )
   const { whole, reader } = read
   const state = getCaseState(whole.life)
@@ -174,11 +174,7 @@ async function importReceipt(ctx: Context, services: Services, node: Node, file:
  */
 export function importSignedFile(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
   if (ctx.post.node.id !== node.id)
-    throw domainError(
-      'KIND_NOT_APPLICABLE',
-      `这个文件请交给${node.name}自己导入。`,
-      `Give this file to ${node.name}; it takes it in itself.`,
-    )
+    throw domainError('KIND_NOT_APPLICABLE', `该文件须由${node.name}导入。`, `This file must be imported by ${node.name}.`)
   return (parseJoseHeader(file.trim())?.typ === fileTypes.receipt ? importReceipt : importLetter)(
     ctx,
     services,

@@ -39,15 +39,18 @@ interface Row {
 function getStuckReason({ state, due, stuckOn }: Row, validUntil: string | null, today: string): LocalizedText | null {
   if (stuckOn === null || stuckOn > today) return null
   if (state === 'EXPIRED')
-    return { zh: '信已过期：请联系本人，重开或收回。', en: 'Expired: ask the member, then issue it anew or take it back.' }
+    return { zh: '介绍信已过期，请联系本人后重开或收回。', en: 'Letter expired. Contact the member, then reissue or recall it.' }
   if (stalledStates.includes(state))
-    return { zh: '被退回：请看原因，改去向或收回。', en: 'Sent back: read why, then send it anew or take it back.' }
+    return {
+      zh: '已退回，请查看原因后变更去向或收回。',
+      en: 'Returned. Check the reason, then change the destination or recall the letter.',
+    }
   if (due !== null && due < today) {
     const days = countDaysInclusive(due, today) - 1
-    return { zh: `超过期限${days}天，请催办。`, en: `Late by ${days} days; please ask after it.` }
+    return { zh: `已逾期${days}天，请催办。`, en: `${days} days overdue. Please follow up.` }
   }
   const left = countDaysInclusive(today, validUntil ?? today)
-  return { zh: `连今天还有${left}天过期，请提醒本人。`, en: `It expires in ${left} days, today included; remind the member.` }
+  return { zh: `有效期剩余${left}天（含今日），请提醒本人。`, en: `Expires in ${left} days, including today. Remind the member.` }
 }
 
 const nameIn = (answers: Answers, key: string): string => (isChosen(answers[key]) ? answers[key].name : textAnswer(answers, key))
@@ -106,9 +109,9 @@ export async function stuckTasks(ctx: Context): Promise<Task[]> {
     {
       key: `transfers ${post.id}`,
       kind: 'transfers.stuck',
-      title: { zh: `${stuck}件组织关系转接卡住了`, en: `Transfers that are stuck: ${stuck}` },
-      note: { zh: '超期、被退回、快过期或已过期的。', en: 'Late, sent back, about to expire or expired.' },
-      act: { zh: '看卡在哪里', en: 'See where' },
+      title: { zh: `${stuck}件组织关系转接异常`, en: `Transfers needing attention: ${stuck}` },
+      note: { zh: '含逾期、已退回、即将过期或已过期的转接。', en: 'Overdue, returned, expiring or expired.' },
+      act: { zh: '查看详情', en: 'View details' },
       href: `/console/o/${post.node.id}/transfers`,
       postId: post.id,
       since,

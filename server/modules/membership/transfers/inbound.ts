@@ -37,8 +37,8 @@ export async function validateLetter(ctx: Context, services: Services, committee
     throw validationError(
       'WRONG_STATE',
       'body.answers.issuedOn',
-      `这封介绍信有效期到${zh}，已经过期，不能接收。组织关系还在原党委，请本人联系原党委重开。`,
-      `This letter was valid until ${en}, and cannot be accepted. The member still belongs to its committee, and asks there for a new one.`,
+      `介绍信已过期（有效期至${zh}），无法接收。组织关系仍在原党委，请本人联系原党委重开。`,
+      `This letter expired after ${en}. The member remains with the sending committee and must request a new one.`,
     )
   }
   const bornOn = textAnswer(input, 'bornOn') || identityNumber.slice(6, 14).replace(/(\d{4})(\d\d)/, '$1-$2-')
@@ -64,8 +64,8 @@ export async function validateLetter(ctx: Context, services: Services, committee
     throw validationError(
       'WRONG_STATE',
       'body.answers.letterNo',
-      '这封介绍信已经登记过，一封信只能用一次。',
-      'This letter was entered before; a letter is used once.',
+      '该介绍信已登记，不得重复使用。',
+      'This letter is already registered and cannot be reused.',
     )
   await assertIdentityNumberFree(ctx, services, committee, identityNumber.toUpperCase(), randomUUID())
   // Source: GB 11643-1999, the seventeenth digit.

@@ -11,6 +11,7 @@ import { listTransfersInTransit, stuckTasks } from './inTransit.ts'
 import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { organisationTransferHooks } from './organisationTransfer.ts'
+import { seedHistory } from './demo/history.ts'
 
 export const transfers: Module = {
   name: 'transfers',
@@ -36,4 +37,5 @@ export const transfers: Module = {
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],
   tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),
+  seedHistory,
 }

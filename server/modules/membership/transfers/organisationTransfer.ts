@@ -43,8 +43,8 @@ export const organisationTransferHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.documentNo',
-        '只写文号，如“金党发〔2026〕7号”。',
-        'Give the number of the document alone.',
+        '请仅填写文号，如“金党发〔2026〕7号”。',
+        'Enter only the document number.',
       )
     const document = await buildChangeDocument(ctx, answers, on)
     const [blocker] = (await withProvinceScope(ctx, moving, (provinceCtx) => previewChange(provinceCtx, moving, document))).blockers

@@ -49,8 +49,8 @@ export async function requireTransferable(ctx: Context, detail: CaseDetail): Pro
   }
   throw domainError(
     'WRONG_STATE',
-    '这位党员的情况有变化，这次转接不能再办，请联系转出党委。',
-    'Something has changed for this member, and this transfer cannot go on. Ask the sending committee.',
+    '该党员情况已变更，无法继续转接，请联系转出党委。',
+    'The member’s status has changed and the transfer cannot continue. Contact the sending committee.',
   )
 }
 
@@ -63,8 +63,8 @@ async function assertNoOpenTransfer(ctx: Context, memberId: string): Promise<voi
   if (other === undefined) return
   throw domainError(
     'WRONG_STATE',
-    `这位党员已经有一件转接在办（尾号${other.end}）。要改去向，请先撤回那一件。`,
-    `A transfer of this member is under way (…${other.end}). To go elsewhere, call that one off first.`,
+    `该党员已有转接正在办理（尾号${other.end}）。如需变更去向，请先撤回。`,
+    `This member has a transfer in progress (…${other.end}). Withdraw it before changing the destination.`,
   )
 }
 
@@ -122,8 +122,8 @@ function assertReceiptAfterLetter(detail: CaseDetail, receivedOn: string): void 
   throw validationError(
     'DATES_DISAGREE',
     'body.answers.receivedOn',
-    `介绍信${zh}才开出，请核对回执上的日期。`,
-    `The letter was issued on ${en}; check the day on the receipt.`,
+    `介绍信开具日期为${zh}，请核对回执日期。`,
+    `The letter was issued on ${en}. Check the receipt date.`,
   )
 }
 
@@ -138,8 +138,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
     to === undefined
       ? await transferOut(ctx, services, branch, member.memberId, textAnswer(answers, 'addressee'), move)
       : (await transferMembersToBranch(ctx, branch, to, [member.memberId], move)) === 1
-  if (!hasMoved)
-    throw domainError('WRONG_STATE', '这位党员刚刚换了支部，请再点一次。', 'This member has just changed their branch. Try again.')
+  if (!hasMoved) throw domainError('WRONG_STATE', '该党员所在支部已变更，请重试。', 'This member has just changed their branch. Try again.')
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
   ctx.after(() => services.forget())
   if (to === undefined) return
@@ -151,10 +150,10 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
     kind: 'transfers.receipt',
     title: { zh: `回执：${member.name}已到${to.name}报到`, en: `Receipt: ${member.name} has arrived at ${to.name}` },
     body: {
-      zh: '组织关系已经转达。点开可以打印回执，贴在存根后面。',
-      en: 'The transfer is done. Open it to print the receipt for the stub.',
+      zh: '组织关系转接已完成，可打印回执并附于存根后。',
+      en: 'Transfer completed. Print the receipt and attach it to the stub.',
     },
-    because: { zh: `介绍信是${committee.name}开出的。`, en: `${committee.name} wrote the letter.` },
+    because: { zh: `介绍信由${committee.name}开具。`, en: `${committee.name} issued the letter.` },
     href: `/cases/${detail.id}?of=${committee.id}`,
     once: `transfers.receipt:${detail.id}`,
   })
@@ -168,8 +167,8 @@ export const outboundHooks: Partial<StepHooks> = {
     if (organisation === null || !holdsMembers(organisation.kind))
       throw domainError(
         'KIND_NOT_APPLICABLE',
-        '转接从党员所在的支部提出，请先选到那个支部。',
-        'A transfer begins at the member’s own branch; choose that first.',
+        '转接须由党员所在支部发起，请先选择该支部。',
+        'Select the member’s own branch to start a transfer.',
       )
     const memberId = memberIdOf(answers) ?? ''
     await assertNoOpenTransfer(ctx, memberId)

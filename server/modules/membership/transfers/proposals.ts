@@ -35,8 +35,8 @@ export async function listTransferProposals(ctx: Context): Promise<Proposal[]> {
       to: destination.to,
       asksAddressee: hostId === null,
       why: {
-        zh: `${came.zh}到${destination.at.zh}，地点固定，已满半年。${source.zh}`,
-        en: `Came to ${destination.at.en} on ${came.en}, and has been at a fixed place for half a year. ${source.en}`,
+        zh: `自${came.zh}起流入${destination.at.zh}，地点固定且已满 6 个月。${source.zh}`,
+        en: `At a fixed location in ${destination.at.en} since ${came.en}, for six months or more. ${source.en}`,
       },
       opening: { procedure: 'transfer', version: findProcedure('transfer')?.version ?? 1, answers },
     })
@@ -65,9 +65,9 @@ export const proposedTasks = async (ctx: Context): Promise<Task[]> =>
     .map(({ memberId, to, since }) => ({
       key: `transfers ${memberId}`,
       kind: 'transfers.proposed',
-      title: { zh: `建议把组织关系转到${to.zh}`, en: `You could transfer to ${to.en}` },
-      note: { zh: '您在那里已满半年。申请已经填好，看一眼就能交。', en: 'You have been there for half a year. The form is filled in.' },
-      act: { zh: '看一看', en: 'Have a look' },
+      title: { zh: `建议将组织关系转至${to.zh}`, en: `Suggested membership transfer to ${to.en}` },
+      note: { zh: '您外出已满 6 个月，可申请转接组织关系。', en: 'You have been away for six months and can apply for a transfer.' },
+      act: { zh: '查看详情', en: 'View details' },
       href: '/transfers',
       postId: null,
       since,

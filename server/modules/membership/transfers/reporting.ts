@@ -15,19 +15,19 @@ export async function reportingTasks(ctx: Context): Promise<Task[]> {
     kind: 'transfers.report',
     title:
       branch === null
-        ? { zh: '请把介绍信交到接收的党组织', en: 'Take your letter to the organisation that receives you' }
+        ? { zh: '请将介绍信交至接收党组织', en: 'Submit your letter to the receiving organisation' }
         : { zh: `请到${branch}报到`, en: `Report to ${branch}` },
     note:
       branch === null
         ? {
-            zh: '先到党委领盖了章的介绍信；交到以后，请对方寄回回执。',
-            en: 'Fetch the sealed letter from your committee; ask the receiver to send back the receipt.',
+            zh: '请先到党委领取已盖章的介绍信，送达后请接收方寄回回执。',
+            en: 'Collect the stamped letter from your committee and ask the recipient to return the receipt.',
           }
         : {
-            zh: '带上身份证，找支部书记。报到以前，您仍是原支部的党员。',
-            en: 'See its secretary, with your identity card. Until then you belong to your old branch.',
+            zh: '请携带身份证向支部书记报到。报到前，组织关系仍在原支部。',
+            en: 'Report to the secretary with your identity card. Until then you remain in your current branch.',
           },
-    act: { zh: '看介绍信', en: 'See the letter' },
+    act: { zh: '查看介绍信', en: 'View letter' },
     href: `/cases/${id}`,
     postId: null,
     since: null,

@@ -60,7 +60,7 @@ export function assertLetterNotExpired(ctx: Context, { life }: CaseDetail): void
   const { zh, en } = formatDayWithYear(until)
   throw domainError(
     'WRONG_STATE',
-    `介绍信有效期到${zh}，已经过期，请转出党委重开。`,
+    `介绍信已过期（有效期至${zh}），请转出党委重开。`,
     `The letter was valid until ${en}. Ask the sending committee for a new one.`,
   )
 }
@@ -71,13 +71,17 @@ export async function getReceivingBranch(ctx: Context, { life, offices }: CaseDe
   if (branch?.ended === false && branch.path.startsWith(offices.get('receiver')?.path ?? '-')) return branch
   throw domainError(
     'WRONG_STATE',
-    '接收支部已经撤销或调整，请接收党委点“改编别的支部”。',
-    'The receiving branch has ended or was moved. Ask the receiving committee to choose another.',
+    '接收支部已撤销或调整，请接收党委“变更接收支部”。',
+    'The receiving branch was dissolved or moved. Ask the receiving committee to select another.',
   )
 }
 
 /** @throws DomainError KIND_NOT_APPLICABLE unless the organisation is a committee that handles transfers */
 export function requireCommittee(node: Node | null): Node {
   if (node !== null && canTransferMembers(node)) return node
-  throw domainError('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')
+  throw domainError(
+    'KIND_NOT_APPLICABLE',
+    '该事项须由基层党委办理，请移交上级党委。',
+    'A committee must handle this. Refer it to your superior committee.',
+  )
 }

@@ -195,23 +195,23 @@ describe('inside the province', () => {
     const { items } = await own.call(listChoices, { params: { code: 'transfer', field: 'committee' }, query: { q: '丙村' } })
     expect(items).toMatchObject([{ name: '乙镇党委', reason: { zh: '下辖丙村党支部' } }])
     const caseId = await drive.requestOwnTransfer(own, node('乙镇党委'))
-    expect(await tasksOf(branch.who)).toContain('组织关系转接：等支部核对')
+    expect(await tasksOf(branch.who)).toContain('组织关系转接：待支部核对')
     await takeStepAs(branch, caseId, 'confirmDues', { paid: 'LAST' })
-    expect(await tasksOf(sender.who)).toContain('组织关系转接：等转出党委审批')
+    expect(await tasksOf(sender.who)).toContain('组织关系转接：待转出党委审批')
     await expect(readCase(receiver, caseId)).rejects.toThrow('404')
     await approveTransfer(sender, caseId)
-    expect(await tasksOf(receiver.who)).toContain('组织关系转接：等接收党委接收')
+    expect(await tasksOf(receiver.who)).toContain('组织关系转接：待接收党委接收')
     await expect(acceptTransfer(receiver, caseId, node('乙村党支部'))).rejects.toThrow('body.answers.newBranch')
     await expect(acceptTransfer(sender, caseId, node('丙村党支部'))).rejects.toThrow('was refused')
     await acceptTransfer(receiver, caseId, node('丙村党支部'))
-    expect(await tasksOf(home.who)).toContain('组织关系转接：等党员到新支部报到')
-    expect(await tasksOf(branch.who)).toContain('组织关系转接（跟进）：等党员到新支部报到')
+    expect(await tasksOf(home.who)).toContain('组织关系转接：待党员报到')
+    expect(await tasksOf(branch.who)).toContain('组织关系转接（跟进）：待党员报到')
     expect((await own.call(listMyTasks)).items).toMatchObject([{ title: { zh: '请到丙村党支部报到' }, due: '2026-11-11' }])
     await expect(confirmArrival(branch, caseId)).rejects.toThrow('was refused')
     expect(await homeOf(member)).toBe('甲村党支部')
     const letter = readPdf(await drive.downloadStepDocument(sender, caseId, 'issue'))
     expect(letter.pages).toBe(1)
-    for (const part of ['存根', '回执联', '白世志同志（男），46岁，哈尼族，系中共正式党员', '党费已交至2026年9月', '民主评议还没有参加'])
+    for (const part of ['存根', '回执联', '白世志同志（男），46岁，哈尼族，系中共正式党员', '党费已交至2026年9月', '民主评议未参加'])
       expect(letter.text).toContain(part)
 
     await confirmArrival(home, caseId)
@@ -222,7 +222,7 @@ describe('inside the province', () => {
     const awayId = await drive.requestOwnTransfer(away, '省外党委')
     await drive.confirmTransfer(branch, awayId)
     await approveTransfer(sender, awayId)
-    expect(await tasksOf(away)).toEqual(['请把介绍信交到接收的党组织'])
+    expect(await tasksOf(away)).toEqual(['请将介绍信交至接收党组织'])
     await takeStepAs(sender, awayId, 'cancel', { reason: '不去了' })
     expect((await sender.who.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('回执：白世志已到丙村党支部报到')
     expect(await textOf(sender, caseId, 'arrive')).toContain('本人于2026年10月12日到丙村党支部报到')
@@ -232,7 +232,7 @@ describe('inside the province', () => {
     const [one, twin] = [await createMember('王伟'), await createMember('王伟')]
     const both = await Promise.allSettled(['乙镇党委', '丁镇党委'].map((to) => requestTransfer(actors.branch, one, node(to))))
     expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
-    expect(String(both.find((each) => each.status === 'rejected')?.reason)).toContain('已经有一件转接在办')
+    expect(String(both.find((each) => each.status === 'rejected')?.reason)).toContain('已有转接正在办理')
     await drive.transferMember(twin, actors)
     expect([await homeOf(one), await homeOf(twin)]).toEqual(['甲村党支部', '丙村党支部'])
     await takeStepAs(actors.sender, both.find((each) => each.status === 'fulfilled')?.value ?? '', 'decline', { reason: '去向没有定' })
@@ -274,19 +274,19 @@ describe('inside the province', () => {
     await approveTransfer(sender, caseId)
     await expect(takeStepAs(receiver, caseId, 'refuse')).rejects.toThrow('body.answers.reason')
     await takeStepAs(receiver, caseId, 'refuse', { reason: '查无此单位' })
-    expect(await tasksOf(department.who)).toContain('1件组织关系转接卡住了')
+    expect(await tasksOf(department.who)).toContain('1件组织关系转接异常')
     await takeStepAs(sender, caseId, 'redirect', drive.destinationAnswers(node('乙镇党委')))
     expect(await listInTransit(department)).toMatchObject({ total: 1, stuck: 0 })
     // Five working days from Monday 12 October end on the 19th.
     await setDay('2026-10-21')
     for (const actor of [department, receiver])
       expect((await listInTransit(actor)).items).toMatchObject([
-        { name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '超过期限2天，请催办。' } },
+        { name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '已逾期2天，请催办。' } },
       ])
     expect(await listInTransit({ who: actors.province.who, at: node('丁镇党委') })).toMatchObject({ total: 0 })
     await acceptTransfer(receiver, caseId, node('丙村党支部'))
     await setDay('2026-11-12')
-    await expect(confirmArrival(home, caseId)).rejects.toThrow('有效期到2026年11月11日')
+    await expect(confirmArrival(home, caseId)).rejects.toThrow('有效期至2026年11月11日')
     await runRecheckJob()
     expect([await stateOf(caseId), await homeOf(member)]).toEqual(['EXPIRED', '甲村党支部'])
     await takeStepAs(sender, caseId, 'reissue', { reason: '住院，没有按时报到' })
@@ -304,7 +304,7 @@ describe('inside the province', () => {
       await testApp.inside((ctx) =>
         changeMemberStatus(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
       )
-      await expect(confirmArrival(actors.home, caseId)).rejects.toThrow('情况有变化')
+      await expect(confirmArrival(actors.home, caseId)).rejects.toThrow('情况已变更')
       await runRecheckJob()
       expect([await stateOf(caseId), await homeOf(member)]).toEqual(['LAPSED', '甲村党支部'])
     },
@@ -371,7 +371,7 @@ describe('inside the province', () => {
       body: { presented, on: addDays(outOn, 5) },
     })
     await testApp.catchUp()
-    expect(await tasksOf(own)).toContain('建议把组织关系转到乙镇党委')
+    expect(await tasksOf(own)).toContain('建议将组织关系转至乙镇党委')
     expect((await actors.branch.who.call(listProposals)).items).toMatchObject([{ name: '陈务工', branchId: node('甲村党支部').id }])
     expect((await actors.receiver.who.call(listProposals)).items).toEqual([])
     const caseId = randomUUID()
@@ -504,10 +504,10 @@ describe('outside the province', () => {
     expect([await importFile(sender, answer), await importFile(sender, answer)]).toEqual([caseId, caseId])
     expect([await stateOf(caseId), await homeOf(member)]).toEqual(['RECEIPTED', undefined])
 
-    await expect(importFile({ who: actors.province.who, at: receiver.at }, back)).rejects.toThrow('自己导入')
+    await expect(importFile({ who: actors.province.who, at: receiver.at }, back)).rejects.toThrow('该文件须由')
     const coming = await importFile(receiver, back)
     expect(await importFile(receiver, back)).toBe(coming)
-    await expect(importFile(sender, back)).rejects.toThrow('只能用一次')
+    await expect(importFile(sender, back)).rejects.toThrow('不得重复使用')
     await acceptTransfer(receiver, coming, node('丙村党支部'))
     const there = async () => (await home.who.call(listMembers, { params: { organisationId: home.at.id }, query: { q: '罗出省' } })).items
     await expect(confirmArrival({ who: receiver.who, at: home.at }, coming)).rejects.toThrow('was refused')
@@ -588,7 +588,7 @@ describe('outside the province', () => {
     await expect(fileOf(sender, caseId)).rejects.toThrow('WRONG_STATE')
     await setDay(addMonths(issuedOn, 12))
     await runRecheckJob()
-    expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '信已过期：请联系本人，重开或收回。' } }])
+    expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '介绍信已过期，请联系本人后重开或收回。' } }])
     await expect(takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow(
       'body.answers.receivedOn',
     )

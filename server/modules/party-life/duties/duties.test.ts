@@ -134,7 +134,7 @@ describe('which duties apply', () => {
     expect(rows.find((row) => row.ruleId === 'ORG-COMMITTEE-MIN')).toMatchObject({
       state: 'DUE_SOON',
       periodEnd: '2199-12-31',
-      why: { zh: '有正式党员11人，达到7人，还没有支部委员会：应当选举产生支部委员会。《中国共产党支部工作条例（试行）》第六章' },
+      why: { zh: '有正式党员11人，达到7人，尚未设立支部委员会：应当选举产生支部委员会。《中国共产党支部工作条例（试行）》第六章' },
     })
   })
 
@@ -337,7 +337,7 @@ describe('reminders', () => {
     const first = await inbox(branchSecretary)
     expect(first).toMatchObject([
       {
-        title: { zh: '请在2026-05-31前开展主题党日' },
+        title: { zh: '请在2026年5月31日前开展主题党日' },
         because: { zh: '您是丙村党支部的书记或记录人，期末前7天提醒一次。依据：《中国共产党支部工作条例（试行）》第十六条' },
       },
     ])

@@ -15,6 +15,7 @@ import {
   notRecentlyFailed,
 } from '#platform'
 import {
+  formatDayWithYear,
   activityOf,
   addDays,
   suggestForDuty,
@@ -139,7 +140,7 @@ function buildReminder(
   const name = branch?.name ?? ''
   return {
     kind: 'duties.reminder',
-    title: { zh: `请在${item.periodEnd}前${activity.zh}`, en: `By ${item.periodEnd}: ${activity.en}` },
+    title: { zh: `请在${formatDayWithYear(item.periodEnd).zh}前${activity.zh}`, en: `By ${item.periodEnd}: ${activity.en}` },
     body: { zh: `${cheapest.zh}${item.why.zh}`, en: `${cheapest.en} ${item.why.en}` },
     because: {
       zh: `您是${name}的书记或记录人，期末前${days}天提醒一次。依据：${citationOf(item.ruleId, { on: item.periodStart, at: item.county })}`,

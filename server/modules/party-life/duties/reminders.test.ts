@@ -15,7 +15,7 @@ import { getChannels, listNotifications, putNotificationChoices, putPush, putSms
 import { openRatings, putReview } from '#contract/party-life/reviews'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
-import { addDays, addMonths, dayOf } from '#rules'
+import { addDays, addMonths, dayOf, formatDayWithYear } from '#rules'
 import { beginThemeDay, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
 import { sendDutyReminders } from './jobs.ts'
 import { recompute } from './recompute.ts'
@@ -64,14 +64,14 @@ test('the secretary is reminded seven days and one day before the deadline, with
   expect(await runRemindersOn(addDays(end, -8))).toEqual([])
   const [first, ...others] = await runRemindersOn(addDays(end, -7))
   expect(others).toEqual([])
-  expect(first?.title.zh).toBe(`请在${end}前开展主题党日`)
-  expect(first?.body.zh).toMatch(/^没有可以合开的活动，建议安排在\d+月\d+日开展主题党日。\d{4}年\d+月应开展主题党日1次.*第十六条$/)
+  expect(first?.title.zh).toBe(`请在${formatDayWithYear(end).zh}前开展主题党日`)
+  expect(first?.body.zh).toMatch(/^暂无可合并的活动，建议于\d+月\d+日开展主题党日。\d{4}年\d+月应开展主题党日1次.*第十六条$/)
   expect(first?.because.zh).toContain('期末前7天提醒一次')
   expect(first?.href).toMatch(/^\/meetings\/plan\?kind=THEME_DAY&day=\d{4}-\d\d-\d\d$/)
 
   const lecture = await planFor(end, '边疆治理党课', 'PARTY_LECTURE')
   const second = (await runRemindersOn(addDays(end, -1))).find(({ id }) => id !== first?.id)
-  expect(second?.body.zh).toMatch(/^最省事：和\d+月\d+日“边疆治理党课”合开，加上这一项就行。/)
+  expect(second?.body.zh).toMatch(/^建议与\d+月\d+日“边疆治理党课”合并召开。/)
   expect(second?.href).toBe(`/meetings/${branch().id}/${lecture.gatheringId}/edit?kind=THEME_DAY`)
   expect(await runRemindersOn(addDays(end, -1))).toHaveLength(2)
   // Every notification must give a reason. Ordinary members get no duty reminders.
@@ -179,7 +179,7 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
     expect([path, authorization.includes(`k=${pushKey}`)]).toEqual(['/fcm/send/one', true])
     expect(browser.open(body)).toEqual({
       title: { zh: '消息提醒', en: 'Notification' },
-      body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
+      body: { zh: '您有新消息，请点击查看。', en: 'You have a new notification. Tap to view.' },
       href: '/notices',
     })
     expect(testApp.messages).toEqual([])
@@ -279,7 +279,7 @@ test('the help list shows missed and due duties per branch in area order, with a
   const running = items.flatMap((of) => of.items).filter(({ periodEnd }) => periodEnd >= today)
   expect(running.filter(({ periodEnd }) => !periodEnd.startsWith(today.slice(0, 7)))).toEqual([])
   expect(JSON.stringify(items)).not.toMatch(/"(count|done|required|rank|score)/)
-  expect((await themeDay('甲村党支部'))?.help.zh).toContain('没有查到安排')
+  expect((await themeDay('甲村党支部'))?.help.zh).toContain('暂无安排')
 
   // A gathering without a quorum and an unconfirmed gathering each get their own advice.
   await holdThemeDay(recorder, secretary, branch(), 3, `${last}-15T15:00:00+08:00`)
@@ -288,7 +288,7 @@ test('the help list shows missed and due duties per branch in area order, with a
   const chair = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   await testApp.addMembers('乙村党支部', 3)
   await beginThemeDay(chair, testApp.node('乙村党支部'), `${last}-15T15:00:00+08:00`)
-  expect((await themeDay('乙村党支部'))?.help.zh).toContain('只差记录没有确认')
+  expect((await themeDay('乙村党支部'))?.help.zh).toContain('会议记录待确认')
 
   // Paging omits nothing. A branch secretary has no subordinate branches, so their list is empty.
   const first = await getHelpList({ limit: 1 })

@@ -58,7 +58,7 @@ async function getPresentedPass(ctx: Context, services: Services, presented: str
   if (passNumberPattern.test(presented)) {
     const found = await findPassByNumber(ctx, services, presented, dayOf(ctx.now))
     if (found !== undefined) return found
-    throw validationError('PASS_REFUSED', 'body.presented', '没有这个证号，请核对后再输。', 'There is no pass of this number; check it.')
+    throw validationError('PASS_REFUSED', 'body.presented', '证号不存在，请核对后重新输入。', 'Pass not found. Check the number.')
   }
   const verdict = await verify(presented, await getCurrentTrust(ctx, services), ctx.now)
   // The clerk sees the member in person, so a copy without a current holder proof is enough to report in.
@@ -75,21 +75,21 @@ export function inactivePassError({ passState, state }: PassLookup): DomainError
   const passError = (zh: string, en: string) => validationError('PASS_REFUSED', 'body.presented', zh, en)
   if (state === 'RETURNED')
     return passError(
-      '此人已经返回流出地，证已查验；再外出请先在家乡登记。',
-      'They have returned home; a new absence is registered there first.',
+      '该党员已办理返回查验，再次外出须在流出地重新登记。',
+      'This member has returned and must register again with the home branch.',
     )
   if (passState === 'SUSPENDED')
-    return passError('这张证在暂停中，请联系发证党委弄清原因。', 'This pass is suspended; ask the committee that issued it.')
+    return passError('该活动证已暂停，请联系发证党委。', 'This pass is suspended. Contact the issuing committee.')
   if (passState === 'REVOKED')
-    return passError('这张证已被收回，请联系发证党委；需要时由家乡另发新证。', 'This pass was revoked; ask its committee for a new one.')
+    return passError('该活动证已收回，如需重新发证请联系发证党委。', 'This pass is revoked. Contact the issuing committee for a new one.')
   if (passState === 'EXPIRED')
-    return passError('这张证已经到期，请联系家乡支部换发。', 'This pass has expired; ask the home branch to renew it.')
+    return passError('该活动证已到期，请联系流出地支部换发。', 'This pass has expired; ask the home branch to renew it.')
   if (state === 'CLOSED')
     return passError(
-      '此人的外出已经办结，证和信都不再有效：请先向家乡支部核实。',
-      'The absence is closed, and pass and letter with it; ask the home branch first.',
+      '外出登记已办结，活动证和证明信均已失效，请向流出地支部核实。',
+      'The registration is closed and its pass and letter are invalid. Contact the home branch.',
     )
-  return passError('这张证已经作废或换发，请出示新证。', 'This pass has ended or was renewed; show the new one.')
+  return passError('该活动证已作废或换发，请出示新证。', 'This pass was cancelled or replaced. Show the new one.')
 }
 
 /**
@@ -120,7 +120,8 @@ export async function recordArrival(
   getTransition({ state: lookup.state, passState: 'ACTIVE' }, 'REPORT_IN', ['HOST'])
   const { taken } = await ctx.get(sql<{ taken: boolean }>`
     select floating.take_in(${county}, ${registrationId}, ${host.county}, ${host.id}, ${host.path}, ${on}) as taken`)
-  if (!taken) throw domainError('WRONG_STATE', '此人刚刚在别处报到了，请刷新后再看。', 'They have just reported in elsewhere; look again.')
+  if (!taken)
+    throw domainError('WRONG_STATE', '该党员已在其他党组织报到，请刷新。', 'This member has reported in elsewhere. Refresh the page.')
   const stored = await getRegistrationAt(ctx, host, registrationId)
   const updated = await recordStep(ctx, stored, step)
   await coSign(ctx, stored, host, on)

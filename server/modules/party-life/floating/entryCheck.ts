@@ -73,13 +73,7 @@ export async function putEntryCheck(
     name: lookup?.name ?? name,
     capacity: lookup === undefined && verdict.pass === null ? ('OBSERVER' as const) : ('FLOW_IN' as const),
   }
-  if (admitted && guest.name === '')
-    throw validationError(
-      'NAME_NEEDED',
-      'body.name',
-      '请写下姓名，否则以后没人知道谁来过。',
-      'Write down the name, or nobody will know who was there.',
-    )
+  if (admitted && guest.name === '') throw validationError('NAME_NEEDED', 'body.name', '请输入姓名。', 'Enter a name.')
   if (admitted) await admit(ctx, branch, gatheringId, { ...guest, proved: verdict.outcome === 'VALID' }, deviceAt)
   const { outcome, pass } = verdict
   const where = { county, id: checkId, organisationId: branch.id, path: branch.path, gatheringId }
@@ -106,8 +100,8 @@ const nameMismatchError = (enteredName: string) =>
   validationError(
     'NAME_NEEDED',
     'body.name',
-    `这个号码查到的人不叫“${enteredName}”。请看身份证件核对姓名；拿的是别人的证或信，就重新核验，不填号码，只记姓名。`,
-    `The number is not that of “${enteredName}”. Check the name; if the pass or letter is somebody else's, check again without the number and write the name only.`,
+    `该编号与姓名“${enteredName}”不符，请核对身份证件。持他人证件或证明信的，请重新核验并仅填写姓名。`,
+    `The number does not match “${enteredName}”. Check their ID. If the document is someone else’s, verify again by name only.`,
   )
 
 /** Returns the result message for a pass or letter that was looked up by number only. */
@@ -115,8 +109,8 @@ const numberLookupMessage = (lookup: PassLookup) =>
   lookup.passState !== 'ACTIVE'
     ? inactivePassError(lookup).sentence
     : lookup.passId === null
-      ? { zh: '按证明信上的号码查到。', en: 'Found by the number on the letter.' }
-      : { zh: '按证号查到，没有核验二维码。', en: 'Found by the number of the pass; no code was checked.' }
+      ? { zh: '已按证明信编号查得。', en: 'Matched by letter number.' }
+      : { zh: '已按证号查得，未核验二维码。', en: 'Matched by pass number. QR code not verified.' }
 
 /** Adds the guest to the roster. If the gathering is already confirmed, records a late participation instead. */
 async function admit(

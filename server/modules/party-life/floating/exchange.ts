@@ -22,7 +22,7 @@ import {
   queryTrustedKeys,
   validationError,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { findPassByCopyId } from './arrive.ts'
 import { insertParticipation } from './participations.ts'
 import { recordRegistrationEvent, refreshDeadlines, selectRegistrations, type StoredRegistration } from './rows.ts'
@@ -63,8 +63,8 @@ export async function buildIntroductionFile(ctx: Context, secrets: Secrets, regi
   if (copies.length === 0) {
     throw domainError(
       'WRONG_STATE',
-      '请先发证，并由本人装进手机或打印纸质证。',
-      'Issue the pass first, and have it put on a phone or printed.',
+      '请先发证，并由本人领取电子活动证或打印纸质证。',
+      'Issue the pass first, then have the member activate or print it.',
     )
   }
   const names = await namesOf(ctx, [registration.homeId])
@@ -104,19 +104,15 @@ export async function verifyPartnerFile<Content extends { madeOn: string }>(
 ): Promise<{ partner: TrustedKey; content: Content }> {
   const header = parseJoseHeader(file.trim())
   if (header === undefined) {
-    throw fileError(
-      'EXCHANGE_DAMAGED',
-      '这不是交换文件，或没有拷贝完整，请重新拷贝。',
-      'Not an exchange file, or not all of it; copy it again.',
-    )
+    throw fileError('EXCHANGE_DAMAGED', '交换文件无效或不完整，请重新复制。', 'The exchange file is invalid or incomplete. Copy it again.')
   }
   const { kid, typ } = header
   const [partner] = await queryTrustedKeys(ctx, keyPurposes.PARTNER, sql`k.kid = ${typeof kid === 'string' ? kid : ''}`)
   if (partner === undefined || typ !== type) {
     throw fileError(
       'EXCHANGE_UNKNOWN',
-      '签名的省份不在互认名单里，或这是另一种文件，一条也没有导入；请向对方核对。',
-      'The province that signed is not among the partners, or this is another kind of file; nothing was taken in.',
+      '导入失败：签发省份不在互认名单中或文件类型有误，请向对方核实。',
+      'Import failed: unrecognised province or wrong file type. Check with the sender.',
     )
   }
   let payload: Uint8Array
@@ -126,8 +122,8 @@ export async function verifyPartnerFile<Content extends { madeOn: string }>(
   } catch {
     throw fileError(
       'EXCHANGE_DAMAGED',
-      '签名对不上：文件在路上被改动了，一条也没有导入。',
-      'The signature does not fit: the file was altered; nothing was taken in.',
+      '导入失败：签名校验未通过，文件已被修改。',
+      'Import failed: invalid signature. The file was altered.',
     )
   }
   let content: Content
@@ -136,8 +132,8 @@ export async function verifyPartnerFile<Content extends { madeOn: string }>(
   } catch {
     throw fileError(
       'EXCHANGE_CONTENT',
-      '文件里的写法这里不认识，一条也没有导入，请对方用约定的格式。',
-      'The content is not what was agreed; nothing was taken in.',
+      '导入失败：文件格式有误，请对方按约定格式重新提供。',
+      'Import failed: invalid format. Ask the sender to use the agreed format.',
     )
   }
   assertSignerTrusted(ctx, partner, content.madeOn)
@@ -149,16 +145,21 @@ export async function verifyPartnerFile<Content extends { madeOn: string }>(
  * @throws DomainError EXCHANGE_UNTRUSTED
  */
 function assertSignerTrusted(ctx: Context, partner: TrustedKey, madeOn: string): void {
-  const untrusted = (zh: string, en: string) => fileError('EXCHANGE_UNTRUSTED', `${zh}，一条也没有导入。`, `${en}; nothing was taken in.`)
-  if (madeOn > dayOf(ctx.now)) throw untrusted(`文件写的日期${madeOn}还没有到，请对方核对`, `It is dated ${madeOn}, a day to come`)
+  const untrusted = (zh: string, en: string) =>
+    fileError('EXCHANGE_UNTRUSTED', `${zh}，未导入任何记录。`, `${en}; no records were imported.`)
+  if (madeOn > dayOf(ctx.now))
+    throw untrusted(`文件日期${formatDayWithYear(madeOn).zh}晚于当前日期，请对方核对`, `The file date ${madeOn} is in the future`)
   const trustStatus = trustStatusAt(partner, endOfDay(madeOn))
   if (trustStatus === 'TRUSTED') return
   const { name, from, withdrawnAsOf } = partner
   throw trustStatus === 'NOT_YET'
-    ? untrusted(`与${name}的互认从${dayOf(new Date(from))}开始，文件早于这一天`, `${name} is a partner since ${dayOf(new Date(from))} only`)
+    ? untrusted(
+        `文件日期早于与${name}的互认起始日期${formatDayWithYear(dayOf(new Date(from))).zh}`,
+        `The file predates recognition of ${name} on ${dayOf(new Date(from))}`,
+      )
     : untrusted(
-        `${name}的这把密钥从${dayOf(new Date(withdrawnAsOf ?? from))}起停用，请对方用新的密钥签`,
-        `This key of ${name} is withdrawn from ${dayOf(new Date(withdrawnAsOf ?? from))} on; have it signed with the new one`,
+        `${name}的密钥已于${formatDayWithYear(dayOf(new Date(withdrawnAsOf ?? from))).zh}停用，请对方使用新密钥签名`,
+        `The key of ${name} was withdrawn on ${dayOf(new Date(withdrawnAsOf ?? from))}. Request a file signed with the new key`,
       )
 }
 
@@ -173,10 +174,10 @@ interface ImportResult {
 }
 
 const skipReasons = {
-  STRANGE: { zh: '不是本组织的流动党员，或证已不存在', en: 'Not a floating member of this organisation' },
+  STRANGE: { zh: '非本组织流动党员，或活动证不存在', en: 'Not a floating member of this organisation' },
   AHEAD: { zh: '活动日期晚于文件日期', en: 'Dated after the file was made' },
-  BEFORE_TRUST: { zh: '那时还没有与该省互认', en: 'From before that province was a partner' },
-  AT_HOME: { zh: '不在外出期间', en: 'Outside the absence' },
+  BEFORE_TRUST: { zh: '早于互认起始日期', en: 'Before mutual recognition began' },
+  AT_HOME: { zh: '不在外出期间', en: 'Outside the period away' },
   BEFORE_PASS: { zh: '早于发证日期', en: 'Before the pass was issued' },
 } satisfies Record<string, LocalizedText>
 

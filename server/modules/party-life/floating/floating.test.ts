@@ -12,7 +12,14 @@ import {
   takeStep,
 } from '#contract/party-life/floating'
 import { openToGuests } from '#contract/party-life/hosts'
-import { answerDispute, disputeParticipation, getLedger, getMyLedger, listParticipations } from '#contract/party-life/participations'
+import {
+  answerDispute,
+  disputeParticipation,
+  getLedger,
+  getMyLedger,
+  getMyMonth,
+  listParticipations,
+} from '#contract/party-life/participations'
 import { getLetter } from '#contract/portal/papers'
 import { bindPass, putDoorCheck } from '#contract/party-life/passes'
 import { getGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
@@ -20,7 +27,7 @@ import { getMember } from '#contract/directory/members'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
-import { addDays, addMonths } from '#rules'
+import { addDays, addMonths, formatDayWithYear } from '#rules'
 import {
   daysAgo,
   assignToHostBranch,
@@ -135,6 +142,23 @@ describe('the full lifecycle', () => {
       flowDestination: '',
     })
   })
+})
+
+test("the month lists the host's gathering before the member is on its roster", async () => {
+  const { member, memberId, hostBranch, branch } = story
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
+  // As in Kunming, the host committee is above the branch's county.
+  await testApp.inside((ctx) => ctx.query(sql`update floating.registration set host_county = '530100' where id = ${registrationId}`))
+  const [gatheringId, day] = [randomUUID(), addDays(today, 1)]
+  await hostBranch.call(putGathering, {
+    params: { organisationId: branch, gatheringId },
+    body: { title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: `${day}T19:30:00+08:00` },
+  })
+  const { items } = await member.call(getMyMonth, { params: { month: day.slice(0, 7) } })
+  expect(items.filter((item) => item.gatheringId === gatheringId)).toMatchObject([{ side: 'HOST' }])
 })
 
 test('opening or closing an unknown gathering to guests fails with NOT_FOUND', async () => {
@@ -414,18 +438,18 @@ describe('at the host', () => {
       testApp.inside((ctx) =>
         ctx.query(sql`update floating.pass set issued_on = ${daysAgo(60)}, valid_until = ${day} where id = ${passId}`),
       )
-    expect(await said()).toContain('按证号查到')
+    expect(await said()).toContain('按证号查得')
     await until(daysAgo(1))
-    expect(await said()).toContain('已经到期')
-    expect(await said(new Date(Date.now() - 86_400_000)), 'on its last day').toContain('按证号查到')
+    expect(await said()).toContain('已到期')
+    expect(await said(new Date(Date.now() - 86_400_000)), 'on its last day').toContain('按证号查得')
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
     expect(await hostCommittee.refusal(takeIn, arrival)).toMatchObject({ code: 'PASS_REFUSED' })
     await until(today)
     await set('SUSPEND')
-    expect(await said()).toContain('在暂停中')
+    expect(await said()).toContain('已暂停')
     await set('RESUME')
     await set('REVOKE')
-    expect(await said()).toContain('已被收回')
+    expect(await said()).toContain('已收回')
   })
 
   test("the host's answer to a dispute is visible to member, home and host", async () => {
@@ -464,6 +488,6 @@ describe('at the host', () => {
     await testApp.catchUp()
     const { state, clocks } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(state).toBe('PARTICIPATING')
-    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近一次参加是${today}`)
+    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近参加日期：${formatDayWithYear(today).zh}`)
   })
 })

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { type Context, type Node, Scope, sql } from '#platform'
-import { addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
+import { formatDayWithYear, addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
 import { calculateCredits } from './ledger.ts'
 import { listMemberParticipations } from './participations.ts'
 import { selectRegistrations, isAbsenceOver } from './rows.ts'
@@ -50,8 +50,8 @@ export async function getHomecoming(ctx: Context, node: Node): Promise<Homecomin
     from,
     until,
     sentence: {
-      zh: `${from}至${until}是集中返乡的日子，${rows.length}名外出党员可能回来：见一面，一起过组织生活。${zh}`,
-      en: `From ${from} to ${until} people come home; ${rows.length} members who are away may be among them. ${en}`,
+      zh: `${formatDayWithYear(from).zh}至${formatDayWithYear(until).zh}为集中返乡期，${rows.length}名外出党员可能返乡，建议安排组织生活。${zh}`,
+      en: `${rows.length} members may return between ${from} and ${until}. Consider scheduling a meeting. ${en}`,
     },
     people,
     proposals: rows.length === 0 ? [] : proposalsFor(festival),
@@ -62,17 +62,17 @@ export async function getHomecoming(ctx: Context, node: Node): Promise<Homecomin
 const proposalsFor = (festival: string): Homecoming['proposals'] => [
   {
     kind: 'PARTY_LECTURE',
-    title: { zh: '返乡流动党员党课', en: 'Lecture for members come home' },
+    title: { zh: '返乡流动党员党课', en: 'Lecture for returning members' },
     day: addDays(festival, -4),
   },
   {
     kind: 'THEME_DAY',
-    title: { zh: '返乡流动党员主题党日', en: 'Theme day with members come home' },
+    title: { zh: '返乡流动党员主题党日', en: 'Theme day for returning members' },
     day: addDays(festival, 9),
   },
   {
     kind: 'ORG_LIFE_MEETING',
-    title: { zh: '流动党员座谈和组织生活会', en: 'Meeting of organisational life' },
+    title: { zh: '流动党员座谈和组织生活会', en: 'Floating members’ organisational life meeting' },
     day: addDays(festival, 11),
   },
 ]

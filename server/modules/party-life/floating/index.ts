@@ -8,6 +8,7 @@ import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { listFloatingTasks } from './pendingSteps.ts'
+import { seedHistory } from './demo/history.ts'
 
 export { isRegisteredOut, findOwnRegistration, getRegistrationAt as findRegistration, registrationGuard } from './parties.ts'
 export { verifyPartnerFile, signFile } from './exchange.ts'
@@ -27,5 +28,6 @@ export const floating: Module = {
   jobs: () => jobs,
   tasks: listFloatingTasks,
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

@@ -45,14 +45,14 @@ async function notifyOverdueDeadline(
   const { id, name, hostId, branchId } = registration
   // The body already ends with the rule's citation, so `because` does not repeat it.
   const memberMessage = {
-    title: { zh: '外出登记有一件事到时候了', en: 'Something about your registration is due' },
+    title: { zh: '外出登记事项到期提醒', en: 'Registration task due' },
     body,
-    because: { zh: '您登记了外出。', en: 'You are registered out.' },
+    because: { zh: '您已登记外出。', en: 'You are registered as away.' },
   }
   const officerMessage = {
-    title: { zh: `${name}：有一件事到时候了`, en: `${name}: something is due` },
+    title: { zh: `${name}：流动党员事项到期提醒`, en: `${name}: task due` },
     body,
-    because: { zh: '您是联系人或所在党组织的负责人。', en: 'You keep contact with them.' },
+    because: { zh: '您是联系人或所在党组织的负责人。', en: 'You are the member’s contact or organisation leader.' },
   }
   const messages = {
     HOME: officerMessage,

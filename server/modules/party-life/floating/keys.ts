@@ -84,8 +84,8 @@ export async function getIssuerSigner(ctx: Context, secrets: Secrets, committee:
     throw new DomainError('ISSUER_KEY_NEEDED', {
       status: 409,
       sentence: {
-        zh: `${committee.name}还没有发证密钥，请县委组织部在“发证密钥”里启用。`,
-        en: `${committee.name} has no key to sign with; ask the organisation department to open one.`,
+        zh: `${committee.name}暂无发证密钥，请联系县委组织部在“发证密钥”中启用。`,
+        en: `${committee.name} has no issuer key. Ask the organisation department to activate one.`,
       },
     })
   }
@@ -110,8 +110,8 @@ export async function withdrawKey(
   if (purpose === 'ROOT' && kid === certifiers[0]?.publicKey.kid) {
     throw domainError(
       'WRONG_STATE',
-      '这把根密钥正在签名单。请系统管理员先换上新的根密钥，再停用这一把。',
-      'This root signs the lists now. Have the system administrator put a new one in its place first.',
+      '该根密钥使用中，请联系系统管理员更换后再停用。',
+      'This root key is in use. Ask the system administrator to replace it first.',
     )
   }
   await withdrawTrust(ctx, keyPurposes[purpose], kid, since, reason)

@@ -5,7 +5,7 @@ import { kindsHeldAt } from '#contract/party-life/meetings'
 import { listDuties } from '#modules/party-life/duties'
 import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, sql } from '#platform'
-import { cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
+import { formatDayWithYear, cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
 import { listMemberParticipations, type Participation } from './participations.ts'
 import { recordRegistrationEvent, type StoredRegistration } from './rows.ts'
 
@@ -87,8 +87,8 @@ export async function getYearLedger(ctx: Context, stored: StoredRegistration, ye
     reports,
     draft: buildReportDraft({ year, hostName, stored, participations, credits }),
     dues: {
-      zh: `党费交给组织关系所在支部，按月交，确有困难的可以按季度交。${dues.zh}`,
-      en: `Dues are paid to the home branch, by the month or, in hardship, by the quarter. ${dues.en}`,
+      zh: `党费按月向组织关系所在支部交纳，确有困难的可按季度交纳。${dues.zh}`,
+      en: `Pay dues to your home branch monthly, or quarterly in case of hardship. ${dues.en}`,
     },
   }
 }
@@ -111,10 +111,10 @@ function buildReportDraft({
   const met = credits.filter(({ credit }) => credit === 'MET_AT_HOME' || credit === 'MET_AT_HOST').length
   return [
     `${year}年情况汇报：`,
-    `我${stored.outOn}外出${stored.unit === '' ? '' : `，在${stored.unit}`}${stored.place === '' ? '' : `（${stored.place}）`}。`,
+    `我${formatDayWithYear(stored.outOn).zh}外出${stored.unit === '' ? '' : `，在${stored.unit}`}${stored.place === '' ? '' : `（${stored.place}）`}。`,
     hostName === '' ? '' : `在${hostName}参加组织生活。`,
     present.length === 0
-      ? '今年还没有在流入地参加活动的记录。'
+      ? '本年度暂无流入地活动记录。'
       : `今年在流入地参加活动${present.length}次：${present
           .toReversed()
           .map(({ on, title }) => `${Number(on.slice(5, 7))}月${Number(on.slice(8))}日${title}`)
@@ -130,7 +130,9 @@ function buildReportDraft({
  */
 export async function putOpinion(ctx: Context, stored: StoredRegistration, year: number, text: string): Promise<void> {
   if (year > Number(dayOf(ctx.now).slice(0, 4))) {
-    throw new DomainError('INVALID', { fields: [{ path: 'params.year', message: '这一年还没有到 / that year has not come yet' }] })
+    throw new DomainError('INVALID', {
+      fields: [{ path: 'params.year', message: '年份不能晚于当前年度 / the year cannot be in the future' }],
+    })
   }
   const host = stored.branchId ?? stored.hostId ?? ''
   const names = await namesOf(ctx, [host])

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { listCallerGatherings } from '#modules/party-life/meetings'
-import { namesOf } from '#modules/directory/organisations'
+import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { addDays, addMonths, nationalDefault, adviseOnOverlap, type RuleContext } from '#rules'
 import { calculateCredits } from './ledger.ts'
@@ -46,13 +46,16 @@ export async function getMonthCalendar(
       my: row.my?.state ?? null,
       overlap: null,
     }))
-  const open = (await listOpenGatherings(ctx, registration, month)).filter(
-    ({ gatheringId }) => !items.some((item) => item.gatheringId === gatheringId),
-  )
-  const all = [...items, ...open].toSorted((one, other) => startMs(one) - startMs(other))
   const year = Number(month.slice(0, 4))
   const participations =
     registration === undefined ? [] : await listMemberParticipations(ctx, registration.county, registration.memberId, year)
+  const nearby = (await listHostAndOpenGatherings(ctx, registration, month))
+    .filter(({ gatheringId }) => !items.some((item) => item.gatheringId === gatheringId))
+    .map((item): Item => {
+      const attendance = participations.find(({ gatheringId }) => gatheringId === item.gatheringId)?.attendance ?? null
+      return { ...item, my: attendance === 'PRESENT' ? 'PRESENT_ONSITE' : attendance }
+    })
+  const all = [...items, ...nearby].toSorted((one, other) => startMs(one) - startMs(other))
   const when = { on: `${month}-01`, at: registration?.county ?? nationalDefault.at }
   const last = addDays(addMonths(`${month}-01`, 1), -1)
   return {
@@ -75,19 +78,30 @@ function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['o
   return { gatheringId: other.gatheringId, rather: votes ? 'HOME' : 'HOST', ruleId, sentence }
 }
 
-/** Lists the month's gatherings that are open to guests in the member's current prefecture. */
-async function listOpenGatherings(ctx: Context, registration: StoredRegistration | undefined, month: string): Promise<Item[]> {
-  const area = registration?.hostCounty ?? registration?.areaCode
-  if (area === undefined) return []
+/**
+ * Lists the month's gatherings of the host branch, and those open to guests in the member's current prefecture. Rosters alone would miss
+ * the host's, because a gathering has none until its notice is sent.
+ */
+async function listHostAndOpenGatherings(ctx: Context, registration: StoredRegistration | undefined, month: string): Promise<Item[]> {
+  if (registration === undefined) return []
+  const { hostCounty, areaCode, branchId, groupId, reportedOn } = registration
+  // A city's committee may assign the member to a branch in any of its counties.
+  const branch = branchId === null ? undefined : await findNode(ctx, branchId)
   const first = `${month}-01T00:00:00+08:00`
-  const rows = await ctx.query(sql<Omit<Item, 'side' | 'organisationName' | 'my' | 'overlap'>>`
-    select g.organisation_id, g.id as "gatheringId", g.title,
-      array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds,
-      g.planned_start, g.planned_end, g.place, g.mode, g.state
-    from floating.open_gathering o join meetings.gathering g on g.county = o.county and g.id = o.gathering_id
-    where starts_with(o.county, ${area.slice(0, 4)}) and g.planned_start >= ${first}::timestamptz
-      and g.planned_start < ${first}::timestamptz + interval '1 month' and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS')
-    order by g.planned_start limit 50`)
+  const inMonth = sql`g.planned_start >= ${first}::timestamptz and g.planned_start < ${`${addMonths(`${month}-01`, 1)}T00:00:00+08:00`}::timestamptz`
+  const kinds = sql`array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place)`
+  const columns = sql`g.organisation_id, g.id as "gatheringId", g.title, ${kinds} as kinds, g.planned_start, g.planned_end, g.place, g.mode, g.state`
+  const rows = await ctx.query(sql<Omit<Item, 'organisationName' | 'my' | 'overlap'>>`
+    with hosted as (
+      select 'HOST' as side, ${columns} from meetings.gathering g
+      where g.county = ${branch?.county ?? null} and g.organisation_id = ${branchId} and ${inMonth} and g.state <> 'CANCELLED'
+        and (g.planned_start at time zone 'Asia/Shanghai')::date >= ${reportedOn}::date
+        and (g.group_id is null or g.group_id = ${groupId}) and 'COMMITTEE_MEETING' <> all(${kinds}))
+    select * from hosted union all (
+      select 'OPEN', ${columns} from floating.open_gathering o join meetings.gathering g on g.county = o.county and g.id = o.gathering_id
+      where starts_with(o.county, ${(hostCounty ?? areaCode).slice(0, 4)}) and ${inMonth}
+        and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS') and g.id not in (select "gatheringId" from hosted)
+      order by g.planned_start limit 50)`)
   const names = await namesOf(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
-  return rows.map((row) => ({ ...row, side: 'OPEN', organisationName: names.get(row.organisationId) ?? '', my: null, overlap: null }))
+  return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId) ?? '', my: null, overlap: null }))
 }

@@ -31,7 +31,7 @@ const passDecisionMessages = (zh: string, en: string) => ({
   MEMBER: ({ note }: MessageParams) =>
     buildMessage(
       [`您的活动证${zh}`, `Your pass ${en}`],
-      [`原因：${note}。有不同看法请联系支部或党委。`, `Reason: ${note}. Ask your branch or the committee if you disagree.`],
+      [`原因：${note}。如有异议，请联系支部或党委。`, `Reason: ${note}. Ask your branch or the committee if you disagree.`],
     ),
 })
 
@@ -39,33 +39,30 @@ const stepMessages: Partial<Record<FloatAction, Partial<Record<Recipient, (about
   ISSUE: {
     MEMBER: () =>
       buildMessage(
-        ['您的流动党员活动证发下来了', 'Your activity pass has been issued'],
-        ['打开“我的活动证”装进本机，到流入地出示就能报到。', 'Open “My pass” to put it on this phone, and show it to report in.'],
+        ['您的流动党员电子活动证已发放', 'Your activity pass has been issued'],
+        ['请在“电子活动证”中领取，凭证到流入地报到。', 'Activate it in “My pass” and show it to report in.'],
       ),
   },
   SUSPEND: passDecisionMessages('已暂停', 'is suspended'),
-  RESUME: passDecisionMessages('已恢复', 'is good again'),
-  REVOKE: passDecisionMessages('已收回', 'was taken back'),
+  RESUME: passDecisionMessages('已恢复', 'has been reinstated'),
+  REVOKE: passDecisionMessages('已收回', 'has been revoked'),
   REPORT_IN: {
     MEMBER: ({ host }) =>
       buildMessage(
         [`已在${host}报到`, `Reported in at ${host}`],
-        ['接下来会编入一个支部或党小组，编好了会告诉您。', 'You will be told when you are assigned to a branch.'],
+        ['编入支部或党小组后将另行通知。', 'You will be notified once assigned to a branch.'],
       ),
     HOME: ({ name, host }) =>
       buildMessage(
         [`${name}已在${host}报到`, `${name} has reported in at ${host}`],
-        ['人已经到了，接下来由那里编入支部。', 'The host assigns them to a branch.'],
+        ['待流入地党组织编入支部。', 'Awaiting branch assignment by the host organisation.'],
       ),
   },
   CERTIFY: {
     MEMBER: ({ home, note }) =>
       buildMessage(
-        ['党员证明信开好了', 'Your letter of membership is ready'],
-        [
-          `${home}${note}。打开就能下载；到了外地，凭信参加那里的组织生活。`,
-          `${home}, ${note}. Open this to download it; with it you take part where you are.`,
-        ],
+        ['党员证明信已开具', 'Your letter of membership is ready'],
+        [`${home}${note}。请下载证明信，凭信参加当地组织生活。`, `${home}, ${note}. Download the letter to attend local meetings.`],
       ),
   },
   ASSIGN: {
@@ -73,57 +70,58 @@ const stepMessages: Partial<Record<FloatAction, Partial<Record<Recipient, (about
       buildMessage(
         [`您已编入${host}`, `You are assigned to ${host}`],
         [
-          '那里的活动会出现在您的手机上，参加了家乡支部也看得到，不用再填。',
-          'Its gatherings appear on your phone; your home branch sees what you take part in.',
+          '您可查看并参加该支部活动，记录将同步至流出地支部。',
+          'You can now attend its meetings. Attendance is shared with your home branch.',
         ],
       ),
   },
   MOVE: {
     HOME: ({ name }) =>
       buildMessage(
-        [`${name}换了地方`, `${name} has moved`],
-        ['问问他安顿得怎样，提醒到新地方报到。', 'Ask how they are, and remind them to report in.'],
+        [`${name}已变更外出地点`, `${name} has moved`],
+        ['请了解近况，并提醒其到新流入地报到。', 'Ask how they are, and remind them to report in.'],
       ),
     HOST: ({ name, host }) =>
       buildMessage(
-        [`${name}离开了${host}`, `${name} has left ${host}`],
-        ['他去了别处，不再在这里的名单上。', 'They have moved on and are on no list here.'],
+        [`${name}已离开${host}`, `${name} has left ${host}`],
+        ['该党员已变更地点，已移出流入党员名册。', 'The member has moved and was removed from your roster.'],
       ),
   },
   REPORT_BACK: {
-    HOME: ({ name, note }) => buildMessage([`${name}向支部汇报了`, `${name} has reported back`], [cut(note, 80), cut(note, 80)]),
+    HOME: ({ name, note }) => buildMessage([`${name}已提交汇报`, `${name} has submitted a report`], [cut(note, 80), cut(note, 80)]),
   },
   RETURN: {
     MEMBER: ({ home }) =>
       buildMessage(
-        ['欢迎回来：活动证已经查验', 'Welcome back: your pass has been inspected'],
-        [`从现在起在${home}参加组织生活。`, `From now on you take part at ${home}.`],
+        ['返回查验已完成', 'Your return is confirmed'],
+        [`即日起请在${home}参加组织生活。`, `Attend meetings at ${home} from now on.`],
       ),
     HOST: ({ name }) =>
       buildMessage(
-        [`${name}已经返回家乡支部`, `${name} has returned home`],
-        ['他不再在这里的名单上。', 'They are on no list here any more.'],
+        [`${name}已返回流出地支部`, `${name} has returned home`],
+        ['该党员已移出流入党员名册。', 'The member was removed from your roster.'],
       ),
   },
   LOSE: {
     HOST: ({ name }) =>
       buildMessage(
-        [`家乡支部联系不上${name}`, `The home branch cannot reach ${name}`],
-        ['见到他，请让他给家乡支部打个电话。', 'If you see them, ask them to ring home.'],
+        [`流出地支部无法联系${name}`, `The home branch cannot reach ${name}`],
+        ['请协助提醒其联系流出地支部。', 'Please ask the member to contact the home branch.'],
       ),
   },
   FIND: {
-    HOME: ({ name }) => buildMessage([`${name}有消息了`, `${name} has been found`], ['请给他打个电话。', 'Give them a ring.']),
+    HOME: ({ name }) =>
+      buildMessage([`${name}已恢复联系`, `Contact restored with ${name}`], ['请及时电话联系。', 'Please call the member.']),
   },
 }
 
 const defaultReasons: Record<Recipient, LocalizedText> = {
-  MEMBER: { zh: `您登记了外出。依据：${citationOf('FLOW-REG')}`, en: `You are registered out. ${citationOf('FLOW-REG')}` },
+  MEMBER: { zh: `您已登记外出。依据：${citationOf('FLOW-REG')}`, en: `You are registered as away. ${citationOf('FLOW-REG')}` },
   HOME: {
-    zh: `您是他的支部联系人或支部书记。依据：${citationOf('FLOW-NAMED-CONTACT')}`,
+    zh: `您是该党员的支部联系人或支部书记。依据：${citationOf('FLOW-NAMED-CONTACT')}`,
     en: 'You are their contact person, or the secretary of their branch.',
   },
-  HOST: { zh: `他在您这里参加组织生活。依据：${citationOf('FLOW-LIFE')}`, en: 'They took part in the life of your organisation.' },
+  HOST: { zh: `该党员在本组织参加组织生活。依据：${citationOf('FLOW-LIFE')}`, en: 'You are this member’s host organisation.' },
 }
 
 /** The page that the member's notification links to. Other steps link to the registration. */

@@ -2,6 +2,7 @@
  * Participation records (参加记录), shared by member, home and host. One row is written per guest when the host confirms a gathering, even
  * if the event is replayed. A dispute and its answer are stored in the same row.
  */
+import { formatDayWithYear } from '#rules'
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
@@ -285,16 +286,16 @@ export async function disputeParticipation(ctx: Context, participationId: string
   if (row.outcome !== null) {
     throw domainError(
       'WRONG_STATE',
-      '这条异议已经答复。仍有不同看法，请联系家乡支部。',
+      '该异议已答复。如仍有异议，请联系流出地支部。',
       'This has been answered; ask your home branch if you still disagree.',
     )
   }
   if (row.dispute !== text) {
     const message = {
-      title: { zh: `${row.name}对${row.on}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
+      title: { zh: `${row.name}对${formatDayWithYear(row.on).zh}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
       body: {
-        zh: '请流入地核对后答复，本人和家乡支部都看得到。',
-        en: 'The host looks into it and answers; member and home see the answer.',
+        zh: '请流入地党组织核实后答复。',
+        en: 'The host organisation should check and reply.',
       },
     }
     const messages = { HOME: message, HOST: message }
@@ -316,18 +317,23 @@ export async function answerDispute(
 ): Promise<Participation> {
   const scope = new Scope(node.path)
   const row = await lockParticipation(ctx, participationId, sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
-  if (row.dispute === null) throw domainError('WRONG_STATE', '这条记录没有异议。', 'Nobody disputes this row.')
+  if (row.dispute === null) throw domainError('WRONG_STATE', '该记录暂无异议。', 'This record is not disputed.')
   const { outcome, text } = input
   const attendance = outcome === 'CORRECTED' ? (input.attendance ?? 'PRESENT') : row.attendance
   const isRepeated = row.outcome === outcome && row.answer === text && row.attendance === attendance
-  if (row.outcome !== null && !isRepeated) throw domainError('WRONG_STATE', '已经答复过了。', 'It has been answered already.')
+  if (row.outcome !== null && !isRepeated) throw domainError('WRONG_STATE', '该异议已答复。', 'This dispute has been answered.')
   if (!isRepeated) {
     await updateAndNotify(
       ctx,
       row,
       sql`outcome = ${outcome}, answer = ${text}, answered_by = ${ctx.account.name}, answered_at = platform.now(), attendance = ${attendance}`,
       { kind: 'floating.answered', href: `/floating/year/${row.on.slice(0, 4)}` },
-      { MEMBER: { title: { zh: `${row.hostName}答复了您的异议`, en: `${row.hostName} has answered you` }, body: { zh: text, en: text } } },
+      {
+        MEMBER: {
+          title: { zh: `${row.hostName}已答复您的异议`, en: `${row.hostName} has replied to your dispute` },
+          body: { zh: text, en: text },
+        },
+      },
     )
     ctx.happened('floating.participation.answered', homeOf(row), row.memberId, { data: { participationId } })
   }

@@ -28,23 +28,18 @@ export async function putPartner(
 ): Promise<void> {
   const { name, areaCode, key, since } = body
   if (node.parentId !== null) {
-    throw domainError('KIND_NOT_APPLICABLE', '互认的省份由省级登记。', 'Partners are registered by the province.')
+    throw domainError('KIND_NOT_APPLICABLE', '互认省份须由省级登记。', 'Partners are registered by the province.')
   }
   if ((await calculateJwkThumbprint(key)) !== kid) {
     throw validationError(
       'KEY_MALFORMED',
       'params.kid',
-      '编号与公钥对不上（应为 RFC 7638 指纹）。',
+      '编号与公钥不匹配（应为 RFC 7638 校验码）。',
       'The id is not the thumbprint of the key (RFC 7638).',
     )
   }
   if (node.county.startsWith(areaCode)) {
-    throw validationError(
-      'INVALID',
-      'body.areaCode',
-      '这是本省的代码，本省的根密钥不在这里登记。',
-      'This is our own province; its root is not registered here.',
-    )
+    throw validationError('INVALID', 'body.areaCode', '不能将本省登记为互认省份。', 'Your own province cannot be registered as a partner.')
   }
   if ((await queryTrustedKeys(ctx, keyPurposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
     await requireApproval(ctx, services, {
@@ -52,8 +47,8 @@ export async function putPartner(
       needs: 'agree:change',
       node,
       about: {
-        zh: `信任${name}（${areaCode}）的根密钥：它签发的活动证在本省有效。指纹 ${kid}。`,
-        en: `Trust the root key of ${name} (${areaCode}): passes it signs are good here. Thumbprint ${kid}.`,
+        zh: `信任${name}（${areaCode}）的根密钥，其签发的活动证在本省有效。校验码 ${kid}。`,
+        en: `Trust the root key of ${name} (${areaCode}) and accept its passes. Thumbprint ${kid}.`,
       },
       asked: { params: { organisationId: node.id, kid }, body },
     })

@@ -78,11 +78,7 @@ const lockCurrentPass = (ctx: Context, county: string, registrationId: string): 
     where p.county = ${county} and p.registration_id = ${registrationId} and p.state in ('ACTIVE', 'SUSPENDED') for update of p`)
 
 const noUsablePassError = () =>
-  domainError(
-    'WRONG_STATE',
-    '活动证现在不能使用：还没有发，或在暂停中、已到期，请联系支部。',
-    'There is no pass that can be used now; ask your branch.',
-  )
+  domainError('WRONG_STATE', '活动证未发放、已暂停或已到期，请联系支部。', 'No valid pass. Contact your branch.')
 
 /**
  * Binds the caller's pass to the phone that holds this key, and revokes the previous phone copy.
@@ -99,7 +95,7 @@ export async function bindOwnPass(
   const pass = registration === undefined ? undefined : await lockCurrentPass(ctx, registration.county, registration.id)
   if (registration === undefined || pass?.state !== 'ACTIVE' || pass.validUntil < dayOf(ctx.now)) throw noUsablePassError()
   const thumbprint = await kidOf(key).catch(() => {
-    throw validationError('INVALID', 'body.x', '这把公钥不在 P-256 曲线上，请重新生成。', 'Not a point of P-256; make a new key.')
+    throw validationError('INVALID', 'body.x', '公钥不符合 P-256 要求，请重新生成。', 'Invalid P-256 public key. Generate a new one.')
   })
   const existing = await findCopy(ctx, pass, copyId, thumbprint)
   if (existing !== undefined) return existing

@@ -137,7 +137,7 @@ test('for a short absence the branch writes a letter, and the member has it on t
 
   expect((await write(registrationId)).status).toBe(200)
   expect((await pendingFor(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
-  expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('党员证明信开好了')
+  expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('党员证明信已开具')
   const { text } = readPdf((await member.ask(getMyLetter)).body as Buffer)
   for (const said of [`〔${today.slice(0, 4)}〕第1号`, '起外出务工', '本信有效期30天']) expect(text).toContain(said)
   const [other = ''] = await testApp.addMembers('甲村党支部', 1)
@@ -180,7 +180,7 @@ test('a letter becomes invalid when contact is lost or the absence ends', async 
     params: at,
     body: { presented, deviceAt: new Date().toISOString(), admitted: false },
   })
-  expect(check.sentence.zh).toContain('向家乡支部核实')
+  expect(check.sentence.zh).toContain('向流出地支部核实')
 })
 
 test('letter numbers are unique per branch, and a letter ends with the absence or the membership', async () => {
@@ -331,10 +331,10 @@ test("each party is notified of the others' steps, and a returned member is expe
     (await person.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('floating.')).map(({ title }) => title.zh)
   const { name } = registration
   expect(await notificationTitles(secretary)).toEqual(
-    expect.arrayContaining([`${name}已在乙镇党委报到`, `${name}向支部汇报了`, `${name}改了外出登记`]),
+    expect.arrayContaining([`${name}已在乙镇党委报到`, `${name}已提交汇报`, `${name}已修改外出登记`]),
   )
-  expect(await notificationTitles(hostBranch)).toContain(`${name}已经返回家乡支部`)
-  expect(await notificationTitles(member)).toContain('欢迎回来：活动证已经查验')
+  expect(await notificationTitles(hostBranch)).toContain(`${name}已返回流出地支部`)
+  expect(await notificationTitles(member)).toContain('返回查验已完成')
   const { roster } = await secretary.call(getGathering, { params: { organisationId: home, gatheringId } })
   expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ state: 'EXPECTED', leaveReason: null })
 })

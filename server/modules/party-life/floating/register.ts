@@ -4,7 +4,7 @@ import type * as contract from '#contract/party-life/floating'
 import { findMember, findOwnMember, type MemberSummary, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, hashOf, type Node, assertNoViolation, save, checkIdempotency, sql, validationError } from '#platform'
-import { validateDepartureDates } from '#rules'
+import { formatDayWithYear, validateDepartureDates } from '#rules'
 import { notifyParties } from './notifications.ts'
 import { isShortAbsence } from './parties.ts'
 import {
@@ -29,8 +29,8 @@ export async function registerOut(ctx: Context, branch: Node, id: string, member
     throw validationError(
       'NOT_ON_ROSTER',
       'body.memberId',
-      '不是这里的党员，请从名单中选择。',
-      'Not a member here; choose one from the list.',
+      '非本组织党员，请从名单中选择。',
+      'Not a member of this organisation. Select from the list.',
     )
   }
   await saveRegistration(ctx, member, id, input)
@@ -47,21 +47,21 @@ export async function registerSelf(ctx: Context, id: string, input: Input): Prom
   if (registration === undefined) return
   const contact =
     registration.contactId === null
-      ? { zh: '请核对去向，定一名支部联系人', en: 'Check where they go and name a contact person' }
-      : { zh: '请核对去向', en: 'Check where they go' }
+      ? { zh: '请核对去向，指定支部联系人', en: 'Check the destination and assign a contact' }
+      : { zh: '请核对去向', en: 'Check the destination' }
   const documentHint = isShortAbsence(registration)
-    ? { zh: '再开一封党员证明信给他。', en: 'then write a letter of membership.' }
-    : { zh: '发活动证的事已经提醒党委。', en: 'the committee has been asked for a pass.' }
+    ? { zh: '并开具党员证明信。', en: 'then issue a membership letter.' }
+    : { zh: '已提醒党委发放活动证。', en: 'the committee has been asked for a pass.' }
   const { name, expectedBackOn, version } = registration
   const message =
     input.version === undefined
       ? {
-          title: { zh: `${name}登记了外出`, en: `${name} has registered out` },
+          title: { zh: `${name}已登记外出`, en: `${name} has registered as away` },
           body: { zh: `${contact.zh}；${documentHint.zh}`, en: `${contact.en}; ${documentHint.en}` },
         }
       : {
-          title: { zh: `${name}改了外出登记`, en: `${name} has changed the registration` },
-          body: { zh: `预计返回：${expectedBackOn ?? '没有定'}。`, en: `Expected back: ${expectedBackOn ?? 'not said'}.` },
+          title: { zh: `${name}已修改外出登记`, en: `${name} has changed the registration` },
+          body: { zh: `预计返回：${expectedBackOn ?? '待定'}。`, en: `Expected back: ${expectedBackOn ?? 'not set'}.` },
         }
   await notifyParties(ctx, registration, { HOME: message }, { kind: 'floating.registered', once: `${id}:${version}` })
 }
@@ -111,7 +111,7 @@ const certifiedFacts = ({ reason, place, outOn, expectedBackOn }: StoredRegistra
 async function assertNoOpenRegistration(ctx: Context, { county, memberId, name }: MemberSummary): Promise<void> {
   const [open] = await selectRegistrations(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isAbsenceOver}`)
   if (open === undefined) return
-  const zh = `${name}${open.outOn}已登记外出，还没有办结；地点变了请办“变更地点”，不用再登记。`
+  const zh = `${name}已于${formatDayWithYear(open.outOn).zh}登记外出且未办结，无需重复登记；地点有变请办理“变更地点”。`
   const en = `${name} has been registered out since ${open.outOn}; if the place has changed, take the step “move” instead.`
   throw new DomainError('ALREADY_OUT', { sentence: { zh, en }, fields: [{ path: 'body.memberId', message: `${zh} / ${en}` }] })
 }
@@ -128,7 +128,7 @@ async function getContactName(ctx: Context, member: MemberSummary, contactId: st
   throw validationError(
     'INVALID',
     'body.contactId',
-    '联系人应是家乡支部的另一名党员，请从名单中选择。',
+    '联系人须为流出地支部的其他党员，请从名单中选择。',
     'Choose another member of the home branch.',
   )
 }

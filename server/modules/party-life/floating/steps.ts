@@ -19,6 +19,7 @@ import {
   validationError,
 } from '#platform'
 import {
+  formatDayWithYear,
   addMonths,
   citationOf,
   ruleInteger,
@@ -100,7 +101,7 @@ export async function announceStep(
   await notifyRegistrationStep(ctx, stored, { stepId: id, action, note, hostId })
 }
 
-const absence = { record: { zh: '这次外出', en: 'this absence' }, states: floatStateLabels }
+const absence = { record: { zh: '该外出登记', en: 'this registration' }, states: floatStateLabels }
 
 /**
  * Returns the transition for a step taken by one of these sides.
@@ -115,7 +116,7 @@ export function getTransition(
   if (transition !== undefined) return transition
   const { by, needs, ...step } = floatSteps[action]
   if (!sides.some((side) => by.includes(side))) {
-    throw domainError('WRONG_STATE', `${step.zh}不由您这一方办理。`, `Another side takes the step “${step.en}”.`)
+    throw domainError('WRONG_STATE', `您所在一方无权办理“${step.zh}”。`, `“${step.en}” is handled by another party.`)
   }
   assertState(absence, step, status.state)
   throw new DomainError('WRONG_STATE', needs && { sentence: { zh: needs.zh, en: needs.en } })
@@ -126,8 +127,9 @@ export function getTransition(
  * @throws DomainError DATES_DISAGREE
  */
 export function assertStepDate(ctx: Context, on: string, notBefore: string): void {
-  if (on > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
-  if (on < notBefore) throw validationError('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
+  if (on > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.on', '日期不能晚于今天。', 'The date cannot be in the future.')
+  if (on < notBefore)
+    throw validationError('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The date cannot be before ${notBefore}.`)
 }
 
 /**
@@ -261,8 +263,8 @@ async function assertSearchedEnough(ctx: Context, { county, id }: StoredRegistra
   throw validationError(
     'EVIDENCE_NEEDED',
     'body.note',
-    `认定失联前至少用${minMethods}种方式查找过，并写明经过；还可以：${untried.map(({ zh }) => zh).join('；')}。`,
-    `Look in at least ${minMethods} ways first, and say how; still to try: ${untried.map(({ en }) => en).join('; ')}.`,
+    `认定失联前须至少通过${minMethods}种方式查找并写明经过。尚未采用：${untried.map(({ zh }) => zh).join('；')}。`,
+    `Record at least ${minMethods} search methods first. Not yet tried: ${untried.map(({ en }) => en).join('; ')}.`,
   )
 }
 
@@ -275,7 +277,7 @@ function assertLostLongEnough({ county, lostSince }: StoredRegistration, on: str
   if (on >= due) return
   throw domainError(
     'WRONG_STATE',
-    `自${lostSince ?? on}失去联系，${due}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
+    `自${formatDayWithYear(lostSince ?? on).zh}失去联系，${formatDayWithYear(due).zh}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
     `Out of contact since ${lostSince ?? on}; go on looking until ${due}. ${citationOf('MEM-LOST-SUSPEND')}`,
   )
 }
@@ -294,8 +296,8 @@ async function getAcceptingHost(ctx: Context, hostId: string | null): Promise<No
   throw validationError(
     'KIND_NOT_APPLICABLE',
     'body.hostId',
-    '这里不受理流动党员报到，请在“找组织”里另选一个。',
-    'Choose another host; this one takes no reports.',
+    '该党组织不受理报到，请在“报到点查询”中重新选择。',
+    'This organisation does not accept floating members. Select another host.',
   )
 }
 
@@ -311,14 +313,14 @@ async function getAssignableBranch(
 ): Promise<Node> {
   const branch = branchId === null ? node : await findNode(ctx, branchId)
   if (branch === undefined || hostPath === null || !new Scope(hostPath).contains(branch.path)) {
-    throw validationError('INVALID', 'body.branchId', '请选择本组织或下级的一个支部。', 'Choose a branch of this organisation or below it.')
+    throw validationError('INVALID', 'body.branchId', '请选择本级或下级党支部。', 'Choose a branch of this organisation or below it.')
   }
   if (!branchKinds.includes(branch.kind)) {
     throw validationError('KIND_NOT_APPLICABLE', 'body.branchId', '流动党员编入支部或流动党员党组织，请选择一个支部。', 'Choose a branch.')
   }
   const group = groupId === null ? undefined : await findNode(ctx, groupId)
   if (groupId !== null && (group?.kind !== 'GROUP' || group.parentId !== branch.id)) {
-    throw validationError('INVALID', 'body.groupId', '这不是该支部的党小组。', 'This is not a group of that branch.')
+    throw validationError('INVALID', 'body.groupId', '该党小组不属于所选支部。', 'The group does not belong to this branch.')
   }
   return branch
 }

@@ -7,6 +7,7 @@ import { calculateJwkThumbprint, CompactSign } from 'jose'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { takeStep } from '#contract/party-life/floating'
 import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey } from '#contract/party-life/passes'
+import { formatDayWithYear } from '#rules'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { openTrust, verify } from '#pass'
 import { withApproval } from '../../../test/approvals.ts'
@@ -108,7 +109,7 @@ test('a withdrawn partner stays withdrawn when it is registered again', async ()
   expect(after.find(({ kid }) => kid === other.kid)).toMatchObject({ name: '广东', validFrom: daysAgo(400), reason: '互认终止' })
   const refused = await story.secretary.refusal(importExchange, importRequest(await buildSignedFile(other, randomUUID(), [today])))
   expect(refused).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
-  expect(refused.detail).toContain(daysAgo(100))
+  expect(refused.detail).toContain(formatDayWithYear(daysAgo(100)).zh)
   // Only the province can withdraw a partner.
   expect(await story.department.refusal(withdrawKey, { params: { organisationId: testApp.node('甲县委').id }, body })).toMatchObject({
     status: 404,
@@ -138,7 +139,7 @@ test('items dated outside the absence, pass or partnership, or after the file, a
   expect(added).toBe(1)
   expect(Object.fromEntries(left.map(({ why, n }) => [why.zh, n]))).toEqual({
     活动日期晚于文件日期: 1,
-    那时还没有与该省互认: 2,
+    早于互认起始日期: 2,
     早于发证日期: 1,
   })
   await story.secretary.call(takeStep, {

@@ -46,12 +46,12 @@ export interface FormattedAmendment {
   new: LocalizedText
 }
 
-const untranslated = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(nothing)' } : { zh: text, en: text })
+const untranslated = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(empty)' } : { zh: text, en: text })
 
 /** Formats a stored value: an attendance state, a timestamp, votes such as `9 1 0`, or text. */
 function formatValue(field: Amendment['field'], value: string): LocalizedText {
   if (field === 'attendance')
-    return value === 'EXPECTED' ? { zh: '没有点到', en: 'not called' } : lowerFirstLetter(attendanceStates.words[value as Attendance])
+    return value === 'EXPECTED' ? { zh: '未登记', en: 'not marked' } : lowerFirstLetter(attendanceStates.words[value as Attendance])
   if (field === 'actualStart' || field === 'actualEnd') return untranslated(timeFormat.format(new Date(value)))
   if (field !== 'votes') return untranslated(value)
   const [agree, against, abstain] = value.split(' ')
@@ -86,7 +86,7 @@ export function formatAmendment(
 
 const invalidValueError = (zh: string, en: string) => validationError('INVALID', 'body.new', zh, en)
 const invalidTargetError = () =>
-  validationError('INVALID', 'body.of', '请选择要更正的是谁、是哪一项。', 'Choose whom or which item you correct.')
+  validationError('INVALID', 'body.of', '请选择需更正的人员或项目。', 'Select the person or item to correct.')
 
 /**
  * Validates an amendment and returns the field's current value.
@@ -105,7 +105,10 @@ function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { fi
     const old = gathering[field] ?? ''
     // Only the start must stay on the same day, because a gathering may end after midnight.
     if (Number.isNaN(Date.parse(newValue)) || (field === 'actualStart' && heldOn(newValue) !== heldOn(old))) {
-      throw invalidValueError('只能更正当天的时刻；日期写错了，请另行补记。', 'Only the hour of that day can be corrected.')
+      throw invalidValueError(
+        '仅可更正当日时间；日期有误的，请另行补录。',
+        'Only the time can be corrected. For a wrong date, record the meeting again.',
+      )
     }
     const { actualStart, actualEnd } = gathering
     const times = { actualStart: actualStart ?? newValue, actualEnd: actualEnd ?? newValue }
@@ -116,7 +119,7 @@ function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { fi
     const vote = gathering.resolutions.find(({ itemId }) => itemId === of)
     if (vote === undefined) throw invalidTargetError()
     if (!/^\d{1,5} \d{1,5} \d{1,5}$/.test(newValue))
-      throw invalidValueError('请填写赞成、反对、弃权各多少票。', 'Enter how many were for, against and abstained.')
+      throw invalidValueError('请输入赞成、反对、弃权票数。', 'Enter the votes for, against and abstaining.')
     return `${vote.agree} ${vote.against} ${vote.abstain}`
   }
   const item = gathering.agenda.find(({ id }) => id === of)
@@ -210,8 +213,8 @@ export async function amend(
   const changed = difference(old, input.new)
   if (changed.out.length + changed.in.length > maxDiffLength) {
     throw invalidValueError(
-      `一次最多更正 ${maxDiffLength} 个字，好让同意的人看清楚；请分几次更正。`,
-      `Correct at most ${maxDiffLength} characters at once, so that whoever agrees can read them.`,
+      `单次最多更正 ${maxDiffLength} 个字，请分次提交。`,
+      `Each correction is limited to ${maxDiffLength} characters. Submit it in parts.`,
     )
   }
   const corrected = roster.map((row) =>

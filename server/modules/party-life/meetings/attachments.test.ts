@@ -1,8 +1,9 @@
 /** Tests that only the people who can read a record can open its attachments. */
 import { randomUUID } from 'node:crypto'
+import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
-import { getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
+import { getBranchLife, getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
 import { putRecord } from '#contract/party-life/record'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
@@ -21,9 +22,9 @@ afterAll(() => testApp.close())
 
 const pdf = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
 
-async function upload(name: string): Promise<string> {
+async function upload(name: string, body: Buffer = pdf): Promise<string> {
   const fileId = randomUUID()
-  await recorder.call(putFile, { params: { fileId }, query: { name }, body: pdf })
+  await recorder.call(putFile, { params: { fileId }, query: { name }, body })
   return fileId
 }
 
@@ -83,4 +84,21 @@ test("a committee meeting's attachment opens only for members who can read the m
   const opens = async (memberId = '') =>
     (await (await testApp.signIn('MEMBER', '甲村党支部', { memberId })).ask(getGatheringFile, { params })).status
   expect([await opens(memberIds[1]), await opens(memberIds[4])]).toEqual([200, 404])
+})
+
+test('the branch page shows a member their fellow members, and photos only of confirmed records that they can read', async () => {
+  const picture = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'red' } })
+    .jpeg()
+    .toBuffer()
+  const fileId = await upload('合影.jpg', picture)
+  const { organisationId, gatheringId } = await createRecordWithFile('THEME_DAY', fileId)
+  await createRecordWithFile('COMMITTEE_MEETING', fileId)
+  const params = { organisationId }
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: memberIds[3] ?? '' })
+  expect(await member.call(getBranchLife, { params })).toMatchObject({ members: { length: 5 }, photos: [] })
+
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'CONFIRMED', digest = record_hash`))
+  expect((await member.call(getBranchLife, { params })).photos).toMatchObject([{ gatheringId, fileId }])
+  const guest = await testApp.signIn('GUEST', '甲村党支部')
+  expect((await guest.call(getBranchLife, { params })).members).toEqual([])
 })

@@ -49,8 +49,8 @@ test('a merge previews open work, cancels future gatherings, ends posts, moves r
     change: { kind: 'MERGE' as const, into: into.id },
   }
   const preview = await town.call(previewChange, { params: { organisationId: from.id }, body: document })
-  expect(preview.effects.map(({ zh }) => zh).join('')).toContain('已安排的1次活动会取消，已通知的人会收到消息')
-  expect(preview.blockers.map(({ zh }) => zh).join('')).toContain('1次活动到了时间、还没有写记录')
+  expect(preview.effects.map(({ zh }) => zh).join('')).toContain('已安排的1次活动将取消，并告知已通知人员')
+  expect(preview.blockers.map(({ zh }) => zh).join('')).toContain('1次活动已到召开时间但无会议记录')
   const { version, roster } = begun.gathering
   const ended = {
     actualStart: begun.at,
@@ -72,7 +72,7 @@ test('a merge previews open work, cancels future gatherings, ends posts, moves r
     cancelReason: expect.stringContaining('已并入乙村党支部'),
   })
   const notices = (await secretary.call(listNotifications)).items
-  expect(notices.map(({ title }) => title.zh)).toEqual(expect.arrayContaining([expect.stringContaining('活动取消'), '甲村党支部已经撤销']))
+  expect(notices.map(({ title }) => title.zh)).toEqual(expect.arrayContaining([expect.stringContaining('活动取消'), '甲村党支部已撤销']))
   // The superior gets a link to each record that it must now confirm.
   const confirmRequests = (await town.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.toConfirm')
   expect(confirmRequests.map(({ href }) => href)).toEqual([`/meetings/${from.id}/${begun.params.gatheringId}`])

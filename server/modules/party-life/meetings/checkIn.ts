@@ -56,25 +56,21 @@ type CheckInCall = Call<typeof contract.signInToGathering>
 type CheckInResult = z.output<typeof contract.signInToGathering.returns>
 
 const codeExpiredError = () =>
-  domainError(
-    'CODE_EXPIRED',
-    '这个签到码已过期。请扫现场屏幕上最新的码，或请记录人点名。',
-    'This code has expired. Scan the one now on the screen, or ask the recorder.',
-  )
+  domainError('CODE_EXPIRED', '签到码已过期，请重新扫码或联系记录人登记。', 'The code has expired. Scan again or contact the recorder.')
 const wrongDigitsError = () =>
   domainError(
     'CODE_EXPIRED',
-    '数字不对或已经换了。请输入屏幕上现在的六位数字，或扫码。',
-    'These digits are wrong or have changed. Type the six now on the screen, or scan the code.',
+    '签到码错误或已过期，请输入最新的6位签到码或扫码。',
+    'The code is incorrect or expired. Enter the current 6-digit code or scan the QR code.',
   )
 const tooManyAttemptsError = () =>
   domainError(
     'CODE_EXPIRED',
-    '数字输错太多次，这次活动不能再用数字签到。请扫现场的码，或请记录人点名。',
-    'Wrong digits were typed too often for this gathering. Scan the code there, or ask the recorder.',
+    '签到码错误次数过多，请扫码签到或联系记录人登记。',
+    'Too many incorrect attempts. Scan the QR code or contact the recorder.',
   )
 const onsiteOnlyError = () =>
-  domainError('OUTSIDE_WINDOW', '这次活动只在现场进行，请扫现场的签到码。', 'This gathering is on site only; scan the code there.')
+  domainError('OUTSIDE_WINDOW', '本次会议仅限现场参加，请扫码签到。', 'This meeting is on site only. Scan the code at the venue.')
 
 interface SkippedRow {
   n: number
@@ -210,8 +206,8 @@ function outcomeOfSkippedCall(row: SkippedRow, call: CheckInCall, now: Date): Ch
   if (row.state !== 'IN_PROGRESS') {
     return domainError(
       'WRONG_STATE',
-      '活动还没有开始，或已经结束，不能签到。如您到了会，请告诉记录人。',
-      'The gathering is not in progress. If you were there, tell the recorder.',
+      '会议未开始或已结束，无法签到。如已参会，请联系记录人。',
+      'The meeting is not in progress. If you attended, contact the recorder.',
     )
   }
   if (row.mode === 'ONSITE' && call.body.how === 'ONLINE') return onsiteOnlyError()

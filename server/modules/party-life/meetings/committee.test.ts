@@ -177,5 +177,5 @@ test("a member from outside the committee's subtree cannot be given a seat", asy
   const above = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const elsewhere = await testApp.addMembers('丙村党支部', 1)
   const refused = await above.refusal(putChange, termRequest(elsewhere))
-  expect(refused).toMatchObject({ code: 'CHANGE_NOT_POSSIBLE', title: expect.stringContaining('先转接到这里') as string })
+  expect(refused).toMatchObject({ code: 'CHANGE_NOT_POSSIBLE', title: expect.stringContaining('先转入组织关系') as string })
 })

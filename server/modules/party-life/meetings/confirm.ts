@@ -27,8 +27,8 @@ export async function storeVerdicts(ctx: Context, gathering: StoredGathering, he
 const returnedRecordError = () =>
   domainError(
     'WRONG_STATE',
-    '这份记录已退回修改，重新写好后才能确认。',
-    'This record was given back to be corrected; it can be confirmed once it is written again.',
+    '会议记录已退回，重新提交后方可确认。',
+    'The minutes were returned and must be resubmitted before confirmation.',
   )
 
 /**

@@ -63,7 +63,7 @@ export async function addContribution(
     select name from meetings.attendance where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
   if (attendee === undefined || memberId === null) throw notOnRosterError()
   if (text.trim() === '' && fileId === null) {
-    throw validationError('INVALID', 'body.text', '说几句或录一段再发。', 'Say something or record it first.')
+    throw validationError('INVALID', 'body.text', '请输入发言内容或录制语音。', 'Enter text or record a voice message.')
   }
   const { said } = await ctx.get(sql<{ said: number }>`
     select count(*)::int as said from meetings.contribution where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
@@ -72,8 +72,8 @@ export async function addContribution(
   await ctx.query(insert('meetings.contribution', { county, id, gatheringId, memberId, name: attendee.name, text, fileId, deviceAt }))
   await notifyRecordKeepers(ctx, organisation, gatheringId, {
     kind: 'meetings.contribution',
-    title: { zh: `路上发言：${gathering.title}`, en: `From the way: ${gathering.title}` },
-    body: { zh: '请听一听、看一看，决定是否计为线上到会。', en: 'Listen to it and decide whether it counts as present online.' },
+    title: { zh: `远程发言：${gathering.title}`, en: `Remote contribution: ${gathering.title}` },
+    body: { zh: '请查看发言，并认定是否计为线上到会。', en: 'Review it and decide whether it counts as online attendance.' },
     once: `meetings.contribution:${gatheringId}`,
   })
   ctx.emit({ type: 'meetings.contribution.received', county, nodeId, path, subjectId: memberId, data: { gatheringId } })
@@ -87,8 +87,8 @@ const tooManyContributionsError = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
     retryAfter: 3600,
     sentence: {
-      zh: `一次活动最多发${maxPerMember}条。请直接联系支部书记。`,
-      en: `At most ${maxPerMember} to one gathering; speak to the secretary.`,
+      zh: `每次会议最多提交${maxPerMember}条发言，如需补充请联系支部书记。`,
+      en: `The limit is ${maxPerMember} contributions per meeting. Contact the secretary.`,
     },
   })
 
@@ -102,8 +102,7 @@ async function getContribution(ctx: Context, county: string, id: string): Promis
 async function assertOwnFile(ctx: Context, fileId: string | null): Promise<void> {
   if (fileId === null) return
   const file = await ctx.find(sql`select id from platform.file where id = ${fileId} and account_id = ${ctx.account.id}`)
-  if (file === undefined)
-    throw validationError('INVALID', 'body.fileId', '没有找到这段录音，请重新发送。', 'There is no such recording of yours; send it again.')
+  if (file === undefined) throw validationError('INVALID', 'body.fileId', '录音不存在，请重新发送。', 'Recording not found. Send it again.')
 }
 
 /**

@@ -53,7 +53,7 @@ async function writeRecord(by: Person, params: Params): Promise<void> {
 const confirmation = async (params: Params, by = recorder) => ({ params, body: { version: (await fetchGathering(params, by)).version } })
 const countConfirmRequests = async (person: Person, { gatheringId }: Params) => {
   const { items } = await person.call(listNotifications)
-  return items.filter(({ href, title }) => href.includes(gatheringId) && title.zh.startsWith('请您确认')).length
+  return items.filter(({ href, title }) => href.includes(gatheringId) && title.zh.startsWith('会议记录待确认')).length
 }
 
 test('a secretary who changed attendance cannot confirm, and the next confirmer is named and notified', async () => {

@@ -83,11 +83,11 @@ export async function notifyConfirmers(ctx: Context, branch: MeetingScope, gathe
   )
   await notifyAll(ctx, confirmers, {
     kind: 'meetings.toConfirm',
-    title: { zh: `请您确认会议记录：${gathering.title}`, en: `Please confirm the record: ${gathering.title}` },
-    body: { zh: `${branch.name}的记录写好了，看过没有出入就可以确认。`, en: `${branch.name} has written it; confirm it if it is right.` },
+    title: { zh: `会议记录待确认：${gathering.title}`, en: `Minutes to confirm: ${gathering.title}` },
+    body: { zh: `${branch.name}已提交会议记录，请审核确认。`, en: `${branch.name} has submitted minutes for confirmation.` },
     because: {
-      zh: '记录由没有改过它的人确认，现在轮到您。',
-      en: 'A record is confirmed by somebody who changed no part of it; it is your turn.',
+      zh: '会议记录须由未参与记录的人员确认。',
+      en: 'Minutes must be confirmed by someone who did not edit them.',
     },
     href: `/meetings/${branch.id}/${gathering.id}`,
     once: confirmRequestKey(gathering.id),
@@ -132,9 +132,9 @@ export async function returnRecord(
   if (gathering.recorderAccountId !== null) {
     await notifyAll(ctx, [gathering.recorderAccountId], {
       kind: 'meetings.toCorrect',
-      title: { zh: `请改会议记录：${gathering.title}`, en: `Please correct the record: ${gathering.title}` },
+      title: { zh: `会议记录待修改：${gathering.title}`, en: `Minutes to revise: ${gathering.title}` },
       body: { zh: `${name}：${reason}`, en: `${name}: ${reason}` },
-      because: { zh: '记录是您写的，确认的人把它退给您改。', en: 'You wrote it, and whoever was to confirm it gave it back.' },
+      because: { zh: '您提交的会议记录已被退回。', en: 'Your minutes were returned.' },
       href: `/meetings/${branch.id}/${id}/record`,
       once: correctionRequestKey(id),
     })

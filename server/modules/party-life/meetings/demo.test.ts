@@ -6,6 +6,7 @@ import { demoId } from '#modules/directory/organisations'
 import { type RawBuilder, sql } from '#platform'
 import { modules } from '../../../modules.ts'
 import { seedDemo } from '../../../seed.ts'
+import { listBrokenReferences } from '../../../test/references.ts'
 import { personNameToPinyin } from '#modules/directory/areas'
 
 /** The modules to seed. Data derived by duties and overview is tested in those modules. */
@@ -306,22 +307,7 @@ test('every PARTICIPATING registration has a participation date', async () => {
 })
 
 test('all foreign keys are valid, although they are not checked during seeding', async () => {
-  const references = await queryRows(sql<{ from: string; to: string; columns: string[]; targets: string[] }>`
-    select c.conrelid::regclass::text as from, c.confrelid::regclass::text as to,
-      (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.conkey) with ordinality as k(number, n)
-        join pg_attribute a on a.attrelid = c.conrelid and a.attnum = k.number) as columns,
-      (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.confkey) with ordinality as k(number, n)
-        join pg_attribute a on a.attrelid = c.confrelid and a.attnum = k.number) as targets
-    from pg_constraint c where c.contype = 'f' and c.connamespace::regnamespace::text not in ('graphile_worker')`)
-  expect(references.length).toBeGreaterThan(8)
-  for (const { from, to, columns, targets } of references) {
-    const { dangling } = await queryOne(
-      sql<{ dangling: number }>`select count(*)::int as dangling from ${sql.raw(from)} x
-        where ${sql.raw(columns.map((column) => `x.${column} is not null`).join(' and '))} and not exists (
-          select from ${sql.raw(to)} y where ${sql.raw(targets.map((target, n) => `y.${target} = x.${columns[n]}`).join(' and '))})`,
-    )
-    expect(dangling, `${from} (${columns.join()}) → ${to}`).toBe(0)
-  }
+  expect(await testApp.inside(listBrokenReferences)).toEqual([])
 })
 
 test('every prefecture has a county with branches, members and a year of organisational life', async () => {

@@ -52,7 +52,7 @@ export async function assertNotAltered(ctx: Context, gathering: GatheringKey & P
   if (!(await isAltered(ctx, gathering))) return
   throw domainError(
     'WRONG_STATE',
-    '这份记录在确认之后被人直接在数据库里改过，不能归档或更正。请联系审计人员，恢复原文后再办。',
-    'This record was changed in the database after it was confirmed, so it is neither filed nor corrected. Tell an auditor; once it is restored, try again.',
+    '会议记录确认后在数据库中被修改，无法归档或更正。请联系审计人员恢复原文后重试。',
+    'The confirmed minutes were altered in the database and cannot be archived or amended. Contact an auditor and retry once restored.',
   )
 }

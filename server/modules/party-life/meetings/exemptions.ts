@@ -43,15 +43,15 @@ const explanations = (): z.output<typeof contract.listExemptions.returns>['means
   {
     ruleId: 'MEET-EXEMPT',
     sentence: {
-      zh: `一年定一次，不必每次请假；仍计入应到人数。${citationOf('MEET-EXEMPT')}`,
-      en: `Set once a year instead of a leave each time; the member stays among those expected. ${citationOf('MEET-EXEMPT')}`,
+      zh: `每年登记一次，无需逐次请假，仍计入应到人数。${citationOf('MEET-EXEMPT')}`,
+      en: `Set annually. No leave requests are needed; the member still counts as expected. ${citationOf('MEET-EXEMPT')}`,
     },
   },
   {
     ruleId: 'MEET-HOME-STUDY',
     sentence: {
-      zh: `送学上门记为支部的服务，算党员受了教育，不计入到会人数。${citationOf('MEET-HOME-STUDY')}`,
-      en: `A visit is a service of the branch: it counts as education, not as attendance. ${citationOf('MEET-HOME-STUDY')}`,
+      zh: `送学上门计入党员教育，不计入到会人数。${citationOf('MEET-HOME-STUDY')}`,
+      en: `Home study visits count as education, not attendance. ${citationOf('MEET-HOME-STUDY')}`,
     },
   },
 ]
@@ -104,8 +104,8 @@ async function prepareNewExemption(ctx: Context, branch: MeetingScope, { memberI
     throw validationError(
       'NOT_ON_ROSTER',
       'body.memberId',
-      '不是这里的党员，请从名单中选择。',
-      'Not a member here; choose one from the list.',
+      '非本组织党员，请从名单中选择。',
+      'Not a member of this organisation. Select from the list.',
     )
   }
   const { taken } = await ctx.get(sql<{ taken: boolean }>`
@@ -115,8 +115,8 @@ async function prepareNewExemption(ctx: Context, branch: MeetingScope, { memberI
     throw validationError(
       'ID_TAKEN',
       'body.memberId',
-      `${member.name}${year}年已经定过，不用再定。`,
-      `${member.name} is exempted for ${year} already.`,
+      `${member.name}已登记${year}年长期免到，无需重复登记。`,
+      `${member.name} is already exempt for ${year}.`,
     )
   }
   const path = member.groupId === null ? branch.path : pathUnder(branch.path, member.groupId)

@@ -44,8 +44,8 @@ export async function resolveInvitees(ctx: Context, branch: MeetingScope, guests
       throw validationError(
         'INVALID',
         `body.guests.${n}.memberId`,
-        '只能邀请上级领导、本支部的人和编入本支部的流动党员；其他人请只写名字，由他所在的支部通知。',
-        'Invite leaders of the superiors, people of the branch and its floating guests; write others by name, and let their own branch tell them.',
+        '仅可邀请上级领导、本支部人员及编入本支部的流动党员；其他人员请仅填写姓名，由其所在支部通知。',
+        'Only higher-level leaders, branch members and assigned floating members can be invited. Enter others by name; their own branch notifies them.',
       )
     }),
   )

@@ -32,7 +32,7 @@ export async function startGathering(ctx: Context, organisation: MeetingScope, i
   if (gathering.state === 'IN_PROGRESS') return
   assertStepAllowed('start', gathering.state)
   if (Date.parse(at) > ctx.now.getTime() + maxClockSkewMs) {
-    throw validationError('INVALID', 'body.at', '开始时间不能在将来。', 'The start lies in the future.')
+    throw validationError('INVALID', 'body.at', '开始时间不能晚于当前时间。', 'The start time cannot be in the future.')
   }
   await snapshotRoster(ctx, organisation, gathering, heldOn(at))
   await updateGathering(ctx, gathering, { state: 'IN_PROGRESS', actualStart: at, heldOn: heldOn(at) })
@@ -64,8 +64,8 @@ function alreadyMarkedError(names: readonly string[]): DomainError {
   const firstNames = names.slice(0, 3)
   return domainError(
     'WRONG_STATE',
-    `已经记了${names.length}人到会或缺席（${firstNames.join('、')}${names.length > firstNames.length ? '等' : ''}），收回会丢掉这些记录。确实还没有开始，请先在名单上改回“未点”。`,
-    `${names.length} are marked as present or absent already (${firstNames.join(', ')}${names.length > firstNames.length ? ' and others' : ''}), and that would be lost. If it really has not begun, set them back to “not called” first.`,
+    `已登记${names.length}人考勤（${firstNames.join('、')}${names.length > firstNames.length ? '等' : ''}）。如需撤销开始，请先清除考勤记录。`,
+    `Attendance is recorded for ${names.length} (${firstNames.join(', ')}${names.length > firstNames.length ? ' and others' : ''}). Clear it before undoing the start.`,
   )
 }
 
@@ -88,7 +88,7 @@ export async function recordRollCall(
     throw validationError(
       'NOT_ON_ROSTER',
       `body.rows.${unknownIndex}.memberId`,
-      '这个人不在本次应到名单上。',
+      '该人员不在应到名单中。',
       'This person is not on the roster.',
     )
   }

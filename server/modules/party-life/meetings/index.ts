@@ -11,6 +11,7 @@ import {
 } from './projections.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
+import { seedHistory } from './demo/photos.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { gatheringRoomKind, listVideoTasks } from './video.ts'
@@ -50,5 +51,6 @@ export const meetings: Module = {
   measures,
   projections: [organisationMovesProjection, cancelAfterEndProjection, rostersProjection, memberNamesProjection],
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

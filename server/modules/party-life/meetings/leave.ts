@@ -8,8 +8,8 @@ import { notOnRosterError, notYoursError } from './steps.ts'
 const alreadyCheckedInError = () =>
   domainError(
     'WRONG_STATE',
-    '您已签到，不能再请假。如是误签，请告诉记录人。',
-    'You are signed in and cannot ask for leave. If that was a mistake, tell the recorder.',
+    '您已签到，无法请假。如签到有误，请联系记录人。',
+    'You have checked in and cannot request leave. If this is a mistake, contact the recorder.',
   )
 
 interface OwnAttendance {
@@ -45,7 +45,7 @@ export async function requestLeave(
     where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
   await notifyRecordKeepers(ctx, organisation, gatheringId, {
     kind: 'meetings.leave',
-    title: { zh: `${attendance.name}请假：${gathering.title}`, en: `${attendance.name} asks for leave: ${gathering.title}` },
+    title: { zh: `${attendance.name}请假：${gathering.title}`, en: `Leave request from ${attendance.name}: ${gathering.title}` },
     body: { zh: note, en: note },
     once: `meetings.leave:${gatheringId}:${memberId}`,
   })

@@ -205,7 +205,7 @@ describe('the lifecycle of a gathering', () => {
     }
     const there = await correct({ field: 'attendance', of: absent?.memberId ?? '', new: 'PRESENT_ONSITE' })
     expect(there).toMatchObject({ present: 6, verdicts: [{ valid: true, present: 6 }] })
-    expect(there.amendments[0]?.words).toMatchObject({ what: { zh: `${absent?.name}的到会情况` }, new: { zh: '到' } })
+    expect(there.amendments[0]?.words).toMatchObject({ what: { zh: `${absent?.name}的到会情况` }, new: { zh: '到会' } })
     const end = new Date(Date.parse(written.actualEnd ?? '') - 60_000).toISOString()
     expect(await correct({ field: 'actualEnd', new: end })).toMatchObject({ actualEnd: end })
     // A gathering may end after midnight.
@@ -324,7 +324,7 @@ describe('the lifecycle of a gathering', () => {
 
 describe('quorum', () => {
   test.each([
-    [5, false, '还差1人'],
+    [5, false, '尚缺1人'],
     [6, true, '达到法定人数'],
   ])('with %i of 11 at a general meeting, valid is %s and the verdict explains why', async (present, valid, words) => {
     const gatheringId = await createStartedGathering(present)
@@ -412,7 +412,7 @@ describe('resolutions', () => {
       resolutions: [vote({ agree: 5, against: 3 }), vote({ agree: 6, against: 2 })],
     })
     expect(resolutions).toMatchObject([{ passed: false, eligible: 11, present: 8 }, { passed: true }])
-    expect(resolutions[0]?.sentence.zh).toContain('还差1票')
+    expect(resolutions[0]?.sentence.zh).toContain('尚缺1票')
   })
 
   test('an admission counts written opinions of absent members, and an election counts only members on site', async () => {
@@ -428,7 +428,7 @@ describe('resolutions', () => {
       { kind: 'ADMISSION', passed: true, present: 9 },
       { kind: 'ELECTION', passed: false, present: 7, ruleId: 'ELEC-QUORUM' },
     ])
-    expect(resolutions[1]?.sentence.zh).toContain('还差2人')
+    expect(resolutions[1]?.sentence.zh).toContain('尚缺2人')
   })
 
   test.each([

@@ -2,7 +2,7 @@
  * Sends a gathering's time, place and agenda to the roster, and sends them again after a relevant change. Each notice replaces the previous
  * one, so the inbox has one entry per gathering.
  */
-import { segmentKinds } from '#contract/party-life/meetings'
+import { segmentName } from '#contract/party-life/meetings'
 import { isCommittee, recordKeepers } from '#contract/roles'
 import {
   findAccountsBySubject,
@@ -30,10 +30,10 @@ const kindsOf = ({ segments }: StoredGathering) => segments.map(({ kind }) => ki
 /** Returns the heading for a new notice, or undefined if nothing relevant changed since the last one. */
 function noticeHeading(lastNotice: NoticeSnapshot | null, gathering: StoredGathering): LocalizedText | undefined {
   if (lastNotice === null) return { zh: '会议通知', en: 'Notice' }
-  if (hasTimeChanged(lastNotice, gathering)) return { zh: '改期通知', en: 'New time' }
-  if (lastNotice.place !== gathering.place || lastNotice.mode !== gathering.mode) return { zh: '地点变更', en: 'New place' }
+  if (hasTimeChanged(lastNotice, gathering)) return { zh: '改期通知', en: 'Rescheduled' }
+  if (lastNotice.place !== gathering.place || lastNotice.mode !== gathering.mode) return { zh: '地点变更', en: 'Venue changed' }
   if (lastNotice.kinds !== undefined && kindsOf(gathering).some((kind) => lastNotice.kinds?.includes(kind) === false))
-    return { zh: '内容有增加', en: 'More to it' }
+    return { zh: '内容变更', en: 'Agenda updated' }
   return undefined
 }
 
@@ -57,7 +57,7 @@ export async function notifyRoster(ctx: Context, organisation: Node, id: string,
     await ctx.query(sql`
       update meetings.gathering set told = ${JSON.stringify(snapshot)}::jsonb where county = ${organisation.county} and id = ${id}`)
   }
-  const repeatHeading: LocalizedText = noticeNumber === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
+  const repeatHeading: LocalizedText = noticeNumber === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'Rescheduled' }
   const invited = await sendToRoster(ctx, organisation, { ...gathering, told: snapshot }, heading ?? repeatHeading, noticeNumber)
   // Only user requests are rate-limited. The limit must not block a projection.
   if (invited > 0 && ctx.caller.account !== null) await rateLimit(ctx, 'invitation', hashOf(organisation.id), maxInvitationsPerDay, 86_400)
@@ -88,58 +88,74 @@ const timeFormatEn = new Intl.DateTimeFormat('en-GB', {
   minute: '2-digit',
 })
 
+/** Formats as 12月30日（周三）19:30, like the pages. */
+const formatTimeZh = (moment: Date): string => timeFormatZh.format(moment).replace(/\s*(周.)\s*/, '（$1）')
+
+/** Says where and how to attend. An online gathering names no room, so that no member walks there. */
+function venueOf(mode: StoredGathering['mode'], place: string): LocalizedText {
+  if (mode === 'ONLINE') return { zh: '线上召开，请在会议详情页进入视频会议', en: 'online: join by video from the meeting page' }
+  const room = place === '' ? { zh: '地点另行通知', en: 'place to be announced' } : { zh: place, en: place }
+  return mode === 'HYBRID' ? { zh: `${room.zh}（可线上参会）`, en: `${room.en} (or online)` } : room
+}
+
 /** Builds the notice body: time, place and agenda, or the reason for a cancellation. */
-function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: StoredGathering): LocalizedText {
+function bodyOf({ title, plannedStart, place, mode, segments, aboveBranches, agenda, told, cancelReason }: StoredGathering): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
     return {
-      zh: `原定${timeFormatZh.format(start)}。原因：${cancelReason}`,
-      en: `It was to be on ${timeFormatEn.format(start)}. Why: ${cancelReason}`,
+      zh: `原定${formatTimeZh(start)}。原因：${cancelReason}`,
+      en: `Originally ${timeFormatEn.format(start)}. Reason: ${cancelReason}`,
     }
   // Segment kinds that the title does not mention.
-  const extraKinds = segments.map(({ kind }) => lowerFirstLetter(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
+  const extraKinds = segments
+    .map(({ kind }) => lowerFirstLetter(segmentName(kind, { aboveBranches })))
+    .filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
+  const venue = venueOf(mode, place)
   const putOff = told?.putOff
   const sentences: LocalizedText[] = [
     {
-      zh: `${timeFormatZh.format(start)}，${place === '' ? '地点另行通知' : place}`,
-      en: `${timeFormatEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
+      zh: `${formatTimeZh(start)}，${venue.zh}`,
+      en: `${timeFormatEn.format(start)}, ${venue.en}`,
     },
   ]
   if (putOff !== undefined) {
     const from = new Date(putOff.from)
     sentences.push({
-      zh: `原定${timeFormatZh.format(from)}，改期原因：${putOff.reason}`,
-      en: `It was to be on ${timeFormatEn.format(from)}; why: ${putOff.reason}`,
+      zh: `原定${formatTimeZh(from)}，改期原因：${putOff.reason}`,
+      en: `Originally ${timeFormatEn.format(from)}. Reason: ${putOff.reason}`,
     })
   }
   if (extraKinds.length > 0)
-    sentences.push({ zh: `内容：${extraKinds.map(({ zh }) => zh).join('、')}`, en: `With: ${extraKinds.map(({ en }) => en).join(', ')}` })
+    sentences.push({
+      zh: `内容：${extraKinds.map(({ zh }) => zh).join('、')}`,
+      en: `Includes: ${extraKinds.map(({ en }) => en).join(', ')}`,
+    })
   if (items.length > 0) sentences.push({ zh: `议题：${items.join('；')}`, en: `Agenda: ${items.join('; ')}` })
   return { zh: sentences.map(({ zh }) => zh).join('。'), en: sentences.map(({ en }) => en).join('. ') }
 }
 
 /** Explains why this person receives the notice. */
 function noticeReason({ name, kind }: Node, { capacity, state }: Roster[number]): LocalizedText {
-  if (capacity === 'OBSERVER') return { zh: `${name}请您列席这次活动。`, en: `${name} invites you to sit in.` }
+  if (capacity === 'OBSERVER') return { zh: `${name}邀请您列席本次会议。`, en: `${name} invites you as an observer.` }
   if (capacity === 'LEADER') {
     return { zh: `${name}请您以普通党员身份参加（双重组织生活）。`, en: `${name} invites you to take part as an ordinary member.` }
   }
   if (state === 'EXCUSED_LONG_TERM') {
     return {
-      zh: '您今年长期免到，不必请假；愿意来，随时欢迎。',
-      en: 'You are exempted this year and need not ask for leave; you are welcome all the same.',
+      zh: '您本年度长期免到，无需请假，可自愿参加。',
+      en: 'You are exempt this year. Attendance is optional.',
     }
   }
   if (capacity === 'FLOW_IN') {
     return {
-      zh: `您已编入${name}参加组织生活，在这次活动的应到名单上。`,
-      en: `You take part in the life of ${name} and are expected at this gathering.`,
+      zh: `您已编入${name}，属本次应到人员。`,
+      en: `You are assigned to ${name} and expected to attend.`,
     }
   }
   if (isCommittee({ kind }))
-    return { zh: `您是${name}的班子成员，在这次会议的应到名单上。`, en: `You have a seat in ${name} and are expected at this meeting.` }
-  return { zh: `您是${name}的党员，在这次活动的应到名单上。`, en: `You belong to ${name} and are expected at this gathering.` }
+    return { zh: `您是${name}班子成员，属本次应到人员。`, en: `You are a committee member of ${name} and expected to attend.` }
+  return { zh: `您是${name}的党员，属本次应到人员。`, en: `You are a member of ${name} and expected to attend.` }
 }
 
 const isInvited = ({ capacity }: Roster[number]) => capacity === 'OBSERVER' || capacity === 'LEADER'
@@ -154,10 +170,10 @@ function buildNotice(
   const start = new Date(gathering.plannedStart)
   return isInvited(row)
     ? {
-        title: { zh: `${heading.zh}：${name}的活动`, en: `${heading.en}: a gathering of ${name}` },
+        title: { zh: `${heading.zh}：${name}组织生活`, en: `${heading.en}: ${name} meeting` },
         body: {
-          zh: `${timeFormatZh.format(start)}，地点和议题请打开看。`,
-          en: `${timeFormatEn.format(start)}; open it for place and agenda.`,
+          zh: `${formatTimeZh(start)}，地点和议题请查看详情。`,
+          en: `${timeFormatEn.format(start)}. View details for the venue and agenda.`,
         },
       }
     : { title: { zh: `${heading.zh}：${gathering.title}`, en: `${heading.en}: ${gathering.title}` }, body: bodyOf(gathering) }
@@ -171,7 +187,7 @@ export async function notifyRecordKeepers(
   message: { kind: string; title: LocalizedText; body: LocalizedText; once: string },
 ): Promise<void> {
   const keepers = await listPostHolders(ctx, organisation.id, recordKeepers)
-  const because: LocalizedText = { zh: '您负责这里的会议。', en: 'You look after the meetings here.' }
+  const because: LocalizedText = { zh: '您负责本组织会务工作。', en: 'You manage this organisation’s meetings.' }
   const href = `/meetings/${organisation.id}/${gatheringId}`
   await notifyAll(ctx, keepers, { ...message, because, href })
 }

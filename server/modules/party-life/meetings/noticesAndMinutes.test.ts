@@ -182,7 +182,7 @@ describe('notices', () => {
     const { segments } = await fetchGathering(gatheringId)
     await updatePlan(gatheringId, { segments: [...segments, { id: randomUUID(), kind: 'ORG_LIFE_MEETING' }] })
     const [notice] = await inbox(member, gatheringId)
-    expect([notice?.title.zh, notice?.body.zh]).toEqual(['内容有增加：主题党日', expect.stringContaining('内容：组织生活会')])
+    expect([notice?.title.zh, notice?.body.zh]).toEqual(['内容变更：主题党日', expect.stringContaining('内容：组织生活会')])
   })
 
   test('no notice is sent for a gathering in the past', async () => {
@@ -384,13 +384,13 @@ describe('the record check', () => {
     })
     const warnings = await advice(twin)
     for (const expected of [
-      'TIMES 前后只有 4 分钟',
-      'TIMES 开始的日子和通知的不是同一天',
-      'OVERLAP 同一时间还记了',
-      'TEXT 文字和“支部党员大会：讨论饮水管更换”',
+      'TIMES 会议时长仅 4 分钟',
+      'TIMES 召开日期与通知不一致',
+      'OVERLAP 与“支部党员大会：讨论饮水管更换”',
+      'TEXT 内容与“支部党员大会：讨论饮水管更换”',
       'PHOTO 附件“现场二.pdf”',
-      'PARTS 没有写议题',
-      'LINES 合开了支部党员大会、主题党日，议题却只有 0 项',
+      'PARTS 未填写议题',
+      'LINES 合并召开支部党员大会、主题党日，但议题仅 0 项',
     ]) {
       expect(
         warnings.some((line) => line.startsWith(expected)),
@@ -462,4 +462,10 @@ describe('a group leader', () => {
       code: 'ID_TAKEN',
     })
   })
+})
+
+test("an online meeting's notice says that it is online and names no room", async () => {
+  const [notice] = await inbox(member, await announceGathering({ mode: 'ONLINE' }))
+  expect(notice?.body.zh).toMatch(/^\d+月\d+日（周.）\d\d:\d\d，线上召开/)
+  expect(notice?.body.zh).not.toContain('村活动室')
 })

@@ -28,38 +28,35 @@ const kindNotApplicableError = (zh: string, en: string) =>
 async function assertKindsAllowed(ctx: Context, organisation: MeetingScope, { segments, groupId }: Plan): Promise<void> {
   const { name } = organisation
   if (organisation.groupId !== undefined && (groupId !== organisation.groupId || !segments.some(({ kind }) => kind === 'GROUP_MEETING'))) {
-    throw kindNotApplicableError('党小组长只安排本小组的党小组会。', 'A group leader plans meetings of the own group only.')
+    throw kindNotApplicableError('党小组长仅可发起本小组的党小组会。', 'Group leaders can schedule only their own group’s meetings.')
   }
   if (!branchKinds.includes(organisation.kind) && !isCommittee(organisation)) {
-    throw kindNotApplicableError(`${name}不是党支部一类的组织，不能安排组织生活。`, `${name} is not a branch and holds no such gatherings.`)
+    throw kindNotApplicableError(`${name}非党支部类组织，无法发起组织生活。`, `${name} is not a branch and cannot schedule these meetings.`)
   }
   const kinds = segments.map((segment) => segment.kind)
   if (new Set(segments.map(({ id }) => id)).size !== segments.length) {
-    throw validationError('INVALID', 'body.segments', '每种活动要有自己的编号。', 'Each kind needs an id of its own.')
+    throw validationError('INVALID', 'body.segments', '会议类型编号不能重复。', 'Each meeting type needs a unique ID.')
   }
   const aboveBranches = isCommittee(organisation)
   if (!kinds.every((kind) => kindsHeldAt({ aboveBranches }).includes(kind))) {
     throw aboveBranches
       ? kindNotApplicableError(
-          `${name}开委员会会议、中心组学习，讲党课；其他活动由支部开展。`,
-          `${name} holds committee meetings, theory study and lectures; the rest is up to its branches.`,
+          `${name}仅可发起委员会会议、中心组学习和党课，其他活动由支部开展。`,
+          `${name} can hold only committee meetings, theory study and lectures. Branches hold the others.`,
         )
-      : kindNotApplicableError('理论学习中心组学习由党委开展。', 'Theory study groups are those of committees above branches.')
+      : kindNotApplicableError('理论学习中心组学习由党委开展。', 'Theory study is held by Party committees.')
   }
   if (aboveBranches) {
     if ((await seatsOf(ctx, [organisation.id])).length === 0)
       throw kindNotApplicableError(
-        `${name}还没有登记班子，不知道请谁参加：请先在“调整文件”登记届次和班子。`,
-        `Nobody is registered as a member of ${name}: enter its term and seats by document first.`,
+        `${name}尚未登记班子成员，请先在“党组织设置与调整”中登记届次和班子。`,
+        `${name} has no committee members on record. Register its term and members first.`,
       )
   } else if (
     kinds.includes('COMMITTEE_MEETING') &&
     committeePeriods([{ startOn: '', seats: await seatsOf(ctx, [organisation.id]) }]).length === 0
   ) {
-    throw kindNotApplicableError(
-      `${name}没有设支部委员会，不开支委会；可以开支部党员大会。`,
-      `${name} has no committee; hold a general meeting.`,
-    )
+    throw kindNotApplicableError(`${name}未设支部委员会，可改为召开支部党员大会。`, `${name} has no committee; hold a general meeting.`)
   }
   if (groupId !== null) await assertGroupOfBranch(ctx, organisation, groupId)
 }
@@ -101,7 +98,7 @@ export async function planGathering(ctx: Context, organisation: MeetingScope, id
   const guests = await resolveInvitees(ctx, organisation, input.guests)
   if (taken)
     throw new DomainError('ID_TAKEN', {
-      fields: [{ path: 'body.segments', message: '编号已用于另一次活动 / the id belongs to another gathering' }],
+      fields: [{ path: 'body.segments', message: '编号已被其他会议使用 / the ID is used by another meeting' }],
     })
   const { groupId, title, mode, place, plannedStart, plannedEnd, hostId, agenda } = input
   const path = groupId === null ? organisation.path : pathUnder(organisation.path, groupId)
@@ -150,7 +147,7 @@ export async function postponeGathering(
   assertNoViolation(validatePlannedEnd(input))
   const isSame = gathering.told !== null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)
   if (isSame || Date.parse(input.plannedStart) <= ctx.now.getTime()) {
-    throw validationError('INVALID', 'body.plannedStart', '请选一个还没有到的新时间。', 'Choose a new time that is still to come.')
+    throw validationError('INVALID', 'body.plannedStart', '新时间须晚于当前时间。', 'Select a future time.')
   }
   await Promise.all([
     ctx.query(sql`

@@ -110,17 +110,17 @@ export async function getOpenMeetingWork(ctx: Context, { id }: { id: string }): 
   const effects: LocalizedText[] = []
   if (open.ahead > 0)
     effects.push({
-      zh: `已安排的${open.ahead}次活动会取消${open.told > 0 ? '，已通知的人会收到消息' : ''}。`,
-      en: `Gatherings planned ahead are called off (${open.ahead})${open.told > 0 ? '; whoever was told of them hears of it' : ''}.`,
+      zh: `已安排的${open.ahead}次活动将取消${open.told > 0 ? '，并告知已通知人员' : ''}。`,
+      en: `Scheduled meetings (${open.ahead}) will be cancelled${open.told > 0 ? ' and invitees notified' : ''}.`,
     })
   if (open.unconfirmed > 0)
     effects.push({
-      zh: `${open.unconfirmed}份会议记录还没有确认，由上级党组织确认。`,
-      en: `Records that wait for confirmation (${open.unconfirmed}) are confirmed by the superior organisation.`,
+      zh: `${open.unconfirmed}份待确认会议记录将由上级党组织确认。`,
+      en: `Pending minutes (${open.unconfirmed}) will be confirmed by the parent organisation.`,
     })
   const blocker: LocalizedText = {
-    zh: `有${open.going}次活动到了时间、还没有写记录，请先写完记录；没有开成的，请取消。`,
-    en: `Gatherings whose time has come have no record yet (${open.going}); write it first, or cancel what did not take place.`,
+    zh: `${open.going}次活动已到召开时间但无会议记录，请先填写；未召开的请取消。`,
+    en: `Past meetings (${open.going}) have no minutes. Enter them, or cancel meetings that were not held.`,
   }
   return { effects, blockers: open.going > 0 ? [blocker] : [] }
 }

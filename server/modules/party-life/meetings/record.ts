@@ -51,7 +51,7 @@ function assertResolutionKindsAllowed(resolutions: Resolutions, gathering: Store
   throw validationError(
     'INVALID',
     `body.resolutions.${invalidIndex}.kind`,
-    gathering.aboveBranches ? '接收和转正由支部党员大会表决，请选择别的事项。' : '干部任免由党委讨论决定，请选择别的事项。',
+    gathering.aboveBranches ? '接收和转正须由支部党员大会表决，请选择其他事项。' : '干部任免须由党委讨论决定，请选择其他事项。',
     gathering.aboveBranches
       ? 'Admissions are voted on by branches; choose another kind.'
       : 'Cadres are decided on by committees above; choose another kind.',

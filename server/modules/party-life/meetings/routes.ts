@@ -31,12 +31,13 @@ import { acceptNotice, requestLeave } from './leave.ts'
 import { cancelGathering, planGathering, postponeGathering } from './plan.ts'
 import { listCallerGatherings, assertCanReadGathering, loadGathering } from './read.ts'
 import { writeRecord } from './record.ts'
-import { list } from './search.ts'
+import { countByDay, list } from './search.ts'
 import { signRecord } from './sign.ts'
 import { currentCode, checkInBatch } from './checkIn.ts'
 import { assertStepAllowed, allowedGatheringSteps } from './states.ts'
 import { openVideo, getGatheringVideo } from './video.ts'
 import { getGatheringDetail, getVerifiedGathering } from './meetingDetail.ts'
+import { listActivityPhotos, listFellowMembers } from './branchLife.ts'
 
 /** Returns the row with the group's id if it was requested through a group, because a group leader cannot use the branch's URLs. */
 const withGroupAddress = <Row extends { organisationId: string }>(node: Node, row: Row): Row =>
@@ -79,6 +80,7 @@ const confirmerGuards = {
 
 export function routes(services: Services): RouteHandler[] {
   return [
+    handle(contract.countGatheringsByDay, async (ctx, { node, query }) => ({ days: await countByDay(ctx, node, query) })),
     handle(contract.listGatherings, async (ctx, { node, query }) => {
       const { items, next } = await list(ctx, node, query)
       const withAllowedSteps = items.map(async (row) => {
@@ -103,6 +105,10 @@ export function routes(services: Services): RouteHandler[] {
       await assertGatheringFile(ctx, await getMeetingScope(ctx, node), gatheringId, fileId)
       answer.kept(await services.files.openHeld(ctx, fileId))
       return undefined
+    }),
+    handle(contract.getBranchLife, async (ctx, { node }) => {
+      const branch = await getMeetingScope(ctx, node)
+      return { members: await listFellowMembers(ctx, branch), photos: await listActivityPhotos(ctx, branch) }
     }),
     handleStep(contract.putGathering, planGathering),
     handle(contract.listLeaders, async (ctx, { node }) => ({ items: await listSuperiorLeaders(ctx, await getMeetingScope(ctx, node)) })),

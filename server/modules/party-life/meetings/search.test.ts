@@ -1,6 +1,6 @@
 /** Tests that a search over tens of thousands of gatherings returns the newest matches first, however old they are. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { listGatherings } from '#contract/party-life/meetings'
+import { countGatheringsByDay, listGatherings } from '#contract/party-life/meetings'
 import type { QueryIn } from '#contract/operation'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
@@ -114,5 +114,17 @@ test('order "soonest" returns the earliest gathering, and state BEGUN excludes p
   for (const one of people) {
     expect(await fetchPages(one, { from: '2026-02-01', order: 'soonest', limit: 1 }, 2)).toEqual([first])
     expect(await fetchPages(one, { state: 'BEGUN' }, 2)).toEqual([begun])
+  }
+})
+
+test('the calendar counts every day of a month with thousands of gatherings, within scope and filter', async () => {
+  for (const [person, at] of people) {
+    const count = async (query: QueryIn<typeof countGatheringsByDay>) =>
+      (await person.call(countGatheringsByDay, { params: { organisationId: testApp.node(at).id }, query })).days
+    const march = (await count({ month: '2025-03' })).filter(({ day }) => day.startsWith('2025-03'))
+    expect(march.reduce((sum, day) => sum + day.count, 0)).toBe(21_000)
+    const listed = await fetchPages([person, at], { from: '2025-03-05', until: '2025-03-05', limit: 200 }, 10)
+    expect(march[0]).toEqual({ day: '2025-03-05', count: listed.length })
+    expect(await count({ month: '2026-10', kind: 'ORG_LIFE_MEETING' })).toEqual([])
   }
 })

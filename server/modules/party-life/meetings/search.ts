@@ -4,10 +4,10 @@
  * - Few matches: fetch them all through the filter's index, then sort.
  * - Many matches, but only old ones: search backwards month by month.
  */
-import type { listGatherings } from '#contract/party-life/meetings'
+import type { countGatheringsByDay, listGatherings } from '#contract/party-life/meetings'
 import type { QueryOf } from '#contract/operation'
 import { afterCursor, contains, type Context, timestampKey, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
-import { addDays, addMonths } from '#rules'
+import { addDays, addMonths, dayOf } from '#rules'
 import {
   startedStates,
   isMemberOrGuest,
@@ -21,13 +21,14 @@ import {
 } from './read.ts'
 
 type Query = QueryOf<typeof listGatherings>
+type Filter = Pick<Query, 'reach' | 'kind' | 'state' | 'heldIn' | 'q'>
 type SearchRow = ListRow & { there: number; key: string }
 
 const statesOf = (filter: NonNullable<Query['state']>): readonly string[] =>
   filter === 'BEGUN' ? startedStates : filter === 'ON_RECORD' ? confirmedStates : [filter]
 
 /** SQL condition: segment `s` has the requested kind. For state ON_RECORD it must also be valid. */
-const isOfKind = ({ kind, state }: Query) => sql<boolean>`s.kind = ${kind} ${state === 'ON_RECORD' ? sql`and s.valid` : sql``}`
+const isOfKind = ({ kind, state }: Filter) => sql<boolean>`s.kind = ${kind} ${state === 'ON_RECORD' ? sql`and s.valid` : sql``}`
 
 /** SQL condition: the gathering was held in this month or on this day. */
 const heldIn = (period: string) =>
@@ -40,13 +41,12 @@ const scanLimit = 5000
 
 const newestFirst = sql`order by g.planned_start desc, g.id desc`
 
-/** Gatherings of this node and below, newest first, paged by (start, id). */
-export async function list(ctx: Context, node: Node, query: Query) {
+/** SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. */
+async function buildConditions(ctx: Context, node: Node, query: Filter) {
   // A group's gatherings have the group's path but the branch's organisation id. Seat holders see only their committee's own gatherings.
   const own = (query.reach === 'own' || isMemberOrGuest(ctx)) && node.kind !== 'GROUP'
   const below = new Scope(node.path).covers(sql`g.path`)
   const inScope = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
-  const scopeConditions = [inScope, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
   const otherFilters = [
     ...(await memberAccessConditions(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
@@ -57,7 +57,23 @@ export async function list(ctx: Context, node: Node, query: Query) {
     query.kind === undefined
       ? []
       : [sql<boolean>`exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and ${isOfKind(query)})`]
-  const filters = [...otherFilters, ...ofKind]
+  return { inScope, otherFilters, filters: [...otherFilters, ...ofKind] }
+}
+
+/** Counts the gatherings that `list` returns for each day of a calendar page. */
+export async function countByDay(ctx: Context, node: Node, { month, ...filter }: QueryOf<typeof countGatheringsByDay>) {
+  const first = `${month ?? dayOf(ctx.now).slice(0, 7)}-01`
+  const inRange = plannedWithin({ from: addDays(first, -6), until: addDays(addMonths(first, 1), 5) })
+  const { inScope, filters } = await buildConditions(ctx, node, { ...filter, reach: 'below' })
+  return ctx.query(sql<{ day: string; count: number }>`
+    select (g.planned_start at time zone 'Asia/Shanghai')::date as day, count(*)::int as count
+    from ${gatheringsWhere([inScope, ...inRange, ...filters])} group by 1 order by 1`)
+}
+
+/** Gatherings of this node and below, newest first, paged by (start, id). */
+export async function list(ctx: Context, node: Node, query: Query) {
+  const { inScope, otherFilters, filters } = await buildConditions(ctx, node, query)
+  const scopeConditions = [inScope, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
   if (query.order === 'soonest') {
     const first = await queryGatherings(
       ctx,

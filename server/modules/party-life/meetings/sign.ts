@@ -20,8 +20,8 @@ export function assertHasContent(content: RecordContent): void {
   throw validationError(
     'RECORD_INCOMPLETE',
     'minutes',
-    '记录还是空的：至少写明议题情况或会议内容（条例要求的记录要素）。',
-    'The record is still empty.',
+    '会议记录不能为空，请填写议题情况或会议内容。',
+    'The minutes are empty. Enter the discussion or meeting content.',
   )
 }
 
@@ -54,7 +54,7 @@ export async function signRecord(ctx: Context, organisation: Node, id: string, v
   if (gathering.hostId === null || gathering.hostId !== ctx.account.subjectId) {
     throw new DomainError('NOT_YOURS', {
       status: 403,
-      sentence: { zh: '只有主持人本人可以签名。', en: 'Only the host can sign.' },
+      sentence: { zh: '仅限主持人本人签名。', en: 'Only the chair can sign.' },
     })
   }
   if ((await signaturesOf(ctx, gathering.county, id)).some(({ as }) => as === 'HOST')) return

@@ -6,7 +6,7 @@ import { type GatheringState, lowerFirstLetters } from '#rules'
 
 export type State = GatheringState
 
-const stateLabels = { record: { zh: '这次活动', en: 'this gathering' }, states: lowerFirstLetters(gatheringStates.words) }
+const stateLabels = { record: { zh: '本次会议', en: 'this meeting' }, states: lowerFirstLetters(gatheringStates.words) }
 
 /** @throws DomainError WRONG_STATE with the states in which the step is allowed */
 export const assertStepAllowed = (step: GatheringStep, state: State): void => assertState(stateLabels, gatheringSteps[step], state)

@@ -5,14 +5,10 @@ import type { StoredGathering } from './read.ts'
 export const notYoursError = () =>
   new DomainError('NOT_YOURS', {
     status: 403,
-    sentence: { zh: '只能为自己签到和请假。', en: 'You can only sign in and ask for leave for yourself.' },
+    sentence: { zh: '签到和请假仅限本人办理。', en: 'You can check in or request leave only for yourself.' },
   })
 export const notOnRosterError = () =>
-  domainError(
-    'NOT_ON_ROSTER',
-    '您不在这次活动的应到名单上，请联系记录人。',
-    'You are not on the roster of this gathering; ask the recorder.',
-  )
+  domainError('NOT_ON_ROSTER', '您不在本次应到名单中，请联系记录人。', 'You are not on the attendee list. Contact the recorder.')
 
 /** Updates columns of a gathering. */
 export const updateGathering = (

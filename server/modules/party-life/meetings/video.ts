@@ -89,14 +89,14 @@ export async function openVideo(ctx: Context, branch: MeetingScope, id: string):
   if (part === undefined)
     throw domainError(
       'NOT_ON_ROSTER',
-      '您不在这次会议的名单上。请主持人发一个邀请链接。',
-      'You are not on the roster of this gathering; ask its host for an invitation link.',
+      '您不在参会名单中，请向主持人获取邀请链接。',
+      'You are not on the attendee list. Ask the chair for an invitation link.',
     )
   if (!found.isOn)
     throw domainError(
       'NO_VIDEO',
-      '视频会议室在开会前半小时打开，写完记录后关闭；只在现场开的会没有。',
-      'The video room opens half an hour before the gathering and shuts when its record is written; one that is on site alone has none.',
+      '视频会议室于会前30分钟开放，提交记录后关闭；现场会议不设视频会议室。',
+      'The video room opens 30 minutes before the meeting and closes when minutes are saved. On-site meetings have no video room.',
     )
   if (room === undefined || part === 'HOST')
     await openRoom(ctx, { id: roomId, at: branch, kind: 'gathering', subjectId: gathering.id, title: gathering.title })
@@ -116,7 +116,7 @@ export async function listVideoTasks(ctx: Context): Promise<Task[]> {
   return rows.map(({ id, organisationId, title }) => ({
     key: `meetings.video:${id}`,
     kind: 'meetings.video',
-    title: { zh: '不在会场，可以用视频参加', en: 'Not in the hall? Join by video' },
+    title: { zh: '本次会议可视频参会', en: 'Video attendance available' },
     note: { zh: title, en: title },
     act: { zh: '进入视频会议', en: 'Join by video' },
     href: `/meetings/${organisationId}/${id}/video`,

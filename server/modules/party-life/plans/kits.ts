@@ -85,7 +85,7 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
     from plans.kit where county = ${node.county} and id = ${id} for update`)
   if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getOwnKit(ctx, node, id)
   if (before?.withdrawn === true) {
-    throw domainError('WRONG_STATE', '这个主题党日包已经撤回，请另发一个。', 'This kit was withdrawn; publish another one.')
+    throw domainError('WRONG_STATE', '该主题党日方案已撤回，请重新发布。', 'This plan was withdrawn. Publish a new one.')
   }
   await assertOwnsFiles(ctx, input.fileIds, before?.fileIds ?? [])
   await ctx.query(save('plans.kit', before, { county: node.county, id }, { ...content, contentHash }, { organisationId: node.id }))

@@ -58,10 +58,10 @@ describe('a recurring gathering', () => {
 
   test.each([
     [{ kinds: ['THEME_DAY', 'COMMITTEE_MEETING'] as const }, 'body.kinds', '请分别设置'],
-    [{ kinds: ['GROUP_MEETING'] as const }, 'body.groupId', '请选择开会的党小组'],
-    [{ kinds: ['GROUP_MEETING'] as const, groupId: randomUUID() }, 'body.groupId', '不是本支部的党小组'],
+    [{ kinds: ['GROUP_MEETING'] as const }, 'body.groupId', '请选择党小组'],
+    [{ kinds: ['GROUP_MEETING'] as const, groupId: randomUUID() }, 'body.groupId', '党小组不属于本支部'],
     [{ until: '2025-12-31' }, 'body.until', '不能早于'],
-    [{ months: [3, 3] }, 'body.months', '不能选两次'],
+    [{ months: [3, 3] }, 'body.months', '不能重复'],
     [{ on: { by: 'DATE' as const, day: 32 } }, 'body.on.day', ''],
     [{ start: '25:00' }, 'body.start', '19:30'],
   ])('is rejected with the path of the invalid field: %j', async (wrong, path, message) => {

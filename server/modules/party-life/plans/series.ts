@@ -39,17 +39,16 @@ export async function putSeries(ctx: Context, organisation: Node, id: string, in
 async function assertValidSeries(ctx: Context, organisation: Node, input: BodyOf<typeof contract.putSeries>): Promise<void> {
   const { kinds, groupId, months, from, until } = input
   if (new Set(kinds).size !== kinds.length)
-    throw validationError('INVALID', 'body.kinds', '同一种活动不能选两次。', 'The same kind is chosen twice.')
-  if (new Set(months).size !== months.length)
-    throw validationError('INVALID', 'body.months', '同一个月不能选两次。', 'The same month is chosen twice.')
+    throw validationError('INVALID', 'body.kinds', '会议类型不能重复。', 'Meeting types must not repeat.')
+  if (new Set(months).size !== months.length) throw validationError('INVALID', 'body.months', '月份不能重复。', 'Months must not repeat.')
   if (new Set(kinds.map((kind) => gatheringAudience({ kinds: [kind], groupId }))).size > 1) {
     const en = 'A committee or group meeting has another roster than a meeting of all; make them a series of their own.'
     throw validationError('INVALID', 'body.kinds', '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别设置。', en)
   }
   if (until !== null && until < from)
-    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The last day must not be before the first.')
+    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The end date cannot be before the start date.')
   if (kinds.includes('GROUP_MEETING') && groupId === null)
-    throw validationError('INVALID', 'body.groupId', '请选择开会的党小组。', 'Choose the group that meets.')
+    throw validationError('INVALID', 'body.groupId', '请选择党小组。', 'Select a Party group.')
   if (groupId !== null) await assertGroupOfBranch(ctx, organisation, groupId)
 }
 

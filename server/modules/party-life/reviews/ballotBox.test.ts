@@ -83,7 +83,7 @@ test('a token works once, for one review, and only in an anonymous request', asy
   expect(await testApp.stranger.call(putBallot, again)).toMatchObject({ repeated: true })
   const refused = await testApp.stranger.refusal(putBallot, { params: second, body: ballot.body })
   expect(refused).toMatchObject({ code: 'BALLOT_INVALID', fields: [{ path: 'body.token' }] })
-  expect(await member(0).refusal(putBallot, ballot)).toMatchObject({ detail: expect.stringContaining('登录身份') as string })
+  expect(await member(0).refusal(putBallot, ballot)).toMatchObject({ detail: expect.stringContaining('须匿名提交') as string })
 
   const asked = { params: { year: second.year }, body: { blinded: Buffer.alloc(32).toString('base64url') } }
   expect(await member(8).refusal(putMyToken, asked)).toMatchObject({ status: 400, fields: [{ path: 'body.blinded' }] })
@@ -187,7 +187,7 @@ test('after a power loss the box is replaced, voters are notified once, and phon
   expect(after.boxId).not.toBe(before.boxId)
   expect(await secretary.call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: 0 })
   const lostBoxNotices = async (n: number) =>
-    (await member(n).call(listNotifications)).items.filter(({ title }) => JSON.stringify(title).includes('票箱断过电'))
+    (await member(n).call(listNotifications)).items.filter(({ title }) => JSON.stringify(title).includes('投票服务曾中断'))
   expect([(await lostBoxNotices(0)).length, (await lostBoxNotices(5)).length]).toEqual([1, 0])
   await expect(countVotes(params)).rejects.toThrow('TOO_FEW_BALLOTS')
   expect(await testApp.stranger.refusal(putBallot, ballots[0] as Ballot), 'a token of the lost box').toMatchObject({

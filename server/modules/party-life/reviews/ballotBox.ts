@@ -76,8 +76,8 @@ export async function loadBox(ctx: Context, store: BallotStore, review: ReviewKe
   if (box !== undefined) return box
   throw new DomainError('NOT_FOUND', {
     sentence: {
-      zh: '没有这个票箱：评议还没有开始，或者已经计票。',
-      en: 'There is no such box: the ratings are not open, or they have been counted.',
+      zh: '投票未开始或已结束。',
+      en: 'Voting has not started or has closed.',
     },
   })
 }
@@ -87,8 +87,8 @@ const boxElsewhereError = () =>
     status: 503,
     retryAfter: 2,
     sentence: {
-      zh: '票箱在平台的另一台服务器上，请再试一次；几分钟后会自动恢复，票不会丢。',
-      en: 'Another server of the platform keeps this box. Try again; within minutes it finds its way, and no ballot is lost.',
+      zh: '投票服务暂不可用，请稍后重试，已投选票不受影响。',
+      en: 'Voting is temporarily unavailable. Try again in a few minutes; submitted ballots are safe.',
     },
   })
 
@@ -127,7 +127,7 @@ export async function decryptBallot({ content }: LoadedBox, sealed: string): Pro
     const { plaintext } = await compactDecrypt(sealed, await importJWK(content.opens, 'ECDH-ES'))
     return BallotRows.parse(JSON.parse(new TextDecoder().decode(plaintext)))
   } catch {
-    throw validationError('BALLOT_INVALID', 'body.sealed', '这张票打不开，请重新投票。', 'This ballot cannot be opened; vote again.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '选票无法读取，请重新投票。', 'The ballot cannot be read. Vote again.')
   }
 }
 
@@ -144,11 +144,11 @@ export async function castBallot(
   rows: z.output<typeof BallotRows>,
 ): Promise<{ boxId: string; repeated: boolean }> {
   if (new Set(rows.map(({ memberId }) => memberId)).size < rows.length) {
-    throw validationError('BALLOT_INVALID', 'body.sealed', '每人只能评一次。', 'Each is rated once.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '同一党员不能重复评议。', 'Each member can be rated only once.')
   }
   const scale = scaleOf(review.year)
   if (rows.some(({ grade }) => !scale.includes(grade)))
-    throw validationError('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '等次无效。', 'Invalid grade.')
   const { keySealed, content } = await loadBox(ctx, store, review)
   if (content.tokens.includes(input)) return { boxId: content.id, repeated: true }
   // The totals are being written to the database. One more ballot could be identified from the difference.

@@ -91,8 +91,8 @@ export async function getOwnLetter(ctx: Context, secrets: Secrets, branch: Node,
 }
 
 const notReadyMessage = {
-  zh: '反馈意见书还没有写好，评议结束后会通知您。',
-  en: 'Your letter is not ready; you will be told when the review is closed.',
+  zh: '反馈意见书尚未生成，评议结束后将通知您。',
+  en: 'Your feedback letter is not ready. You will be notified when the review closes.',
 }
 
 async function buildLetter(
@@ -112,10 +112,10 @@ async function buildLetter(
     grade: person.grade,
     opinion: decryptOpinion(secrets, person),
     peers: formatVotes(peerVotesOf(person), {
-      zh: '党员互评（含本人票上自己的一行）',
-      en: 'Peers (with the line about yourself on your own ballot)',
+      zh: '党员互评（含本人自评票）',
+      en: 'Peer review (including your own vote)',
     }),
-    masses: formatVotes(person.masses, { zh: '群众测评', en: 'Masses' }),
+    masses: formatVotes(person.masses, { zh: '群众测评', en: 'Public rating' }),
     noDecision: gradeDisclaimer().sentence,
     closedOn,
     amendments: rows.map(({ sealed, ...row }) => ({ ...row, ...(JSON.parse(secrets.open(sealed)) as ReviewAmendment) })),
@@ -126,7 +126,7 @@ async function buildLetter(
 function formatVotes(votes: Votes | null, label: { zh: string; en: string }) {
   const sum = votes === null ? 0 : sumOf(votes)
   if (votes === null || sum < minVotesToShow())
-    return { zh: `${label.zh}：没有票，或者票数较少不列出。`, en: `${label.en}: no votes, or too few to be shown.` }
+    return { zh: `${label.zh}：无投票或票数较少，不予显示。`, en: `${label.en}: no votes, or too few to be shown.` }
   return {
     zh: `${label.zh}${sum}票：优秀${votes.EXCELLENT}、合格${votes.QUALIFIED}、基本合格${votes.BASICALLY_QUALIFIED}、不合格${votes.UNQUALIFIED}。`,
     en: `${label.en}, ${sum} votes: excellent ${votes.EXCELLENT}, qualified ${votes.QUALIFIED}, basically qualified ${votes.BASICALLY_QUALIFIED}, not qualified ${votes.UNQUALIFIED}.`,

@@ -3,7 +3,7 @@ import type { Module } from '#platform'
 import { memberNamesProjection, memberTransfersProjection, organisationMovesProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
+import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { listReviewTasks } from './tasks.ts'
 
@@ -19,5 +19,6 @@ export const reviews: Module = {
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],
   tasks: listReviewTasks,
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

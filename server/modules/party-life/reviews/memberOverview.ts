@@ -29,7 +29,7 @@ export function getOwnMembership(ctx: Context): OwnMembership {
   const found = findOwnMembership(ctx)
   if (found === undefined) {
     throw new DomainError('NOT_FOUND', {
-      sentence: { zh: '您在这里没有党员身份，这件事由党员本人办理。', en: 'You are not a member here; this is for members themselves.' },
+      sentence: { zh: '该事项仅限本组织党员本人办理。', en: 'Available only to members of this organisation.' },
     })
   }
   return found

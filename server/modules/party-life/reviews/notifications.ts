@@ -4,32 +4,32 @@ import { findAccountsBySubject, type Context, type Node, retractNotifications, n
 
 const messages = {
   opened: {
-    title: { zh: '民主评议开始了：请写自评、投互评票', en: 'The review is open: write about yourself and cast your ballot' },
+    title: { zh: '民主评议已开始，请完成自评和互评', en: 'Review open: complete your self-assessment and peer review' },
     body: {
-      zh: '互评票投出时不带您的身份，票箱里只累加票数，谁也查不出哪张是您的。',
-      en: 'Your ballot is handed in as nobody, and the box keeps only sums: nobody can ever tell which was yours.',
+      zh: '党员互评采用无记名投票。',
+      en: 'Peer review is anonymous.',
     },
     href: () => '/reviews',
   },
   lost: {
-    title: { zh: '票箱断过电：请打开一次本平台，票会自动重投', en: 'The ballot box lost its power: open the app once' },
+    title: { zh: '投票服务曾中断，请打开平台同步选票', en: 'Voting was interrupted: open the app to sync your ballot' },
     body: {
-      zh: '您投的票还封存在您的手机上，打开后自动重新投进票箱，不用再选。',
-      en: 'Your ballot is still sealed on your phone and goes into the new box by itself; there is nothing to choose again.',
+      zh: '选票已保存到本机，打开后自动重新提交，无需重填。',
+      en: 'Your ballot is saved on your phone and will be resubmitted automatically.',
     },
     href: () => '/reviews',
   },
   destroyed: {
-    title: { zh: '手机票没有计入，请投纸质票', en: 'Ballots from phones were not counted: please vote on paper' },
+    title: { zh: '线上选票未计入，请改投纸质票', en: 'Online ballots not counted: please vote on paper' },
     body: {
-      zh: '手机票太少，一计票就看得出是谁投的，已经全部作废。请向支部要一张纸质票。',
-      en: 'They were so few that the sums would have told who wrote what, so all were destroyed. Ask your branch for a ballot on paper.',
+      zh: '线上选票过少，为确保匿名已全部作废。请向支部领取纸质票。',
+      en: 'Online ballots were voided as too few to stay anonymous. Get a paper ballot from your branch.',
     },
     href: () => '/reviews',
   },
   closed: {
-    title: { zh: '您的民主评议反馈意见书可以看了', en: 'Your letter of the review is ready' },
-    body: { zh: '只有您自己和支部书记能打开。', en: 'Only you and the secretary can open it.' },
+    title: { zh: '您的民主评议反馈意见书已生成', en: 'Your feedback letter is ready' },
+    body: { zh: '仅本人和支部书记可查看。', en: 'Only you and the secretary can open it.' },
     href: (year: string) => `/reviews/letter/${year}`,
   },
 } as const
@@ -55,7 +55,7 @@ export async function notifyReviewedMembers(
     kind: 'reviews.notice',
     title,
     body,
-    because: { zh: `您参加${name}${year}年度民主评议。`, en: `You are reviewed in ${name} for ${year}.` },
+    because: { zh: `您参加${name}${year}年度民主评议。`, en: `You are part of the ${year} review of ${name}.` },
     href: href(year),
     once: `reviews.${type}:${id}:${year}${once}`,
   })
@@ -65,21 +65,21 @@ export async function notifyReviewedMembers(
 const substituteTasks = {
   toAssess: {
     may: 'assess:member',
-    title: (name: string) => ({ zh: `请您写${name}的评定意见`, en: `Please write the opinion on ${name}` }),
+    title: (name: string) => ({ zh: `请填写${name}的评定意见`, en: `Assessment needed: ${name}` }),
     body: (branch: string) => ({
-      zh: `${branch}正在写评定意见，本人的要由别人写。`,
-      en: `${branch} is writing its opinions; nobody writes their own.`,
+      zh: `${branch}正在组织评定，被评定人须回避。`,
+      en: `${branch} is assessing members. Members cannot assess themselves.`,
     }),
-    because: { zh: '评定意见不由本人写，轮到您。', en: 'Nobody assesses themselves; it is your turn.' },
+    because: { zh: '被评定人须回避，该意见由您填写。', en: 'Assigned to you because members cannot assess themselves.' },
   },
   toTally: {
     may: 'write:review',
-    title: (name: string) => ({ zh: `请您录入${name}的票数`, en: `Please enter the votes on ${name}` }),
+    title: (name: string) => ({ zh: `请录入${name}的票数`, en: `Vote entry needed: ${name}` }),
     body: (branch: string) => ({
-      zh: `${branch}正在录入纸质票，本人的要由别人录。请在办公端录入。`,
-      en: `${branch} is entering its votes on paper; nobody enters their own. Do it on the console.`,
+      zh: `${branch}正在录入纸质票，被评议人须回避，请在办公端录入。`,
+      en: `${branch} is entering paper ballots. Members cannot enter their own; use the console.`,
     }),
-    because: { zh: '自己的票数不由自己录，轮到您。', en: 'Nobody enters their own votes; it is your turn.' },
+    because: { zh: '被评议人须回避，其票数由您录入。', en: 'Assigned to you because members cannot enter their own votes.' },
   },
 } as const
 

@@ -41,9 +41,9 @@ async function notifyIfComplete(ctx: Context, branch: Node, { year }: StoredRevi
   const waiting = secretaries.filter((accountId) => accountId !== ctx.account.id)
   await notifyAll(ctx, waiting, {
     kind: 'reviews.toClose',
-    title: { zh: `${year}年度的评定意见都写好了，请您结束评议`, en: `All opinions for ${year} are written: please close the review` },
-    body: { zh: '结束以后，每个人都能看到自己的反馈意见书。', en: 'Then everybody can read their letter.' },
-    because: { zh: `您是${branch.name}的书记，轮到您。`, en: `You are the secretary of ${branch.name}; it is your turn.` },
+    title: { zh: `${year}年度评定意见已填写完毕，请结束评议`, en: `${year} assessments complete: please close the review` },
+    body: { zh: '结束后，党员可查看本人反馈意见书。', en: 'Members can then view their feedback letters.' },
+    because: { zh: `您是${branch.name}书记。`, en: `You are the secretary of ${branch.name}.` },
     href: `/reviews/branch?of=${branch.id}`,
     once: closeRequestKey(branch, year),
   })
@@ -74,7 +74,7 @@ export async function writeOpinion(
       'INVALID',
       'body.grade',
       '预备党员参加评议，但不评定等次，请留空。',
-      'One on probation is reviewed without a grade; leave it empty.',
+      'Probationary members are not graded. Leave the grade empty.',
     )
   }
   const sealed = opinion === undefined ? person.opinionSealed : opinion.trim() === '' ? null : secrets.seal(opinion)
@@ -105,7 +105,7 @@ export async function completeReview(
   if (lacking.length > 0) {
     throw new DomainError('REVIEW_INCOMPLETE', {
       sentence: {
-        zh: `还不能结束：${joinNames(lacking.map(({ name }) => name))}还缺等次或组织意见。`,
+        zh: `无法结束评议：${joinNames(lacking.map(({ name }) => name))}缺少等次或组织意见。`,
         en: `It cannot be closed yet: grade or opinion is missing for ${lacking.map(({ name }) => name).join(', ')}.`,
       },
     })
@@ -115,8 +115,8 @@ export async function completeReview(
     throw new DomainError('TOO_MANY_EXCELLENT', {
       status: 400,
       sentence: {
-        zh: `${quota.sentence.zh}请减少“优秀”，或者写明为什么超过（会随评议留存）。`,
-        en: `${quota.sentence.en} Take some back, or say why there are more; it stays with the review.`,
+        zh: `${quota.sentence.zh}请减少“优秀”人数或填写超出原因。`,
+        en: `${quota.sentence.en} Reduce the number or enter a reason.`,
       },
       fields: [{ path: 'body.overReason', message: '超过三分之一，请写明原因 / more than a third: say why' }],
     })

@@ -33,12 +33,7 @@ export async function prepareReview(
     })
   }
   if (year > dayOf(ctx.now).slice(0, 4))
-    throw validationError(
-      'INVALID',
-      'path.year',
-      '还没有到这一年，请选今年或以前。',
-      'That year has not come; choose this one or an earlier one.',
-    )
+    throw validationError('INVALID', 'path.year', '年份不能晚于当前年度。', 'Select this year or an earlier one.')
   const before = await findReview(ctx, branch, year, true)
   if (before?.gatheringId === gatheringId) return
   if (before !== undefined) assertStepAllowed('prepare', before.state)
@@ -94,7 +89,7 @@ export async function recordPreparationStep(
   if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
   assertStepAllowed('prepare', review.state)
   if (doneOn !== null && doneOn > dayOf(ctx.now))
-    throw validationError('INVALID', 'body.doneOn', '日期在将来，做完再记。', 'That day lies ahead; note it when it is done.')
+    throw validationError('INVALID', 'body.doneOn', '完成日期不能晚于今天。', 'The completion date cannot be in the future.')
   await ctx.query(sql`
     update reviews.review set preparation = preparation || ${JSON.stringify({ [step]: { doneOn, note } })}::jsonb, version = version + 1 where ${ofReview(review)}`)
   ctx.happened('reviews.review.prepared', branch, branch.id, { data: { year, step } })

@@ -79,12 +79,12 @@ function assertTallyEditable(ctx: Context, review: StoredReview, row: { paper: V
     throw validationError(
       'SAME_PERSON',
       `body.rows.${n}.memberId`,
-      '自己的票数由支部里的另一个人录入。',
-      'Your own votes are entered by somebody else of the branch.',
+      '本人票数须由支部其他人员录入。',
+      'Another branch member must enter your votes.',
     )
   }
   if (review.state === 'OPINION' && review.ballots > 0 && !areVotesEqual(person.paper ?? noVotes(), row.paper)) {
-    const zh = '手机票已经计出，纸质互评票不能再改。'
+    const zh = '线上选票已计票，纸质互评票不可修改。'
     throw validationError(
       'WRONG_STATE',
       `body.rows.${n}.paper`,
@@ -100,7 +100,7 @@ function assertTallyEditable(ctx: Context, review: StoredReview, row: { paper: V
  */
 function assertPaperVoteLimit(name: string, papers: number, max: number, path: string): void {
   if (papers <= max) return
-  const zh = `${name}的纸质互评票合计${papers}张，多于还能投纸质票的${max}人，请核对纸质票（手机投过的不能再投纸质票）。`
+  const zh = `${name}的纸质互评票合计${papers}张，多于可投纸质票的${max}人，请核对（已线上投票的不得重复投票）。`
   throw validationError(
     'VOTES_DO_NOT_ADD_UP',
     path,
@@ -147,8 +147,8 @@ async function discardPhoneBallots(ctx: Context, store: BallotStore, branch: Nod
   if (box !== undefined && box.content.tokens.length > 0 && findCountError(box, await countTokens(ctx, review)) === undefined) {
     throw new DomainError('WRONG_STATE', {
       sentence: {
-        zh: '箱里的手机票够数，请直接截止并计票，不能作废。',
-        en: 'There are enough ballots from phones: count them, they are not destroyed.',
+        zh: '线上选票已达计票数量，不可作废，请截止并计票。',
+        en: 'There are enough online ballots, so they cannot be voided. Close voting and count them.',
       },
     })
   }
@@ -191,8 +191,8 @@ async function closeAndReadTotals(
 const forgedBallotsError = (ballots: number, issuedTokens: number) =>
   new DomainError('BALLOTS_FORGED', {
     sentence: {
-      zh: `票箱里有${ballots}张票，却只有${issuedTokens}人领过票：有人动过数据，这些票不能用。请报告上级党组织，作废手机票、改用纸质票。`,
-      en: `There are ${ballots} ballots in the box, but only ${issuedTokens} people took a token: somebody has tampered with the data. Tell the superior organisation, destroy these ballots and use paper.`,
+      zh: `收到选票${ballots}张，领票仅${issuedTokens}人，数据已被篡改。请报告上级党组织，作废线上选票并改用纸质票。`,
+      en: `${ballots} ballots received but only ${issuedTokens} issued: the data was tampered with. Report this to the parent organisation, void the ballots and use paper.`,
     },
   })
 
@@ -200,8 +200,8 @@ export function tooFewBallotsError(cast: number): DomainError {
   const minimum = minBallotsToCount()
   return new DomainError('TOO_FEW_BALLOTS', {
     sentence: {
-      zh: `票箱里有${cast}张手机票，写了评价的不足${minimum}张，一计票就看得出是谁投的。请等更多人投票，或者作废手机票、改用纸质票。（${citationOf('LIFE-BALLOT')}）`,
-      en: `${cast} ballots from phones are in the box, and fewer than ${minimum} of them rate anybody: the sum would tell who wrote what. Wait for more, or destroy these ballots and use paper.`,
+      zh: `已收到线上选票${cast}张，非弃权票不足${minimum}张，无法匿名计票。请继续等待，或作废后改用纸质票。（${citationOf('LIFE-BALLOT')}）`,
+      en: `Fewer than ${minimum} of the ${cast} online ballots contain ratings, too few to stay anonymous. Wait for more, or void them and use paper.`,
     },
   })
 }

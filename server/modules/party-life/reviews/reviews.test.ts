@@ -213,7 +213,7 @@ describe('a review', () => {
     const review = await fetchReview()
     expect(review.quota).toMatchObject({ met: false, most: 3, excellent: 4 })
     expect(review.quota.sentence.zh).toContain('11＜4×3')
-    expect(review.noDecision.zh).toContain('不是对党籍的处理')
+    expect(review.noDecision.zh).toContain('不属于党籍处理')
     const refused = await secretary.refusal(reviews.closeReview, { params: reviewParams({}), body: { version: review.version } })
     expect(refused).toMatchObject({ code: 'TOO_MANY_EXCELLENT', fields: [{ path: 'body.overReason' }] })
     await write(3, 'QUALIFIED')

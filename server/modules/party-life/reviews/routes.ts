@@ -167,6 +167,6 @@ const notAnonymousError = () =>
   validationError(
     'BALLOT_INVALID',
     'body.token',
-    '选票不能带着登录身份投，请不带 Cookie 发送。',
-    'A ballot comes from nobody: send it without a cookie.',
+    '选票须匿名提交，请勿携带 Cookie。',
+    'Ballots must be submitted anonymously, without cookies.',
   )

@@ -85,14 +85,14 @@ async function listWarnings(
     ...asked.flatMap(({ met, sentence }) => (met ? [] : [sentence])),
     ...warnIf(
       state === 'RATING' && untallied.length > 0 && untallied.length < people.length,
-      `${names.join('、')}的纸质票还没有录入，截止计票以后不能再录。`,
-      `The votes on paper on ${names.join(', ')} are not entered yet; after the count they cannot be.`,
+      `${names.join('、')}的纸质票尚未录入，计票后不可补录。`,
+      `Paper votes for ${names.join(', ')} are missing and cannot be entered after the count.`,
     ),
-    ...warnIf(state === 'OPINION' && unwritten > 0, `还有 ${unwritten} 人没有写自评。`, `${unwritten} have not written about themselves.`),
+    ...warnIf(state === 'OPINION' && unwritten > 0, `尚有 ${unwritten} 人未提交自评。`, `Self-assessments outstanding: ${unwritten}.`),
     ...warnIf(
       state === 'OPINION' && skippedSteps.length > 0,
-      `这几步还没有做：${skippedSteps.map((step) => preparations.words[step].zh).join('、')}。`,
-      `These steps were not taken: ${skippedSteps.map((step) => preparations.words[step].en).join(', ')}.`,
+      `未完成环节：${skippedSteps.map((step) => preparations.words[step].zh).join('、')}。`,
+      `Incomplete steps: ${skippedSteps.map((step) => preparations.words[step].en).join(', ')}.`,
     ),
   ]
 }

@@ -6,7 +6,7 @@ import { lowerFirstLetters } from '#rules'
 
 export type State = ReviewState
 
-const stateLabels = { record: { zh: '这次评议', en: 'this review' }, states: lowerFirstLetters(reviewStates.words) }
+const stateLabels = { record: { zh: '本次评议', en: 'this review' }, states: lowerFirstLetters(reviewStates.words) }
 
 /** @throws DomainError WRONG_STATE with the states in which the step is allowed */
 export const assertStepAllowed = (step: ReviewStep, state: State): void => assertState(stateLabels, reviewSteps[step], state)

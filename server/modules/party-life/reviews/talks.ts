@@ -58,14 +58,9 @@ export async function putTalk(
     if (existing.day === talk.day && existing.memberId === one && existing.otherMemberId === other) return existing
     throw new DomainError('ID_TAKEN')
   }
-  if (one === other) throw validationError('SAME_PERSON', 'body.otherMemberId', '请选另一个人。', 'Choose another person.')
+  if (one === other) throw validationError('SAME_PERSON', 'body.otherMemberId', '请选择其他人员。', 'Choose another person.')
   if (talk.day > dayOf(ctx.now))
-    throw validationError(
-      'TIMES_IMPOSSIBLE',
-      'body.day',
-      '日期在将来，谈过再记。',
-      'That day lies ahead; note a talk when it has taken place.',
-    )
+    throw validationError('TIMES_IMPOSSIBLE', 'body.day', '谈话日期不能晚于今天。', 'The talk date cannot be in the future.')
   const members = await rosterOf(ctx, branch)
   const nameOf = (memberId: string) => members.find((member) => member.memberId === memberId)?.name
   const [name, otherName] = [nameOf(one), nameOf(other)]

@@ -44,14 +44,14 @@ export class TokenIssuer {
   async check(seed: Uint8Array, review: ReviewKey, { input, output }: Token): Promise<void> {
     const expected = (await this.#thread.ask({ seed, about: aboutReview(review), input: Buffer.from(input, 'base64url') })) as Uint8Array
     if (timingSafeEqual(expected.subarray(0, outputBytes), Buffer.from(output, 'base64url'))) return
-    throw validationError('BALLOT_INVALID', 'body.token', '这张投票凭证不是本次评议的。', 'This token was not made for this review.')
+    throw validationError('BALLOT_INVALID', 'body.token', '投票凭证与本次评议不符。', 'The voting token does not match this review.')
   }
 
   /** @throws DomainError INVALID */
   async evaluate(seed: Uint8Array, review: ReviewKey, blinded: Buffer): Promise<{ evaluated: string; proof: string }> {
     const result = await this.#thread.ask({ seed, about: aboutReview(review), blinded })
     if (result === undefined || !('proof' in result))
-      throw validationError('INVALID', 'body.blinded', '不是这条曲线上的点。', 'This is no element of the group.')
+      throw validationError('INVALID', 'body.blinded', '投票凭证无效（非有效曲线点）。', 'Invalid voting token (not a curve point).')
     return { evaluated: Buffer.from(result.evaluated).toString('base64url'), proof: Buffer.from(result.proof).toString('base64url') }
   }
 }
@@ -96,7 +96,7 @@ export async function countTokens(ctx: Context, review: Pick<StoredReview, 'coun
 export const tokenTakenError = () =>
   new DomainError('TOKEN_TAKEN', {
     sentence: {
-      zh: '您已在另一台手机上投过票，每人一次。那台手机如果坏了，请向记录人要一张纸质票。',
-      en: 'You have voted on another phone; each votes once. If that phone is broken, ask the recorder for a ballot on paper.',
+      zh: '您已在其他手机投票，不可重复投票。如原手机损坏，请向记录人领取纸质票。',
+      en: 'You already voted on another phone. If it no longer works, ask the recorder for a paper ballot.',
     },
   })

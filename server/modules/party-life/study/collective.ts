@@ -98,7 +98,7 @@ function titleOf({ packId, title }: Items[number], index: number, titles: Readon
     fields: [
       {
         path: `body.items.${index}.packId`,
-        message: '没有这个学习包，请从列表中选择，或只写内容名称 / no such pack; choose one from the list or write only what is studied',
+        message: '学习资料不存在，请重新选择或直接输入名称 / study material not found; select another or enter a title',
       },
     ],
   })
@@ -110,8 +110,8 @@ function assertFitsDuration(items: Items, lasted: number | null): void {
   throw new DomainError('TIMES_IMPOSSIBLE', {
     status: 400,
     sentence: {
-      zh: `这次活动开了${lasted}分钟，学习不能超过这个时间（现在合计${minutes}分钟）。`,
-      en: `The gathering lasted ${lasted} minutes; study cannot take ${minutes}.`,
+      zh: `学习时长（${minutes}分钟）不能超过会议时长（${lasted}分钟）。`,
+      en: `Study time (${minutes} min) cannot exceed the meeting length (${lasted} min).`,
     },
     fields: [{ path: 'body.items', message: `最多 ${lasted} 分钟 / at most ${lasted} minutes` }],
   })
@@ -121,8 +121,8 @@ const planLockedError = (state: GatheringStatus['state']) =>
   new DomainError('WRONG_STATE', {
     sentence: isConfirmed(state)
       ? {
-          zh: '会议记录已经确认，学习内容只能由支部书记补充。',
-          en: 'The record is confirmed; only the secretary may add what was studied.',
+          zh: '会议记录已确认，学习内容仅限支部书记补充。',
+          en: 'The minutes are confirmed. Only the secretary can add study content.',
         }
-      : { zh: '这次活动已经取消，不能安排学习。', en: 'This gathering was called off; no study can be arranged.' },
+      : { zh: '会议已取消，无法安排学习。', en: 'Study cannot be added to a cancelled meeting.' },
   })

@@ -148,11 +148,7 @@ export async function publishPack(ctx: Context, node: Node, id: string, input: P
 }
 
 const alreadyWithdrawnError = () =>
-  domainError(
-    'WRONG_STATE',
-    '这个学习包已经撤回，不能再改；请另发一个新的。',
-    'This pack has been withdrawn and cannot be changed; publish a new one.',
-  )
+  domainError('WRONG_STATE', '学习资料已撤回，无法修改，请重新发布。', 'Withdrawn study material cannot be edited. Publish it again.')
 
 /**
  * Withdraws a pack. Phones delete it at their next sync. Idempotent.

@@ -15,9 +15,9 @@ interface UploadedFile {
 
 /** Accepted media types for each kind of part. */
 const mediaOf: Record<Exclude<StoredPart['kind'], 'ARTICLE'>, { fits(mediaType: string): boolean; zh: string; en: string }> = {
-  AUDIO: { fits: (type) => type.startsWith('audio/'), zh: '音频（MP3、M4A、WAV）', en: 'a sound file (MP3, M4A, WAV)' },
+  AUDIO: { fits: (type) => type.startsWith('audio/'), zh: '音频（MP3、M4A、WAV）', en: 'an audio file (MP3, M4A, WAV)' },
   VIDEO: { fits: (type) => type.startsWith('video/'), zh: '视频（MP4、WebM）', en: 'a video (MP4, WebM)' },
-  BOOKLET: { fits: (type) => type === 'application/pdf' || type.startsWith('image/'), zh: 'PDF 或图片', en: 'a PDF or a picture' },
+  BOOKLET: { fits: (type) => type === 'application/pdf' || type.startsWith('image/'), zh: 'PDF 或图片', en: 'a PDF or an image' },
 }
 
 const invalidPartError = (index: number, name: string, zh: string, en: string) =>
@@ -35,14 +35,14 @@ export async function buildParts(ctx: Context, inputs: readonly Input[], before:
     where id = any(${requestedFileIds}::uuid[]) and (account_id = ${ctx.account.id} or id = any(${existingFileIds}::uuid[]))`)
   const byId = new Map(files.map((file) => [file.id, file]))
   if (new Set(inputs.map(({ id }) => id)).size !== inputs.length)
-    throw invalidPartError(0, 'id', '每个部分要有自己的编号。', 'Each part needs an id of its own.')
+    throw invalidPartError(0, 'id', '内容编号不能重复。', 'Each section needs a unique ID.')
   return inputs.map((input, index) => (input.kind === 'ARTICLE' ? buildArticlePart(input, index) : buildFilePart(input, index, byId)))
 }
 
 function buildArticlePart({ id, kind, title, text, fileId }: Input, index: number): StoredPart {
-  if (text.trim() === '') throw invalidPartError(index, 'text', '请写文章正文。', 'Write the text of the article.')
+  if (text.trim() === '') throw invalidPartError(index, 'text', '请输入文章正文。', 'Enter the article text.')
   if (fileId !== null)
-    throw invalidPartError(index, 'fileId', '文章只有文字；文件请另加一个部分。', 'An article is text only; add the file as another part.')
+    throw invalidPartError(index, 'fileId', '文章仅支持文字，文件请单独添加。', 'Articles are text only. Add the file separately.')
   return { id, kind, title, text, fileId: null, mediaType: 'text/plain', bytes: Buffer.byteLength(text), sha256: '' }
 }
 
@@ -51,6 +51,6 @@ function buildFilePart({ id, kind, title, text, fileId }: Input, index: number, 
   const file = files.get(fileId ?? '')
   if (file === undefined) throw invalidPartError(index, 'fileId', `请先上传${media.zh}。`, `Upload ${media.en} first.`)
   if (!media.fits(file.mediaType))
-    throw invalidPartError(index, 'fileId', `这里要放${media.zh}，请换一个文件。`, `This must be ${media.en}; choose another file.`)
+    throw invalidPartError(index, 'fileId', `仅支持${media.zh}，请重新选择文件。`, `This must be ${media.en}; choose another file.`)
   return { id, kind, title, text, fileId: file.id, mediaType: file.mediaType, bytes: file.bytes, sha256: file.sha256 }
 }

@@ -50,9 +50,9 @@ export async function createQuestion(ctx: Context, node: Node, id: string, input
   const officers = await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY', 'RECORDER'])
   await notifyAll(ctx, officers, {
     kind: 'study.question',
-    title: { zh: `${ctx.account.name}向支部提了一个问题`, en: `${ctx.account.name} asks the branch` },
+    title: { zh: `${ctx.account.name}的学习提问待答复`, en: `New question from ${ctx.account.name}` },
     body: { zh: input.text, en: input.text },
-    because: { zh: `您是${node.name}的书记或记录人，请您回答。`, en: `You are secretary or recorder of ${node.name}.` },
+    because: { zh: `您是${node.name}的书记或记录人。`, en: `You are secretary or recorder of ${node.name}.` },
     href: '/study/questions',
     once: `study.question:${id}`,
   })
@@ -75,9 +75,9 @@ export async function answerQuestion(ctx: Context, node: Node, id: string, text:
   if (accountId !== undefined) {
     await notifyAll(ctx, [accountId], {
       kind: 'study.answer',
-      title: { zh: '支部回答了您的问题', en: 'The branch has answered your question' },
+      title: { zh: '支部已答复您的提问', en: 'The branch has answered your question' },
       body: { zh: text, en: text },
-      because: { zh: '这个问题是您提的。', en: 'You asked this question.' },
+      because: { zh: '您是提问人。', en: 'You asked this question.' },
       href: '/study/questions',
       once: `study.answer:${id}:${answered.answeredAt ?? ''}`,
     })

@@ -172,7 +172,7 @@ describe('collective study', () => {
       { gatheringId: params.gatheringId, minutes: 30, kinds: ['THEME_DAY'], studied: ['学习党章', '学习党章'] },
     ])
     expect(ledger.learning).toMatchObject({ tenths: 5, requiredTenths: 320, missingTenths: 315 })
-    expect(ledger.learning.sentence.zh).toContain('还差31.5学时')
+    expect(ledger.learning.sentence.zh).toContain('尚缺31.5学时')
     const { items } = await secretary.call(study.listLedgers, { params: branchParams() })
     expect(Object.fromEntries(items.map(({ memberId, learning }) => [memberId, learning.tenths]))).toEqual(
       Object.fromEntries(memberIds.map((id, n) => [id, n < 3 ? 5 : 0])),

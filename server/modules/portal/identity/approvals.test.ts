@@ -69,5 +69,5 @@ test('one document may cover several changes, and the approver is warned when it
   }
   await requestRename('板栗党支部', number)
   // The approver must see the warning too, not only the requester.
-  expect(await listPending()).toMatchObject([{ about: { zh: expect.stringContaining(`文号${number}已经用过`) as string } }])
+  expect(await listPending()).toMatchObject([{ about: { zh: expect.stringContaining(`文号${number}已使用`) as string } }])
 })

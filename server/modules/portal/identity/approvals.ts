@@ -55,9 +55,12 @@ function notifyRequester(ctx: Context, { id, accountId, about, fetched, reason }
     body: about,
     once: `platform.agreement.${agreed ? 'agreed' : 'refused'}:${id}`,
     title: agreed
-      ? { zh: fetched ? '已同意，请回原处再办一次' : '已同意，并已办好', en: fetched ? 'Agreed: fetch it now' : 'Agreed and done' }
-      : { zh: `没有同意：${reason}`, en: `Not agreed: ${reason}` },
-    because: { zh: '这是您提出的。', en: 'You asked for it.' },
+      ? {
+          zh: fetched ? '复核已通过，请返回原页面重新操作' : '复核已通过，事项已办结',
+          en: fetched ? 'Agreed: fetch it now' : 'Agreed and done',
+        }
+      : { zh: `复核未通过：${reason}`, en: `Rejected: ${reason}` },
+    because: { zh: '该申请由您提交。', en: 'You submitted this request.' },
   })
 }
 
@@ -95,13 +98,13 @@ export const approvalRoutes = (services: Services): RouteHandler[] => [
   handle(contract.withdrawAgreement, (ctx, { params }) => done(withdrawApproval(ctx, params.agreementId))),
 ]
 
-const redactedBody = { zh: '内容打开后才显示，查阅会留下记录。', en: 'It is shown once you open it, and your look is recorded.' }
+const redactedBody = { zh: '请打开详情查看，查阅操作将被记录。', en: 'Open to view the details. Access is logged.' }
 
 const noApproverMessage = {
-  title: { zh: '现在没有别人能同意', en: 'Nobody else can agree now' },
+  title: { zh: '暂无可复核人员', en: 'No approver available' },
   because: {
-    zh: '重要的事由两个人办理。请上级为另一名同志授予岗位；第二名安全管理员由运维人员设立。',
-    en: 'What matters takes two people. Ask the superior to give a post to another person; a second security administrator is set up by who runs the machine.',
+    zh: '该事项须双人复核。请联系上级党组织增设复核人员；第二名安全管理员由运维人员设置。',
+    en: 'Two-person approval is required. Ask the parent organisation to add an approver. A second security administrator is added by the system operator.',
   },
 }
 
@@ -129,8 +132,8 @@ export const approvalNotificationsProjection: Projection = {
         await notifyAll(ctx, others, {
           ...common,
           ...(ctx.hooks.find(auditedApprovalsHook, request.operation) !== undefined && { body: redactedBody }),
-          title: { zh: `请您同意：${request.byName}提出的一件事`, en: `Please decide on what ${request.byName} asks for` },
-          because: { zh: '重要的事由两个人办理，您负责这个范围。', en: 'What matters takes two people, and you answer for this place.' },
+          title: { zh: `待复核：${request.byName}提交的申请`, en: `Approval needed: request from ${request.byName}` },
+          because: { zh: '该事项须双人复核，且属于您的管理范围。', en: 'This request is in your scope and requires two-person approval.' },
         })
         continue
       }

@@ -151,8 +151,8 @@ export async function listForExport(ctx: Context, node: Node, filters: Filters):
 const tooManyRecordsError = () =>
   domainError(
     'TOO_MANY_RECORDS',
-    `超过 ${contract.mostExported} 条，不能一次导出。请缩短时间，或按姓名、操作筛选。`,
-    `More than ${contract.mostExported} entries are not exported at once. Choose a shorter time, a person or an act.`,
+    `单次最多导出 ${contract.mostExported} 条，请缩短时间范围，或按姓名、操作筛选。`,
+    `Exports are limited to ${contract.mostExported} entries. Narrow the date range, or filter by name or action.`,
   )
 
 const isTransactionId = (text: string): boolean => /^\d{1,19}$/.test(text)
@@ -163,7 +163,7 @@ const isTransactionId = (text: string): boolean => /^\d{1,19}$/.test(text)
  */
 export async function getAuditEntry(ctx: Context, node: Node, transaction: string, id: string) {
   if (!isTransactionId(transaction))
-    throw validationError('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')
+    throw validationError('INVALID', 'path.transaction', '请提供该记录的事务编号。', 'Provide the entry’s transaction ID.')
   const row = await ctx.get(sql<
     AuditRow & { county: string; subjectId: string | null; from: string | null; until: string | null; grantedByName: string | null }
   >`

@@ -33,7 +33,7 @@ export function auditRoutes({ audit }: Services): RouteHandler[] {
           day: dayOf(ctx.now),
           by: ctx.account.name,
         }))
-        const about = [`${node.name}　审计记录`, `共 ${rows.length} 条，${day} 由${by}导出`, '导出本身也已记入审计。']
+        const about = [`${node.name}　审计记录`, `共 ${rows.length} 条，${day} 由${by}导出`, '本次导出已记入审计记录。']
         answer.bytes(await workbook('审计记录', columns, rows, about), excel, fileName([node.name, '审计记录', day], 'xlsx'))
         return undefined
       },
@@ -65,6 +65,6 @@ export function auditRoutes({ audit }: Services): RouteHandler[] {
 const noWitnessError = () =>
   domainError(
     'WITNESS_AWAY',
-    '没有设置审计见证，无从核对。请系统管理员设置 WITNESS_URL 和 WITNESS_KEY。',
-    'No witness is set up, so there is nothing to compare with. The system administrator sets WITNESS_URL and WITNESS_KEY.',
+    '未配置审计见证，无法校验。请联系系统管理员设置 WITNESS_URL 和 WITNESS_KEY。',
+    'No audit witness is configured. Ask the system administrator to set WITNESS_URL and WITNESS_KEY.',
   )

@@ -111,9 +111,7 @@ describe('ending a post', () => {
     expect(pending?.about.zh).toBe('吴凯不再担任甲县委的审计管理员。')
     const isAsked = async () => {
       await testApp.catchUp()
-      return (await notificationsOf(department)).some(
-        ({ title, body: about }) => title.startsWith('请您同意') && about === pending?.about.zh,
-      )
+      return (await notificationsOf(department)).some(({ title, body: about }) => title.startsWith('待复核') && about === pending?.about.zh)
     }
     expect(await isAsked()).toBe(true)
     await department.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
@@ -155,7 +153,7 @@ describe('granting a post again', () => {
     const phone = nextPhone()
     await securityAdmin.call(grantPost, { ...postAt('甲村党支部'), body: body(phone, 'RECORDER', { name: '李阿普' }) })
     const typed = { ...postAt('甲镇党委'), body: body(phone, 'COMMITTEE_ADMIN', { name: '周丽萍' }) }
-    expect((await securityAdmin.refusal(grantPost, typed)).detail).toContain('请李阿普（')
+    expect((await securityAdmin.refusal(grantPost, typed)).detail).toContain('拟由李阿普（')
   })
 })
 

@@ -91,8 +91,8 @@ const askSuperiorError = () =>
   new DomainError('ASK_SUPERIOR', {
     status: 403,
     sentence: {
-      zh: '同级的岗位由上级党组织结束，管理平台的岗位由安全管理员结束；党员岗位随组织关系保留。',
-      en: 'The superior ends a post of your own rank, the security administrator one that guards the platform; that of a member stays with the membership.',
+      zh: '同级岗位须由上级党组织终止，平台管理岗位须由安全管理员终止；党员岗位随组织关系保留。',
+      en: 'Roles at your level are ended by the parent organisation, and platform roles by the security administrator. The member role follows membership.',
     },
   })
 
@@ -124,10 +124,10 @@ async function endCurrentPost(ctx: Context, services: Services, node: Node, post
     kind: 'identity.post',
     title: { zh: `您不再担任${name.zh}`, en: `You are no longer ${name.en}` },
     body: {
-      zh: `由${ctx.account.name}办理。如有疑问，请联系上级党组织。`,
-      en: `Done by ${ctx.account.name}. If this is wrong, ask the superior.`,
+      zh: `经办人：${ctx.account.name}。如有疑问，请联系上级党组织。`,
+      en: `Processed by ${ctx.account.name}. Contact the parent organisation with any questions.`,
     },
-    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/me',
     once: `identity.endPost:${postId}`,
   })

@@ -13,7 +13,7 @@ export function fileRoutes({ files }: Services): RouteHandler[] {
       async ({ params: { fileId }, query, body }, within) => {
         const bytes: unknown = body
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
-          throw validationError('INVALID', 'body', '这个文件是空的，请另选一个。', 'This file is empty; choose another.')
+          throw validationError('INVALID', 'body', '文件内容为空，请重新选择。', 'This file is empty; choose another.')
         const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
         const existing = await within((ctx) => files.find(ctx, fileId, sent))
         if (existing !== undefined) return existing

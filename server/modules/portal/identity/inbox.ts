@@ -32,8 +32,8 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
     if (zone === 'intranet')
       throw domainError(
         'NOT_IN_THIS_ZONE',
-        '内网不发短信和推送，提醒请在“消息”里看。',
-        'The intranet sends neither text messages nor push; read your inbox.',
+        '内网不支持短信和推送，请在“通知”中查看提醒。',
+        'SMS and push are unavailable on the intranet. Check Notifications.',
       )
   }
   return [

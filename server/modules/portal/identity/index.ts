@@ -13,7 +13,7 @@ import { postRoutes } from './currentPosts.ts'
 import { inboxRoutes } from './inbox.ts'
 import { syncPostsWithOffices, gettingStartedProjection } from './offices.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
+import { seed, seedHistory } from './demo/seed.ts'
 
 export { registerAuditActions } from './auditActions.ts'
 export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
@@ -33,6 +33,7 @@ export const identity: Module = {
       values: { face: ['mobile', 'console', 'screen'] },
       open: 'invented people, shown on the sign-in page',
     },
+    { table: 'identity.demo_history', placement: 'reference', open: 'module names only' },
     { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates } },
     {
       table: 'identity.post_proposal',
@@ -50,6 +51,7 @@ export const identity: Module = {
   tasks: approvalTasks,
   jobs: (services) => [smsJob(services)],
   seed,
+  seedHistory,
 }
 
 export * from './deprecated.ts'

@@ -72,18 +72,18 @@ test("registering a secretary requests the post; approval grants it and ends the
   await registerSecretary(next)
 
   expect(await secretaryWithoutPost()).toEqual({ memberId: next, name: '白世志', asked: true })
-  expect(await notificationTitles(member)).toContain('您是甲村党支部的书记')
-  expect(await notificationTitles(securityAdmin)).toContain('请您同意：周丽萍提出的一件事')
+  expect(await notificationTitles(member)).toContain('您已登记为甲村党支部书记')
+  expect(await notificationTitles(securityAdmin)).toContain('待复核：周丽萍提交的申请')
   // Only the security administrator can approve this request.
   expect((await department.call(listAgreements)).others).toEqual([])
   const [pending] = (await securityAdmin.call(listAgreements)).others
-  expect(pending?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
+  expect(pending?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时终止。.*向本人核实。$/)
   expect(await secretaries()).toEqual(['项敏雪'])
 
   await securityAdmin.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
   expect(await secretaries()).toEqual(['白世志'])
   expect(await secretaryWithoutPost()).toBeNull()
-  expect(await notificationTitles(member)).toContain('您担任甲村党支部的支部书记')
+  expect(await notificationTitles(member)).toContain('您已担任甲村党支部的支部书记')
   expect((await former.ask(listPosts, { params: branch() })).status).not.toBe(200)
   expect(await notificationTitles(securityAdmin)).toEqual([])
   // The predecessor must stay in the history of the term.
@@ -97,10 +97,10 @@ test('the superior has a notification for as long as a branch has no secretary',
   await testApp.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
   const [post] = (await town.call(listPosts, { params })).items
   await town.call(endPost, { params: { ...params, postId: post?.id ?? '' } })
-  expect(await notificationTitles(town)).toContain('乙村党支部没有书记能办事了')
+  expect(await notificationTitles(town)).toContain('乙村党支部书记岗位空缺')
   const body = { name: '周梅红', phone: '19700000109', role: 'BRANCH_SECRETARY' as const, from: today, until: null }
   await securityAdmin.call(grantPost, { params: { ...params, postId: randomUUID() }, body })
-  expect(await notificationTitles(town)).not.toContain('乙村党支部没有书记能办事了')
+  expect(await notificationTitles(town)).not.toContain('乙村党支部书记岗位空缺')
 })
 
 test('a member without a phone number can be registered as secretary, but the post fails with PHONE_NEEDED', async () => {

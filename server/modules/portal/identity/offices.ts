@@ -25,7 +25,7 @@ import {
   retractNotifications,
   notifyAll,
 } from '#platform'
-import { dayOf, maskPhone } from '#rules'
+import { formatDayWithYear, dayOf, maskPhone } from '#rules'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { serializePost, assertSeparationOfDuties } from './posts.ts'
 import { kindsWithSecretary, updateVacancyNotice } from './successors.ts'
@@ -67,8 +67,8 @@ async function ensureMemberAccount(ctx: Context, services: Services, { memberId,
   }
   throw domainError(
     'PHONE_NEEDED',
-    `${name}还不能登录：请先在党员信息里填上${name}本人的手机号；这个号码已经有别的账号，就请安全管理员直接授予岗位。`,
-    `${name} cannot sign in yet: enter their own telephone number in the member's record first. If that number has an account already, the security administrator gives the post directly.`,
+    `${name}尚未开通登录，请先在党员信息中填写${name}本人的手机号；该号码已绑定其他账号的，请联系安全管理员直接授予岗位。`,
+    `${name} cannot sign in yet. Add their own mobile number to their member record. If it belongs to another account, ask the security administrator to grant the role directly.`,
   )
 }
 
@@ -116,10 +116,10 @@ export async function grantSecretaryPost(
       needs: 'grant:post',
       node,
       about: {
-        zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：文件登记的书记，自${seat.from}任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时结束。`}`,
-        en: `${seat.name} (${phone}) is to have the post of branch secretary at ${node.name}: registered by document as its secretary from ${seat.from}.${names.length === 0 ? '' : ` That of ${names.join(', ')} ends in the same moment.`}`,
+        zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：依据任职文件，自${formatDayWithYear(seat.from).zh}起任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时终止。`}`,
+        en: `Grant ${seat.name} (${phone}) the branch secretary role at ${node.name}, as appointed from ${seat.from}.${names.length === 0 ? '' : ` This ends the role for ${names.join(', ')}.`}`,
       },
-      beside: { zh: '号码是支部登记的，请先向本人核对。', en: 'The branch wrote the number down: check it with them first.' },
+      beside: { zh: '该手机号由支部登记，请先向本人核实。', en: 'The branch entered this number. Verify it with the holder first.' },
       asked: { params: { organisationId: node.id, memberId } },
       concerns: [accountId],
     })
@@ -149,13 +149,13 @@ async function notifySecretaryChange(
   accountId: string,
   former: readonly { accountId: string }[],
 ): Promise<void> {
-  const because = { zh: '您的岗位有变化。', en: 'Your posts have changed.' }
+  const because = { zh: '您的岗位已变更。', en: 'Your roles have changed.' }
   await notify(ctx, [
     {
       accountId,
       kind: 'identity.toBegin',
-      title: { zh: `您担任${node.name}的${roles[role].zh}`, en: `You are ${roles[role].en.toLowerCase()} at ${node.name}` },
-      body: { zh: '先安排支部的下一次活动。', en: 'Arrange the next gathering of the branch first.' },
+      title: { zh: `您已担任${node.name}的${roles[role].zh}`, en: `You are now ${roles[role].en.toLowerCase()} at ${node.name}` },
+      body: { zh: '请及时安排支部组织生活。', en: 'Please schedule the branch’s next meeting.' },
       because,
       href: '/meetings/plan',
       once: gettingStartedKey(node.id),
@@ -165,7 +165,7 @@ async function notifySecretaryChange(
       accountId: one.accountId,
       kind: 'identity.post',
       title: { zh: `您不再担任${node.name}的${roles[role].zh}`, en: `You are no longer ${roles[role].en.toLowerCase()} at ${node.name}` },
-      body: { zh: '新书记已经接手。谢谢您。', en: 'The new secretary has taken over. Thank you.' },
+      body: { zh: '新任书记已到岗，感谢您的付出。', en: 'The new secretary has taken over. Thank you.' },
       because,
       href: '/me',
       once: `identity.putOffice:${id}`,
@@ -190,9 +190,9 @@ async function grantRecorderPost(ctx: Context, services: Services, node: Node, s
   ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 })
   await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
-    title: { zh: `您担任${node.name}的${roles.RECORDER.zh}`, en: `You are ${roles.RECORDER.en.toLowerCase()} at ${node.name}` },
-    body: { zh: '您是组织委员，支部的记录由您来记。', en: 'Your seat in the committee keeps the records of the branch.' },
-    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    title: { zh: `您已担任${node.name}的${roles.RECORDER.zh}`, en: `You are now ${roles.RECORDER.en.toLowerCase()} at ${node.name}` },
+    body: { zh: '您作为组织委员，负责支部会议记录。', en: 'As the committee’s organisation officer, you keep the branch’s minutes.' },
+    because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/me',
     once: `identity.putOffice:${postId}`,
   })
@@ -239,12 +239,12 @@ export async function syncPostsWithOffices(ctx: Context, services: Services, nod
   if (accountId === undefined) return
   await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
-    title: { zh: `您是${node.name}的书记`, en: `You are the secretary of ${node.name}` },
+    title: { zh: `您已登记为${node.name}书记`, en: `You are registered as secretary of ${node.name}` },
     body: {
-      zh: '已按文件登记。安全管理员授予岗位后，您就能安排活动、确认记录，到时会告诉您。',
-      en: 'A document says so. Once the security administrator has given you the post you can arrange gatherings and confirm records; you will be told.',
+      zh: '已按任职文件登记。安全管理员授予岗位后，即可发起组织生活、确认会议记录，请留意通知。',
+      en: 'Your appointment is registered. You will be notified when the security administrator grants the role, and can then schedule meetings and confirm minutes.',
     },
-    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    because: { zh: '该登记涉及您本人。', en: 'This record concerns you.' },
     href: '/me',
     once: seatedKey(node),
   })

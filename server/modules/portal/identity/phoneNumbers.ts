@@ -28,8 +28,8 @@ const whichMemberError = () =>
   validationError(
     'WHICH_MEMBER',
     'body.idEnd',
-    '登记这个手机号的不止一人，请再填您身份证号的后四位。',
-    'More than one person has left this number. Add the last four characters of your identity number.',
+    '该手机号对应多名人员，请输入身份证号后四位。',
+    'This number is registered to several people. Enter the last four characters of your ID number.',
   )
 
 /**
@@ -75,8 +75,8 @@ export async function isSamePerson(ctx: Context, services: Services, accountId: 
       : [end]
   if (knownSuffixes.length === 0) return true
   if (idEnd !== undefined) return knownSuffixes.includes(idEnd.toUpperCase())
-  const whose = end === null ? '您申请办事时写的' : ''
-  const zh = `这部手机是第一次用。为确认是您本人，请再填${whose}身份证号的后四位。`
+  const whose = end === null ? '申请时所填' : ''
+  const zh = `首次在本设备登录，请输入${whose}身份证号后四位以验证身份。`
   throw validationError(
     'WHICH_MEMBER',
     'body.idEnd',
@@ -87,7 +87,7 @@ export async function isSamePerson(ctx: Context, services: Services, accountId: 
 
 async function createResidentAccount(ctx: Context, { identity }: Services, phone: string, name: string | undefined) {
   if (name === undefined) {
-    throw validationError('NEW_HERE', 'body.name', '第一次使用，请再填您的姓名。', 'You are here for the first time: add your name.')
+    throw validationError('NEW_HERE', 'body.name', '首次登录，请输入姓名。', 'Enter your name to complete your first sign-in.')
   }
   const id = await identity.openAccount(ctx, { name, phone, subjectId: null })
   if (id !== undefined) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: id, rows: 1 })
@@ -108,7 +108,7 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
   const oldPhone = await identity.phoneOf(ctx, id)
   if (oldPhone === phone) return
   if ((await identity.findAccount(ctx, phone)) !== undefined) {
-    const zh = '这个号码已经用来登录另一个账号，请换一个号码，或联系支部书记。'
+    const zh = '该手机号已绑定其他账号，请更换号码或联系支部书记。'
     throw validationError(
       'PHONE_TAKEN',
       'body.phone',
@@ -123,12 +123,12 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
   await outgoing.write(ctx, id, oldPhone, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), messageTtlSeconds)
   await notifyAll(ctx, [id], {
     kind: 'identity.phone',
-    title: { zh: `您以后用${masked}登录`, en: `You sign in with ${masked} from now on` },
+    title: { zh: `登录手机号已变更为${masked}`, en: `Your sign-in number is now ${masked}` },
     body: {
-      zh: '由您本人更换。如果不是您，请马上换回原来的号码，并告诉支部书记。',
-      en: 'You changed it yourself. If it was not you, change it back now and tell your branch secretary.',
+      zh: '如非本人操作，请立即改回原手机号，并联系支部书记。',
+      en: 'If you did not make this change, restore your number now and contact your branch secretary.',
     },
-    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    because: { zh: '您的登录方式已变更。', en: 'Your sign-in details have changed.' },
     href: '/me/devices',
     once: `identity.phone:${randomUUID()}`,
   })

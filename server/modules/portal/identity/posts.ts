@@ -20,13 +20,13 @@ import {
   notifyAll,
   validationError,
 } from '#platform'
-import { maskPhone } from '#rules'
+import { formatDayWithYear, maskPhone } from '#rules'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
 
 export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): LocalizedText {
   // At a committee, the GUEST role means a seat on that committee.
-  const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[role]
+  const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Committee member' } : roles[role]
   return { zh, en }
 }
 
@@ -49,7 +49,7 @@ export function serializePost(post: Post): z.output<typeof PostShape> {
 const rolesConflict = (one: Role, other: Role) =>
   one !== other && one !== 'MEMBER' && other !== 'MEMBER' && (apart.includes(one) || apart.includes(other))
 
-const invalidDatesMessage = '岗位的截止日期不能早于起始日期 / a post cannot end before it begins'
+const invalidDatesMessage = '岗位的截止日期不能早于起始日期 / a role cannot end before it begins'
 
 const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GROUP']
 export const branchRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER', 'MEMBER', 'GUEST']
@@ -64,11 +64,11 @@ const leafKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
 export function findRoleNodeError(node: Node, role: Role): LocalizedText | undefined {
   if (isAgency(node) === agencyRoles.includes(role) && (!leafKinds.includes(node.kind) || branchRoles.includes(role))) return undefined
   const [instead, orElse] = isAgency(node)
-    ? ['请选办事机构的岗位', 'choose a post of an agency']
+    ? ['请选择办事机构岗位', 'select an agency role']
     : agencyRoles.includes(role)
-      ? ['这个岗位只在办事机构授予', 'that post is held at government agencies only']
-      : ['请选支部的岗位，或换到上级党组织授予', 'choose a post of a branch, or give it at a superior organisation']
-  const zh = `${node.name}没有${roles[role].zh}这个岗位，${instead}。`
+      ? ['该岗位仅限办事机构授予', 'this role is for government agencies only']
+      : ['请选择支部岗位，或切换至上级党组织授予', 'select a branch role, or grant it at a parent organisation']
+  const zh = `${node.name}未设${roles[role].zh}岗位，${instead}。`
   const en = `There is no ${roles[role].en.toLowerCase()} at ${node.name}; ${orElse}.`
   return { zh, en }
 }
@@ -110,7 +110,7 @@ export async function grantSinglePost(
 ): Promise<z.output<typeof PostShape>> {
   const { role, from, until } = body
   if (services.zone !== 'intranet' && innerRoles.includes(role))
-    throw validationError('INVALID', 'body.role', '这个岗位只在内网授予。', 'That post is granted on the intranet only.')
+    throw validationError('INVALID', 'body.role', '该岗位只能在内网授予。', 'This role can only be granted on the intranet.')
   const { name, phone } = await resolveGrantee(ctx, services, body)
   if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: invalidDatesMessage }] })
   const { identity } = services
@@ -147,14 +147,14 @@ export async function grantSinglePost(
   if ((before?.from !== from || before.until !== until) && (isOutsider || (await exceedsOneBranch(ctx, role, node)))) {
     // Show the approver the account's name, not the typed name.
     const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
-    const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', the name is not proven' } : { zh: '', en: '' }
+    const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
     await requireApproval(ctx, services, {
       operation: grantPost,
       needs: 'agree:post',
       node,
       about: {
-        zh: `请${account.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
-        en: `${account.name} (${maskPhone(phone)}${unproven.en}) is to be ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
+        zh: `拟由${account.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
+        en: `Appoint ${account.name} (${maskPhone(phone)}${unproven.en}) as ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
       },
       asked: { params: { organisationId: node.id, postId }, body },
       matter: [node.id, accountId, role],
@@ -169,9 +169,12 @@ export async function grantSinglePost(
   const { zh, en } = roles[role]
   await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
-    title: { zh: `您担任${node.name}的${zh}`, en: `You are ${en.toLowerCase()} at ${node.name}` },
-    body: { zh: `从${from}起。由${ctx.account.name}办理。`, en: `From ${from} on. Done by ${ctx.account.name}.` },
-    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    title: { zh: `您已担任${node.name}的${zh}`, en: `You are now ${en.toLowerCase()} at ${node.name}` },
+    body: {
+      zh: `自${formatDayWithYear(from).zh}起生效，经办人：${ctx.account.name}。`,
+      en: `Effective ${from}. Processed by ${ctx.account.name}.`,
+    },
+    because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/me',
     once: `identity.grantPost:${postId}:${from}:${until ?? ''}`,
   })
@@ -181,8 +184,8 @@ export async function grantSinglePost(
 const selfGrantError = () =>
   domainError(
     'SAME_PERSON',
-    '不能给自己授予岗位，请由另一名安全管理员办理。',
-    'Nobody grants a post to oneself; ask another security administrator.',
+    '不能为本人授予岗位，请由另一名安全管理员办理。',
+    'You cannot grant yourself a role. Ask another security administrator.',
   )
 
 const roleField = ({ zh, en }: LocalizedText) => [{ path: 'body.role', message: `${zh} / ${en}` }]
@@ -198,7 +201,7 @@ export function findSeparationError(posts: readonly { role: Role }[], newRole: R
   const conflictingRole = posts.find((post) => rolesConflict(post.role, newRole))?.role
   if (conflictingRole === undefined) return undefined
   return {
-    zh: `此人已是${roles[conflictingRole].zh}，不能兼任${roles[newRole].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`,
+    zh: `该人员已是${roles[conflictingRole].zh}，不能兼任${roles[newRole].zh}：系统、安全、审计三员相互独立，且不得兼任业务岗位。`,
     en: `This person is ${roles[conflictingRole].en.toLowerCase()} already and cannot be ${roles[newRole].en.toLowerCase()} as well.`,
   }
 }

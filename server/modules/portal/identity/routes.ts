@@ -32,7 +32,7 @@ import {
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 import { changePhone, isSamePerson, createAccountForPhone } from './phoneNumbers.ts'
-import { serializePost } from './posts.ts'
+import { serializeOwnPost } from './ownPost.ts'
 
 const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
 
@@ -48,7 +48,7 @@ async function serializeMe(ctx: Context, services: Services, accountId: string, 
       account.subjectId === null || home === undefined
         ? null
         : { memberId: account.subjectId, county: home.county, organisationId: home.id, organisationName: home.name },
-    posts: posts.map(serializePost),
+    posts: await Promise.all(posts.map((post) => serializeOwnPost(ctx, post))),
     sessionId,
     hasPassword: account.hasPassword,
     ...(account.mustChangePassword && { mustChangePassword: true as const }),
@@ -103,12 +103,12 @@ async function changePassword(ctx: Context, { identity, forget }: Services, hash
     title:
       hashed === null
         ? { zh: '登录密码已取消', en: 'Your password was removed' }
-        : { zh: '登录密码已更换', en: 'Your password was changed' },
+        : { zh: '登录密码已修改', en: 'Your password was changed' },
     body: {
-      zh: '其他设备已经退出。如果不是您本人，请马上用短信验证码登录，重设或取消密码。',
+      zh: '其他设备已退出登录。如非本人操作，请立即使用短信验证码登录，并重设或取消密码。',
       en: 'Other devices were signed out. If this was not you, sign in by code now and set or remove the password.',
     },
-    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    because: { zh: '您的登录方式已变更。', en: 'Your sign-in details have changed.' },
     href: '/me/password',
     once: `identity.password:${randomUUID()}`,
   })
@@ -127,8 +127,8 @@ export function routes(services: Services): RouteHandler[] {
     if (services.zone === 'intranet' && !demo)
       throw domainError(
         'NOT_IN_THIS_ZONE',
-        '内网不发短信，只用密码登录。还没有密码或忘了密码，请找运维人员领取。',
-        'The intranet sends no text messages; people sign in by password. Whoever runs it hands you one.',
+        '内网仅支持密码登录。首次登录或忘记密码，请联系运维人员。',
+        'The intranet supports password sign-in only. Contact the system operator for a password.',
       )
     const limits = await outgoing.limits(ctx)
     if (limits === undefined)
@@ -237,7 +237,7 @@ export function routes(services: Services): RouteHandler[] {
       const { body } = call
       if ((body.code === undefined) === (body.password === undefined)) {
         throw new DomainError('INVALID', {
-          fields: [{ path: 'body.code', message: '请填写验证码或密码其中一项。 / give either the code or the password' }],
+          fields: [{ path: 'body.code', message: '请输入验证码或密码（二选一）。 / enter either the code or the password' }],
         })
       }
       const accountId = await verifyCredential(body.phone, call, body, within)

@@ -13,12 +13,12 @@ export async function updateVacancyNotice(ctx: Context, node: Node): Promise<voi
   if ((await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [vacancyNoticeKey(node.id)])
   await notifyAll(ctx, await listAlternateApprovers(ctx, node, 'change:organisation', { accounts: [] }), {
     kind: 'identity.toSucceed',
-    title: { zh: `${node.name}没有书记能办事了`, en: `Nobody can act as secretary of ${node.name} any more` },
+    title: { zh: `${node.name}书记岗位空缺`, en: `The secretary role at ${node.name} is vacant` },
     body: {
-      zh: '活动没有人安排和确认。请登记新的书记，岗位随文件授予。',
-      en: 'Nobody arranges or confirms its gatherings. Enter the new secretary; the post comes with the document.',
+      zh: '组织生活暂无人安排和确认，请按任职文件登记新任书记并授予岗位。',
+      en: 'Meetings cannot be scheduled or confirmed. Register the new secretary’s appointment to grant the role.',
     },
-    because: { zh: `您负责${node.name}的设置。`, en: `You answer for how ${node.name} is set up.` },
+    because: { zh: `您负责${node.name}的组织设置。`, en: `You manage the structure of ${node.name}.` },
     href: `/console/o/${node.id}/changes?new=TERM`,
     once: vacancyNoticeKey(node.id),
   })

@@ -1,5 +1,6 @@
 /** Reads the totals of an organisation and its descendants with a few index lookups. */
 import { type Context, sql } from '#platform'
+import { addMonths } from '#rules'
 import type { MeasureCounts } from './records.ts'
 
 /**
@@ -33,3 +34,7 @@ export async function countsOf(
 /** Merges one organisation's counts for several periods. Each measure must occur in only one of them. */
 export const mergePeriods = (counts: ReadonlyMap<string, MeasureCounts>, id: string, periods: readonly string[]): MeasureCounts =>
   Object.assign({}, ...periods.map((period) => counts.get(`${id} ${period}`)))
+
+/** Returns the twelve months up to this one (`2026-03`), oldest first. */
+export const twelveMonthsTo = (month: string): string[] =>
+  Array.from({ length: 12 }, (_, n) => addMonths(`${month}-01`, n - 11).slice(0, 7))

@@ -6,7 +6,7 @@ import { agencyId } from '#modules/directory/agencies'
 import { listCases, openMyCase } from '#contract/core/cases'
 import { listReports } from '#contract/public-services/dispatch'
 import { caseMeasureNames, reportMeasureNames, systems } from '#contract/portal/measures'
-import { countCases, getGovernance, getOverview } from '#contract/portal/overview'
+import { countCases, getGovernance, getGovernanceTrend, getOverview } from '#contract/portal/overview'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
@@ -106,6 +106,20 @@ test('an area counts cases of both trees for every user, excluding complaints an
   }
   expect([(await getBoard(mayor)).own, (await getBoard(department)).own]).toEqual([{ command }, { branch }])
   expect((await mayor.person.refusal(getOverview, { params: { organisationId: mayor.organisationId } })).status).toBe(403)
+})
+
+test('the trend ends with the figures of the board, and hides the same small counts', async () => {
+  const { governor, mayor, department, secretary } = desks
+  const emergency = await deskAt(testApp, '李局长', city, 'EMERGENCY', 'AGENCY_HEAD')
+  for (const desk of [governor, department, secretary, emergency, { ...mayor, organisationId: agencyId(thirdTownship) }]) {
+    const board = await getBoard(desk)
+    const { series } = await desk.person.call(getGovernanceTrend, { params: { organisationId: desk.organisationId } })
+    const counted = Object.entries(figuresBySystem(board.systems)).map(([code, { opened, closed }]) => [code, { opened, closed }])
+    expect(series.slice(11)).toEqual([
+      { month: board.month, systems: Object.fromEntries(counted), reports: board.reports?.received ?? null },
+    ])
+    expect(series[10]?.systems).toEqual({})
+  }
 })
 
 test('drills down by area code, and a committee that leads no area counts only its own cases', async () => {

@@ -3,7 +3,7 @@ import type { Module } from '#platform'
 import { jobs } from './reconcile.ts'
 import { rollupsProjection } from './projection.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
+import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export { countsOf } from './counts.ts'
@@ -17,5 +17,6 @@ export const overview: Module = {
   projections: [rollupsProjection],
   jobs,
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

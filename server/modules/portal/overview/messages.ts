@@ -18,7 +18,7 @@ const localized = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 /** Formats a gathering as `主题党日、党课“学习新党章”`. The Chinese omits kinds that the title already contains. */
 function gatheringTitle(gathering: GatheringSummary | undefined): LocalizedText {
-  if (gathering === undefined) return localized('活动', 'a gathering')
+  if (gathering === undefined) return localized('活动', 'a meeting')
   const kinds = gathering.kinds.filter((kind) => !gathering.title.includes(segmentKinds.words[kind].zh))
   return localized(
     `${kinds.map((kind) => segmentKinds.words[kind].zh).join('、')}“${gathering.title}”`,
@@ -31,29 +31,26 @@ type Formatter = (input: FeedMessageInput, titled: LocalizedText) => LocalizedTe
 const relatedName = ({ event, names }: FeedMessageInput, key: string) => names.get(String(event.data[key])) ?? ''
 
 const formatters: Record<string, Formatter> = {
-  'meetings.gathering.notified': ({ name }, g) => localized(`${name}通知${g.zh}`, `${name} announced ${g.en}`),
+  'meetings.gathering.notified': ({ name }, g) => localized(`${name}发布${g.zh}通知`, `${name} announced ${g.en}`),
   'meetings.gathering.postponed': ({ name }, g) => localized(`${name}推迟${g.zh}`, `${name} postponed ${g.en}`),
   'meetings.gathering.cancelled': ({ name }, g) => localized(`${name}取消${g.zh}`, `${name} cancelled ${g.en}`),
-  'meetings.gathering.started': ({ name }, g) => localized(`${name}开始${g.zh}`, `${name} began ${g.en}`),
-  'meetings.gathering.startTakenBack': ({ name }, g) => localized(`${name}还没有开始${g.zh}`, `${name} has not begun ${g.en} yet`),
+  'meetings.gathering.started': ({ name }, g) => localized(`${name}开始${g.zh}`, `${name} started ${g.en}`),
+  'meetings.gathering.startTakenBack': ({ name }, g) => localized(`${name}撤销开始${g.zh}`, `${name} undid the start of ${g.en}`),
   'meetings.gathering.confirmed': ({ name, event }, g) =>
     localized(
       `${name}确认${g.zh}，应到 ${Number(event.data.expected)} 人，实到 ${Number(event.data.present)} 人`,
-      `${name} confirmed ${g.en}: ${Number(event.data.present)} of ${Number(event.data.expected)} expected came`,
+      `${name} confirmed ${g.en}: ${Number(event.data.present)} of ${Number(event.data.expected)} attended`,
     ),
-  'meetings.gathering.archived': ({ name }, g) => localized(`${name}归档${g.zh}`, `${name} filed ${g.en}`),
+  'meetings.gathering.archived': ({ name }, g) => localized(`${name}归档${g.zh}`, `${name} archived ${g.en}`),
   'members.member.registered': ({ name }) => localized(`${name}登记 1 名党员`, `${name} registered a member`),
   'organisations.organisation.created': ({ name }) => localized(`${name}成立`, `${name} was founded`),
-  'organisations.organisation.renamed': ({ name }) => localized(`${name}启用新名称`, `${name} took its new name`),
+  'organisations.organisation.renamed': ({ name }) => localized(`${name}完成更名`, `${name} was renamed`),
   'organisations.organisation.moved': (input) =>
-    localized(
-      `${input.name}改隶${relatedName(input, 'newParentId')}`,
-      `${input.name} now stands under ${relatedName(input, 'newParentId')}`,
-    ),
+    localized(`${input.name}划归${relatedName(input, 'newParentId')}`, `${input.name} now reports to ${relatedName(input, 'newParentId')}`),
   'organisations.organisation.merged': (input) =>
     localized(`${input.name}并入${relatedName(input, 'into')}`, `${input.name} was merged into ${relatedName(input, 'into')}`),
   'organisations.organisation.split': (input) =>
-    localized(`${input.name}分出${relatedName(input, 'newId')}`, `${relatedName(input, 'newId')} was split off ${input.name}`),
+    localized(`${input.name}分设${relatedName(input, 'newId')}`, `${relatedName(input, 'newId')} was split from ${input.name}`),
   'organisations.organisation.dissolved': ({ name }) => localized(`${name}撤销`, `${name} was dissolved`),
 }
 

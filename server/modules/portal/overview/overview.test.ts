@@ -92,7 +92,7 @@ describe('a gathering', () => {
     expect(moved).toEqual([...line.map(() => [1, 6, 5, 1]), [0, 0, 0, 0]])
     const province = after[3]
     expect(province?.measures).toMatchObject({ begun: 1, signIns: 5 })
-    expect(province?.series.at(-1)).toMatchObject({ month, gatherings: 1, present: 5 })
+    expect(province?.series.at(-1)).toMatchObject({ month, gatherings: 1, expected: province?.measures.expected, present: 5 })
     expect(province?.series).toHaveLength(12)
     expect(province?.measures).toMatchObject({ branches: 3, members: 17, fullMembers: 17 })
     expect(province?.children.map((child) => child.measures.gatherings)).toEqual([0, 1])
@@ -153,7 +153,7 @@ describe('the activity feed', () => {
       trail: '省委 › 乙县委 › 乙镇党委',
       text: {
         zh: '丙村党支部确认主题党日“学习新党章”，应到 7 人，实到 5 人',
-        en: '丙村党支部 confirmed theme day “学习新党章”: 5 of 7 expected came',
+        en: '丙村党支部 confirmed theme day “学习新党章”: 5 of 7 attended',
       },
     })
     const below = await (

@@ -6,11 +6,10 @@ import { getOrganisation, type Kind, superiorsOf, ancestorsOf } from '#modules/d
 import type { Context, Node } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { listChildrenInMonth } from './children.ts'
-import { countsOf, mergePeriods } from './counts.ts'
+import { countsOf, mergePeriods, twelveMonthsTo } from './counts.ts'
 import { findHiddenFloatingIds } from './floating.ts'
 import type { MeasureCounts } from './records.ts'
 
-const monthsShown = 12
 const branchKinds: readonly Kind[] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
 /** Returns every measure, with 0 for missing ones. */
@@ -52,7 +51,7 @@ export type OverviewData = Omit<z.output<typeof Overview>, 'asOf'>
  */
 export async function buildOverview(ctx: Context, node: Node, chosen: string): Promise<OverviewData> {
   const today = dayOf(ctx.now)
-  const months = Array.from({ length: monthsShown }, (_, n) => addMonths(`${chosen}-01`, n - monthsShown + 1).slice(0, 7))
+  const months = twelveMonthsTo(chosen)
   const [organisation, superiors, children, own] = await Promise.all([
     getOrganisation(ctx, node.id),
     superiorsOf(ctx, [node.path]),
@@ -93,8 +92,8 @@ export async function buildOverview(ctx: Context, node: Node, chosen: string): P
         ),
       })),
     series: months.map((each) => {
-      const { gatherings, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
-      return { month: each, gatherings, present, dutiesMet, dutiesMissed }
+      const { gatherings, expected, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
+      return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed }
     }),
     sameDay: chosen === today.slice(0, 7) ? lastMonthTotals(own, node.id, today) : null,
   }

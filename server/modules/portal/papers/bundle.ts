@@ -99,11 +99,11 @@ export class YearbookBundle {
 <meta http-equiv="content-security-policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escapeHtml(title)}</title><style>
 body { font: 17px/1.7 'Noto Serif SC', 'Songti SC', SimSun, serif; max-width: 46rem; margin: 2rem auto; padding: 0 1rem; color: #17201d }
 h1 { text-align: center; font-size: 1.6rem } h2 { font-size: 1.15rem; margin: 2.2rem 0 .5rem; border-bottom: 1px solid #cbd3d0 }
-h3 { font-size: 1rem; margin: 1.4rem 0 .2rem } ul { margin: .2rem 0; padding-left: 1.4rem } a { color: #0b6e5b } p { margin: .2rem 0 }
+h3 { font-size: 1rem; margin: 1.4rem 0 .2rem } ul { margin: .2rem 0; padding-left: 1.4rem } a { color: #c8161d } p { margin: .2rem 0 }
 .note { color: #4a5652; font-size: .85rem; overflow-wrap: anywhere }
 </style></head><body><main><h1>${escapeHtml(title)}</h1>
-<p class="note">共 ${this.#records.length} 份已确认的记录。本页不需要网络；每个文件的校验值在 <a href="SHA256SUMS.txt">SHA256SUMS.txt</a>，可用 sha256sum -c 核对。</p>
-<h2>整册和台账</h2><ul>${common.map(renderLink).join('')}</ul>
+<p class="note">共 ${this.#records.length} 份已确认的记录。本页可离线查看；文件校验码见 <a href="SHA256SUMS.txt">SHA256SUMS.txt</a>，可用 sha256sum -c 核对。</p>
+<h2>档案与台账</h2><ul>${common.map(renderLink).join('')}</ul>
 <h2>记录</h2>${this.#records.map(renderSection).join('\n')}
 ${without.length === 0 ? '' : `<h2>未形成记录的安排</h2><ul>${without.map((row) => `<li>${escapeHtml(`${formatDay(row.day)}　${row.title}（${gatheringStates.words[row.state].zh}）`)}</li>`).join('')}</ul>`}
 </main></body></html>
@@ -114,7 +114,7 @@ ${without.length === 0 ? '' : `<h2>未形成记录的安排</h2><ul>${without.ma
 function renderSection({ record, day, entries }: IndexedRecord): string {
   return `<h3>${escapeHtml(`${formatDay(day)}　${record.title}`)}</h3>
 <p>${escapeHtml(`${kindsOf(record)}　应到 ${record.expected} 人，实到 ${record.present} 人${record.place === '' ? '' : `　${record.place}`}`)}</p>
-<ul>${entries.map(renderLink).join('')}</ul>${record.digest === null ? '' : `<p class="note">${record.altered ? '本件在确认之后被人直接在数据库里改过，请联系审计人员。' : `记录指纹（SHA-256）：${formatDigest(record.digest)}`}</p>`}`
+<ul>${entries.map(renderLink).join('')}</ul>${record.digest === null ? '' : `<p class="note">${record.altered ? '本件确认后在数据库中被篡改，请联系审计人员。' : `记录校验码（SHA-256）：${formatDigest(record.digest)}`}</p>`}`
 }
 
 const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' }

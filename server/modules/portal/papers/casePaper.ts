@@ -35,11 +35,11 @@ export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
   const pdf = new PdfDocument(await fonts(), { title, foot: title, at: now })
   pdf.title(title)
   const hasPlace = guide.of === 'place'
-  const home: Cell[][] = hasPlace ? [[{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]] : []
+  const home: Cell[][] = hasPlace ? [[{ text: '所在乡镇、村（社区）', bold: true }, { text: '' }]] : []
   pdf.table([150, 298], [...home, ...formTableRows(formOf(guide, guide.opens), undefined)], { height: 44 })
   pdf.gap(12)
   const where = hasPlace ? '村便民服务站或乡镇便民服务中心' : '所在党支部'
-  pdf.paragraph(`依据：${guide.source.zh}。填好后交给${where}，也可以用手机办。不收费。`, note, 0)
+  pdf.paragraph(`依据：${guide.source.zh}。填写后请交至${where}，也可通过手机办理。不收费。`, note, 0)
   pdf.signatures(['申请人签名', '日期'])
   return finishPdf(pdf)
 }
@@ -90,7 +90,7 @@ async function writeRecord(caseDetail: Case, entry: Entry, guide: Guide, title: 
       { text: lines.join('\n') },
     ]
   })
-  pdf.table([110, 112, 226], rows, { head: ['时间', '经办', '经过'].map((text) => centred(text, true)) })
+  pdf.table([110, 112, 226], rows, { head: ['时间', '经办人', '办理情况'].map((text) => centred(text, true)) })
   pdf.signatures(['经办人签名', '负责人签名'])
   return pdf.finish()
 }
@@ -172,10 +172,10 @@ export async function writeCasePaper(
     for (const text of fillTemplate(reads, guide, caseDetail, entry)) pdf.paragraph(text, body, text.endsWith('：') ? 0 : undefined)
     pdf.gap(8)
   } else if (entry.step === 'open') {
-    pdf.paragraph(`${subject}已经收到。`)
+    pdf.paragraph(`${subject}已收到。`)
     pdf.table([150, 298], formTableRows(formOf(guide, guide.opens), entry.answers))
     pdf.gap(8)
-    if (guide.promised !== null) pdf.paragraph(`受理后${guide.promised.zh}内办完。`, small)
+    if (guide.promised !== null) pdf.paragraph(`受理后${guide.promised.zh}内办结。`, small)
   } else {
     const by = entry.by.zh === '' || entry.by.zh === systemActorName ? '按规定' : `经${signer}办理`
     const last = entry.id === caseDetail.entries.at(-1)?.id
@@ -193,7 +193,7 @@ export async function writeCasePaper(
     const [promised] = caseDetail.clocks
     if (last && pendingTask?.due !== undefined && pendingTask.due !== null && pendingTask.name.zh !== caseDetail.office)
       pdf.paragraph(`请在${formatDay(pendingTask.due)}前办理。`, small)
-    else if (last && promised?.due !== undefined && promised.due !== null) pdf.paragraph(`承诺在${formatDay(promised.due)}前办完。`, small)
+    else if (last && promised?.due !== undefined && promised.due !== null) pdf.paragraph(`承诺于${formatDay(promised.due)}前办结。`, small)
   }
   pdf.paragraph(`依据：${guide.source.zh}`, note, 0)
   pdf.closing(entry.step === 'open' ? caseDetail.office : signer, `（盖章）${formatDay(entry.on)}`)

@@ -77,7 +77,7 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
   // Some results are decisions, which have no holder.
   const ruling = rulingParagraphs(answers)
   const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
-  const reissueNote = `第${present.edition - 1}次，${formatDay(dayOfMoment(present.issuedAt))}；以前所发的作废`
+  const reissueNote = `第${present.edition - 1}次，${formatDay(dayOfMoment(present.issuedAt))}；原证作废`
   const facts = [
     [isDecision || holder !== person?.name ? '申请人' : '持证人', person?.name ?? ''],
     ['身份证号', person === undefined ? '' : maskIdentity(person.identityNumber)],
@@ -113,7 +113,7 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
   pdf.right(present.office, present.office.length > 19 ? note : small, 0)
   pdf.right(formatDay(validFrom), small, 0)
   pdf.gap(pdf.room - below)
-  pdf.paragraph(`用手机扫码核验，不用登录；请认准网址 ${new URL(address).host}。\n码里有电子签名，没有完整姓名和身份证号。`, note, 0)
+  pdf.paragraph(`扫码即可核验，无需登录；请认准网址 ${new URL(address).host}。\n二维码含电子签名，不含完整姓名和身份证号。`, note, 0)
   for (let index = 0; index < pdf.pages; index += 1) pdf.onPage(index, () => pdf.frame())
   return { title, content: await pdf.finish(pdf.pages) }
 }
@@ -127,7 +127,7 @@ async function writeRevocation(caseDetail: Case, { title: { zh: name }, holder, 
   pdf.right(`办件编号　${numberInParts(caseDetail.number)}`, small, 0)
   pdf.gap(8)
   if (holder !== '') pdf.paragraph(`${holder}：`, body, 0)
-  pdf.paragraph(`${formatDay(validFrom)}发给您的“${name}”，现决定撤销，自${formatDay(day)}起不得再使用。理由如下：`)
+  pdf.paragraph(`${formatDay(validFrom)}向您核发的“${name}”，现决定撤销，自${formatDay(day)}起不得再使用。理由如下：`)
   pdf.paragraph(withFullStop(present.reason))
   pdf.paragraph(appealNotice)
   pdf.closing(issuer.name, `（盖章）${formatDay(day)}`)

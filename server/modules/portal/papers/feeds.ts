@@ -54,7 +54,11 @@ const findReadingPost = (posts: readonly Post[], node: Node): Post | undefined =
   posts.find((post) => holds(post.role, 'read:gathering') && reaches(post, node))
 
 const tooManyFeedsError = () =>
-  domainError('TOO_MANY_FEEDS', `最多 ${maxFeeds} 个日历订阅，请先停用不用的。`, `At most ${maxFeeds} feeds; revoke one you no longer use.`)
+  domainError(
+    'TOO_MANY_FEEDS',
+    `最多可创建 ${maxFeeds} 个日历订阅，请先停用闲置订阅。`,
+    `You can have up to ${maxFeeds} subscriptions. Revoke an unused one first.`,
+  )
 
 /**
  * Creates a feed. Idempotent.

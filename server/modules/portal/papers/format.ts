@@ -1,14 +1,14 @@
 /** Formats names, dates and file names for documents. Documents are always in Chinese, regardless of the UI language. */
 import type { z } from 'zod'
-import { type Gathering as GatheringShape, segmentKinds } from '#contract/party-life/meetings'
+import { type Gathering as GatheringShape, segmentName } from '#contract/party-life/meetings'
 import { bytesOf, cut } from '#contract/characters'
 import { dayOf as dayOfDate } from '#rules'
 
 export type Gathering = z.output<typeof GatheringShape>
 
 /** 支部党员大会、主题党日 — the kinds of a gathering in the order of its segments. */
-export const kindsOf = ({ segments }: Pick<Gathering, 'segments'>): string =>
-  segments.map(({ kind }) => segmentKinds.words[kind].zh).join('、')
+export const kindsOf = ({ segments, aboveBranches }: Pick<Gathering, 'segments' | 'aboveBranches'>): string =>
+  segments.map(({ kind }) => segmentName(kind, { aboveBranches }).zh).join('、')
 
 /** Formats a name as 王伟, or as 王伟（第一党小组） if two members share it. */
 export const formatRosterName = ({ name, apart }: Pick<Gathering['roster'][number], 'name' | 'apart'>): string =>

@@ -92,27 +92,27 @@ const wordings: Record<string, (context: WordingContext) => Wording> = {
     facts: [...said(), ['收费', feesOf(item)]],
     below: [
       known['life'] !== undefined
-        ? '本事项随“一件事”一并办理，不用另行申请。'
+        ? '本事项随“一件事”一并办理，无需另行申请。'
         : item.promised === null
           ? '本事项当场办理；材料不齐的，一次告知需要补正的全部内容。'
-          : `收件不是受理。材料不齐的，在${due}一次告知需要补正的全部内容；到期没有告知的，自收件之日起即为受理。受理后${item.promised.zh}内办结。`,
+          : `收件不代表受理。材料不齐的，在${due}一次告知需要补正的全部内容；逾期未告知的，自收件之日起即为受理。受理后${item.promised.zh}内办结。`,
       ...(said('originals').length > 0 ? ['收取的原件凭本回执退还，请妥善保管。'] : []),
     ],
   }),
   CORRECTING: ({ asked, told, due }) => ({
     says: [`${asked}，材料不齐全或者不符合法定形式。现将需要补正的全部内容一次告知如下：`, told('what')],
-    below: [`请在${due}补正，可以用手机提交，也可以交到收件的窗口。到期不补正的，视为撤回申请，以后可以重新申请。`],
+    below: [`请在${due}补正，可通过手机或原收件窗口提交。逾期未补正的，视为撤回申请，可重新申请。`],
   }),
   ACCEPTED: (context) => {
     const { asked, step, clocks } = context
     const since = formatDay(clocks[0]?.since ?? '')
-    const how = { silence: `在规定期限内没有告知补正，自${since}起即为受理`, join: '已随“一件事”一并受理' }[step]
+    const how = { silence: `未在规定期限内告知补正，自${since}起即为受理`, join: '已随“一件事”一并受理' }[step]
     return { says: [`${asked}，${how ?? '材料齐全、符合法定形式，决定予以受理'}。`], facts: termsRows(context) }
   },
   DEFICIENT: (context) => ({
     says: [`${context.asked}，主要材料齐全，根据您的承诺先予受理。`],
     facts: [...context.said('lacking', 'supplyBy'), ...termsRows(context)],
-    below: ['承诺的材料补交后才作出决定；到期不补交的，视为撤回申请。'],
+    below: ['承诺材料补齐后作出决定；逾期未补交的，视为撤回申请。'],
   }),
   // Source: 行政许可法 42.
   extend: (context) => ({
@@ -126,11 +126,11 @@ const wordings: Record<string, (context: WordingContext) => Wording> = {
   mend: ({ asked, step, known, told }) => ({
     says: [`${asked}，${told('slip')}有笔误，现予更正。`],
     facts: [
-      ['原来写的', String(known['miswritten'])],
+      ['原内容', String(known['miswritten'])],
       ['更正为', String(known['mended'])],
-      ['更正的依据', told('reason')],
+      ['更正依据', told('reason')],
     ],
-    below: [`${step === 'mend' ? '' : '原来的证照作废，请下载或领取新的。'}更正得不对的，请告诉办理机关。`],
+    below: [`${step === 'mend' ? '' : '原证照作废，请下载或领取新证照。'}如对更正内容有异议，请联系办理机关。`],
   }),
   LINK: ({ asked, told }) => ({
     says: [`${asked}，依法需要${told('link')}，预计到${told('until')}结束。`, '所需时间不计入办理期限，结束后继续计算。'],
@@ -212,7 +212,7 @@ export async function writeItemForm(guide: Guide, item: Item, now: Date): Promis
   const pdf = new PdfDocument(await fonts(), { title, foot: title, at: now })
   pdf.title(title)
   const fields = Object.entries(formOf(guide, guide.opens)).filter(([, { type, atCounter }]) => type !== 'files' && atCounter !== true)
-  const home = [{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]
+  const home = [{ text: '所在乡镇、村（社区）', bold: true }, { text: '' }]
   pdf.table([170, 278], [home, ...formTableRows(Object.fromEntries(fields), undefined)], { height: 34 })
   // Source: 行政许可法 31.
   pdf.gap(6)
@@ -222,21 +222,21 @@ export async function writeItemForm(guide: Guide, item: Item, now: Date): Promis
     .filter(({ spared }) => spared === null)
     .map(({ name, when, original, later }) => [
       { text: `□${name.zh}` },
-      { text: [item.situations[when ?? '']?.zh ?? '都要交', ...(later ? ['可以受理后补交'] : [])].join('；') },
+      { text: [item.situations[when ?? '']?.zh ?? '必须提交', ...(later ? ['可受理后补交'] : [])].join('；') },
       centred(original ? '原件' : '照片或复印件'),
     ])
   // Keep the instructions together, below the signature or on the next page.
   pdf.keep(note.lead * 7 + (rows.length === 0 ? 0 : 36 * (rows.length + 1)))
   pdf.centred('办事须知', small, true)
-  if (rows.length > 0) pdf.table([170, 188, 90], rows, { head: ['要带的材料', '什么情况要交', '形式'].map((text) => centred(text, true)) })
+  if (rows.length > 0) pdf.table([170, 188, 90], rows, { head: ['申请材料', '适用情形', '形式'].map((text) => centred(text, true)) })
   pdf.gap(6)
   const spared = item.papers.flatMap(({ name, spared: why }) => (why === null ? [] : [name.zh]))
   const lines = [
-    ...(rows.length === 0 ? ['不用带材料。'] : []),
-    ...(spared.length === 0 ? [] : [`由部门提供，不用带：${spared.join('、')}。`]),
+    ...(rows.length === 0 ? ['无需提交材料。'] : []),
+    ...(spared.length === 0 ? [] : [`免提交材料（部门共享）：${spared.join('、')}。`]),
     `时限：${item.promised === null ? '当场办结' : `受理后${item.promised.zh}内办结`}。收费：${feesOf(item).replaceAll('\n', '；')}。`,
     `依据：${basisOf(item)}。`,
-    `填好后交给村便民服务站或乡镇便民服务中心，也可以用手机办。`,
+    `填写后请交至村便民服务站或乡镇便民服务中心，也可通过手机办理。`,
   ]
   pdf.paragraph(lines.join('\n'), note, 0)
   return finishPdf(pdf)

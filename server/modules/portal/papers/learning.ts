@@ -33,9 +33,9 @@ export async function writeStudyLedger(
       { text: `${what}${training ? '（集中培训）' : ''}` },
       centred(formatStudyHours(toStudyHourTenths(minutes, ruleContext))),
     ])
-  if (rows.length === 0) pdf.paragraph('这一年还没有记入的集体学习。', small, 0)
+  if (rows.length === 0) pdf.paragraph('本年度暂无集体学习记录', small, 0)
   else pdf.table([84, 300, 64], rows, { head: ['日期', '活动与学习内容', '学时'].map((text) => centred(text, true)) })
   pdf.gap(14)
-  pdf.paragraph(`由已确认的会议记录和培训班的参加情况自动生成，只计集体学习和集中培训；自学不记、不报。${today}`, note, 0)
+  pdf.paragraph(`根据已确认的会议记录和参训记录生成，仅统计集体学习和集中培训，自学不计入学时。${today}`, note, 0)
   return pdf.finish()
 }

@@ -30,7 +30,7 @@ const toExcelDate = (day: string | null): Date | null => (day === null ? null : 
 function validityOf({ verdicts }: Gathering): string {
   if (verdicts.length === 0) return ''
   if (verdicts.some(({ valid }) => !valid)) return '无效'
-  return verdicts.some(({ ruleId }) => ruleId !== null) ? '有效' : '没有最低人数'
+  return verdicts.some(({ ruleId }) => ruleId !== null) ? '有效' : '无人数要求'
 }
 
 const gatheringColumns: Column<Gathering>[] = [
@@ -56,14 +56,14 @@ const gatheringColumns: Column<Gathering>[] = [
   { head: '状态', width: 10, value: (row) => gatheringStates.words[row.state].zh },
   { head: '补录', width: 7, value: (row) => (row.lateEntry ? '是' : '否') },
   { head: '更正数', width: 8, format: '0', value: (row) => row.amendments.length },
-  { head: '记录指纹（SHA-256）', width: 68, value: (row) => (row.altered ? '确认后被改动' : (row.digest ?? '')) },
+  { head: '记录校验码（SHA-256）', width: 68, value: (row) => (row.altered ? '确认后被改动' : (row.digest ?? '')) },
 ]
 
 const dutyColumns: Column<Duty>[] = [
   { head: '事项', width: 26, value: (row) => row.ruleName },
   { head: '周期', width: 12, value: (row) => (row.period === '-' ? '' : row.period) },
-  { head: '起', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodStart) },
-  { head: '止', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodEnd) },
+  { head: '开始日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodStart) },
+  { head: '截止日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodEnd) },
   { head: '应完成次数', width: 12, format: '0', value: (row) => row.required },
   { head: '已完成次数', width: 12, format: '0', value: (row) => row.done },
   { head: '状态', width: 12, value: (row) => dutyStates.words[row.state].zh },
@@ -98,7 +98,7 @@ const floatingColumns: Column<FloatingRow>[] = [
   { head: '流入地', width: 26, value: (row) => row.hostName },
   { head: '编入支部', width: 26, value: (row) => row.branchName },
   { head: '活动证', width: 10, value: (row) => (row.passState === null ? '' : passStateLabels[row.passState]) },
-  { head: '最近要办', width: 44, value: (row) => removeDigitSpacing(row.clock?.sentence.zh ?? '') },
+  { head: '近期待办', width: 44, value: (row) => removeDigitSpacing(row.clock?.sentence.zh ?? '') },
 ]
 
 /** The media type of a workbook. */
@@ -136,7 +136,7 @@ export async function workbook<Row>(
   return Buffer.from(await book.xlsx.writeBuffer())
 }
 
-const sourceNote = '数据由平台上的记录自动汇总，不需要另行填写；更正请在原记录上办理。'
+const sourceNote = '数据由平台自动汇总，如需更正，请在原记录中办理。'
 
 /** A kind of ledger. `read` runs inside a transaction and `write` outside it. */
 export interface Ledger<Row> {
@@ -201,7 +201,7 @@ export function writeRegisterWorkbook(
     { head: versionHeader, width: 16, format: '0', value: ({ version }) => version },
   ]
   const choices = fieldEntries.flatMap(([, field]) => {
-    const several = field.type === 'some of' ? '（可以写几个，用顿号隔开）' : ''
+    const several = field.type === 'some of' ? '（可填多项，以顿号分隔）' : ''
     return field.options === undefined
       ? []
       : [
@@ -210,7 +210,7 @@ export function writeRegisterWorkbook(
             .join('、')}`,
         ]
   })
-  const instructions = '改好以后可以在“名册”里从 Excel 导入：同一单位里名称相同的是同一项。空着的所属单位就是导入的单位。'
+  const instructions = '修改后可在“基础台账”中导入。同一单位内名称相同的视为同一项；所属单位留空时默认为导入单位。'
   return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, instructions, ...choices])
 }
 

@@ -98,7 +98,7 @@ function writeAgendaItems(pdf: PdfDocument, gathering: Gathering): void {
 /** Writes the contributions of travelling members. The recorder has decided whether each counts as attendance. */
 function writeContributions(pdf: PdfDocument, gathering: Gathering): void {
   if (gathering.contributions.length === 0) return
-  pdf.heading('途中参加', small)
+  pdf.heading('远程参学', small)
   for (const { name, text, file, counts } of gathering.contributions) {
     const content = [text, file === null ? '' : '（语音，见原记录）'].filter((part) => part !== '').join('')
     pdf.paragraph([{ text: `${name}${counts === true ? '（计为线上到会）' : ''}：`, bold: true }, { text: content }], small)
@@ -123,13 +123,13 @@ function writeSignatures(pdf: PdfDocument, { signatures: signed }: Gathering): v
 
 function writeAmendments(pdf: PdfDocument, gathering: Gathering): void {
   if (gathering.amendments.length === 0) return
-  pdf.heading('确认后的更正（原文保留）', small)
+  pdf.heading('更正记录（保留原文）', small)
   pdf.table(
     [92, 50, 112, 112, 82],
     gathering.amendments.map(({ at, byName, words, reason }) =>
       [`${dayOfMoment(at)}\n${byName}`, words.what.zh, words.old.zh, words.new.zh, reason].map((value) => ({ text: value })),
     ),
-    { head: ['更正日期、人', '更正处', '原文', '更正为', '原因'].map((text) => label(text)) },
+    { head: ['更正日期及人员', '更正项', '原文', '更正为', '原因'].map((text) => label(text)) },
   )
 }
 

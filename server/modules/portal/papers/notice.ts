@@ -41,7 +41,7 @@ export function writeNotice(pdf: PdfDocument, gathering: Gathering, reader: Read
   }
   // Keep the last item with the sender and date, so that those are never alone on a page.
   pdf.keep(body.lead * 5)
-  item('请假', '因故不能参加的，请会前在手机上请假，或告知支部书记、组织委员。')
+  item('请假', '因故不能参加的，请于会前通过手机请假，或告知支部书记、组织委员。')
   pdf.gap(body.lead)
   pdf.right(gathering.organisationName)
   pdf.right(today)

@@ -12,13 +12,13 @@ const nothingOnRecordError = (zh: string, en: string) => domainError('NOTHING_ON
 /** @throws DomainError NOTHING_ON_RECORD if the gathering has no content for this kind of document */
 function assertHasContent(gathering: Gathering, kind: PaperKind): void {
   if (kind === 'SIGN_IN_SHEET' && gathering.roster.length === 0) {
-    throw nothingOnRecordError('还没有应到名单，请先发出通知，再打印签到表。', 'There is no roster yet; notify the members first.')
+    throw nothingOnRecordError('暂无应到名单，请先发布通知，再打印签到表。', 'No attendee list yet. Send the notice first.')
   }
   if (kind === 'MINUTES' && gathering.actualEnd === null) {
-    throw nothingOnRecordError('还没有会议记录，写好记录后再来打印。', 'There are no minutes yet; write the record first.')
+    throw nothingOnRecordError('暂无会议记录，请填写后再打印。', 'No minutes yet. Complete them before printing.')
   }
   if (kind === 'RESOLUTIONS' && gathering.resolutions.length === 0) {
-    throw nothingOnRecordError('这次会议没有决议，无需摘录。', 'Nothing was resolved at this gathering.')
+    throw nothingOnRecordError('本次会议未形成决议，无需摘录。', 'This meeting has no resolutions.')
   }
 }
 

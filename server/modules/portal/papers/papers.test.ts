@@ -183,8 +183,8 @@ describe('PDFs', () => {
     await setMinutes(`minutes || '。'`)
     const { text } = readPdf((await paper(recorder, confirmedMeeting, 'MINUTES')).content)
     await setMinutes('left(minutes, -1)')
-    expect(text).toContain('本件在确认之后被人直接在数据库里改过')
-    expect(text).not.toContain('记录指纹')
+    expect(text).toContain('本件确认后在数据库中被篡改')
+    expect(text).not.toContain('记录校验码')
   })
 
   test("a member's copy of the minutes omits leave reasons", async () => {

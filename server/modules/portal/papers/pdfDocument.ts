@@ -15,7 +15,7 @@ const page = { width: 595.28, height: 841.89, top: 92, bottom: 98, left: 73.64 }
 const textWidth = 448
 const textBottom = page.height - page.bottom
 const mutedColour = '#555555'
-const frameColour = '#0B6E5B'
+const frameColour = '#c8161d'
 
 /** Text styles: font size and line height (`lead`). */
 export const body = { size: 16, lead: 29 } as const

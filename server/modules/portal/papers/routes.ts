@@ -194,7 +194,7 @@ export function routes(services: Services): RouteHandler[] {
       getCatalogueBook,
       (ctx, { query }) => {
         const today = dayOf(ctx.now)
-        const [items, name] = [searchLatestItems(query, today, services.demo), fileName(['事项目录', today], 'xlsx')]
+        const [items, name] = [searchLatestItems(query, today, false), fileName(['事项目录', today], 'xlsx')]
         return Promise.resolve(async () => ({ content: await writeCatalogueWorkbook(items, today), mediaType: excel, name }))
       },
       ledgerLimit,

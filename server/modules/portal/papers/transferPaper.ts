@@ -23,7 +23,7 @@ function voidNotice(caseDetail: Case, entry: Entry): string {
   const later = caseDetail.entries.slice(caseDetail.entries.indexOf(entry) + 1)
   const next = later.find(({ step }) => step === 'issue')
   if (next !== undefined) return `本介绍信已作废，${formatDay(next.on)}重开为第${answerText(next.answers, 'letterNo')}号。`
-  if (caseDetail.end === 'done') return '本介绍信已经用过，仅供存档。'
+  if (caseDetail.end === 'done') return '本介绍信已使用，仅供存档。'
   return later.some(({ step }) => ['expire', 'refuse', 'cancel', 'lapse'].includes(step)) ? '本介绍信已失效，不能凭此转接。' : ''
 }
 
@@ -78,7 +78,7 @@ function writeLetter(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Gu
   pdf.paragraph('经办人：　　　　　　　　联系电话：', note, 0)
   const how =
     answerOf('where') === 'INSIDE'
-      ? '接收支部在平台上确认报到后，回执自动送达，不用邮寄。'
+      ? '接收支部在平台确认报到后，回执自动送达，无需邮寄。'
       : '回执联由接收的基层党委直接寄回或传真给转出党委。'
   pdf.paragraph(`注：${how}`, note, 0)
 }

@@ -23,8 +23,8 @@ export interface GatheringSummary {
 const tooManyRecordsError = (maxRows: number) =>
   domainError(
     'TOO_MANY_RECORDS',
-    `超过 ${maxRows} 条记录，无法编成一份。请选择一个下级党组织。`,
-    `More than ${maxRows} records; choose an organisation below.`,
+    `记录超过 ${maxRows} 条，无法生成，请选择下级党组织。`,
+    `More than ${maxRows} records. Select a lower-level organisation.`,
   )
 
 /**

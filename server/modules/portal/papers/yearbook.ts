@@ -75,8 +75,8 @@ export class Yearbook {
     pdf.goDown(290)
     for (const name of particulars) if (details[name] !== undefined) pdf.centred(`${particulars.words[name].zh}：${details[name]}`, small)
     pdf.goDown(556)
-    pdf.centred('本册由平台上已确认的记录编成，', small)
-    pdf.centred('每份记录末页印有指纹，可扫码核对。', small)
+    pdf.centred('本册根据平台已确认的记录编制，', small)
+    pdf.centred('每份记录末页附校验码，可扫码核对。', small)
   }
 
   #begin(text: string, target: string, day = ''): void {
@@ -90,7 +90,7 @@ export class Yearbook {
     this.#begin('应办事项一览', 'duties')
     const pdf = this.#sheet
     pdf.title('应办事项一览')
-    if (rows.length === 0) pdf.paragraph('本年度没有应办事项的记载。', small)
+    if (rows.length === 0) pdf.paragraph('本年度暂无应办事项记录', small)
     pdf.table(
       [206, 74, 54, 54, 60],
       rows.map((row) => [

@@ -82,7 +82,7 @@ export async function getYearbookFile(ctx: Context, node: Node, id: string): Pro
   const row = await ctx.get(sql<{ fileId: string | null; year: number; form: YearbookRow['form'] }>`
     select file_id, year, form from papers.yearbook where ${belongsTo(node)} and id = ${id}`)
   if (row.fileId === null) {
-    throw domainError('NOT_READY', '档案还在编制，完成后再下载。', 'The archive is still being bound; take it when it is ready.')
+    throw domainError('NOT_READY', '档案生成中，请完成后下载。', 'The archive is being generated. Download it when it is ready.')
   }
   return { fileId: row.fileId, name: yearbookFileName(node.name, row.year, row.form) }
 }
@@ -130,8 +130,8 @@ export const yearbookJob = (services: Services): Job => ({
 })
 
 const unexpectedFailureMessage: LocalizedText = {
-  zh: '编制时出了意外，没有做成。请再编制一次；如果还是这样，请联系管理员。',
-  en: 'Something went wrong while it was bound. Ask for it once more; if that fails too, tell the administrator.',
+  zh: '档案生成失败，请重试；如仍失败，请联系管理员。',
+  en: 'The archive could not be generated. Try again, or contact the administrator.',
 }
 
 /** The yearbook was deleted while it was being built. */
@@ -300,6 +300,6 @@ interface BundleContent {
 const tooLargeError = () =>
   domainError(
     'TOO_MANY_RECORDS',
-    '附件合计超过 512 MB，无法装进一个压缩包。请改用 PDF 一册，附件在原记录上下载。',
-    'The attachments exceed 512 MB together. Choose the PDF; attachments can be taken from the records.',
+    '附件合计超过 512 MB，无法生成压缩包。请改选 PDF，附件可在原记录中下载。',
+    'Attachments exceed 512 MB in total. Choose PDF and download attachments from each record.',
   )

@@ -12,7 +12,7 @@ import { toReceivedCommand, type ExecutedCommand, saveReceipts, findReceipts } f
 
 const onlineOnlyError = () =>
   new DomainError('INVALID', {
-    fields: [{ path: 'body.operation', message: '这件事只能联网办理，请联网后再办 / this can only be done with a network' }],
+    fields: [{ path: 'body.operation', message: '该操作不支持离线办理，请联网后重试 / this action requires a network connection' }],
   })
 
 /** @throws DomainError INVALID if the operation is not allowed offline */

@@ -60,9 +60,12 @@ async function notifyRecorders(ctx: Context, node: Node, conflict: { id: string;
   const recipients = await listPostHolders(ctx, node.id, recordKeepers)
   await notifyAll(ctx, recipients, {
     kind: 'sync.conflict',
-    title: { zh: `请核对：${title}`, en: `Please decide: ${title}` },
-    body: { zh: `${byName}离线时写的“${name.zh}”与已记录的不同。`, en: `${byName} wrote another ${name.en} without a network.` },
-    because: { zh: '您负责这里的会议。', en: 'You look after the meetings here.' },
+    title: { zh: `请核对：${title}`, en: `Review needed: ${title}` },
+    body: {
+      zh: `${byName}离线填写的“${name.zh}”与平台记录不一致。`,
+      en: `${byName}’s offline edit to the ${name.en} conflicts with the saved version.`,
+    },
+    because: { zh: '您负责本组织的会议管理。', en: 'You manage this organisation’s meetings.' },
     href: `/conflicts/${node.id}`,
     once: `sync.conflict:${id}`,
   })
@@ -108,8 +111,8 @@ export async function settleConflict(
   if (row.kept !== null) {
     throw domainError(
       'WRONG_STATE',
-      '这一处已由别人决定过了。如要再改，请直接修改会议记录。',
-      'Somebody has decided this already. To change it again, edit the record itself.',
+      '该冲突已由他人处理。如需调整，请直接修改会议记录。',
+      'This conflict is already resolved. Edit the minutes to make further changes.',
     )
   }
   if (keep === 'MINE') await applyOfflineValue(ctx, perform, row)

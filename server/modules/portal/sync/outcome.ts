@@ -40,15 +40,15 @@ async function applyCounterCase(perform: Perform, ctx: Context, command: Incomin
   const parts = numberInParts(number)
   if (id !== params['caseId']) {
     const said = {
-      zh: `同样的申请已经在办（${parts}），已合为一件。这张回执照样能查。`,
-      en: `The same application is running already (${parts}); they are one case. This receipt leads to it.`,
+      zh: `已有相同申请正在办理（${parts}），已合并处理。本回执仍可用于查询。`,
+      en: `Merged with an identical application in progress (${parts}). This receipt can still be used to track it.`,
     }
     return { ...result, outcome: 'MERGED', said }
   }
   if (!isFields(body) || (body['number'] ?? number) === number) return result
   const said = {
-    zh: `已收下，办件编号是${parts}。回执上的编号和查询码照样能查。`,
-    en: `It was received under the number ${parts}. The number and code on its receipt lead to it all the same.`,
+    zh: `已收件，办件编号为${parts}。原回执编号和查询码仍然有效。`,
+    en: `Received as case ${parts}. The number and code on the receipt remain valid.`,
   }
   return { ...result, outcome: 'MERGED', said }
 }
@@ -99,13 +99,13 @@ const formatFieldNames = (fields: readonly string[]) => ({
 })
 
 const mergedMessage = (fields: readonly string[]): LocalizedText => ({
-  zh: `别人同时改了${formatFieldNames(fields).zh}，和您改的地方不同，已合到一起。`,
-  en: `Meanwhile somebody changed other parts (${formatFieldNames(fields).en}); both hold.`,
+  zh: `他人同时修改了${formatFieldNames(fields).zh}，已与您的修改合并。`,
+  en: `Your changes were merged with another user’s changes to ${formatFieldNames(fields).en}.`,
 })
 
 const conflictMessage = (fields: readonly string[]): LocalizedText => ({
-  zh: `${formatFieldNames(fields).zh}两边都改过。已记录的先不动，您写的也留着，由记录人决定用哪一个。`,
-  en: `Both of you changed ${formatFieldNames(fields).en}. What is on record stays for now, yours is kept, and the recorder decides.`,
+  zh: `${formatFieldNames(fields).zh}存在修改冲突。平台记录暂不变更，您的修改已保留，待记录人核对。`,
+  en: `Conflicting changes to ${formatFieldNames(fields).en}. The saved version is unchanged, and yours is kept for the recorder to review.`,
 })
 
 /** Returns the attendance states that the author saw, from the command's `base`. */
@@ -124,8 +124,8 @@ async function mergeAttendance(perform: Perform, ctx: Context, command: Incoming
   if (stay.length === 0) return doneResult(answer)
   const names = gathering.roster.filter(({ memberId }) => stay.includes(memberId)).map(({ name }) => name)
   const said = {
-    zh: `${names.join('、')}已有更确定的到会记录（本人签到、请假或别人点名），按那一条计，没有重复。`,
-    en: `${names.join(', ')}: a surer word about being there is on record and holds; nobody is counted twice.`,
+    zh: `${names.join('、')}已有签到、请假或考勤记录，以已有记录为准。`,
+    en: `${names.join(', ')}: the existing check-in, leave or attendance record takes precedence.`,
   }
   return { outcome: 'MERGED', said, problem: null, answer }
 }
@@ -158,8 +158,8 @@ async function applySelfAttendance(perform: Perform, ctx: Context, command: Inco
       theirs: { memberId, name: row.name, state: row.state, leaveReason: row.leaveReason },
     })
     const said = {
-      zh: '到得晚了，平台不能自动计入，已交记录人核对，您不用再做什么。',
-      en: 'It arrived too late to be counted by itself; the recorder has been asked to look, and you need do nothing more.',
+      zh: '已超过同步时限，无法自动计入，已转记录人核对，您无需操作。',
+      en: 'Synced too late to count automatically and sent to the recorder for review. No action is needed.',
     }
     return { outcome: 'CONFLICT', said, problem: null, answer: null }
   }

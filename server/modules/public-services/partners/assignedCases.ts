@@ -132,7 +132,7 @@ export async function takeAssignedCaseStep(
   if (seen !== rows.length) throw new DomainError('STALE_VERSION')
   if (rows.some((row) => notWhoDid.includes(row.step) && row.answers['official'] === official))
     throw new DomainError('SAME_PERSON', {
-      sentence: { zh: '审查和决定须由不同的人办理。', en: 'Whoever examined it does not decide it.' },
+      sentence: { zh: '审查和决定须由不同的人办理。', en: 'Review and decision must be made by different people.' },
     })
   assertValidAnswers(defined, side, defined.forms[form] ?? {}, answers, dayOf(ctx.now), life.answers)
   await applyStep(ctx, keys, detail, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official }, handOf: holder.id })

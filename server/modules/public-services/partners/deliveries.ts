@@ -67,9 +67,12 @@ export const listDeadLetterTasks: TaskSource = async (ctx) => {
   return dead.map(({ id, name, count }) => ({
     key: id,
     kind: 'partners.dead',
-    title: { zh: `${count}条消息没有送到${name}`, en: `${count} messages have not reached ${name}` },
-    note: { zh: '已不再自动重发。对方恢复后，请重发。', en: 'They are no longer tried. Send them again once it is back.' },
-    act: { zh: '去重发', en: 'Send again' },
+    title: { zh: `${count}条消息未送达${name}`, en: `${count} messages have not reached ${name}` },
+    note: {
+      zh: '已停止自动重试，请在对方系统恢复后重新推送。',
+      en: 'Automatic retries have stopped. Resend when the system is available.',
+    },
+    act: { zh: '重新推送', en: 'Resend' },
     href: '/console/partners',
     postId: post.id,
     since: null,

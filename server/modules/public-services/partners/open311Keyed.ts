@@ -17,8 +17,8 @@ import { authenticatePartner, authenticateSubmitter } from './partners.ts'
 type ServiceRequestInput = BodyOf<typeof contract.postRequest>
 
 const notice = {
-  zh: '已收到。media_url 仅保存 http(s) 链接，不会被读取。紧急情况请打110、119或120。',
-  en: 'Received. An http(s) media_url is kept as a link and is not fetched. In an emergency ring 110, 119 or 120.',
+  zh: '已收到。media_url 仅保存 http(s) 链接，不会被读取。紧急情况请拨打110、119或120。',
+  en: 'Received. An http(s) media_url is kept as a link and is not fetched. In an emergency call 110, 119 or 120.',
 }
 const dayMilliseconds = 86_400_000
 
@@ -66,7 +66,7 @@ export async function postRequest(ctx: Context, services: Services, origin: stri
     (await findArea(ctx, { areaCode: input.address_id || undefined, spot }, township ?? `${county}000000`)) ??
     (await findArea(ctx, { areaCode: township }))
   if (!area?.code.startsWith(county))
-    throw validationError('INVALID', 'body.attribute[township]', '请选本县的一个乡镇（街道）。', 'Choose a township of this county.')
+    throw validationError('INVALID', 'body.attribute[township]', '请选择本县的乡镇（街道）。', 'Choose a township of this county.')
   const orderNumber = attributeOf(input, 'external_id')
   if (!OrderNumber.optional().safeParse(orderNumber).success)
     throw validationError('INVALID', 'body.attribute[external_id]', '最多 64 位字母、数字或短横。', 'Up to 64 letters, digits and hyphens.')

@@ -13,9 +13,9 @@ const maxRangeDays = 90
 const changeset = '2026-12-25T00:00:00+08:00'
 
 const localize = ({ caller }: Context, zh: string, en: string) => ({ zh, en })[caller.language]
-export const missingParameterError = (name: string) => validationError('INVALID', `query.${name}`, '这一项必须填。', 'This is required.')
+export const missingParameterError = (name: string) => validationError('INVALID', `query.${name}`, '此项为必填项。', 'This is required.')
 export const unknownParameterError = (name: string) =>
-  new DomainError('NOT_FOUND', { sentence: { zh: `没有这个 ${name}。`, en: `No such ${name}.` } })
+  new DomainError('NOT_FOUND', { sentence: { zh: `${name} 不存在。`, en: `No such ${name}.` } })
 export const startOfDay = (day: string) => `${day}T00:00:00+08:00`
 
 /** Validates `jurisdiction_id` and returns it as a county code. @throws DomainError INVALID, NOT_FOUND */
@@ -31,7 +31,7 @@ export async function getJurisdiction(
 export const discovery = (ctx: Context, origin: string, demo: boolean) => ({
   changeset,
   contact: `${localize(ctx, 'jurisdiction_id 是 6 位县级区划代码。', 'jurisdiction_id is the six-digit code of a county.')} ${origin}/api/docs`,
-  key_service: localize(ctx, '请向当地受理中心申请 api_key。', 'Ask the centre of the county for an api_key.'),
+  key_service: localize(ctx, '请向当地受理中心申请 api_key。', 'Request an api_key from the county intake centre.'),
   endpoints: [
     {
       specification: 'http://wiki.open311.org/GeoReport_v2',
@@ -67,8 +67,8 @@ export async function getService(ctx: Context, county: string, code: string) {
   const values = await ctx.query(sql<{ key: string; name: string }>`
     select code as key, short_name as name from areas.area where level = 'TOWNSHIP' and starts_with(code, ${county}) order by code`)
   const words = {
-    description: localize(ctx, '在哪个乡镇（街道）？', 'In which township?'),
-    datatype_description: localize(ctx, '选一个', 'Choose one'),
+    description: localize(ctx, '所在乡镇（街道）', 'Township'),
+    datatype_description: localize(ctx, '单选', 'Choose one'),
   }
   return {
     service_code: code,

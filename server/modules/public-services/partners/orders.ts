@@ -52,8 +52,8 @@ export async function putOrder(ctx: Context, services: Services, partner: Partne
     throw validationError(
       'INVALID',
       'body.areaCode',
-      '这个地方不在登记单位的辖区内。',
-      'This place is outside the area of the agency that gave the key.',
+      '该地点不在登记单位辖区内。',
+      'This location is outside the registering agency’s area.',
     )
   const phone = parseMobileNumber(reporter.phone)
   const token = { id: tokenId, secret, reporter: { ...reporter, phone } }
@@ -104,6 +104,6 @@ export async function answerOrder(
   const token = await getOrderToken(ctx, partner, orderNumber)
   if (token.state === null) throw new DomainError('WRONG_STATE')
   if (input.step === 'confirm' && token.isOfUnit)
-    throw domainError('WRONG_STATE', '承办单位的系统不能替反映人确认。', 'A system of the unit that did the work cannot confirm it.')
+    throw domainError('WRONG_STATE', '承办单位系统不能代反映人确认。', 'The handling unit’s system cannot confirm for the reporter.')
   await withRecordAccess(ctx, token.caseId, (caseCtx) => respondToReport(caseCtx, keys, token, entryId, { ...input, fileIds: [] }))
 }

@@ -179,7 +179,7 @@ test('Open311 supports form bodies and XML, and updates can be listed and posted
   await urban.take(id, 'fix', { note: '清了 <&>' })
   expect(await open311('servicerequestupdates.xml', { api_key: app.secret })).toMatchObject({
     service_request_updates: {
-      request_update: [{ status: 'CLOSED' }, { service_request_id, status: 'FIXED', description: '已办好，待确认\n清了 <&>' }],
+      request_update: [{ status: 'CLOSED' }, { service_request_id, status: 'FIXED', description: '已处理，待确认\n清了 <&>' }],
     },
   })
   expect(await open311('servicerequestupdates.json', { api_key: hotline.secret })).toEqual([])
@@ -247,7 +247,7 @@ test('public endpoints reveal no exact time, exact location, unreviewed text or 
     service_code: 'E0699',
     requested_datetime: `${today}T00:00:00+08:00`,
     status: 'closed',
-    status_notes: '已转别处办理',
+    status_notes: '已转其他渠道',
   })
   expect(await open311(`tokens/${token}.json`)).toEqual({ service_request_id, token })
   expect(await open311(`tokens/${mine.token.params.tokenId}.json`)).toMatchObject([{ code: 404 }])
@@ -326,7 +326,7 @@ test('a published number stays as closed after a merge or rejection, and an unpu
   const [first, merged, rejected, unpublished] = [await submit(), await submit(), await submit(), await submit(township)]
   await centre.take(merged.id, 'duplicate', { original: first.number })
   for (const { id } of [rejected, unpublished]) await centre.take(id, 'reject', { note: '没有这回事' })
-  const closed = { service_request_id: merged.number, status: 'closed', status_notes: `已并入同一件 ${first.number}` }
+  const closed = { service_request_id: merged.number, status: 'closed', status_notes: `已合并 ${first.number}` }
   expect(await open311(`requests/${merged.number}.json`)).toMatchObject([closed])
   const service_request_id = [first, merged, rejected, unpublished].map(({ number }) => number).join()
   expect(await open311('requests.json', { service_request_id })).toMatchObject([{ status: 'open' }, closed, { status: 'closed' }])
@@ -415,7 +415,7 @@ test('an order tracks the report it is merged into but not a complaint, and a un
   const { id } = await rowOf(original)
   await centre.take(id, 'dispatch', rubbish)
   await urban.take(id, 'fix', { note: '清了' })
-  expect((await anonymous.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能替')
+  expect((await anonymous.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能代反映人')
   await deliver(app, hotline, cleaners, builders)
 })
 
@@ -467,7 +467,7 @@ test('a hanging partner blocks no other; deliveries survive a one-day outage, an
   await waitForDeliveries(cleaners)
   expect(await cleaners.deliveries('DEAD')).toEqual([])
   await waitUntil(async () => expect(await builders.deliveries('DEAD')).toMatchObject([{ attempts: 55, failure: 'REFUSED', status: 307 }]))
-  expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息没有送到/builders')
+  expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息未送达/builders')
   responseOverrides.clear()
   expect(await builders.head.call(contract.replayDeliveries, { params: builders.params, body: {} })).toEqual({ count: 1 })
   await rebuildProjection(testApp.app.jobsPool, webhookProjection)

@@ -33,8 +33,8 @@ export interface Partner {
 }
 
 const invalidKeyMessage = {
-  zh: '密钥不对、已停用，或不能用于这个接口。请找登记它的单位。',
-  en: 'The key is wrong, revoked, or not for this interface. Ask the agency that registered it.',
+  zh: '密钥无效、已停用或无权调用该接口，请联系登记单位。',
+  en: 'The key is invalid, revoked or not allowed for this API. Contact the registering agency.',
 }
 
 export const renewKeyError = (): DomainError =>
@@ -117,11 +117,16 @@ export async function putPartner(
     throw validationError(
       'INVALID',
       'body.webhook',
-      '平台不能向这个地址推送。请核对地址，或请运维人员把它的主机加入 WEBHOOK_ORIGINS。',
-      'Nothing may be sent there. Check the address, or ask the operator to add its host to WEBHOOK_ORIGINS.',
+      '该推送地址未获授权。请核对地址，或联系运维人员将其主机加入 WEBHOOK_ORIGINS。',
+      'This address is not allowed. Check it, or ask the operator to add its host to WEBHOOK_ORIGINS.',
     )
   if (kind === 'HOTLINE' && !(await isCentre(ctx, node)))
-    throw validationError('INVALID', 'body.kind', '热线由政府或受理中心登记。', 'A government or its centre registers the hotline.')
+    throw validationError(
+      'INVALID',
+      'body.kind',
+      '热线由政府或受理中心登记。',
+      'Only a government or intake centre can register the hotline.',
+    )
   const existing = await ctx.find(
     sql<Partner & { renew: boolean }>`select *, false as renew from partners.partner where id = ${id} for update`,
   )

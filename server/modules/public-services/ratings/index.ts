@@ -1,6 +1,7 @@
 /** Ratings (好差评): applicants' ratings of public services, and the estimated savings from trips they did not have to make. */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
+import { seedHistory } from './demo/history.ts'
 import { ratingLinksProjection, jobs } from './links.ts'
 import { ratingCounters } from './statistics.ts'
 import { badReviewHooks } from './order.ts'
@@ -16,4 +17,5 @@ export const ratings: Module = {
   measures: [ratingCounters, savingsCounters],
   hooks: [caseStepsHook.implement('bad-review', badReviewHooks)],
   jobs,
+  seedHistory,
 }

@@ -58,7 +58,7 @@ async function sendLink(ctx: Context, services: Services, id: string): Promise<v
     on conflict do nothing returning id`)
   if (inserted === undefined) return
   const [end, link] = [number.slice(-4), `/rate/${id}#${secret}`]
-  const text = `您的办件（尾号${end}）已办结。评价自愿，不影响以后办事。链接请勿给别人：${services.origin()}${link}`
+  const text = `您的办件（尾号${end}）已办结。评价自愿，不影响后续办事。链接请勿转发：${services.origin()}${link}`
   await services.outgoing.write(ctx, 'ratings', phone, smsContent('CASE_CLOSED', { number: end }, { text, link }), daySeconds)
 }
 
@@ -85,7 +85,7 @@ const notifyRaterJob = (services: Services): Job => ({
         ctx,
         'ratings',
         phone,
-        smsContent('CASE_NEWS', { number: end }, { text: `您的办件（尾号${end}）有新消息，请用上一条短信里的链接查看。` }),
+        smsContent('CASE_NEWS', { number: end }, { text: `您的办件（尾号${end}）有新消息，请通过上一条短信中的链接查看。` }),
         daySeconds,
       )
     const accounts = await ctx.query(
@@ -96,9 +96,9 @@ const notifyRaterJob = (services: Services): Job => ({
       accounts.map(({ id: accountId }) => ({
         accountId,
         kind: 'cases.moved',
-        title: { zh: `您的办件（尾号${end}）有新消息`, en: `News of your case (…${end})` },
-        body: { zh: '点开查看。', en: 'Open it to read.' },
-        because: { zh: '这是您申请的。', en: 'You applied for it.' },
+        title: { zh: `您的办件（尾号${end}）有新消息`, en: `Update on your application (…${end})` },
+        body: { zh: '请查看详情。', en: 'View details.' },
+        because: { zh: '您是该办件的申请人。', en: 'You are the applicant.' },
         href: `/cases/${id}`,
         once: `ratings.answered:${id}`,
       })),

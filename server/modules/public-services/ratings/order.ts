@@ -15,7 +15,7 @@ import { type Keys, readCase, withRecordAccess, type RatableCase } from './ratab
 const toChosen = ({ id, name }: Office): Chosen => ({ entryId: id, name, organisationId: id })
 
 /** Finds the office that decides appeals: the nearest 政务服务管理局 other than the rated office, or else the provincial government. */
-async function getAppealOffice(ctx: Context, office: Office): Promise<Office> {
+export async function getAppealOffice(ctx: Context, office: Office): Promise<Office> {
   const centres = ['COUNTY', 'PREFECTURE', 'PROVINCE'].map((level) => ({ matter: 'ANY', level }))
   const found = await officesFor(ctx, await getAgencyAreaCode(ctx, office.id), [...centres, { matter: 'GOVERNMENT', level: 'PROVINCE' }])
   return found.find((each) => each !== undefined && each.id !== office.id) ?? office
@@ -33,11 +33,11 @@ export async function openOrder(
     throw validationError(
       'INVALID',
       'body.officeId',
-      '这个单位没有办过这件事，请从列出的里面选。',
-      'This office had no hand in it; choose from the list.',
+      '该单位未参与办理，请从列表中选择。',
+      'This office did not handle the case. Choose from the list.',
     )
   if (mayRing && !applicant?.phone)
-    throw validationError('INVALID', 'body.mayRing', '办件里没有留电话，无法回访。', 'The case has no telephone to ring.')
+    throw validationError('INVALID', 'body.mayRing', '该办件未留联系电话，无法回访。', 'No phone number is on file for a follow-up call.')
   const answers = {
     level,
     ...(reasons.length > 0 && { reasons }),

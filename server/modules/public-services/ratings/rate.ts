@@ -58,9 +58,9 @@ export async function getRatingView(ctx: Context, keys: Keys, caseId: string, de
 }
 
 const errorsByState = {
-  NONE: ['WRONG_STATE', '这件事还没有办结，或者不在评价范围内。', 'This case has not been decided, or is not one that is rated.'],
-  GIVEN: ['WRONG_STATE', '这件事已经评价过了，每件只评一次。', 'This case has been rated; each is rated once.'],
-  OVER: ['WRONG_STATE', '评价的期限已经过了。', 'The time for rating is over.'],
+  NONE: ['WRONG_STATE', '该办件尚未办结或不在评价范围内。', 'This case is still open or cannot be rated.'],
+  GIVEN: ['WRONG_STATE', '该办件已评价，不能重复评价。', 'This case has already been rated.'],
+  OVER: ['WRONG_STATE', '评价期限已过。', 'The rating period has ended.'],
   NOT_HERE: [
     'NOT_ALLOWED',
     '不能在工作人员使用过的设备上评价，请使用本人、家人的手机或自助终端。',
@@ -88,7 +88,7 @@ export async function saveRating(
     throw domainError(code, zh, en)
   }
   if (!isBad(level) && normalized.words !== '')
-    throw validationError('INVALID', 'body.words', '只有差评的话会转给单位，满意的不用写。', 'Words are passed on with a bad review alone.')
+    throw validationError('INVALID', 'body.words', '仅差评可填写评价内容。', 'Comments are accepted only with negative ratings.')
   const orderId = isBad(level) ? await openOrder(ctx, keys, served, normalized) : null
   const { county, id, receivedBy } = whole
   await ctx.query(sql`

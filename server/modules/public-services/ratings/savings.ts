@@ -85,7 +85,7 @@ export async function listMonthlySavings(
   { cursor, limit, ...query }: QueryOf<typeof listSavings>,
 ): Promise<ReturnsOf<typeof listSavings>> {
   const { place, month } = await resolveAgency(ctx, node, query)
-  if (!canListCases(place)) throw validationError('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
+  if (!canListCases(place)) throw validationError('INVALID', 'query.at', '请先选择县（市、区）。', 'Choose a county first.')
   const [day, id] = cursor?.split('~') ?? []
   if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
   const which = sql`k.received_by in (${placesWithin(place)}) and k.closed_on >= ${`${month}-01`}::date and k.closed_on < ${addMonths(`${month}-01`, 1)}::date

@@ -100,7 +100,7 @@ test('a whistle does not give access to an accused officer of a co-building unit
 test('a follow-up with an accusation is rejected, and one that may name an officer is hidden from that officer', async () => {
   const submitted = await createAssignedReport('水沟堵了', 'WATER')
   await water.take(submitted.id, 'fix', note)
-  await expect(submitted.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('只有纪委监委看得到')
+  await expect(submitted.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('仅纪委监委可见')
   await submitted.say({ step: 'reopen', note: '高山来了就走' })
   const knows = async (desk: Desk) =>
     JSON.stringify(await desk.person.call(office.getReport, caseParams(desk, submitted.id))).includes('来了就走')
@@ -120,7 +120,7 @@ test('a complaint can be passed to the centre only once, and its sender cannot b
   const { id } = await submitted.follow()
   expect((await centre.person.refusal(office.unsealReporter, { ...caseParams(centre, id), purpose: '核实' })).code).toBe('WRONG_STATE')
   await centre.take(id, 'divert')
-  expect(await discipline.refused((await submitted.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再转')
+  expect(await discipline.refused((await submitted.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再次转交')
 })
 
 test('read access ends when the whistle ends or the report is relocated, and a ruling gives no access to a fixed report', async () => {

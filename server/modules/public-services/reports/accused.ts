@@ -64,8 +64,8 @@ export async function chooseDisciplineOffices(ctx: Context, area: string, answer
     throw validationError(
       'NO_OFFICE',
       'body.what',
-      '本平台没有可以受理这项反映的纪检监察机关。请拨打12388，向上级纪委监委反映。',
-      'No discipline office on this platform may take this complaint. Call 12388 to reach the one above.',
+      '本平台暂无可受理该问题的纪检监察机关，请拨打12388向上级纪委监委反映。',
+      'No discipline office on this platform can accept this complaint. Call 12388 to reach a higher-level office.',
     )
   const firstStaffed = impartial.findIndex(({ staffed }) => staffed)
   const [office = offices.at(-1), above = office] = impartial.slice(Math.max(0, firstStaffed))

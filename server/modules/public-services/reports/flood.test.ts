@@ -57,7 +57,7 @@ test('a full queue returns 503 without parsing the body, and all queued requests
 
   const sent = send(26, { from: one })
   await expect.poll(() => statusOf(one)).toBe(503)
-  expect((await sendMalformedReport(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您前面的几项') })
+  expect((await sendMalformedReport(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您有操作正在处理中') })
   expect(await statusOf(other), 'one network can use only a quarter of the capacity').toBe(400)
 
   sent.push(...send(75))

@@ -4,6 +4,7 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
+import { seedHistory } from './demo/history.ts'
 import { purgeReporterDataJob, purgeUnusedFilesJob, notifyReportersJob } from './jobs.ts'
 import { measures } from './measures.ts'
 import { agencyClosureProjection } from './row.ts'
@@ -40,5 +41,6 @@ export const reports: Module = {
   ],
   jobs: (services) => [notifyReportersJob(services), purgeReporterDataJob, purgeUnusedFilesJob],
   seed,
+  seedHistory,
 }
 export * from './deprecated.ts'

@@ -58,7 +58,7 @@ test('a report that mentions an official needs review before assignment, but an 
   for (const what of ['井盖没了，跟物业主任说了也不作为', '罗有才天天不来', '王伟小区有垃圾']) {
     const { id, follow } = await send(what)
     expect((await read(centre, id)).row, what).toMatchObject({ mentions: true, proposed: null })
-    expect(await centre.refused(id, 'dispatch', rubbish)).toContain('不能')
+    expect(await centre.refused(id, 'dispatch', rubbish)).toContain('确认非检举控告后方可派单')
     await centre.take(id, 'vouch')
     await centre.take(id, 'dispatch', rubbish)
     expect((await follow()).line).toHaveLength(2)
@@ -67,7 +67,7 @@ test('a report that mentions an official needs review before assignment, but an 
   const submitted = await send('垃圾')
   await centre.take(submitted.id, 'dispatch', rubbish)
   await urban.take(submitted.id, 'fix', note)
-  await expect(submitted.say({ step: 'reopen', note: '罗有才骂我' })).rejects.toThrow('不写人名')
+  await expect(submitted.say({ step: 'reopen', note: '罗有才骂我' })).rejects.toThrow('请勿填写人名')
   await submitted.say({ step: 'reopen', note: '垃圾还在，物业主任不作为' })
 })
 
@@ -181,7 +181,7 @@ test("an erased reporter cannot be revealed, and erasure keeps a worker's photo 
     head.person.call(cases.eraseCase, { ...caseParams(head, submitted.id), purpose: '删除' }),
   )
   expect((await centre.person.refusal(office.unsealReporter, { ...caseParams(centre, submitted.id), purpose: '核实' })).detail).toContain(
-    '已经删除',
+    '已删除',
   )
   expect((await testApp.stranger.ask(contract.getFollowedFile, { ...other.token, params: { ...other.token.params, fileId } })).status).toBe(
     200,
@@ -242,7 +242,7 @@ test('a second voice note and a huge image are rejected, and identical photos an
   const huge = await sharp({ create: { width: 2100, height: 2100, channels: 3, background: 'red' } })
     .png()
     .toBuffer()
-  await expect(uploadReportFile(testApp.stranger, huge)).rejects.toThrow('图片太大')
+  await expect(uploadReportFile(testApp.stranger, huge)).rejects.toThrow('图片过大')
   const numberOf = async (...colours: string[]) => (await send('两张', { fileIds: await Promise.all(colours.map(photo)) })).number
   const first = await numberOf('red', 'blue')
   expect([await numberOf('blue', 'red'), await numberOf('red', 'green')].map((number) => number === first)).toEqual([true, false])

@@ -48,7 +48,7 @@ export async function sendLink(
   number: string,
 ): Promise<void> {
   const [end, link] = [number.slice(-4), `/snap/${id}#${linkSecret(secret)}`]
-  const text = `您反映的事已收到（尾号${end}）。查询链接请勿转发：${origin}${link}`
+  const text = `您反映的问题已收到（尾号${end}）。查询链接请勿转发：${origin}${link}`
   if (reporter?.phone)
     await sendMessage(ctx, services, channel, reporter.phone, smsContent('REPORT_RECEIVED', { number: end }, { text, link }))
 }
@@ -66,7 +66,7 @@ export async function queueReporterUpdates(
   const holders = await ctx.query(sql<{ id: string }>`
     select id from reports.token where case_id = ${id} and is_told and (${first.side !== 'reporter'} or part = 'JOINED')`)
   const statusText = defined.confided === undefined ? `：${defined.states[getCaseState(life)]?.words.zh}` : ''
-  const text = `您反映的事（尾号${number.slice(-4)}）有新进展${statusText}。请用查询链接查看。`
+  const text = `您反映的问题（尾号${number.slice(-4)}）有新进展${statusText}。请通过查询链接查看。`
   for (let n = 0; n < holders.length; n += batchSize)
     await addJob(
       ctx,

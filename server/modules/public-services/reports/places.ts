@@ -113,8 +113,8 @@ export async function getHandlingOffice(ctx: Context, area: string, unit: Handli
   throw validationError(
     'NO_OFFICE',
     'body.answers.to',
-    '还不知道是哪个村（社区）。请先更正地点，或交给乡镇。',
-    'Its village is not known. Correct the place first, or give it to the township.',
+    '所在村（社区）未确定，请先更正地点或派至乡镇。',
+    'The village is unknown. Correct the location or assign to the township.',
   )
 }
 

@@ -93,8 +93,8 @@ export async function returnToCentre(ctx: Context, keys: Services, detail: CaseD
   if (await ctx.find(sql`select from reports.token where case_id = ${detail.id} and was_complaint`))
     throw domainError(
       'WRONG_STATE',
-      '这件已经转回过受理中心一次，不能再转。请受理，或告知反映人该找谁。',
-      'It has been passed to the centre before. Accept it, or tell them where to go.',
+      '该件曾转至受理中心，不能再次转交。请受理或告知其他受理渠道。',
+      'Already referred to the intake centre once. Accept it or refer the reporter elsewhere.',
     )
   await ctx.query(sql`update reports.token set was_complaint = true where case_id = ${detail.id}`)
   const what = redactPersonalNumbers(String(detail.life.answers['thing']))

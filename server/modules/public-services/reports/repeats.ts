@@ -49,8 +49,8 @@ export async function linkRepeat(ctx: Context, keys: Services, on: string, row: 
   // A grid name is public, but the address that the reporter typed is not.
   const grid = isCommunity(areaCode) && row.spot ? await findGrid(ctx, row.spot, areaCode) : undefined
   const answers = {
-    what: `${grid?.name ?? (await findArea(ctx, { areaCode }))?.name}同一处反复出现${categoryOf(category).words.zh}，怎么从根上解决？`,
-    why: `${repeatDays}天内第${repeats + 1}次有人反映，前几次都办过。`,
+    what: `${grid?.name ?? (await findArea(ctx, { areaCode }))?.name}同一地点反复出现${categoryOf(category).words.zh}问题的源头治理`,
+    why: `${repeatDays}天内第${repeats + 1}次收到反映，此前均已办理。`,
   }
   const opening = {
     id: randomUUID(),

@@ -75,20 +75,20 @@ async function getFinalState(caseId: string): Promise<string> {
 
 test('a report is reassigned, reopened and confirmed; each office gets its task, and the deadline restarts once', async () => {
   const submitted = await submitTestReport(testApp.stranger)
-  expect(await centre.waiting()).toEqual(['随手拍：已收到，待派单'])
+  expect(await centre.waiting()).toEqual(['随手拍：已提交，待受理'])
   expect(await listReportsAt(centre)).toMatchObject([{ category: 'E0102', proposed: 'URBAN' }])
   await centre.take(submitted.id, 'dispatch', { ...rubbish, ownership: 'ESTATE' })
   expect(await housing.refused(submitted.id, 'notOurs', { ...note, to: 'HOUSING' })).toBe('body.answers.to')
   await housing.take(submitted.id, 'notOurs', { note: '在小区外面', to: 'URBAN' })
   expect([await housing.waiting(), await urban.waiting()]).toEqual([[], ['随手拍：办理中']])
   expect((await submitted.follow()).now?.zh).toMatch(/^楚雄市城市管理局应在.*起4个工作小时/)
-  expect(await housing.refused(submitted.id, 'fix', note)).toContain('别的部门')
+  expect(await housing.refused(submitted.id, 'fix', note)).toContain('其他部门')
   await urban.take(submitted.id, 'fix', note)
-  expect(await centre.refused(submitted.id, 'confirm'), 'an office cannot confirm for the reporter').toContain('别的部门')
+  expect(await centre.refused(submitted.id, 'confirm'), 'an office cannot confirm for the reporter').toContain('其他部门')
   advanceHours(100)
   await submitted.say({ step: 'reopen', note: '只清了一半' })
   expect(Date.parse((await read(submitted.id)).row.dueAt ?? '')).toBeGreaterThan(Date.now())
-  expect(await urban.refused(submitted.id, 'notOurs', { ...note, to: 'WATER' })).toContain('不能')
+  expect(await urban.refused(submitted.id, 'notOurs', { ...note, to: 'WATER' })).toContain('当前不符合')
   await urban.take(submitted.id, 'fix', note)
   expect((await submitted.follow()).steps).toEqual(['confirm', 'dispute'])
   await submitted.say({ step: 'dispute', note: '还在' })
@@ -112,17 +112,17 @@ test('after a third return, or a return to an earlier unit, the party committee 
     [housing, 'URBAN'],
   ] as const)
     await desk.take(back.id, 'notOurs', { ...note, to })
-  expect(await committee.waiting()).toEqual(['随手拍2件：党委牵头定责'])
+  expect(await committee.waiting()).toEqual(['随手拍2件：待党委定责'])
   expect(await listReportIds(committee)).toHaveLength(2)
   await committee.take(round.id, 'assign', { ...note, to: 'URBAN' })
-  for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('不能')
+  for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('当前不符合')
 })
 
 test('a unit cannot return a report after 24 hours, and a late report escalates only as far as the centre', async () => {
   const { id, follow } = await createAssignedReport({}, { category: 'C0101' })
   advanceHours(25)
   expect(await housing.refused(id, 'notOurs', { ...note, to: 'URBAN' })).toContain('24小时')
-  expect(await housing.refused(id, 'doubt', note)).toContain('已经超时')
+  expect(await housing.refused(id, 'doubt', note)).toContain('已超时')
   await runJobToEnd(testApp.app, 'cases.keepMinutes')
   expect([await listReportIds(centre), await listReportIds(housing, { view: 'late' })]).toEqual([expect.arrayContaining([id]), [id]])
   expect((await follow()).late).toBe(true)
@@ -145,7 +145,7 @@ test('each outcome has its own state, and an unconfirmed report counts as neithe
   await invalid.say({ step: 'object', note: '请再看看' })
   await centre.take(invalid.id, 'reject', note)
   await centre.take(foreign.id, 'elsewhere', { ...note, owner: '供电局 95598' })
-  expect((await foreign.follow()).said?.note.zh).toContain('请找：供电局 95598')
+  expect((await foreign.follow()).said?.note.zh).toContain('请联系：供电局 95598')
   const month = dayOf(new Date()).slice(0, 7)
   advanceHours(20 * 24)
   await runJobToEnd(testApp.app, 'cases.keepTime')
@@ -198,7 +198,7 @@ test('a report can be relocated, even to another county, and its token still wor
   expect(
     (await testApp.stranger.ask(contract.getFollowedFile, { ...submitted.token, params: { ...submitted.token.params, fileId } })).status,
   ).toBe(200)
-  expect(await (await deskAt(testApp, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已收到，待派单'])
+  expect(await (await deskAt(testApp, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已提交，待受理'])
 })
 
 test('the third report at one location opens exactly one community topic', async () => {
@@ -283,7 +283,7 @@ test('a community can read accepted reports in its area, and receives those of i
   const opens = async (desk: Desk, caseId: string) =>
     (await desk.person.ask(office.getReport, { params: { ...officeParams(desk), caseId } })).status
   expect([await opens(secretary, fresh.id), await opens(secretary, others.id), await opens(water, others.id)]).toEqual([404, 200, 404])
-  expect(await secretary.refused(others.id, 'fix', note)).toContain('别的部门')
+  expect(await secretary.refused(others.id, 'fix', note)).toContain('其他部门')
   expect(await listReportIds(secretary)).toEqual([ours.id])
   await secretary.take(ours.id, 'fix', note)
 })
@@ -299,7 +299,7 @@ test("a whistle gives the called units access and appears in the timeline, but d
   }
   const openWhistle = async (id: string) => secretary.open('whistle', { ...call, report: (await read(id)).row.number })
   const { number: q, dueAt } = (await read(sent.id)).row
-  await expect(openWhistle(unsorted.id)).rejects.toThrow('没有这个编号')
+  await expect(openWhistle(unsorted.id)).rejects.toThrow('无此编号')
   expect(await listReportIds(water, { view: 'all', q })).toEqual([])
   const id = await openWhistle(sent.id)
   expect(await listReportIds(water, { view: 'all', q })).toEqual([sent.id])
@@ -310,8 +310,8 @@ test("a whistle gives the called units access and appears in the timeline, but d
   await secretary.take(id, 'rate', { solved: 'PARTLY', remark: '只给单位看' })
   expect(await listReportIds(water, { view: 'all', q }), 'not listed while the case is open').toEqual([])
   expect((await sent.follow()).line.slice(2).map((step) => step.note.zh)).toEqual([
-    '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局一起来办。',
-    '楚雄市水务局已办完，社区党支部认为解决了一部分。',
+    '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局联合办理。',
+    '楚雄市水务局已完成办理，社区党支部评价：部分解决。',
   ])
   expect((await read(sent.id)).row.dueAt).toBe(dueAt)
   expect(await testApp.inside((ctx) => ctx.get(sql`select answered_at from reports.report where id = ${sent.id}`))).toEqual({
@@ -319,7 +319,7 @@ test("a whistle gives the called units access and appears in the timeline, but d
   })
   const body = { step: 'fix', answers: note, seen: 2 }
   await urban.person.call(takeStep, { params: { ...officeParams(urban), caseId: sent.id, entryId: crypto.randomUUID() }, body })
-  await expect(openWhistle(sent.id), 'the reporter would not be notified').rejects.toThrow('没有这个编号')
+  await expect(openWhistle(sent.id), 'the reporter would not be notified').rejects.toThrow('无此编号')
 })
 
 test('responses count as on time or late, and a late report stays late after it is rejected', async () => {

@@ -17,22 +17,18 @@ export async function revealReporter(ctx: Context, keys: Keys, node: Node, caseI
   const { offices, rows, defined, county } = whole
   // After erasure it is impossible to check whom the report named.
   if (whole.key === undefined)
-    throw domainError('WRONG_STATE', '内容已经删除，不能再查看反映人。', 'It was erased, and nobody learns who reported it.')
+    throw domainError('WRONG_STATE', '内容已删除，无法查看反映人。', 'The report was erased. The reporter cannot be identified.')
   const content = collectReporterContent(whole)
   const isUnit = offices.get('unit')?.id === node.id || rows.some(({ step, nodeId }) => step === 'fix' && nodeId === node.id)
   if ([...offices.values()][0]?.id !== node.id || isUnit || answersMentionName(content, ctx.account.name))
-    throw domainError(
-      'WRONG_STATE',
-      '承办单位和被提到的人不能查看反映人。',
-      'Neither its unit nor anybody whom it names learns who reported.',
-    )
+    throw domainError('WRONG_STATE', '承办单位和涉及人员无权查看反映人。', 'The handling unit and people named cannot view the reporter.')
   const token = await ctx.find(
     sql<Token>`select county, id, was_complaint from reports.token where case_id = ${caseId} and part = 'REPORTED'`,
   )
   // A former complaint may have named the requester or the approver. Respond as if the reporter had left no details.
   const encrypted = token?.wasComplaint === false ? await findEncryptedReporter(ctx, token) : undefined
   if (token === undefined || encrypted === undefined)
-    throw domainError('WRONG_STATE', '没有可以查看的姓名和电话。', 'There is neither a name nor a telephone that could be opened.')
+    throw domainError('WRONG_STATE', '暂无可查看的姓名和电话。', 'No name or phone number is available.')
   const [number, purpose] = [numberInParts(whole.number), ctx.caller.purpose ?? '']
   const heads = await ctx.query(sql<{ id: string; name: string; nodeId: string }>`
     select a.id, a.name, p.node_id from agencies.agency g join platform.post p on p.node_id = g.id join platform.account a on a.id = p.account_id
@@ -41,7 +37,7 @@ export async function revealReporter(ctx: Context, keys: Keys, node: Node, caseI
     operation: unsealReporter,
     needs: 'agree:reporter',
     node,
-    about: { zh: `查看${number}的反映人，理由：${purpose}`, en: `See who reported ${number}, because: ${purpose}` },
+    about: { zh: `查看${number}的反映人，理由：${purpose}`, en: `View the reporter of ${number}. Reason: ${purpose}` },
     asked: { params: { organisationId: node.id, caseId }, query: { purpose } },
     concerns: heads
       .filter(({ name, nodeId }) => answersMentionName(content, name) || (defined.confided !== undefined && nodeId !== node.id))
@@ -66,13 +62,13 @@ export const listRevealTasks: TaskSource = async (ctx, { secrets }) => {
   const approved = await listApproved(ctx, unsealReporter.id)
   return approved.map(({ id, about, askedSealed }) => {
     const { caseId } = (JSON.parse(secrets.open(askedSealed)) as { params: { caseId: string } }).params
-    const title = { zh: '已同意查看反映人', en: 'You may see who reported it' }
+    const title = { zh: '已同意查看反映人', en: 'Access to reporter details approved' }
     return {
       key: id,
       kind: 'reports.unseal',
       title,
       note: about,
-      act: { zh: '去查看', en: 'Open it' },
+      act: { zh: '查看详情', en: 'View details' },
       href: `/console/cases?case=${caseId}`,
       postId: post.id,
       since: null,

@@ -87,7 +87,7 @@ export function routes(services: Services): RouteHandler[] {
       async ({ params: { fileId }, body, network }, within) => {
         const bytes: unknown = body
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
-          throw validationError('INVALID', 'body', '这个文件是空的，请重拍。', 'This file is empty; take another.')
+          throw validationError('INVALID', 'body', '文件为空，请重新拍摄。', 'The file is empty. Please retake it.')
         const existing = await within(async (ctx) => {
           await throttle(ctx, 'report file', network)
           await rateLimit(ctx, 'report files', secrets.passing('report files', network), dailyLimits.files, 86_400)

@@ -53,17 +53,23 @@ function assertValidRules(book: ReportRoutingRules, areas: Record<string, string
   const check = (isValid: boolean, list: keyof ReportRoutingRules, n: number, zh: string, en: string) => {
     if (!isValid) throw validationError('INVALID', `body.book.${list}.${n}`, `第${n + 1}条：${zh}`, `Line ${n + 1}: ${en}`)
   }
-  const unknown = ['请从列出的选项里选。', 'choose from the list.'] as const
+  const unknown = ['请从列表中选择。', 'choose from the list.'] as const
   for (const [n, { area, category, ownership, unit }] of book.routes.entries()) {
     const isKnown =
       ['', ...codes, ...Object.keys(categoryGroups)].includes(category) && ['', ...Object.keys(ownerships)].includes(ownership)
     check(isKnown && Object.hasOwn(handlingUnits, unit), 'routes', n, ...unknown)
-    check(area === '' || area in areas, 'routes', n, '请选本县的乡镇或村（社区）。', 'choose a place in this county.')
-    check(!isOnNegativeList(book, category, unit), 'routes', n, '这类事在负面清单上，不能交给村（社区）。', 'this is on the negative list.')
+    check(area === '' || area in areas, 'routes', n, '请选择本县的乡镇或村（社区）。', 'choose a place in this county.')
+    check(
+      !isOnNegativeList(book, category, unit),
+      'routes',
+      n,
+      '该类事项已列入负面清单，不得下派村（社区）。',
+      'this is on the negative list.',
+    )
   }
   for (const [n, { code, ended }] of book.terms.entries()) {
     check(codes.includes(code), 'terms', n, ...unknown)
-    check(code !== fallbackCategoryCode || !ended, 'terms', n, '“其他”不能停用。', '“something else” cannot end.')
+    check(code !== fallbackCategoryCode || !ended, 'terms', n, '“其他”不能停用。', '“Other issue” cannot be disabled.')
   }
   for (const [n, code] of book.barred.entries()) check(codes.includes(code), 'barred', n, ...unknown)
 }

@@ -5,7 +5,7 @@ import { type StepHooks, eraseCase, revokeReadAccess, type CaseDetail } from '#m
 import { domainError, type Context, sql, update, validationError, type Services } from '#platform'
 import { type Answers, type Chosen, calculateDueDate, getAttachedFiles, resolveTimeLimit } from '#procedures'
 import { isOnNegativeList, suggestHandlingUnit, getCategorySettings, type HandlingUnit } from '#procedures/reports'
-import { dayOf, rule } from '#rules'
+import { formatDayWithYear, dayOf, rule } from '#rules'
 import { screenForAccusation, freeTextOf } from './accused.ts'
 import { returnToCentre, forwardReport } from './reopen.ts'
 import { getRoutingRules } from './routingRules.ts'
@@ -29,8 +29,8 @@ async function resolveAssignment(ctx: Context, detail: CaseDetail, input: Answer
   if (isOnNegativeList(rules, category, to))
     throw fieldError(
       'to',
-      '这类事在负面清单上，不能交给村（社区）。请选有职责的部门。',
-      'This is on the negative list: it is not sent down to a community. Choose a department.',
+      '该类事项已列入负面清单，不得下派村（社区）。请选择职能部门。',
+      'Items on the negative list cannot be assigned to a community. Select a department.',
     )
   const { time, timeIn } = getCategorySettings(rules, category)
   return { to, unit: toOfficeAnswer(await getHandlingOffice(ctx, row.areaCode, to)), time, timeIn }
@@ -40,7 +40,7 @@ async function resolveAssignment(ctx: Context, detail: CaseDetail, input: Answer
 async function getStationArea(ctx: Context, { station }: Answers): Promise<Area> {
   const area = await findArea(ctx, { areaCode: await getAgencyAreaCode(ctx, (station as Chosen).organisationId) })
   if (area === undefined)
-    throw fieldError('station', '请选村（社区）的服务站或乡镇的服务中心。', 'Choose the station of a village or the centre of a township.')
+    throw fieldError('station', '请选择村（社区）服务站或乡镇服务中心。', 'Select a village station or township centre.')
   return area
 }
 
@@ -49,8 +49,8 @@ function assertNotOverdue({ now }: Context, detail: CaseDetail): Answers {
   if ((dueAt(detail) ?? now) >= now) return {}
   throw domainError(
     'WRONG_STATE',
-    '已经超时，不能再延期或退回。请用“告知进展”说明情况。',
-    'It is late, and is neither put off nor sent back. Tell how it stands.',
+    '已超时，不能延期或退回。请通过“告知进展”说明情况。',
+    'Overdue reports cannot be postponed or returned. Use “Update progress”.',
   )
 }
 
@@ -67,8 +67,8 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
     if (detail.life.answers['mentions'] === true)
       throw domainError(
         'WRONG_STATE',
-        '这件提到了工作人员，确认不是反映他们的问题以前不能派单。',
-        'It speaks of an official: say first that it accuses nobody.',
+        '该件涉及工作人员，确认非检举控告后方可派单。',
+        'This report mentions an official. Confirm no misconduct is alleged before assigning.',
       )
     return { ...(await resolveAssignment(ctx, detail, input)), final: false }
   },
@@ -80,7 +80,7 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
     const [before, after] = [collectReporterContent(detail), input].map((answers) => getAttachedFiles(answers).map(({ fileId }) => fileId))
     const same = sql`select sha256 from platform.file where id = any(${before}::uuid[]) intersect select sha256 from platform.file where id = any(${after}::uuid[])`
     if (await ctx.find(same))
-      throw fieldError('after', '这是反映时的那张，请拍办好以后的。', 'This is what was reported; take a photo of it now.')
+      throw fieldError('after', '照片与反映时相同，请上传办理后的照片。', 'This is the original photo. Upload one taken after the fix.')
     // A unit that has claimed a fix can no longer deny responsibility.
     return { final: true }
   },
@@ -88,7 +88,7 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
   async notOurs(ctx, detail, input) {
     const { organisationId } = (await resolveAssignment(ctx, detail, input)).unit
     if (organisationId === detail.offices.get('unit')?.id)
-      throw fieldError('to', '这就是本单位，请选别的。', 'That is your own unit; choose another.')
+      throw fieldError('to', '不能选择本单位，请重新选择。', 'Select a unit other than your own.')
     return { contested: detail.rows.some(({ step, nodeId }) => step === 'notOurs' && nodeId === organisationId) }
   },
   postpone(ctx, detail, { until }) {
@@ -96,7 +96,7 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
     const today = dayOf(ctx.now)
     const last = calculateDueDate(today, resolveTimeLimit('REPORT-TIMES.longest', { on: openedOn, at: county }), [], county)?.day ?? today
     if (String(until) <= today || String(until) > last)
-      throw fieldError('until', `请选明天到${last}之间的一天。`, `Choose a day from tomorrow until ${last}.`)
+      throw fieldError('until', `请选择明天至${formatDayWithYear(last).zh}之间的日期。`, `Select a date from tomorrow to ${last}.`)
     return assertNotOverdue(ctx, detail)
   },
   async relocate(ctx, detail, input) {
@@ -105,8 +105,8 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
     if (abroad && (await getReportRow(ctx, detail)).forwarded >= maxForwards)
       throw fieldError(
         'station',
-        '这件事已在县之间转过两次，不能再转。请先办，再和邻县商量。',
-        'Counties have passed it on twice. See to it, and settle it with them afterwards.',
+        '该件已跨县转办两次，不能再次转办。请先行办理，再与相关县协商。',
+        'Already transferred between counties twice. Handle it first, then consult the other county.',
       )
     const { namesOfficial } = await screenForAccusation(ctx, code, freeTextOf(collectReporterContent(detail)))
     return { village: name, abroad, mentions: namesOfficial || detail.life.answers['mentions'] === true }
@@ -125,7 +125,7 @@ const afterStep: Record<string, (ctx: Context, keys: Services, detail: CaseDetai
       selectReports(sql`${hasNumber(county, String(life.answers['original']))} and state = any(${unfixedStates}::text[]) for update`),
     )
     if (original === undefined)
-      throw fieldError('original', '本县在办的随手拍里没有这个编号。', 'No other report that is open in this county has this number.')
+      throw fieldError('original', '本县办理中的随手拍无此编号。', 'No other open report in this county has this number.')
     const moved = await ctx.query(
       sql`update reports.token set case_id = ${original.id}, part = 'JOINED', own_case_id = case when part = 'REPORTED' then case_id else own_case_id end
       where case_id = ${id} returning id`,

@@ -39,7 +39,7 @@ export type ReportSubmission = Omit<BodyOf<typeof putReport>, 'secret' | 'report
 }
 
 const areaRequiredError = () =>
-  validationError('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
+  validationError('INVALID', 'body.areaCode', '请选择所在村（社区）或乡镇。', 'Choose the village, community or township.')
 
 /**
  * Returns the report number if this token was already submitted.
@@ -63,11 +63,10 @@ export async function findSubmittedNumber(ctx: Context, { id, secret }: NewToken
 export async function claimReportFiles(ctx: Context, fileIds: readonly string[]): Promise<Attached[]> {
   const claimed = await claimAnonymousFiles(ctx, fileIds)
   if (claimed.filter(({ mediaType }) => mediaType.startsWith('audio/')).length > 1)
-    throw validationError('INVALID', 'body.fileIds', '只能带一段录音。', 'One voice note at most.')
+    throw validationError('INVALID', 'body.fileIds', '最多上传一段录音。', 'One voice note at most.')
   return [...new Set(fileIds)].map((fileId) => {
     const file = claimed.find(({ id }) => id === fileId)
-    if (file === undefined)
-      throw validationError('FILE_MISSING', 'body.fileIds', '照片还没有传上来，请先上传。', 'A photo has not arrived; send it first.')
+    if (file === undefined) throw validationError('FILE_MISSING', 'body.fileIds', '照片尚未上传，请先上传。', 'Upload the photo first.')
     return { fileId, name: file.name, mediaType: file.mediaType }
   })
 }
@@ -84,14 +83,9 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
   )
   const { category: chosen = suggestCategory(what).category, fileIds, source, spot = null } = input
   if (what === '' && fileIds.length === 0 && source !== 'PARTNER')
-    throw validationError('INVALID', 'body.what', '请拍一张照片，或者说一句怎么回事。', 'Take a photo, or say what is wrong.')
+    throw validationError('INVALID', 'body.what', '请上传照片或填写问题描述。', 'Add a photo or describe the issue.')
   if (chosen !== personComplaintCode && !categories.some(({ code }) => code === chosen))
-    throw validationError(
-      'INVALID',
-      'body.category',
-      '没有这个类别，请从列出的里面选。',
-      'There is no such category; choose from the list.',
-    )
+    throw validationError('INVALID', 'body.category', '类别不存在，请从列表中选择。', 'Category not found. Choose from the list.')
   const area = await findArea(ctx, input)
   if (area === undefined) throw areaRequiredError()
   const county = area.code.slice(0, 6)
@@ -144,11 +138,7 @@ export async function joinExistingReport(ctx: Context, keys: Keys, token: NewTok
   const joined = await ctx.find(sql`
     update reports.report set others = others + 1 where county = ${county} and id = ${id} and state = any(${unfixedStates}::text[]) returning id`)
   if (joined === undefined)
-    throw domainError(
-      'WRONG_STATE',
-      '这件事已经办过了。问题还在，请重新反映。',
-      'This has been dealt with. If it is still there, report it anew.',
-    )
+    throw domainError('WRONG_STATE', '该问题已处理，如仍存在请重新反映。', 'Already handled. If the issue persists, submit a new report.')
   await addToken(ctx, keys, token, { county, caseId: id, part: 'JOINED' })
   return number
 }

@@ -36,13 +36,13 @@ function formatEntryNote({ defined, life }: CaseDetail, answers: Answers): Local
     verdict && defined.forms['verdict']?.['verdict']?.options?.[verdict],
     note && untranslated(note),
     village && untranslated(village),
-    owner && { zh: `请找：${owner}`, en: `Please ask: ${owner}` },
-    day && { zh: `${day.zh}前办好`, en: `To be done by ${day.en}` },
+    owner && { zh: `请联系：${owner}`, en: `Please contact: ${owner}` },
+    day && { zh: `预计${day.zh}前办结`, en: `Due by ${day.en}` },
     unit && {
-      zh: `交给${unit.name}，限${describeTimeLimit(answers).zh}`,
-      en: `Given to ${unit.name}, within ${describeTimeLimit(answers).en}`,
+      zh: `派至${unit.name}，时限${describeTimeLimit(answers).zh}`,
+      en: `Assigned to ${unit.name}, due within ${describeTimeLimit(answers).en}`,
     },
-    committee && { zh: `由${committee.name}召集各单位商定`, en: `${committee.name} calls the units together` },
+    committee && { zh: `由${committee.name}组织会商`, en: `${committee.name} will convene the units` },
   ].filter((part) => typeof part === 'object')
   return { zh: parts.map(({ zh }) => zh).join('\n'), en: parts.map(({ en }) => en).join('\n') }
 }
@@ -53,10 +53,10 @@ export function formatCurrentStatus(detail: CaseDetail, { waitsFor: [who] }: z.o
   const due = dueAt(detail)
   if (due === null) return null
   const by = inDays || getEarliestDueTime(defined, life) === undefined ? formatDay(dayOf(due)) : formatMoment(due)
-  if (who === undefined) return { zh: `${by.zh}后结案。`, en: `It is closed after ${by.en}.` }
+  if (who === undefined) return { zh: `${by.zh}后结案。`, en: `Closes after ${by.en}.` }
   if (getCaseState(life) === 'FIXED')
-    return { zh: `请${who.name.zh}在${by.zh}前看看是不是真解决了。`, en: `Until ${by.en}, ${who.name.en} can say whether it is solved.` }
-  const has = { zh: `${who.name.zh}应在${by.zh}前办理`, en: `${who.name.en} is to act by ${by.en}` }
+    return { zh: `请${who.name.zh}在${by.zh}前确认是否解决。`, en: `Awaiting confirmation from ${who.name.en} by ${by.en}.` }
+  const has = { zh: `${who.name.zh}应在${by.zh}前办理`, en: `${who.name.en} must act by ${by.en}` }
   if (inDays || getCaseState(life) !== 'ASSIGNED') return { zh: `${has.zh}。`, en: `${has.en}.` }
   const [since, time] = [formatMoment(new Date(entriesInCurrentState(life)[0]?.at ?? 0)), describeTimeLimit(life.answers)]
   return { zh: `${has.zh}：自${since.zh}起${time.zh}。`, en: `${has.en}: ${time.en} from ${since.en}.` }

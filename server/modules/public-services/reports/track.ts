@@ -52,7 +52,7 @@ async function lockCase(ctx: Context, keys: Keys, { id, caseId }: Token): Promis
   await ctx.query(sql`select from cases.case where id = ${caseId} for update`)
   const { now } = await ctx.get(sql<{ now: string }>`select case_id as now from reports.token where id = ${id} and case_id is not null`)
   if (now !== caseId)
-    throw domainError('STALE_VERSION', '这件事刚有新进展，请看一下再按一次。', 'It has just moved on. Look at it, and press again.')
+    throw domainError('STALE_VERSION', '办理进度已更新，请查看后重试。', 'This report was just updated. Review it and retry.')
   return readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
 }
 
@@ -169,8 +169,8 @@ export async function respondToReport(
   if (!canTakeStep(token, step))
     throw domainError(
       'WRONG_STATE',
-      '这件事由最先反映的人确认。问题还在，请重新反映。',
-      'Whoever reported it first confirms it. If it is still there, report it anew.',
+      '该件由首位反映人确认。如问题仍存在，请重新反映。',
+      'Only the first reporter can confirm. If the issue persists, submit a new report.',
     )
   const detail = await lockCase(ctx, keys, token)
   const before = detail.rows.find(({ id }) => id === entryId)
@@ -184,8 +184,8 @@ export async function respondToReport(
     throw validationError(
       'INVALID',
       'body.note',
-      '这段话办理单位看得到，请只说事，不写人名。反映人的问题，请另拍一件，选“反映某个干部”，只有纪委监委看得到。',
-      'The unit reads this: leave out names. Send what is about a person as a report of its own, which only the discipline office reads.',
+      '此内容承办单位可见，请勿填写人名。如需检举控告，请另行提交并选择“反映干部、工作人员问题”，仅纪委监委可见。',
+      'The handling unit can see this, so omit names. Submit complaints about officials separately; only the discipline office sees those.',
     )
   const encrypted = await findEncryptedReporter(ctx, token)
   const answers = {

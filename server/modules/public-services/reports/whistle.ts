@@ -19,10 +19,10 @@ function formatWhistleUpdate({ defined, life, offices, closedOn }: CaseDetail, s
     ),
   ].join('、')
   const caller = offices.get('caller')?.name
-  if (step === 'open') return `${caller}已吹哨，请${units}一起来办。`
-  if (step === 'rule') return `上级已定，由${units}到场。`
+  if (step === 'open') return `${caller}已吹哨，请${units}联合办理。`
+  if (step === 'rule') return `经上级裁定，由${units}到场办理。`
   if (step === 'rate')
-    return `${units}已办完，${caller}认为${defined.forms['verdict']?.['solved']?.options?.[String(life.answers['solved'])]?.zh}。`
+    return `${units}已完成办理，${caller}评价：${defined.forms['verdict']?.['solved']?.options?.[String(life.answers['solved'])]?.zh}。`
   return closedOn === null ? undefined : '吹哨已结束，仍由原单位办理。'
 }
 
@@ -39,8 +39,8 @@ export const whistleHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.report',
-        '本组织正在办理的随手拍里没有这个编号，请核对或不填。',
-        'No report in your list that a unit is seeing to has this number. Check it, or leave it out.',
+        '本组织办理中的随手拍无此编号，请核对或留空。',
+        'None of your reports in progress has this number. Check it or leave it blank.',
       )
     if (row === undefined) return
     await withRecordAccess(ctx, row.id, async (caseCtx) => {

@@ -214,8 +214,8 @@ export async function publishSummary(
   const { whole, reader } = await readOfficeCase(ctx, keys, node, caseId, true)
   const { county, id, shownArea } = await getReportRow(ctx, whole)
   if (!reader.sides.includes('centre'))
-    throw domainError('WRONG_STATE', '公开什么由受理中心决定。', 'The centre decides what is published.')
-  if (shownArea === null) throw domainError('WRONG_STATE', '反映人已经撤回，不能公开。', 'It was withdrawn, and is not published.')
+    throw domainError('WRONG_STATE', '公开内容由受理中心审定。', 'Only the intake centre can publish content.')
+  if (shownArea === null) throw domainError('WRONG_STATE', '反映人已撤回，不能公开。', 'Withdrawn reports cannot be published.')
   const own = whole.rows.flatMap(({ answers }) => getAttachedFiles(answers)).map(({ fileId }) => fileId)
   const photos = await ctx.query(sql<{ fileId: string }>`
     select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)

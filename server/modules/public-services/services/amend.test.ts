@@ -83,11 +83,11 @@ test('unlawful entries are rejected with their sheet, row and column, and nothin
     ['表单问题', 3, '答案类型', '文字'],
   )
   expect(await faultsOf(rows)).toEqual([
-    '“受理条件”表第2行“依据”：条件“孩子还没有登记过户口”没有法律依据',
-    expect.stringMatching(/^“申请材料”表第3行“已由哪个领域掌握（免交）”：材料“户口簿.*部门已经掌握/),
-    '“申请材料”表第5行“材料名称”：材料“其他相关材料”是兜底条款，请逐项写明',
+    '“受理条件”表第2行“依据”：条件“子女尚未登记户口”缺少法律依据',
+    expect.stringMatching(/^“申请材料”表第3行“已由哪个领域掌握（免交）”：材料“户口簿.*可由部门共享/),
+    '“申请材料”表第5行“材料名称”：材料“其他相关材料”属兜底条款，请逐项列明',
     '“事项”表第2行“承诺时限”：承诺时限不能长于法定时限',
-    expect.stringMatching(/^“表单问题”表第3行：.*“出生医学证明”里问法不同/),
+    expect.stringMatching(/^“表单问题”表第3行：.*“出生医学证明”设置不一致/),
   ])
   expect(await head.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).toMatchObject({ fields: [{ path: 'body.rows' }] })
   expect((await deputy.person.call(listAgreements)).others).toEqual([])
@@ -109,7 +109,7 @@ test('only the head of the provincial bureau can amend the catalogue, effective 
 test('a new item is listed for officials before its start date and offered from that date', async () => {
   const copy = await exportAndEdit('高龄津贴', ['事项', 2, '事项名称', '百岁慰问金'])
   const coded = copy.map((row) => ({ ...row, cells: { ...row.cells, code: 'centenarian' } }))
-  expect(await faultsOf(coded)).toEqual([expect.stringContaining('目录里没有这个代码')])
+  expect(await faultsOf(coded)).toEqual([expect.stringContaining('目录中无此代码')])
   const rows = coded.map((row) => ({ ...row, cells: { ...row.cells, version: '' } }))
   expect(await amend(rows, '2026-03-03')).toEqual([{ code: 'centenarian', version: 1 }])
   expect((await deputy.person.call(listAgreements)).decided[0]?.about.zh).toMatch(
@@ -139,11 +139,11 @@ test('a running case keeps its version when the item is changed and then cancell
   const request = amendment(mistaken, '2026-03-05')
   expect((await head.person.refusal(putAmendment, request)).code).toBe('AGREEMENT_NEEDED')
   expect((await deputy.person.call(listAgreements)).others[0]?.about.zh).toMatch(
-    /^自2026-03-05起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
+    /^自2026年3月5日起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
   )
   await withApproval(deputy.person, () => head.person.call(putAmendment, request))
   await expect.poll(() => getItemVersions('old-age-allowance').length).toBe(2)
-  expect(await faultsOf(stale), 'an outdated workbook').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
+  expect(await faultsOf(stale), 'an outdated workbook').toEqual([expect.stringContaining('当前为第2版，表格为第1版')])
   const corrected = await changed('承诺时限', '3个工作日')
   expect(await head.person.refusal(putAmendment, amendment(corrected, '2026-03-04'))).toMatchObject({ fields: [{ path: 'body.from' }] })
   await amend(corrected, '2026-03-05')

@@ -25,7 +25,7 @@ import {
   type ItemRow,
   locateItemField,
 } from '#procedures/services'
-import { addDays, dayOf, type LocalizedText } from '#rules'
+import { formatDayWithYear, addDays, dayOf, type LocalizedText } from '#rules'
 import { lockCatalogue } from './editItems.ts'
 
 type Input = BodyOf<typeof contract.putAmendment>
@@ -47,7 +47,7 @@ async function assertManagesCatalogue(ctx: Context, node: Node): Promise<void> {
   throw domainError(
     'KIND_NOT_APPLICABLE',
     `事项目录全平台统一，请由${keeper?.name ?? '政务服务管理局'}的负责人或平台管理员修改。`,
-    'The whole platform has one catalogue: the head of the highest bureau for government services or a top administrator amends it.',
+    'Only the head of the top-level government services bureau or a platform administrator can amend the catalogue.',
   )
 }
 
@@ -92,17 +92,17 @@ async function validateItems(ctx: Context, rows: readonly ItemRow[], from: strin
  */
 function describeVersionMismatch(latest: Item | undefined, sheetVersion: number | undefined): LocalizedText {
   if (latest === undefined) {
-    return { zh: '目录里没有这个代码。新增的事项请把版本空着。', en: 'No item has this code. For a new one leave the version empty.' }
+    return { zh: '目录中无此代码。新增事项请将版本留空。', en: 'No item has this code. For a new one leave the version empty.' }
   }
   if (sheetVersion === undefined) {
     return {
-      zh: `这个代码已经是“${latest.name.zh}”的，新事项请换一个。`,
-      en: `This is the code of “${latest.name.en}”; a new item needs another.`,
+      zh: `该代码已被“${latest.name.zh}”使用，请更换。`,
+      en: `This code is used by “${latest.name.en}”. Enter another.`,
     }
   }
   return {
-    zh: `这个事项现在是第${latest.version}版，表里是第${sheetVersion}版。请重新导出后再改。`,
-    en: `The item is at version ${latest.version}, the sheet at ${sheetVersion}. Export it again and change that.`,
+    zh: `该事项当前为第${latest.version}版，表格为第${sheetVersion}版，请重新导出后修改。`,
+    en: `The item is version ${latest.version} but the sheet has ${sheetVersion}. Export it again before editing.`,
   }
 }
 
@@ -132,7 +132,7 @@ export async function putAmendment(
   if (fault !== undefined) throw validationError('INVALID', 'body.rows', fault.zh, fault.en)
   const changed = validated.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
   if (changed.length === 0)
-    throw validationError('INVALID', 'body.rows', '这些事项和目录里的一样，没有要改的。', 'These items say what the catalogue says.')
+    throw validationError('INVALID', 'body.rows', '所提交事项与目录一致，无需修改。', 'No changes from the current catalogue.')
   assertValidStartDate(from, dayOf(ctx.now), changed)
   const items = changed.map(({ next }) => next).toSorted((a, b) => (a.code < b.code ? -1 : 1))
   await requireApproval(ctx, services, {
@@ -160,8 +160,8 @@ function assertValidStartDate(from: string, today: string, changed: readonly Val
     throw validationError(
       'INVALID',
       'body.from',
-      '生效日最早是明天，最晚是一年以后。',
-      'It begins tomorrow at the earliest, and within a year.',
+      '生效日期应在明天至一年内。',
+      'The effective date must be between tomorrow and one year from now.',
     )
   }
   const later = changed.find(({ latest, next }) => next?.status === 'IN_USE' && latest !== undefined && latest.from > from)?.latest
@@ -169,8 +169,8 @@ function assertValidStartDate(from: string, today: string, changed: readonly Val
   throw validationError(
     'INVALID',
     'body.from',
-    `“${later.name.zh}”已有${later.from}生效的版本，新版本不能比它早。`,
-    `“${later.name.en}” has a version from ${later.from} on; a new one cannot begin before it.`,
+    `“${later.name.zh}”已有${formatDayWithYear(later.from).zh}生效的版本，新版本不能早于该日期。`,
+    `“${later.name.en}” has a version effective ${later.from}. A new version cannot start earlier.`,
   )
 }
 
@@ -185,7 +185,7 @@ function describeAmendment({ from, source }: Input, changed: readonly (Validated
       `${latest ? '' : 'New: '}“${(latest ?? next).name.en}”: ${difference.map((one) => one.en).join('; ')}.`,
   )
   return {
-    zh: `自${from}起调整事项目录，共${changed.length}项。${zh.join('')}依据：${source}`,
-    en: `From ${from} on the catalogue changes in ${changed.length} of its items. ${en.join(' ')} ${source}`,
+    zh: `自${formatDayWithYear(from).zh}起调整事项目录，共${changed.length}项。${zh.join('')}依据：${source}`,
+    en: `Catalogue changes effective ${from} (items: ${changed.length}). ${en.join(' ')} ${source}`,
   }
 }

@@ -29,16 +29,12 @@ function assertPlausible(answers: Answers, on: string, errorField?: string): voi
   const { applicant, deceased, infant, diedOn, childBorn, childName } = answers
   const [unborn] = getPersonAnswers(answers).find(([, { identityNumber }]) => ageOn(identityNumber, on) < 0) ?? []
   if (unborn !== undefined)
-    throw fieldError(
-      errorField ?? unborn,
-      '身份证号里的出生日期还没到，请核对。',
-      'The birthday in this number is still to come; check it.',
-    )
+    throw fieldError(errorField ?? unborn, '身份证号中的出生日期晚于今天，请核对。', 'The birth date in this ID number is in the future.')
   if (isPerson(deceased) && typeof diedOn === 'string' && ageOn(deceased.identityNumber, diedOn) < 0)
     throw fieldError(
       errorField ?? 'diedOn',
-      '早于逝者身份证号里的出生日期，请核对。',
-      'This is before the birthday in their identity number; check both.',
+      '不能早于逝者的出生日期，请核对日期和身份证号。',
+      'Cannot be before the deceased’s birth date. Check the date and ID number.',
     )
   if (isPerson(applicant) && typeof childBorn === 'string' && ageOn(applicant.identityNumber, childBorn) < 0)
     throw fieldError(
@@ -47,15 +43,15 @@ function assertPlausible(answers: Answers, on: string, errorField?: string): voi
       'This is before the applicant was born; check the year.',
     )
   if (typeof childName === 'string' && childName.length > maxNameLength)
-    throw fieldError(errorField ?? 'childName', `姓名最多${maxNameLength}个字。`, `A name has at most ${maxNameLength} characters.`)
+    throw fieldError(errorField ?? 'childName', `姓名最多${maxNameLength}个字。`, `Name cannot exceed ${maxNameLength} characters.`)
   if (infant !== true || typeof childBorn !== 'string' || typeof diedOn !== 'string') return
   if (diedOn < childBorn)
     throw fieldError(errorField ?? 'diedOn', '早于孩子的出生日期，请核对。', 'This is before the child was born; check both.')
   if (addYears(childBorn, adultAge) <= diedOn)
     throw fieldError(
       errorField ?? 'childBorn',
-      '年满18岁的逝者要填身份证号；没有号码的，请先到派出所核实身份。',
-      'Somebody of 18 or more is named by their identity number; without one, ask the police station first.',
+      '逝者年满18周岁的须填写身份证号；无号码的，请先到派出所核实身份。',
+      'An ID number is required if the deceased was 18 or over. If there is none, contact the police station first.',
     )
 }
 
@@ -65,21 +61,17 @@ function assertValidApplication(answers: Answers, areaCode: string, on: string):
   const people = getPersonAnswers(answers)
   const twice = people.find(([, one], n) => people.slice(0, n).some(([, other]) => other.identityNumber === one.identityNumber))
   if (twice !== undefined)
-    throw fieldError(
-      twice[0],
-      '这个身份证号前面已经填过，这里应当是另一个人。',
-      'This number was given above; here it is another person’s.',
-    )
+    throw fieldError(twice[0], '身份证号与已填人员重复，请核对。', 'This ID number was already entered for another person.')
   assertPlausible(answers, on)
   if (isPerson(proxy) && ageOn(proxy.identityNumber, on) < adultAge)
-    throw fieldError('proxy', '代办的人要年满18岁。', 'Whoever asks for another is 18 or older.')
+    throw fieldError('proxy', '代办人须年满18周岁。', 'The representative must be 18 or over.')
   if (isPerson(applicant) && !isPerson(proxy) && ageOn(applicant.identityNumber, on) < adultAge)
-    throw fieldError('by', '申请人未满18岁，请选“家人或监护人代办”。', 'The applicant is under 18: choose “Family or guardian”.')
+    throw fieldError('by', '申请人未满18周岁，请选择“家人或监护人代办”。', 'The applicant is under 18: choose “Family or guardian”.')
   if (delivery === 'STATION' && areaCode.endsWith('000'))
     throw fieldError(
       'delivery',
-      '到村服务站领取的，住址请选到村或社区；也可以换一种方式。',
-      'For delivery at a station choose your village as the place, or another way.',
+      '到村服务站领取的，住址须选至村（社区），或更换送达方式。',
+      'For station collection, select your village as the address, or change the delivery method.',
     )
 }
 
@@ -107,8 +99,8 @@ function assertItemInUse(code: string, version: number, on: string, at: string, 
     throw validationError(
       'INVALID',
       'body.procedure',
-      '这个事项现在不受理，请重新查找，或问村服务站。',
-      'This item is not offered now; look it up again, or ask the village station.',
+      '该事项暂不受理，请重新搜索或咨询村服务站。',
+      'This service is unavailable. Search again or contact the village station.',
     )
   if (ended === undefined) return
   // A version that was replaced before its start date was never valid.
@@ -116,8 +108,8 @@ function assertItemInUse(code: string, version: number, on: string, at: string, 
     throw validationError(
       'INVALID',
       'body.version',
-      '这件事的办理办法已经更新，请重新打开再填。',
-      'This procedure has changed; open it again.',
+      '办理流程已更新，请重新打开后填写。',
+      'This procedure has been updated. Reopen the form.',
     )
 }
 
@@ -136,8 +128,8 @@ function assertCorrectionChanged({ defined, rows: [first] }: CaseDetail, [taken]
     return
   throw fieldError(
     'scans' in form ? 'scans' : 'applicant',
-    '还没有改动。补正只有一次：请传上缺的材料，或改正填错的地方。',
-    'Nothing has changed yet. There is one correction: add what is missing, or mend what is wrong.',
+    '内容未修改。补正仅限一次，请补齐材料或更正信息。',
+    'No changes made. You can correct only once: add missing documents or fix the errors.',
   )
 }
 
@@ -179,8 +171,8 @@ export const applicationHooks: Partial<StepHooks> = {
     if (isPerson(before) && isPerson(now) && before.identityNumber !== now.identityNumber)
       throw fieldError(
         'applicant',
-        '补正不能换申请人。号码填错了，请撤回后重新申请。',
-        'A correction keeps the applicant. If the number was wrong, withdraw and apply anew.',
+        '补正不能变更申请人。身份证号有误的，请撤回后重新申请。',
+        'The applicant cannot be changed. If the ID number is wrong, withdraw and reapply.',
       )
     const preserved = Object.entries(life.answers).filter(([key]) => key === 'life' || key === 'unproven')
     return { ...getSupplyDeadline(input, areaCode, on), ...Object.fromEntries(preserved) }
@@ -198,7 +190,11 @@ export const mandateHooks: Partial<StepHooks> = {
   async opens(ctx, _services, { defined, atOffice, on }, { applicant }) {
     if (!atOffice) await assertWithinRequestLimit(ctx, defined.code)
     if (isPerson(applicant) && ageOn(applicant.identityNumber, on) < adultAge)
-      throw fieldError('applicant', '未满18岁不能委托，请监护人来办。', 'Nobody under 18 gives a mandate; their guardian applies.')
+      throw fieldError(
+        'applicant',
+        '未满18周岁不能委托，请由监护人办理。',
+        'People under 18 cannot authorise an agent. A guardian must apply.',
+      )
     return {}
   },
   /** An ended mandate stays on the home visit list while the agent still has original documents. */

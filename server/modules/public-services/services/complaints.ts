@@ -12,8 +12,8 @@ const unknownCaseError = () =>
   validationError(
     'INVALID',
     'body.answers.number',
-    '您的办件里没有这个编号。请核对，或用办事时留的手机号登录；也可以不填，把事情写在经过里。',
-    'No case of yours has this number. Check it, or sign in with the telephone you gave; or leave it out and say which it was.',
+    '您的办件中无此编号。请核对，或使用办理时预留的手机号登录；也可留空并在投诉内容中说明。',
+    'Case number not found. Check it, sign in with the phone number you applied with, or leave it blank and describe the case.',
   )
 
 export const serviceComplaintHooks: Partial<StepHooks> = {
@@ -29,7 +29,7 @@ export const serviceComplaintHooks: Partial<StepHooks> = {
     const isService = belongsTo(defined) === 'place' && defined.sides[String(defined.opens.by)] === 'applicant'
     if (!isOwnCase || !isService || (defined.sealed ?? defined.voluntary) === true) throw unknownCaseError()
     if (county !== areaCode.slice(0, 6))
-      throw validationError('INVALID', 'body.areaCode', '请选那件事所在的县。', 'Choose the county in which that case runs.')
+      throw validationError('INVALID', 'body.areaCode', '请选择办件所在县。', 'Select the county handling the case.')
     const handlers = [...new Set(rows.flatMap(({ nodeId, accountId }) => (nodeId === null ? [] : (accountId ?? []))))]
     return { handlers, about: { entryId: id, name: `${defined.words.zh}（${numberInParts(number)}）`, organisationId: receivedBy } }
   },
@@ -38,8 +38,8 @@ export const serviceComplaintHooks: Partial<StepHooks> = {
     if (taken?.step === 'withdraw' && taken.nodeId !== null)
       throw domainError(
         'NOT_ALLOWED',
-        '投诉只能由本人撤回：用手机，或凭回执上的查询码。',
-        'Only they withdraw it: by phone, or with the code on the receipt.',
+        '投诉仅限本人通过手机或凭回执查询码撤回。',
+        'Only the complainant can withdraw, in the app or with the receipt code.',
       )
     const { about } = life.answers
     if (!isChosen(about)) return

@@ -130,9 +130,13 @@ async function listConflicts(ctx: Context, detail: CaseDetail): Promise<Conflict
   const certain = twins.filter((number) => !possible.includes(number))
   return [
     ...deathConflict(deaths),
-    ...caseConflict(childDeaths, '姓名和出生日期相同的孩子办过身后事', 'A child of this name and birthday is on record as deceased'),
-    ...caseConflict(certain, '同一个人的同一事项已经批准过', 'The same was granted for this person already'),
-    ...caseConflict(possible, `已经批准过的一件${otherApplicantNote.zh}`, `A granted case ${otherApplicantNote.en}`),
+    ...caseConflict(
+      childDeaths,
+      '姓名和出生日期相同的儿童已有身后事办理记录',
+      'A child of this name and birthday is on record as deceased',
+    ),
+    ...caseConflict(certain, '该申请人的同一事项已获批准', 'Already approved for this person'),
+    ...caseConflict(possible, `已批准办件的${otherApplicantNote.zh}`, `An approved case ${otherApplicantNote.en}`),
     ...otherBirthdayConflict(otherBirthday),
     ...listCaseUnmetConditions(ctx, detail).map((says) => ({ keys: [says.zh], says })),
   ]
@@ -147,8 +151,8 @@ export async function acknowledgeConflicts(ctx: Context, detail: CaseDetail): Pr
   if (conflicts.length > 0) return { despite: conflicts.join('、') }
   throw domainError(
     'WRONG_STATE',
-    '没有查到重复的办件或不符合的条件，可以直接决定。',
-    'No other case or condition speaks against it; just decide.',
+    '未发现重复办件或不符条件，可直接作出决定。',
+    'No duplicates or unmet conditions found. Proceed to the decision.',
   )
 }
 
@@ -160,13 +164,13 @@ export const assertNoConflicts: StepHooks['moved'] = async (ctx, _keys, detail, 
   const untrue = onPromise ? await listOtherCaseNumbers(ctx, detail, 'applicant', wasUntrue) : []
   const { despite = '' } = detail.life.answers as { despite?: string }
   const why = [
-    ...caseConflict(untrue, '申请人曾因承诺不实被撤销', 'An earlier promise of theirs was untrue'),
+    ...caseConflict(untrue, '申请人曾因承诺不实被撤销', 'The applicant previously made a false declaration'),
     ...(await listConflicts(ctx, detail)),
   ].filter(({ keys }) => keys.some((key) => !despite.includes(key)))
   if (why.length === 0) return
   const [zh, en] = onPromise
-    ? ['请用“按一般程序受理”，或不予受理', 'Use “Accept the usual way”, or do not accept it']
-    : ['请不予批准，或先办“说明为什么仍可批准”', 'Refuse it, or first use “Say why it can still be granted”']
+    ? ['请选择“按一般程序受理”或不予受理', 'Use “Accept under standard process” or decline the application']
+    : ['请不予批准，或先“说明批准理由”', 'Refuse it, or use “Justify approval” first']
   throw domainError(
     'WRONG_STATE',
     `${why.map(({ says }) => says.zh).join('。')}。${zh}。`,
@@ -182,7 +186,7 @@ export const assertErasable: StepHooks['erased'] = async (ctx, { county, id }) =
   if (untrue || (paid && findItem(procedure.replace(pastProcedureCodeOf(''), 'service.'), version)?.pays))
     throw domainError(
       'WRONG_STATE',
-      '发过钱或因承诺不实撤销的办件，还要用来核对新的申请，核对期过后才能删除。',
-      'New applications are still compared with what was paid, or revoked as untrue; erase it once that time is over.',
+      '已发放资金或因承诺不实撤销的办件，核对期满后方可删除。',
+      'Cases paid or revoked for a false declaration can be erased only after the cross-check period.',
     )
 }

@@ -34,13 +34,14 @@ export async function applyTypoCorrection(ctx: Context, detail: CaseDetail, step
   const { applicant, childName, childBorn, [key]: before } = life.answers
   const field = defined.forms[defined.opens.form]?.[key]
   if (field === undefined || before === undefined)
-    throw fieldError('slip', '申请里没有填这一项，请另选。', 'The application does not answer this; choose another.')
-  if (text === textOf(before)) throw fieldError('mended', '和现在写的一样，请写正确的写法。', 'It reads so already; write what is right.')
+    throw fieldError('slip', '申请中未填写该项，请重新选择。', 'This field is empty in the application. Select another.')
+  if (text === textOf(before))
+    throw fieldError('mended', '与原内容相同，请输入更正后的内容。', 'The value is unchanged. Enter the correct value.')
   if (field.type === 'text' && key !== 'childName' && numeralsIn(text) !== numeralsIn(textOf(before)))
     throw fieldError(
       'mended',
-      '数目不能当笔误改。数目错了，请申请人补正或重新申请。',
-      'A number is no slip of the pen; the applicant corrects it, or applies anew.',
+      '数值不能按笔误更正，请申请人补正或重新申请。',
+      'Numbers cannot be corrected as typos. The applicant must submit corrections or reapply.',
     )
   const corrected = { [key]: isPerson(before) ? { ...before, name: text } : text }
   const fault = validateAnswer(key, field, { ...life.answers, ...corrected }, field.lies === 'back' ? { today: dayOf(ctx.now) } : {})
@@ -51,8 +52,8 @@ export async function applyTypoCorrection(ctx: Context, detail: CaseDetail, step
   if (duplicateNumber !== undefined)
     throw fieldError(
       'slip',
-      `另一件（${duplicateNumber}）的孩子姓名等信息与本件相同。如果是两个孩子，请撤回写错的那件，重新申请。`,
-      `Another case (${duplicateNumber}) may be for this child too. If they are two, withdraw the one that is miswritten and apply anew.`,
+      `办件（${duplicateNumber}）的子女姓名等信息与本件相同。如非同一人，请撤回有误的办件后重新申请。`,
+      `Case ${duplicateNumber} may be for the same child. If not, withdraw the incorrect case and reapply.`,
     )
   // These fields together identify a child.
   const child = isOfChild ? { applicant, childName, ...(childBorn !== undefined && { childBorn }) } : {}
@@ -76,8 +77,8 @@ export const assertOnlyTypo: StepHooks['moved'] = async (ctx, keys, detail, [tak
   if (isWithinEditDistance(Array.from(applied), Array.from(textOf(taken.answers[key])), maxEdits)) return
   throw fieldError(
     'mended',
-    `申请时写的是“${applied}”，笔误最多差${maxEdits}个字。差得更多，或身份证号错了，请重新申请。`,
-    `It was applied for as “${applied}”, and a slip differs by at most ${maxEdits}. For more, or for a wrong identity number, apply anew.`,
+    `原内容为“${applied}”，笔误更正不得超过${maxEdits}个字。超出范围或身份证号有误的，请重新申请。`,
+    `The original is “${applied}” (character changes allowed: ${maxEdits}). Reapply for larger changes or a wrong ID number.`,
   )
 }
 
@@ -102,8 +103,8 @@ export const reissueCorrectedCertificate: StepHooks['moved'] = async (ctx, _keys
   if (duplicateNumber !== undefined)
     throw fieldError(
       'mended',
-      `更正后孩子的姓名等信息与另一件（${duplicateNumber}）相同，请核对。`,
-      `That may be the child of another case (${duplicateNumber}); check it.`,
+      `更正后的子女姓名等信息与办件（${duplicateNumber}）相同，请核对。`,
+      `The corrected details match the child in case ${duplicateNumber}. Please check.`,
     )
   await reissueEdition(ctx, certificate, { actId: taken.id, reason: '更正笔误' }, true)
 }

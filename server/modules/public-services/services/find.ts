@@ -37,7 +37,7 @@ const findables = new WeakMap<Row, SearchKeys>()
 /** Rows cached by item array. The array stays the same object until the day or the catalogue changes. */
 const rowCache = new WeakMap<readonly Item[], { all: Row[]; real: Row[] }>()
 
-/** Lists the catalogue rows of a day, life events first. @param withExamples true only in demo mode */
+/** Lists the catalogue rows of a day, life events first. @param withExamples true to include the generated copies, which users never see */
 export function listCatalogueRows(day: string, withExamples: boolean): readonly Row[] {
   const items = itemsOn(day)
   let rows = rowCache.get(items)

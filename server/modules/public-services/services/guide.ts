@@ -19,10 +19,11 @@ import { toCatalogueRow } from './find.ts'
 type Guide = ReturnsOf<typeof getItem>
 
 function getExemptionReason({ heldBy, issuedBy }: ReturnType<typeof mergeRequiredDocuments>[number]): LocalizedText | null {
-  if (issuedBy !== undefined) return { zh: `一起办的“${issuedBy.zh}”会出具，不用交。`, en: `“${issuedBy.en}”, done with it, issues this.` }
+  if (issuedBy !== undefined)
+    return { zh: `由联办事项“${issuedBy.zh}”出具，免提交。`, en: `Not required: issued through “${issuedBy.en}”.` }
   if (heldBy === undefined) return null
   const { zh, en } = getDocumentHolderName(heldBy)
-  return { zh: `${zh}已有，不用交。`, en: `${en} holds it; you need not bring it.` }
+  return { zh: `由${zh}共享，免提交。`, en: `${en} has this on file. Not required.` }
 }
 
 /** Replaces each unstaffed office with its stand-in, so that residents are not sent there. */

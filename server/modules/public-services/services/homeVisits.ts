@@ -93,8 +93,8 @@ export async function listHomeVisits(ctx: Context, keys: Keys, station: Node): P
 export async function assertWithinRequestLimit(ctx: Context, procedure: string): Promise<void> {
   const pending = (await listOpenCasesOfCaller(ctx, procedure)).filter(({ state }) => state === 'ASKED')
   assertBelowCaseLimit(pending, (limit) => ({
-    zh: `您已有${limit}件在等代办员，请先取消一件，或给服务站打电话。`,
-    en: `${limit} of yours wait for the agent already; cancel one first, or ring the station.`,
+    zh: `您已有${limit}件申请待代办员处理，请先取消一件或致电服务站。`,
+    en: `You have ${limit} pending requests. Cancel one or call the station.`,
   }))
 }
 
@@ -122,9 +122,9 @@ export const listHomeVisitTasks: TaskSource = async (ctx, keys) => {
     {
       key: `round ${post.node.id}`,
       kind: 'services.round',
-      title: { zh: `要上门的：${houses.length}户`, en: `Houses to call at: ${houses.length}` },
+      title: { zh: `待上门：${houses.length}户`, en: `Home visits due: ${houses.length}` },
       note: { zh: named.join('、'), en: named.join(', ') },
-      act: { zh: '看清单', en: 'Open the round' },
+      act: { zh: '查看清单', en: 'View list' },
       href: '/console/round',
       postId: post.id,
       since: null,

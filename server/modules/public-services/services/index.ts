@@ -3,6 +3,7 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
+import { seedHistory } from './demo/history.ts'
 import { applicationHooks, mandateHooks } from './application.ts'
 import { serviceComplaintHooks } from './complaints.ts'
 import { assertErasable } from './conflicts.ts'
@@ -35,5 +36,6 @@ export const services: Module = {
     caseStepsHook.implement('home-visit', homeVisitHooks),
     caseStepsHook.implement('service-complaint', serviceComplaintHooks),
   ],
+  seedHistory,
 }
 export * from './deprecated.ts'

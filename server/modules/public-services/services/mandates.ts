@@ -37,15 +37,15 @@ async function getCoveringMandate(
   if (mandate !== undefined) return mandate
   const [zh, en] =
     valid.length > 0
-      ? ['这件事不在委托范围内', 'This is outside their mandate']
+      ? ['该事项不在委托范围内', 'This service is outside the authorisation']
       : all.some(({ rows }) => rows.some(({ step }) => step === 'agree'))
-        ? ['这个人的委托已经结束', 'Their mandate has ended']
-        : ['这个人没有委托本站代办', 'They have given this station no mandate']
+        ? ['该申请人的委托已结束', 'The authorisation has ended']
+        : ['该申请人未委托本站代办', 'The applicant has not authorised this station']
   throw validationError(
     'INVALID',
     'body.answers.mandated',
-    `${zh}。请先办新的委托，或请本人、家人来办。`,
-    `${en}. Take a new one first, or let them or their family come.`,
+    `${zh}。请先办理委托，或由本人、家属办理。`,
+    `${en}. Obtain a new authorisation, or ask the applicant or family to apply.`,
   )
 }
 

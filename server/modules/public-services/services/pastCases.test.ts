@@ -57,18 +57,18 @@ const validRow = (n: number): Cells => ({
 })
 
 const mistakes: [Partial<Cells>, column: string, says: string][] = [
-  [{ former: null }, '原办件编号', '空着'],
-  [{ item: '发大财' }, '事项', '事项目录里没有'],
-  [{ item: '城乡居民医保参保登记' }, '事项', '不是本单位办的'],
-  [{ name: ' ' }, '申请人', '空着'],
-  [{ identityNumber: 530_000_193_001_010_000 }, '身份证号', '改坏了'],
-  [{ former: '5.3253E+17' }, '原办件编号', '改坏了'],
-  [{ name: '#N/A' }, '申请人', '改坏了'],
+  [{ former: null }, '原办件编号', '不能为空'],
+  [{ item: '发大财' }, '事项', '事项不存在'],
+  [{ item: '城乡居民医保参保登记' }, '事项', '非本单位事项'],
+  [{ name: ' ' }, '申请人', '不能为空'],
+  [{ identityNumber: 530_000_193_001_010_000 }, '身份证号', '单元格格式异常'],
+  [{ former: '5.3253E+17' }, '原办件编号', '单元格格式异常'],
+  [{ name: '#N/A' }, '申请人', '单元格格式异常'],
   [{ receivedOn: '2019年2月30日' }, '收件日期', '请填写日期'],
-  [{ closedOn: addDays(today, 1) }, '办结日期', '还没有到'],
+  [{ closedOn: addDays(today, 1) }, '办结日期', '不能晚于今天'],
   [{ closedOn: '1999.1.1' }, '办结日期', '早于收件日期'],
-  [{ result: '在办' }, '办理结果', '请写办结'],
-  [{ place: '彝人古镇社区' }, '所在村或乡镇', '辖区里没有'],
+  [{ result: '在办' }, '办理结果', '请填写办结'],
+  [{ place: '彝人古镇社区' }, '所在村或乡镇', '本辖区无此地点'],
 ]
 const badRowCount = Math.max(mistakes.length, size * 0.006)
 const mistakeByRow = new Map(
@@ -105,7 +105,7 @@ test('a dry run reports each bad row with its column and a remedy, and saves not
   for (const [n, [, column, says = ''] = []] of mistakeByRow)
     expect(verdicts[n]?.faults).toMatchObject([{ column, says: { zh: expect.stringContaining(says) } }])
   const twice = await importRows(desks.head, rowsOf([validRow(1), { ...validRow(2), former: '民〔２０１９〕 1号' }]), { trial: true })
-  expect(twice[1]?.faults[0]?.says.zh).toContain('与第3行相同')
+  expect(twice[1]?.faults[0]?.says.zh).toContain('与第3行重复')
   expect(await countRows('cases.case')).toBe(0)
 })
 
@@ -125,7 +125,7 @@ test('interrupted, concurrent and corrected imports create each case exactly onc
     same: 1,
   })
   const other = await importRows(desks.head, rowsOf([{ ...validRow(0), name: '别人' }]))
-  expect(other[0]?.faults[0]?.says.zh).toContain('内容不同')
+  expect(other[0]?.faults[0]?.says.zh).toContain('内容不一致')
   expect([await countRows('cases.case'), await countRows('cases.packed'), await countRows('cases.entry')]).toEqual([size, size, 0])
   // No new events means no messages, rating links or counter updates.
   expect(await countRows('platform.event')).toBe(events)
@@ -140,7 +140,7 @@ test('an imported case is found by former number, name, identity number and area
   const detail = await desks.officer.person.call(cases.getCase, { params })
   expect(detail).toMatchObject({ stateWords: { zh: '历史办件：办结' }, certified: false, steps: [], clocks: [], waitsFor: [] })
   expect(detail.entries.at(-1)).toMatchObject({
-    words: { zh: expect.stringContaining('从表格导入') },
+    words: { zh: expect.stringContaining('导入（非本平台办理）') },
     by: { zh: expect.stringMatching(/民政局 马局长$/) },
     on: today,
     answers: { sheet: { name: '历年办件.xlsx' } },
@@ -209,7 +209,7 @@ test('an imported payment within the last year blocks a second grant and erasure
   const [again = '', ...others] = ids
   for (const id of others) await desks.head.take(id, 'grant', { amount: 5000 })
   const { id: caseId = '', number = '' } = (await find(desks.head, { q: '近0' }))[0] ?? {}
-  expect(await desks.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
+  expect(await desks.head.refused(again, 'grant', { amount: 5000 })).toContain(`已获批准（${cases.numberInParts(number)}）`)
   const erasing = { params: { organisationId: desks.head.organisationId, caseId }, purpose: '本人要求删除' }
   expect((await afterRetention(testApp, caseId, () => desks.head.person.refusal(cases.eraseCase, erasing))).detail).toContain('核对期')
   await desks.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })

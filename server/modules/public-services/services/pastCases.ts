@@ -65,22 +65,22 @@ async function createRowResolver(ctx: Context, office: Node, withExamples: boole
     const [[item, ...alike], [place, ...namesakes]] = [itemsCalled(row.item), placesCalled(row.place)]
     const faults = [
       item === undefined &&
-        pastCaseError('item', '事项目录里没有，请照目录写名称或事项代码', 'The catalogue has no such item; give its name or code as there'),
-      alike.length > 0 && pastCaseError('item', '有几个事项同名，请写事项代码', 'Several items have this name; give the code'),
+        pastCaseError('item', '事项不存在，请按目录填写名称或事项代码', 'Item not found. Use the name or code in the catalogue'),
+      alike.length > 0 && pastCaseError('item', '存在同名事项，请填写事项代码', 'Several items have this name. Enter the code'),
       item !== undefined &&
         !matters.some((matter) => matter === 'ANY' || matter === item.matter) &&
-        pastCaseError('item', '不是本单位办的事项，请交给主管部门导入', 'This office does not do this item; its department brings it in'),
+        pastCaseError('item', '非本单位事项，请由主管部门导入', 'The responsible department must import this item'),
       place === undefined &&
         pastCaseError(
           'place',
-          '本单位的辖区里没有，请写现在的名称或12位区划代码',
-          'Not in the area of this office; give today’s name or code',
+          '本辖区无此地点，请填写现用名称或12位区划代码',
+          'Not found in your area. Enter the current name or 12-digit code',
         ),
       namesakes.length > 0 &&
         pastCaseError(
           'place',
-          `有几处同名，请写成“${place?.name}”，或写区划代码`,
-          'Several have this name; put the township before it, or give the code',
+          `存在同名地点，请填写“${place?.name}”或区划代码`,
+          'Several places have this name. Add the township or enter the area code',
         ),
     ]
     return { item, place, faults: faults.filter((fault) => fault !== false) }
@@ -89,8 +89,8 @@ async function createRowResolver(ctx: Context, office: Node, withExamples: boole
 
 const contentDiffersFault = pastCaseError(
   'former',
-  '这个编号导入过，内容不同。上次的错了就先撤销那次导入',
-  'This number was brought in with other contents. If those were wrong, take that sheet back first',
+  '该编号已导入且内容不一致。如原数据有误，请先撤销导入',
+  'This number was imported with different data. If that was wrong, undo that import first',
 )
 
 /** Imports rows, or only validates them if `trial` is set. @throws DomainError ID_TAKEN if the sheet belongs to another office */
@@ -140,8 +140,8 @@ export async function putPastCases(
 }
 
 /** Builds the case for a valid row, with three entries: received, closed, and imported today. */
-function buildClosedCase(
-  ctx: Context,
+export function buildClosedCase(
+  ctx: { account: { id: string; name: string }; now: Date },
   row: PastCaseRow,
   item: Item,
   place: NamedArea,

@@ -20,10 +20,7 @@ import { refreshCacheOnCommit } from './versions.ts'
 export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listItems, (ctx, { query }) => {
     const today = dayOf(ctx.now)
-    const found = searchCatalogue(
-      [...(query.view === 'all' ? listUpcomingRows(today) : []), ...listCatalogueRows(today, services.demo)],
-      query,
-    )
+    const found = searchCatalogue([...(query.view === 'all' ? listUpcomingRows(today) : []), ...listCatalogueRows(today, false)], query)
     return Promise.resolve({ ...paginateRows(found, query), total: found.length })
   }),
   handle(contract.getItem, (ctx, { params, query }) => getGuide(ctx, params.code, query, services.demo)),

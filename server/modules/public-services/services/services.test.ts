@@ -102,7 +102,10 @@ describe('the catalogue', () => {
   test('the guide lists the offices, and the documents that are not needed with the reason', async () => {
     const { papers, offices } = await testApp.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
     const spared = Object.fromEntries(papers.map(({ key, spared: why }) => [key, why?.zh]))
-    expect(spared).toMatchObject({ 'identity-card': '公安部门已有，不用交。', 'birth-certificate': expect.stringContaining('会出具') })
+    expect(spared).toMatchObject({
+      'identity-card': '由公安部门共享，免提交。',
+      'birth-certificate': expect.stringContaining('出具，免提交'),
+    })
     expect(papers).toHaveLength(Object.keys(spared).length)
     expect(offices[0]).toMatchObject({ id: desks.station.organisationId, decides: false })
   })
@@ -114,10 +117,10 @@ describe('an application', () => {
     await desks.window.take(id, 'accept')
     expect(await desks.civil.waiting()).toContain('高龄津贴：已受理，审查中')
     await desks.civilHead.take(id, 'examine', { fits: true })
-    expect(await desks.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('另一个人')
+    expect(await desks.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('须由其他人员')
     const deputy = await deskAt(testApp, '副局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
     await deputy.take(id, 'grant', { amount: 5000 })
-    expect(await desks.station.waiting()).toEqual(['高龄津贴：已批准，到村服务站领取'])
+    expect(await desks.station.waiting()).toEqual(['高龄津贴：已批准，待到村服务站领取'])
     expect(await readLastStepDocument(desks.station, id)).toContain('50.00元')
     await desks.station.take(id, 'handAtStation')
     await testApp.catchUp()
@@ -172,7 +175,7 @@ describe('an application', () => {
     const { id } = await apply('service.food-stall-filing', answers)
     await desks.window.take(id, 'accept')
     expect(await getOwnCase(id)).toMatchObject({ state: 'CHECKING' })
-    expect(await desks.window.refused(id, 'check', { fits: true })).toContain('另一个人')
+    expect(await desks.window.refused(id, 'check', { fits: true })).toContain('须由其他人员')
     await desks.colleague.take(id, 'check', { fits: false })
     await desks.chief.take(id, 'revoke', { reason: '没有健康证' })
     expect(await readLastStepDocument(desks.chief, id)).toContain('行政复议')
@@ -261,7 +264,7 @@ test('a department system that missed the webhook can list, read and decide the 
   // With any staff number, the examiner cannot decide: not with the same key, another key of the same holder, or the holder's account.
   for (const { secret: key } of [system, await register(desks.civilHead)])
     expect((await testApp.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
-  expect(await desks.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
+  expect(await desks.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('须由其他人员')
   // The key of a former head is also rejected, as is the key of a superior head, who could not decide this case in person.
   const [gone, mayor] = [
     await deskAt(testApp, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
@@ -291,7 +294,7 @@ test('a service complaint lets the bureau read the case, is hidden from the hand
   for (const number of [others.number, '53253026030000000', '尾号1234']) {
     const body = buildOpenBody('service-complaint', about(number))
     const { fields } = await resident.refusal(cases.openMyCase, { params: { caseId: randomUUID() }, body })
-    expect(fields[0]).toMatchObject({ path: 'body.answers.number', message: expect.stringContaining('没有这个编号') })
+    expect(fields[0]).toMatchObject({ path: 'body.answers.number', message: expect.stringContaining('无此编号') })
   }
   expect(await hidden(bureau, running.id)).toBe('NOT_FOUND')
   const { id: caseId } = await apply('service-complaint', about(running.number))
@@ -310,7 +313,7 @@ test('a service complaint lets the bureau read the case, is hidden from the hand
   expect((await desks.window.person.refusal(cases.openMyCase, privately)).fields[0]?.path).toBe('body.answers.number')
   const written = await desks.window.open('service-complaint', about(running.number), village)
   expect(await hidden(desks.window, written), 'hidden from the original handler').toBe('NOT_FOUND')
-  expect(await desks.colleague.refused(written, 'withdraw')).toContain('本人撤回')
+  expect(await desks.colleague.refused(written, 'withdraw')).toContain('仅限本人')
   await desks.window.take(others.id, 'stop', { reason: '不办了' })
 })
 
@@ -324,7 +327,7 @@ describe('abuse prevention', () => {
   test('staff cannot grant their own application, on a promise or through a partner key', async () => {
     const stall = { applicant: person('罗窗口'), goods: '米线', premises: '村口', delivery: 'ELECTRONIC', promise: true }
     const licence = await desks.window.open('service.food-stall-filing', stall, village)
-    expect(await desks.window.refused(licence, 'accept')).toContain('本人的办件')
+    expect(await desks.window.refused(licence, 'accept')).toContain('本人办件')
     await desks.window.take(licence, 'recuse')
     const money = await desks.station.open(allowance, allowanceAnswers({ applicant: person('马局长') }), village)
     await desks.window.take(money, 'accept')
@@ -346,7 +349,7 @@ describe('abuse prevention', () => {
       body: { step: 'correct', answers: { ...input }, seen: 2 },
     })
     expect((await resident.refusal(cases.moveMyCase, correct(allowanceAnswers()))).fields[0]?.path).toBe('body.answers.applicant')
-    expect((await resident.refusal(cases.moveMyCase, correct(answers))).fields[0]?.message).toContain('还没有改动')
+    expect((await resident.refusal(cases.moveMyCase, correct(answers))).fields[0]?.message).toContain('内容未修改')
     await resident.call(cases.moveMyCase, correct({ ...answers, account: '6230000000005678' }))
     expect((await read(desks.window, caseId)).entries.map((entry) => entry.answers['unproven'])).toEqual(['SAID', undefined, 'SAID'])
   })
@@ -379,7 +382,7 @@ describe('abuse prevention', () => {
     const tried = await Promise.allSettled(ids.map((id) => desks.civilHead.take(id, 'grant', { amount: 5000 })))
     const [second = '', ...left] = ids.filter((_, n) => tried[n]?.status === 'rejected')
     expect(left).toHaveLength(1)
-    expect(await desks.civilHead.refused(second, 'grant', { amount: 5000 })).toContain('已经批准过')
+    expect(await desks.civilHead.refused(second, 'grant', { amount: 5000 })).toContain('已获批准')
     await desks.civilHead.take(second, 'distinguish', { difference: '满90岁，提高标准' })
     await desks.civilHead.take(second, 'grant', { amount: 10_000 })
     const erasing = { params: { organisationId: desks.chief.organisationId, caseId: second }, purpose: '本人要求删除' }
@@ -404,9 +407,9 @@ describe('abuse prevention', () => {
       await examined(mother, '周小双'),
       await examined(person('周阿爸'), '周　大双'),
     ]
-    expect(await desks.healthHead.refused(byFather, 'distinguish', { difference: '先写好' })).toContain('没有查到')
+    expect(await desks.healthHead.refused(byFather, 'distinguish', { difference: '先写好' })).toContain('未发现重复办件')
     for (const id of [first, twin]) await desks.healthHead.take(id, 'grant')
-    expect(await desks.healthHead.refused(byFather, 'grant')).toContain('已经批准过')
+    expect(await desks.healthHead.refused(byFather, 'grant')).toContain('已批准办件')
     const { items } = await desks.station.person.call(cases.listCases, {
       params: { organisationId: desks.station.organisationId },
       query: { q: '周大双' },
@@ -495,7 +498,7 @@ describe('a warning', () => {
     const second = await createChildSubsidy(child)
     for (const text of [await desks.healthHead.refused(second, 'grant', payment), await warningsAt(desks.healthHead, second)]) {
       expect(text).toContain('仅孩子的姓名和出生日期相同')
-      expect(text).not.toContain('同一个人')
+      expect(text).not.toContain('该申请人')
     }
     const own = await apply('service.childcare-subsidy', allowanceAnswers(child))
     expect(own.warnings).toEqual([])
@@ -538,7 +541,7 @@ describe('a typo correction', () => {
     const closed = () => testApp.inside((ctx) => ctx.query(sql`select closed_on from cases.case where id = ${id}`))
     const [before, day] = [await closed(), today()]
     const params = { organisationId: desks.chief.organisationId, caseId: id }
-    expect(await desks.window.refused(id, 'mendIssued', typoCorrection('deceased', '普老爹'))).toContain('别的部门')
+    expect(await desks.window.refused(id, 'mendIssued', typoCorrection('deceased', '普老爹'))).toContain('其他部门')
     setClock(`${addDays(day, 1)}T00:30:00+08:00`)
     await desks.chief.take(id, 'mendIssued', typoCorrection('deceased', '普老爹')).finally(() => setClock(`${day}T10:00:00+08:00`))
     const { certificate } = await desks.chief.person.call(getCertificate, { params })
@@ -595,7 +598,7 @@ test('only a child can get a death certificate by name and birthday without an i
   await runQueuedJobs(testApp.app, 'services.advanceLives')
   const id = (await read(desks.window, life)).parts?.[0]?.id ?? ''
   await decide(id, desks.window, desks.chief)
-  expect(await readLastStepDocument(desks.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
+  expect(await readLastStepDocument(desks.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*死亡日期/s)
   const subsidy = await createChildSubsidy({ childName: infant.childName, childBorn: infant.childBorn })
   expect(await desks.healthHead.refused(subsidy, 'grant', { amount: 360_000 })).toContain('身后事')
   expect(await refused('life.death', { parts: ['funeral-grant'], account })).toMatch(/infant|deceased/)
@@ -711,7 +714,7 @@ describe('deadlines and expiry', () => {
     ]
     for (const { id } of [kept, broken]) await desks.window.take(id, 'accept')
     await desks.civil.take(kept.id, 'examineAhead', { fits: true })
-    expect(await desks.civilHead.refused(kept.id, 'grant', { amount: 5000 })).toContain('不能办这一步')
+    expect(await desks.civilHead.refused(kept.id, 'grant', { amount: 5000 })).toContain('无法执行该操作')
     expect((await getOwnCase(kept.id)).waitsFor).toMatchObject([{ yours: true, due: '2026-03-26' }])
     await resident.call(cases.moveMyCase, { params: { caseId: kept.id, entryId: randomUUID() }, body: { step: 'supply', seen: 3 } })
     await decide(kept.id, desks.civil, desks.civilHead, { amount: 5000 })
@@ -751,7 +754,7 @@ describe('deadlines and expiry', () => {
     expect(await round()).toEqual([])
     await desks.window.take(id, 'return', { what: '银行卡照片' })
     expect(await round()).toEqual(['上寨9号 邓老爹 COLLECT 银行卡照片'])
-    expect(await agent.waiting()).toContain('要上门的：1户')
+    expect(await agent.waiting()).toContain('待上门：1户')
     await agent.take(id, 'correct', answers)
     await desks.window.take(id, 'accept')
     await decide(id, desks.civil, desks.civilHead, { amount: 5000 })
@@ -764,7 +767,7 @@ describe('deadlines and expiry', () => {
     await agent.take(mandate, 'takeOriginals', { papers: '户口簿' })
     await agent.take(mandate, 'revoke')
     expect(await round()).toEqual(['上寨9号 邓老爹 RETURN 户口簿'])
-    expect((await getOpenError(agent, buildOpenBody(allowance, answers, hamlet)))?.message).toContain('已经结束')
+    expect((await getOpenError(agent, buildOpenBody(allowance, answers, hamlet)))?.message).toContain('已结束')
     await agent.take(mandate, 'returnAfter', { papers: '户口簿' })
     expect([await round(), (await read(agent, mandate)).state]).toEqual([[], 'ENDED'])
   })
@@ -784,7 +787,7 @@ describe('deadlines and expiry', () => {
   test("a station can act only within a mandate's matters and dates, and each action is logged", async () => {
     const applicant = person('李老根')
     const byMandate = buildOpenBody(allowance, allowanceAnswers({ applicant, mandated: true }))
-    expect((await getOpenError(desks.station, byMandate))?.message).toContain('没有委托')
+    expect((await getOpenError(desks.station, byMandate))?.message).toContain('未委托')
     const mandate = await desks.station.open(
       'mandate',
       { applicant, matters: ['CIVIL_AFFAIRS'], until: today(), house: '上寨3号' },
@@ -795,7 +798,7 @@ describe('deadlines and expiry', () => {
     expect((await read(desks.station, mandate)).entries.at(-1)?.answers['did']).toMatch(/^申请：高龄津贴/)
     const other = { applicant, childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW', mandated: true }
     expect((await getOpenError(desks.station, buildOpenBody('service.birth-certificate', other)))?.message).toContain('不在委托范围')
-    expect((await getOpenError(desks.window, byMandate))?.message).toContain('没有委托')
+    expect((await getOpenError(desks.window, byMandate))?.message).toContain('未委托')
     await desks.station.take(mandate, 'takeOriginals', { papers: '存折' })
     // The mandate has expired, but the nightly job has not closed it yet.
     setClock(`${addDays(today(), 1)}T00:05:00+08:00`)

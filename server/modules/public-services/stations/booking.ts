@@ -13,10 +13,10 @@ async function assertWithinBookingLimit(ctx: Context, stationId: string, day: st
   const bookings = await listOpenCasesOfCaller(ctx, 'appointment')
   if (bookings.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
     const en = 'You have booked here for this day. Those who come with you need no booking; to change it, cancel first.'
-    throw validationError('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
+    throw validationError('INVALID', 'body.answers.day', '您已预约该网点当日服务，同行家属无需另约。如需改期，请先取消。', en)
   }
   assertBelowCaseLimit(bookings, (limit) => ({
-    zh: `同时最多约${limit}次，请先取消一次。`,
+    zh: `最多同时保留${limit}个预约，请先取消一个。`,
     en: `At most ${limit} bookings at a time; cancel one first.`,
   }))
 }
@@ -25,14 +25,14 @@ async function assertWithinBookingLimit(ctx: Context, stationId: string, day: st
 function assertOpenOn(day: string, next: string | undefined): void {
   if (next === day) return
   if (next === undefined)
-    throw validationError('INVALID', 'body.answers.day', '这里近期不开门，请打电话问一问。', 'It is closed for long; ring and ask.')
+    throw validationError(
+      'INVALID',
+      'body.answers.day',
+      '该网点近期暂停服务，请电话咨询。',
+      'This location is closed for now. Please call for details.',
+    )
   const { zh, en } = formatDay(next)
-  throw validationError(
-    'INVALID',
-    'body.answers.day',
-    `这天不开门，之后最近是${zh}开门。`,
-    `It is closed on this day, and opens next on ${en}.`,
-  )
+  throw validationError('INVALID', 'body.answers.day', `当日不办公，下一办公日为${zh}。`, `Closed on this date. Next open on ${en}.`)
 }
 
 export const appointmentHooks: Partial<StepHooks> = {
@@ -47,13 +47,13 @@ export const appointmentHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.station',
-        '这里不接受网上预约，请打电话问一问。',
-        'No time can be booked here; ring and ask.',
+        '该网点不支持网上预约，请电话咨询。',
+        'Online booking is unavailable here. Please call.',
       )
     assertOpenOn(day, openFrom(day))
     // Only mornings are checked, because a station's closing time is free text.
     if (half === 'MORNING' && ctx.now >= new Date(`${day}T12:00:00+08:00`))
-      throw validationError('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
+      throw validationError('INVALID', 'body.answers.half', '该时段已过，请选择其他时段。', 'This slot has passed. Select another.')
     if (!atOffice) await assertWithinBookingLimit(ctx, station.entryId, day)
     if (first || places === null) return {}
     await advisoryLock(ctx, `appointment ${station.entryId} ${day}`)
@@ -61,6 +61,6 @@ export const appointmentHooks: Partial<StepHooks> = {
       select count(*)::int as booked from cases.case where about_id = ${station.entryId} and procedure = 'appointment' and state = ${half} and due_on = ${day}`)
     if (booked < places) return {}
     const en = 'This half day is full. Choose another, or come without booking.'
-    throw validationError('INVALID', 'body.answers.half', '这个半天已经约满了。请换个时间；不预约直接去也能办。', en)
+    throw validationError('INVALID', 'body.answers.half', '该时段已约满，请选择其他时段或到现场办理。', en)
   },
 }

@@ -18,7 +18,7 @@ export const stationClosureProjection: Projection = {
       from agencies.agency g join agencies.agency s on s.id = g.successor_id join cases.case k on k.about_id = g.id
       where g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[]) and k.procedure = 'appointment' and k.state = any(${bookedStates}::text[])`)
     for (const { county, id, closed, next } of bookings)
-      await addJob(ctx, 'stations.callOff', { county, id, reason: `${closed}已经撤销，请到${next}办理，可以重新预约。` })
+      await addJob(ctx, 'stations.callOff', { county, id, reason: `${closed}已撤销，请到${next}办理，可重新预约。` })
   },
   // A rebuild does not restore cancelled bookings.
   async reset() {},

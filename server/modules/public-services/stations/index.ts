@@ -2,6 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { handle, type Module } from '#platform'
+import { seedHistory } from './demo/history.ts'
 import { appointmentHooks } from './booking.ts'
 import { cancelBookingJob, stationClosureProjection } from './closed.ts'
 import { inspectionHooks } from './inspecting.ts'
@@ -36,4 +37,5 @@ export const stations: Module = {
   jobs: (services) => [cancelBookingJob(services)],
   tasks: listLowStockTasks,
   hooks: [caseStepsHook.implement('appointment', appointmentHooks), caseStepsHook.implement('inspection', inspectionHooks)],
+  seedHistory,
 }

@@ -21,6 +21,6 @@ export const inspectionHooks: Partial<StepHooks> = {
   async opens(ctx, _services, { organisation }, answers) {
     if (await hasStationBelow(ctx, organisation?.id ?? null, sql`g.id = ${(answers['station'] as Chosen).entryId}`)) return {}
     const en = 'Only stations and centres below your own area can be inspected.'
-    throw validationError('INVALID', 'body.answers.station', '只能检查本辖区下面的服务站和服务中心。', en)
+    throw validationError('INVALID', 'body.answers.station', '仅可检查本辖区下级服务站和服务中心。', en)
   },
 }

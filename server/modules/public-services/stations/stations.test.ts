@@ -85,7 +85,7 @@ test('a morning that has passed cannot be booked', async () => {
   setClock(`${today}T12:30:00+08:00`)
   const { fields } = await resident.refusal(openMyCase, booking({}))
   setClock(`${today}T10:00:00+08:00`)
-  expect(fields[0]?.message).toContain('已经过去')
+  expect(fields[0]?.message).toContain('该时段已过')
 })
 
 test('a half day has limited slots, also on a Sunday, and elderly or disabled people can book beyond them', async () => {
@@ -99,7 +99,7 @@ test('a half day has limited slots, also on a Sunday, and elderly or disabled pe
   expect((await resident.refusal(openMyCase, booking({ day }))).fields).toMatchObject([{ path: 'body.answers.half' }])
   const { caseId = '' } = booked[0] ?? {}
   expect(await winner.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
-  expect(await readLatestDocument(testApp, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
+  expect(await readLatestDocument(testApp, winner, caseId)).toMatch(/办事预约单.*已预约\d+年.*上午到.*便民服务站办事/s)
   await winner.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
   await winner.call(openMyCase, booking({ day }))
   await resident.call(openMyCase, booking({ day, first: true }))
@@ -111,9 +111,9 @@ test('one account can have one booking per day at a station, and four in total',
   const [eager, day] = [await testApp.signIn('MEMBER', '甲村党支部'), '2026-03-16']
   await eager.call(openMyCase, booking({ day }))
   for (const more of [{}, { first: true }, { half: 'AFTERNOON' }])
-    expect(await getBookingError(eager, { day, ...more })).toContain('已经约过')
+    expect(await getBookingError(eager, { day, ...more })).toContain('您已预约')
   for (const date of [23, 27, 29]) await eager.call(openMyCase, booking({ day: `2026-03-${date}` }))
-  expect(await getBookingError(eager, { day: '2026-03-30' })).toContain('同时最多')
+  expect(await getBookingError(eager, { day: '2026-03-30' })).toContain('最多同时')
 })
 
 test('booking a closed day is rejected with the next open day', async () => {
@@ -245,7 +245,7 @@ test("an unfixed finding is escalated to the inspector's superior, who settles i
   )
   await clerk.take(caseId, 'fix', { done: '没有人手' })
   await centre.take(caseId, 'report', { left: '还是不开门' })
-  expect(await government.waiting()).toEqual(['站点检查：没有改好，待上级处理'])
+  expect(await government.waiting()).toEqual(['站点检查：未整改到位，待上级处理'])
   await government.take(caseId, 'settle', { measure: '由镇中心派人轮值' })
   expect(await readLastStepDocument(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
 })
@@ -264,8 +264,8 @@ test('low stock shows a task until it is refilled', async () => {
   const entry = { ...params, register: 'stock', entryId: randomUUID() }
   const paper = { name: 'A4纸', least: 10, unit: '包' }
   await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 9 } } })
-  expect(await head.waiting()).toContain('物资该补了')
+  expect(await head.waiting()).toContain('物资库存不足')
   expect(await centre.waiting()).toEqual([])
   await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 10 }, version: 0 } })
-  expect(await head.waiting()).not.toContain('物资该补了')
+  expect(await head.waiting()).not.toContain('物资库存不足')
 })

@@ -16,12 +16,12 @@ export const listLowStockTasks: TaskSource = async (ctx) => {
     {
       key: `stock ${post.node.id}`,
       kind: 'stations.stock',
-      title: { zh: '物资该补了', en: 'Stock is running short' },
+      title: { zh: '物资库存不足', en: 'Low stock' },
       note: {
-        zh: lowStock.map(({ name, left }) => `${name}还有${left}`).join('，'),
+        zh: lowStock.map(({ name, left }) => `${name}剩余${left}`).join('，'),
         en: lowStock.map(({ name, left }) => `${name}: ${left} left`).join(', '),
       },
-      act: { zh: '去登记', en: 'Open the stock' },
+      act: { zh: '登记库存', en: 'Update stock' },
       href: '/console/registers?register=stock',
       postId: post.id,
       since: null,

@@ -67,19 +67,20 @@ const serviceError = (zh: string, en: string) => validationError('INVALID', 'bod
 /** A card holder who meets the conditions can claim a service, with one open claim per service. Their identity comes from the card. */
 export const talentServiceHooks: Partial<StepHooks> = {
   async opens(ctx, services, { atOffice, on }, { service }) {
-    if (atOffice) throw serviceError('这项服务由持卡人在自己的手机上申请。', 'The holder of the card claims this on their own phone.')
+    if (atOffice) throw serviceError('该服务须由持卡人在本人手机上申请。', 'Cardholders must apply on their own phone.')
     const [card, policy] = [await findCard(ctx, services), policies[String(service)]]
     if (card === undefined || policy === undefined)
       throw serviceError(
-        '您没有有效的人才服务卡。入选并签订协议后才能申请。',
-        'You hold no valid talent card. It comes with the agreement after an award.',
+        '您暂无有效的人才服务卡，入选并签订协议后方可申请。',
+        'You have no valid talent card. It is issued after selection and signing.',
       )
     const { holds, why } = matchPolicy(policy, card.holder, on)
-    if (!holds) throw serviceError(`${why.zh}请选别的服务。`, `${why.en} Choose another service.`)
+    if (!holds) throw serviceError(`${why.zh}请选择其他服务。`, `${why.en} Choose another service.`)
     await advisoryLock(ctx, `talent service ${card.whole.id}`)
     const same = (await listOwnOpenCases(ctx, services, 'talent-service')).find(({ life }) => life.answers['service'] === service)
     const end = same?.number.slice(-4)
-    if (end !== undefined) throw serviceError(`这项服务已经在办（尾号${end}），不用再申请。`, `This is being done already (…${end}).`)
+    if (end !== undefined)
+      throw serviceError(`该服务正在办理（尾号${end}），请勿重复申请。`, `This request is already in progress (…${end}).`)
     const { words } = card.holder.track
     return { person: card.person, because: { zh: `${words.zh}。${why.zh}`, en: `${words.en}. ${why.en}` } }
   },

@@ -29,7 +29,7 @@ export type Application = z.output<typeof Application>
 /** The application stream without `receive`, which the intranet adds. A null value means withdrawn, recalled or erased. */
 export const applications: Omit<Stream<Application>, 'receive'> = {
   name: 'talent-application',
-  words: { zh: '待评审的人才申报', en: 'Applications of talents, to be judged' },
+  words: { zh: '待评审的人才申报', en: 'Talent applications for review' },
   from: 'extranet',
   schema: Application,
   line: ({ number, name, track }) => `${number} ${name} ${tracks[track]?.words.zh ?? ''}`,
@@ -43,7 +43,7 @@ export const outboundApplications: Stream<Application> = {
 
 export const results: Stream<{ number: string; chosen: boolean }> = {
   name: 'talent-result',
-  words: { zh: '人才评审结果', en: 'Results of the review of talents' },
+  words: { zh: '人才评审结果', en: 'Talent review results' },
   from: 'intranet',
   schema: z.strictObject({ number: CaseNumber, chosen: z.boolean() }),
   line: ({ number, chosen }) => `${number} ${chosen ? '评审通过' : '评审未通过'}`,

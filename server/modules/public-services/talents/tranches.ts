@@ -7,16 +7,15 @@ export const trancheHooks: Partial<StepHooks> = {
   /** @throws DomainError INVALID for a zero amount or a voucher that was already recorded */
   async brings(_ctx, { rows }, step, { amount, voucher }) {
     if (step !== 'pay') return {}
-    if (amount === 0)
-      throw validationError('INVALID', 'body.answers.amount', '请写这一笔实际拨付的金额。', 'Give the amount that was paid.')
+    if (amount === 0) throw validationError('INVALID', 'body.answers.amount', '请输入本次实际拨付金额。', 'Enter the amount paid.')
     const payments = rows.filter((row) => row.step === 'pay')
     const same = payments.find(({ answers }) => String(answers['voucher']).trim() === String(voucher).trim())
     if (same !== undefined)
       throw validationError(
         'INVALID',
         'body.answers.voucher',
-        `这张凭证${formatDayWithYear(same.on).zh}已经登记过，请核对凭证号。`,
-        `This voucher was noted on ${formatDayWithYear(same.on).en}; check its number.`,
+        `该凭证已于${formatDayWithYear(same.on).zh}登记，请核对凭证号。`,
+        `This voucher was recorded on ${formatDayWithYear(same.on).en}. Check the number.`,
       )
     return { paid: payments.reduce((sum, { answers }) => sum + Number(answers['amount']), Number(amount)) }
   },

@@ -4,6 +4,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { roles } from '#contract/roles'
 import { type getChecklist, putDisplayName, putLogo, removeLogo } from '#contract/administration/setup'
+import { defaultBrandColour } from '../../../shared/brandColours.ts'
 import { Logo, refreshBranding, useBranding } from '../../../shared/branding.tsx'
 import { call, type Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -73,21 +74,24 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
 export function BrandingSettings({ organisationId }: { organisationId: string }) {
   const t = useT()
   const params = { organisationId }
-  const { logoVersion } = useBranding()
+  const { logoVersion, brandColour } = useBranding()
   const { save, busy, message } = useSaving()
   const saveBranding = (change: () => Promise<unknown>) => save(() => change().then(refreshBranding))
   const displayName = t('shared.name')
   return (
     <>
-      <Form<{ displayName: string }>
-        key={displayName}
+      <Form<{ displayName: string; brandColour: string }>
+        key={`${displayName}${brandColour}`}
         className="wizard-form"
         layout="vertical"
-        initialValues={{ displayName }}
+        initialValues={{ displayName, brandColour: brandColour ?? defaultBrandColour }}
         onFinish={(body) => saveBranding(() => call(putDisplayName, { params, body }))}
       >
         <Form.Item name="displayName" label={t('setup.displayName')} rules={[{ required: true, whitespace: true, max: 16 }]}>
           <Input />
+        </Form.Item>
+        <Form.Item name="brandColour" label={t('setup.brandColour')} extra={t('setup.brandColourHint')}>
+          <input type="color" />
         </Form.Item>
         <Form.Item label={t('setup.logo.label')} extra={t('setup.logo.hint')}>
           <LogoPicker

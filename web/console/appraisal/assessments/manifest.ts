@@ -32,7 +32,7 @@ export const assessments = defineFeature({
       load: async () => (await import('./panels/SchedulePage.tsx')).SchedulePage,
     },
     desk: {
-      title: { zh: '专家席', en: 'Experts’ desk' },
+      title: { zh: '考核调度台', en: 'Assessment desk' },
       keywords: 'zhuanjiaxi zjx 指挥中心',
       area: areas.assessment,
       order: 40,
@@ -41,7 +41,7 @@ export const assessments = defineFeature({
       load: async () => (await import('./panels/DeskPage.tsx')).DeskPage,
     },
     marks: {
-      title: { zh: '评分进展', en: 'Marks' },
+      title: { zh: '评分进度', en: 'Scoring progress' },
       keywords: 'pingfenjinzhan pfjz 合议 heyi calibration',
       area: areas.assessment,
       order: 50,
@@ -78,7 +78,7 @@ export const assessments = defineFeature({
       load: async () => (await import('./SessionsPage.tsx')).SessionsPage,
     },
     assessed: {
-      title: { zh: '上级对我们的考核', en: 'How we are assessed' },
+      title: { zh: '本单位考核', en: 'Our assessment' },
       keywords: 'shangjiduiwomendekaohe sjdwmdkh kaohe assessed own unit',
       area: areas.assessment,
       order: 90,
@@ -87,7 +87,7 @@ export const assessments = defineFeature({
       load: async () => (await import('./Assessed.tsx')).Assessed,
     },
     assessing: {
-      title: { zh: '考核安排', en: 'My sessions' },
+      title: { zh: '考核安排', en: 'Assessment schedule' },
       keywords: 'kaoheanpai khap',
       area: areas.me,
       order: 30,

@@ -12,6 +12,7 @@ import { useUrlState } from '../../ui/urls.ts'
 import { useCanOpenCase } from '../../ui/permissions.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { useCreateLabel } from './createLabel.ts'
 import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
@@ -28,6 +29,7 @@ interface CaseTableProps {
 export function CaseTable({ organisationId, procedure, filed, plain = false }: CaseTableProps) {
   const t = useT()
   const localize = useLocalize()
+  const createLabel = useCreateLabel()
   const mayBegin = useCanOpenCase()
   const address = useUrlState()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
@@ -41,7 +43,7 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
       <header>
         <h3>{localize(guide.words)}</h3>
         {!plain && mayBegin(guide.begins, organisationId) && (
-          <Button onClick={() => address.set({ new: procedure, case: undefined })}>{t('console.cases.add')}</Button>
+          <Button onClick={() => address.set({ new: procedure, case: undefined })}>{createLabel(guide)}</Button>
         )}
         {!plain && <Button onClick={() => address.set({ list: procedure })}>{t('console.print')}</Button>}
       </header>

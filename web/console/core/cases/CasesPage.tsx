@@ -43,12 +43,13 @@ export function CasesPage() {
   const isCounted = view in caseMeasures && q === undefined
   const system = isCounted ? address.get('system') : undefined
   const area = address.get('area')
-  const request = usePagedOperation(listCases, { params: { organisationId }, query: { view, system, area, q, limit: 50 } })
+  // An agency takes applications from residents. A party organisation opens its own cases.
+  const isAgency = !usePermission()('read:organisation')
+  const below = isAgency || q !== undefined ? undefined : 'yes'
+  const request = usePagedOperation(listCases, { params: { organisationId }, query: { view, system, area, q, below, limit: 50 } })
   const rows = request.data?.items ?? []
   const open = address.get('case')
   const opening = address.get('new') !== undefined
-  // An agency takes applications from residents. A party organisation opens its own cases.
-  const isAgency = !usePermission()('read:organisation')
   const addLabelKey = isAgency ? 'console.cases.open' : 'console.cases.add'
   const columns = useColumns(view === 'waiting' && q === undefined)
   return (
@@ -107,7 +108,7 @@ export function CasesPage() {
                   rows={rows}
                   idOf={({ id }) => id}
                   openId={open}
-                  onOpen={({ id, receivedBy }) => address.set({ case: id, at: isCounted ? receivedBy : undefined, new: undefined })}
+                  onOpen={({ id, receivedBy, openAt }) => address.set({ case: id, at: isCounted ? receivedBy : openAt, new: undefined })}
                   more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: () => void request.fetchNextPage() } : undefined}
                 />
               )

@@ -12,8 +12,8 @@ import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { workPages } from '../../ui/casePages.ts'
-import { pageTitle, pathOf } from '../../ui/navigation.ts'
+import { workPath } from '../../ui/urls.ts'
+import { pageTitle } from '../../ui/navigation.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -87,7 +87,7 @@ function NewsDetail({ id }: { id: string }) {
             {leads
               .filter(({ begins, own }) => begins || own)
               .map(({ procedure, words, area }) => (
-                <Button key={procedure} onClick={() => navigate(`${pathOf(workPages[area], '')}?kind=${procedure}&new=yes&about=${id}`)}>
+                <Button key={procedure} onClick={() => navigate(`${workPath(area, procedure)}&new=yes&about=${id}`)}>
                   {localize(words)}
                 </Button>
               ))}

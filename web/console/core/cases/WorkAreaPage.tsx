@@ -1,18 +1,18 @@
-/** Page for the procedures of one work area: a procedure selector, the cases, and a detail pane. */
+/** Page for the procedures of one menu entry: a procedure selector, the cases, and a detail pane. */
 import { type ComponentType, useState } from 'react'
-import { useLocation, useSearch } from 'wouter'
+import { Redirect, useLocation, useSearch } from 'wouter'
 import { listCases } from '#contract/core/cases'
 import { getProcedure, listProcedures } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
-import { startCaseLabelKey } from '../../../shared/core/cases/membership.ts'
 import type { Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { Loading } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { isWorkOf, kindPages } from '../../ui/casePages.ts'
-import { TabLinks } from '../../ui/TabLinks.tsx'
+import { casePageOf, isWorkOf, pageKinds } from '../../ui/casePages.ts'
+import { pageAt, pathOf } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -20,36 +20,45 @@ import type { Column } from '../../ui/list/DataTable.tsx'
 import { NewCaseForm } from './NewCaseForm.tsx'
 import { CaseDetailPane } from './CaseDetailPane.tsx'
 import { listedQuestionsOf, useCaseColumns } from './CaseTable.tsx'
+import { useCreateLabel } from './createLabel.ts'
 import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 type ProcedureSummary = ReturnsOf<typeof listProcedures>['items'][number]
-export type WorkArea = ProcedureSummary['area']
 
 /** Rendered above the open case. */
 type Above = ComponentType<{ organisationId: string; caseId: string }> | undefined
 
-/** @param only procedure codes, for procedures that have their own page */
-export function WorkAreaPage({ area, only, Above }: { area?: WorkArea; only?: string | readonly string[]; Above?: Above }) {
+/** @param only procedure codes; by default, those that casePages.ts assigns to the open page */
+export function WorkAreaPage({ only, Above }: { only?: string | readonly string[]; Above?: Above }) {
+  const page = pageAt(useLocation()[0]) ?? 'cases'
+  const search = useSearch()
   const { post } = useSession()
   const request = useOperation(listProcedures, {})
   const isParty = usePermission()('read:organisation')
   const organisationId = post?.organisationId ?? ''
   const waiting = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', limit: 50 } }, { enabled: post !== null })
-  if (waiting.isLoading) return null
+  if (waiting.isLoading) return <Loading />
   return (
     <QueryBoundary request={request}>
       {({ items }) => {
-        const kinds = items.filter(
-          (kind) => [only].flat().includes(kind.code) || (kind.area === area && !(kind.code in kindPages) && isWorkOf(isParty, kind)),
-        )
+        // Links from before the pages were split name a procedure that is now on another page.
+        const linked = items.find(({ code }) => code === new URLSearchParams(search).get('kind'))
+        if (only === undefined && linked && casePageOf(linked) !== page)
+          return <Redirect to={`${pathOf(casePageOf(linked), '')}?${search}`} replace />
+        const isMain = ({ code }: ProcedureSummary) => code === pageKinds[page]?.[0]
+        const kinds = items
+          .filter((kind) =>
+            only === undefined ? casePageOf(kind) === page && (isMain(kind) || isWorkOf(isParty, kind)) : [only].flat().includes(kind.code),
+          )
+          .sort((a, b) => Number(isMain(b)) - Number(isMain(a)))
         const first =
           kinds.find(({ code }) => waiting.data?.items.some(({ procedure }) => procedure === code)) ??
           kinds.find(({ agencies }) => agencies && !isParty) ??
           kinds[0]
         return post === null ? null : (
           <ProcedureCases
-            key={area ?? String(only)}
+            key={String(only ?? page)}
             organisationId={organisationId}
             kinds={kinds}
             opensOn={first?.code ?? ''}
@@ -73,6 +82,7 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
   const [usual] = useState(opensOn)
   const t = useT()
   const localize = useLocalize()
+  const createLabel = useCreateLabel()
   const mayBegin = useCanOpenCase()
   const search = new URLSearchParams(useSearch())
   // The URL parameter `say.<key>=…` prefills that question in a new case.
@@ -82,7 +92,7 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
     kind: {
       type: 'one of',
       label: t('console.cases.what'),
-      options: kinds.filter(({ group }) => group?.zh === kind?.group?.zh).map(({ code }) => code),
+      options: kinds.map(({ code }) => code),
       nameOf: (code) => localize(kinds.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual,
       spread: true,
@@ -95,34 +105,46 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       nameOf: (each) => t(`console.cases.view.${each as 'all'}`),
       usual: 'all',
     },
+    q: { type: 'text', label: t('frame.search'), clears: ['case'] },
   })
-  const { kind: code, view } = filters.chosen
+  const { kind: code, view, q } = filters.chosen
   const guide = useOperation(getProcedure, { params: { code }, query: {} }, { enabled: code !== '' }).data
   const request = usePagedOperation(
     listCases,
-    { params: { organisationId }, query: { view: view === 'waiting' ? 'waiting' : 'all', procedure: code, limit: 50 } },
+    { params: { organisationId }, query: { view: view === 'waiting' ? 'waiting' : 'all', procedure: code, below: 'yes', q, limit: 50 } },
     { enabled: code !== '' },
   )
-  const columns = useColumns(guide, request.data?.items.some(({ name }) => name !== '') === true)
+  const rows = request.data?.items ?? []
+  const columns = useColumns(
+    guide,
+    rows.some(({ name }) => name !== ''),
+  )
+  if (rows.some(({ receivedBy, receivedByName }) => receivedByName && receivedBy !== organisationId))
+    columns.splice(-1, 0, {
+      key: 'office',
+      title: t('frame.office'),
+      cell: ({ receivedByName }) => receivedByName ?? '—',
+      hideWhenNarrow: true,
+    })
+  const officeOf = (caseId: string) => rows.find(({ id }) => id === caseId)?.openAt ?? organisationId
   if (kind === undefined) return null
   const begins = kind.begins === null ? kind.of === 'chosen' : mayBegin(kind)
   return (
     <ListPage
-      above={<GroupTabs kinds={kinds} open={kind} />}
       label={localize(kind.words)}
       filters={filters}
       request={request}
       empty={t('console.cases.noneYet')}
       columns={columns}
       idOf={({ id }) => id}
-      adds={begins && { words: t(startCaseLabelKey(kind.code) ?? 'console.cases.add') }}
+      adds={begins && { words: createLabel(kind) }}
       panes={{
         case: (caseId) => ({
           title: localize(kind.words),
           body: (
             <>
-              {Above && <Above organisationId={organisationId} caseId={caseId} />}
-              <CaseDetailPane organisationId={organisationId} caseId={caseId} />
+              {Above && <Above organisationId={officeOf(caseId)} caseId={caseId} />}
+              <CaseDetailPane organisationId={officeOf(caseId)} caseId={caseId} />
             </>
           ),
         }),
@@ -147,21 +169,6 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
   )
 }
 
-/** Renders a tab for each group of procedures, if there are several groups. */
-function GroupTabs({ kinds, open }: { kinds: ProcedureSummary[]; open: ProcedureSummary }) {
-  const t = useT()
-  const localize = useLocalize()
-  const [path] = useLocation()
-  const firsts = kinds.filter((kind) => kind === kinds.find(({ group }) => group?.zh === kind.group?.zh))
-  const links = firsts.map(({ code, group }) => ({
-    key: code,
-    href: `${path}?kind=${code}`,
-    name: group === undefined ? t('console.cases.everyday') : localize(group),
-    current: group?.zh === open.group?.zh,
-  }))
-  return links.length < 2 ? null : <TabLinks className="tabs" label={t('console.cases.what')} links={links} />
-}
-
 /** @param named whether the cases are about people and need a name column */
 function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
   const t = useT()
@@ -172,9 +179,4 @@ function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
 }
 
 export const TransferCasesPage = () => <WorkAreaPage only="transfer" />
-export const ElectionCasesPage = () => <WorkAreaPage only="election" />
-export const MembershipCasesPage = () => <WorkAreaPage area="membership" />
-export const EducationCasesPage = () => <WorkAreaPage area="education" />
-export const GovernanceCasesPage = () => <WorkAreaPage area="governance" />
-export const TalentCasesPage = () => <WorkAreaPage area="talent" />
-export const DataCasesPage = () => <WorkAreaPage area="data" />
+export const CaseListPage = () => <WorkAreaPage />

@@ -8,6 +8,7 @@ import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 
 /** Shows every field exactly as it is exported. A field without a translation uses its name from the list of released fields. */
 function ExportedFields({ whole }: { whole: string }) {
@@ -15,14 +16,12 @@ function ExportedFields({ whole }: { whole: string }) {
   const formatValue = (value: unknown) =>
     typeof value === 'string' ? value : typeof value === 'boolean' ? t(value ? 'exchange.yes' : 'exchange.no') : JSON.stringify(value)
   return (
-    <dl className="facts exchange-whole">
-      {Object.entries(JSON.parse(whole) as object).map(([name, value]) => (
-        <div key={name}>
-          <dt>{name in zh.fields ? t(`exchange.fields.${name as keyof typeof zh.fields}`) : name}</dt>
-          <dd>{formatValue(value)}</dd>
-        </div>
-      ))}
-    </dl>
+    <DescriptionList
+      facts={Object.entries(JSON.parse(whole) as object).map(([name, value]) => [
+        name in zh.fields ? t(`exchange.fields.${name as keyof typeof zh.fields}`) : name,
+        formatValue(value),
+      ])}
+    />
   )
 }
 

@@ -5,9 +5,9 @@ export const agencies = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     agency: {
-      title: { zh: '本机构和部门', en: 'This agency and its departments' },
+      title: { zh: '机构与部门', en: 'Agency and departments' },
       keywords: 'benjigouhebumen bjghbm',
-      area: areas.services,
+      area: areas.settings,
       order: 70,
       path: '/agency',
       needs: ['change:agency'],

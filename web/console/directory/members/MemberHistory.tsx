@@ -8,6 +8,7 @@ import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import type { Member } from './member.ts'
+import { DataTable } from '../../ui/list/DataTable.tsx'
 
 export function MemberHistory({ member: { id, name, organisationId, stage, changes } }: { member: Member }) {
   const t = useT()
@@ -18,18 +19,24 @@ export function MemberHistory({ member: { id, name, organisationId, stage, chang
   return (
     <>
       {changes.length > 0 && (
-        <table className="plain" aria-label={t('console.member.changes')}>
-          <tbody>
-            {changes.map(({ on, kind, paper }, n) => (
-              <tr key={n}>
-                <th scope="row">{on}</th>
-                <td>
+        <DataTable
+          embedded
+          label={t('console.member.changes')}
+          rows={changes}
+          idOf={(change) => String(changes.indexOf(change))}
+          columns={[
+            { key: 'on', title: t('lists.date'), namesRow: true, cell: ({ on }) => on },
+            {
+              key: 'kind',
+              title: t('lists.change'),
+              cell: ({ kind, paper }) => (
+                <>
                   {t(memberChanges.words[kind])} <span className="quiet">{paper}</span>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+                </>
+              ),
+            },
+          ]}
+        />
       )}
       {caseId !== undefined ? (
         <CaseDetailPane organisationId={organisationId} caseId={caseId} />

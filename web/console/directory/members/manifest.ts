@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { MembersPage } from './MembersPage.tsx'
 import './translations.ts'
@@ -8,8 +8,9 @@ export const members = defineFeature({
     members: {
       title: { zh: '党员', en: 'Members' },
       keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz transfer group',
-      area: areas.organisation,
+      area: areas.party,
       order: 20,
+      entry: entries.members,
       path: '/o/:scope/members',
       needs: ['read:member'],
       component: MembersPage,

@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { OrganisationPage } from './organisation/OrganisationPage.tsx'
 import { ChangesPage } from './changes/ChangesPage.tsx'
@@ -7,19 +7,21 @@ import './translations.ts'
 export const organisations = defineFeature({
   pages: {
     organisation: {
-      title: { zh: '概况', en: 'Overview' },
-      keywords: 'gaikuang gk',
-      area: areas.organisation,
+      title: { zh: '党组织概况', en: 'Organisation profile' },
+      keywords: 'dangzuzhi dzz gaikuang gk',
+      area: areas.party,
       order: 10,
+      entry: entries.organisations,
       path: '/o/:scope',
       needs: ['read:organisation'],
       component: OrganisationPage,
     },
     changes: {
-      title: { zh: '调整文件', en: 'Documents of change' },
+      title: { zh: '党组织设置与调整', en: 'Organisation changes' },
       keywords: 'tiaozhengwenjian tzwj',
-      area: areas.organisation,
-      order: 60,
+      area: areas.party,
+      order: 12,
+      entry: entries.organisations,
       path: '/o/:scope/changes',
       needs: ['read:organisation'],
       component: ChangesPage,

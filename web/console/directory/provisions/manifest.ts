@@ -5,10 +5,10 @@ export const provisions = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     rules: {
-      title: { zh: '规则', en: 'Rules' },
+      title: { zh: '制度规则配置', en: 'Rule settings' },
       keywords: 'guize gz',
-      area: areas.organisation,
-      order: 70,
+      area: areas.settings,
+      order: 35,
       path: '/o/:scope/rules',
       needs: ['set:rule'],
       load: async () => (await import('./RulesPage.tsx')).RulesPage,

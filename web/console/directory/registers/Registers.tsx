@@ -41,11 +41,8 @@ export function OwnRegisters() {
   return post && <Registers organisationId={post.organisationId} ofAgency={isAgency({ kind: post.organisationKind })} />
 }
 
-/** Shows the duty roster (值班表) as its own page, next to the pages for handovers and swaps. */
-export const DutyRosterPage = () => <SingleRegister register="shifts" />
-
-/** Shows co-building resources (共建资源) as their own page, next to the pages for agreements and projects. */
-export const SharedResourcesPage = () => <SingleRegister register="resources" />
+/** Creates a page that shows one register, for the menu area that uses it. */
+export const createRegisterPage = (register: string) => () => <SingleRegister register={register} />
 
 function SingleRegister({ register }: { register: string }) {
   const { post } = useSession()
@@ -106,6 +103,7 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
       empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
       columns={columns}
       idOf={({ id }) => id}
+      hasOwnExport
       renderActions={() => (
         <>
           {canManage && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}

@@ -7,8 +7,8 @@ export const admission = defineFeature({
     admissions: {
       title: { zh: '发展党员', en: 'Admissions' },
       keywords: 'fazhandangyuan fzdy rudang',
-      area: areas.affairs,
-      order: 10,
+      area: areas.party,
+      order: 50,
       path: '/o/:scope/admissions',
       needs: ['read:member'],
       load: async () => (await import('./AdmissionsPage.tsx')).AdmissionsPage,

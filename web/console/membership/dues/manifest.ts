@@ -7,8 +7,8 @@ export const dues = defineFeature({
     dues: {
       title: { zh: '党费', en: 'Dues' },
       keywords: 'dangfei df',
-      area: areas.affairs,
-      order: 40,
+      area: areas.party,
+      order: 80,
       path: '/o/:scope/dues',
       needs: ['read:member'],
       load: async () => (await import('./DuesPage.tsx')).DuesPage,

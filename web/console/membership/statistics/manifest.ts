@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const statistics = defineFeature({
@@ -7,8 +7,9 @@ export const statistics = defineFeature({
     national: {
       title: { zh: '全国系统核对', en: 'National roster' },
       keywords: 'quanguoxitonghedui qgxthd 导入 daoru 导出 daochu import export Excel',
-      area: areas.organisation,
-      order: 50,
+      area: areas.party,
+      order: 24,
+      entry: entries.members,
       path: '/o/:scope/national',
       needs: ['read:member'],
       load: async () => (await import('./NationalPage.tsx')).NationalPage,
@@ -16,8 +17,8 @@ export const statistics = defineFeature({
     statistics: {
       title: { zh: '党内统计', en: 'Annual statistics' },
       keywords: 'dangneitongji dntj 年报 nianbao report',
-      area: areas.affairs,
-      order: 70,
+      area: areas.party,
+      order: 110,
       path: '/o/:scope/statistics',
       needs: ['read:overview'],
       load: async () => (await import('./StatisticsPage.tsx')).StatisticsPage,

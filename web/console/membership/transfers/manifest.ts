@@ -5,10 +5,10 @@ export const transfers = defineFeature({
   translations: () => import('../../../shared/membership/transfers/translations.ts'),
   pages: {
     transfers: {
-      title: { zh: '转接', en: 'Transfers' },
+      title: { zh: '组织关系转接', en: 'Membership transfer' },
       keywords: 'zhuanjie zj 组织关系转接 转出 转入 介绍信 jieshaoxin jsx',
-      area: areas.affairs,
-      order: 20,
+      area: areas.party,
+      order: 60,
       path: '/o/:scope/transfers',
       needs: ['change:organisation'],
       load: async () => (await import('./TransfersPage.tsx')).TransfersPage,

@@ -5,6 +5,7 @@ import { periodNameWithYear } from '../../../shared/period.ts'
 import { useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { dutyTones } from './columns.tsx'
+import { DataTable } from '../../ui/list/DataTable.tsx'
 
 interface DutySummaryProps {
   items: z.output<typeof summariseDuties.returns>['items']
@@ -26,50 +27,52 @@ export function DutySummary({ items, chosen, onChoose }: DutySummaryProps) {
   const states = visibleStates.filter((each) => nonEmpty.some((item) => (item.counts[each] ?? 0) > 0))
   return (
     <div className="summary card">
-      <table className="plain" aria-label={t('console.duties.summary')}>
-        <thead>
-          <tr>
-            <th scope="col">{t('console.duties.rule')}</th>
-            <th scope="col">{t('console.duties.period')}</th>
-            {states.map((each) => (
-              <th scope="col" key={each} data-number="">
-                <StatusBadge tone={dutyTones[each]}>{t(dutyStates.words[each])}</StatusBadge>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {nonEmpty.map((item) => (
-            <tr key={`${item.ruleId}${item.period}`}>
-              <th scope="row">
+      <DataTable
+        embedded
+        label={t('console.duties.summary')}
+        rows={nonEmpty}
+        idOf={(item) => `${item.ruleId}${item.period}`}
+        columns={[
+          {
+            key: 'rule',
+            title: t('console.duties.rule'),
+            namesRow: true,
+            cell: (item) => (
+              <>
                 {nameOf(item)} <small>{item.citation}</small>
-              </th>
-              <td>{item.period === '-' ? t('console.duties.standing') : periodNameWithYear(item.period, t)}</td>
-              {states.map((each) => (
-                <td key={each} data-number="">
-                  {(item.counts[each] ?? 0) === 0 ? (
-                    <span className="quiet">0</span>
-                  ) : (
-                    <button
-                      type="button"
-                      className="link"
-                      aria-pressed={isChosen(item, each)}
-                      aria-label={t('console.duties.open', {
-                        count: item.counts[each] ?? 0,
-                        rule: nameOf(item),
-                        state: t(dutyStates.words[each]),
-                      })}
-                      onClick={() => onChoose(isChosen(item, each) ? {} : { rule: item.ruleId, period: item.period, state: each })}
-                    >
-                      {item.counts[each]}
-                    </button>
-                  )}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+              </>
+            ),
+          },
+          {
+            key: 'period',
+            title: t('console.duties.period'),
+            cell: (item) => (item.period === '-' ? t('console.duties.standing') : periodNameWithYear(item.period, t)),
+          },
+          ...states.map((each) => ({
+            key: each,
+            title: <StatusBadge tone={dutyTones[each]}>{t(dutyStates.words[each])}</StatusBadge>,
+            number: true,
+            cell: (item: (typeof nonEmpty)[number]) =>
+              (item.counts[each] ?? 0) === 0 ? (
+                <span className="quiet">0</span>
+              ) : (
+                <button
+                  type="button"
+                  className="link"
+                  aria-pressed={isChosen(item, each)}
+                  aria-label={t('console.duties.open', {
+                    count: item.counts[each] ?? 0,
+                    rule: nameOf(item),
+                    state: t(dutyStates.words[each]),
+                  })}
+                  onClick={() => onChoose(isChosen(item, each) ? {} : { rule: item.ruleId, period: item.period, state: each })}
+                >
+                  {item.counts[each]}
+                </button>
+              ),
+          })),
+        ]}
+      />
     </div>
   )
 }

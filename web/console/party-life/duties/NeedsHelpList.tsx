@@ -19,8 +19,7 @@ export function NeedsHelpList({ organisationId, other }: { organisationId: strin
   )
   return (
     <>
-      <ListToolbar request={request} acts={other} />
-      <p className="note">{t('console.duties.toHelpNote')}</p>
+      <ListToolbar request={request} note={t('console.duties.toHelpNote')} acts={other} />
       <QueryTable
         request={{ ...request, data: items && { items } }}
         empty={t('console.duties.nobodyToHelp')}

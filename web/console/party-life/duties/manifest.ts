@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { DutiesPage } from './DutiesPage.tsx'
 import './translations.ts'
@@ -6,10 +6,11 @@ import './translations.ts'
 export const duties = defineFeature({
   pages: {
     duties: {
-      title: { zh: '应办事项', en: 'Duties' },
-      keywords: 'yingbanshixiang ybsx',
-      area: areas.activities,
-      order: 30,
+      title: { zh: '组织生活督办', en: 'Meeting compliance' },
+      keywords: 'duban db yingbanshixiang ybsx',
+      area: areas.party,
+      order: 34,
+      entry: entries.meetings,
       path: '/o/:scope/duties',
       needs: ['read:duty'],
       component: DutiesPage,

@@ -72,6 +72,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
       columns={columns}
       idOf={(row) => row.id}
       adds={canRegister && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
+      hasOwnExport
       renderActions={(open) => (
         <>
           <AreaField
@@ -83,11 +84,12 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
           {canEdit && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
           <Button
             icon={<FileExcelOutlined aria-hidden />}
-            aria-label={t('console.floating.excel')}
-            title={t('console.floating.excel')}
+
             loading={excel.taking !== undefined}
             onClick={() => excel.take(side)}
-          />
+          >
+            {t('console.floating.excel')}
+          </Button>
         </>
       )}
       panes={{

@@ -5,10 +5,10 @@ export const floating = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     floating: {
-      title: { zh: '流动党员', en: 'Floating' },
+      title: { zh: '流动党员', en: 'Floating members' },
       keywords: 'liudongdangyuan lddy',
-      area: areas.organisation,
-      order: 30,
+      area: areas.party,
+      order: 70,
       path: '/o/:scope/floating',
       needs: ['read:floating'],
       hasSubpages: true,

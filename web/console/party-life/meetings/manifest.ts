@@ -1,5 +1,5 @@
 import { pathToGathering } from '../../ui/urls.ts'
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { GatheringsPage } from './gatherings/GatheringsPage.tsx'
 import './translations.ts'
@@ -7,10 +7,11 @@ import './translations.ts'
 export const meetings = defineFeature({
   pages: {
     gatherings: {
-      title: { zh: '会议和活动', en: 'Gatherings' },
-      keywords: 'huiyihehuodong hyhhd',
-      area: areas.activities,
-      order: 10,
+      title: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
+      keywords: 'sanhuiyike shyk zhutidangri ztdr huiyihehuodong hyhhd',
+      area: areas.party,
+      order: 30,
+      entry: entries.meetings,
       path: '/o/:scope/gatherings',
       needs: ['read:gathering'],
       component: GatheringsPage,

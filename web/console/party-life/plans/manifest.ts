@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { YearPage } from './YearPage.tsx'
 import './translations.ts'
@@ -6,10 +6,11 @@ import './translations.ts'
 export const plans = defineFeature({
   pages: {
     year: {
-      title: { zh: '年度安排', en: 'The year' },
-      keywords: 'nianduanpai ndap',
-      area: areas.activities,
-      order: 20,
+      title: { zh: '年度计划', en: 'Annual plan' },
+      keywords: 'niandujihua ndjh nianduanpai ndap',
+      area: areas.party,
+      order: 32,
+      entry: entries.meetings,
       path: '/o/:scope/year',
       needs: ['read:plan'],
       component: YearPage,

@@ -106,26 +106,17 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
         {t('console.reviews.massVoters')}
         <CountInput value={massVoters} onCount={setMassVoters} />
       </label>
-      <table className="plain">
-        <thead>
-          <tr>
-            <th scope="col">{t('console.reviews.name')}</th>
-            <th scope="col">{t('console.reviews.paper')}</th>
-            <th scope="col">{t('console.reviews.masses')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {people
-            .filter((row) => !row.probationary)
-            .map((row) => (
-              <tr key={row.memberId}>
-                <th scope="row">{row.name}</th>
-                <td>{grades.map((grade) => cell(row, 'paper', grade))}</td>
-                <td>{grades.map((grade) => cell(row, 'masses', grade))}</td>
-              </tr>
-            ))}
-        </tbody>
-      </table>
+      <DataTable
+        embedded
+        label={t('console.reviews.paper')}
+        rows={people.filter((row) => !row.probationary)}
+        idOf={(row) => row.memberId}
+        columns={[
+          { key: 'name', title: t('console.reviews.name'), namesRow: true, cell: (row) => row.name },
+          { key: 'paper', title: t('console.reviews.paper'), cell: (row) => grades.map((grade) => cell(row, 'paper', grade)) },
+          { key: 'masses', title: t('console.reviews.masses'), cell: (row) => grades.map((grade) => cell(row, 'masses', grade)) },
+        ]}
+      />
       <FormError problem={problem} />
       <div className="buttons">
         <Button htmlType="submit" type="primary" loading={busy}>

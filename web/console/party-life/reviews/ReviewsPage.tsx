@@ -16,6 +16,7 @@ import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { BranchChooser } from './BranchChooser.tsx'
 import { LetterSheet } from './LetterSheet.tsx'
 import { PartyDays } from './PartyDays.tsx'
 import { ReviewedMembers } from './ReviewedMembers.tsx'
@@ -39,7 +40,7 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
   const years = [...new Set([thisYear, ...begun])]
   const year = years.find((one) => one === address.get('year')) ?? thisYear
   const letterOf = address.get('letter')
-  if (!isAvailable) return <Empty text={t(may('read:review') ? 'console.reviews.notHere' : 'console.noDomain')} />
+  if (!isAvailable) return <BranchChooser organisationId={organisation.id} />
   if (letterOf !== undefined) {
     return (
       <LetterSheet organisationId={organisation.id} year={year} memberId={letterOf} onBack={() => address.set({ letter: undefined })} />

@@ -8,10 +8,10 @@ export const reviews = defineFeature({
     reviews: {
       title: { zh: '民主评议', en: 'Reviews' },
       keywords: 'minzhupingyi mzpy',
-      area: areas.activities,
+      area: areas.party,
       order: 40,
       path: '/o/:scope/reviews',
-      needs: ['read:review', 'read:commitment', 'publish:study'],
+      needs: ['read:review'],
       component: ReviewsPage,
     },
   },

@@ -6,10 +6,10 @@ import './translations.ts'
 export const study = defineFeature({
   pages: {
     study: {
-      title: { zh: '学习', en: 'Study' },
+      title: { zh: '学习资源', en: 'Study materials' },
       keywords: 'xuexi xx',
-      area: areas.education,
-      order: 10,
+      area: areas.training,
+      order: 20,
       path: '/o/:scope/study',
       needs: ['publish:study', 'read:ledger'],
       component: StudyPage,

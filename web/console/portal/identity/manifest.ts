@@ -5,7 +5,7 @@ export const identity = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     places: {
-      title: { zh: '党组织的岗位', en: 'By organisation' },
+      title: { zh: '岗位管理', en: 'Roles' },
       keywords: 'dangzuzhidegangwei dzzdgw 授予岗位 shouyugangwei',
       area: areas.safety,
       order: 10,
@@ -14,7 +14,7 @@ export const identity = defineFeature({
       load: async () => (await import('./posts/OrganisationPostsPage.tsx')).OrganisationPostsPage,
     },
     people: {
-      title: { zh: '按手机号找人', en: 'By phone number' },
+      title: { zh: '人员查询', en: 'Find a person' },
       keywords: 'anshoujihaozhaoren asjhzr',
       area: areas.safety,
       order: 20,
@@ -23,7 +23,7 @@ export const identity = defineFeature({
       load: async () => (await import('./posts/PersonPostsPage.tsx')).PersonPostsPage,
     },
     entries: {
-      title: { zh: '审计记录', en: 'Entries' },
+      title: { zh: '审计记录', en: 'Audit log' },
       keywords: 'shenjijilu sjjl',
       area: areas.safety,
       order: 40,
@@ -32,7 +32,7 @@ export const identity = defineFeature({
       load: async () => (await import('./audit/AuditLogPage.tsx')).AuditLogPage,
     },
     witness: {
-      title: { zh: '审计见证', en: 'Witness' },
+      title: { zh: '审计见证', en: 'Audit witness' },
       keywords: 'shenjijianzheng sjjz',
       area: areas.safety,
       order: 50,
@@ -41,7 +41,7 @@ export const identity = defineFeature({
       load: async () => (await import('./audit/WitnessPart.tsx')).WitnessPart,
     },
     postBatches: {
-      title: { zh: '批量授岗', en: 'Post batches' },
+      title: { zh: '批量授岗', en: 'Role batches' },
       keywords: 'piliangshougang plsg 岗位 审批',
       area: areas.settings,
       order: 30,
@@ -50,7 +50,7 @@ export const identity = defineFeature({
       load: async () => (await import('./postBatches/PostBatchesPage.tsx')).PostBatchesPage,
     },
     inbox: {
-      title: { zh: '通知', en: 'Inbox' },
+      title: { zh: '通知', en: 'Notifications' },
       keywords: 'tongzhi tz',
       area: areas.me,
       order: 10,
@@ -58,7 +58,7 @@ export const identity = defineFeature({
       load: async () => (await import('./account/Inbox.tsx')).Inbox,
     },
     agreements: {
-      title: { zh: '双人办理', en: 'Two people' },
+      title: { zh: '双人复核', en: 'Two-person approval' },
       keywords: 'shuangrenbanli srbl',
       area: areas.me,
       order: 20,
@@ -66,7 +66,7 @@ export const identity = defineFeature({
       load: async () => (await import('./account/ApprovalsPage.tsx')).ApprovalsPage,
     },
     looked: {
-      title: { zh: '谁看过我的资料', en: 'Who looked at my data' },
+      title: { zh: '个人信息查阅记录', en: 'Data access log' },
       keywords: 'shuikanguowodeziliao skgwdzl',
       area: areas.me,
       order: 40,
@@ -74,7 +74,7 @@ export const identity = defineFeature({
       load: async () => (await import('./account/AccessLogPage.tsx')).AccessLogPage,
     },
     devices: {
-      title: { zh: '登录的设备', en: 'Devices' },
+      title: { zh: '登录设备', en: 'Devices' },
       keywords: 'dengludeshebei dldsb',
       area: areas.me,
       order: 50,
@@ -82,7 +82,7 @@ export const identity = defineFeature({
       load: async () => (await import('./account/Devices.tsx')).Devices,
     },
     password: {
-      title: { zh: '密码', en: 'Password' },
+      title: { zh: '登录密码', en: 'Password' },
       keywords: 'mima mm',
       area: areas.me,
       order: 70,

@@ -11,6 +11,7 @@ import { splitIntoFrames, shortPackageId } from '../../../shared/package/frames.
 import { packageIdOf } from '../../../shared/package/encryption.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { DataTable } from '../../ui/list/DataTable.tsx'
 import './carry.css'
 
 interface PackageUpload {
@@ -75,21 +76,24 @@ function Results({ uploads }: { uploads: readonly PackageUpload[] }) {
   const t = useT()
   const language = useLanguage()
   return (
-    <table className="plain" aria-label={t('console.carry.title')}>
-      <thead>
-        <tr>
-          <th scope="col">{t('console.carry.file')}</th>
-          <th scope="col">{t('console.carry.package')}</th>
-          <th scope="col">{t('console.carry.result')}</th>
-        </tr>
-      </thead>
-      <tbody aria-live="polite">
-        {uploads.map(({ key, file, packageId, delivered, refused }) => (
-          <tr key={key}>
-            <td>{file}</td>
-            <td>{packageId === undefined ? '—' : shortPackageId(packageId)}</td>
-            <td>
-              {delivered !== undefined ? (
+    <div aria-live="polite">
+      <DataTable
+        embedded
+        label={t('console.carry.title')}
+        rows={uploads}
+        idOf={({ key }) => String(key)}
+        columns={[
+          { key: 'file', title: t('console.carry.file'), cell: ({ file }) => file },
+          {
+            key: 'package',
+            title: t('console.carry.package'),
+            cell: ({ packageId }) => (packageId === undefined ? '—' : shortPackageId(packageId)),
+          },
+          {
+            key: 'result',
+            title: t('console.carry.result'),
+            cell: ({ delivered, refused }) =>
+              delivered !== undefined ? (
                 <StatusBadge tone="ok">
                   {t(delivered.repeated ? 'console.carry.before' : 'console.carry.delivered', {
                     time: formatDateTime(delivered.receivedAt, language),
@@ -100,12 +104,11 @@ function Results({ uploads }: { uploads: readonly PackageUpload[] }) {
                 <StatusBadge tone="wait">{t('console.carry.sending')}</StatusBadge>
               ) : (
                 <StatusBadge tone="bad">{refused}</StatusBadge>
-              )}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+              ),
+          },
+        ]}
+      />
+    </div>
   )
 }
 

@@ -5,7 +5,7 @@ export const sync = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     carry: {
-      title: { zh: '送交接包', en: 'Deliver packages' },
+      title: { zh: '离线数据上传', en: 'Upload offline data' },
       keywords: 'songjiaojiebao sjjb',
       area: areas.me,
       order: 60,

@@ -7,7 +7,7 @@ export const partners = defineFeature({
     partners: {
       title: { zh: '系统对接', en: 'Connected systems' },
       keywords: 'xitongduijie xtdj 12345',
-      area: areas.governance,
+      area: areas.settings,
       order: 60,
       path: '/partners',
       needs: ['change:agency'],

@@ -1,4 +1,5 @@
 import { areas } from '../../ui/areas.ts'
+import { counters, departments, localLeaders, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const reports = defineFeature({
@@ -8,7 +9,8 @@ export const reports = defineFeature({
       title: { zh: '随手拍', en: 'Reports' },
       keywords: 'suishoupai ssp',
       area: areas.governance,
-      order: 40,
+      order: 10,
+      audiences: [...localLeaders, ...serviceManagers, ...departments, ...counters],
       path: '/reports',
       needs: ['handle:case', 'take:case'],
       load: async () => (await import('./ReportsPage.tsx')).ReportsPage,

@@ -1,10 +1,11 @@
 import { areas } from '../../ui/areas.ts'
+import { counters, departments, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const services = defineFeature({
   pages: {
     round: {
-      title: { zh: '上门清单', en: 'Round' },
+      title: { zh: '上门清单', en: 'Home visits' },
       keywords: 'shangmenqingdan smqd 代办 daiban home visit houses agent',
       area: areas.services,
       order: 40,
@@ -14,10 +15,11 @@ export const services = defineFeature({
       load: async () => (await import('./round/HomeVisitsPage.tsx')).HomeVisitsPage,
     },
     catalogue: {
-      title: { zh: '事项目录', en: 'Catalogue of items' },
+      title: { zh: '事项目录', en: 'Service catalogue' },
       keywords: 'shixiangmulu sxml',
       area: areas.services,
       order: 50,
+      audiences: [...counters, ...departments, ...serviceManagers, 'talent'],
       path: '/catalogue',
       needs: ['handle:case'],
       load: async () => (await import('./catalogue/CataloguePage.tsx')).CataloguePage,

@@ -1,4 +1,5 @@
 import { areas } from '../../ui/areas.ts'
+import { counters } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const stations = defineFeature({
@@ -9,6 +10,7 @@ export const stations = defineFeature({
       keywords: 'paiduijiaohao pdjh 取号 quhao 预约 yuyue number ticket appointment',
       area: areas.services,
       order: 30,
+      audiences: [...counters, 'dispatcher'],
       path: '/queue',
       needs: ['handle:case'],
       worksOffline: true,

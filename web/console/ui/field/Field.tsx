@@ -1,4 +1,5 @@
 /** A labelled input with an optional hint and error message. */
+import { Form } from 'antd'
 import { cloneElement, type ReactElement, type ReactNode, useId } from 'react'
 import { Link } from 'wouter'
 import type { Problem } from '../../../shared/client.ts'
@@ -22,20 +23,34 @@ export function Field({ label, error, hint, wide, group, children }: FieldProps)
   const described = [error === undefined ? '' : `${id}-wrong`, hint === undefined ? '' : `${id}-hint`].filter(Boolean).join(' ')
   return (
     <div className="field" data-wide={wide ? '' : undefined} data-wrong={error === undefined ? undefined : ''}>
-      {group ? <span className="label">{label}</span> : <label htmlFor={id}>{label}</label>}
-      {group
-        ? children
-        : cloneElement(children, { id, 'aria-invalid': error !== undefined, 'aria-describedby': described === '' ? undefined : described })}
-      {hint !== undefined && (
-        <p className="hint" id={`${id}-hint`}>
-          {hint}
-        </p>
-      )}
-      {error !== undefined && (
-        <p className="wrong" id={`${id}-wrong`} role="alert">
-          {error}
-        </p>
-      )}
+      <Form.Item
+        layout="vertical"
+        label={label}
+        htmlFor={group ? undefined : id}
+        validateStatus={error === undefined ? '' : 'error'}
+        help={
+          error === undefined ? undefined : (
+            <p className="wrong" id={`${id}-wrong`} role="alert">
+              {error}
+            </p>
+          )
+        }
+        extra={
+          hint === undefined ? undefined : (
+            <p className="hint" id={`${id}-hint`}>
+              {hint}
+            </p>
+          )
+        }
+      >
+        {group
+          ? children
+          : cloneElement(children, {
+              id,
+              'aria-invalid': error !== undefined,
+              'aria-describedby': described === '' ? undefined : described,
+            })}
+      </Form.Item>
     </div>
   )
 }

@@ -2,8 +2,8 @@
  * The standard form. Its fields are declared as data, as in procedures. Input is stored as a draft until saved, and errors appear next to
  * their fields. Ctrl-S, Ctrl-Enter and the button all submit.
  */
-import { Button } from 'antd'
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { Form as AntForm, Button } from 'antd'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -119,11 +119,6 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   }
   useSaveKey(formRef, send)
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    send()
-  }
-
   function leave() {
     const typed = draft.value
     draft.clear()
@@ -143,7 +138,16 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
     )
   }
   return (
-    <form ref={formRef} className="member-form" aria-label={label} onSubmit={submit} noValidate>
+    <AntForm
+      ref={(form) => {
+        formRef.current = (form?.nativeElement ?? null) as HTMLFormElement | null
+      }}
+      layout="vertical"
+      className="member-form"
+      aria-label={label}
+      onFinish={() => send()}
+      noValidate
+    >
       {newer !== null && (
         <FormConflict
           fields={Object.assign({}, ...groups.map((group) => group.fields)) as Questions<Value>}
@@ -194,7 +198,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
           {draft.changed && <span className="quiet">{t('console.draft.kept')}</span>}
         </div>
       )}
-    </form>
+    </AntForm>
   )
 }
 

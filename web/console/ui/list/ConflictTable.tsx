@@ -1,6 +1,7 @@
 import { Button } from 'antd'
 import { useT } from '../../../shared/i18n.ts'
 import { useAutoFocus } from '../field/keyboard.ts'
+import { DataTable } from './DataTable.tsx'
 
 interface ConflictTableProps {
   /** The fields that differ, each with its label and both values as display text. */
@@ -19,24 +20,17 @@ export function ConflictTable({ fields, onKeepMine, onTake }: ConflictTableProps
         <b>{t('console.conflict.title')}</b> {t(fields.length === 0 ? 'console.conflict.same' : 'console.conflict.note')}
       </p>
       {fields.length > 0 && (
-        <table className="plain">
-          <thead>
-            <tr>
-              <th scope="col">{t('console.conflict.field')}</th>
-              <th scope="col">{t('console.conflict.mine')}</th>
-              <th scope="col">{t('console.conflict.theirs')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {fields.map(({ key, name, mine, theirs }) => (
-              <tr key={key}>
-                <th scope="row">{name}</th>
-                <td className="prose">{mine || '—'}</td>
-                <td className="prose">{theirs || '—'}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <DataTable
+          embedded
+          label={t('console.conflict.title')}
+          rows={fields}
+          idOf={({ key }) => key}
+          columns={[
+            { key: 'field', title: t('console.conflict.field'), namesRow: true, cell: ({ name }) => name },
+            { key: 'mine', title: t('console.conflict.mine'), cell: ({ mine }) => <span className="prose">{mine || '—'}</span> },
+            { key: 'theirs', title: t('console.conflict.theirs'), cell: ({ theirs }) => <span className="prose">{theirs || '—'}</span> },
+          ]}
+        />
       )}
       <div className="buttons">
         <Button onClick={onKeepMine}>{t('console.conflict.keepMine')}</Button>

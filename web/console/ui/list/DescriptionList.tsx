@@ -1,19 +1,24 @@
-import type { ReactNode } from 'react'
+import { Descriptions } from 'antd'
+import type { ReactElement, ReactNode } from 'react'
 import { linkify } from '../../../shared/linkify.tsx'
 
+/** antd lays the pairs out in a table without headers, which screen readers should not announce as data. */
+const markLayoutTable = (root: HTMLElement | null): void => root?.querySelector('table')?.setAttribute('role', 'presentation')
+
 /** Renders label and value pairs. An empty value appears as a dash. */
-export function DescriptionList({ facts }: { facts: readonly (readonly [name: string, value: ReactNode] | false)[] }) {
+export function DescriptionList({ facts }: { facts: readonly (readonly [name: string, value: ReactNode] | false)[] }): ReactElement {
+  const items = facts
+    .filter((fact) => fact !== false)
+    .map(([name, value]) => ({
+      key: name,
+      label: <dfn>{name}</dfn>,
+      children: (
+        <div role="definition">{value === null || value === false || value === '' || value === undefined ? '—' : linkify(value)}</div>
+      ),
+    }))
   return (
-    <dl className="facts">
-      {facts.map(
-        (fact) =>
-          fact !== false && (
-            <div key={fact[0]}>
-              <dt>{fact[0]}</dt>
-              <dd>{fact[1] === null || fact[1] === false || fact[1] === '' || fact[1] === undefined ? '—' : linkify(fact[1])}</dd>
-            </div>
-          ),
-      )}
-    </dl>
+    <div className="facts" ref={markLayoutTable}>
+      <Descriptions size="small" column={1} colon={false} items={items} />
+    </div>
   )
 }

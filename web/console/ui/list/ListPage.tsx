@@ -1,15 +1,17 @@
 /** The standard list page: filters, actions, rows and a detail pane. The filters and the open pane are stored in the URL. */
 import { PlusOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useUrlState } from '../urls.ts'
+import { ExportListButton } from './ExportListButton.tsx'
 import { SplitView } from './SplitView.tsx'
-import { FilterFields, type Filters, describeFilters } from './filters.tsx'
+import { FilterFields, type Filters, describeFilters, useFilters } from './filters.tsx'
 import { type RowsQuery, QueryTable, type QueryTableProps } from './QueryTable.tsx'
 import { PrintListButton } from './PrintListButton.tsx'
+import './translations.ts'
 
 interface Pane {
   title: string
@@ -36,7 +38,7 @@ interface ListToolbarProps {
 /** Renders the toolbar above a list: filters first, then actions. */
 export function ListToolbar({ request, filters, note, totals, acts, main }: ListToolbarProps) {
   return (
-    <div className="toolbar">
+    <div className="toolbar list-toolbar">
       {filters && <FilterFields {...filters} />}
       {note !== undefined && <span className="quiet">{note}</span>}
       <span className="toolbar-end">
@@ -58,10 +60,12 @@ export function ListToolbar({ request, filters, note, totals, acts, main }: List
 }
 
 interface ListPageProps<Row, Name extends string>
-  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen'>, Omit<ListToolbarProps, 'request' | 'acts' | 'main'> {
+  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen' | 'search' | 'embedded'>, Omit<ListToolbarProps, 'request' | 'acts' | 'main'> {
   renderActions?: (open: OpenPane<Name>) => ReactNode
   /** The add button: its label, and the id to pass to `beside.new`. */
   adds?: { words: string; newId?: () => string; disabled?: boolean } | false
+  /** The page has its own export from the server, which replaces the CSV of the shown rows. */
+  hasOwnExport?: boolean
   /** Rendered above the toolbar. */
   above?: ReactNode
   /** Rendered between the toolbar and the rows. */
@@ -71,7 +75,17 @@ interface ListPageProps<Row, Name extends string>
 }
 
 export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
-  const { filters, note, totals, renderActions, adds, above, children, panes, ...list } = props
+  const { filters, note, totals, renderActions, adds, above, children, panes, hasOwnExport, ...list } = props
+  const t = useT()
+  const container = useRef<HTMLDivElement>(null)
+  // Intranet records may leave only through audited operations.
+  const offersCsv = useSession().me.zone !== 'intranet' && !hasOwnExport
+  // A list that the server cannot search gets a search of its loaded rows.
+  const hasSearch = Object.values(filters?.all ?? {}).some(({ type }) => type === 'text')
+  const keyword = useFilters({ keyword: { type: 'text', label: t('lists.search') } })
+  const shownFilters = hasSearch
+    ? filters
+    : { ...keyword, all: { ...keyword.all, ...filters?.all }, values: { ...keyword.values, ...filters?.values } }
   const address = useUrlState()
   const names = Object.keys(panes) as [Name, ...Name[]]
   const open: OpenPane<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
@@ -88,12 +102,31 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
       list={
         <>
           {above}
-          <ListToolbar request={list.request} filters={filters} note={note} totals={totals} acts={renderActions?.(open)} main={main} />
+          <ListToolbar
+            request={list.request}
+            filters={shownFilters}
+            note={note}
+            totals={totals}
+            acts={
+              <>
+                {renderActions?.(open)}
+                {offersCsv && <ExportListButton label={list.label} request={list.request} container={container} />}
+              </>
+            }
+            main={main}
+          />
           {children}
-          {filters && list.request.data && (
-            <PrintHeader filters={filters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
+          {shownFilters && list.request.data && (
+            <PrintHeader filters={shownFilters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
           )}
-          <QueryTable {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
+          <div ref={container} className="list-body">
+            <QueryTable
+              {...list}
+              search={hasSearch ? undefined : keyword.chosen.keyword}
+              openId={pane && name === names[0] ? id : undefined}
+              onOpen={(row) => open(names[0], list.idOf(row))}
+            />
+          </div>
         </>
       }
       record={pane ? { ...pane, key: `${name}~${id}` } : null}

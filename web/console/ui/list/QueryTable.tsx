@@ -1,4 +1,4 @@
-import { Empty } from '../../../shared/states.tsx'
+import { Empty } from 'antd'
 import { QueryBoundary } from '../QueryBoundary.tsx'
 import { DataTable, type DataTableProps } from './DataTable.tsx'
 
@@ -24,7 +24,9 @@ export function QueryTable<Row>({ request, empty, ...list }: QueryTableProps<Row
     <QueryBoundary request={request}>
       {({ items }) =>
         items.length === 0 ? (
-          <Empty text={empty} />
+          <div className="page-state list-empty" data-state="empty">
+            <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={empty} />
+          </div>
         ) : (
           <DataTable {...list} rows={items} more={hasNextPage && fetch ? { busy, fetch } : undefined} />
         )

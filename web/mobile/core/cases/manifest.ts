@@ -12,5 +12,14 @@ export const cases: Feature = {
     page('/roster', async () => (await meChunk()).Roster),
     page('/below', async () => (await meChunk()).SubordinatesPage),
   ],
-  menu: [{ section: 'branch', order: 120, href: '/roster', title: { zh: '值班表', en: 'Duty roster' }, visible: permitted('handle:case') }],
+  menu: [
+    {
+      section: 'branch',
+      order: 120,
+      href: '/roster',
+      title: { zh: '值班表', en: 'Duty roster' },
+      icon: 'clock',
+      visible: permitted('handle:case'),
+    },
+  ],
 }

@@ -7,8 +7,10 @@ export const agencies: Feature = {
     {
       section: 'services',
       order: 10,
-      href: ({ me, post }) => `/agencies?in=${post?.county ?? me.member?.county ?? ''}`,
-      title: { zh: '办事找谁', en: 'Who to ask' },
+      href: (viewer) => `/agencies?in=${viewer?.post?.county ?? viewer?.me.member?.county ?? ''}`,
+      title: { zh: '办事网点', en: 'Service locations' },
+      icon: 'place',
+      keywords: '服务站 便民服务中心 电话 地址',
     },
   ],
 }

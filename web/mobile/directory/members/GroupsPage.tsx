@@ -73,7 +73,7 @@ function GroupCard({ branch, group, onChange }: { branch: Branch; group: Group; 
     <section className="card said" aria-label={group.name}>
       <p>
         <b>{group.name}</b>
-        {led !== undefined && <> · {led}</>}
+        {led !== undefined && <>（{led}）</>}
       </p>
       <p className="quiet">{members}</p>
       <div className="card-acts">

@@ -9,6 +9,7 @@ export const members: Feature = {
       order: 80,
       href: '/groups',
       title: { zh: '党小组', en: 'Groups' },
+      icon: 'people',
       visible: ({ post }) => post?.role === 'BRANCH_SECRETARY',
     },
   ],

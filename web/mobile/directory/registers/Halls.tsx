@@ -45,7 +45,7 @@ export function Halls() {
               rows={items.map((hall) => ({
                 href: `/halls/${hall.id}`,
                 name: getText(hall, 'name'),
-                note: [getText(hall, 'address'), getText(hall, 'hours')].join(' · '),
+                note: [getText(hall, 'address'), getText(hall, 'hours')].join('，'),
               }))}
             />
           )
@@ -81,7 +81,7 @@ export function Hall({ id }: { id: string }) {
                   rows={exhibits.data.items.map((exhibit) => ({
                     href: `/exhibits/${exhibit.id}`,
                     name: getText(exhibit, 'name'),
-                    note: [getText(exhibit, 'place'), getText(exhibit, 'from')].filter(Boolean).join(' · '),
+                    note: [getText(exhibit, 'place'), getText(exhibit, 'from')].filter(Boolean).join('，'),
                   }))}
                 />
               </section>

@@ -9,5 +9,7 @@ export const registers: Feature = {
     page('/halls/:id', async () => (await chunk()).Hall, { public: true }),
     page('/exhibits/:id', async () => (await chunk()).Exhibit, { public: true }),
   ],
-  menu: [{ section: 'services', order: 30, href: '/halls', title: { zh: '展厅', en: 'Exhibition halls' } }],
+  menu: [
+    { section: 'services', order: 30, href: '/halls', title: { zh: '展厅', en: 'Exhibition halls' }, icon: 'hall', keywords: '参观预约' },
+  ],
 }

@@ -57,7 +57,7 @@ function AdmissionListPage() {
             <LinkList
               rows={items.map((row) => ({
                 href: `/admissions/${row.id}`,
-                name: `${nameAmong(row, items)} · ${t(row.stateWords)}`,
+                name: `${nameAmong(row, items)}（${t(row.stateWords)}）`,
                 note: [
                   row.organisationId !== organisationId && row.organisationName,
                   row.next && stepInWords(row.next),
@@ -67,7 +67,7 @@ function AdmissionListPage() {
                   lacking(row),
                 ]
                   .filter(Boolean)
-                  .join(' · '),
+                  .join('，'),
               }))}
             />
             {more && <p className="quiet">{t('admission.more')}</p>}
@@ -126,7 +126,7 @@ function MyAdmissionPage() {
           ) : (
             <div className="admission">
               <p className="quiet">
-                {admission.organisationName} · {t(admission.stateWords)}
+                {admission.organisationName}（{t(admission.stateWords)}）
               </p>
               {admission.next !== null && (
                 <section className="admission-part">

@@ -4,7 +4,7 @@
  */
 import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { periodName } from '../../../shared/period.ts'
@@ -18,7 +18,6 @@ const isPast = ({ credit, periodEnd }: Credit) => credit === 'OPEN' && periodEnd
 
 export function Credits({ credits }: { credits: readonly Credit[] }) {
   const t = useT()
-  const localize = useLocalize()
   const [explained, setExplained] = useState<Credit>()
   const formatTitle = ({ kind, period }: Credit) =>
     t('mobile.floating.credit.line', { kind: t(segmentKinds.words[kind]), period: periodName(period, t) })
@@ -38,7 +37,6 @@ export function Credits({ credits }: { credits: readonly Credit[] }) {
                 </button>
               </div>
               <p className="wait">{t('mobile.floating.credit.OPEN')}</p>
-              <p>{localize(credit.sentence)}</p>
             </li>
           ))}
         </ul>

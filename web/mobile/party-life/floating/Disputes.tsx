@@ -28,7 +28,7 @@ function Dispute({ organisationId, participation }: { organisationId: string; pa
   return (
     <article className="card">
       <h3>{name}</h3>
-      <p className="quiet">{[formatDate(on, language), title, t(participationStates.words[attendance])].join(' · ')}</p>
+      <p className="quiet">{[formatDate(on, language), title, t(participationStates.words[attendance])].join('，')}</p>
       <p>{dispute?.text}</p>
       <Field label={t('mobile.floating.turns.answer')} error={problem?.of('body.text')}>
         {(attributes) => <input {...attributes} maxLength={200} value={text} onChange={(event) => setText(event.target.value)} />}

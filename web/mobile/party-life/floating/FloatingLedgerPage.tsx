@@ -124,7 +124,7 @@ function Report({ report: { on, text } }: { report: { on: string; text: string }
 
 function SignatureLine({ name, at, of }: { name: string; at: string; of: string }) {
   const language = useLanguage()
-  return <p className="quiet">{[of, name, formatDateTime(at, language)].filter((part) => part !== '').join(' · ')}</p>
+  return <p className="quiet">{[of, name, formatDateTime(at, language)].filter((part) => part !== '').join('，')}</p>
 }
 
 const attendanceTones = { PRESENT: 'ok', LEAVE: 'wait', ABSENT: 'late' } as const
@@ -147,8 +147,8 @@ function ParticipationCard({ participation }: { participation: Participation }) 
         <b className={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</b>
       </div>
       <p>
-        {formatShortDay(on, language)} · {participation.hostName}
-        {kinds !== '' && kinds !== title && <> · {kinds}</>}
+        {formatShortDay(on, language)} {participation.hostName}
+        {kinds !== '' && kinds !== title && <>（{kinds}）</>}
       </p>
       {participation.recordedByName !== '' && (
         <p className="quiet">{t('mobile.floating.year.recordedBy', { name: participation.recordedByName })}</p>

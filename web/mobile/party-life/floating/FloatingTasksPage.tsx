@@ -81,7 +81,7 @@ function RegistrationSummary({ organisationId, registrationId }: { organisationI
     <>
       <section className="card" aria-label={name}>
         <h2>{name}</h2>
-        <p>{[localize(floatStateLabels[state]), destinationName, branchName || hostName].filter((part) => part !== '').join(' · ')}</p>
+        <p>{[localize(floatStateLabels[state]), destinationName, branchName || hostName].filter((part) => part !== '').join('，')}</p>
       </section>
       <RegistrationHistory registration={registration} />
     </>

@@ -103,7 +103,7 @@ function HostCard({ host, mayReport, isMine }: HostCardProps) {
                 <b>{title}</b>
                 <small>
                   {formatDateTime(plannedStart, language)}
-                  {place !== '' && <> · {place}</>}
+                  {place !== '' && <>（{place}）</>}
                 </small>
               </li>
             ))}

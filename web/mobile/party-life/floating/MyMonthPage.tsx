@@ -7,7 +7,7 @@ import { Link } from 'wouter'
 import { attendanceStates, gatheringModes, segmentKinds } from '#contract/party-life/meetings'
 import { getMyMonth } from '#contract/party-life/participations'
 import { dayOf, formatTime } from '../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -91,7 +91,6 @@ interface ItemCardProps {
 
 function ItemCard({ item, fitting, all }: ItemCardProps) {
   const t = useT()
-  const localize = useLocalize()
   const language = useLanguage()
   const { me } = useSession()
   const [isRuleOpen, setRuleOpen] = useState(false)
@@ -119,13 +118,13 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
       </h3>
       <p>
         {formatTime(plannedStart, language)}
-        {plannedEnd !== null && <>–{formatTime(plannedEnd, language)}</>} ·{' '}
-        {item.place === '' ? t(gatheringModes.words[item.mode]) : item.place}
-        {item.place !== '' && item.mode !== 'ONSITE' && <> · {t(gatheringModes.words[item.mode])}</>}
+        {plannedEnd !== null && <>–{formatTime(plannedEnd, language)}</>}{' '}
+        {item.place === '' || item.mode === 'ONLINE' ? t(gatheringModes.words[item.mode]) : item.place}
+        {item.place !== '' && item.mode === 'HYBRID' && <>（{t(gatheringModes.words[item.mode])}）</>}
       </p>
       <p className="quiet">
         {organisationName}
-        {kinds !== title && kinds !== '' && <> · {kinds}</>}
+        {!title.includes(kinds) && <>（{kinds}）</>}
       </p>
       {overlap !== null && (
         <div className="inset">
@@ -135,7 +134,6 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
               title: other?.title ?? '',
             })}
           </p>
-          <p className="quiet">{localize(overlap.sentence)}</p>
           <button type="button" className="text" onClick={() => setRuleOpen(true)}>
             {t('mobile.duty.why')}
           </button>

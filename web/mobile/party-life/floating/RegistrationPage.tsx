@@ -259,7 +259,7 @@ function RegistrationDetails({ registration }: { registration: Registration }) {
             [t('mobile.floating.home'), registration.homeName],
             [t('mobile.floating.contact'), registration.contactName],
             [t('mobile.floating.why'), t(floatReasons.words[registration.reason])],
-            [t('mobile.floating.to'), [destinationName, destination.unit].filter((part) => part !== '').join(' · ')],
+            [t('mobile.floating.to'), [destinationName, destination.unit].filter((part) => part !== '').join('，')],
             [t('mobile.floating.where'), t(destination.fixed ? 'mobile.floating.form.fixedYes' : 'mobile.floating.form.fixedNo')],
             [t('mobile.floating.outOn'), formatDate(registration.outOn, language)],
             [t('mobile.floating.back'), registration.expectedBackOn === null ? '' : formatDate(registration.expectedBackOn, language)],

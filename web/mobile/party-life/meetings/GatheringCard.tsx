@@ -38,10 +38,10 @@ export function GatheringCard({ gathering, my, named = false, action }: Gatherin
         </h3>
         <p>
           <span className="unseen">{t('mobile.meetings.dayUnseen', { month: Number(day.slice(5, 7)), day: Number(day.slice(8)) })} </span>
-          {formatTime(gathering.plannedStart, language)} ·{' '}
-          {gathering.place === '' ? t(gatheringModes.words[gathering.mode]) : gathering.place}
+          {formatTime(gathering.plannedStart, language)}{' '}
+          {gathering.place === '' || gathering.mode === 'ONLINE' ? t(gatheringModes.words[gathering.mode]) : gathering.place}
         </p>
-        {kinds !== gathering.title && <p className="quiet">{kinds}</p>}
+        {!gathering.title.includes(kinds) && <p className="quiet">{kinds}</p>}
         {named && <p className="quiet">{gathering.organisationName}</p>}
         <p className="meeting-state">
           <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />

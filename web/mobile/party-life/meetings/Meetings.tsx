@@ -1,13 +1,12 @@
 /**
- * Organisation tab (组织): the user's upcoming and past gatherings by month. Secretaries and recorders can also list the whole branch's.
+ * 三会一课: the user's upcoming and past gatherings by month. Secretaries and recorders can also list the whole branch's.
  */
 import { useState } from 'react'
-import { Link } from 'wouter'
+import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { isGatheringFinished } from '#rules'
 import { dayOf } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useLargeText } from '../../../shared/appearance.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
@@ -16,8 +15,7 @@ import { Choice } from '../../ui/Choice.tsx'
 import { addMonths, firstDayOfMonth, lastDayOfMonth, formatMonth, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { LinkList } from '../../ui/LinkList.tsx'
-import { menuEntries } from '../../ui/menu.ts'
+import { Channels } from '../../ui/feed/Channels.tsx'
 import { GatheringCard } from './GatheringCard.tsx'
 
 type ListScope = 'branch' | 'mine'
@@ -25,14 +23,14 @@ type ListScope = 'branch' | 'mine'
 export function Meetings() {
   const t = useT()
   const language = useLanguage()
-  const isLargeText = useLargeText()
-  const session = useSession()
-  const { me, post } = session
+  const { me, post } = useSession()
   const canPlan = postHasPermission(post, 'write:gathering', post?.organisationId)
   const canReadBranch = postHasPermission(post, 'read:gathering') && !postHasPermission(post, 'attend:gathering')
   const [listScope, setListScope] = useState<ListScope>(canReadBranch ? 'branch' : 'mine')
   const [month, setMonth] = useState(today().slice(0, 7))
-  const [kind, setKind] = useState('')
+  const [, navigate] = useLocation()
+  const query = new URLSearchParams(useSearch())
+  const kind = segmentKinds.find((each) => each === query.get('kind')) ?? ''
   const branch = useOperation(
     listGatherings,
     {
@@ -52,7 +50,8 @@ export function Meetings() {
   const past = rows.filter((row) => !isNext(row)).sort((a, b) => b.plannedStart.localeCompare(a.plannedStart))
   return (
     <Page
-      title={t('mobile.meetings.title')}
+      title={t(kind === 'THEME_DAY' ? segmentKinds.words[kind] : 'mobile.meetings.heading')}
+      back="/party"
       aside={
         canPlan && (
           <Link href="/meetings/plan" className="button small">
@@ -62,6 +61,15 @@ export function Meetings() {
         )
       }
     >
+      <Channels
+        label={t('mobile.meetings.kind')}
+        value={kind}
+        options={[
+          { value: '', name: t('mobile.meetings.allKinds') },
+          ...segmentKinds.map((value) => ({ value, name: t(segmentKinds.words[value]) })),
+        ]}
+        onChange={(next) => navigate(`/meetings?kind=${next}`, { replace: true })}
+      />
       <div className="month">
         <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(addMonths(month, -1))}>
           <Icon name="back" />
@@ -71,30 +79,18 @@ export function Meetings() {
           <Icon name="forward" />
         </button>
       </div>
-      <div className="filters">
-        {canReadBranch && me.member !== null && (
-          <Choice
-            label={t('mobile.meetings.reach')}
-            quiet
-            value={listScope}
-            options={[
-              { value: 'branch', name: t('mobile.meetings.branch') },
-              { value: 'mine', name: t('mobile.meetings.mine') },
-            ]}
-            onChange={setListScope}
-          />
-        )}
-        {!isLargeText && (
-          <select aria-label={t('mobile.meetings.kind')} value={kind} onChange={(event) => setKind(event.target.value)}>
-            <option value="">{t('mobile.meetings.allKinds')}</option>
-            {segmentKinds.map((each) => (
-              <option key={each} value={each}>
-                {t(segmentKinds.words[each])}
-              </option>
-            ))}
-          </select>
-        )}
-      </div>
+      {canReadBranch && me.member !== null && (
+        <Choice
+          label={t('mobile.meetings.reach')}
+          quiet
+          value={listScope}
+          options={[
+            { value: 'branch', name: t('mobile.meetings.branch') },
+            { value: 'mine', name: t('mobile.meetings.mine') },
+          ]}
+          onChange={setListScope}
+        />
+      )}
       {request.data === undefined &&
         (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {request.data !== undefined && rows.length === 0 && (
@@ -111,10 +107,6 @@ export function Meetings() {
       )}
       <GatheringSection title={t('mobile.meetings.next')} rows={next} named={listScope === 'branch' ? post?.organisationId : undefined} />
       <GatheringSection title={t('mobile.meetings.past')} rows={past} named={listScope === 'branch' ? post?.organisationId : undefined} />
-      <LinkList
-        label={t('mobile.meetings.more')}
-        rows={menuEntries(session, 'branch').map(({ href, name }) => ({ href, name: t(name) }))}
-      />
     </Page>
   )
 }

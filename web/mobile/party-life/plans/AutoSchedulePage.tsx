@@ -227,9 +227,9 @@ function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) 
       </div>
       <p className="quiet">
         {formatShortDay(item.day, language)}
-        {calendar !== undefined && ` · ${t('mobile.arrange.lunar', { lunar: localize(calendar.lunar) })}`}
-        {calendar?.market === true && ` · ${t('mobile.arrange.market')}`}
-        {item.place !== '' && ` · ${item.place}`}
+        {calendar !== undefined && `，${t('mobile.arrange.lunar', { lunar: localize(calendar.lunar) })}`}
+        {calendar?.market === true && `，${t('mobile.arrange.market')}`}
+        {item.place !== '' && `，${item.place}`}
       </p>
       {item.people.startsWith('GROUP') && of.basis.groups.length > 1 && (
         <select

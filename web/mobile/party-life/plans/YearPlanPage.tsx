@@ -130,7 +130,7 @@ function MonthCard({ of, month }: { of: YearPlanData; month: string }) {
     <section className="card" aria-label={t(`shared.period.m${month.slice(5) as '01'}`)}>
       <div className="apart">
         <h3>{t(`shared.period.m${month.slice(5) as '01'}`)}</h3>
-        {holidays.length > 0 && <span className="quiet">{holidays.map(localize).join(' · ')}</span>}
+        {holidays.length > 0 && <span className="quiet">{holidays.map(localize).join('，')}</span>}
       </div>
       {rows.length === 0 && missing.length === 0 && <p className="quiet">{t('mobile.year.empty')}</p>}
       {rows.map((row) => (

@@ -10,5 +10,14 @@ export const plans: Feature = {
     page('/year/series', async () => (await chunk()).SeriesPage),
     page('/year/kits/:kitId', async () => (await chunk()).KitPage),
   ],
-  menu: [{ section: 'branch', order: 10, href: '/year', title: { zh: '年度安排', en: 'The year' }, visible: permitted('read:plan') }],
+  menu: [
+    {
+      section: 'branch',
+      order: 10,
+      href: '/year',
+      title: { zh: '年度计划', en: 'Annual plan' },
+      icon: 'calendar',
+      visible: permitted('read:plan'),
+    },
+  ],
 }

@@ -111,7 +111,7 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
           votes !== null && (
             <p key={who} className="quiet">
               {t(`mobile.reviews.branch.${who}`)}
-              {grades.map((one) => `${t(grades.words[one])} ${votes[one]}`).join(' · ')}
+              {grades.map((one) => `${t(grades.words[one])} ${votes[one]}`).join('，')}
             </p>
           )
         )

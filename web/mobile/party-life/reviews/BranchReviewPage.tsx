@@ -109,7 +109,7 @@ function ReviewSteps({ review }: { review: Review }) {
   return (
     <>
       <p className="quiet">
-        {t('mobile.reviews.year', { year: review.year })} · {t(reviewStates.words[state])}
+        {t('mobile.reviews.year', { year: review.year })}（{t(reviewStates.words[state])}）
       </p>
       <Preparation review={review} />
       {state === 'PREPARING' && <OpenRatingCard review={review} />}
@@ -144,7 +144,7 @@ function Preparation({ review }: { review: Review }) {
             hint={
               doneOn === null
                 ? t(review.state === 'CLOSED' ? 'shared.review.neverDone' : 'mobile.reviews.branch.notDone')
-                : `${formatShortDay(doneOn, language)}${note === '' ? '' : ` · ${note}`}`
+                : `${formatShortDay(doneOn, language)}${note === '' ? '' : `，${note}`}`
             }
             on={touched[step] ?? doneOn !== null}
             disabled={busy || !review.may.includes('prepare')}

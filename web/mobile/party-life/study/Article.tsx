@@ -22,16 +22,19 @@ export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
   return (
     <section className="card article" data-size={size} aria-label={part.title}>
       <h2>{part.title}</h2>
-      <ReadAloud text={paragraphs.map((line) => line.replace(/^## /, '')).join('\n')} />
-      <Choice
-        label={t('mobile.study.textSize')}
-        value={size}
-        options={sizes.map((value) => ({ value, name: t(`mobile.study.size.${value}`) }))}
-        onChange={(to) => {
-          saveLocal('study.text', to)
-          setSize(to)
-        }}
-      />
+      <div className="acts">
+        <ReadAloud text={paragraphs.map((line) => line.replace(/^## /, '')).join('\n')} />
+        <Choice
+          label={t('mobile.study.textSize')}
+          quiet
+          value={size}
+          options={sizes.map((value) => ({ value, name: t(`mobile.study.size.${value}`) }))}
+          onChange={(to) => {
+            saveLocal('study.text', to)
+            setSize(to)
+          }}
+        />
+      </div>
       <div className="article-text">
         {paragraphs.map((line, n) =>
           // Index keys are safe because paragraphs are never reordered.

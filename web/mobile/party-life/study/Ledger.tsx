@@ -1,5 +1,5 @@
 /**
- * Study ledger (学习台账): the member's collective study hours for a year, calculated from confirmed gatherings, and the hours still
+ * Study ledger (学习台账): the member's collective study hours for a year, calculated from gatherings and classes, and the hours still
  * required.
  */
 import { useState } from 'react'
@@ -46,18 +46,31 @@ export function Ledger() {
               </button>
               <ReadAloud text={localize(ledger.learning.sentence)} />
             </section>
-            {ledger.items.length === 0 ? (
+            {ledger.items.length + ledger.classes.length === 0 ? (
               <Empty text={t('mobile.study.ledgerEmpty')} />
             ) : (
               <ul className="rows card">
+                {ledger.classes.map((row) => (
+                  <li key={row.caseId}>
+                    <Link href={`/cases/${row.caseId}`}>
+                      <span>
+                        {row.title}
+                        <small>
+                          {formatShortDay(row.lastDay, language)} · {t(studyForms.words.TRAINING)}
+                        </small>
+                      </span>
+                      <b>{t('mobile.study.minutes', { minutes: row.minutes })}</b>
+                    </Link>
+                  </li>
+                ))}
                 {ledger.items.map((row) => (
                   <li key={row.gatheringId}>
                     <Link href={`/meetings/${row.organisationId}/${row.gatheringId}`}>
                       <span>
                         {row.studied.length === 0 ? row.title : row.studied.join(t('mobile.study.and'))}
                         <small>
-                          {formatShortDay(row.heldOn, language)} · {row.title}
-                          {row.training ? ` · ${t(studyForms.words.TRAINING)}` : ''}
+                          {formatShortDay(row.heldOn, language)} {row.title}
+                          {row.training ? `，${t(studyForms.words.TRAINING)}` : ''}
                         </small>
                       </span>
                       <b>{t('mobile.study.minutes', { minutes: row.minutes })}</b>

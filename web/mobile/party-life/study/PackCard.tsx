@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { z } from 'zod'
-import { getPack, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
+import { getPack, type PackRow as PackRowShape } from '#contract/party-life/study'
 import { call } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
@@ -13,6 +13,7 @@ import { fetchPack, pauseDownload } from './downloads.ts'
 import { isUnmetered } from './network.ts'
 import { savePack } from './store.ts'
 import { useDownload } from './useStoredPacks.ts'
+import { Cover } from '../../../shared/illustrations/Cover.tsx'
 
 export type PackRow = z.output<typeof PackRowShape>
 
@@ -48,22 +49,18 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
   const agreed = download !== undefined && isUnmetered() === undefined
   const begin = () => (isText || agreed || isUnmetered() === true ? fetchNow() : setConfirming(true))
 
-  const facts = [
-    pack.organisationName,
-    pack.kinds.map((kind) => t(partKinds.words[kind])).join(t('mobile.study.and')),
-    t('mobile.study.minutes', { minutes: pack.minutes }),
-    formatBytes(pack.bytes),
-  ]
   const state = download?.state
   return (
     <article className="card pack" aria-label={pack.title}>
-      {!alone && (
+      {alone ? (
+        <Cover title={pack.title} />
+      ) : (
         <h3>
           <Link href={`/study/${pack.id}`}>{pack.title}</Link>
         </h3>
       )}
       {pack.summary !== '' && <p>{pack.summary}</p>}
-      <p className="quiet">{facts.join(' · ')}</p>
+      <p className="quiet">{t('mobile.study.byline', { name: pack.organisationName, minutes: pack.minutes })}</p>
       {pack.expiresOn !== null && <p className="quiet">{t('mobile.study.until', { day: formatDate(pack.expiresOn, language) })}</p>}
       {state !== undefined && state !== 'KEPT' && (
         <div className="stack">

@@ -78,7 +78,7 @@ function FilePart({ pack, part, kept }: { pack: Pack; part: Part; kept: boolean 
   return (
     <section className="card" aria-label={part.title}>
       <h2>
-        {t(partKinds.words[part.kind])} · {part.title}
+        {t(partKinds.words[part.kind])}：{part.title}
       </h2>
       {address === undefined ? <p className="quiet">{t('mobile.study.fetchFirst')}</p> : <MediaViewer part={part} address={address} />}
     </section>

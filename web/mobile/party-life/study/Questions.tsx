@@ -49,13 +49,13 @@ function QuestionCard({ question, answerAt }: { question: Question; answerAt: st
       {question.about !== '' && <p className="quiet">{t('mobile.study.about', { title: question.about })}</p>}
       <p className="lead">{question.text}</p>
       <p className="quiet">
-        {question.byName} · {formatDateTime(question.askedAt, language)}
+        {question.byName} {formatDateTime(question.askedAt, language)}
       </p>
       {question.answeredAt !== null && (
         <>
           <p className="prose">{question.answer}</p>
           <p className="quiet">
-            {t('mobile.study.answeredBy', { name: question.answeredBy })} · {formatDateTime(question.answeredAt, language)}
+            {t('mobile.study.answeredBy', { name: question.answeredBy })} {formatDateTime(question.answeredAt, language)}
           </p>
         </>
       )}

@@ -1,7 +1,7 @@
 /** Study page (学习): this year's collective study hours, downloaded packs, and packs available to the user's organisation. */
 import { useEffect } from 'react'
-import { Link } from 'wouter'
-import { listPacks } from '#contract/party-life/study'
+import { Link, useLocation, useSearch } from 'wouter'
+import { listPacks, partKinds } from '#contract/party-life/study'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -12,6 +12,8 @@ import { Page } from '../../ui/Page.tsx'
 import { PackCard, type PackRow } from './PackCard.tsx'
 import { StudyRow } from './StudyRow.tsx'
 import { useStoredPacks } from './useStoredPacks.ts'
+import { Channels } from '../../ui/feed/Channels.tsx'
+import { Feed } from '../../ui/feed/Feed.tsx'
 import './study.css'
 
 export function Study() {
@@ -22,30 +24,49 @@ export function Study() {
   const offered = request.data?.items
   useDeleteWithdrawnPacks(request.data, packs, drop)
   const downloaded = (packs ?? []).filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
-  const others = offered?.filter(({ id }) => downloaded.every(({ pack }) => pack.id !== id)) ?? []
+  const [, navigate] = useLocation()
+  const channel = new URLSearchParams(useSearch()).get('channel') ?? ''
+  const available = offered ?? downloaded.map(({ pack }) => pack)
+  const channels = [
+    { value: '', name: t('mobile.study.offered') },
+    ...partKinds
+      .filter((kind) => available.some(({ kinds }) => kinds.includes(kind)))
+      .map((kind) => ({ value: kind, name: t(partKinds.words[kind]) })),
+    { value: 'downloaded', name: t('mobile.study.kept') },
+  ]
+  const items = available
+    .filter(({ kinds }) => channel === '' || kinds.some((kind) => kind === channel))
+    .map(({ id, title, organisationName, publishedAt }) => ({ href: `/study/${id}`, title, source: organisationName, date: publishedAt }))
   return (
-    <Page title={t('mobile.study.title')} back="/me">
+    <Page title={t('mobile.study.title')}>
       {me.member !== null && (
         <ul className="rows card">
-          <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} hint={t('mobile.study.ledgerHint')} />
+          <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} />
         </ul>
       )}
-      <section aria-labelledby="kept-packs">
-        <h2 id="kept-packs">{t('mobile.study.kept')}</h2>
-        {packs !== undefined && downloaded.length === 0 && <p className="nothing">{t('mobile.study.noneKept')}</p>}
-        {downloaded.map(({ pack, waits }) => (
-          <PackCard key={pack.id} pack={pack} kept waits={waits} onChange={again} onDrop={() => void drop(pack.id)} />
-        ))}
-      </section>
-      <section aria-labelledby="offered-packs">
-        <h2 id="offered-packs">{t('mobile.study.offered')}</h2>
-        {offered === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
-        {offered?.length === 0 && <Empty text={t('mobile.study.noneOffered')} />}
-        {offered !== undefined && offered.length > 0 && others.length === 0 && <p className="nothing">{t('mobile.study.allKept')}</p>}
-        {others.map((pack) => (
-          <PackCard key={pack.id} pack={pack} kept={false} waits={false} onChange={again} onDrop={() => void drop(pack.id)} />
-        ))}
-      </section>
+      <Channels
+        label={t('mobile.study.channels')}
+        value={channel}
+        options={channels}
+        onChange={(next) => navigate(`/study?channel=${next}`, { replace: true })}
+      />
+      {channel === 'downloaded' ? (
+        <section aria-labelledby="kept-packs">
+          <h2 id="kept-packs" className="unseen">
+            {t('mobile.study.kept')}
+          </h2>
+          {packs !== undefined && downloaded.length === 0 && <Empty text={t('mobile.study.noneKept')} />}
+          {downloaded.map(({ pack, waits }) => (
+            <PackCard key={pack.id} pack={pack} kept waits={waits} onChange={again} onDrop={() => void drop(pack.id)} />
+          ))}
+        </section>
+      ) : (
+        <section aria-label={t('mobile.study.offered')}>
+          <Feed lead items={items} />
+          {offered === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+          {offered !== undefined && items.length === 0 && <Empty text={t('mobile.study.noneOffered')} />}
+        </section>
+      )}
       {post !== null && (
         <ul className="rows card">
           <li>

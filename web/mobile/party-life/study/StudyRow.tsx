@@ -9,19 +9,15 @@ import { formatStudyHours } from './format.ts'
 interface StudyRowProps {
   href: string
   name: string
-  hint?: string
 }
 
-export function StudyRow({ href, name, hint }: StudyRowProps) {
+export function StudyRow({ href, name }: StudyRowProps) {
   const t = useT()
   const learning = useOperation(getMyLedger, { query: {} }).data?.learning
   return (
     <li>
       <Link href={href}>
-        <span>
-          {name}
-          {hint !== undefined && <small>{hint}</small>}
-        </span>
+        <span>{name}</span>
         <b>
           {learning !== undefined &&
             t('mobile.study.hoursOf', { hours: formatStudyHours(learning.tenths), required: formatStudyHours(learning.requiredTenths) })}

@@ -15,9 +15,10 @@ export const study: Feature = {
       section: 'branch',
       order: 130,
       href: '/study/questions',
-      title: { zh: '我提的问题', en: 'My questions' },
+      title: { zh: '我的提问', en: 'My questions' },
+      icon: 'talk',
       visible: ({ me, post }) => post !== null && me.member !== null,
     },
-    { section: 'life', order: 20, href: '/study', title: { zh: '学习', en: 'Study' } },
+    { section: 'life', order: 20, href: '/study', title: { zh: '学习', en: 'Study' }, icon: 'study', keywords: '党课 课程 学时' },
   ],
 }

@@ -13,8 +13,8 @@ export const sync: Feature = {
     page('/conflicts/:organisationId', async () => (await meChunk()).Conflicts),
   ],
   menu: [
-    { section: 'account', order: 60, href: '/sync', title: { zh: '本机保存的内容', en: 'Kept on this phone' } },
-    { section: 'account', order: 70, href: '/carry', title: { zh: '带出去', en: 'Send by hand' } },
-    { section: 'account', order: 80, href: '/carry/others', title: { zh: '替人带', en: 'Carry for others' } },
+    { section: 'account', order: 60, href: '/sync', title: { zh: '离线数据', en: 'Offline data' } },
+    { section: 'account', order: 70, href: '/carry', title: { zh: '离线数据导出', en: 'Export offline data' } },
+    { section: 'account', order: 80, href: '/carry/others', title: { zh: '代传离线数据', en: 'Relay offline data' } },
   ],
 }

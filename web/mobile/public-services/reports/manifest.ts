@@ -10,5 +10,15 @@ export const reports: Feature = {
     page('/near', async () => (await chunk()).NearbyPage),
     page('/reports/:caseId?', async () => (await chunk()).AssignedReportsPage),
   ],
-  menu: [{ section: 'services', order: 20, href: '/snap', title: { zh: '随手拍', en: 'Snap and report' } }],
+  menu: [
+    { section: 'services', order: 25, href: '/nearby', title: { zh: '身边', en: 'Nearby' }, icon: 'house', keywords: '社区 议事' },
+    {
+      section: 'services',
+      order: 20,
+      href: '/snap',
+      title: { zh: '随手拍', en: 'Report an issue' },
+      icon: 'camera',
+      keywords: '投诉 举报 反映问题',
+    },
+  ],
 }

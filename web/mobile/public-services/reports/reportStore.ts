@@ -14,7 +14,7 @@ import type { Spot } from '#procedures'
 import type { LocalizedText } from '#rules'
 import { call, Problem } from '../../../shared/client.ts'
 import { findRegion } from '../../../shared/installation.ts'
-import { saveLocal, loadLocal, newId, accountListeners } from '../../../shared/device.ts'
+import { loadLocal, newId, accountListeners } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
 import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
@@ -303,7 +303,4 @@ accountListeners.add(() => setState({}))
 window.addEventListener('online', () => void sendAll())
 setInterval(() => void sendAll(), 20_000)
 
-/** Returns the last selected village or community. */
-export const loadLastArea = (): SelectedArea | undefined =>
-  (JSON.parse(loadLocal('neighbourhood') ?? 'null') as SelectedArea | null) ?? undefined
-export const saveLastArea = (place: SelectedArea): void => saveLocal('neighbourhood', JSON.stringify(place))
+export { loadLastArea, saveLastArea } from './lastArea.ts'

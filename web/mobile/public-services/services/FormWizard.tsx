@@ -73,6 +73,8 @@ export function FormWizard({
   const wanted = pages.indexOf(new URLSearchParams(search).get('q') ?? begin ?? '')
   const pageIndex = isShort ? 0 : Math.min(Math.max(0, wanted), pages.indexOf(firstInvalid))
   const page = pages[pageIndex]
+  const steps = pages.filter((one) => one !== answered || one === page)
+  const step = steps.indexOf(page ?? '') + 1
   const [tried, setTried] = useState('')
   const sent = useRef(false)
   const top = useRef<HTMLParagraphElement>(null)
@@ -122,7 +124,8 @@ export function FormWizard({
       }
     >
       <p className="quiet" ref={top} tabIndex={-1}>
-        {pages.length > 1 && t('mobile.services.at', { at: pages.slice(0, pageIndex).filter((one) => one !== answered).length + 1 })}
+        {pages.length > 1 && t('mobile.services.at', { at: step, total: steps.length })}
+        {pages.length > 1 && <progress className="form-progress" value={step} max={steps.length} aria-hidden="true" />}
       </p>
       {lead !== undefined && (pageIndex === 0 || page === 'check') && <p className="lead">{lead}</p>}
       {(pageIndex === 0 || page === begin) && children}

@@ -23,7 +23,7 @@ export function useItemRow() {
 }
 
 /** Debounces the search text, to avoid a request for every keystroke on a weak network. */
-function useDebounced(typed: string): string {
+export function useDebounced(typed: string): string {
   const [debounced, setDebounced] = useState(typed)
   useEffect(() => {
     const timer = setTimeout(() => setDebounced(typed), debounceMilliseconds)

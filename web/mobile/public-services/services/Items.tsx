@@ -1,43 +1,57 @@
-/** The full service catalogue (全部事项), by category or by search. Needs no sign-in. */
+/** The full service catalogue, by theme and category or by search. Needs no sign-in. */
+import type { ReactElement } from 'react'
 import { Link, useSearchParams } from 'wouter'
 import { categories } from '#procedures/services'
 import { useT } from '../../../shared/i18n.ts'
+import { Channels } from '../../ui/feed/Channels.tsx'
 import { Page } from '../../ui/Page.tsx'
+import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
+import { Section } from '../../ui/Section.tsx'
 import { FoundItems } from './FoundItems.tsx'
+import { serviceThemes } from './themes.ts'
 
-export function Items() {
+export function Items(): ReactElement {
   const t = useT()
   // Keep the filters in the URL, so that they survive a return from a guide.
   const [searchParams, setSearchParams] = useSearchParams()
-  const typed = searchParams.get('q') ?? ''
-  const category = categories.find((each) => each === searchParams.get('category'))
-  if (category !== undefined) {
+  const query = useSearchText()
+  const chosen = categories.find((each) => each === searchParams.get('category'))
+  const theme = serviceThemes.find(({ name, members }) =>
+    chosen === undefined ? name === searchParams.get('theme') : members.includes(chosen),
+  )
+  if (theme !== undefined) {
+    const category = chosen ?? theme.members[0]
     return (
-      <Page key={category} title={t(categories.words[category])} back="/items">
+      <Page key={theme.name} title={t(`items.themes.${theme.name}`)} back="/items">
+        <Channels
+          label={t('items.categories')}
+          value={category}
+          options={theme.members.map((value) => ({ value, name: t(categories.words[value]) }))}
+          onChange={(next) => setSearchParams({ category: next }, { replace: true })}
+        />
         <FoundItems category={category} />
       </Page>
     )
   }
   return (
-    <Page title={t('items.all')} back="/services">
-      <input
-        type="search"
-        aria-label={t('mobile.services.search')}
-        placeholder={t('mobile.services.searchHint')}
-        defaultValue={typed}
-        maxLength={40}
-        onChange={(event) => setSearchParams({ q: event.target.value }, { replace: true })}
-      />
-      {typed.trim() === '' ? (
-        <nav className="categories" aria-label={t('items.categories')}>
-          {categories.map((each) => (
-            <Link key={each} href={`/items?category=${each}`} onClick={() => window.scrollTo(0, 0)}>
-              {t(categories.words[each])}
-            </Link>
+    <Page title={t('homePage.shortcuts.guides')} back="/services">
+      <SearchBox label={t('mobile.services.search')} hint={t('mobile.services.searchHint')} />
+      {query === '' ? (
+        <nav className="stack" aria-label={t('items.categories')}>
+          {serviceThemes.map(({ name, members }) => (
+            <Section key={name} title={t(`items.themes.${name}`)}>
+              <div className="categories">
+                {members.map((each) => (
+                  <Link key={each} href={`/items?category=${each}`} onClick={() => window.scrollTo(0, 0)}>
+                    {t(categories.words[each])}
+                  </Link>
+                ))}
+              </div>
+            </Section>
           ))}
         </nav>
       ) : (
-        <FoundItems typed={typed} />
+        <FoundItems typed={query} />
       )}
     </Page>
   )

@@ -1,124 +1,77 @@
-/** Services tab (办事): search, the user's cases and common services. */
-import { useState } from 'react'
-import { listMyCases } from '#contract/core/cases'
-import { listProcedures } from '#contract/core/procedures'
-import { listItems } from '#contract/public-services/services'
-import { buildSearchKeys, searchByKeys } from '#procedures'
-import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
-import { formatDate } from '../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
-import { loadDraft } from '../../../shared/offline/drafts.ts'
-import { useOperation } from '../../../shared/query.ts'
-import { useSession } from '../../../shared/session.tsx'
-import { Failed, Loading } from '../../../shared/states.tsx'
-import { postHasPermission } from '../../party-life/meetings/meeting/gathering.ts'
-import { findDateValue } from '../../ui/days.ts'
-import { Page } from '../../ui/Page.tsx'
-import { LinkList } from '../../ui/LinkList.tsx'
+/** Services tab (服务): search, popular services, the user's cases and the catalogue by theme. */
+import { useState, type ReactElement } from 'react'
+import { useT } from '../../../shared/i18n.ts'
+import { useOptionalSession } from '../../../shared/session.tsx'
 import { menuEntries } from '../../ui/menu.ts'
-import { draftName } from './Apply.tsx'
-import { FoundItems, useItemRow } from './FoundItems.tsx'
-import { OwnProcedureLinks } from './OwnProcedureLinks.tsx'
+import { IconGrid } from '../../ui/IconGrid.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
+import { Section } from '../../ui/Section.tsx'
+import { FoundItems } from './FoundItems.tsx'
+import { serviceThemes } from './themes.ts'
+import { useServiceRows } from './useServiceRows.ts'
+import { MyCases } from './MyCases.tsx'
 
-/** A longer list is hard to scan. Users search or tap "more" for the rest. */
-const initialLimit = 8
+const popularCount = 8
+const initialLimit = 4
 
-export function Services() {
+export function Services(): ReactElement {
   const t = useT()
-  const localize = useLocalize()
-  const session = useSession()
-  const [typed, setTyped] = useState('')
+  const session = useOptionalSession()
+  const query = useSearchText()
   const [limit, setLimit] = useState(initialLimit)
-  const all = useOperation(listProcedures, {})
-  const itemRow = useItemRow()
-  const common = useOperation(listItems, { query: { view: 'common' } })
-  const canStart = useCanOpenCase()
-  const q = typed.trim()
-  const isForMe = ({ own, of, area }: { own: object | null; of: string; area: string }) =>
-    own !== null && (of === 'place' || (of === 'chosen' && area === 'services') || session.me.member !== null)
-  const organisationId = session.post?.organisationId
-  const rowsOf = (own: boolean) =>
-    (all.data?.items ?? [])
-      .filter((each) => (own ? isForMe(each) : !isForMe(each) && canStart(each)))
-      .map(({ code, words, about, spelt, voluntary = false }) => ({
-        voluntary,
-        href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
-        name: localize(words),
-        note: own && loadDraft(session.me.accountId, draftName(code)) !== null ? t('mobile.services.goOn') : localize(about),
-        by: buildSearchKeys(words, about, spelt),
-      }))
-  const items = (common.data?.items ?? []).map((item) => ({
-    ...itemRow(item),
-    by: buildSearchKeys(item.name, item.about, item.spelt),
-  }))
-  const procedures = [...items, ...rowsOf(true).filter(({ voluntary }) => !voluntary)]
-  const volunteering = rowsOf(true).filter(({ voluntary }) => voluntary)
-  const places = (at?: 'services') =>
-    menuEntries(session, at).map(({ href, name }) => ({
-      href,
-      name: t(name),
-      note: undefined,
-      by: buildSearchKeys({ zh: t(name), en: '' }),
-    }))
-  // Procedures for the user's organisation appear only in search results. The page itself lists personal services.
-  const found = searchByKeys([...items, ...rowsOf(true), ...rowsOf(false), ...places()], q, ({ by }) => by)
+  const { request, popular, personal, findFunctions, findServices } = useServiceRows()
+  const offered = [...popular, ...personal.filter(({ voluntary }) => !voluntary)]
+  // An icon has no note, so a popular service with a draft is also listed below.
+  const others = offered.filter(({ note }, index) => index >= popularCount || note === t('mobile.services.goOn'))
+  const volunteering = personal.filter(({ voluntary }) => voluntary)
   return (
-    <Page title={t('mobile.services.title')}>
-      <input
-        type="search"
-        aria-label={t('mobile.services.search')}
-        placeholder={t('mobile.services.searchHint')}
-        value={typed}
-        maxLength={40}
-        onChange={(event) => setTyped(event.target.value)}
-      />
-      {q !== '' && <FoundItems typed={typed} before={found} />}
-      {q === '' && (
+    <Page
+      title={t('homePage.tabs.services')}
+      banner={<SearchBox label={t('mobile.services.search')} hint={t('mobile.services.searchHint')} />}
+    >
+      {query === '' ? (
         <>
-          {postHasPermission(session.post, 'handle:case') && <OwnProcedureLinks />}
-          <MyCases />
-          <section aria-labelledby="all">
-            <h2 id="all">{t('items.common')}</h2>
-            {all.data === undefined && (all.error ? <Failed problem={all.error} retry={() => void all.refetch()} /> : <Loading />)}
-            <LinkList rows={procedures.slice(0, limit)} />
-            {procedures.length > limit && (
-              <button type="button" className="button outline wide" onClick={() => setLimit(Infinity)}>
-                {t('mobile.services.more', { n: procedures.length - limit })}
-              </button>
-            )}
-          </section>
-          <LinkList rows={[{ href: '/items', name: t('items.byCategory') }, ...places('services')]} />
+          {request.data?.items.length !== 0 && (
+            <Section title={t('items.common')}>
+              <QueryBoundary request={request}>{() => <IconGrid items={offered.slice(0, popularCount)} />}</QueryBoundary>
+            </Section>
+          )}
+          {session !== null && <MyCases />}
+          <Section title={t('items.byTheme')} more="/items">
+            <IconGrid
+              items={serviceThemes.map(({ name, icon }) => ({
+                href: `/items?theme=${name}`,
+                name: t(`items.themes.${name}`),
+                icon,
+                tone: 'service',
+              }))}
+            />
+          </Section>
+          <Section title={t('items.local')}>
+            <IconGrid items={menuEntries(session, 'services').map((entry) => ({ ...entry, name: t(entry.name) }))} />
+          </Section>
+          {others.length > 0 && (
+            <Section title={t('items.other')}>
+              <LinkList rows={others.slice(0, limit)} />
+              {others.length > limit && (
+                <button type="button" className="text more" onClick={() => setLimit(Infinity)}>
+                  {t('mobile.services.more', { n: others.length - limit })}
+                </button>
+              )}
+            </Section>
+          )}
           {volunteering.length > 0 && (
-            <section aria-labelledby="volunteering">
-              <h2 id="volunteering">{t('mobile.services.volunteering')}</h2>
+            <Section title={t('mobile.services.volunteering')}>
               <LinkList rows={volunteering} />
-            </section>
+            </Section>
           )}
         </>
+      ) : (
+        <FoundItems typed={query} before={[...findFunctions(query), ...findServices(query)]} />
       )}
     </Page>
-  )
-}
-
-/** Lists the user's cases with their status. Renders nothing if there are none. */
-function MyCases() {
-  const t = useT()
-  const localize = useLocalize()
-  const language = useLanguage()
-  const request = useOperation(listMyCases, {})
-  if (request.data?.items.length === 0) return null
-  return (
-    <section aria-labelledby="mine">
-      <h2 id="mine">{t('mobile.services.mine')}</h2>
-      {request.data === undefined &&
-        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
-      <LinkList
-        rows={(request.data?.items ?? []).map(({ id, words, stateWords, name, openedOn, said }) => ({
-          href: `/cases/${id}`,
-          name: localize(words),
-          note: [name, localize(stateWords), formatDate(findDateValue(said) ?? openedOn, language)].filter(Boolean).join(' · '),
-        }))}
-      />
-    </section>
   )
 }

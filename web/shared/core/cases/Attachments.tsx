@@ -1,8 +1,9 @@
 /** Shows the files in a form's answers. Images and audio are embedded, and other files are downloaded. */
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { type Answers, type Attached, getAttachedFiles, attachmentLimits } from '#procedures'
 import { useT } from '../../i18n.ts'
 import { useFileDownload } from '../../download.ts'
+import { useFileUrl } from '../../useFileUrl.ts'
 
 interface AttachmentsProps {
   answers: Answers
@@ -29,7 +30,8 @@ interface AttachmentProps {
   fetch: AttachmentsProps['fetch']
 }
 
-const Attachment = (props: AttachmentProps) =>
+/** One file: an embedded image or recording, or a download button. */
+export const Attachment = (props: AttachmentProps) =>
   /^(image|audio)\//.test(props.file.mediaType) ? <MediaAttachment {...props} /> : <FileAttachment {...props} />
 
 /** Shows a long scan one page at a time and fetches only that page, because eighty pages can be 70 MB. */
@@ -65,24 +67,7 @@ function AttachmentPager({ files, fetch }: Pick<AttachmentProps, 'fetch'> & { fi
 }
 
 function MediaAttachment({ file: { fileId, name, mediaType }, fetch }: AttachmentProps) {
-  const [address, setAddress] = useState<string>()
-  useEffect(() => {
-    let objectUrl: string | undefined
-    let isUnmounted = false
-    const show = async () => {
-      const file = await fetch(fileId)
-      if (isUnmounted) return
-      objectUrl = URL.createObjectURL(file)
-      setAddress(objectUrl)
-    }
-    // If the fetch fails, the file name is shown instead.
-    show().catch(() => {})
-    return () => {
-      isUnmounted = true
-      if (objectUrl !== undefined) URL.revokeObjectURL(objectUrl)
-    }
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- fetched once for each file
-  }, [fileId])
+  const address = useFileUrl(fileId, fetch)
   if (address === undefined) return name
   // oxlint-disable-next-line jsx-a11y/media-has-caption -- somebody's voice, of which there is no text
   if (mediaType.startsWith('audio/')) return <audio src={address} controls aria-label={name} />

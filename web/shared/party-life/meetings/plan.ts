@@ -1,6 +1,14 @@
 /** The form for planning a gathering, shared by the phone app and the console. */
 import { useState } from 'react'
-import { gatheringModes, getGathering, kindsHeldAt, listLeaders, putGathering, segmentKinds } from '#contract/party-life/meetings'
+import {
+  gatheringModes,
+  getGathering,
+  kindsHeldAt,
+  listLeaders,
+  putGathering,
+  segmentKinds,
+  segmentName,
+} from '#contract/party-life/meetings'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import { call, type Input, type Problem } from '../../client.ts'
 import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
@@ -135,7 +143,7 @@ export function usePlanForm(
   const [only] = groups.length === 1 ? groups : []
   const plan = {
     ...draft.value,
-    title: draft.value.title ?? suggestTitle(kinds, draft.value.day, t),
+    title: draft.value.title ?? suggestTitle(kinds, draft.value.day, aboveBranches, t),
     groupId: draft.value.groupId || (isGroup ? organisationId : (only?.id ?? '')),
     lecturer: lecturerOn(draft.value.agenda),
   }
@@ -150,7 +158,7 @@ export function usePlanForm(
     choose: (chosen: readonly Kind[]) =>
       draft.change({ segments: segmentsOf(chosen).map((segment) => plan.segments.find(({ kind }) => kind === segment.kind) ?? segment) }),
     agenda: createRowEditor(plan.agenda, (agenda) => draft.change({ agenda })),
-    body: () => toRequestBody(plan, suggestTitle(kinds, plan.day, t)),
+    body: () => toRequestBody(plan, suggestTitle(kinds, plan.day, aboveBranches, t)),
     error: (name: string) => problem?.of(`body.${name}`),
     fields: {
       title: { type: 'text', label: t('shared.plan.name'), longest: 120, wide: true },
@@ -180,9 +188,9 @@ export function usePlanForm(
  * Generates a title such as 12月主题党日 + 支部党员大会.
  * @param day may be incomplete input
  */
-function suggestTitle(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>): string {
+function suggestTitle(kinds: readonly Kind[], day: string, aboveBranches: boolean, t: ReturnType<typeof useT>): string {
   if (kinds.length === 0 || day === '') return ''
-  const names = segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(segmentKinds.words[kind]))
+  const names = segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(segmentName(kind, { aboveBranches })))
   const month = t(`shared.period.m${day.slice(5, 7) as '01'}`)
   return t('shared.plan.suggestedTitle', { month, names: names.join(' + ') })
 }

@@ -70,7 +70,7 @@ const format: ImportFormat<AgencyRow> = {
       key: 'matters',
       heading: { zh: '承办领域', en: 'Matters' },
       synonyms: ['主管领域', '业务领域'],
-      hint: { zh: '要交给该机构的领域，如：民政；残联', en: 'Matters that it takes over, such as 民政；残联' },
+      hint: { zh: '该机构承办的领域，如：民政；残联', en: 'Matters that it takes over, such as 民政；残联' },
     },
     { key: 'address', heading: { zh: '办公地址', en: 'Address' }, synonyms: ['地址', '办理地点', '办公地点', '详细地址'] },
     { key: 'phone', heading: { zh: '办公电话', en: 'Telephone' }, synonyms: ['电话', '联系电话', '咨询电话', '联系方式'] },
@@ -89,7 +89,7 @@ const format: ImportFormat<AgencyRow> = {
     const phone = (parseMobile(typed) ?? parseLandline(typed) ?? compact(typed)).replace('转', '-')
     if (!/^(|\d[\d-]{1,18}\d)$/.test(phone))
       problems.push(
-        rowError('phone', `“${typed}”不是一个电话号码。请只填一个，如 0873-5221234。`, 'Enter one number, such as 0873-5221234.'),
+        rowError('phone', `“${typed}”格式不正确，请填写一个电话号码，如 0873-5221234。`, 'Enter one number, such as 0873-5221234.'),
       )
     const found = read('matters', 500)
       .split(/[;；,，]/)
@@ -102,7 +102,7 @@ const format: ImportFormat<AgencyRow> = {
             rowError(
               'matters',
               `无法识别“${part}”。请填写民政、人社、医保等领域，或留空。`,
-              `“${part}” is no matter. Enter one such as 民政, or none.`,
+              `“${part}” is not recognised. Enter a field such as 民政, or leave it empty.`,
             ),
           )
         return matter ?? []
@@ -149,7 +149,7 @@ function planRows(lookup: AgencyLookup, rows: readonly AgencyRow[]): Plan[] {
     const before = named ?? (claimed.has(similar?.id) ? undefined : similar)
     const keys = [`${area} ${row.name}`, ...(before === undefined ? [] : [before.id])]
     if (keys.some((key) => seen.has(key)))
-      return failed('name', { zh: '与前面的一行是同一个机构，请合并为一行。', en: 'An earlier row means the same agency. Merge the two.' })
+      return failed('name', { zh: '机构与前面的行重复，请合并为一行。', en: 'This agency is already in an earlier row. Merge the two.' })
     if (before === undefined && lookup.get(agencyId(area)) === undefined)
       return failed('area', {
         zh: '该地区的机构已撤销，请改填接办地区。',

@@ -7,7 +7,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { type Item, toItemSummary, describeItemChanges } from '#procedures/services'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from '#modules/public-services/services'
 import type { ImportDefinition, RowResult } from '../definition.ts'
 import { compact, rowError, rowWarning } from '../spreadsheet/cells.ts'
@@ -69,7 +69,8 @@ function listWarnings(row: ItemListRow, item: Item, latest: Item | undefined, to
         `${held.join('、')}已由部门掌握，群众免交。`,
         `Departments hold ${held.join(', ')}, so applicants need not bring it.`,
       ),
-    item.from > today && rowWarning(null, `该事项的修改自${item.from}起生效。`, `This change takes effect on ${item.from}.`),
+    item.from > today &&
+      rowWarning(null, `该事项的修改自${formatDayWithYear(item.from).zh}起生效。`, `This change takes effect on ${item.from}.`),
   ]
   return warnings.filter((warning) => warning !== false)
 }
@@ -91,8 +92,8 @@ async function planRows(ctx: Context, rows: readonly ItemListRow[]): Promise<{ r
     if (seen.has(code)) {
       const problem = rowError(
         'name',
-        '与前面的一行是同一个事项，请合并，或填写不同的行使层级。',
-        'An earlier row means the same item. Merge them, or give different levels.',
+        '事项与前面的行重复，请合并或填写不同的行使层级。',
+        'This item is already in an earlier row. Merge them or enter different levels.',
       )
       return { result: { outcome: 'failed', problems: [problem] } }
     }

@@ -2,7 +2,7 @@
 import { matters } from '#contract/directory/agencies'
 import type { RowProblem } from '#contract/administration/imports'
 import { isCatchAll } from '#procedures/definitions'
-import { categories, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
+import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
 import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesLookup.ts'
@@ -24,7 +24,7 @@ const fields = [
   field('basicCode', '事项编码', 'Code', ['基本编码', '实施编码', '事项代码', '编码']),
   field('type', '事项类型', 'Type', ['事项类别', '权力类型', '类型', '类别'], {
     options: itemTypes.map((type) => itemTypes.words[type].zh),
-    hint: { zh: '新增事项不填时为公共服务', en: 'A new item is a public service unless told' },
+    hint: { zh: '新增事项不填时为公共服务', en: 'New items default to public service' },
   }),
   field('category', '主题分类', 'Category', ['分类', '服务主题', '主题']),
   field('department', '实施部门', 'Department', [
@@ -183,13 +183,13 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     )
     if (levels !== undefined && levels.length > 1)
       warn('level', '填写了多个层级，按其中最高的一级审批。', 'Several levels are named; the highest decides.')
-    const category = matchOption(cells.category ?? '', categories)
+    const category = matchOption(cells.category ?? '', categories, formerCategoryNames)
     // Some lists put the type under the heading 分类.
     const typeAsCategory = matchOption(cells.category ?? '', itemTypes, typeSynonyms)
     if (category === undefined && typeAsCategory === undefined && !isBlank(cells.category ?? ''))
       warn(
         'category',
-        `平台没有“${cells.category}”这个分类，已使用原有或默认分类。`,
+        `分类“${cells.category}”不存在，已使用原有或默认分类。`,
         `There is no category “${cells.category}”; the present or default one is used.`,
       )
     const isInstant = read(

@@ -115,7 +115,7 @@ test('a changed area or particular is updated, and undo restores it', async () =
 })
 
 test.each([
-  ['an ambiguous superior', [['第二党支部', '新寨村党总支']], '有2个党组织叫'],
+  ['an ambiguous superior', [['第二党支部', '新寨村党总支']], '有2个党组织名为'],
   ['an unknown superior', [['第二党支部', '无名镇党委']], '没有找到“无名镇党委”'],
   ['a committee under a branch', [['某公司党委', '南科村党支部']], '不能设在'],
   ['its own superior', [['某公司党委', '某公司党委']], '循环'],
@@ -133,7 +133,7 @@ test.each([
       ['某局党支部', '金平县委'],
       ['中共某局支部委员会', ''],
     ],
-    '另有一行',
+    '在本表中重复',
   ],
   ['a name that shows no kind', [['某单位', '']], '组织类别'],
   ['an area outside the county', [['某局党支部', '', '530102']], '没有找到“530102”'],

@@ -21,7 +21,7 @@ import {
   toFounding,
 } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { addYears, dayOf } from '#rules'
+import { formatDayWithYear, addYears, dayOf } from '#rules'
 import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
 import { rowWarning } from '../spreadsheet/cells.ts'
 import { AreaIndex } from './organisationsAreas.ts'
@@ -70,7 +70,7 @@ function checkTerm(row: OrganisationRow, term: OpeningTerm, stored: OpeningTerm 
       ? [
           rowWarning(
             'termEndOn',
-            `本届任期已于${term.nominalEndOn}届满，导入后将提示换届。`,
+            `本届任期已于${formatDayWithYear(term.nominalEndOn).zh}届满，导入后将提示换届。`,
             `The term ended on ${term.nominalEndOn}; it will show as due for election.`,
           ),
         ]

@@ -3,7 +3,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { organisationKinds, sectors } from '#contract/directory/organisations'
 import { type Particular, particularFields, particulars } from '#contract/directory/particulars'
 import type { Kind } from '#modules/directory/organisations'
-import { addDays, addMonths } from '#rules'
+import { formatDayWithYear, addDays, addMonths } from '#rules'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import {
   compact,
@@ -201,7 +201,7 @@ function createReader({ cells }: SourceRow, today: string) {
     const readDate = (value: string) => /^((?:19|20)\d\d)年?$/.exec(compact(value))?.[1] ?? parseDate(value)
     const value = parsed(key, readDate, (cell) => dateError(key, cell))
     if (value !== null && value > latest)
-      problems.push(rowError(key, `${value}晚于${latest}，请核对。`, `${value} is after ${latest}; check it.`))
+      problems.push(rowError(key, `${value}晚于${formatDayWithYear(latest).zh}，请核对。`, `${value} is after ${latest}; check it.`))
     return value
   }
   return { problems, text, parsed, date }

@@ -90,8 +90,8 @@ export class Placer {
     if (existing !== undefined && this.#claimed.has(existing))
       throw new RowRefused(
         'name',
-        `本表另有一行也是${pathOf(existing)}，请删除或跳过其中一行。`,
-        `Another row also means ${pathOf(existing)}; skip one of the two.`,
+        `${pathOf(existing)}在本表中重复，请删除或跳过其中一行。`,
+        `${pathOf(existing)} appears twice. Skip one of the rows.`,
       )
     const holder = row.orgCode === null ? undefined : this.#codes.get(row.orgCode)
     if (holder !== undefined && holder !== existing?.id)
@@ -129,13 +129,13 @@ export class Placer {
     if (found.length > 1)
       throw new RowRefused(
         'superior',
-        `有${found.length}个党组织叫“${text}”，请连同其上级一起填写，如：${examples}。`,
+        `有${found.length}个党组织名为“${text}”，请同时填写其上级，如：${examples}。`,
         `${found.length} organisations are called "${text}". Add its superior, as in: ${examples}.`,
       )
     if (rows.some((other) => this.#inProgress.has(other)))
       throw new RowRefused(
         'superior',
-        `上级党组织“${text}”是本组织自己或其下级，隶属关系形成循环，请更正。`,
+        `上级党组织“${text}”为本组织或其下级，隶属关系形成循环，请更正。`,
         `The superior "${text}" is this organisation or one below it; correct the cycle.`,
       )
     if (rows.some((other) => this.place(other).entry === undefined))
@@ -181,7 +181,7 @@ export class Placer {
     throw codes.length > 1
       ? new RowRefused(
           'area',
-          `有${codes.length}个“${row.area}”，请写明是哪一个，如：${examples}。`,
+          `有${codes.length}个“${row.area}”，请填写完整名称，如：${examples}。`,
           `"${row.area}" is ambiguous. Write one of: ${examples}.`,
         )
       : new RowRefused(

@@ -25,7 +25,7 @@ const format: ImportFormat<PostRow> = {
       key: 'phone',
       heading: { zh: '手机号', en: 'Mobile number' },
       synonyms: ['手机号码', '手机', '联系电话', '联系方式', '电话', '移动电话'],
-      hint: { zh: '本人用这个号码登录', en: 'The holder signs in with this number' },
+      hint: { zh: '用于本人登录', en: 'Used to sign in' },
       required: true,
       sensitive: true,
     },

@@ -95,7 +95,7 @@ export class PlaceDirectory {
             en: `“${text}” was not found at or below the organisation of this import. Check the name, or import the organisation first.`,
           }
         : {
-            zh: `有${found.length}个组织都叫“${text}”。请填写全称或带上上级名称，如：${some.join('、')}。`,
+            zh: `有${found.length}个组织名为“${text}”。请填写全称或注明上级名称，如：${some.join('、')}。`,
             en: `${found.length} organisations are called “${text}”. Enter the full name, or put the superior before it: ${some.join(', ')}.`,
           }
     return { severity: 'error', field, message }

@@ -258,7 +258,7 @@ test('a list of posts is read with the titles that offices write', async () => {
   const input = { kind: 'posts' as const, into: testApp.node('金平县委'), file }
   const done = await importFile(testApp, department, input)
   expect(done.outcomes).toEqual(['added', 'added', 'added', 'failed', 'failed', 'failed'])
-  expect(messagesOf(done).slice(3)).toEqual(matching(/无法识别职务“会计”/, /11位手机号/, /没有党委管理员这个岗位/))
+  expect(messagesOf(done).slice(3)).toEqual(matching(/无法识别职务“会计”/, /11位手机号/, /未设党委管理员岗位/))
   const { items } = await security.call(listPostProposals, { query: { batchId: done.id } })
   expect(items.map(({ role }) => role)).toEqual(['BRANCH_SECRETARY', 'RECORDER', 'COMMITTEE_ADMIN'])
   expect((await importFile(testApp, department, input)).outcomes.slice(0, 3)).toEqual(Array(3).fill('unchanged'))

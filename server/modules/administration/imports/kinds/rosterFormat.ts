@@ -278,7 +278,7 @@ function checkContradictions({ bornOn, joinedOn, fullMemberOn, stage, contact, l
     problems.push(
       rowWarning(
         'stage',
-        '此人还不是党员，不能通过名册新增，请在“发展党员”中登记。',
+        '该人员尚未入党，不能通过名册新增，请在“发展党员”中登记。',
         'This person is not a member yet and cannot be added by a roster. Use the admission pages.',
       ),
     )

@@ -16,15 +16,15 @@ interface RowOffices {
   display?: string
 }
 
-const notCurrent = { zh: '此人不是党籍正常的在册党员，未提交岗位。', en: 'This person is not a current member, so no post is proposed.' }
-const otherBranch = { zh: '所在党支部与已登记的不一致，未提交岗位。', en: 'The branch differs from the record, so no post is proposed.' }
+const notCurrent = { zh: '此人不是党籍正常的在册党员，未提交岗位。', en: 'This person is not a current member, so no role is proposed.' }
+const otherBranch = { zh: '所在党支部与已登记的不一致，未提交岗位。', en: 'The branch differs from the record, so no role is proposed.' }
 const noPhone = {
   zh: '未填写手机号，无法开通账号，未提交岗位。请补填手机号后重新导入。',
-  en: 'Without a mobile number there is no account, so no post is proposed. Add the number and import the file again.',
+  en: 'An account needs a mobile number, so no role is proposed. Add the number and import the file again.',
 }
 const noGroup = {
   zh: '此人尚未编入党小组，党小组长岗位暂设在党支部。',
-  en: 'This member is in no group yet, so the group leader’s post is proposed at the branch.',
+  en: 'This member is not in a group yet, so the group leader role is proposed at the branch.',
 }
 
 /** Lists the posts and seats that a row proposes. @param isStored false in a preview, where a new member has no record yet */

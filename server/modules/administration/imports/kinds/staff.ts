@@ -37,7 +37,7 @@ const format: ImportFormat<StaffRow> = {
       key: 'phone',
       heading: { zh: '手机号', en: 'Mobile number' },
       synonyms: ['手机号码', '手机', '联系电话', '联系方式', '电话', '移动电话'],
-      hint: { zh: '本人用这个号码登录', en: 'The person signs in with this number' },
+      hint: { zh: '用于本人登录', en: 'Used to sign in' },
       required: true,
       sensitive: true,
     },
@@ -97,7 +97,7 @@ function findAgency(
     }
   const problems = named
     ? []
-    : [rowWarning('agency', `“${agency}”已对应到“${found.name}”。`, `“${agency}” is taken to mean “${found.name}”.`)]
+    : [rowWarning('agency', `“${agency}”已匹配为“${found.name}”。`, `“${agency}” was matched to “${found.name}”.`)]
   return { id: found.id, problems, display: { agency: found.name, area: lookup.areaName(areaCode) } }
 }
 

@@ -48,7 +48,7 @@ const notCurrent =
 /** Returns why a sheet is left out unless the user selects it, whatever its columns. */
 export function findReasonToSkip({ hidden, name }: Sheet): Words | undefined {
   if (hidden) return { zh: '该表已隐藏', en: 'it is hidden' }
-  return notCurrent.test(name) ? { zh: '从表名看不是现有的在册名单', en: 'its name suggests that it is not the current list' } : undefined
+  return notCurrent.test(name) ? { zh: '根据表名判断为非在册名单', en: 'its name suggests that it is not the current list' } : undefined
 }
 
 export function unusedSheet(sheet: Sheet, missing: readonly ImportField[]): Notice {

@@ -102,7 +102,7 @@ async function findCallerSecretaryIds(ctx: Context, assessment: AssessmentKey): 
  */
 async function assertNotOwnAppraisal(ctx: Context, assessment: AssessmentKey, memberId?: string): Promise<void> {
   if ((await findCallerSecretaryIds(ctx, assessment)).some((own) => own === (memberId ?? own)))
-    throw domainError('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
+    throw domainError('SAME_PERSON', '您是述职人员，须由其他人员办理。', 'You are being appraised, so another person must do this.')
 }
 
 /** @throws DomainError WRONG_STATE unless the scheme is published and the assessment is not yet closed */
@@ -190,7 +190,7 @@ export async function prepareAppraisal(
   const { focus, meetsOn, voterIds, version } = body
   assertAppraisalAllowed(assessment)
   const before = await findAppraisal(ctx, assessment)
-  if (before !== undefined) assertAppraisalState(before.state, ['BEFORE'], '改安排', 'change its plan')
+  if (before !== undefined) assertAppraisalState(before.state, ['BEFORE'], '修改安排', 'edit the plan')
   const names = await memberNamesOf(ctx, voterIds)
   for (const { memberId, name } of await seatsOf(ctx, [office.id])) if (memberId) names.set(memberId, name)
   const unknownIndex = voterIds.findIndex((id) => !names.has(id))
@@ -198,8 +198,8 @@ export async function prepareAppraisal(
     throw validationError(
       'INVALID',
       `body.voterIds.${unknownIndex}`,
-      '请从本级和下级党组织的党员中选。',
-      'Choose among the members of this organisation and those below it.',
+      '请选择本级或下级党组织的党员。',
+      'Select members of this organisation or its subordinates.',
     )
   const contentHash = hashOf({ focus, meetsOn, voterIds: voterIds.toSorted() })
   if (checkIdempotency(before, {}, { contentHash }, version) === undefined)
@@ -230,9 +230,9 @@ export async function saveAppraisalComment(
   await assertNotOwnAppraisal(ctx, assessment, memberId)
   if (input.remark === report.remark && input.comment === report.comment && input.band === report.band) return
   if (version !== report.version) throw new DomainError('STALE_VERSION')
-  if (input.remark !== report.remark) assertAppraisalState(state, ['BEFORE'], '写审阅意见', 'remark on a report')
-  if (input.comment !== report.comment) assertAppraisalState(state, ['DURING', 'AFTER'], '写点评', 'write a comment')
-  if (input.band !== report.band) assertAppraisalState(state, ['AFTER'], '定等次', 'give a band')
+  if (input.remark !== report.remark) assertAppraisalState(state, ['BEFORE'], '填写审阅意见', 'review a report')
+  if (input.comment !== report.comment) assertAppraisalState(state, ['DURING', 'AFTER'], '填写点评', 'write a comment')
+  if (input.band !== report.band) assertAppraisalState(state, ['AFTER'], '评定等次', 'assign a grade')
   await ctx.query(update('assessments.secretary', { county: assessment.county, assessmentId: assessment.id, memberId }, input))
   if (input.remark !== report.remark && input.remark !== '')
     await notifyAppraisalParticipants(ctx, assessment, 'remarked', [memberId], `:${version}`)
@@ -265,7 +265,7 @@ async function openBallot(ctx: Context, boxes: Boxes, assessment: Assessment, { 
   const voters = (await listVoters(ctx, assessment)).map(({ id }) => id)
   const minVoters = minBallotsToCount()
   if (voters.length < minVoters) {
-    const zh = `参加测评的只有${voters.length}人，少于${minVoters}人就看得出是谁投的。请再加${minVoters - voters.length}人。`
+    const zh = `测评人员仅${voters.length}人，无记名测评须至少${minVoters}人，请再添加${minVoters - voters.length}人。`
     throw domainError(
       'TOO_FEW_VOTERS',
       zh,
@@ -275,7 +275,7 @@ async function openBallot(ctx: Context, boxes: Boxes, assessment: Assessment, { 
   if ((await listSecretaryReports(ctx, assessment)).length === 0)
     throw domainError(
       'WRONG_STATE',
-      '被考核单位都没有登记书记，请先登记班子。',
+      '被考核单位均未登记书记，请先登记班子成员。',
       'No unit has a secretary on record; enter their committees first.',
     )
   await boxes.setUp(ctx, ballotBoxOf(assessment))
@@ -304,9 +304,9 @@ async function countBallots(
     for (const [n, { memberId, votes: paper }] of body.paper.entries()) {
       const name = reports.find((report) => report.memberId === memberId)?.name
       if (name === undefined || body.paper.findIndex((row) => row.memberId === memberId) < n)
-        throw validationError('INVALID', `body.paper.${n}.memberId`, '每位述职的书记填一行。', 'One line for each secretary who reports.')
+        throw validationError('INVALID', `body.paper.${n}.memberId`, '请为每位述职书记填写一行。', 'Enter one row for each secretary.')
       if (sumVotes(paper) <= maxPaperVotes) continue
-      const zh = `${name}的纸质票合计${sumVotes(paper)}张，多于没有用手机投票的${maxPaperVotes}人，请核对。`
+      const zh = `${name}的纸质票合计${sumVotes(paper)}张，超过未在线投票人数（${maxPaperVotes}人），请核对。`
       throw validationError(
         'VOTES_DO_NOT_ADD_UP',
         `body.paper.${n}.votes`,
@@ -325,14 +325,14 @@ async function countBallots(
 }
 
 async function releaseResults(ctx: Context, assessment: Assessment, { state }: AppraisalRow): Promise<void> {
-  assertAppraisalState(state, ['AFTER'], '反馈', 'tell the secretaries')
+  assertAppraisalState(state, ['AFTER'], '反馈', 'release results')
   const reports = await listSecretaryReports(ctx, assessment)
   const incomplete = reports.filter((report) => report.band === null || report.comment.trim() === '').map(({ name }) => name)
   if (incomplete.length > 0)
     throw domainError(
       'WRONG_STATE',
-      `${formatNameList(incomplete).zh}还没有点评或等次，请先写好。`,
-      `A comment or a band is lacking for ${formatNameList(incomplete).en}; write them first.`,
+      `请先填写${formatNameList(incomplete).zh}的点评和等次。`,
+      `Enter the comment and grade for ${formatNameList(incomplete).en} first.`,
     )
   await notifyAppraisalParticipants(
     ctx,

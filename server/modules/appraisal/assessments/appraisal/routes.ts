@@ -83,7 +83,7 @@ export function appraisalRoutes(services: Services): RouteHandler[] {
       const { office, assessment, stored, isMine, report } = await loadForParticipant(ctx, params)
       if (report === undefined) throw new DomainError('NOT_FOUND')
       if (words !== report.words) {
-        assertAppraisalState(stored.state, ['BEFORE'], '改述职', 'change a report')
+        assertAppraisalState(stored.state, ['BEFORE'], '修改述职报告', 'edit a report')
         await ctx.query(sql`update assessments.secretary set words = ${words} where ${isMine}`)
         ctx.happened('assessments.appraisal.written', office, assessment.id, { person: null })
       }

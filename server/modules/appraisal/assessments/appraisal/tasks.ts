@@ -13,19 +13,19 @@ const hrefOf = ({ organisationId, year }: AssessmentSummary) => `/appraisal/${or
 const notificationTexts = {
   called: {
     title: { zh: '请准备书记述职', en: 'Prepare your report as secretary' },
-    body: { zh: '数字已从记录里带出，只需写问题和打算。', en: 'The figures come from the records; write only of problems and plans.' },
+    body: { zh: '请填写存在问题和工作计划。', en: 'Describe problems and plans.' },
   },
   remarked: {
-    title: { zh: '您的述职有审阅意见', en: 'There is a remark on your report' },
-    body: { zh: '述职会开始前都可以修改。', en: 'It can be changed until the meeting begins.' },
+    title: { zh: '述职报告收到审阅意见', en: 'Your report has review comments' },
+    body: { zh: '述职会开始前可修改。', en: 'You can edit it until the meeting starts.' },
   },
   opened: {
-    title: { zh: '民主测评开始了', en: 'The ballot on the secretaries is open' },
-    body: { zh: '不记名，谁也查不出哪张票是您的。', en: 'It is secret: nobody can ever tell which ballot was yours.' },
+    title: { zh: '民主测评已开始', en: 'Appraisal voting is open' },
+    body: { zh: '本次测评为无记名投票。', en: 'Voting is anonymous.' },
   },
   told: {
-    title: { zh: '您的述职评议结果可以看了', en: 'The result of your appraisal is ready' },
-    body: { zh: '点评、测评情况和等次。', en: 'The comment, the votes and the band.' },
+    title: { zh: '述职评议结果已反馈', en: 'Your appraisal result is available' },
+    body: { zh: '请查看点评、测评情况和等次。', en: 'View the comment, votes and grade.' },
   },
 } as const
 
@@ -62,27 +62,30 @@ const selectActiveAppraisals = sql`
   from assessments.appraisal p join assessments.assessment a on a.county = p.county and a.id = p.assessment_id and a.state <> 'CLOSED'`
 
 const taskTexts = {
-  write: { ...notificationTexts.called, act: { zh: '写述职', en: 'Write' } },
+  write: { ...notificationTexts.called, act: { zh: '填写述职报告', en: 'Write report' } },
   vote: { ...notificationTexts.opened, act: { zh: '去投票', en: 'Vote' } },
   again: {
-    title: { zh: '测评票箱断过电，请打开一次', en: 'The ballot box lost its power: open it once' },
-    body: { zh: '您的票还封存在手机上，打开后自动重投。', en: 'Your ballot is still sealed on your phone, and goes in again by itself.' },
+    title: { zh: '测评服务曾中断，请重新打开测评页', en: 'Voting was interrupted: reopen the ballot' },
+    body: {
+      zh: '选票已保存到本机，打开后自动重新提交。',
+      en: 'Your ballot is saved on this device and will be resubmitted automatically.',
+    },
     act: { zh: '打开', en: 'Open' },
   },
   BEFORE: {
-    title: { zh: '述职会的日子到了', en: 'It is the day of the secretaries’ reports' },
-    body: { zh: '开会时开始民主测评。', en: 'Open the ballot when the meeting begins.' },
-    act: { zh: '去开始', en: 'Open it' },
+    title: { zh: '述职会待召开', en: 'The appraisal meeting is due' },
+    body: { zh: '请在会议开始后发起民主测评。', en: 'Open voting when the meeting starts.' },
+    act: { zh: '开始测评', en: 'Open voting' },
   },
   DURING: {
-    title: { zh: '述职会：记点评，截止计票', en: 'The reports: note the comments, count the ballots' },
+    title: { zh: '述职会待点评、计票', en: 'Record comments and count votes' },
     body: { zh: '一述一评，会后计票。', en: 'A comment for each report; the count follows the meeting.' },
-    act: { zh: '去办理', en: 'Go on' },
+    act: { zh: '去办理', en: 'Continue' },
   },
   AFTER: {
-    title: { zh: '给述职的书记定等次、作反馈', en: 'Give the secretaries their bands, and tell them' },
-    body: { zh: '测评已经计票。', en: 'The ballots are counted.' },
-    act: { zh: '去定等次', en: 'Give bands' },
+    title: { zh: '述职评议待评定、反馈', en: 'Grade secretaries and release results' },
+    body: { zh: '计票已完成。', en: 'Votes have been counted.' },
+    act: { zh: '评定等次', en: 'Assign grades' },
   },
 } as const
 

@@ -39,8 +39,8 @@ async function buildSessionNotifications(
   for (const { unitId, unitName, talkStart, end } of sortedAppointments(units)) {
     const { zh, en } = formatSessionTime(talkStart)
     const body = {
-      zh: `${unitName}：${zh}–${formatShanghaiTime(end)}（北京时间）视频连线，用手机就行，不用准备材料。`,
-      en: `${unitName}: ${en}–${formatShanghaiTime(end)} (Beijing time), by video. A phone is enough, and nothing is to be prepared.`,
+      zh: `${unitName}：${zh}–${formatShanghaiTime(end)}（北京时间）视频连线，可用手机参会，无需准备材料。`,
+      en: `${unitName}: ${en}–${formatShanghaiTime(end)} (Beijing time), by video. You can join by phone. No materials are required.`,
     }
     for (const accountId of await listUnitAccounts(ctx, unitId)) add(accountId, body, unitId)
   }
@@ -58,13 +58,13 @@ export async function announceSessions(ctx: Context, assessment: Assessment): Pr
   const { reading, talk } = requireCompletePlan(schedule).frame
   const [clash] = findOpenClashes(schedule)
   if (clash !== undefined) {
-    const sentence = { zh: `日程还有冲突：${clash.sentence.zh}`, en: `The schedule still clashes: ${clash.sentence.en}` }
+    const sentence = { zh: `日程存在冲突：${clash.sentence.zh}`, en: `Schedule conflict: ${clash.sentence.en}` }
     throw new DomainError('SCHEDULE_CLASHES', { sentence })
   }
   const { county, id, title, organisationName } = assessment
   const changed = unannouncedSlots(schedule)
   if (changed.some(({ start }) => start < ctx.now.getTime()))
-    throw domainError('WRONG_STATE', '有的场次时间已经过去，请重新排一次。', 'Some times are past by now: solve it again.')
+    throw domainError('WRONG_STATE', '部分场次时间已过，请重新编排。', 'Some sessions are in the past. Regenerate the schedule.')
   if (changed.length === 0) return 0
   for (const { unitId, room, start, minutes } of changed.map((each) => ({ ...each, minutes: reading + talk }))) {
     const before = schedule.units.find((unit) => unit.unitId === unitId)
@@ -79,9 +79,9 @@ export async function announceSessions(ctx: Context, assessment: Assessment): Pr
   const notices = await buildSessionNotifications(ctx, concerned, all, {
     kind: 'assessments.schedule',
     title: isFirst
-      ? { zh: `${title}的日程`, en: `The schedule of ${title}` }
-      : { zh: `${title}的日程有变动`, en: `${title}: your time has changed` },
-    because: { zh: `${organisationName}安排了您参加的考核。`, en: `${organisationName} has scheduled a session of yours.` },
+      ? { zh: `${title}日程已发布`, en: `${title}: schedule published` }
+      : { zh: `${title}日程已调整`, en: `${title}: schedule changed` },
+    because: { zh: `${organisationName}已安排您参加考核。`, en: `${organisationName} has scheduled a session for you.` },
     once: `assessments.schedule:${id}:…:${ctx.now.getTime()}`,
   })
   await notify(ctx, notices)
@@ -108,8 +108,8 @@ export const sessionReminderJob: Job = {
     await forEachInSavepoint(ctx, assessments, async (part, { id, sessions }) => {
       const notices = await buildSessionNotifications(part, sessions, sessions, {
         kind: 'assessments.reminder',
-        title: isToday ? { zh: '今天有考核', en: 'An assessment today' } : { zh: '明天有考核', en: 'An assessment tomorrow' },
-        because: { zh: '日程里有您的场次。', en: 'The schedule has a session of yours.' },
+        title: isToday ? { zh: '今日考核提醒', en: 'Assessment today' } : { zh: '明日考核提醒', en: 'Assessment tomorrow' },
+        because: { zh: '您有已安排的考核场次。', en: 'You have a scheduled session.' },
         once: `assessments.reminder:${id}:…:${day}${isToday ? '' : '-eve'}`,
       })
       await notify(part, notices)

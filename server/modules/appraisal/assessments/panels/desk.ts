@@ -85,15 +85,15 @@ export async function callParticipant(
   const unit = (await listUnitSessions(ctx, assessment)).find(({ id }) => id === sessionId)
   const expert = unit === undefined ? undefined : activeSeats(unit).find(({ accountId }) => accountId === whom)
   if (unit === undefined || (expert === undefined && whom !== unit.unitId))
-    throw validationError('INVALID', 'body.whom', '只能呼叫这一场的专家或单位。', 'Only the experts and the unit of this session are rung.')
+    throw validationError('INVALID', 'body.whom', '仅可呼叫本场专家或被考核单位。', 'You can only call this session’s experts or unit.')
   if (!canCall(ctx, unit))
-    throw domainError('WRONG_STATE', '考核当天、连线结束之前才能呼叫。', 'People are rung on the day of their session, until it has ended.')
+    throw domainError('WRONG_STATE', '仅可在考核当日、连线结束前呼叫。', 'Calls are available on the day of the session until it ends.')
   const people = expert === undefined ? await listUnitAccounts(ctx, unit.unitId) : [whom]
   if (people.length === 0)
     throw domainError(
       'WRONG_STATE',
-      `${unit.unitName}没有能登录的书记或记录人，请打电话联系。`,
-      `Nobody at ${unit.unitName} can sign in for it: telephone them.`,
+      `${unit.unitName}暂无可登录的书记或记录人，请电话联系。`,
+      `${unit.unitName} has no secretary or recorder who can sign in. Contact them by phone.`,
     )
   await openSessionRoom(ctx, { session: unit, assessment })
   await ringAccounts(ctx, services, sessionId, people, expert?.name ?? unit.unitName)

@@ -31,6 +31,7 @@ export const serializeDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.
 
 /**
  * Draws the panels and assigns the units to them. The expert in the first seat is the chair.
+ * @param seed only the demo passes one; it must never come from a request
  * @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW
  */
 export async function runPanelDraw(
@@ -38,6 +39,7 @@ export async function runPanelDraw(
   assessment: Assessment,
   id: string,
   { panels, size, fields, reason }: BodyOf<typeof putDraw>,
+  seed = newSeed(),
 ) {
   const { county, id: assessmentId, state } = assessment
   const before = await listDraws(ctx, assessment)
@@ -49,36 +51,33 @@ export async function runPanelDraw(
   assertAssessmentOpen(assessment)
   const units = await lockUnitSessions(ctx, assessment)
   if (state === 'DRAFT' || state === 'CONSULTING')
-    throw domainError(
-      'WRONG_STATE',
-      '方案发布以后才能抽签：那时参加考核的单位才定下来。',
-      'Publish the scheme first: only then are the units settled.',
-    )
+    throw domainError('WRONG_STATE', '请先发布方案，再进行抽签。', 'Publish the scheme before the draw.')
   if (units.some((unit) => unit.startsAt !== null || unit.state !== 'WAITING'))
     throw domainError(
       'WRONG_STATE',
-      '日程已经发出，不能整个重抽。有人要回避或不能参加的，登记以后只补抽那个席位。',
-      'The schedule is announced, so the panels stay. Note who must stand aside or cannot come: that seat alone is drawn again.',
+      '日程已发布，不可整体重抽。请登记回避或退出的专家，再补抽空缺席位。',
+      'Panels cannot be redrawn once the schedule is published. Record a recusal or withdrawal to redraw that seat.',
     )
   const minSize = ruleInteger('ASSESS-PANEL', 'min', assessmentRuleContext(assessment))
-  if (size < minSize) throw validationError('INVALID', 'body.size', `每组至少${minSize}人。`, `A panel has at least ${minSize} members.`)
+  if (size < minSize)
+    throw validationError('INVALID', 'body.size', `每组至少${minSize}人。`, `Each panel needs at least ${minSize} members.`)
   if (fields.length > size)
     throw validationError(
       'INVALID',
       'body.fields',
       `每组${size}人，最多要求${size}项专长。`,
-      `A panel of ${size} has no more than ${size} fields.`,
+      `A panel of ${size} can require up to ${size} specialities.`,
     )
   if (before.length > 0 && reason.trim() === '')
     throw validationError(
       'INVALID',
       'body.reason',
-      '重抽要写明原因，会和抽签一起公布。',
-      'Say why you draw again; it is published with the draw.',
+      '请填写重抽原因，原因将随抽签结果公布。',
+      'Enter a reason for the redraw. It is published with the result.',
     )
   const pool = (await listPoolExperts(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
   const drawInput = {
-    seed: newSeed(),
+    seed,
     experts: pool.map(toDrawCandidate),
     units: units.map(({ unitId, unitName }) => ({ id: unitId, name: unitName })),
     panels,

@@ -44,7 +44,7 @@ export function calculateExpertHours(schedule: Pick<ScheduleState, 'units' | 'pl
       ...actual,
       sentence: {
         zh: `${started.length}场，${actualSeats}人次，按实际时长`,
-        en: `${started.length} sessions, ${actualSeats} seats, as long as they took`,
+        en: `${started.length} sessions, ${actualSeats} seats, by actual duration`,
       },
     },
     former: plan.former.map((each) => ({

@@ -138,19 +138,14 @@ export async function answerAppointment(
     if (unit === undefined || appointment === undefined) return []
     const { talkStart, end, unitName } = appointment
     if (Date.parse(start) !== Date.parse(appointment.start))
-      throw domainError(
-        'STALE_VERSION',
-        '时间刚刚改过，请看了新的时间再答复。',
-        'The time has just changed: look at the new one, then answer.',
-      )
-    if (unit.state !== 'WAITING')
-      throw domainError('WRONG_STATE', '考核已经开始，不用再答复。', 'The session has begun: no answer is needed.')
+      throw domainError('STALE_VERSION', '考核时间已调整，请查看后重新回复。', 'The time has changed. Review it and reply again.')
+    if (unit.state !== 'WAITING') throw domainError('WRONG_STATE', '考核已开始，无需回复。', 'The session has started. No reply is needed.')
     if (comes ? unit.isConfirmed && !isUnitUnavailable(unit) : isUnitUnavailable(unit)) return [unit]
     if (!comes && unit.away.length >= maxDeclines)
       throw domainError(
         'WRONG_STATE',
-        '已经改过好几次了，请直接和组织考核的同志商量。',
-        'It was moved several times: please talk to those who assess.',
+        '改期次数已达上限，请联系考核办公室。',
+        'The rescheduling limit is reached. Contact the assessment office.',
       )
     const others = unit.away.filter((span) => !isUnitUnavailable({ ...unit, away: [span] }))
     const away = comes ? others : [...others, { from: talkStart, until: end }]
@@ -161,9 +156,9 @@ export async function answerAppointment(
     const { zh, en } = formatSessionTime(talkStart)
     await notifyAll(postCtx, await listOfficeAccounts(postCtx, assessment), {
       kind: 'assessments.schedule',
-      title: { zh: `${unitName}${zh}不能参加考核`, en: `${unitName} cannot be there on ${en}` },
-      body: { zh: '请另排一个时间。', en: 'Find another time.' },
-      because: { zh: `您在组织${assessment.title}。`, en: `You run ${assessment.title}.` },
+      title: { zh: `${unitName}${zh}无法参加考核`, en: `${unitName} cannot attend on ${en}` },
+      body: { zh: '请另行安排时间。', en: 'Please reschedule.' },
+      because: { zh: `您负责组织${assessment.title}。`, en: `You are organising ${assessment.title}.` },
       href: `/console/schedule?assessment=${assessment.id}`,
       once: `assessments.cannotCome:${id}:${talkStart}`,
     })

@@ -140,7 +140,7 @@ test('invited members get a task and the expert post; conflicts come from the ow
 
 test('a draw with too few experts is explained; an outside expert needs a register entry with the matching name', async () => {
   const draw = { params: { ...params, drawId: randomUUID() }, body: { panels: 2, size: 3 } }
-  expect((await office.refusal(contract.putDraw, draw)).detail).toBe('2个组共要6位专家，现有5位。请再邀请至少1位，或者降低要求。')
+  expect((await office.refusal(contract.putDraw, draw)).detail).toBe('2个组共需6位专家，现有5位。请再邀请至少1位，或调整分组条件。')
   const memberId = await createMember('吴六', '党校')
   const invitation = { params, body: { experts: [{ memberId, fields: ['PARTY' as const] }] } }
   expect((await office.refusal(contract.inviteExperts, invitation)).fields).toMatchObject([{ path: 'body.experts.0.memberId' }])
@@ -185,9 +185,9 @@ test('a second draw needs a reason and is recorded; no expert is assigned to a u
 test('an impossible schedule returns suggestions; a manual move reports clashes, which block the announcement', async () => {
   const morning = { hours: frame.hours.slice(0, 1), rooms: 1 }
   const { obstacle } = await solve(morning)
-  expect(obstacle?.sentence.zh).toContain('有4个单位要排，1间考核室在大家有空时只排得下2场')
-  expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '用2间考核室' }, frame: { rooms: 2 } })
-  await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已经过去')
+  expect(obstacle?.sentence.zh).toContain('待安排4个单位，1间考核室仅可安排2场')
+  expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '考核室增至2间' }, frame: { rooms: 2 } })
+  await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已过，请重新选择日期')
   // Sent from a device in another time zone: 08:00 to 10:00 in Yunnan.
   const away = [{ from: `${addDays(day, -1)}T19:00:00-05:00`, until: `${addDays(day, -1)}T21:00:00-05:00` }]
   await office.call(contract.putUnitAway, { params: { ...params, unitId: testApp.node('东局').id }, body: { away } })
@@ -197,7 +197,7 @@ test('an impossible schedule returns suggestions; a manual move reports clashes,
   const move = (start: string) =>
     office.call(contract.moveSessions, { params, body: { moves: [{ unitId, room: required(planned).room, start }] } })
   expect((await move(at('08:30'))).clashes.map(({ what }) => what)).toEqual(['UNIT_AWAY', 'ROOM', 'PANEL'])
-  await expect(announce()).rejects.toThrow('日程还有冲突：东局在08:30–10:00另有安排。')
+  await expect(announce()).rejects.toThrow('日程存在冲突：东局在08:30–10:00另有安排。')
   expect((await move(at('14:00'))).clashes).toEqual([])
   expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['announce'], []])
   expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
@@ -214,7 +214,7 @@ test('the announcement notifies each participant once and publishes draws that a
   const { asked, panels: drawn } = required(draws[0]?.published)
   expect([draws.length, hash('sha256', asked.seed), repeat(asked)]).toEqual([2, seedHash, { panels: drawn }])
   expect(drawn[appointment.panel - 1]?.experts.toSorted()).toEqual((await activeSeats('东局')).map(({ accountId }) => accountId).toSorted())
-  await expect(drawPanels(office, params, { panels: 2, size: 3, reason: '不满意' })).rejects.toThrow('不能整个重抽')
+  await expect(drawPanels(office, params, { panels: 2, size: 3, reason: '不满意' })).rejects.toThrow('不可整体重抽')
 })
 
 test('expert hours are compared with the 11-day and 4-day assessments of earlier years, in the API and the PDF', async () => {
@@ -246,8 +246,8 @@ test('when a unit declines, only its session moves, its calendar updates, and a 
   const others = ({ units }: typeof before) => units.filter(({ name }) => name !== '东局')
   expect(others(await panels())).toEqual(others(before))
   expect(await calendar()).toContain('T024500Z')
-  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核的日程有变动' } }])
-  await expect(reply('东局', at('14:00'), true)).rejects.toThrow('时间刚刚改过')
+  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核日程已调整' } }])
+  await expect(reply('东局', at('14:00'), true)).rejects.toThrow('考核时间已调整')
   await reply('东局', at('10:15'), true)
   expect([await taskKindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
 })
@@ -258,7 +258,7 @@ test('an expert who leaves loses the post; the panel keeps a chair, and the repl
   expect((await person(name).call(contract.listMyAssessing)).invitations).toEqual([])
   expect((await activeSeats('北局')).map(({ chairs }) => chairs)).toEqual([true, false])
   expect(await noticesOf(office, 'assessments.recusal')).toContainEqual(
-    expect.objectContaining({ body: expect.objectContaining({ zh: expect.stringContaining('北局空一个席位') }) }),
+    expect.objectContaining({ body: expect.objectContaining({ zh: expect.stringContaining('北局的专家组空缺1席') }) }),
   )
   expect(await taskKindsOf(office)).toEqual(['fill'])
   await inviteMembers(office, params, [await createMember('郑七', '机关'), await createMember('王八一', '机关')])
@@ -279,8 +279,8 @@ test('participants are reminded the day before and on the day, and the second re
     )
     return (await Promise.all(reminders)).flat().map(({ title }) => title.zh)
   }
-  expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
-  expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
+  expect(await reminded('16:00', addDays(day, -1))).toEqual(['明日考核提醒', '明日考核提醒'])
+  expect(await reminded('07:00', day)).toEqual(['今日考核提醒', '今日考核提醒'])
   expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['desk'], ['today']])
 })
 
@@ -346,7 +346,7 @@ test('when an expert declares a conflict after scoring, the score is dropped and
   const own = { params: { assessmentId: params.assessmentId, unitId }, body: { ground: 'KIN' } } as const
   await person(brother.name).call(contract.declareMyConflict, own)
   expect((await noticesOf(office, 'assessments.recusal')).map(({ body }) => body.zh)).toContainEqual(
-    expect.stringMatching(new RegExp(`^${brother.name}给的分不再计入。西局的席位由.+递补。$`)),
+    expect.stringMatching(new RegExp(`^${brother.name}的评分不再计入。西局的席位由.+递补。$`)),
   )
   expect(await declare()).toEqual({ sentences: [] })
   const counted = await testApp.inside(async (ctx) =>
@@ -355,5 +355,5 @@ test('when an expert declares a conflict after scoring, the score is dropped and
   expect([counted.length, (await activeSeats('西局')).length, (await unit('西局')).state]).toEqual([2, 3, 'SCORING'])
   expect(await noticesOf(person('西局'), 'assessments.recusal')).toMatchObject([{ title: { zh: `${brother.name}回避西局` } }])
   expect((await panels()).hours?.held).toMatchObject({ hours: 4, days: 1 })
-  await expect(solve({ talk: 30 })).rejects.toThrow('每个单位的时长要一样')
+  await expect(solve({ talk: 30 })).rejects.toThrow('时长不可修改')
 })

@@ -69,16 +69,21 @@ function assertValidConstraints(ctx: Context, { assessment, units, plan }: Sched
   for (const day of frame.days.filter((each) => plan?.frame.days.includes(each) !== true)) {
     const { zh, en } = formatDay(day, dayOf(ctx.now))
     if (day < dayOf(ctx.now))
-      throw validationError('INVALID', 'body.frame.days', `${zh}已经过去，请换一天。`, `${en} is past: choose another day.`)
+      throw validationError('INVALID', 'body.frame.days', `${zh}已过，请重新选择日期。`, `${en} has passed. Select another date.`)
     if (!isWorkingDay(day, assessment.county))
-      throw validationError('INVALID', 'body.frame.days', `${zh}不是工作日，请换一天。`, `${en} is no working day: choose another.`)
+      throw validationError(
+        'INVALID',
+        'body.frame.days',
+        `${zh}不是工作日，请重新选择日期。`,
+        `${en} is not a working day. Select another date.`,
+      )
   }
   if (plan !== undefined && units.some(hasBegun) && (plan.frame.reading !== frame.reading || plan.frame.talk !== frame.talk))
     throw validationError(
       'INVALID',
       'body.frame.talk',
-      '已经有单位考核过了，每个单位的时长要一样。',
-      'Sessions have been held, and every unit gets the same time.',
+      '已有单位参加考核，时长不可修改。',
+      'The duration cannot be changed after a session has been held.',
     )
 }
 
@@ -95,7 +100,7 @@ export async function planSchedule(
   const schedule = await loadScheduleState(ctx, assessment, lockUnitSessions)
   const { units, plan } = schedule
   if (units.length === 0 || units.some(({ panel }) => panel === null))
-    throw domainError('WRONG_STATE', '还有单位没有专家组，请先抽签。', 'Some units have no panel: draw first.')
+    throw domainError('WRONG_STATE', '部分单位未分配专家组，请先抽签。', 'Some units have no panel. Draw panels first.')
   assertValidConstraints(ctx, schedule, frame)
   const now = ctx.now.getTime()
   const begun = units.filter(hasBegun).flatMap(announcedSlot)
@@ -121,7 +126,7 @@ export async function planSchedule(
 /** @throws DomainError WRONG_STATE unless every unit has a slot */
 export function requireCompletePlan(schedule: ScheduleState): SchedulePlan {
   if (schedule.plan === undefined || sessionSlots(schedule).length < schedule.units.length)
-    throw domainError('WRONG_STATE', '还有单位没有排进日程，请先排日程。', 'Some units have no time yet: solve the schedule first.')
+    throw domainError('WRONG_STATE', '部分单位未安排时间，请先编排日程。', 'Some units are not scheduled. Generate the schedule first.')
   return schedule.plan
 }
 
@@ -138,11 +143,15 @@ export async function rescheduleSessions(ctx: Context, assessment: Assessment, {
   for (const [n, { unitId, room, start }] of moves.entries()) {
     const unit = schedule.units.find((each) => each.unitId === unitId)
     if (unit === undefined)
-      throw validationError('INVALID', `body.moves.${n}.unitId`, '这个单位不在这次考核里。', 'This unit is not assessed here.')
+      throw validationError('INVALID', `body.moves.${n}.unitId`, '该单位不在本次考核范围内。', 'This unit is not part of the assessment.')
     if (hasBegun(unit))
-      throw domainError('WRONG_STATE', `${unit.unitName}的考核已经开始，不能再挪。`, `The session of ${unit.unitName} has begun and stays.`)
+      throw domainError(
+        'WRONG_STATE',
+        `${unit.unitName}的考核已开始，不可调整。`,
+        `The session of ${unit.unitName} has started and cannot be moved.`,
+      )
     if (Date.parse(start) < ctx.now.getTime())
-      throw validationError('INVALID', `body.moves.${n}.start`, '这个时间已经过去了。', 'That time is past.')
+      throw validationError('INVALID', `body.moves.${n}.start`, '所选时间已过。', 'The selected time has passed.')
     placed.set(unitId, { unitId, room, start: Date.parse(start) })
   }
   await savePlan(ctx, assessment, { ...plan, placed: [...placed.values()] })

@@ -34,8 +34,8 @@ export function assertAssessmentOpen({ state }: Assessment): void {
   if (state === 'CLOSED')
     throw domainError(
       'WRONG_STATE',
-      '这次考核已经结束，专家和日程不能再改。',
-      'This assessment is closed: its experts and its schedule stay as they are.',
+      '考核已结束，专家和日程不可修改。',
+      'The assessment is closed. Experts and schedule cannot be changed.',
     )
 }
 
@@ -111,7 +111,7 @@ export async function grantExpertPost(
       'POSTS_SEPARATE',
       field,
       `${name}是系统、安全或审计管理员，不能兼任专家。`,
-      `${name} looks after the platform and cannot be an expert too.`,
+      `${name} is a platform administrator and cannot also be an expert.`,
     )
   ctx.after(() => services.forget(accountId))
   return services.identity.putPost(ctx, { ...(id === undefined ? {} : { id }), accountId, role: 'EXPERT', nodeId: organisationId })
@@ -141,20 +141,16 @@ export async function inviteToPool(
     const fieldError = (code: string, zh: string, en: string) => validationError(code, field, zh, en)
     const entry = entries.find((each) => each.memberId === memberId)
     const name = names.get(memberId) ?? entry?.name
-    if (ids.indexOf(memberId) < n) throw fieldError('INVALID', '这个人选了两次。', 'This person was chosen twice.')
+    if (ids.indexOf(memberId) < n) throw fieldError('INVALID', '人员重复。', 'This person is already selected.')
     if (name === undefined)
-      throw fieldError(
-        'INVALID',
-        '请从专家名册，或本级和下级的党员里选。',
-        'Choose from the register of experts, or a member here or below.',
-      )
+      throw fieldError('INVALID', '请从专家名册或本级及下级党员中选择。', 'Select a registered expert, or a member at this level or below.')
     const accountId = accounts.get(memberId)
     const account = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId ?? null}`)
     // A register's editor could enter any member ID, so the name must match the account.
     if (accountId === undefined || (!names.has(memberId) && account?.name !== name))
-      throw fieldError('INVALID', `${name}还没有账号，请本人先用手机号登录一次。`, `${name} has no account yet: ask them to sign in once.`)
+      throw fieldError('INVALID', `${name}尚未开通账号，请本人先用手机号登录。`, `${name} has no account yet: ask them to sign in once.`)
     if (accountId === ctx.caller.account?.id)
-      throw fieldError('SAME_PERSON', '组织考核的人不能邀请自己当专家。', 'Whoever runs an assessment does not invite themselves.')
+      throw fieldError('SAME_PERSON', '考核组织人员不能邀请本人担任专家。', 'Organisers cannot invite themselves.')
     const posts = await services.identity.posts(ctx, accountId)
     const before = pool.find((each) => each.accountId === accountId)
     const about = entry?.about ?? posts.find(({ role }) => role === 'MEMBER')?.node.name ?? ''
@@ -172,8 +168,8 @@ export async function inviteToPool(
     await notifyAll(ctx, [accountId], {
       kind: 'assessments.invited',
       title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` },
-      body: { zh: '请答复能不能参加，有没有要回避的单位。', en: 'Say whether you take part, and which units you must not assess.' },
-      because: { zh: `${organisationName}邀请了您。`, en: `${organisationName} has invited you.` },
+      body: { zh: '请回复是否参加，并申报回避单位。', en: 'Reply to the invitation and declare any conflicts of interest.' },
+      because: { zh: `您收到${organisationName}的邀请。`, en: `${organisationName} has invited you.` },
       href: myAssessmentsPath,
       once: `assessments.invited:${assessmentId}:${ctx.now.getTime()}`,
       insteadOf: `assessments.invited:${assessmentId}`,

@@ -125,8 +125,8 @@ export async function fillSeats(ctx: Context, assessment: Assessment, vacated: r
     const name = pool.find(({ accountId }) => accountId === drawnId)?.name
     if (drawnId === undefined) {
       messages.push({
-        zh: `${unitName}空一个席位：专家库里没有既不用回避、又有空的人。请再邀请一位，然后补抽。`,
-        en: `A seat for ${unitName} is empty: nobody in the pool is both free and without a conflict. Invite another expert, then draw.`,
+        zh: `${unitName}的专家组空缺1席，暂无符合回避和时间要求的专家，请增邀后补抽。`,
+        en: `A seat for ${unitName} is vacant and no eligible expert is available. Invite another expert, then draw.`,
       })
       continue
     }
@@ -148,11 +148,11 @@ async function notifyReplacement(ctx: Context, unit: UnitSession, accountId: str
   const { zh, en } = formatSessionTime(appointment.start)
   await notifyAll(ctx, [accountId], {
     kind: 'assessments.schedule',
-    title: { zh: `请您递补考核${unit.unitName}`, en: `You stand in to assess ${unit.unitName}` },
+    title: { zh: `请您递补考核${unit.unitName}`, en: `You are a replacement expert for ${unit.unitName}` },
     body: isUnfinished(unit)
       ? { zh: `${zh}，${appointment.room}号考核室。`, en: `${en}, room ${appointment.room}.` }
-      : { zh: '连线已经结束，请根据记录独立评分。', en: 'The session is over: score it by yourself, from the records.' },
-    because: { zh: '原来的专家退出了，补抽到您。', en: 'An expert has left, and you were drawn.' },
+      : { zh: '连线已结束，请根据记录独立评分。', en: 'The session has ended. Score independently from the records.' },
+    because: { zh: '原专家已退出，经补抽由您递补。', en: 'You were drawn to replace an expert who withdrew.' },
     href: myAssessmentsPath,
     once: `assessments.standsIn:${unit.id}`,
   })
@@ -179,8 +179,8 @@ async function notifyCounterpart(
     kind: 'assessments.recusal',
     title,
     body:
-      isOwn && messages.length > 0 ? joinMessages(messages) : { zh: `由${ctx.account.name}登记。`, en: `Noted by ${ctx.account.name}.` },
-    because: { zh: `这关系到${assessment.title}的专家组。`, en: `It concerns the panels of ${assessment.title}.` },
+      isOwn && messages.length > 0 ? joinMessages(messages) : { zh: `由${ctx.account.name}登记。`, en: `Recorded by ${ctx.account.name}.` },
+    because: { zh: `${assessment.title}的专家组有变动。`, en: `The panels of ${assessment.title} have changed.` },
     href: isOwn ? `/console/panels?assessment=${assessment.id}` : myAssessmentsPath,
     once: `assessments.recusal:${assessment.id}:${accountId}:${once}`,
   })
@@ -221,8 +221,8 @@ export async function declareConflict(
       needs: 'change:organisation',
       node: officeOf(assessment),
       about: {
-        zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），已经给的分不再计入。`,
-        en: `${assessment.title}: ${expert.name} stands aside from ${unit.unitName} (${en}), and the marks they gave count no more.`,
+        zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），其评分不再计入。`,
+        en: `${assessment.title}: ${expert.name} is recused from ${unit.unitName} (${en}). Their scores are excluded.`,
       },
       beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
       asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
@@ -232,18 +232,21 @@ export async function declareConflict(
   const row = { county, assessmentId, accountId, unitId, path, ground, byName: ctx.account.name, declaredAt: ctx.now }
   if ((await ctx.find(sql`${insert('assessments.conflict', row)} on conflict do nothing returning 1`)) === undefined) return []
   ctx.happened('assessments.conflict.declared', officeOf(assessment), assessmentId, { person: null })
-  const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} stands aside from ${unit.unitName}` }
+  const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} is recused from ${unit.unitName}` }
   const messages: LocalizedText[] = []
   if (hasActiveSeat(unit, accountId)) {
     await vacateSeat(ctx, services, assessment, unit, accountId)
-    if (dropsMarks) messages.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
+    if (dropsMarks) messages.push({ zh: `${expert.name}的评分不再计入。`, en: `Scores from ${expert.name} are excluded.` })
     messages.push(...(await fillSeats(ctx, assessment, [unit])))
     if (unit.startsAt !== null)
       await notifyAll(ctx, await listUnitAccounts(ctx, unitId), {
         kind: 'assessments.recusal',
         title,
-        body: { zh: '这位专家不参加你们的考核，已经给的分不计入。', en: 'This expert does not assess you, and nothing they gave counts.' },
-        because: { zh: '考核你们的专家组有变动。', en: 'Your panel has changed.' },
+        body: {
+          zh: '该专家不再参加本单位考核，其评分不计入。',
+          en: 'This expert no longer assesses your unit. Their scores are excluded.',
+        },
+        because: { zh: '本单位的考核专家组有变动。', en: 'Your panel has changed.' },
         href: myAssessmentsPath,
         once: `assessments.recused:${unit.id}:${accountId}`,
       })
@@ -285,7 +288,7 @@ export async function recordExpertReply(
   if (!keepsPost) await services.identity.endPost(ctx, expert.postId)
   ctx.after(() => services.forget(accountId))
   const messages = await fillSeats(ctx, assessment, vacated)
-  const title = { zh: `${expert.name}不参加${assessment.title}`, en: `${expert.name} does not take part in ${assessment.title}` }
+  const title = { zh: `${expert.name}不参加${assessment.title}`, en: `${expert.name} has withdrawn from ${assessment.title}` }
   await notifyCounterpart(ctx, assessment, expert, title, messages, String(ctx.now.getTime()))
   return messages
 }

@@ -18,7 +18,7 @@ export async function renderSchedulePdf(
   const title = `${assessment.title}日程`
   const pdf = new PdfDocument(await fonts(), { title, foot: `${assessment.organisationName}　${title}`, at: now })
   pdf.title(assessment.organisationName, title)
-  const draftLabel = unannouncedSlots(schedule).length > 0 ? '草案，尚未发出　' : ''
+  const draftLabel = unannouncedSlots(schedule).length > 0 ? '草案，尚未发布　' : ''
   pdf.centred(`${draftLabel}北京时间　每场阅看${frame.reading}分钟，连线${frame.talk}分钟`, note)
   const placed = sessionSlots(schedule).toSorted((a, b) => a.start - b.start || a.room - b.room)
   for (const [day, group] of Map.groupBy(placed, ({ start }) => dayOf(new Date(start)))) {
@@ -35,7 +35,7 @@ export async function renderSchedulePdf(
   if (hours !== null) {
     const lines = [
       { how: '本次安排', ...hours.scheduled },
-      ...(hours.held.hours > 0 ? [{ how: '已经举行', ...hours.held }] : []),
+      ...(hours.held.hours > 0 ? [{ how: '已举行', ...hours.held }] : []),
       ...hours.former.map((each) => ({ ...each, how: `往年：${each.how}` })),
     ]
     pdf.gap(10)
@@ -47,7 +47,7 @@ export async function renderSchedulePdf(
       centred(`${line.hours}小时`),
       { text: line.sentence.zh },
     ])
-    pdf.table([150, 44, 72, 182], rows, { head: headerRow('方式', '天数', '专家用时', '算法') })
+    pdf.table([150, 44, 72, 182], rows, { head: headerRow('方式', '天数', '专家用时', '计算方法') })
   }
   pdf.gap(10)
   pdf.heading('专家组', small)
@@ -69,12 +69,12 @@ export async function renderSchedulePdf(
       { text: group.map(({ unitName }) => unitName).join('、') },
     ]),
   )
-  pdf.table([56, 196, 196], members, { head: headerRow('组', '专家', '考核的单位') })
+  pdf.table([56, 196, 196], members, { head: headerRow('组别', '专家', '被考核单位') })
   pdf.gap(10)
   for (const { turn, at, byName, reason, seedHash, published } of draws.toReversed()) {
     const why = reason === '' ? '' : `，原因：${reason}`
     pdf.paragraph(`第${turn}次抽签：${formatDay(dayOf(new Date(at)), '-').zh}，${byName}${why}`, note, 0)
-    pdf.paragraph(published === null ? `种子的指纹 ${seedHash}` : `种子 ${published.asked.seed}`, note, 0)
+    pdf.paragraph(published === null ? `随机种子校验码 ${seedHash}` : `随机种子 ${published.asked.seed}`, note, 0)
   }
   return pdf.finish()
 }

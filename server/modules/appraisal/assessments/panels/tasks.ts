@@ -17,20 +17,20 @@ async function officeTasks(ctx: Context, assessment: Assessment): Promise<TaskSp
   const [panels, schedule] = [`/console/panels?assessment=${assessment.id}`, `/console/schedule?assessment=${assessment.id}`]
   const assessmentTitle = { zh: assessment.title, en: assessment.title }
   if (pool.length === 0)
-    return [['invite', panels, { zh: '邀请考核专家', en: 'Invite the experts' }, assessmentTitle, { zh: '去邀请', en: 'Invite' }]]
+    return [['invite', panels, { zh: '邀请考核专家', en: 'Invite experts' }, assessmentTitle, { zh: '去邀请', en: 'Invite' }]]
   if (units.some(({ panel }) => panel === null)) {
     const agreed = pool.filter(({ state }) => state === 'ACCEPTED').length
-    const note = { zh: `邀请了${pool.length}位，${agreed}位已答应。`, en: `${pool.length} are invited, and ${agreed} have accepted.` }
-    return [['draw', panels, { zh: '抽签分专家组', en: 'Draw the panels' }, note, { zh: '去抽签', en: 'Draw' }]]
+    const note = { zh: `已邀请${pool.length}位，确认参加${agreed}位。`, en: `${pool.length} invited, ${agreed} accepted.` }
+    return [['draw', panels, { zh: '专家抽签分组', en: 'Draw panels' }, note, { zh: '去抽签', en: 'Draw' }]]
   }
   const specs: TaskSpec[] = []
-  const toPanels = { zh: '去处理', en: 'See to it' }
+  const toPanels = { zh: '去处理', en: 'Resolve' }
   for (const { accountId, name, conflicts } of pool)
     for (const { unitId, unitName } of units.filter(
       (unit) => hasActiveSeat(unit, accountId) && conflicts.some((each) => each.unitId === unit.unitId),
     )) {
-      const title = { zh: `${name}应当回避${unitName}`, en: `${name} should stand aside from ${unitName}` }
-      const note = { zh: '抽签以后，记录里有了任职或组织关系。', en: 'Since the draw the records show a post or a membership there.' }
+      const title = { zh: `${name}应当回避${unitName}`, en: `${name} must be recused from ${unitName}` }
+      const note = { zh: '抽签后发现其在该单位有任职或组织关系记录。', en: 'A role or membership in that unit was found after the draw.' }
       specs.push([`recuse ${accountId} ${unitId}`, panels, title, note, toPanels])
     }
   const empty = units.filter(
@@ -41,32 +41,32 @@ async function officeTasks(ctx: Context, assessment: Assessment): Promise<TaskSp
     specs.push([
       'fill',
       panels,
-      { zh: '专家组缺人，请邀请后补抽', en: 'A panel lacks an expert' },
+      { zh: '专家组有空缺，请增邀后补抽', en: 'A panel has a vacancy' },
       { zh: names.join('、'), en: names.join(', ') },
       toPanels,
     ])
   const [clash] = findOpenClashes(standing)
   if (sessionSlots(standing).length < units.length)
-    specs.push(['schedule', schedule, { zh: '排考核日程', en: 'Make the schedule' }, assessmentTitle, { zh: '去排', en: 'Make it' }])
+    specs.push(['schedule', schedule, { zh: '编排考核日程', en: 'Create the schedule' }, assessmentTitle, { zh: '去编排', en: 'Create' }])
   else if (clash !== undefined)
-    specs.push(['mend', schedule, { zh: '考核日程有冲突', en: 'The schedule clashes' }, clash.sentence, { zh: '去调整', en: 'Mend it' }])
+    specs.push(['mend', schedule, { zh: '考核日程有冲突', en: 'Schedule conflict' }, clash.sentence, { zh: '去调整', en: 'Adjust' }])
   else if (unannouncedSlots(standing).length > 0)
-    specs.push([
-      'announce',
-      schedule,
-      { zh: '发出考核日程', en: 'Announce the schedule' },
-      assessmentTitle,
-      { zh: '去发出', en: 'Announce' },
-    ])
+    specs.push(['announce', schedule, { zh: '发布考核日程', en: 'Publish the schedule' }, assessmentTitle, { zh: '去发布', en: 'Publish' }])
   const missed = sortedAppointments(units).find(({ state, end }) => state === 'WAITING' && Date.parse(end) < ctx.now.getTime())
   if (missed !== undefined) {
-    const title = { zh: `${missed.unitName}的考核没有举行`, en: `The session of ${missed.unitName} was not held` }
-    specs.push(['missed', schedule, title, formatSessionTime(missed.start), { zh: '另排时间', en: 'Find another time' }])
+    const title = { zh: `${missed.unitName}的考核未按期举行`, en: `The session of ${missed.unitName} was not held` }
+    specs.push(['missed', schedule, title, formatSessionTime(missed.start), { zh: '重新安排', en: 'Reschedule' }])
   }
   const today = sortedAppointments(units.filter(isUnfinished)).filter(({ start }) => dayOf(new Date(start)) === dayOf(ctx.now)).length
   if (today > 0) {
-    const title = { zh: `今天还有${today}场考核`, en: `Sessions left today: ${today}` }
-    specs.push(['desk', `/console/desk?assessment=${assessment.id}`, title, assessmentTitle, { zh: '打开专家席', en: 'Open the desk' }])
+    const title = { zh: `今日剩余${today}场考核`, en: `Sessions left today: ${today}` }
+    specs.push([
+      'desk',
+      `/console/desk?assessment=${assessment.id}`,
+      title,
+      assessmentTitle,
+      { zh: '进入考核调度台', en: 'Open assessment desk' },
+    ])
   }
   return specs
 }
@@ -83,14 +83,14 @@ const toTask = (post: Post, id: string, [what, href, title, note, act]: TaskSpec
   due: null,
 })
 
-const replyLabel = { zh: '答复', en: 'Answer' }
+const replyLabel = { zh: '回复', en: 'Reply' }
 
 /** Asks a unit to confirm its appointment. On the day, shows the time until the panel begins. */
 function unitTasks(ctx: Context, post: Post, { sessionId, start, talkStart, end }: SessionAppointment, isConfirmed: boolean): Task[] {
   if (!isConfirmed && Date.parse(start) > ctx.now.getTime()) {
     const { zh, en } = formatSessionTime(talkStart)
-    const title = { zh: `${zh} 视频考核，能参加吗？`, en: `Can you be assessed by video on ${en}?` }
-    const note = { zh: '用手机就行，不用准备材料。', en: 'A phone is enough, and nothing is to be prepared.' }
+    const title = { zh: `请确认是否参加 ${zh} 视频考核`, en: `Confirm your video assessment on ${en}` }
+    const note = { zh: '可用手机参会，无需准备材料。', en: 'You can join by phone. No materials are required.' }
     return [
       {
         ...toTask(post, sessionId, ['appointment', myAssessmentsPath, title, note, replyLabel]),
@@ -102,10 +102,10 @@ function unitTasks(ctx: Context, post: Post, { sessionId, start, talkStart, end 
   if (dayOf(new Date(start)) !== dayOf(ctx.now) || Date.parse(end) < ctx.now.getTime()) return []
   const title = {
     zh: `今天${formatShanghaiTime(talkStart)}视频考核`,
-    en: `You are assessed by video today at ${formatShanghaiTime(talkStart)}`,
+    en: `Video assessment today at ${formatShanghaiTime(talkStart)}`,
   }
-  const note = { zh: '专家组开始以后，在这里按一下就进去。', en: 'Once the panel has begun, one tap here lets you in.' }
-  return [toTask(post, sessionId, ['today', myAssessmentsPath, title, note, { zh: '看安排', en: 'See it' }])]
+  const note = { zh: '考核会开始后可由此入会。', en: 'Join here once the session starts.' }
+  return [toTask(post, sessionId, ['today', myAssessmentsPath, title, note, { zh: '查看安排', en: 'View schedule' }])]
 }
 
 export async function panelTasks(ctx: Context): Promise<Task[]> {
@@ -124,7 +124,7 @@ export async function panelTasks(ctx: Context): Promise<Task[]> {
       const taskTitle = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` }
       const note = {
         zh: `${organisationName}。有亲属在被考核单位的，请一并申报。`,
-        en: `${organisationName}. Say so if you have kin in a unit.`,
+        en: `${organisationName}. Declare any relatives in the assessed units.`,
       }
       tasks.push({ ...toTask(post, id, ['invited', myAssessmentsPath, taskTitle, note, replyLabel]), since: dayOf(new Date(invitedAt)) })
     }

@@ -55,12 +55,15 @@ function correctedValue(line: IndicatorFeedback, answers: Answers): number {
   if (Math.abs(requested - points) > 1e-6) throw fieldError('最多两位小数。', 'Two decimals at most.')
   if (line.kind === 'DEDUCTION' && points >= previousPoints)
     throw fieldError(
-      `原来扣${formatPoints(previousPoints)}分，申诉成立的要比这少。`,
-      `It took ${formatPoints(previousPoints)}; upheld, it takes less.`,
+      `申诉成立的，扣分须少于原扣分（${formatPoints(previousPoints)}分）。`,
+      `An upheld appeal must deduct less than ${formatPoints(previousPoints)}.`,
     )
   if (line.kind !== 'DEDUCTION' && (points <= previousPoints || points > line.weight)) {
     const [was, most] = [formatPoints(previousPoints), formatPoints(line.weight)]
-    throw fieldError(`原来得${was}分，申诉成立的要比这多，最多${most}分。`, `It gave ${was}; upheld, it gives more, and ${most} at most.`)
+    throw fieldError(
+      `申诉成立的，得分须高于原得分（${was}分），最多${most}分。`,
+      `An upheld appeal must score more than ${was}, up to ${most}.`,
+    )
   }
   return valueForPoints(line, points)
 }
@@ -71,7 +74,7 @@ export const assessmentAppealHooks: Partial<StepHooks> = {
   async opens(ctx, _services, { organisation }, answers) {
     const about = Appealed.safeParse(answers['about']).data
     if (about === undefined || organisation === null)
-      throw invalidSubjectError('请在考核结果里点那一项的“申诉”。', 'Press “Appeal” on that line of the result.')
+      throw invalidSubjectError('请在考核结果的对应指标下发起申诉。', 'Start the appeal from the indicator in the result.')
     const sitting = await getUnitSession(ctx, organisation, about.sessionId, { lock: true })
     const { session, assessment } = sitting
     const { number, toldOn, appealUntil } = await getResultStatus(ctx, sitting)
@@ -80,16 +83,15 @@ export const assessmentAppealHooks: Partial<StepHooks> = {
       const { zh, en } = formatDayWithYear(appealDeadline(session, toldOn))
       throw domainError(
         'WRONG_STATE',
-        `不能再申诉了：申诉期到${zh}为止，表示没有异议后提前结束。`,
-        `No appeal can be made any more: the time ran until ${en}, or until the unit had no objection.`,
+        `申诉期已结束（截至${zh}，确认无异议的提前结束）。`,
+        `The appeal period has ended (on ${en}, or earlier if the result was accepted).`,
       )
     }
     const line = await findReleasedLine(ctx, session, about.code)
-    if (line?.isShort !== true)
-      throw invalidSubjectError('这一项没有失分，不用申诉。', 'This line lost nothing, so there is nothing to appeal.')
+    if (line?.isShort !== true) throw invalidSubjectError('本项未失分，无需申诉。', 'No points were lost on this item.')
     const others = (await listSessionAppeals(ctx, session)).filter(({ code, state }) => code === about.code && state !== 'WITHDRAWN')
     if (others.some((other) => other.state === 'ASKED' || other.number === number))
-      throw invalidSubjectError('这一项已经申诉过了。', 'This line has been appealed already.')
+      throw invalidSubjectError('本项已申诉，请勿重复提交。', 'This item has already been appealed.')
     return {
       office: officeFormValue(assessment),
       unit: session.unitName,
@@ -110,8 +112,8 @@ export const assessmentAppealHooks: Partial<StepHooks> = {
       return {}
     throw domainError(
       'SAME_PERSON',
-      '参加过评分、认定或反馈的人，和本单位的人，不能复核这件申诉，须由另一个人办理；到期没有人办的，转给上级。',
-      'Nobody decides an appeal who scored, found or told the result, or belongs to the unit. Another person does; when the time is over, the superior.',
+      '参与评分、认定、反馈的人员及申诉单位人员须回避，请由其他人员复核；逾期转上级办理。',
+      'The reviewer must be outside the unit and not involved in scoring, findings or release. Overdue appeals go to the superior.',
     )
   },
   async moved(ctx, _services, detail, [taken]) {

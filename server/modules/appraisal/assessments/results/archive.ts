@@ -46,7 +46,7 @@ const readmeText = (title: string) => `${title}
 各单位按区划排列，不排名次。JSON 里的分值都是百分之一分：8750 是 87.5 分。各列的含义见平台源码的 docs/data-dictionary.md。
 Units stand in the order of areas. Numbers in JSON are hundredths: 8750 is 87.5. Columns are explained in docs/data-dictionary.md of the platform.
 
-怎样核对 / How to verify
+校验方法 / How to verify
 
 1. signer.pem 须与平台的公钥相同（审计员在“审计见证 › 平台公钥”看得到）。这一步不能省：改了文件的人也能换掉它。
    signer.pem must be a key of the platform (its auditor reads them under “Witness”). Whoever changes a file can replace this one too.
@@ -91,7 +91,7 @@ const buildOverviewWorkbook = (title: string, units: readonly UnitResults[]) =>
     [
       { head: '单位', width: 32, value: ({ session }) => session.unitName },
       { head: '等次', width: 10, value: ({ versions: [last] }) => (last === undefined ? '未考核' : bands.words[last.feedback.band].zh) },
-      { head: '做得好的', width: 60, value: ({ versions: [last] }) => last?.feedback.strengths ?? '' },
+      { head: '主要成效', width: 60, value: ({ versions: [last] }) => last?.feedback.strengths ?? '' },
       { head: '改进建议', width: 60, value: ({ versions: [last] }) => last?.feedback.help ?? '' },
     ],
     units,
@@ -117,7 +117,7 @@ function buildSignedZip(files: ReadonlyMap<string, Buffer>, { secrets }: Service
  */
 export async function readArchive(ctx: Context, services: Services, assessment: Assessment) {
   if (assessment.state !== 'CLOSED')
-    throw domainError('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
+    throw domainError('WRONG_STATE', '考核结束后方可下载档案。', 'The archive is available once the assessment is closed.')
   const files = await exportTables(ctx, assessment)
   const units: UnitResults[] = []
   for (const session of await listAssessmentSessions(ctx, assessment)) {

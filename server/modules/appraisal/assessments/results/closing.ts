@@ -12,14 +12,14 @@ export async function findClosingBlocker(
   statuses: readonly ResultStatus[],
 ): Promise<LocalizedText | null> {
   if (state === 'CLOSED') return null
-  if (state !== 'BEGUN') return { zh: '考核还没有开始。', en: 'The assessment has not begun.' }
+  if (state !== 'BEGUN') return { zh: '考核尚未开始。', en: 'The assessment has not started.' }
   const open = statuses.filter((each) => each.state !== 'FINAL')
   if (open.length === 0) {
     const appraising = sql`select from assessments.appraisal where county = ${county} and assessment_id = ${id} and state in ('DURING', 'AFTER')`
     if ((await ctx.find(appraising)) === undefined) return null
     return {
-      zh: '述职评议还没有反馈，反馈后才能结束。',
-      en: 'The secretaries have not been told their appraisal; it is closed after that.',
+      zh: '请先反馈述职评议结果，再结束考核。',
+      en: 'Release the appraisal results before closing.',
     }
   }
   const counts = [...Map.groupBy(open, (each) => each.state)].map(([resultState, { length }]) => ({
@@ -27,8 +27,8 @@ export async function findClosingBlocker(
     length,
   }))
   return {
-    zh: `各单位的结果都确定后才能结束：${counts.map(({ zh, length }) => `${length}个${zh}`).join('；')}。`,
-    en: `It is closed once all results are final. ${counts.map(({ en, length }) => `${en}: ${length}`).join('. ')}.`,
+    zh: `各单位结果均确定后方可结束：${counts.map(({ zh, length }) => `${length}个${zh}`).join('；')}。`,
+    en: `All results must be final before closing. ${counts.map(({ en, length }) => `${en}: ${length}`).join('. ')}.`,
   }
 }
 

@@ -42,17 +42,17 @@ function explainRevision(
       ? [
           {
             zh: '有专家回避，其评分不再计入，专家组重新合议。',
-            en: 'An expert stood aside and no longer counts; the panel has settled anew.',
+            en: 'A recused expert’s scores were excluded and the panel reviewed the scores again.',
           },
         ]
       : now.scores > previous.scores
-        ? [{ zh: '专家组重新合议。', en: 'The panel has settled anew.' }]
+        ? [{ zh: '专家组重新合议。', en: 'The panel reviewed the scores again.' }]
         : []
   const found = findings.slice(previous.findings).map(({ code, reason, byAppeal }) => {
     const name = lines.find((line) => line.code === code)?.name
     return byAppeal
       ? { zh: `对“${name}”的申诉成立：${reason}`, en: `The appeal against “${name}” was upheld: ${reason}` }
-      : { zh: `“${name}”另有认定：${reason}`, en: `“${name}” was found anew: ${reason}` }
+      : { zh: `“${name}”已重新认定：${reason}`, en: `The finding on “${name}” was revised: ${reason}` }
   })
   return [...panel, ...found]
 }
@@ -102,8 +102,8 @@ function applyEdits(draft: Draft, { toMend, strengths, help }: FeedbackEdits): D
     throw validationError(
       'INVALID',
       'body.toMend',
-      `指标 ${invalidCode} 没有失分，不用整改。`,
-      `Indicator ${invalidCode} lost nothing, so nothing is to be put right.`,
+      `指标 ${invalidCode} 未失分，无需整改。`,
+      `Indicator ${invalidCode} lost no points and needs no rectification.`,
     )
   const lines = draft.lines.map((line) => ({ ...line, toMend: toMend.includes(line.code) }))
   return { ...draft, lines, strengths: strengths.trim(), help: help.trim() }
@@ -127,16 +127,12 @@ export async function releaseResult(
   const { county, id, path, unitName } = session
   const status = await getResultStatus(ctx, sitting)
   if (status.state === 'UNSETTLED' || status.state === 'REOPENED')
-    throw domainError(
-      'WRONG_STATE',
-      `${unitName}的评分还没有定，定了才能反馈。`,
-      `The scores of ${unitName} are not settled; it is told after that.`,
-    )
+    throw domainError('WRONG_STATE', `${unitName}的评分尚未确认，无法反馈。`, `The scores of ${unitName} must be confirmed before release.`)
   if (status.seen !== seen)
     throw domainError(
       'STALE_VERSION',
-      `${unitName}的结果刚有变化，请重新看一遍再反馈。`,
-      `The result of ${unitName} has just changed; read it again.`,
+      `${unitName}的结果已更新，请核对后反馈。`,
+      `The result of ${unitName} has changed. Review it before release.`,
     )
   if (!needsRelease(status)) return
   assertAssessmentInProgress(assessment)
@@ -144,8 +140,8 @@ export async function releaseResult(
   if (draft === null)
     throw domainError(
       'WRONG_STATE',
-      `${unitName}的评分不够，或没有可以计分的指标。`,
-      `${unitName} has too few scores, or no indicator that counts.`,
+      `${unitName}的评分人数不足，或无可计分指标。`,
+      `${unitName} has too few scores or no applicable indicator.`,
     )
   if (written !== undefined) await assertNotOwnUnit(ctx, session)
   const feedback = written === undefined ? draft : applyEdits(draft, written)
@@ -159,13 +155,13 @@ export async function releaseResult(
     kind: 'assessments.told',
     title:
       number === 1
-        ? { zh: `${assessment.title}的结果已反馈`, en: `${assessment.title}: the result is there` }
-        : { zh: `${assessment.title}的结果有更正`, en: `${assessment.title}: the result was corrected` },
+        ? { zh: `${assessment.title}的结果已反馈`, en: `${assessment.title}: result released` }
+        : { zh: `${assessment.title}的结果已更正`, en: `${assessment.title}: result corrected` },
     body: {
-      zh: `每一项都写明了怎么算的。有异议的，${until.zh}前可以申诉。`,
-      en: `Each line says how it was reckoned. You may appeal by ${until.en}.`,
+      zh: `如有异议，请于${until.zh}前申诉。`,
+      en: `You may appeal by ${until.en}.`,
     },
-    because: { zh: '您的单位参加了这次考核。', en: 'Your organisation was assessed.' },
+    because: { zh: '您所在单位参加了本次考核。', en: 'Your organisation was assessed.' },
     href: `/assessed/${id}`,
     once: `assessments.told:${id}:${number}`,
     insteadOf: `assessments.told:${id}`,
@@ -184,12 +180,12 @@ export async function acceptReleasedResult(ctx: Context, sitting: SessionWithAss
   if (status.state !== 'TOLD')
     throw domainError(
       'WRONG_STATE',
-      '这个结果正在复核或重新评定，请等它定下来。',
-      'This result is being looked at again; wait until that is done.',
+      '结果正在复核或重新评定，请完成后再操作。',
+      'The result is under review. Try again when the review is complete.',
     )
   await ctx.query(insert('assessments.acceptance', { county, sessionId: id, number, path, byName: ctx.account.name }))
   ctx.happened('assessments.result.accepted', officeOf(sitting.assessment), id, { data: { number } })
 }
 
 export const staleResultError = () =>
-  domainError('STALE_VERSION', '这不是最新反馈的结果，请重新打开再看。', 'This is not the result that was told last; open it again.')
+  domainError('STALE_VERSION', '结果已更新，请刷新后查看。', 'The result has been updated. Refresh the page.')

@@ -46,25 +46,28 @@ export async function renderFeedbackLetter(
   pdf.paragraph(`${session.unitName}：`, small, 0)
   pdf.paragraph(`你单位的考核等次为“${bands.words[band].zh}”，总分${formatPoints(total)}分（${thresholds.join('，')}）。`, small)
   addSection(
-    `本版（第${number}版）更正了什么`,
+    `第${number}版更正内容`,
     [...causes, ...changes].map(({ zh }) => zh),
   )
-  addSection('做得好的', strengths.split('\n'))
+  addSection('主要成效', strengths.split('\n'))
   addSection('改进建议', help.split('\n'))
   const rectificationText = (byRecords: boolean, how: string) => {
     const names = lines.flatMap((line) => (line.toMend && line.fromRecords === byRecords ? [line.name] : []))
     return names.length === 0 ? '' : `${names.join('、')}：${how}。`
   }
-  addSection('整改事项', [rectificationText(true, '以后的记录会显示，不用报告'), rectificationText(false, '改好后在平台上写一两句话')])
+  addSection('整改事项', [
+    rectificationText(true, '以平台后续记录为准，无需另行报告'),
+    rectificationText(false, '整改完成后请在平台简要填报'),
+  ])
   pdf.gap(8)
   const until = formatDay(appealDeadline(session, dayOf(at)))
-  pdf.paragraph(`逐项得分见附表。对哪一项有异议，可在${until}前在平台上申诉，由没有参加评分、认定和反馈的人复核。考核不排名次。`, small)
+  pdf.paragraph(`各项得分见附表。如有异议，可于${until}前通过平台申诉，由未参与评分、认定和反馈的人员复核。考核不排名次。`, small)
   pdf.closing(organisationName, formatDay(dayOf(at)))
   pdf.gap(20)
   pdf.keep(minTableSpace)
-  pdf.heading('附表：逐项得分', small)
+  pdf.heading('附表：得分明细', small)
   pdf.paragraph(sentence.zh, small)
   pdf.gap(6)
-  pdf.table([136, 48, 52, 212], lines.map(tableRow), { head: ['指标', '分值', '得分', '怎么算的'].map((text) => centred(text, true)) })
+  pdf.table([136, 48, 52, 212], lines.map(tableRow), { head: ['指标', '分值', '得分', '计分说明'].map((text) => centred(text, true)) })
   return pdf.finish()
 }

@@ -62,7 +62,11 @@ export const assessmentRectificationHooks: Partial<StepHooks> = {
   isOffered: () => Promise.resolve(false),
   opens: () =>
     Promise.reject(
-      domainError('NOT_ALLOWED', '整改事项随考核结果一起反馈，不单独写。', 'This is told with a result, and not written by itself.'),
+      domainError(
+        'NOT_ALLOWED',
+        '整改事项随考核结果下达，不可单独新建。',
+        'Rectification items are issued with a result and cannot be created separately.',
+      ),
     ),
   async brings(ctx, { id }, step) {
     if (step !== 'verify' && step !== 'sendBack') return {}
@@ -81,13 +85,13 @@ export const assessmentRectificationHooks: Partial<StepHooks> = {
 function formatProgress(year: number, { kind }: IndicatorFeedback, value: number | null): LocalizedText {
   const [zh, en] =
     value === null
-      ? ['还看不出来', 'nothing yet']
+      ? ['暂无法判定', 'there is no data yet']
       : kind === 'RECORDS'
-        ? [`做到了${formatPoints(value)}%`, `${formatPoints(value)}% is met`]
+        ? [`完成率为${formatPoints(value)}%`, `completion is ${formatPoints(value)}%`]
         : value > 0
-          ? ['仍有这个问题', 'it is still so']
-          : ['没有这个问题', 'it is no longer so']
-  return { zh: `按${year}年的记录，${zh}。`, en: `By the records of ${year}, ${en}.` }
+          ? ['该问题仍存在', 'the issue remains']
+          : ['未发现该问题', 'the issue is resolved']
+  return { zh: `根据${year}年记录，${zh}。`, en: `According to ${year} records, ${en}.` }
 }
 
 /** Lists the rectification items with their status. Uses the next year's records once that year has begun. */

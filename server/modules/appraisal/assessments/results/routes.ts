@@ -37,11 +37,7 @@ async function serializeResult(
 async function prepareLetter(ctx: Context, sitting: SessionWithAssessment, number?: number) {
   const version = (await listResultVersions(ctx, sitting.session)).find(({ feedback }) => feedback.number === (number ?? feedback.number))
   if (version === undefined)
-    throw domainError(
-      'WRONG_STATE',
-      '这一版结果还没有反馈，反馈后才有意见书。',
-      'This version has not been told; the letter is there once it is.',
-    )
+    throw domainError('WRONG_STATE', '该版结果尚未反馈，暂无意见书。', 'The feedback letter is available once this version is released.')
   return async () => ({ content: await renderFeedbackLetter(sitting, version), name: feedbackLetterName(sitting, version) })
 }
 

@@ -36,11 +36,11 @@ async function officeTasks(ctx: Context): Promise<Task[]> {
         due: null,
       })
     const [ready, changed] = [statuses.filter(({ state }) => state === 'READY'), statuses.filter(({ state }) => state === 'CHANGED')]
-    const releaseLabel = { zh: '去反馈', en: 'Tell' }
+    const releaseLabel = { zh: '去反馈', en: 'Release' }
     if (ready.length > 0)
       add(
         'tell',
-        { zh: '评分已定，请反馈考核结果', en: 'Scores are settled: tell the results' },
+        { zh: '评分已确认，请反馈考核结果', en: 'Scores confirmed: release the results' },
         formatUnitNames(ready),
         releaseLabel,
         ready,
@@ -48,14 +48,14 @@ async function officeTasks(ctx: Context): Promise<Task[]> {
     if (changed.length > 0)
       add(
         'tellAgain',
-        { zh: '考核结果有变化，请重新反馈', en: 'A result has changed: tell it again' },
+        { zh: '考核结果已变更，请重新反馈', en: 'A result has changed: release it again' },
         formatUnitNames(changed),
         releaseLabel,
         changed,
       )
     if ((await findClosingBlocker(ctx, assessment, statuses)) === null) {
-      const title = { zh: '各单位的结果都已确定，可以结束考核', en: 'All results are final: close the assessment' }
-      add('close', title, { zh: assessment.title, en: assessment.title }, { zh: '去结束', en: 'Close it' })
+      const title = { zh: '各单位结果均已确定，可结束考核', en: 'All results are final: close the assessment' }
+      add('close', title, { zh: assessment.title, en: assessment.title }, { zh: '结束考核', en: 'Close assessment' })
     }
   }
   return tasks
@@ -75,10 +75,10 @@ async function unitTasks(ctx: Context): Promise<Task[]> {
       kind: 'assessments.read',
       title:
         number === 1
-          ? { zh: `${assessment.title}：结果已反馈`, en: `${assessment.title}: the result is there` }
-          : { zh: `${assessment.title}：结果有更正`, en: `${assessment.title}: the result was corrected` },
-      note: { zh: '逐项看一遍，有异议的可以申诉。', en: 'Read it point by point; you may appeal.' },
-      act: { zh: '看结果', en: 'Read it' },
+          ? { zh: `${assessment.title}：结果已反馈`, en: `${assessment.title}: result released` }
+          : { zh: `${assessment.title}：结果已更正`, en: `${assessment.title}: result corrected` },
+      note: { zh: '请逐项核对，如有异议可申诉。', en: 'Review each item. You may appeal.' },
+      act: { zh: '查看结果', en: 'View result' },
       href: `/assessed/${session.id}`,
       postId: ctx.post.id,
       since: toldOn,

@@ -69,8 +69,8 @@ export async function openConsultation(ctx: Context, assessment: Assessment, edi
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))
   await notifyUnits(ctx, assessment, {
     kind: 'assessments.toComment',
-    title: { zh: `“${title}”方案征求意见`, en: `Comments are asked on the scheme of “${title}”` },
-    body: { zh: `请在${until.zh}前看一看。没有意见的按一下就行。`, en: `Look at it by ${until.en}. One press if you have none.` },
+    title: { zh: `“${title}”方案征求意见`, en: `The “${title}” scheme is open for comments` },
+    body: { zh: `请于${until.zh}前回复意见。`, en: `Please reply by ${until.en}.` },
     once: consultationNotificationKey(edition),
   })
 }
@@ -113,15 +113,15 @@ export async function addSchemeComment(ctx: Context, unit: Node, sessionId: stri
   if (until === null)
     throw domainError(
       'WRONG_STATE',
-      '征求意见已经结束。对考核结果有异议的，到时可以申诉。',
-      'The period for comments is over. The result can be appealed against.',
+      '征求意见已结束。如对考核结果有异议，可届时申诉。',
+      'Comments are closed. You can appeal once the result is released.',
     )
   if (text === null && hasSpoken) return
   if (items.length >= maxComments)
     throw domainError(
       'WRONG_STATE',
-      `已经提了${maxComments}条，其余的请直接联系考核单位。`,
-      `That makes ${maxComments}; for more, speak to those who assess.`,
+      `最多提交${maxComments}条意见，其他意见请联系考核单位。`,
+      `The limit is ${maxComments} comments. Contact the assessment office to add more.`,
     )
   const row = { county, id, sessionId, path: session.path, consulted, text, byName: ctx.account.name }
   // Row-level security hides another unit's comment with the same ID, so only the insert can detect it.
@@ -143,12 +143,12 @@ export async function answerComment(ctx: Context, office: Node, assessmentId: st
     select c.session_id, c.answer from assessments.comment c join assessments.session s on s.county = c.county and s.id = c.session_id
     where c.county = ${county} and c.id = ${commentId} and s.assessment_id = ${assessmentId} and c.text is not null`)
   if (before.answer === answer) return
-  if (before.answer !== null) throw domainError('WRONG_STATE', '这条意见已经答复过了。', 'This comment has its answer already.')
+  if (before.answer !== null) throw domainError('WRONG_STATE', '该意见已答复。', 'This comment has already been answered.')
   await ctx.query(
     sql`update assessments.comment set answer = ${answer}, answered_by = ${ctx.account.name} where county = ${county} and id = ${commentId}`,
   )
   ctx.happened('assessments.comment.answered', office, before.sessionId)
-  const noticeTitle = { zh: `对“${title}”方案的意见有了答复`, en: `Your comment on “${title}” is answered` }
+  const noticeTitle = { zh: `您对“${title}”方案的意见已答复`, en: `Your comment on “${title}” has a reply` }
   const notice = {
     kind: 'assessments.answered',
     title: noticeTitle,
@@ -168,12 +168,12 @@ async function unitTasks(ctx: Context, unit: Node): Promise<TaskDraft[]> {
   return consultations.map(({ id, title, commentsUntil }) => ({
     key: `assessments comment ${id}`,
     kind: 'assessments.comment',
-    title: { zh: `对“${title}”方案提意见`, en: `Comment on the scheme of “${title}”` },
+    title: { zh: `请对“${title}”方案提出意见`, en: `Comment on the “${title}” scheme` },
     note: {
-      zh: '能看到按这个方案本单位现在的情况。没有意见的按一下就行。',
-      en: 'You see how your unit stands by it. One press if you have no comment.',
+      zh: '请查看方案及本单位当前得分，并回复意见。',
+      en: 'Review the scheme and your current score, then reply.',
     },
-    act: { zh: '看方案', en: 'See it' },
+    act: { zh: '查看方案', en: 'View scheme' },
     href: `/assessed/${id}`,
     due: commentsUntil,
   }))
@@ -200,9 +200,9 @@ async function draftReminderTasks(ctx: Context, office: Node): Promise<TaskDraft
     where ${matchesOffice} and a.year = ${year - 1} and e.at + interval '1 year' <= ${ctx.now}
       and not exists (select from assessments.assessment a where ${matchesOffice} and a.year = ${year})`)
   if (former === undefined) return []
-  const title = { zh: `起草${year}年的考核方案`, en: `Draft the assessment scheme of ${year}` }
-  const note = { zh: '去年这时候已经开始了。可以照上一年的起草。', en: 'By now last year it was under way. That scheme can be taken over.' }
-  const act = { zh: '去起草', en: 'Draft it' }
+  const title = { zh: `起草${year}年度考核方案`, en: `Draft the ${year} assessment scheme` }
+  const note = { zh: '上年同期已启动考核，可沿用上年方案。', en: 'Last year’s assessment had started by now. You can copy its scheme.' }
+  const act = { zh: '去起草', en: 'Draft' }
   return [
     { key: `assessments draft ${office.id} ${year}`, kind: 'assessments.draft', title, note, act, href: '/console/scheme', due: null },
   ]

@@ -59,39 +59,35 @@ function parseFormula(formula: string): AstNode {
     if (error.code === 'limit_exceeded')
       throw new FormulaError(
         { start: 0, end: formula.length },
-        '公式太复杂，请拆成几个指标。',
-        'Too intricate; make several indicators of it.',
+        '公式过于复杂，请拆分为多个指标。',
+        'The formula is too complex. Split it into several indicators.',
       )
     const start = Math.min(error.range?.start ?? 0, formula.length)
     const [range, sign] = [{ start, end: start + 1 }, formula[start]]
-    if (sign === undefined) throw new FormulaError(range, '公式还没有写完。', 'The formula is not finished.')
+    if (sign === undefined) throw new FormulaError(range, '公式不完整。', 'The formula is incomplete.')
     const plain = { '÷': '/', '×': '*', '=': '==' }[sign] ?? sign.normalize('NFKC')
     throw plain === sign
-      ? new FormulaError(range, `这里不该是“${sign}”。`, `“${sign}” does not belong here.`)
-      : new FormulaError(range, `请把“${sign}”写成“${plain}”。`, `Write “${plain}” for “${sign}”.`)
+      ? new FormulaError(range, `此处不能使用“${sign}”。`, `Unexpected “${sign}”.`)
+      : new FormulaError(range, `请将“${sign}”改为“${plain}”。`, `Replace “${sign}” with “${plain}”.`)
   }
 }
 
 function unknownFactError({ range }: AstNode, name: string): FormulaError {
   const suggestion = facts.find((fact) => fact.toLowerCase().startsWith(name.toLowerCase().slice(0, Math.max(name.length - 2, 3))))
   return suggestion === undefined
-    ? new FormulaError(range, `没有“${name}”这项记录，请从列表里选。`, `There is no fact “${name}”; choose one from the list.`)
-    : new FormulaError(range, `没有“${name}”这项记录，是不是 ${suggestion}？`, `There is no fact “${name}”; is it ${suggestion}?`)
+    ? new FormulaError(range, `数据项“${name}”不存在，请从列表中选择。`, `Unknown data item “${name}”. Select one from the list.`)
+    : new FormulaError(range, `数据项“${name}”不存在，是否为 ${suggestion}？`, `Unknown data item “${name}”. Did you mean ${suggestion}?`)
 }
 
 function unsupportedSyntaxError({ op, args, range }: AstNode): FormulaError {
   if (op === 'rcall' && loops.includes((args as [string])[0]))
-    return new FormulaError(range, '公式里不能有循环，请直接用记录的数目。', 'A formula does not loop; use the number of a fact.')
+    return new FormulaError(range, '公式不支持循环，请直接使用数据项。', 'Loops are not supported. Use a data item directly.')
   if (['.', '.?', '[]', '[?]'].includes(op))
-    return new FormulaError(
-      range,
-      '公式只读被考核单位自己的记录，不能读别的单位。',
-      'A formula reads the unit’s own records, and no other unit.',
-    )
+    return new FormulaError(range, '公式仅可引用被考核单位自身的数据。', 'A formula can only use the assessed unit’s data.')
   return new FormulaError(
     range,
-    '这里只能用数字、记录、加减乘除、比较、min 和 max。',
-    'Only numbers, facts, + - * /, comparisons, min and max.',
+    '仅支持数字、数据项、四则运算、比较、min 和 max。',
+    'Use only numbers, data items, + - * /, comparisons, min and max.',
   )
 }
 
@@ -136,8 +132,8 @@ function compileAs(wanted: ResultType, tree: AstNode): Evaluator {
   const [resultType, run] = compileNode(tree)
   if (resultType === wanted) return run
   throw wanted === 'number'
-    ? new FormulaError(tree.range, '这里应当是数字，不是“是否”。', 'A number is needed here, not a yes or no.')
-    : new FormulaError(tree.range, '这里应当是“是否”，如 lectures == 0。', 'A yes or no is needed here, such as lectures == 0.')
+    ? new FormulaError(tree.range, '此处应为数值，不能为判断条件。', 'Expected a number, not a condition.')
+    : new FormulaError(tree.range, '此处应为判断条件，如 lectures == 0。', 'Expected a condition, such as lectures == 0.')
 }
 
 /**

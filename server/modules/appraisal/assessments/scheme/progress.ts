@@ -38,10 +38,10 @@ export const listSchemeComments = (ctx: Context, { county }: Assessment, which: 
 const unitFault = (zh: string, en: string): Fault => ({ place: null, field: 'units', says: { zh, en } })
 
 function findUnitFaults(units: Awaited<ReturnType<typeof listSchemeUnits>>): Fault[] {
-  if (units.length === 0) return [unitFault('还没有选被考核的单位。', 'No unit is chosen yet.')]
+  if (units.length === 0) return [unitFault('请选择被考核单位。', 'Select the units to assess.')]
   return units
     .filter(({ isEnded }) => isEnded)
-    .map(({ name }) => unitFault(`${name}已经撤销或合并，请不再考核它。`, `${name} was dissolved or merged; take it out.`))
+    .map(({ name }) => unitFault(`${name}已撤销或合并，请移出考核范围。`, `${name} was dissolved or merged. Remove it.`))
 }
 
 function nextStep(
@@ -53,28 +53,19 @@ function nextStep(
   if (state !== 'DRAFT' && state !== 'CONSULTING') return null
   if (faults[0] !== undefined) return { step: 'MEND', says: formatSchemeFault(scheme, faults[0]) }
   if (simulation === null)
-    return step(
-      'SIMULATE',
-      `这一版还没有试算：先用${year - 1}年的记录看看它对各单位的影响。`,
-      `This version is not simulated: first see what it makes of the records of ${year - 1}.`,
-    )
+    return step('SIMULATE', `当前版本尚未试算，请先用${year - 1}年数据试算。`, `Simulate this version with ${year - 1} data first.`)
   if (state === 'DRAFT' || commentsUntil === null)
-    return step('CONSULT', '发布之前，先征求被考核单位的意见。', 'Before it is published, ask the units for their comments.')
+    return step('CONSULT', '发布前请先征求被考核单位意见。', 'Request comments from the units before publishing.')
   const open = comments.filter(({ text, answer }) => text !== null && answer === null).length
-  if (open > 0)
-    return step(
-      'ANSWER',
-      `还有${open}条意见没有答复，答复后才能发布。`,
-      `Comments without an answer: ${open}. Answer them before publishing.`,
-    )
+  if (open > 0) return step('ANSWER', `尚有${open}条意见待答复，答复后方可发布。`, `Unanswered comments: ${open}. Reply before publishing.`)
   const [awaitedUnits, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, formatDay(commentsUntil, today)]
   return awaitedUnits > 0 && today <= commentsUntil
     ? step(
         'WAIT',
-        `意见征求到${until.zh}，还有${awaitedUnits}个单位没有回复。都回复了就可以提前发布。`,
-        `Comments are open until ${until.en}; units yet to reply: ${awaitedUnits}. Once all have, it can be published sooner.`,
+        `征求意见截至${until.zh}，尚有${awaitedUnits}个单位未回复。全部回复后可提前发布。`,
+        `Comments close on ${until.en}. Units yet to reply: ${awaitedUnits}. You can publish earlier once all have replied.`,
       )
-    : step('PUBLISH', '已经试算，意见都已答复，可以发布。', 'It is simulated and every comment is answered: it can be published.')
+    : step('PUBLISH', '试算已完成，意见均已答复，可发布方案。', 'Simulation and replies are complete. The scheme is ready to publish.')
 }
 
 export async function loadSchemeProgress(ctx: Context, assessment: Assessment): Promise<SchemeProgress> {

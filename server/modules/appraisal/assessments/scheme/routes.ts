@@ -22,7 +22,7 @@ export const schemeRoutes = (): RouteHandler[] => [
     const edition = await ctx.find(sql<ReturnsOf<typeof contract.getSchemeEdition>>`
       select title, scheme from assessments.edition where county = ${county} and assessment_id = ${id} and number = ${query.number}`)
     if (edition === undefined)
-      throw validationError('INVALID', 'query.number', `方案没有第${query.number}版。`, `The scheme has no version ${query.number}.`)
+      throw validationError('INVALID', 'query.number', `方案第${query.number}版不存在。`, `The scheme has no version ${query.number}.`)
     return edition
   }),
   handle(contract.simulateScheme, (ctx, { node, params, body }) => simulateEdition(ctx, node, params.assessmentId, body.edition)),

@@ -50,15 +50,15 @@ describe('a formula', () => {
   })
 
   test.for([
-    ['themeMet / »themeOwd«', '是不是 themeOwed'],
-    ['themeMet »÷« themeOwed', '写成“/”'],
-    ['min»（«1, themeMet)', '写成“(”'],
-    ['(themeMet / themeOwed»«', '还没有写完'],
-    ['»themeMet > 3«', '应当是数字'],
-    ['1 + »[1, 2].map(x, [1, 2].map(y, x * y))«', '不能有循环'],
-    ['themeMet / »units["乙镇"].themeMet«', '不能读别的单位'],
-    ['»constructor«', '没有“constructor”'],
-    [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '太复杂'],
+    ['themeMet / »themeOwd«', '是否为 themeOwed'],
+    ['themeMet »÷« themeOwed', '改为“/”'],
+    ['min»（«1, themeMet)', '改为“(”'],
+    ['(themeMet / themeOwed»«', '公式不完整'],
+    ['»themeMet > 3«', '应为数值'],
+    ['1 + »[1, 2].map(x, [1, 2].map(y, x * y))«', '不支持循环'],
+    ['themeMet / »units["乙镇"].themeMet«', '仅可引用被考核单位自身的数据'],
+    ['»constructor«', '“constructor”不存在'],
+    [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '过于复杂'],
   ] as const)('%s is rejected with the position of the error', ([marked, says]) => {
     const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
     expect(findSchemeFaults(schemeWith('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
@@ -81,8 +81,8 @@ describe('units never re-enter recorded data', () => {
   })
 
   test.for([
-    ['请上传会议照片', 1, '不向单位另要材料'],
-    ['不提供学习平台截图的不得分', 1, '不向单位另要材料'],
+    ['请上传会议照片', 1, '不得要求另报材料'],
+    ['不提供学习平台截图的不得分', 1, '不得要求另报材料'],
     ['按党员学习时长评分', 0, '不能作为考核依据'],
     ['看上传下达是否畅通，不用另交材料', 0, undefined],
   ] as const)('an indicator described as %s is checked for material requests and banned criteria', ([about, twice, says]) => {
@@ -179,9 +179,9 @@ describe('a scheme', () => {
     })
     expect((await first.call(listAssessed, { params: { organisationId: idOf('甲镇') } })).items).toEqual([])
     for (const [name, says] of [
-      ['县委', '不能考核自己'],
+      ['县委', '不含本级'],
       ['一支部', '现有的下级'],
-      ['二支部', '已经算在乙镇里'],
+      ['二支部', '已计入乙镇'],
     ] as const) {
       const body = buildSchemeUpdate(await readProgress())
       const { detail } = await office.refusal(contract.putScheme, { params, body: { ...body, unitIds: [...body.unitIds, idOf(name)] } })
@@ -194,7 +194,7 @@ describe('a scheme', () => {
     await office.call(contract.putScheme, { params, body })
     const { edition, editions, faults } = await office.call(contract.putScheme, { params, body })
     expect(editions).toMatchObject([{ number: 2, byName: '王海燕', changes: [{ zh: '1.1 支部党员大会：分值 14 → 13.9' }] }, { number: 1 }])
-    expect(faults).toMatchObject([{ says: { zh: '分值合计99.9分，还差0.1分才到100分。' } }])
+    expect(faults).toMatchObject([{ says: { zh: '分值合计99.9分，应为100分，尚差0.1分。' } }])
     for (const step of [contract.simulateScheme, contract.consultOnScheme, contract.publishScheme])
       expect(await office.refusal(step, { params, body: { edition } })).toMatchObject({ code: 'SCHEME_FAULTY', detail: faults[0]?.says.zh })
     expect(await office.refusal(contract.putScheme, { params, body: { ...body, title: '别的' } })).toMatchObject({ code: 'STALE_VERSION' })
@@ -217,7 +217,7 @@ describe('a scheme', () => {
     await office.call(contract.simulateScheme, { params, body })
     expect(await publishError()).toContain('先征求')
     for (let n = 0; n < 2; n += 1) await office.call(contract.consultOnScheme, { params, body })
-    expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['看方案'], [], 1])
+    expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['查看方案'], [], 1])
     const commentRequest = {
       params: await getUnitParams(first, idOf('甲镇'), params),
       body: { id: randomUUID(), text: '主题党日的分值低了' },
@@ -229,19 +229,19 @@ describe('a scheme', () => {
       await second.refusal(contract.listOwnSchemeComments, { params: { ...otherUnit, sessionId: commentRequest.params.sessionId } }),
     ).toMatchObject({ status: 404 })
     expect([await tasksOf(first), await tasksOf(office), await noticesOf(first)]).toEqual([[], ['答复意见'], []])
-    expect(await publishError()).toContain('还有1条意见')
+    expect(await publishError()).toContain('尚有1条意见')
     await office.call(contract.answerSchemeComment, { params, body: { commentId: commentRequest.body.id, answer: '采纳' } })
     expect((await first.call(contract.listOwnSchemeComments, { params: commentRequest.params })).items).toMatchObject([
       { answer: '采纳', answeredBy: '王海燕' },
     ])
-    expect(await publishError()).toContain('还有1个单位没有回复')
+    expect(await publishError()).toContain('尚有1个单位未回复')
 
-    await expect(save({ '1.3': { weight: 1600 } }), 'an invalid scheme cannot reach the units').rejects.toThrow('多了2分')
+    await expect(save({ '1.3': { weight: 1600 } }), 'an invalid scheme cannot reach the units').rejects.toThrow('超出2分')
     await save({ '1.3': { weight: 1600 }, '1.1': { weight: 1200 } })
     expect((await noticesOf(second)).map((notice) => notice.body.zh).join()).toContain('1.3 主题党日：分值 14 → 16')
     await advanceToDay(addDays((await readProgress()).commentsUntil ?? '', 1))
-    await expect(commentOn(second, idOf('乙镇'), params, '晚了')).rejects.toThrow('征求意见已经结束')
-    expect(await publishError()).toContain('这一版还没有试算')
+    await expect(commentOn(second, idOf('乙镇'), params, '晚了')).rejects.toThrow('征求意见已结束')
+    expect(await publishError()).toContain('当前版本尚未试算')
     await office.call(contract.simulateScheme, { params, body: { edition: 4 } })
     expect([await tasksOf(second), await tasksOf(office)]).toEqual([[], ['发布方案']])
     expect(await office.refusal(contract.publishScheme, { params, body })).toMatchObject({ code: 'STALE_VERSION' })
@@ -352,7 +352,7 @@ describe('the records', () => {
 
   test.for([
     ['1.3', 'themeMet / themeOwed * 100', '乙镇的结果是33.3333'],
-    ['1.3', 'floatingTookPart / floatingOut * 100', '各项记录都为1时的结果是100'],
+    ['1.3', 'floatingTookPart / floatingOut * 100', '各数据项均为1时的结果是100'],
     ['4.1', 'themeMet - themeOwed', '乙镇的结果是-4'],
   ] as const)('that put %s = %s out of range make the simulation name the formula as faulty', async ([code, formula, says]) => {
     const { edition } = await save({ '1.3': { formula: 'themeMet / themeOwed' }, [code]: { formula } })

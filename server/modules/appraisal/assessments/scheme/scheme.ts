@@ -71,12 +71,16 @@ export async function createDraftAssessment(
   )
     return reloadProgress(ctx, office, id)
   if (existing.length > 0)
-    throw domainError('YEAR_TAKEN', `${year}年的考核已经有了，一年只考核一次。`, `${year} has its assessment; there is one a year.`)
+    throw domainError(
+      'YEAR_TAKEN',
+      `${year}年度考核已存在，每年限一次。`,
+      `An assessment for ${year} already exists. Only one is allowed per year.`,
+    )
   if (Math.abs(year - Number(dayOf(ctx.now).slice(0, 4))) > 1)
-    throw validationError('INVALID', 'body.year', '只能起草去年、今年或明年的考核。', 'Draft that of last year, this year or the next.')
+    throw validationError('INVALID', 'body.year', '考核年度仅可选择去年、今年或明年。', 'Select last year, this year or next year.')
   const former = from === 'FORMER' ? await findPreviousAssessment(ctx, office, year) : undefined
   if (from === 'FORMER' && former === undefined)
-    throw domainError('NO_FORMER', '以前没有发布过方案，请照通用方案起草。', 'No scheme was published before; begin with the standard one.')
+    throw domainError('NO_FORMER', '暂无已发布的方案，请从模板创建。', 'No scheme has been published. Create one from the template.')
   const title = former?.title.replace(String(former.year), String(year)) ?? `${year}年度基层党建考核`
   const organisation = { organisationId: office.id, organisationName: office.name, path: office.path }
   await ctx.query(
@@ -94,8 +98,8 @@ export async function createDraftAssessment(
     select id, short_name as name, area_code, path from (${directlyBelow([office.id])}) o where kind <> 'GROUP' order by area_code, short_name limit ${maxUnits}`)
   await addUnits(ctx, county, id, below)
   const changeNote = former
-    ? { zh: `照“${former.title}”起草`, en: `Drafted from “${former.title}”` }
-    : { zh: '照通用方案起草', en: 'Drafted from the standard scheme' }
+    ? { zh: `沿用“${former.title}”`, en: `Copied from “${former.title}”` }
+    : { zh: '从模板创建', en: 'Created from the template' }
   await insertEdition(ctx, await getAssessment(ctx, office, id), 1, [changeNote])
   ctx.happened('assessments.scheme.saved', office, id)
   return reloadProgress(ctx, office, id)
@@ -104,11 +108,7 @@ export async function createDraftAssessment(
 /** @throws DomainError SCHEME_LOCKED */
 function assertNotBegun({ state }: Assessment): void {
   if (state === 'BEGUN' || state === 'CLOSED')
-    throw domainError(
-      'SCHEME_LOCKED',
-      '考核已经开始，方案不能再改；要改的请留到下一年。',
-      'The assessment has begun and its scheme is locked; keep the change for next year.',
-    )
+    throw domainError('SCHEME_LOCKED', '考核已开始，方案不可修改。', 'The assessment has started. The scheme cannot be changed.')
 }
 
 /** @throws DomainError SCHEME_FAULTY, with one field error per fault */
@@ -139,15 +139,15 @@ async function loadNewUnits(
     throw validationError(
       'INVALID',
       'body.unitIds',
-      '只能考核现有的下级党组织，不能考核自己。',
-      'Only living organisations below can be assessed, and not oneself.',
+      '仅可考核现有的下级党组织，不含本级。',
+      'Only active subordinate organisations can be assessed.',
     )
   const all = [...staying, ...units]
   for (const one of all) {
     const above = all.find(({ id, path }) => id !== one.id && one.path.startsWith(path))
     if (above === undefined) continue
     const [zh, en] = [
-      `${one.name}的记录已经算在${above.name}里，请只选一个。`,
+      `${one.name}的记录已计入${above.name}，请选择其一。`,
       `The records of ${one.name} count for ${above.name}; choose one of them.`,
     ]
     throw validationError('INVALID', 'body.unitIds', zh, en)
@@ -179,8 +179,8 @@ export async function saveScheme(
   if (drawn !== undefined)
     throw domainError(
       'WRONG_STATE',
-      `${drawn.name}已经有了专家组或场次，不能再去掉。`,
-      `${drawn.name} has its panel or its time, and cannot be taken out.`,
+      `${drawn.name}已安排专家组或场次，不可移除。`,
+      `${drawn.name} has a panel or session and cannot be removed.`,
     )
   const [{ county, state }, edition, after] = [before, progress.edition + 1, { ...before, title, scheme }]
   await ctx.query(
@@ -197,7 +197,7 @@ export async function saveScheme(
   if (differs)
     await notifyUnits(ctx, after, {
       kind: 'assessments.changed',
-      title: { zh: `“${title}”方案有修改`, en: `The scheme of “${title}” was changed` },
+      title: { zh: `“${title}”方案已修改`, en: `The scheme of “${title}” was changed` },
       body: { zh: changes.map(({ zh }) => zh).join('；'), en: changes.map(({ en }) => en).join('; ') },
       once: `assessments.changed:${edition}`,
     })
@@ -262,7 +262,7 @@ export async function publishEdition(ctx: Context, office: Node, id: string, edi
   await notifyUnits(ctx, assessment, {
     kind: 'assessments.published',
     title: { zh: `“${assessment.title}”方案已发布`, en: `The scheme of “${assessment.title}” is published` },
-    body: { zh: '不用准备材料。各项指标的情况随时能看。', en: 'Nothing is to be prepared. How you stand can be seen at any time.' },
+    body: { zh: '可随时查看指标完成情况，无需准备材料。', en: 'You can view your progress at any time. No materials are required.' },
     once: `assessments.published:${edition}`,
   })
   ctx.happened('assessments.scheme.published', office, id)

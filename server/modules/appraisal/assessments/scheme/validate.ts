@@ -27,14 +27,14 @@ function findTextFaults(indicator: Indicator): FieldFault[] {
       materialRequest !== undefined &&
         fieldFault(
           field,
-          `考核不向单位另要材料，请去掉“${materialRequest}”，改用现有记录或由专家当面了解。`,
-          `No new material may be asked for: take out “${materialRequest}”, and use the records or let the panel ask.`,
+          `考核不得要求另报材料，请删除“${materialRequest}”，改用现有记录或由专家当面了解。`,
+          `Extra materials cannot be requested. Remove “${materialRequest}” and use existing records or panel interviews.`,
         ),
       bannedCriterion !== undefined &&
         fieldFault(
           field,
-          `“${bannedCriterion}”不能作为考核依据，请去掉。`,
-          `“${bannedCriterion}” may be no ground of an assessment; take it out.`,
+          `“${bannedCriterion}”不能作为考核依据，请删除。`,
+          `“${bannedCriterion}” cannot be an assessment criterion. Remove it.`,
         ),
     )
   })
@@ -42,9 +42,9 @@ function findTextFaults(indicator: Indicator): FieldFault[] {
 
 function findFormulaFaults(indicator: Indicator): FieldFault[] {
   const { kind, formula } = indicator
-  if (formula === undefined) return collectFaults(kind === 'RECORDS' && fieldFault('formula', '请写出计分的公式。', 'Write its formula.'))
+  if (formula === undefined) return collectFaults(kind === 'RECORDS' && fieldFault('formula', '请输入计分公式。', 'Enter a formula.'))
   if (kind === 'GROUP' || kind === 'RUBRIC')
-    return [fieldFault('formula', '这类指标不用公式，请去掉。', 'This kind has no formula; take it out.')]
+    return [fieldFault('formula', '此类指标无需公式，请删除公式。', 'This type of indicator takes no formula. Remove it.')]
   try {
     compileIndicatorFormula(indicator)
   } catch (error) {
@@ -52,8 +52,7 @@ function findFormulaFaults(indicator: Indicator): FieldFault[] {
     return [{ field: 'formula', says: error.says, span: { from: error.from, to: error.to } }]
   }
   return collectFaults(
-    factsIn(formula).length === 0 &&
-      fieldFault('formula', '公式里没有记录，各单位都会一样。', 'It reads no fact, so all units would be alike.'),
+    factsIn(formula).length === 0 && fieldFault('formula', '公式须至少引用一个数据项。', 'The formula must use at least one data item.'),
   )
 }
 
@@ -62,18 +61,18 @@ function findIndicatorFaults(indicator: Indicator, place: number, all: readonly 
   const [before, weighs, from] = [all.slice(0, place), kind !== 'GROUP' && kind !== 'VETO', rubric.map((level) => level.from)]
   return [
     ...collectFaults(
-      before.some((each) => each.code === code) && fieldFault('code', `编号${code}用了两次。`, `The code ${code} is used twice.`),
+      before.some((each) => each.code === code) && fieldFault('code', `编号${code}重复。`, `The code ${code} is used twice.`),
       parent !== null &&
         !before.some((each) => each.code === parent && each.kind === 'GROUP') &&
-        fieldFault('parent', `它的前面没有编号为${parent}的类别。`, `No heading ${parent} stands before it.`),
+        fieldFault('parent', `本项之前缺少编号为${parent}的类别。`, `Category ${parent} must come before this item.`),
       kind === 'GROUP' &&
         !all.some((each) => each.parent === code) &&
-        fieldFault('kind', '这个类别下还没有指标。', 'Nothing stands under this heading.'),
-      weighs && weight === 0 && fieldFault('weight', '请给它分值，或删掉它。', 'Give it a weight, or take it out.'),
-      !weighs && weight > 0 && fieldFault('weight', '类别和一票否决没有自己的分值。', 'A heading and a veto have no weight of their own.'),
+        fieldFault('kind', '该类别下暂无指标。', 'This category has no indicators.'),
+      weighs && weight === 0 && fieldFault('weight', '请设置分值或删除该指标。', 'Set a weight or delete the indicator.'),
+      !weighs && weight > 0 && fieldFault('weight', '类别和一票否决项不设分值。', 'Categories and vetoes cannot have a weight.'),
       kind === 'RUBRIC' &&
         (!from.includes(0) || new Set(from).size < from.length) &&
-        fieldFault('rubric', '评分档次要从0分起，各档的起点不能相同。', 'One level begins at 0, and no two begin at the same mark.'),
+        fieldFault('rubric', '评分档次须从0分起，各档起始分不能相同。', 'Levels must start at 0 and have different minimum scores.'),
     ),
     ...findFormulaFaults(indicator),
     ...findTextFaults(indicator),
@@ -85,11 +84,11 @@ export function findSchemeFaults({ indicators, bands }: Scheme): Fault[] {
   const [total, off] = [formatPoints(sum), formatPoints(Math.abs(fullMarks - sum))]
   const schemeFaults = collectFaults(
     sum < fullMarks &&
-      fieldFault('weight', `分值合计${total}分，还差${off}分才到100分。`, `The weights add up to ${total}: ${off} is missing to 100.`),
+      fieldFault('weight', `分值合计${total}分，应为100分，尚差${off}分。`, `The weights total ${total}, which is ${off} short of 100.`),
     sum > fullMarks &&
-      fieldFault('weight', `分值合计${total}分，比100分多了${off}分。`, `The weights add up to ${total}: ${off} more than 100.`),
+      fieldFault('weight', `分值合计${total}分，应为100分，超出${off}分。`, `The weights total ${total}, which is ${off} over 100.`),
     !(bands.GOOD > bands.FAIRLY_GOOD && bands.FAIRLY_GOOD > bands.AVERAGE && bands.AVERAGE > 0) &&
-      fieldFault('bands', '好、较好、一般的起点要从高到低，并且大于0。', 'The bands begin from high to low, and above 0.'),
+      fieldFault('bands', '好、较好、一般的分数线须依次降低且大于0。', 'Grade thresholds must be in descending order and above 0.'),
   )
   return [
     ...schemeFaults.map((each) => ({ place: null, ...each })),
@@ -110,7 +109,7 @@ export function findRangeFaults({ indicators }: Scheme, { units }: z.output<type
       return result === null ? [] : [{ zh, en, value: Number(result.toFixed(4)) }]
     }
     const simulated = units.flatMap(({ name, measured }) => tryWith(name, `For ${name}`, measured))
-    const results = simulated.length > 0 || !isShare ? simulated : tryWith('各项记录都为1时', 'With each fact at 1')
+    const results = simulated.length > 0 || !isShare ? simulated : tryWith('各数据项均为1时', 'With each data item at 1')
     const wrong = results.find(({ value }) => value < 0 || (isShare && value > 1))
     if (wrong === undefined) return []
     const remedy =
@@ -161,21 +160,25 @@ export function describeSchemeChanges(previous: SchemeVersion, current: SchemeVe
     addIf(old.weight !== one.weight, `${label}：分值 ${weights}`, `${label}: weight ${weights}`)
     addIf(old.formula !== one.formula, `${label}：公式 ${formulas}`, `${label}: formula ${formulas}`)
     const rest = [old, one].map((each) => ({ ...each, weight: 0, formula: '' }))
-    addIf(!isDeepStrictEqual(rest[0], rest[1]), `${label}：修改了名称、说明或计分办法`, `${label}: its words or its kind were changed`)
+    addIf(
+      !isDeepStrictEqual(rest[0], rest[1]),
+      `${label}：修改名称、说明或计分方式`,
+      `${label}: name, description or scoring method changed`,
+    )
   }
   for (const { code, name } of before.indicators)
-    addIf(!now.indicators.some((each) => each.code === code), `删去 ${code} ${name}`, `Took out ${code} ${name}`)
+    addIf(!now.indicators.some((each) => each.code === code), `删除 ${code} ${name}`, `Deleted ${code} ${name}`)
   const [bands, caps] = [
     [now.bands.GOOD, now.bands.FAIRLY_GOOD, now.bands.AVERAGE],
     [now.caps.deductions, now.caps.bonus],
   ].map((all) => all.map(formatPoints).join(' / '))
-  addIf(!isDeepStrictEqual(before.bands, now.bands), `等次的起点改为 ${bands}`, `The bands begin at ${bands}`)
+  addIf(!isDeepStrictEqual(before.bands, now.bands), `等次分数线改为 ${bands}`, `Grade thresholds changed to ${bands}`)
   addIf(!isDeepStrictEqual(before.caps, now.caps), `扣分、加分的上限改为 ${caps}`, `Deductions and bonus are capped at ${caps}`)
-  addIf(changes.length === 0 && !isDeepStrictEqual(before, now), '调整了指标的顺序', 'The indicators stand in another order')
-  addIf(previous.title !== current.title, `名称改为“${current.title}”`, `It is called “${current.title}”`)
+  addIf(changes.length === 0 && !isDeepStrictEqual(before, now), '调整指标顺序', 'Indicators reordered')
+  addIf(previous.title !== current.title, `名称改为“${current.title}”`, `Renamed to “${current.title}”`)
   for (const { id, name } of current.units)
     addIf(!previous.units.some((each) => each.id === id), `增加单位 ${name}`, `Added the unit ${name}`)
   for (const { id, name } of previous.units)
-    addIf(!current.units.some((each) => each.id === id), `不再考核 ${name}`, `No longer assesses ${name}`)
+    addIf(!current.units.some((each) => each.id === id), `移除单位 ${name}`, `Removed the unit ${name}`)
   return changes
 }

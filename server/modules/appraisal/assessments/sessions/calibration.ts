@@ -83,13 +83,9 @@ export async function loadCalibration(ctx: Context, sitting: SessionWithAssessme
 }
 
 function assertCalibrating({ session: { state } }: SessionWithAssessment): void {
-  if (state === 'SETTLED') throw domainError('WRONG_STATE', '评分已经确定，不能再改。', 'The marks are settled and no longer change.')
+  if (state === 'SETTLED') throw domainError('WRONG_STATE', '评分已确认，不可修改。', 'Scores are confirmed and cannot be changed.')
   if (state !== 'CALIBRATING')
-    throw domainError(
-      'WRONG_STATE',
-      '专家的评分还没有交齐，交齐后才能合议。',
-      'Not all experts have given their marks; calibration begins after that.',
-    )
+    throw domainError('WRONG_STATE', '专家全部提交评分后方可合议。', 'Panel review starts once all scores are submitted.')
 }
 
 /** Adds a revision (`turn`) of the expert's score that changes one mark or its reason. */
@@ -108,7 +104,11 @@ export async function reviseMark(ctx: Context, seated: ExpertSession, id: string
   if (last === undefined) throw new DomainError('WRONG_STATE')
   if (last.marks[code] === mark && last.reasons[code] === reason) return
   if (revisions.length >= maxRevisions)
-    throw domainError('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
+    throw domainError(
+      'TOO_MANY_CHANGES',
+      '调整次数已达上限，请组长确认评分。',
+      'The adjustment limit is reached. Ask the chair to confirm the scores.',
+    )
   const next = { marks: { ...last.marks, [code]: mark }, reasons: { ...last.reasons, [code]: reason } }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: revisions.length + 1, ...next, givenAt: ctx.now }))
   // Increment the version, so that the chair cannot settle marks they have not seen.
@@ -119,18 +119,18 @@ export async function reviseMark(ctx: Context, seated: ExpertSession, id: string
 export async function settleSessionMarks(ctx: Context, seated: ExpertSession, version: number): Promise<void> {
   const { session, seat } = seated
   const panel = await listPanellists(ctx, seated)
-  if (!canSettleMarks(seat, panel)) throw domainError('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
+  if (!canSettleMarks(seat, panel)) throw domainError('NOT_LEADING', '评分须由组长确认。', 'Only the chair can confirm scores.')
   if (session.state === 'SETTLED') return
   assertCalibrating(seated)
   if (version !== session.version)
-    throw domainError('STALE_VERSION', '评分刚有变动，请看过之后再确定。', 'The marks have just changed. Look at them, then settle.')
+    throw domainError('STALE_VERSION', '评分已更新，请核对后确认。', 'Scores have changed. Review them before confirming.')
   const unexplained = panel.filter(({ owes }) => owes).map(({ name }) => name)
   const { zh, en } = formatNameList(unexplained)
   if (unexplained.length > 0)
     throw domainError(
       'REASON_NEEDED',
-      `${zh}有评分与其他专家相差较大，写明理由或调整后才能确定。`,
-      `A mark of ${en} lies far from the others. It needs a reason or a change before the marks are settled.`,
+      `${zh}的评分偏差较大，说明理由或调整后方可确认。`,
+      `An outlying score from ${en} must be explained or adjusted first.`,
     )
   await updateSession(ctx, session, { state: 'SETTLED' })
   await recordStep(ctx, seated, { kind: 'SETTLE' })
@@ -155,17 +155,17 @@ export async function continueWithoutExpert(
   if (session.state !== 'SCORING' && session.state !== 'CALIBRATING')
     throw domainError(
       'WRONG_STATE',
-      '只有在考核会结束后、评分确定前，才能不再等一位专家。',
-      'Only after a session has ended and before its marks are settled.',
+      '仅可在考核会结束后、评分确认前登记缺评。',
+      'Available only after the session ends and before scores are confirmed.',
     )
   if (!expert.owes && !(session.state === 'CALIBRATING' && expert.chairs))
-    throw domainError('WRONG_STATE', `${expert.name}该交的都已经交了。`, `Nothing is awaited from ${expert.name}.`)
+    throw domainError('WRONG_STATE', `${expert.name}无待提交内容。`, `${expert.name} has nothing outstanding.`)
   const minScores = minPanelScores(assessmentRuleContext(assessment))
   if (panel.filter((each) => each !== expert && !each.missed).length < (expert.standing === 'GIVEN' ? 1 : minScores))
     throw domainError(
       'TOO_FEW_LEFT',
-      `至少要有${minScores}位专家评分。请再等一等，或另请一位专家替补。`,
-      `At least ${minScores} experts must give their marks. Wait, or seat a replacement.`,
+      `须至少${minScores}位专家评分，请等待提交或安排递补。`,
+      `At least ${minScores} experts must submit scores. Wait or assign a replacement.`,
     )
   await ctx.query(
     sql`update assessments.seat set missed = true where county = ${session.county} and session_id = ${session.id} and account_id = ${accountId}`,

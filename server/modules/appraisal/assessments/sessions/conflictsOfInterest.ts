@@ -40,7 +40,7 @@ export async function assertCanRemoveExpert(ctx: Context, session: Session, expe
   if (expertId === ctx.account.id || !(await callerHasInterest(ctx, session))) return
   throw domainError(
     'SAME_PERSON',
-    `您是${session.unitName}的人，或在它的专家组里，不能决定谁退出这个组。请专家本人或另一位同志办理。`,
-    `You belong to ${session.unitName} or to its panel, and do not decide who leaves that panel. The expert does, or another person.`,
+    `您属于${session.unitName}或其专家组，无权办理专家退出，请由专家本人或其他人员办理。`,
+    `You belong to ${session.unitName} or its panel and cannot remove its experts. Ask the expert or a colleague.`,
   )
 }

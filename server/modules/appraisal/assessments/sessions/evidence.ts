@@ -41,15 +41,15 @@ const schemeUsesFact = ({ assessment }: SessionWithAssessment, fact: Fact) =>
 const notEvidenceError = () =>
   domainError(
     'NOT_EVIDENCE',
-    '这不在本次考核查阅的范围内。请从指标或抽查结果里打开。',
-    'This is no evidence of this assessment. Open it from an indicator or from the sample.',
+    '该内容不在本次考核查阅范围内，请从指标或抽查结果中打开。',
+    'This record is outside the assessment. Open records from an indicator or the sample.',
   )
 
 export async function viewEvidenceRows(ctx: Context, seated: ExpertSession, query: z.output<typeof FactQuery>) {
   if (!schemeUsesFact(seated, query.fact)) throw notEvidenceError()
   const rows = await listFactRows(ctx, seated.assessment, seated.session, query)
   const { zh, en } = factWords[query.fact]
-  await logAccess(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `The list of ${en}` })
+  await logAccess(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `List: ${en}` })
   return rows
 }
 
@@ -95,7 +95,7 @@ export async function viewEvidenceRecord(
 ): Promise<EvidenceView> {
   const record = await getRecord(ctx, seated, query)
   const label = `${record.organisationName} ${record.heldOn}`
-  await logAccess(ctx, seated, query.gatheringId, { zh: `会议记录：${label}`, en: `The record of ${label}` })
+  await logAccess(ctx, seated, query.gatheringId, { zh: `会议记录：${label}`, en: `Minutes: ${label}` })
   return record
 }
 
@@ -111,7 +111,7 @@ export async function viewEvidencePicture(
 ): Promise<void> {
   const { pictureIds, organisationName, heldOn } = await getRecord(ctx, seated, query)
   if (!pictureIds.includes(fileId)) throw notEvidenceError()
-  await logAccess(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `A picture of ${organisationName} ${heldOn}` })
+  await logAccess(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `Photo: ${organisationName} ${heldOn}` })
 }
 
 /**
@@ -128,8 +128,8 @@ export async function drawSample(ctx: Context, seated: ExpertSession): Promise<v
   if (all.length === 0)
     throw domainError(
       'NOTHING_TO_DRAW',
-      '这个单位这一年没有已确认的会议记录，没有可抽的。',
-      'This unit has no confirmed gathering in that year to draw from.',
+      '该单位当年无已确认的会议记录，无法抽查。',
+      'This unit has no confirmed minutes to sample for that year.',
     )
   const seed = randomBytes(8).toString('hex')
   await updateSession(ctx, session, {

@@ -14,7 +14,7 @@ import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
 import { domainError, type Context, insert, type Node, checkIdempotency, type Services, sql, update, validationError } from '#platform'
 import { closeRoom, findRoom, openRoom, listRoomParticipants, ringAccounts, postRoomAnnouncement } from '#modules/core/rooms'
-import { dayOf, minPanelScores } from '#rules'
+import { formatDayWithYear, dayOf, minPanelScores } from '#rules'
 import { measureUnit } from '../measure.ts'
 import { listUnitAccounts } from '../panels/units.ts'
 import {
@@ -49,11 +49,7 @@ export async function getOpenExpertSession(
 ): Promise<ExpertSession> {
   const seated = await getExpertSession(ctx, office, id, options)
   if (seated.assessment.state === 'CLOSED')
-    throw domainError(
-      'ASSESSMENT_CLOSED',
-      '这次考核已经结束，材料不再对专家开放。',
-      'This assessment is closed, and no longer open to its experts.',
-    )
+    throw domainError('ASSESSMENT_CLOSED', '考核已结束，材料不再对专家开放。', 'The assessment is closed. Experts no longer have access.')
   return seated
 }
 
@@ -66,8 +62,8 @@ export async function lockExpertSession(ctx: Context, office: Node, id: string):
   if (seated.seat.missed)
     throw domainError(
       'WENT_ON_WITHOUT',
-      '考核办公室已决定这一场不再等您，您现在提交的内容不计入。有疑问请联系考核办公室。',
-      'The office has gone on without you in this session, so what you send now does not count. Ask the office if in doubt.',
+      '您在本场已被登记为缺评，本次提交不计入。如有疑问，请联系考核办公室。',
+      'You were marked as not responding, so this submission does not count. Contact the assessment office with any questions.',
     )
   return seated
 }
@@ -111,11 +107,11 @@ export async function recordStep(
   await ctx.query(insert('assessments.step', { county, sessionId, id, path: assessment.path, turn, at: ctx.now, byName, ...step }))
 }
 
-export const sessionNotBegunError = () => domainError('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
+export const sessionNotBegunError = () => domainError('WRONG_STATE', '考核会尚未开始。', 'The session has not started.')
 
 function assertLive({ session }: SessionWithAssessment): void {
   if (session.state === 'WAITING') throw sessionNotBegunError()
-  if (!isLive(session)) throw domainError('WRONG_STATE', '这场考核会已经结束。', 'This session has ended.')
+  if (!isLive(session)) throw domainError('WRONG_STATE', '考核会已结束。', 'This session has ended.')
 }
 
 export function assertSessionLeader(seated: ExpertSession): void {
@@ -123,29 +119,25 @@ export function assertSessionLeader(seated: ExpertSession): void {
   if (!isSessionLeader(seated))
     throw domainError(
       'NOT_LEADING',
-      '这一步由组长办。组长不在时，请先按“代为主持”。',
-      'This is for the chair. If the chair is away, take the lead first.',
+      '仅组长可操作。组长缺席时，请先点击“代为主持”。',
+      'Only the chair can do this. If the chair is absent, select “Act as chair” first.',
     )
 }
 
 /** The chair may begin at any time from the scheduled day. Other experts may begin only from the start time. */
 function assertCanBegin({ session: { startsAt }, assessment, seat }: ExpertSession, now: Date): void {
   if (assessment.state !== 'PUBLISHED' && assessment.state !== 'BEGUN')
-    throw domainError(
-      'WRONG_STATE',
-      '考核方案还没有发布，发布后才能开始。',
-      'The scheme is not published yet; a session begins after that.',
-    )
+    throw domainError('WRONG_STATE', '考核方案发布后方可开始。', 'The scheme must be published first.')
   if (startsAt === null)
-    throw domainError('TOO_EARLY', '这一场还没有排定时间，请联系考核办公室。', 'This session has no time yet. Ask the office.')
+    throw domainError('TOO_EARLY', '本场尚未安排时间，请联系考核办公室。', 'This session is not scheduled. Contact the assessment office.')
   const day = dayOf(new Date(startsAt))
   if (dayOf(now) < day)
-    throw domainError('TOO_EARLY', `这一场排在${day}，当天才能开始。`, `This session is on ${day}, and can begin on that day.`)
+    throw domainError('TOO_EARLY', `本场安排在${formatDayWithYear(day).zh}，当日方可开始。`, `This session cannot start before ${day}.`)
   if (!seat.chairs && now < new Date(startsAt))
     throw domainError(
       'TOO_EARLY',
-      '还没到开始时间。到时组长不在，您可以代为开始。',
-      'It is not time yet. If the chair is away then, you may begin.',
+      '未到开始时间。届时如组长缺席，您可代为开始。',
+      'It is too early. You can start at the scheduled time if the chair is absent.',
     )
 }
 
@@ -168,8 +160,8 @@ async function beginSession(ctx: Context, seated: ExpertSession): Promise<void> 
   )
     throw domainError(
       'WRONG_STATE',
-      `${session.unitName}已经撤销或合并，这一场不用举行了。`,
-      `${session.unitName} was dissolved or merged: this session is not held.`,
+      `${session.unitName}已撤销或合并，本场不再举行。`,
+      `${session.unitName} was dissolved or merged. The session will not be held.`,
     )
   await ctx.query(sql`
     update assessments.assessment set state = 'BEGUN', version = version + 1
@@ -231,7 +223,7 @@ export async function applySessionStep(
 /** @throws DomainError INVALID */
 export function getIndicator({ assessment }: SessionWithAssessment, code: string, path = 'body.code') {
   const found = assessment.scheme.indicators.find((each) => each.code === code && each.kind !== 'GROUP')
-  if (found === undefined) throw validationError('INVALID', path, `方案里没有指标 ${code}。`, `The scheme has no indicator ${code}.`)
+  if (found === undefined) throw validationError('INVALID', path, `方案中无指标 ${code}。`, `The scheme has no indicator ${code}.`)
   return found
 }
 
@@ -251,7 +243,7 @@ export async function setAgendaItem(
   if (item === code) return
   await updateSession(ctx, seated.session, { item: code })
   if ((await findRoom(ctx, id))?.endedAt !== null) return
-  await postRoomAnnouncement(ctx, services, id, { zh: `现在谈：${name}`, en: `We turn to: ${name}` })
+  await postRoomAnnouncement(ctx, services, id, { zh: `当前议题：${name}`, en: `Current topic: ${name}` })
   if (item !== null) return
   const unitAccountIds = await listUnitAccounts(ctx, unitId)
   const hasJoined = (await listRoomParticipants(ctx, id)).some(({ accountId, here }) => here && unitAccountIds.includes(accountId ?? ''))
@@ -284,11 +276,7 @@ export async function handlePanelChange(ctx: Context, { county, id }: Pick<Sessi
   const session = await ctx.get(sql<Session>`select * from assessments.session where county = ${county} and id = ${id} for no key update`)
   const sitting = { session, assessment: await assessmentOf(ctx, session) }
   if (sitting.assessment.state === 'CLOSED')
-    throw domainError(
-      'ASSESSMENT_CLOSED',
-      '这次考核已经结束，专家组不能再变。',
-      'This assessment is closed, and its panels no longer change.',
-    )
+    throw domainError('ASSESSMENT_CLOSED', '考核已结束，专家组不可变更。', 'The assessment is closed. Panels cannot be changed.')
   if (!areMarksRevealed(session)) return revealMarksIfComplete(ctx, sitting)
   await updateSession(ctx, session, { state: (await allSubmitted(ctx, sitting)) ? 'CALIBRATING' : 'SCORING' })
   await recordStep(ctx, sitting, { kind: 'REOPEN' })

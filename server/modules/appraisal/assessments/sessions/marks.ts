@@ -23,7 +23,7 @@ export const rubricIndicators = ({ assessment }: SessionWithAssessment) =>
 /** @throws DomainError INVALID */
 export function assertRubricIndicator(sitting: SessionWithAssessment, code: string, path: string): void {
   const { kind, name } = getIndicator(sitting, code, path)
-  if (kind !== 'RUBRIC') throw validationError('INVALID', path, `“${name}”不由专家评分。`, `“${name}” is not marked by the panel.`)
+  if (kind !== 'RUBRIC') throw validationError('INVALID', path, `“${name}”不属于专家评分项。`, `“${name}” is not scored by experts.`)
 }
 
 /** SQL: the rows of this expert in this session. */
@@ -53,8 +53,8 @@ export const readDraftMarks = async (ctx: Context, seated: ExpertSession): Promi
 const alreadySubmittedError = () =>
   domainError(
     'ALREADY_GIVEN',
-    '您已经提交了评分，提交后不能再改。等大家都交齐，可以在合议时写明理由调整。',
-    'You have given your marks, and they cannot be changed. Once all have given theirs, you may change one in calibration, with a reason.',
+    '评分已提交，不可修改。如需调整，请在合议时说明理由。',
+    'Your scores are submitted. You can adjust them with a reason during panel review.',
   )
 
 function assertValidMarks(seated: ExpertSession, input: Record<'marks' | 'reasons', object>): void {
@@ -101,13 +101,13 @@ export async function submitMarks(ctx: Context, seated: ExpertSession, body: Bod
   }
   for (const { code, name } of rubricIndicators(seated)) {
     const mark = marks[code]
-    if (mark === undefined) throw validationError('INVALID', `body.marks.${code}`, `“${name}”还没有评分。`, `“${name}” has no mark yet.`)
+    if (mark === undefined) throw validationError('INVALID', `body.marks.${code}`, `请为“${name}”评分。`, `Enter a score for “${name}”.`)
     if (isExtremeMark(mark) && reasons[code] === undefined)
       throw validationError(
         'REASON_NEEDED',
         `body.reasons.${code}`,
-        `“${name}”给0分或100分，请写明理由。`,
-        `Say why “${name}” gets 0 or 100.`,
+        `“${name}”评为0分或100分，请填写理由。`,
+        `Enter a reason for scoring “${name}” 0 or 100.`,
       )
   }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id: randomUUID(), turn: 1, marks, reasons, givenAt: ctx.now }))
@@ -128,7 +128,7 @@ export async function addSessionNote(
   if (checkIdempotency(before, { accountId: owner.accountId }, { code, text }) !== undefined) return
   if (code !== null) getIndicator(seated, code)
   if ((await ctx.find(sql`select from assessments.note where ${matchesSeat(seated)} offset ${maxNotes - 1} limit 1`)) !== undefined)
-    throw domainError('TOO_MANY_NOTES', `一场考核会最多记${maxNotes}条笔记。`, `A session takes ${maxNotes} notes of one expert at most.`)
+    throw domainError('TOO_MANY_NOTES', `每场最多保存${maxNotes}条笔记。`, `You can save up to ${maxNotes} notes per session.`)
   const begun = new Date(Math.min(at === undefined ? Infinity : Date.parse(at), ctx.now.getTime()))
   await ctx.query(insert('assessments.note', { ...owner, id, code, text, at: begun }))
 }

@@ -85,8 +85,8 @@ async function lockForScoring(ctx: Context, office: Node, id: string): Promise<E
   if (expert?.conflicts.some((each) => each.unitId === unitId) !== true) return seated
   throw domainError(
     'SAME_PERSON',
-    `记录显示您在${unitName}有过任职或组织关系，不能给它评分。请联系考核办公室登记回避。`,
-    `The records show a post or a membership of yours at ${unitName}, so you do not mark it. Ask the office to note that you stand aside.`,
+    `您在${unitName}有任职或组织关系记录，不能参与评分。请联系考核办公室登记回避。`,
+    `You have held a role or membership at ${unitName} and cannot score it. Ask the assessment office to record your recusal.`,
   )
 }
 

@@ -47,34 +47,34 @@ async function expertTask(ctx: Context, seated: ExpertSession & { gave: boolean 
       what: 'hold',
       title: localized(`考核${unit}`, `Assess ${unit}`),
       note: isLive(session)
-        ? localized('考核会已经开始。', 'The session has begun.')
-        : localized('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
-      act: localized('进入考核会', 'Enter'),
+        ? localized('考核会已开始。', 'The session has started.')
+        : localized('可查看议程、记录和评分表。', 'View the agenda, records and score sheet.'),
+      act: localized('进入考核会', 'Join session'),
       // Once the session has begun, the task is due at its end, so it does not show as late.
       ...dueAtStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
     }
   if (!gave)
     return {
       what: 'give',
-      title: localized(`给${unit}评分`, `Give your marks for ${unit}`),
-      note: localized('大家都交齐之前，谁也看不到您的评分。', 'Nobody sees them before all have given theirs.'),
-      act: localized('去评分', 'Give marks'),
+      title: localized(`请为${unit}评分`, `Score ${unit}`),
+      note: localized('全部提交前，评分仅本人可见。', 'Your scores are private until all experts submit.'),
+      act: localized('去评分', 'Score'),
     }
   if (session.state !== 'CALIBRATING') return undefined
   const panel = await listPanellists(ctx, seated)
   if (panel.some(({ accountId, owes }) => owes && accountId === seat.accountId))
     return {
       what: 'explain',
-      title: localized(`说明给${unit}评分的理由`, `Give a reason for a mark of ${unit}`),
-      note: localized('有一项与其他专家相差较大：可以坚持，也可以调整。', 'It lies far from the others: keep it or change it.'),
-      act: localized('去合议', 'Calibrate'),
+      title: localized(`请说明对${unit}的评分理由`, `Explain your score for ${unit}`),
+      note: localized('评分偏差较大，请确认维持或调整。', 'Your score is an outlier. Keep or adjust it.'),
+      act: localized('去合议', 'Review'),
     }
   if (!canSettleMarks(seat, panel) || panel.some(({ owes }) => owes)) return undefined
   return {
     what: 'settle',
-    title: localized(`确定${unit}的评分`, `Settle the marks of ${unit}`),
-    note: localized('评分已交齐，该说明的都已说明。', 'All have given their marks and their reasons.'),
-    act: localized('去确定', 'Settle'),
+    title: localized(`请确认${unit}的评分`, `Confirm scores for ${unit}`),
+    note: localized('评分及理由均已提交。', 'All scores and reasons are submitted.'),
+    act: localized('去确认', 'Confirm'),
   }
 }
 
@@ -84,14 +84,11 @@ async function expertTask(ctx: Context, seated: ExpertSession & { gave: boolean 
  */
 async function officeTask(ctx: Context, sitting: SessionWithAssessment): Promise<TaskSpec | undefined> {
   const { session, assessment } = sitting
-  const [unit, act] = [session.unitName, localized('去看看', 'Look')]
+  const [unit, act] = [session.unitName, localized('查看详情', 'View details')]
   const isOverdue = session.startsAt !== null && dayOf(new Date(session.startsAt)) < dayOf(ctx.now)
   if (isLive(session)) {
-    const title = localized(`${unit}的考核会还没有结束`, `The session of ${unit} was not ended`)
-    const note = localized(
-      '请联系专家组。组长不在的，别的专家可以代为主持。',
-      'Speak to its panel. If the chair is away, another expert takes the lead.',
-    )
+    const title = localized(`${unit}的考核会尚未结束`, `The session of ${unit} is still open`)
+    const note = localized('请联系专家组。组长缺席时，其他专家可代为主持。', 'Contact the panel. Another expert can act as chair.')
     return isOverdue ? { what: 'await', title, note, act } : undefined
   }
   const panel = await listPanellists(ctx, sitting)
@@ -102,13 +99,13 @@ async function officeTask(ctx: Context, sitting: SessionWithAssessment): Promise
   const areEnough = panel.filter(({ standing }) => standing === 'GIVEN').length >= minPanelScores(assessmentRuleContext(assessment))
   if (awaited.length === 0 || !(areEnough || isOverdue)) return undefined
   const { zh, en } = formatNameList(awaited)
-  const spec = { what: 'await', title: localized(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), act }
+  const spec = { what: 'await', title: localized(`${unit}的评分待${zh}提交`, `Scores for ${unit} are pending from ${en}`), act }
   if (areEnough)
     return {
       ...spec,
-      note: localized('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.'),
+      note: localized('无法联系的，可注明原因并登记缺评。', 'If unreachable, mark them as not responding and give a reason.'),
     }
-  const note = localized('联系不上的，登记为不参加，由别人递补。', 'If they cannot be reached, note that they leave: another is drawn.')
+  const note = localized('无法联系的，请登记不参加并安排递补。', 'If unreachable, record their withdrawal to draw a replacement.')
   return { ...spec, note, href: `/console/panels?assessment=${assessment.id}` }
 }
 
@@ -116,9 +113,9 @@ async function unitTask(ctx: Context, session: Session): Promise<TaskSpec> {
   const { title } = await assessmentOf(ctx, session)
   return {
     what: 'join',
-    title: localized(`${title}：考核会开始了`, `${title}: your session has begun`),
-    note: localized('按一下就进入视频，不用准备材料。', 'One tap joins the video. There is nothing to prepare.'),
-    act: localized('进入视频', 'Join'),
+    title: localized(`${title}：考核会已开始`, `${title}: your session has started`),
+    note: localized('请进入视频会议，无需准备材料。', 'Join the video meeting. No materials are required.'),
+    act: localized('进入会议', 'Join'),
     // The unit joins when the reading is over.
     ...dueAtStart(session, session.readingMinutes),
   }

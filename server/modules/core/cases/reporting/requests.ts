@@ -80,17 +80,18 @@ async function summarizeAddressees(ctx: Context, requester: Requester, answers: 
   const [unclear] = await ctx.query(sql<{ name: string; units: number }>`
     select n.name, count(a.id)::int as units from unnest(${parseUnitNames(answers)}::text[]) n(name) left join (${all}) a on a.name ^@ n.name
     group by n.name having count(a.id) <> 1 limit 1`)
-  if (unclear?.units === 0) throw fieldError('only', `这一级里没有“${unclear.name}”。`, `There is no “${unclear.name}” at this level.`)
+  if (unclear?.units === 0) throw fieldError('only', `该层级未找到“${unclear.name}”。`, `There is no “${unclear.name}” at this level.`)
   if (unclear !== undefined)
     throw fieldError(
       'only',
-      `这一级有${unclear.units}个“${unclear.name}”，请写全名；同名的请它们的上级去要。`,
-      `${unclear.units} are called “${unclear.name}”: give the whole name, or let their own superior ask.`,
+      `该层级有${unclear.units}个“${unclear.name}”，请填写全称；同名单位请由其上级下发。`,
+      `${unclear.units} units match “${unclear.name}”. Enter the full name, or ask their parent to issue the request.`,
     )
   const first = await ctx.query(sql<{ name: string; units: number }>`
     select name, count(*) over ()::int as units from (${all}) a order by path limit ${Math.max(1, parseUnitNames(answers).length)}`)
   const units = first[0]?.units
-  if (units === undefined) throw fieldError('level', '本单位下面没有这一级，请另选。', 'There are no such units below; choose others.')
+  if (units === undefined)
+    throw fieldError('level', '本单位无该层级的下级单位，请重新选择。', 'No subordinate units at this level. Select another.')
   return { units, whom: `${first.map(({ name }) => name).join('、')}${units > first.length ? `等${units}个单位` : ''}` }
 }
 
@@ -102,7 +103,11 @@ export const infoRequestHooks: Partial<StepHooks> = {
     const { n, unit } = resolveTimeLimit('DATA-BURDEN.longest', { on, at: organisation.county })
     const ends = addDays(unit === 'months' ? addMonths(on, n) : addDays(on, n), -1)
     if (firstOn > ends)
-      throw fieldError('firstOn', `最迟只能要到${ends}，以后的到时候再提。`, `${ends} at the latest; ask for later ones then.`)
+      throw fieldError(
+        'firstOn',
+        `报送期限不能晚于${ends}，后续任务请另行下发。`,
+        `The due date cannot be after ${ends}. Issue later requests separately.`,
+      )
     const last = String(until) < ends ? String(until) : ends
     let times = 1
     if (every !== 'ONCE') while (nthDueDate(firstOn, every, times) <= last) times += 1
@@ -123,7 +128,7 @@ export const infoObjectionHooks: Partial<StepHooks> = {
     const [requester] = await findPlaces(ctx, request === undefined ? [] : [request.receivedBy])
     if (unit && request && requester && (await isAddressed(ctx, requester, request.life.answers, unit.id)))
       return { place: { entryId: unit.id, name: unit.name, organisationId: unit.id } }
-    throw fieldError('own', `这一项本来就不用${unit?.name ?? '您这里'}报。`, 'Your unit is not asked for this anyway.')
+    throw fieldError('own', `${unit?.name ?? '本单位'}不在该任务的报送范围内。`, 'This request does not apply to your unit.')
   },
   /** Gives an excused unit read access to the objection. dueSubmissions.ts recognises excused units by this turn. */
   async moved(ctx, _services, detail) {

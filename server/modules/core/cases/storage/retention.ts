@@ -22,6 +22,6 @@ export function assertRetentionOver(detail: CaseDetail, today: string): void {
   throw domainError(
     'WRONG_STATE',
     `办件尚在保存期内，${zh}起可清除个人信息。`,
-    `This case must still be kept. Its personal data can be erased from ${en}.`,
+    `This case is within its retention period. Personal data can be erased from ${en}.`,
   )
 }

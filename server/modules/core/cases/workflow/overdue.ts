@@ -10,6 +10,6 @@ export const overdueOfficesSql = ({ now }: Context): RawBuilder<unknown> => sql`
   where w.county = k.county and w.case_id = k.id and w.done_on is null and not w.raised and coalesce(w.due_at <= ${now}, w.due_on < platform.today()))`
 
 export const formatStillWaiting = (officeNames: string): LocalizedText => ({
-  zh: `还在等${officeNames}`,
-  en: `Still waiting for ${officeNames}`,
+  zh: `待${officeNames}办理`,
+  en: `Awaiting ${officeNames}`,
 })

@@ -12,7 +12,7 @@ import {
   notRecentlyFailed,
 } from '#platform'
 import { getCaseTitle, getEarliestDueDate, citeTimeLimit, getCaseState } from '#procedures'
-import { dayOf, countDaysInclusive } from '#rules'
+import { formatDayWithYear, dayOf, countDaysInclusive } from '#rules'
 import { nextReminderDate } from './assignments.ts'
 import { readCaseDetail } from '../caseDetail.ts'
 
@@ -56,9 +56,9 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
     notices.push({
       accountId,
       kind: 'cases.due',
-      title: { zh: `${until}到期：${title}`, en: `Due ${until}: ${title}` },
-      body: { zh: '点开就能办。', en: 'Open it and go on.' },
-      because: { zh: `现在等您办理。依据：${source.zh}`, en: `It waits for you. Source: ${source.en}` },
+      title: { zh: `${formatDayWithYear(until).zh}到期：${title}`, en: `Due ${until}: ${title}` },
+      body: { zh: '请及时办理。', en: 'Please act before the deadline.' },
+      because: { zh: `待您办理。依据：${source.zh}`, en: `Your action is required. Source: ${source.en}` },
       href: `/cases/${caseId}`,
       once: `cases.due:${caseId}:${until}:${countDaysInclusive(today, until)}`,
     })

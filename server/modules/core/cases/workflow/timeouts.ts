@@ -107,7 +107,7 @@ async function processTimeout(ctx: Context, services: Services, { county, id }: 
 export async function describePendingCases(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
   const { count } = await ctx.get(sql<{ count: number }>`
     select count(distinct case_id)::int as count from cases.turn where node_id = ${id} and done_on is null`)
-  const effect = { zh: `等这里办理的${count}件办件会转给上级。`, en: `Cases that wait here (${count}) go to the superior.` }
+  const effect = { zh: `${count}件待处理办件将移交上级。`, en: `Pending cases (${count}) will move to the parent organisation.` }
   return { effects: count === 0 ? [] : [effect], blockers: [] }
 }
 

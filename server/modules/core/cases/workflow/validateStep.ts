@@ -48,7 +48,12 @@ export function assertValidAnswers(
 export function assertNoCounterOnlyFields(form: Form<CompiledCondition>, answers: Answers): void {
   const key = Object.keys(pickVisibleAnswers(form, answers)).find((one) => form[one]?.atCounter === true)
   if (key !== undefined)
-    throw validationError('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
+    throw validationError(
+      'INVALID',
+      `body.answers.${key}`,
+      '该项仅限窗口填写，请删除。',
+      'This field is for counter staff only. Remove it.',
+    )
 }
 
 /** @throws DomainError INVALID if a date marked `sinceOpening` lies before the case was opened */
@@ -74,7 +79,7 @@ function findOutOfRangeDate(form: Form<CompiledCondition>, answers: Answers, tod
     const [first, last] = day < today ? [day, today] : [today, day]
     if (last <= (calculateDueDate(first, time, [], nationalDefault.at)?.day ?? last)) continue
     const { zh, en } = formatTimeLimit(time)
-    return { key, sentence: { zh: `离今天超过${zh}了，请核对年份`, en: `This is more than ${en} from today; check the year` } }
+    return { key, sentence: { zh: `日期距今超过${zh}，请核对年份`, en: `This is more than ${en} from today; check the year` } }
   }
   return undefined
 }
@@ -116,8 +121,8 @@ export async function assertNotOwnCase(
         where k.id = any(${caseIds}::uuid[]) and ${own}) as is_own`)
   if (isOwn)
     throw await samePersonError(ctx, detail, act, {
-      zh: '这是您本人的办件，须由另一个人办理。',
-      en: 'This case is your own; another person handles it.',
+      zh: '本人办件须由其他人员办理。',
+      en: 'Another person must handle your own case.',
     })
 }
 
@@ -166,6 +171,6 @@ async function assertNoOpenRelatedCases(ctx: Context, { id }: CaseDetail, proced
   const others = await ctx.query(sql`select from cases.case where about_id = ${id} and procedure = ${procedure} and closed_on is null`)
   const { zh, en } = findProcedure(procedure)?.words ?? { zh: '', en: '' }
   if (others.length === 0) return
-  const message = { zh: `还有${others.length}件“${zh}”没有办结，先办完再定。`, en: `“${en}”: ${others.length} must be answered first.` }
+  const message = { zh: `尚有${others.length}件“${zh}”未办结，请先办理。`, en: `“${en}”: ${others.length} must be closed first.` }
   throw new DomainError('WRONG_STATE', { sentence: message })
 }

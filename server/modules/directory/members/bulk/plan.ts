@@ -226,7 +226,7 @@ export async function planImport(
 
   return rows.map(({ entry, namesakes, stored }) => {
     const number = stored?.identityNumber ?? entry.values.identityNumber
-    if (seen.has(number)) return failed(error('identityNumber', '与前面的一行是同一个人。', 'The same person as in an earlier row.'))
+    if (seen.has(number)) return failed(error('identityNumber', '该人员与前面的行重复。', 'This person duplicates an earlier row.'))
     if (!number.includes('*')) seen.add(number)
     if (stored !== undefined && !stored.path.startsWith(node.path))
       return failed(
@@ -241,7 +241,7 @@ export async function planImport(
       return failed(
         error(
           'identityNumber',
-          '今天遇到的已在别处登记的身份证号过多，暂不能新增党员。请核对名册，明天再导入。',
+          '今日与其他党组织重复的身份证号过多，暂无法新增党员。请核对名册后于明日导入。',
           'Too many of today’s identity numbers are registered elsewhere. Check the roster and import again tomorrow.',
         ),
       )

@@ -51,7 +51,7 @@ const resources: readonly [of: string, name: string, kind: string, times: string
 const onDuty = ['罗小琴', '杨卫东', '普文英', '赵国强', '李建明']
 const leaders = ['陶副镇长', '黄副书记']
 
-const demoAuthor = { id: null, name: '演示数据' }
+export const demoAuthor = { id: null, name: '演示数据' }
 
 /** Adds a station's or centre's public details, as the second version of its entry. */
 async function seedStationDetails(ctx: Context, services: Pick<Services, 'forget'>, place: Node): Promise<void> {

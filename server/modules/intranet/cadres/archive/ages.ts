@@ -78,9 +78,9 @@ export async function decideAge(ctx: Context, { node, params, body }: Call<typeo
   if (checkIdempotency(before, { cadreId }, body) !== undefined) return
   const { state, considered, fact } = (await loadAgeCalculator(ctx, node, [cadreId]))(cadreId).find(({ age }) => age === body.age) ?? {}
   if (state !== 'CONFLICT' && state !== 'DECIDED')
-    throw domainError('NO_CONFLICT', '这一项的记载没有不一致，不用认定。', 'The papers do not differ on this: there is nothing to decide.')
-  if (fact === undefined) throw domainError('NO_CONFLICT', '请先登记基本情况，再来认定。', 'Write down the particulars first, then decide.')
-  if (body.day > dayOf(ctx.now)) throw validationError('INVALID', 'body.day', '认定的日期不能晚于今天。', 'The day cannot lie after today.')
+    throw domainError('NO_CONFLICT', '本项记载无冲突，无需认定。', 'The records do not conflict. No determination is needed.')
+  if (fact === undefined) throw domainError('NO_CONFLICT', '请先登记基本情况。', 'Enter the basic information first.')
+  if (body.day > dayOf(ctx.now)) throw validationError('INVALID', 'body.day', '认定日期不能晚于今天。', 'The date cannot be in the future.')
   const byName = ctx.account.name
   await ctx.query(insert('cadres.ruling', { ...officeColumns(node), ...body, id, cadreId, considered, byName }))
   if (fact.answers[body.age] !== body.day) {
@@ -109,9 +109,9 @@ export const ageConflictTasks: TaskSource = async (ctx) => {
       .map(({ age }) => ({
         key: `cadres.age.${id}.${age}`,
         kind: 'cadres.age',
-        title: { zh: `一份档案的${ages.words[age].zh}记载不一致`, en: `Papers of a file differ: ${ages.words[age].en.toLowerCase()}` },
-        note: { zh: '请对照材料认定，并写明理由。', en: 'Compare the papers, decide, and say why.' },
-        act: { zh: '去认定', en: 'Decide' },
+        title: { zh: `档案${ages.words[age].zh}记载不一致`, en: `Conflicting records: ${ages.words[age].en.toLowerCase()}` },
+        note: { zh: '请对照材料认定，并写明理由。', en: 'Compare the documents and record a date and reason.' },
+        act: { zh: '去认定', en: 'Determine' },
         href: `/console/files?cadre=${id}&view=archive&purpose=KEEPING`,
         postId: post.id,
         since: null,

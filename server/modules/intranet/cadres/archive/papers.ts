@@ -43,31 +43,26 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
     select ${columns}, cadre_id, struck from cadres.paper where county = ${county} and id = ${id} for update`)
   if (checkIdempotency(before, { cadreId, struck: false }, input, version) !== undefined) return
   if (input.formedOn > dayOf(ctx.now))
-    throw validationError('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'A paper cannot have been formed after today.')
+    throw validationError('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'The document date cannot be in the future.')
   const later = Object.entries(input.states).find(([, statedDate]) => statedDate > input.formedOn)
   if (later !== undefined)
     throw validationError(
       'INVALID',
       `body.states.${later[0]}`,
       '材料记载的时间不能晚于材料形成的时间。',
-      'A paper cannot state a day after it was formed.',
+      'A stated date cannot be after the document date.',
     )
   const isOwnFact = sql`select from cadres.fact where county = ${county} and id = ${input.factId} and cadre_id = ${cadreId}`
   if (input.factId !== null && input.factId !== before?.factId && (await ctx.find(isOwnFact)) === undefined)
-    throw validationError(
-      'INVALID',
-      'body.factId',
-      '这份档案里没有这一项，请从列表里选。',
-      'This file has no such fact: choose from the list.',
-    )
+    throw validationError('INVALID', 'body.factId', '档案中无此项，请从列表中选择。', 'Entry not found. Select one from the list.')
   // Only a head may change these dates. Otherwise an officer could edit a conflict away, or make another document the earliest.
   const stated = Object.entries(before?.states ?? {})
   const isRestated = stated.some(([age, statedDate]) => input.states[age as keyof Paper['states']] !== statedDate)
   if (stated.length > 0 && (isRestated || before?.formedOn !== input.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
     throw domainError(
       'DECIDED',
-      '这份材料是“三龄”的依据，它记载的时间和形成时间请负责人更正。',
-      'This paper proves one of the three ages: a head corrects what it states and when it was formed.',
+      '该材料是“三龄”认定依据，记载时间和形成时间须由负责人更正。',
+      'This document supports a key date. Only the head can correct its dates.',
     )
   const { last } = await ctx.get(sql<{ last: number }>`
     select coalesce(max(page), 0) as last from cadres.scan where county = ${county} and paper_id = ${id}`)
@@ -75,8 +70,8 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
     throw validationError(
       'INVALID',
       'body.pages',
-      `已经扫描到第 ${last} 页，页数不能更少。`,
-      `Page ${last} is scanned: it cannot have fewer.`,
+      `已扫描至第 ${last} 页，页数不能小于该页码。`,
+      `Page ${last} is already scanned. The page count cannot be lower.`,
     )
   await ctx.query(save('cadres.paper', before, { county, id }, input, { nodeId: node.id, path: node.path, cadreId }))
   ctx.happened('cadres.paper.saved', node, cadreId)
@@ -105,8 +100,8 @@ export async function findScan(ctx: Context, { node, params, query: { page } }: 
     throw validationError(
       'INVALID',
       'query.page',
-      `目录里这份材料只有 ${pages} 页，请先更正页数。`,
-      `The catalogue gives this paper ${pages} pages: correct that first.`,
+      `该材料登记为 ${pages} 页，请先更正页数。`,
+      `The document is listed with ${pages} pages. Correct the count first.`,
     )
   return fileId
 }
@@ -120,7 +115,7 @@ export async function putScan({ files }: Services, call: Call<typeof contract.pu
   if (!Buffer.isBuffer(bytes) || !/^(\xFF\xD8\xFF|\x89PNG|RIFF....WEBP)/s.test(bytes.toString('latin1', 0, 12)))
     throw new DomainError('FILE_TYPE_REFUSED', {
       status: 415,
-      sentence: { zh: '扫描件请一页存成一张 JPG 或 PNG 图片。', en: 'Save each scanned page as a JPG or PNG picture of its own.' },
+      sentence: { zh: '请上传 JPG 或 PNG 图片，每页一张。', en: 'Upload one JPG or PNG image per page.' },
     })
   const prepared = await files.prepare(bytes)
   await within(async (ctx) => {

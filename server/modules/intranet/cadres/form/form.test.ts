@@ -83,10 +83,10 @@ describe('.lrmx', () => {
   test.each([
     ['an external entity', '<!DOCTYPE p [<!ENTITY x SYSTEM "file:///etc/passwd">]><Person><XingMing>&x;</XingMing></Person>', 'DOCTYPE'],
     ['entity expansion', '<!DOCTYPE p [<!ENTITY a "aa"><!ENTITY b "&a;&a;">]><Person><XingMing>&b;</XingMing></Person>', 'DOCTYPE'],
-    ['excessive nesting', `${'<a>'.repeat(50_000)}${'</a>'.repeat(50_000)}`, '不是完整的'],
-    ['a truncated file', '<Person><XingMing>王芳</XingMing>', '不是完整的'],
-    ['unrelated XML', '<html><p>你好</p></html>', '没有姓名'],
-    ['an oversized career', `<Person><XingMing>甲</XingMing><JianLi>${'2001.01--科员\n'.repeat(5000)}</JianLi></Person>`, '太长'],
+    ['excessive nesting', `${'<a>'.repeat(50_000)}${'</a>'.repeat(50_000)}`, '文件不完整'],
+    ['a truncated file', '<Person><XingMing>王芳</XingMing>', '文件不完整'],
+    ['unrelated XML', '<html><p>你好</p></html>', '缺少姓名'],
+    ['an oversized career', `<Person><XingMing>甲</XingMing><JianLi>${'2001.01--科员\n'.repeat(5000)}</JianLi></Person>`, '过长'],
     ['two names', '<Person><XingMing>甲</XingMing><XingMing>乙</XingMing></Person>', 'XingMing'],
     ['an SVG photo', `<Person><XingMing>甲</XingMing><ZhaoPian>${btoa('<svg/>')}</ZhaoPian></Person>`, '照片'],
   ])('rejects %s', async (_, xml, expected) => {

@@ -55,8 +55,8 @@ const heightOf = (text: string, size: number, width: number) =>
 const tooLongError = (field: string) =>
   domainError(
     'FORM_TOO_FULL',
-    `“${field}”的内容用最小的字也排不进任免审批表，请精简后再生成。`,
-    `“${field}” does not fit the form even in the smallest type. Shorten it and try again.`,
+    `“${field}”内容过长，超出任免审批表版面，请精简后重试。`,
+    `“${field}” is too long for the form. Shorten it and try again.`,
   )
 
 /** Replaces control characters, which are invalid in XML and cannot be printed. */

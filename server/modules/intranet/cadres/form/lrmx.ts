@@ -88,7 +88,7 @@ function decode(bytes: Buffer): string {
       // Try the next encoding.
     }
   }
-  throw unreadableError('文件的文字编码认不出来。', 'The file is in no known encoding.')
+  throw unreadableError('无法识别文件编码。', 'The file encoding is not recognised.')
 }
 
 type Elements = Record<string, unknown>
@@ -96,9 +96,9 @@ const elementsOf = (value: unknown): Elements => (typeof value === 'object' && v
 
 function textOf(within: Elements, name: string): string {
   const value = within[name] ?? ''
-  if (typeof value !== 'string') throw unreadableError(`文件里的 ${name} 不是一段文字。`, `${name} in the file is not one text.`)
+  if (typeof value !== 'string') throw unreadableError(`文件中的 ${name} 不是有效文本。`, `${name} in the file is not valid text.`)
   if (name !== 'ZhaoPian' && value.length > maxTextLength)
-    throw unreadableError(`文件里的 ${name} 太长，请精简。`, `${name} in the file is too long.`)
+    throw unreadableError(`文件中的 ${name} 过长，请精简。`, `${name} in the file is too long.`)
   return value
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll(/(?!\n)[\p{Cc}\p{Noncharacter_Code_Point}]/gu, ' ')
@@ -119,13 +119,12 @@ function parseCareerLine(line: string): CareerLine {
 }
 
 function parse(bytes: Buffer): Elements {
-  if (bytes.length > maxBytes)
-    throw unreadableError('文件超过 8 MB，请换一张小一些的照片。', 'The file is larger than 8 MB; use a smaller photo.')
+  if (bytes.length > maxBytes) throw unreadableError('文件超过 8 MB，请压缩照片。', 'The file is larger than 8 MB; use a smaller photo.')
   const xml = decode(bytes)
   // Entities can be declared only in a DOCTYPE, so rejecting it prevents external entities and entity expansion.
   if (/<!(DOCTYPE|ENTITY)/i.test(xml))
-    throw unreadableError('文件带有任免审批表不该有的声明（DOCTYPE）。', 'The file has a DOCTYPE, which no form has.')
-  const broken = unreadableError('这不是完整的 .lrmx 文件。', 'This is not a whole .lrmx file.')
+    throw unreadableError('文件含有不支持的声明（DOCTYPE）。', 'The file contains an unsupported DOCTYPE.')
+  const broken = unreadableError('.lrmx 文件不完整。', 'The .lrmx file is incomplete.')
   if (xml.split('<', 2 * maxElements + 1).length > 2 * maxElements || XMLValidator.validate(xml) !== true) throw broken
   try {
     const parser = new XMLParser({ parseTagValue: false, htmlEntities: true, isArray: (name) => name === 'Item' })
@@ -143,7 +142,7 @@ function parse(bytes: Buffer): Elements {
 export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalForm> {
   const person = parse(bytes)
   const text = (name: string) => textOf(person, name)
-  if (text('XingMing') === '') throw unreadableError('文件里没有姓名。', 'The file names nobody.')
+  if (text('XingMing') === '') throw unreadableError('文件缺少姓名。', 'The name is missing from the file.')
   const schooling = (name: string) => ({
     education: text(`${name}_XueLi`),
     degree: text(`${name}_XueWei`),

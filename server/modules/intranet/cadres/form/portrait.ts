@@ -11,8 +11,8 @@ export async function encodePortrait(bytes: unknown): Promise<Buffer> {
   const unreadable = validationError(
     'FILE_NOT_READABLE',
     'body',
-    '照片打不开，请用完整的 JPG 或 PNG 图片。',
-    'The photo cannot be opened: use a whole JPG or PNG picture.',
+    '无法读取照片，请上传完整的 JPG 或 PNG 图片。',
+    'The photo cannot be read. Upload a valid JPG or PNG.',
   )
   if (!Buffer.isBuffer(bytes) || !/^(ffd8ff|89504e47)/.test(bytes.toString('hex', 0, 4))) throw unreadable
   return sharp(bytes, { limitInputPixels: 40_000_000 })

@@ -26,7 +26,7 @@ class FactCollector {
   }
 
   leave(text: string, why = { zh: '', en: '' }): void {
-    this.notes.push({ zh: `没有导入，请手工补记：“${text}”。${why.zh}`, en: `Not taken; enter it by hand: “${text}”. ${why.en}` })
+    this.notes.push({ zh: `未导入，请手工补录：“${text}”。${why.zh}`, en: `Not imported; enter manually: “${text}”. ${why.en}` })
   }
 
   /**
@@ -76,8 +76,8 @@ export function extractFacts(form: ApprovalForm, today: string): ImportResult {
     else collector.take('REWARD', text, { by, name: what }, from)
   }
   const assumed = {
-    zh: '表上只有年月，日期都记为当月 1 日；表上没有职务层次和职级，任职都先记为“非领导职务”。导入后请对照档案更正。',
-    en: 'The form knows only months, so each day is the first; it knows no levels or grades, so each office is “no leading office”. Correct them from the archive.',
+    zh: '原表不含具体日期、职务层次和职级，日期暂记为当月 1 日，任职暂记为“非领导职务”。导入后请对照档案更正。',
+    en: 'Dates default to the first of the month and positions to “Non-leadership”. Correct them from the archive after import.',
   }
   return { name: form.name, facts: collector.facts, notes: [assumed, ...collector.notes] }
 }
@@ -102,8 +102,8 @@ function readCareer(collector: FactCollector, form: ApprovalForm): void {
     if (line !== undefined) lines.delete(line)
     if (from === '')
       collector.notes.push({
-        zh: `简历里找不到“${school}”的起止时间，先记为今天。`,
-        en: `The career gives no days for “${school}”: it stands under today.`,
+        zh: `简历中缺少“${school}”的起止时间，暂记为今天。`,
+        en: `No dates were found for “${school}”. Today’s date is used.`,
       })
     collector.take('EDUCATION', `${education} ${school}`, { way, education, degree, school }, from || collector.today, until || null)
     if (degreeSchool !== '' && degreeSchool !== school) collector.leave(`${degree} ${degreeSchool}`)

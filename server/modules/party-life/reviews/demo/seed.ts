@@ -1,15 +1,15 @@
 /** Demo data: 隔界村 has closed last year's review and is preparing this year's. Also adds pledges, talks and rectification items. */
 import { createCaseWithHistory, type PastStep } from '#modules/core/cases'
 import { listConfirmedSegments } from '#modules/party-life/meetings'
-import { type RosterMember, rosterOf } from '#modules/directory/members'
+import { listDemoSites, type RosterMember, rosterOf } from '#modules/directory/members'
 import { demoId, findNode, seatsOf } from '#modules/directory/organisations'
-import { type Context, insert, type Node, type Services } from '#platform'
+import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf, versionOf } from '#rules'
 import { assessments, closedRectifications, probationaryOpinion, opinions, pledges, openRectifications } from './texts.ts'
 import { type Grade, noVotes, type Votes } from '../read.ts'
 
-/** Number of members who voted by phone last year. */
-const phoneVoters = 6
+/** Number of members who voted by phone last year. A smaller branch voted on paper. */
+const usualPhoneVoters = 6
 
 interface Village {
   branch: Node
@@ -26,6 +26,28 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   const { secrets } = services
   const branch = await findNode(ctx, demoId('branch', '隔界村'))
   if (branch === undefined) return
+  const village = await loadVillage(ctx, branch)
+  await seedClosedReview(ctx, village, (text) => secrets.seal(text))
+  await seedReviewInPreparation(ctx, village)
+  await seedTalks(ctx, village)
+  await seedRectifications(ctx, village, services)
+  await seedPledges(ctx, village, services)
+}
+
+/** Gives the same reviews to the branches below the demo users' committees, and to two more in each prefecture. */
+export async function seedHistory(ctx: Context, { secrets }: Services): Promise<void> {
+  const started = await ctx.query(sql<{ id: string }>`select organisation_id as id from reviews.review`)
+  for (const { branch, isFeatured } of await listDemoSites(ctx, 2)) {
+    if (started.some(({ id }) => id === branch.id)) continue
+    const village = await loadVillage(ctx, branch)
+    await seedClosedReview(ctx, village, (text) => secrets.seal(text))
+    await seedReviewInPreparation(ctx, village)
+    if (isFeatured) await seedTalks(ctx, village)
+    ctx.happened('reviews.review.closed', branch, branch.id, { data: { year: village.lastYear } })
+  }
+}
+
+async function loadVillage(ctx: Context, branch: Node): Promise<Village> {
   const [members, seats] = await Promise.all([rosterOf(ctx, branch), seatsOf(ctx, [branch.id])])
   const holder = (role: string) => members.find(({ memberId }) => seats.some((seat) => seat.role === role && seat.memberId === memberId))
   const [secretary, recorder] = [holder('书记') ?? members[0], holder('组织委员') ?? members[1]]
@@ -33,12 +55,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   const today = dayOf(ctx.now)
   const year = today.slice(0, 4)
   const committee = new Set(seats.flatMap(({ memberId }) => (memberId === null ? [] : [memberId])))
-  const village = { branch, members, secretary, recorder, committee, today, year, lastYear: String(Number(year) - 1) }
-  await seedClosedReview(ctx, village, (text) => secrets.seal(text))
-  await seedReviewInPreparation(ctx, village)
-  await seedTalks(ctx, village)
-  await seedRectifications(ctx, village, services)
-  await seedPledges(ctx, village, services)
+  return { branch, members, secretary, recorder, committee, today, year, lastYear: String(Number(year) - 1) }
 }
 
 /** Picks a grade: 优秀 for at most a third, 基本合格 for the last member, and 合格 for the rest. */
@@ -61,6 +78,7 @@ async function seedClosedReview(
   { branch, members, secretary, lastYear }: Village,
   seal: (text: string) => Buffer,
 ): Promise<void> {
+  const phoneVoters = members.length < usualPhoneVoters ? 0 : usualPhoneVoters
   const segments = await listConfirmedSegments(ctx, branch.county, [branch.id], `${lastYear}-01-01`, `${lastYear}-12-31`)
   const meeting = segments.find(({ kind }) => kind === 'ORG_LIFE_MEETING')
   const on = meeting?.heldOn ?? `${lastYear}-12-10`

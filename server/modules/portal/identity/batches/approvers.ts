@@ -38,7 +38,7 @@ export const approvalTasks: TaskSource = async (ctx) => {
     tasks.push({
       key: approvalNoticeKey(batch.id),
       kind: 'identity.approvePosts',
-      title: { zh: `审批${node.name}的批量授岗`, en: `Approve the post batch of ${node.name}` },
+      title: { zh: `审批${node.name}的批量授岗`, en: `Review the role batch for ${node.name}` },
       note: { zh: `提交人：${batch.proposerName}`, en: `Proposed by ${batch.proposerName}` },
       act: { zh: '去审批', en: 'Review' },
       href: batchHref(batch.id),

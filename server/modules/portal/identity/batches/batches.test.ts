@@ -102,7 +102,7 @@ test('each row is checked against the same rules as a single grant', async () =>
     post('郑一', '13900000025'),
     post('郑二', '13900000025'),
   ])
-  const expected = [/不能为本人/, /不能兼任/, /无权/, /无权/, /只在办事机构/, /管理范围/, /另一人/, /^$/, /另一人/]
+  const expected = [/不能为本人/, /不能兼任/, /无权/, /无权/, /仅限办事机构/, /管理范围/, /另一人/, /^$/, /另一人/]
   expect(results.map(({ message }) => message?.zh ?? '')).toEqual(expected.map((pattern): unknown => expect.stringMatching(pattern)))
   const both = await propose(security, [post('钱审', '13900000026', 'AUDITOR', '甲县委'), post('钱审', '13900000026')])
   expect(both.results.map(({ outcome }) => outcome)).toEqual(['added', 'failed'])

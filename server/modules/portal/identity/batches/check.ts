@@ -49,7 +49,7 @@ export interface EarlierProposal {
 }
 
 const messages = {
-  intranet: { zh: '该岗位只能在内网授予。', en: 'This post is granted on the intranet only.' },
+  intranet: { zh: '该岗位只能在内网授予。', en: 'This role can only be granted on the intranet.' },
   ended: { zh: '该组织已撤销，不能授予岗位。', en: 'This organisation has been dissolved.' },
   noMember: {
     zh: '此人不是本范围内的在册党员，请核对党员信息。',
@@ -57,11 +57,11 @@ const messages = {
   },
   phoneTaken: {
     zh: '该手机号已由另一人使用。请填写本人的手机号；确为同一人的，请由安全管理员单独授予。',
-    en: 'Another person uses this mobile number. Enter the holder’s own number, or ask the security administrator to grant the post singly.',
+    en: 'Another person uses this mobile number. Enter the holder’s own number, or ask the security administrator to grant the role individually.',
   },
   excluded: {
     zh: '该岗位此前已被审批人排除，本次不再提交。如需授予，请由安全管理员单独办理。',
-    en: 'An approver left this post out before, so it is not proposed again. The security administrator can grant it singly.',
+    en: 'An approver previously excluded this role, so it is not resubmitted. The security administrator can grant it individually.',
   },
 }
 
@@ -73,7 +73,7 @@ export function findProposerProblem(post: Post, { node, role }: Pick<PostProposa
   if (isAgency(node) ? isTopAdministrator(post) : holds(post.role, 'propose:post') && !isReserved) return undefined
   return {
     zh: `您无权提交“${roles[role].zh}”岗位，请联系上级党组织或安全管理员办理。`,
-    en: `You cannot propose the post “${roles[role].en}”. Ask the superior organisation or the security administrator.`,
+    en: `You cannot propose the role “${roles[role].en}”. Contact the parent organisation or the security administrator.`,
   }
 }
 

@@ -19,7 +19,7 @@ async function approve(ctx: Context, services: Services, batchId: string, exclud
       'INVALID',
       'body.excludedIds',
       '排除的记录不属于本批次，请刷新后重试。',
-      'A row to leave out is not in this batch. Reload the page.',
+      'An excluded row is not in this batch. Reload the page.',
     )
   let granted = 0
   for (let position = 0; ;) {
@@ -72,10 +72,10 @@ export async function decideBatch(
   await notifyAll(ctx, [batch.proposerId], {
     kind: 'identity.postBatch',
     title: approved
-      ? { zh: '批量授岗已通过', en: 'Your post batch was approved' }
-      : { zh: '批量授岗已驳回', en: 'Your post batch was rejected' },
+      ? { zh: '批量授岗已通过', en: 'Your role batch was approved' }
+      : { zh: '批量授岗已驳回', en: 'Your role batch was rejected' },
     body: approved
-      ? { zh: `${name}已审批，共授予${granted}个岗位。`, en: `${name} approved it; ${granted} posts were granted.` }
+      ? { zh: `${name}已审批，共授予${granted}个岗位。`, en: `Approved by ${name}. Roles granted: ${granted}.` }
       : { zh: `${name}：${reason}`, en: `${name}: ${reason}` },
     because: { zh: '该批次由您提交。', en: 'You proposed this batch.' },
     href: batchHref(batchId),

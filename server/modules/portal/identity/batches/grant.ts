@@ -22,7 +22,7 @@ type Row = StoredProposal & PostProposal & CheckedProposal
 
 const selfApprovalMessage = {
   zh: '审批人不能审批本人（或同名人员）的岗位。请重新导入该行并由其他管理员审批，或由安全管理员单独授予。',
-  en: 'An approver cannot approve a post for themselves or a namesake. Import the row again for another approver, or have it granted singly.',
+  en: 'Approvers cannot approve a role for themselves or a namesake. Import the row again for another approver, or have it granted individually.',
 }
 const outsideScope = { zh: '该组织已不在审批人的管理范围内。', en: 'This organisation is no longer in the approver’s scope.' }
 const states = { added: 'GRANTED', unchanged: 'ALREADY_HELD', failed: 'FAILED' } as const
@@ -64,9 +64,9 @@ function grantNotification(ctx: Context, { id, holder, role, node }: Row) {
   return {
     accountId: holder.id,
     kind: 'identity.post',
-    title: { zh: `您担任${node.name}的${zh}`, en: `You are ${en.toLowerCase()} at ${node.name}` },
-    body: { zh: `即日起生效，审批人：${ctx.account.name}。`, en: `From today on. Approved by ${ctx.account.name}.` },
-    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    title: { zh: `您已担任${node.name}的${zh}`, en: `You are now ${en.toLowerCase()} at ${node.name}` },
+    body: { zh: `即日起生效，审批人：${ctx.account.name}。`, en: `Effective today. Approved by ${ctx.account.name}.` },
+    because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/me',
     once: `identity.grantPost:${id}`,
   }

@@ -15,7 +15,7 @@ import {
 
 const selfProposalMessage = {
   zh: '不能为本人提交岗位，请由其他管理员办理。',
-  en: 'You cannot propose a post for yourself. Ask another administrator.',
+  en: 'You cannot propose a role for yourself. Ask another administrator.',
 }
 
 async function check(ctx: Context, services: Services, proposals: readonly PostProposal[], batchId: string | null) {
@@ -91,9 +91,9 @@ export async function submitPostBatch(ctx: Context, batchId: string): Promise<{ 
     ctx.happened('identity.postBatch.submitted', node, batchId, { rows: count })
     await notifyAll(ctx, approvers, {
       kind: 'identity.toApprovePosts',
-      title: { zh: `${count}个岗位待您审批`, en: `${count} posts await your approval` },
-      body: { zh: `${ctx.account.name}提交了${node.name}的批量授岗。`, en: `${ctx.account.name} proposed posts for ${node.name}.` },
-      because: { zh: '批量授岗须由另一名管理员审批。', en: 'A second administrator approves each post batch.' },
+      title: { zh: `${count}个岗位待您审批`, en: `${count} roles await your approval` },
+      body: { zh: `${ctx.account.name}提交了${node.name}的批量授岗。`, en: `${ctx.account.name} submitted a role batch for ${node.name}.` },
+      because: { zh: '批量授岗须由另一名管理员审批。', en: 'Role batches require a second administrator’s approval.' },
       href,
       once: approvalNoticeKey(batchId),
     })
@@ -102,12 +102,12 @@ export async function submitPostBatch(ctx: Context, batchId: string): Promise<{ 
   const message =
     names.length === 0
       ? {
-          zh: `已提交${count}个岗位，但目前没有可以审批的人。请先设置另一名组织部管理员或安全管理员。`,
-          en: `${count} posts are proposed, but nobody can approve them yet. Add a second organisation department or security administrator.`,
+          zh: `已提交${count}个岗位，暂无审批人。请先设置另一名组织部管理员或安全管理员。`,
+          en: `${count} roles submitted, but no approver is available. Add a second organisation department or security administrator.`,
         }
       : {
           zh: `已提交${count}个岗位，经${names.join('或')}审批后生效。`,
-          en: `${count} posts are proposed. They take effect once ${names.join(' or ')} approves them.`,
+          en: `${count} roles submitted. They take effect once ${names.join(' or ')} approves them.`,
         }
   return { message, href }
 }

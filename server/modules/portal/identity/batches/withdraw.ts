@@ -16,13 +16,13 @@ function findReasonToKeep({ role, isHeld, hasSignedIn }: Row): Words | null {
   if (!isHeld) return null
   if (apart.includes(role))
     return {
-      zh: '系统、安全、审计管理员的岗位须经两人同意才能结束，请在岗位管理中办理。',
-      en: 'Ending a system, security or audit administrator’s post takes two people. End it on the posts page.',
+      zh: '终止系统、安全、审计管理员岗位须经双人复核，请在岗位管理中办理。',
+      en: 'Ending a system, security or audit administrator’s role requires two-person approval. Use the Roles page.',
     }
   if (!hasSignedIn) return null
   return {
-    zh: '岗位已授予且本人已登录使用，如需结束请在岗位管理中办理。',
-    en: 'The post was granted and its holder has signed in since. End it on the posts page.',
+    zh: '岗位已授予且本人已登录使用，如需终止请在岗位管理中办理。',
+    en: 'The role was granted and its holder has since signed in. End it on the Roles page.',
   }
 }
 

@@ -5,9 +5,9 @@ import { listPhones, findMemberIdByPhone } from '#modules/directory/members'
 import { findPlaces } from '#modules/directory/agencies'
 import { demoId, findNode, listNodes, seatsOf } from '#modules/directory/organisations'
 import type { Role } from '#contract/roles'
-import { type Context, insert, Scope, type Services } from '#platform'
+import { type Context, insert, Scope, type Services, sql } from '#platform'
 import { seedBatch } from '../batches/seed.ts'
-import { highwayDemoUsers, scenarioMembers, demoUsers } from './data.ts'
+import { highwayDemoUsers, scenarioMembers, demoColleagues, type DemoUser, demoUsers } from './data.ts'
 
 const borderTown = demoId('committee', '532530102000')
 const since = '2024-01-01'
@@ -16,7 +16,11 @@ const since = '2024-01-01'
 const postId = (first: boolean, ...names: string[]) => `${first ? '0' : 'f'}${demoId('post', ...names).slice(1)}`
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
-  const [highwayUsers] = await Promise.all([addHighwayUsers(ctx, services), addMembers(ctx, services), addOfficers(ctx, services)])
+  const [highwayUsers] = await Promise.all([
+    addHighwayUsers(ctx, services),
+    addMembers(ctx, services),
+    addOfficers(ctx, services, demoUsers),
+  ])
   // Residents have no post and no organisation.
   for (const { name, phone, post } of demoUsers)
     if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
@@ -33,6 +37,14 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
       signInUsers.map((person, n) => ({ ...person, place: n + 1 })),
     ),
   )
+}
+
+/** Adds the reviewers and second approvers to the end of the sign-in page. */
+export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  await addOfficers(ctx, services, demoColleagues)
+  const { last } = await ctx.get(sql<{ last: number }>`select max(place) as last from identity.demo_person`)
+  const rows = demoColleagues.map(({ office: _office, ...person }, n) => ({ ...person, place: last + n + 1 }))
+  await ctx.query(insert('identity.demo_person', rows))
 }
 
 /** Gives each member a MEMBER post. Secretaries and recorders also get their officer post, which sorts first. */
@@ -120,9 +132,9 @@ async function addHighwayUsers(ctx: Context, { identity, secrets }: Services) {
  * Creates the scenario users who have a role. Branch officers also get a MEMBER post; committee staff and administrators are members
  * elsewhere.
  */
-async function addOfficers(ctx: Context, { identity, secrets }: Services): Promise<void> {
+async function addOfficers(ctx: Context, { identity, secrets }: Services, users: readonly DemoUser[]): Promise<void> {
   const posts = await Promise.all(
-    demoUsers.map(async ({ phone, name, office }) => {
+    users.map(async ({ phone, name, office }) => {
       if (office === undefined) return []
       const { role, nodeId } = office
       const [node] = await findPlaces(ctx, [nodeId])

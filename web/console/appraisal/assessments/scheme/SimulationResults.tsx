@@ -10,6 +10,7 @@ import { useT, translate } from '../../../../shared/i18n.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import type { SelectedAssessment } from '../WithAssessment.tsx'
 import type { SchemeDetail } from './edit.ts'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 const renderOutcome = (of: { total: number | null; band: Band | null } | null) =>
   of?.band === undefined || of.band === null || of.total === null ? (
@@ -53,36 +54,43 @@ export function SimulationResults({
             {t('schemes.simulation.idle', { names: indicatorsWithoutData.map(({ code, name }) => `${code} ${name}`).join(' · ') })}
           </p>
         )}
-        <table className="plain simulated">
-          <thead>
-            <tr>
-              {(['unit', 'former', 'now', 'change'] as const).map((column) => (
-                <th key={column} scope="col" data-number={column === 'unit' ? undefined : ''}>
-                  {t(`schemes.simulation.columns.${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {units.map(({ sessionId, name, reckoning, former }, n) => {
-              const change = reckoning.total === null || typeof former?.total !== 'number' ? 0 : reckoning.total - former.total
-              return (
-                <tr key={sessionId} aria-current={n === chosen}>
-                  <th scope="row">
-                    <button type="button" className="link" onClick={() => choose(n)}>
-                      {name}
-                    </button>
-                  </th>
-                  <td data-number="">{renderOutcome(former)}</td>
-                  <td data-number="" className={former !== null && former.band !== reckoning.band ? 'late' : undefined}>
-                    {renderOutcome(reckoning)}
-                  </td>
-                  <td data-number="">{change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatPoints(Math.abs(change))}`}</td>
-                </tr>
-              )
-            })}
-          </tbody>
-        </table>
+        <DataTable
+          embedded
+          label={t('lists.simulation')}
+          rows={units}
+          idOf={(row) => row.sessionId}
+          openId={units[chosen]?.sessionId}
+          columns={[
+            {
+              key: 'unit',
+              title: t('schemes.simulation.columns.unit'),
+              namesRow: true,
+              cell: (row) => (
+                <button type="button" className="link" onClick={() => choose(units.indexOf(row))}>
+                  {row.name}
+                </button>
+              ),
+            },
+            { key: 'former', title: t('schemes.simulation.columns.former'), number: true, cell: ({ former }) => renderOutcome(former) },
+            {
+              key: 'now',
+              title: t('schemes.simulation.columns.now'),
+              number: true,
+              cell: ({ former, reckoning }) => (
+                <span className={former !== null && former.band !== reckoning.band ? 'late' : undefined}>{renderOutcome(reckoning)}</span>
+              ),
+            },
+            {
+              key: 'change',
+              title: t('schemes.simulation.columns.change'),
+              number: true,
+              cell({ former, reckoning }) {
+                const change = reckoning.total === null || typeof former?.total !== 'number' ? 0 : reckoning.total - former.total
+                return change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatPoints(Math.abs(change))}`
+              },
+            },
+          ]}
+        />
       </section>
       {open !== undefined && (
         <section className="card" key={open.sessionId} aria-label={open.name}>

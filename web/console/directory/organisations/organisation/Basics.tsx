@@ -12,6 +12,7 @@ import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { BasicsForm } from './BasicsForm.tsx'
 import { foundingText, isBranch, type Organisation } from './organisation.ts'
 import { Particulars } from './Particulars.tsx'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
 import './translations.ts'
 
 interface BasicsProps {
@@ -67,22 +68,16 @@ export function Basics({ organisation, isToday }: BasicsProps) {
       {organisation.units.length === 0 ? (
         <p className="quiet">{t('console.organisation.noUnits')}</p>
       ) : (
-        <table className="plain">
-          <thead>
-            <tr>
-              <th scope="col">{t('console.organisation.unitName')}</th>
-              <th scope="col">{t('console.organisation.creditCode')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {organisation.units.map((unit) => (
-              <tr key={`${unit.name}${unit.creditCode ?? ''}`}>
-                <td>{unit.name}</td>
-                <td>{unit.creditCode ?? '—'}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <DataTable
+          embedded
+          label={t('console.organisation.units', { count: organisation.units.length })}
+          rows={organisation.units}
+          idOf={(unit) => `${unit.name}${unit.creditCode ?? ''}`}
+          columns={[
+            { key: 'unitName', title: t('console.organisation.unitName'), cell: (unit) => unit.name },
+            { key: 'creditCode', title: t('console.organisation.creditCode'), cell: (unit) => unit.creditCode ?? '—' },
+          ]}
+        />
       )}
     </section>
   )

@@ -1,5 +1,5 @@
 /** Lists the posts (岗位) at an organisation and lets its administrators end them. */
-import { Fragment, useState } from 'react'
+import { useState } from 'react'
 import { listPosts } from '#contract/portal/posts'
 import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
@@ -8,6 +8,7 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { EndPost } from '../../../portal/identity/posts/EndPost.tsx'
 import { SecretaryPostRequest } from './SecretaryPostRequest.tsx'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 export function PostsPart({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -31,47 +32,37 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
               <ImportButton kind="posts" organisationId={organisationId} />
             </>
           ) : (
-            <table className="plain" aria-labelledby="posts">
-              <thead>
-                <tr>
-                  <th scope="col">{t('console.posts.role')}</th>
-                  <th scope="col">{t('console.posts.name')}</th>
-                  <th scope="col">{t('console.from')}</th>
-                  <th scope="col">{t('console.posts.act')}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {items.map((post) => (
-                  <Fragment key={post.id}>
-                    <tr>
-                      <td>{localize(post.roleName)}</td>
-                      <td>{post.personName}</td>
-                      <td>{formatDate(post.from, language)}</td>
-                      <td>
-                        {post.mayEnd && (
-                          <button
-                            type="button"
-                            className="link"
-                            aria-expanded={post.id === endingId}
-                            aria-label={t('console.posts.endOf', { name: post.personName, role: localize(post.roleName) })}
-                            onClick={() => setEndingId(post.id)}
-                          >
-                            {t('console.posts.end')}
-                          </button>
-                        )}
-                      </td>
-                    </tr>
-                    {post.id === endingId && (
-                      <tr>
-                        <td colSpan={4}>
-                          <EndPost post={post} onEnded={leave} onLeave={leave} />
-                        </td>
-                      </tr>
-                    )}
-                  </Fragment>
-                ))}
-              </tbody>
-            </table>
+            <>
+              <DataTable
+                embedded
+                label={t('console.posts.here')}
+                rows={items}
+                idOf={(post) => post.id}
+                openId={endingId ?? undefined}
+                columns={[
+                  { key: 'role', title: t('console.posts.role'), cell: (post) => localize(post.roleName) },
+                  { key: 'name', title: t('console.posts.name'), cell: (post) => post.personName },
+                  { key: 'from', title: t('console.from'), cell: (post) => formatDate(post.from, language) },
+                  {
+                    key: 'act',
+                    title: t('console.posts.act'),
+                    cell: (post) =>
+                      post.mayEnd && (
+                        <button
+                          type="button"
+                          className="link"
+                          aria-expanded={post.id === endingId}
+                          aria-label={t('console.posts.endOf', { name: post.personName, role: localize(post.roleName) })}
+                          onClick={() => setEndingId(post.id)}
+                        >
+                          {t('console.posts.end')}
+                        </button>
+                      ),
+                  },
+                ]}
+              />
+              {items.map((post) => post.id === endingId && <EndPost key={post.id} post={post} onEnded={leave} onLeave={leave} />)}
+            </>
           )
         }
       </QueryBoundary>

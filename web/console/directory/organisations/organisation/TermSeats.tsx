@@ -3,6 +3,7 @@ import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import type { Organisation } from './organisation.ts'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 /** Shows the term of office and its seat holders. */
 export function TermSeats({ organisation: { term } }: { organisation: Organisation }) {
@@ -24,26 +25,18 @@ export function TermSeats({ organisation: { term } }: { organisation: Organisati
             ]}
           />
           {term.seats.length > 0 && (
-            <table className="plain">
-              <thead>
-                <tr>
-                  <th scope="col">{t('console.term.role')}</th>
-                  <th scope="col">{t('console.term.name')}</th>
-                  <th scope="col">{t('console.term.from')}</th>
-                  <th scope="col">{t('console.term.source')}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {term.seats.map((seat) => (
-                  <tr key={`${seat.role}${seat.memberId}`}>
-                    <td>{t(seatRoles.words[seat.role])}</td>
-                    <td>{seat.name}</td>
-                    <td>{formatDate(seat.from, language)}</td>
-                    <td>{t(seatSources.words[seat.source])}</td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+            <DataTable
+              embedded
+              label={t('lists.seats')}
+              rows={term.seats}
+              idOf={(seat) => `${seat.role}${seat.memberId}`}
+              columns={[
+                { key: 'role', title: t('console.term.role'), cell: (seat) => t(seatRoles.words[seat.role]) },
+                { key: 'name', title: t('console.term.name'), cell: (seat) => seat.name },
+                { key: 'from', title: t('console.term.from'), cell: (seat) => formatDate(seat.from, language) },
+                { key: 'source', title: t('console.term.source'), cell: (seat) => t(seatSources.words[seat.source]) },
+              ]}
+            />
           )}
           {term.seats.length === 0 && <p className="quiet">{t('console.term.noSeats')}</p>}
         </>

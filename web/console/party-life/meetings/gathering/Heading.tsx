@@ -1,4 +1,4 @@
-import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
+import { gatheringModes, gatheringStates, segmentName } from '#contract/party-life/meetings'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useVerdictStyle, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
@@ -12,7 +12,7 @@ export function Heading({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const describeVerdict = useVerdictStyle()
+  const describeVerdict = useVerdictStyle(gathering.state)
   const { rows, waiting } = useRoll(gathering)
   const expected = rows.filter((row) => row.expected)
   const present = expected.filter((row) => row.state.startsWith('PRESENT'))
@@ -36,9 +36,11 @@ export function Heading({ gathering }: { gathering: Gathering }) {
               {verdicts.map((verdict) => (
                 <li key={verdict.segmentId}>
                   <StatusBadge tone={describeVerdict(verdict).tone}>
-                    {t(segmentKinds.words[verdict.kind])} {describeVerdict(verdict).word}
+                    {t(segmentName(verdict.kind, gathering))} {describeVerdict(verdict).word}
                   </StatusBadge>
-                  <span>{localize(verdict.sentence)}</span>
+                  <span>
+                    {gathering.state === 'IN_PROGRESS' && !verdict.valid ? describeVerdict(verdict).summary : localize(verdict.sentence)}
+                  </span>
                 </li>
               ))}
             </ul>

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { segmentKinds } from '#contract/party-life/meetings'
+import { segmentName } from '#contract/party-life/meetings'
 import { getOrganisation } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
 import type { PlanValues, PlanFormState } from '../../../../shared/party-life/meetings/plan.ts'
@@ -30,7 +30,7 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
         hint={t(planning.aboveBranches ? 'console.plan.ofCommittee' : 'console.plan.kindsHint')}
         error={error('segments')}
         chosen={kinds}
-        options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
+        options={planning.offered.map((value) => ({ value, name: t(segmentName(value, planning)) }))}
         onChange={planning.choose}
       />
       {planning.hasNone && organisation !== undefined && isBranch(organisation) && may('write:member') && (

@@ -1,5 +1,5 @@
 /** Read-only record of a gathering, printable on A4: attendance, discussion, resolutions and amendments. */
-import { attendanceStates, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
+import { attendanceStates, leaveReasons, segmentName } from '#contract/party-life/meetings'
 import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { GatheringAttachments } from '../../../../shared/GatheringAttachments.tsx'
@@ -33,7 +33,7 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
       <WithAmendments gathering={gathering} field="place">
         <DescriptionList
           facts={[
-            [t('console.gathering.kinds'), gathering.segments.map(({ kind }) => t(segmentKinds.words[kind])).join('、')],
+            [t('console.gathering.kinds'), gathering.segments.map(({ kind }) => t(segmentName(kind, gathering))).join('、')],
             [
               t('console.gathering.at'),
               actualStart === null

@@ -1,9 +1,8 @@
 import { LeftOutlined, RightOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
-import { useEffect } from 'react'
-import { listGatherings } from '#contract/party-life/meetings'
+import { countGatheringsByDay, listGatherings } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../../shared/query.ts'
+import { useOperation } from '../../../../shared/query.ts'
 import { monthAfter, weeksOf } from '../../../ui/field/days.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
@@ -14,9 +13,8 @@ import { DayPane } from './DayPane.tsx'
 import type { GatheringFilter } from './rows.ts'
 import { Month } from './Month.tsx'
 
-const pageSize = 200
-/** Limit on the pages loaded per month. With more gatherings, the user must select a day or a subordinate organisation. */
-const maxPages = 5
+/** A month with more gatherings shows only the count of each day. */
+const maxListed = 200
 
 interface CalendarProps {
   organisation: Organisation
@@ -33,13 +31,9 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
   const day = address.get('day')
   const month = address.get('month') ?? (day ?? today).slice(0, 7)
   const days = weeksOf(month).flat()
-  const query = { ...filter, from: days[0], until: days.at(-1), limit: pageSize }
-  const found = usePagedOperation(listGatherings, { params: { organisationId: organisation.id }, query })
-  const { hasNextPage, isFetching, fetchNextPage } = found
-  const pages = found.data?.pages.length ?? 0
-  useEffect(() => {
-    if (hasNextPage && !isFetching && pages < maxPages) void fetchNextPage()
-  }, [hasNextPage, isFetching, pages, fetchNextPage])
+  const params = { organisationId: organisation.id }
+  const counts = useOperation(countGatheringsByDay, { params, query: { ...filter, month } })
+  const listed = useOperation(listGatherings, { params, query: { ...filter, from: days[0], until: days.at(-1), limit: maxListed } }).data
   const show = (to: string) => address.set({ month: to, day: undefined })
   const list = (
     <>
@@ -50,20 +44,18 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
         <Button onClick={() => address.set({ month: undefined, day: undefined })}>{t('console.calendar.today')}</Button>
         <span className="quiet">{t(onPlan ? 'console.calendar.helpPlan' : 'console.calendar.help')}</span>
       </div>
-      <QueryBoundary request={found}>
-        {({ items }) => (
-          <>
-            {hasNextPage && pages >= maxPages && <p className="note">{t('console.calendar.tooMany', { most: pageSize * maxPages })}</p>}
-            <Month
-              month={month}
-              gatherings={items}
-              chosen={day}
-              named={organisation.children > 0}
-              onMonth={show}
-              onDay={(chosen) => address.set({ day: chosen, month: chosen.slice(0, 7) })}
-              onPlan={onPlan}
-            />
-          </>
+      <QueryBoundary request={counts}>
+        {(counted) => (
+          <Month
+            month={month}
+            counts={new Map(counted.days.map((each) => [each.day, each.count]))}
+            gatherings={listed?.next === null ? listed.items : []}
+            chosen={day}
+            named={organisation.children > 0}
+            onMonth={show}
+            onDay={(chosen) => address.set({ day: chosen, month: chosen.slice(0, 7) })}
+            onPlan={onPlan}
+          />
         )}
       </QueryBoundary>
     </>

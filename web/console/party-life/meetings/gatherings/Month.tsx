@@ -11,6 +11,9 @@ const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 
 interface MonthProps {
   month: string
+  /** The number of gatherings on each day. */
+  counts: ReadonlyMap<string, number>
+  /** All of the month's gatherings, or none if they are too many to list. */
   gatherings: readonly GatheringListRow[]
   chosen: string | undefined
   /** Whether to show each gathering's organisation. */
@@ -23,7 +26,7 @@ interface MonthProps {
 /**
  * Renders a month grid. Arrow keys move by day and week, PageUp and PageDown by month. Enter opens the day, and N plans a gathering on it.
  */
-export function Month({ month, gatherings, chosen, named, onMonth, onDay, onPlan }: MonthProps) {
+export function Month({ month, counts, gatherings, chosen, named, onMonth, onDay, onPlan }: MonthProps) {
   const t = useT()
   const language = useLanguage()
   const grid = useRef<HTMLTableElement>(null)
@@ -70,19 +73,26 @@ export function Month({ month, gatherings, chosen, named, onMonth, onDay, onPlan
           <tr key={week[0]}>
             {week.map((day) => {
               const rows = byDay.get(day) ?? []
+              const count = counts.get(day) ?? 0
               return (
                 <td
                   key={day}
                   data-day={day}
                   tabIndex={day === current ? 0 : -1}
                   aria-selected={day === chosen}
-                  aria-label={t('console.calendar.day', { day, count: rows.length })}
+                  aria-label={t('console.calendar.day', { day, count })}
                   data-other={day.startsWith(month) ? undefined : ''}
                   data-today={day === today ? '' : undefined}
                   onFocus={() => day.startsWith(month) && setActive(day)}
                   onClick={() => onDay(day)}
                 >
                   <span className="month-day">{Number(day.slice(8))}</span>
+                  {rows.length === 0 && count > 0 && (
+                    <span className="month-count">
+                      {t('console.calendar.count', { number: count.toLocaleString('zh-CN') })}
+                      <i style={{ width: `${(100 * count) / Math.max(...counts.values())}%` }} />
+                    </span>
+                  )}
                   {rows.slice(0, maxItemsPerDay).map((row) => (
                     <span className="month-line" key={row.id} data-tone={stateTones[row.state]} data-state={row.state}>
                       <time>{formatTime(row.plannedStart, language)}</time> {named ? `${row.organisationName} ${row.title}` : row.title}

@@ -8,6 +8,7 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { useToast } from '../../../ui/toast.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 /** Lists the user's signed-in devices and lets the user sign out the other ones. */
 export function Devices() {
@@ -22,42 +23,37 @@ export function Devices() {
       <FormError problem={revoking.problem} />
       <QueryBoundary request={request}>
         {({ items }) => (
-          <table className="plain" aria-label={t(pageTitle('devices'))}>
-            <thead>
-              <tr>
-                <th scope="col">{t('console.devices.name')}</th>
-                <th scope="col">{t('console.devices.since')}</th>
-                <th scope="col">{t('console.devices.seen')}</th>
-                <th scope="col">{t('console.devices.act')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {items.map((session) => (
-                <tr key={session.id}>
-                  <td>{session.deviceName || t('console.devices.unnamed')}</td>
-                  <td>{formatDateTime(session.createdAt, language)}</td>
-                  <td>{formatDate(session.usedOn, language)}</td>
-                  <td>
-                    {session.current ? (
-                      <StatusBadge tone="ok">{t('console.devices.this')}</StatusBadge>
-                    ) : (
-                      <Button
-                        size="small"
-                        onClick={() =>
-                          void revoking
-                            .run({ params: { sessionId: session.id } })
-                            .then(() => toast(t('console.devices.revoked', { name: session.deviceName })))
-                            .catch(() => {})
-                        }
-                      >
-                        {t('console.devices.revoke')}
-                      </Button>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <DataTable
+            embedded
+            label={t(pageTitle('devices'))}
+            rows={items}
+            idOf={(session) => session.id}
+            columns={[
+              { key: 'name', title: t('console.devices.name'), cell: (session) => session.deviceName || t('console.devices.unnamed') },
+              { key: 'since', title: t('console.devices.since'), cell: (session) => formatDateTime(session.createdAt, language) },
+              { key: 'seen', title: t('console.devices.seen'), cell: (session) => formatDate(session.usedOn, language) },
+              {
+                key: 'act',
+                title: t('console.devices.act'),
+                cell: (session) =>
+                  session.current ? (
+                    <StatusBadge tone="ok">{t('console.devices.this')}</StatusBadge>
+                  ) : (
+                    <Button
+                      size="small"
+                      onClick={() =>
+                        void revoking
+                          .run({ params: { sessionId: session.id } })
+                          .then(() => toast(t('console.devices.revoked', { name: session.deviceName })))
+                          .catch(() => {})
+                      }
+                    >
+                      {t('console.devices.revoke')}
+                    </Button>
+                  ),
+              },
+            ]}
+          />
         )}
       </QueryBoundary>
     </>

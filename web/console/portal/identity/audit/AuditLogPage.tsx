@@ -58,6 +58,7 @@ export function AuditLogPage() {
       empty={t(filters.narrowed ? 'console.audit.noneFound' : 'console.audit.empty')}
       columns={columns}
       idOf={(row) => `${row.transaction}~${row.id}`}
+      hasOwnExport
       renderActions={() => (
         <Button icon={<DownloadOutlined aria-hidden />} loading={taking !== undefined} onClick={() => take(undefined)}>
           {t('console.audit.export')}

@@ -43,6 +43,7 @@ export function CataloguePage() {
       empty={t('catalogue.notFound')}
       columns={columns}
       idOf={({ code }) => code}
+      hasOwnExport
       renderActions={(open) => (
         <>
           {keeperId !== undefined && <Button onClick={() => open('sheet', 'yes')}>{t('console.registers.sheetIn')}</Button>}

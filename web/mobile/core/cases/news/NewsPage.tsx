@@ -14,10 +14,18 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { Article } from '../../../party-life/study/Article.tsx'
+import { Cover } from '../../../../shared/illustrations/Cover.tsx'
+import '../../../ui/feed/feed.css'
 import '../../../party-life/study/study.css'
 
 /** Text longer than this many characters is shown as an article instead of a table row. */
 const articleLengthThreshold = 40
+
+/** Fields that steer publishing and mean nothing to a reader, by procedure. */
+const workflowFields: Record<string, string[]> = {
+  article: ['column', 'agreed', 'reach', 'until', 'verdict', 'fault'],
+  disclosure: ['kind', 'reach', 'until', 'clean'],
+}
 
 export function NewsPage({ id }: { id: string }) {
   const t = useT()
@@ -31,23 +39,25 @@ export function NewsPage({ id }: { id: string }) {
     { enabled: item !== undefined && item.text === undefined },
   ).data
 
-  const forms = Object.entries(item?.forms ?? {}).map(([name, answers]) => [guide ? formOf(guide, name) : {}, answers] as const)
+  const hidden = workflowFields[item?.procedure ?? '']
+  const forReaders = (form: Form<CompiledCondition>) =>
+    Object.fromEntries(Object.entries(form).filter(([key]) => hidden?.includes(key) !== true))
+  const forms = Object.entries(item?.forms ?? {}).map(([name, answers]) => [guide ? forReaders(formOf(guide, name)) : {}, answers] as const)
   const texts = forms.flatMap(([form, answers]) => findLongTexts(form, answers))
   return (
     <Page title={item?.name ?? t('mobile.news.title')} back="/news">
       <QueryBoundary request={request}>
-        {({ organisationName, on, until, words, state, leads, name, text: fullText }) => (
+        {({ organisationName, on, until, words, column, state, leads, name, text: fullText }) => (
           <>
-            <p className="quiet">
-              {[
-                organisationName,
-                formatDate(on, language),
-                localize(words),
-                localize(state),
-                until === null ? '' : t('mobile.news.until', { day: formatDate(until, language) }),
-              ]
-                .filter(Boolean)
-                .join(' · ')}
+            <Cover title={name} />
+            <p className="feed-byline">
+              <span className="tag">{localize(column)}</span>
+              {hidden === undefined && fullText === undefined && <span className="tag">{localize(state)}</span>}
+              <span>{t('mobile.news.source', { name: organisationName })}</span>
+              <time dateTime={on}>{formatDate(on, language)}</time>
+              {until !== null && item?.procedure !== 'article' && (
+                <span>{t('mobile.news.until', { day: formatDate(until, language) })}</span>
+              )}
             </p>
             {fullText !== undefined && <Article part={{ title: localize(words), text: fullText }} />}
             {texts.map(([title, text]) => (
@@ -88,7 +98,7 @@ export function NewsPage({ id }: { id: string }) {
   function findLongTexts(form: Form<CompiledCondition>, answers: Answers): [title: string, text: string][] {
     return Object.entries(form).flatMap(([key, { type, short, words }]): [string, string][] => {
       const value = answers[key]
-      return type === 'text' && typeof value === 'string' && value.length > articleLengthThreshold
+      return type === 'text' && typeof value === 'string' && (key === 'text' || value.length > articleLengthThreshold)
         ? [[localize(short ?? words), value]]
         : []
     })

@@ -72,9 +72,9 @@ export function CaseInbox() {
             <li key={id}>
               <PlaceLink href={casePath(id, procedure)}>
                 <span>
-                  {name === '' ? (Object.values(said).find(isFreeText) ?? localize(words)) : `${name} · ${localize(words)}`}
+                  {name === '' ? (Object.values(said).find(isFreeText) ?? localize(words)) : `${name}（${localize(words)}）`}
                   <small>
-                    {(name === '' ? [localize(words), localize(stateWords)] : [localize(stateWords), numberInParts(number)]).join(' · ')}
+                    {(name === '' ? [localize(words), localize(stateWords)] : [localize(stateWords), numberInParts(number)]).join('，')}
                   </small>
                   {due !== null && (
                     <small>

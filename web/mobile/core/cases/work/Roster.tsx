@@ -32,12 +32,12 @@ export function Roster() {
                   <li key={id}>
                     <a href={`tel:${phone}`}>
                       <span>
-                        {[name, who].join(' · ')}
+                        {`${name}：${who}`}
                         {shiftOrganisationId !== organisationId && <small>{organisationName}</small>}
                         <small>
                           {[t('mobile.desk.leader', { name: leader }), deputy && t('mobile.desk.deputy', { name: deputy }), phone]
                             .filter(Boolean)
-                            .join(' · ')}
+                            .join('，')}
                         </small>
                         {above && <small>{t('mobile.desk.above', { name: above })}</small>}
                       </span>

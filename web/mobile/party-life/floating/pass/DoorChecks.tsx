@@ -67,7 +67,7 @@ export function DoorChecks({ organisationId, gatheringId, trust }: { organisatio
                 <div>
                   <span>
                     {check.name === '' ? t('mobile.door.unknown') : check.name}
-                    <small>{[formatTime(check.at, language), check.branch].filter((part) => part !== '').join(' · ')}</small>
+                    <small>{[formatTime(check.at, language), check.branch].filter((part) => part !== '').join('，')}</small>
                     <ServerVerdict check={serverChecks.get(check.id)} />
                     {serverChecks.get(check.id)?.elsewhere === true && <small className="late">{t('mobile.door.elsewhere')}</small>}
                   </span>
@@ -98,7 +98,7 @@ export function DoorChecks({ organisationId, gatheringId, trust }: { organisatio
                 <div>
                   <span>
                     {check.name === '' ? t('mobile.door.unknown') : check.name}
-                    <small>{[formatTime(check.at, language), check.branch, check.byName].filter((part) => part !== '').join(' · ')}</small>
+                    <small>{[formatTime(check.at, language), check.branch, check.byName].filter((part) => part !== '').join('，')}</small>
                     <ServerVerdict check={check} />
                     {check.note !== '' && <small>{check.note}</small>}
                     {check.elsewhere && <small className="late">{t('mobile.door.elsewhere')}</small>}

@@ -24,6 +24,7 @@ import { getNextStepKey } from '../model.ts'
 import { type PassHolder, platformNow, useBindPass, usePassCopy } from './copy.ts'
 import { decodePassText, PassQrCode } from './PassQrCode.tsx'
 import { SdJwtSheet } from './SdJwtSheet.tsx'
+import { PassCertificate } from './PassCertificate.tsx'
 import './pass.css'
 
 type PassInfo = NonNullable<Registration['pass']>
@@ -52,7 +53,7 @@ export function Pass() {
       ) : pass === undefined ? (
         <NoPass registration={floating.data.registration} />
       ) : (
-        <UnboundPass pass={pass} canKeep={!copy.isError} />
+        <UnboundPass name={me.name} branch={floating.data.registration?.homeName} pass={pass} canKeep={!copy.isError} />
       )}
     </Page>
   )
@@ -121,20 +122,14 @@ function useBindAction() {
   return { run, busy, problem }
 }
 
-function UnboundPass({ pass, canKeep }: { pass: PassInfo; canKeep: boolean }) {
+function UnboundPass({ name, branch, pass, canKeep }: { name: string; branch: string | undefined; pass: PassInfo; canKeep: boolean }) {
   const t = useT()
-  const language = useLanguage()
   const { run, busy, problem } = useBindAction()
   return (
     <>
+      <PassCertificate name={name} branch={branch} pass={pass} />
       <section className="card">
         <p className="lead">{t('mobile.pass.ready')}</p>
-        <Facts
-          rows={[
-            [t('mobile.pass.issuer'), pass.issuerName],
-            [t('mobile.pass.until'), formatDate(pass.validUntil, language)],
-          ]}
-        />
         <p>{t('mobile.pass.bindAbout')}</p>
         <p className="quiet">{t('mobile.pass.bindEnds')}</p>
       </section>
@@ -147,14 +142,8 @@ function UnboundPass({ pass, canKeep }: { pass: PassInfo; canKeep: boolean }) {
       <button type="button" className="button wide" disabled={busy || !canKeep} onClick={() => void run(pass.issuerName)}>
         {t('mobile.pass.bind')}
       </button>
-      <PrivacyNote />
     </>
   )
-}
-
-function PrivacyNote() {
-  const t = useT()
-  return <p className="note">{t('mobile.pass.private')}</p>
 }
 
 interface BoundPassProps {
@@ -205,15 +194,19 @@ function BoundPass({ holder, copy, pass }: BoundPassProps) {
   const expiresSoon = addDays(today(), renewDays) >= copy.validUntil
   return (
     <>
-      <section className="pass-card" aria-label={t('mobile.pass.title')}>
-        {copyProblem === undefined || copyProblem === 'REPLACED' ? (
-          <PassQrCode text={copy.text} privateKey={holder.privateKey} label={t('mobile.pass.picture')} />
-        ) : (
-          <p className="lead">{t(`mobile.pass.trouble.${copyProblem}`)}</p>
-        )}
-        <p className="pass-name">{name}</p>
-        <p>{branch}</p>
-      </section>
+      <PassCertificate
+        name={name}
+        branch={branch}
+        pass={{ ...(pass?.id === copy.passId ? pass : {}), issuerName, validUntil: copy.validUntil }}
+      >
+        <section className="pass-card" aria-label={t('mobile.pass.title')}>
+          {copyProblem === undefined || copyProblem === 'REPLACED' ? (
+            <PassQrCode text={copy.text} privateKey={holder.privateKey} label={t('mobile.pass.picture')} />
+          ) : (
+            <p className="lead">{t(`mobile.pass.trouble.${copyProblem}`)}</p>
+          )}
+        </section>
+      </PassCertificate>
       <ErrorMessage problem={problem} />
       {copyProblem !== undefined && (
         <section className="card late-edge">
@@ -230,15 +223,7 @@ function BoundPass({ holder, copy, pass }: BoundPassProps) {
         <p className="wait">{t('mobile.pass.renewSoon', { day: formatDate(copy.validUntil, language) })}</p>
       )}
       <section className="card">
-        <Facts
-          rows={[
-            [t('mobile.pass.stateIs'), pass === undefined ? '' : t(passStates.words[pass.state])],
-            [t('mobile.pass.issuer'), issuerName],
-            [t('mobile.pass.coSigned'), pass?.coSignedByName ?? ''],
-            [t('mobile.pass.until'), formatDate(copy.validUntil, language)],
-          ]}
-        />
-        {isLargeText && <ReadAloud text={[t('mobile.pass.how'), t('mobile.pass.private')].join('\n')} />}
+        {isLargeText && <ReadAloud text={t('mobile.pass.how')} />}
         <p className="note">{t('mobile.pass.how')}</p>
       </section>
       <div className="acts">
@@ -251,7 +236,6 @@ function BoundPass({ holder, copy, pass }: BoundPassProps) {
           </button>
         )}
       </div>
-      <PrivacyNote />
       {open === 'twin' && <SdJwtSheet twin={copy.twin} onClose={() => setOpen(undefined)} />}
       {open === 'phone' && (
         <BottomSheet title={t('mobile.pass.phone.open')} onClose={() => setOpen(undefined)}>

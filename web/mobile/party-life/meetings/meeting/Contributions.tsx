@@ -21,9 +21,9 @@ export function Contributions({ gathering }: { gathering: Gathering }) {
       {contributions.map(({ id, name, text, voice, deviceAt, receivedAt, decided, choices }) => (
         <div key={id} className="card said">
           <p className="quiet">
-            <b>{name}</b> · {formatDateTime(deviceAt, language)}
+            <b>{name}</b> {formatDateTime(deviceAt, language)}
             {Date.parse(receivedAt) - Date.parse(deviceAt) > lateMilliseconds && (
-              <> · {t('mobile.way.arrived', { time: formatDateTime(receivedAt, language) })}</>
+              <>（{t('mobile.way.arrived', { time: formatDateTime(receivedAt, language) })}）</>
             )}
           </p>
           {text !== '' && <p className="prose">{text}</p>}

@@ -90,7 +90,7 @@ function ExemptionCard({ item, organisationId, onVisit }: { item: Exemption; org
   return (
     <section className="card said" aria-label={item.name}>
       <p>
-        <b>{item.name}</b> · {t(leaveReasons.words[reason])}
+        <b>{item.name}</b>（{t(leaveReasons.words[reason])}）
       </p>
       <p className="quiet">
         {item.endedOn === null

@@ -36,7 +36,7 @@ export function GatheringStateLabel({ state, id, late = false }: { state: State;
       </svg>
       <span>
         {isNoticeQueued ? t('mobile.meeting.untold') : t(gatheringStates.words[state])}
-        {late && <> · {t('mobile.meeting.late')}</>}
+        {late && <>（{t('mobile.meeting.late')}）</>}
       </span>
     </span>
   )

@@ -1,7 +1,7 @@
 /** Detail page of a gathering in any state, from notice to archive, with the next action. */
 import { lazy, Suspense, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { attendanceStates, capacities, gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
+import { attendanceStates, capacities, gatheringModes, getGatheringFile, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { isGatheringUpcoming, isGatheringConfirmed } from '#rules'
 import { AttendanceReplies } from '../../../../shared/party-life/meetings/AttendanceReplies.tsx'
 import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
@@ -27,6 +27,8 @@ import { MyAttendanceStatus } from './MyAttendanceStatus.tsx'
 import { Signatures } from './Signing.tsx'
 import { GatheringStateLabel } from './GatheringStateLabel.tsx'
 import { WithGathering } from './WithGathering.tsx'
+import { callForFile } from '../../../../shared/client.ts'
+import { Attachment } from '../../../../shared/core/cases/Attachments.tsx'
 
 const StudyOfGathering = lazy(async () => ({ default: (await import('../../study/StudyOfGathering.tsx')).StudyOfGathering }))
 
@@ -100,6 +102,11 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
       )}
       <Resolutions gathering={gathering} />
       <Minutes gathering={gathering} />
+      {gathering.files.map((file) => (
+        <div key={file.fileId} className="attached">
+          <Attachment file={file} fetch={(fileId) => callForFile(getGatheringFile, { params: { organisationId, gatheringId, fileId } })} />
+        </div>
+      ))}
       <Contributions gathering={gathering} />
       <Signatures gathering={gathering} />
       <Amendments gathering={gathering} />
@@ -118,7 +125,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
   const hosting = gathering.roster.find(({ memberId }) => memberId === gathering.hostId)
   const rows = [
     [t('mobile.meeting.when'), when],
-    [t('shared.plan.place'), gathering.place],
+    [t('shared.plan.place'), gathering.mode === 'ONLINE' ? '' : gathering.place],
     [t('shared.plan.mode'), t(gatheringModes.words[gathering.mode])],
     [t('mobile.meeting.branch'), gathering.organisationName],
     [t('shared.record.host'), gathering.hostName === '' ? (hosting?.name ?? '') : gathering.hostName],
@@ -141,8 +148,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
 /** Shows the server's verdict for each segment: whether it is valid, the counts and the rule. */
 function Verdicts({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const localize = useLocalize()
-  const formatVerdict = useVerdictStyle()
+  const formatVerdict = useVerdictStyle(gathering.state)
   const [explained, setExplained] = useState<Gathering['verdicts'][number]>()
   const verdicts = verdictsToShow(gathering)
   if (verdicts.length === 0) return null
@@ -162,7 +168,7 @@ function Verdicts({ gathering }: { gathering: Gathering }) {
                 </button>
               )}
             </div>
-            <p>{localize(verdict.sentence)}</p>
+            <p>{formatVerdict(verdict).summary}</p>
           </li>
         ))}
       </ul>
@@ -246,12 +252,15 @@ function Resolutions({ gathering }: { gathering: Gathering }) {
         <div key={`${resolution.itemId} ${resolution.title}`} className="card">
           <b>{resolution.title}</b>
           <p>
-            {t('shared.vote.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })} ·{' '}
+            {t('shared.vote.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })}{' '}
             <span className={resolution.passed ? 'ok' : 'late'}>
               {t(resolution.passed ? 'shared.vote.passed' : 'shared.vote.notPassed')}
             </span>
           </p>
-          <p className="quiet">{localize(resolution.sentence)}</p>
+          <details className="quiet">
+            <summary>{t('mobile.duty.why')}</summary>
+            {localize(resolution.sentence)}
+          </details>
         </div>
       ))}
     </section>
@@ -280,11 +289,6 @@ function Minutes({ gathering }: { gathering: Gathering }) {
             ))}
           </dl>
         )}
-        {gathering.digest !== null && (
-          <p className="quiet">
-            {t('mobile.meeting.digest')} <code>{gathering.digest.slice(0, 16)}</code>
-          </p>
-        )}
       </div>
     </section>
   )
@@ -301,7 +305,7 @@ function Amendments({ gathering }: { gathering: Gathering }) {
       {gathering.amendments.map((amendment) => (
         <div key={amendment.id} className="card">
           <p className="quiet">
-            {formatDateTime(amendment.at, language)} · {amendment.byName} · {localize(amendment.words.what)}
+            {formatDateTime(amendment.at, language)} {amendment.byName}（{localize(amendment.words.what)}）
           </p>
           <p>
             <del>{localize(amendment.words.old)}</del> <ins>{localize(amendment.words.new)}</ins>

@@ -23,7 +23,7 @@ export function MyAttendanceStatus({ my }: { my: Pick<Attendance, 'state' | 'lea
     return (
       <span>
         {t(attendanceStates.words.LEAVE)}
-        {my.leaveReason !== null && <> · {t(leaveReasons.words[my.leaveReason])}</>}
+        {my.leaveReason !== null && <>（{t(leaveReasons.words[my.leaveReason])}）</>}
       </span>
     )
   }

@@ -149,9 +149,9 @@ function RollCallList({ gathering }: { gathering: Gathering }) {
                 <i aria-hidden="true">{stateSymbols[row.state]} </i>
                 {t(row.state === 'EXPECTED' ? 'shared.roll.notCalled' : attendanceStates.words[row.state])}
                 {row.state !== 'EXPECTED' && !roll.waiting.has(row.memberId) && row.confirmedBy === 'SELF' && (
-                  <> · {t(row.state === 'LEAVE' ? 'mobile.roll.selfLeave' : 'mobile.roll.self')}</>
+                  <>（{t(row.state === 'LEAVE' ? 'mobile.roll.selfLeave' : 'mobile.roll.self')}）</>
                 )}
-                {isRemoteContributor(gathering, row) && <> · {t('shared.roll.onTheWay')}</>}
+                {isRemoteContributor(gathering, row) && <>（{t('shared.roll.onTheWay')}）</>}
               </span>
               {!row.hasVote && <small>{t(row.capacity === 'MEMBER' ? 'mobile.roll.noVote' : capacities.words[row.capacity])}</small>}
             </button>
@@ -177,11 +177,10 @@ function RollCallList({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** Shows the counts (应到 9 · 实到 8) and the server's quorum verdicts with their rules. */
+/** Shows the counts (应到 9，实到 8) and the server's quorum verdicts with their rules. */
 function QuorumSummary({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
   const t = useT()
-  const localize = useLocalize()
-  const formatVerdict = useVerdictStyle()
+  const formatVerdict = useVerdictStyle(gathering.state)
   const stale = present !== gathering.present
   return (
     <section className="arithmetic" aria-live="polite">
@@ -194,7 +193,7 @@ function QuorumSummary({ gathering, present, children }: { gathering: Gathering;
           <li key={verdict.segmentId} className={formatVerdict(verdict).tone}>
             <i aria-hidden="true">{formatVerdict(verdict).sign} </i>
             {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: formatVerdict(verdict).word })}
-            <small>{localize(verdict.sentence)}</small>
+            <small>{formatVerdict(verdict).summary}</small>
           </li>
         ))}
       </ul>

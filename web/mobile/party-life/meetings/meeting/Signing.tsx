@@ -19,7 +19,7 @@ export function Signatures({ gathering }: { gathering: Gathering }) {
           <div key={as}>
             <dt>{t(as === 'HOST' ? 'shared.record.host' : 'shared.record.recorder')}</dt>
             <dd>
-              {name} · {formatDateTime(at, language)}
+              {name} {formatDateTime(at, language)}
             </dd>
           </div>
         ))}

@@ -21,7 +21,7 @@ export function GuestFields({ organisationId, guests, onGuests }: GuestsProps) {
         <ul>
           {guests.map((guest) => (
             <li key={guest.id}>
-              {guest.name} · {t(capacities.words[guest.capacity])}
+              {guest.name}（{t(capacities.words[guest.capacity])}）
               <button
                 type="button"
                 className="plain"

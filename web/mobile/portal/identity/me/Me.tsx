@@ -1,10 +1,12 @@
-/** Profile tab (我): three groups of links, the large-text switch (placed first so that it is easy to find), and sign-out. */
+/** Profile tab (我的): shortcuts, the large-text switch, settings, help and sign-out. */
 import { Redirect, useLocation } from 'wouter'
-import { roles } from '#contract/roles'
 import { setLanguage, useLanguage, useT } from '../../../../shared/i18n.ts'
 import { setLargeText, chooseTheme, useLargeText, useThemeChoice } from '../../../../shared/appearance.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
+import { PostSwitcher } from '../../../home/PostSwitcher.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { IconGrid } from '../../../ui/IconGrid.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { LinkList } from '../../../ui/LinkList.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
@@ -14,15 +16,28 @@ export function Me() {
   const t = useT()
   const isLargeText = useLargeText()
   const session = useSession()
-  const { me, post, signOut } = session
+  const { me, signOut } = session
   const [, navigate] = useLocation()
   return (
-    <Page title={me.name}>
-      <p className="post-line">
-        {post === null
-          ? (me.member?.organisationName ?? t('mobile.home.noPost'))
-          : t('mobile.home.postName', { organisation: post.organisationName, role: t(roles[post.role]) })}
-      </p>
+    <Page
+      title={me.name}
+      aside={
+        <span className="my-avatar">
+          <Icon name="person" />
+        </span>
+      }
+      banner={<PostSwitcher />}
+    >
+      <IconGrid
+        items={[
+          { href: '/tasks', name: t('homePage.shortcuts.tasks'), icon: 'calendar' },
+          { href: '/cases', name: t('mobile.services.mine'), icon: 'review', tone: 'service' },
+          { href: '/notices', name: t('mobile.home.notices'), icon: 'bell' },
+          me.member === null
+            ? { href: '/follow', name: t('homePage.shortcuts.follow'), icon: 'clock', tone: 'service' }
+            : { href: '/me/attendance', name: t('mobile.home.attendance'), icon: 'meeting', tone: 'service' },
+        ]}
+      />
       <section className="card switches">
         <Switch name={t('mobile.me.elder')} hint={t('mobile.me.elderHint')} on={isLargeText} onChange={setLargeText} />
       </section>
@@ -35,6 +50,13 @@ export function Me() {
             .map(({ name }) => t(name))
             .join(t('mobile.me.and')),
         }))}
+      />
+      <LinkList
+        rows={[
+          { href: '/help/', name: t('signIn.help') },
+          { href: '/terms', name: t('signIn.terms') },
+          { href: '/privacy', name: t('signIn.privacy') },
+        ]}
       />
       <button
         type="button"

@@ -1,0 +1,40 @@
+/** Serves the user manual (docs/manual) as HTML under `/help/`, so that a county changes its help by editing Markdown. */
+import { readdirSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Marked } from 'marked'
+import type { App } from '#platform'
+
+const folder = join(import.meta.dirname, '../docs/manual')
+
+const markdown = new Marked({
+  renderer: {
+    // The other docs are not served, so a link to one becomes text.
+    link: ({ href, text }) => href.startsWith('../') && `${text}（docs/${href.slice(3)}）`,
+    heading: ({ depth, text }) => `<h${depth} id="${text}">${text}</h${depth}>`,
+  },
+})
+
+const style = `
+:root { color-scheme: light dark } body { max-width: 52em; margin: auto; padding: 16px; font: 18px/1.8 system-ui, sans-serif; overflow-wrap: anywhere }
+nav { display: flex; gap: 24px; padding-bottom: 12px; border-bottom: 1px solid #8886 } h1 { font-size: 1.5em } h2 { font-size: 1.2em }
+img { max-width: 100%; max-height: 640px; outline: 1px solid #8886; border-radius: 8px } pre { white-space: pre-wrap }
+table { border-collapse: collapse } th, td { min-width: 3em; padding: 6px 10px; border: 1px solid #8886; text-align: left } @media print { nav { display: none } }`
+
+const renderPage = (source: string): string => `<!doctype html>
+<html lang="zh-CN"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${/^# (.*)/.exec(source)?.[1] ?? ''} - 帮助</title><link rel="stylesheet" href="/help/style.css"></head>
+<body><nav><a href="/help/">帮助目录</a><a href="/">手机端</a><a href="/console">管理端</a></nav>
+<main>${markdown.parse(source, { async: false })}</main></body></html>`
+
+/** Adds one route for each page and picture that exists at start-up. @param headers of an HTML response */
+export function serveHelp(http: App['http'], headers: () => Record<string, string>): void {
+  for (const path of ['/help', '/help/']) http.get(path, (_request, reply) => reply.redirect('/help/README.md'))
+  http.get('/help/style.css', (_request, reply) => reply.type('text/css').send(style))
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    const [path, file] = [`/help/${name.replaceAll('\\', '/')}`, join(folder, name)]
+    if (name.endsWith('.md'))
+      http.get(path, async (_request, reply) => reply.headers(headers()).send(renderPage(await readFile(file, 'utf8'))))
+    if (name.endsWith('.png')) http.get(path, async (_request, reply) => reply.type('image/png').send(await readFile(file)))
+  }
+}

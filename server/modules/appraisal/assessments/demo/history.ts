@@ -1,0 +1,65 @@
+/**
+ * Demo history: this year's assessments. The highway bureau has held all sessions but 昭通's, which is today. The other demo users'
+ * organisations have published their schemes and drawn their panels.
+ */
+import { putAppraisal } from '#contract/appraisal/appraisals'
+import { listResults, tellResults } from '#contract/appraisal/results'
+import { featuredCommitteeIds } from '#modules/directory/members'
+import { demoId, directlyBelow, findNodes, getDemoActor } from '#modules/directory/organisations'
+import { type Context, insert, type Node, type Services, sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { type Assessment, getAssessment } from '../read.ts'
+import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
+import { formGuestPanels, formPanels } from './panels.ts'
+import { holdPastSessions, scheduleSessions } from './sessions.ts'
+
+export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  const day = (n: number) => addDays(dayOf(ctx.now), n)
+  const year = Number(day(0).slice(0, 4))
+  const offices = await ctx.query(sql<{ id: string }>`
+    select unnest(array[o.id, o.parent_id]) as id from organisations.organisation o
+    where o.id = any(${[...featuredCommitteeIds, demoId('committee', '532530000000')]}::uuid[])
+    except select organisation_id from assessments.assessment where year = ${year}`)
+  for (const node of await findNodes(
+    ctx,
+    offices.map(({ id }) => id),
+  )) {
+    const office = await getDemoActor(ctx, services, node, node.kind === 'LOCAL_COMMITTEE' ? 'ORG_DEPARTMENT' : 'COMMITTEE_ADMIN')
+    const assessment = await office.run(day(-24), (past) => publishScheme(past, node, year))
+    if (node.id !== demoId('highways')) {
+      await office.run(day(-2), (past) => formGuestPanels(past, services, assessment, node.parentId === null))
+      continue
+    }
+    const params = { assessmentId: assessment.id }
+    await office.run(day(-20), (past) => formPanels(past, services, assessment))
+    await office.run(day(-18), (past) => scheduleSessions(past, assessment, ctx.now))
+    await holdPastSessions(ctx, services, node, assessment)
+    const { items } = await office.call(ctx.now, listResults, params)
+    const units = items.filter(({ state }) => state === 'READY').map(({ sessionId, seen }) => ({ sessionId, seen }))
+    // Some results are left for the demo user to release.
+    await office.call(ctx.now, tellResults, params, { units: units.slice(3) })
+    await office.call(ctx.now, putAppraisal, params, {
+      focus: '落实“三会一课”制度、党建引领公路养护保通、上年度问题整改情况。',
+      meetsOn: day(14),
+      voterIds: [],
+    })
+  }
+}
+
+/** Publishes the standard scheme for all organisations directly below the office. */
+async function publishScheme(ctx: Context, office: Node, year: number): Promise<Assessment> {
+  const { county, path, id: organisationId, name: organisationName } = office
+  const assessmentId = demoId('assessment', organisationId, String(year))
+  const shared = { county, path, scheme, title: `${year}年度基层党建考核` }
+  const changes = [{ zh: '从模板创建', en: 'Created from the template' }]
+  await ctx.query(
+    insert('assessments.assessment', { ...shared, id: assessmentId, organisationId, organisationName, year, state: 'PUBLISHED' }),
+  )
+  await ctx.query(
+    insert('assessments.edition', { ...shared, assessmentId, number: 1, changes, byName: ctx.account.name, publishedAt: ctx.now }),
+  )
+  await ctx.query(sql`
+    insert into assessments.session (county, id, assessment_id, unit_id, unit_name, area_code, path)
+    select ${county}, gen_random_uuid(), ${assessmentId}, id, short_name, area_code, path from (${directlyBelow([organisationId])}) o`)
+  return getAssessment(ctx, office, assessmentId)
+}

@@ -1,0 +1,93 @@
+/** Fills every register at the demo users' workplaces. Entries are numbered from 100, after those of `seed.ts`. */
+import { demoId } from '#modules/directory/organisations'
+import type { Context, Node, Services } from '#platform'
+import type { Answers } from '#procedures'
+import { findRegister } from '#procedures/definitions'
+import { addDays, dayOf, formatDay } from '#rules'
+import { writeEntryVersions } from '../write.ts'
+import { demoAuthor } from './seed.ts'
+import { demoPersonName, listDemoWorkplaces } from './workplaces.ts'
+
+type Entries = (place: Node, n: number) => (Answers & { until?: string })[]
+
+const rooms: Entries = ({ name }, n) => [
+  {
+    name: '多功能会议室',
+    address: `${name}办公区`,
+    seats: 60 + (n % 5) * 10,
+    has: ['SCREEN', 'SOUND', 'VIDEO'],
+    hours: '工作日 8:30—17:30',
+  },
+]
+
+const equipment: Entries = (_, n) => [
+  { name: '视频会议终端', kind: 'VIDEO', where: '多功能会议室', works: 'YES', serial: `SP-${1200 + n}` },
+  { name: '打印复印一体机', kind: 'PRINTER', where: '办公室', works: n % 9 === 4 ? 'REPAIR' : 'YES', serial: `DY-${3400 + n}` },
+]
+
+const stock: Entries = (_, n) => [
+  { name: '办事指南折页', amount: 200 + n * 15, least: 50, unit: '份' },
+  { name: '档案盒', amount: 30 + n * 2, least: 10, unit: '个' },
+]
+
+const resources: Entries = () => [{ name: '党员志愿服务队', kind: 'CARE', times: ['WORKDAY', 'WEEKEND'] }]
+
+const teachers: Entries = ({ name }, n) => [
+  { name: demoPersonName(n + 300), kind: 'LEADER', unit: name, teaches: '党支部标准化规范化建设', languages: ['zh'] },
+  { name: demoPersonName(n + 351), kind: 'EXAMPLE', unit: name, teaches: '新时代群众工作方法', languages: ['zh'] },
+]
+
+const experts: Entries = ({ name }, n) => [
+  { name: demoPersonName(n + 400), unit: `${name}党建指导员`, field: n % 2 === 0 ? ['PARTY'] : ['PARTY', 'GOVERNANCE'], avoids: name },
+]
+
+const halls: Entries = ({ name }) => [
+  { name: `${name}党建展厅`, address: '党群服务中心一楼', hours: '每日 9:00—17:00', heads: 50, languages: ['zh'], ramp: true },
+]
+
+const exhibits: Entries = ({ name }) => [
+  { name: `${name}组织沿革图`, place: '组织建设展区', text: '以时间为序，展示党组织成立以来的机构沿革和党员队伍发展情况。' },
+]
+
+/** Two weeks of day shifts. */
+const shiftsFrom =
+  (today: string): Entries =>
+  (_, n) =>
+    Array.from({ length: 14 }, (_unused, i) => ({
+      name: `${formatDay(addDays(today, i)).zh}白班`,
+      who: demoPersonName(n * 5 + (i % 5)),
+      leader: demoPersonName(500 + n * 2 + (i % 2)),
+      phone: `0870-0000${300 + n}`,
+      until: addDays(today, i + 1),
+    }))
+
+export async function seedHistory(ctx: Context, services: Pick<Services, 'forget'>): Promise<void> {
+  const { committees, branches, agencies, prefectures } = await listDemoWorkplaces(ctx)
+  const [offices, party] = [
+    [...agencies, ...committees, ...branches],
+    [...committees, ...prefectures],
+  ]
+  const plan: [register: string, places: Node[], entries: Entries][] = [
+    ['rooms', [...offices, ...prefectures], rooms],
+    ['equipment', offices, equipment],
+    ['shifts', offices, shiftsFrom(dayOf(ctx.now))],
+    ['resources', offices, resources],
+    ['stock', agencies, stock],
+    ['teachers', [...party, ...branches], teachers],
+    ['experts', [...party, ...branches], experts],
+    ['halls', party, halls],
+    ['exhibits', [...committees, ...branches], exhibits],
+  ]
+  for (const [code, places, entries] of plan) {
+    const register = findRegister(code)
+    const rows = places.flatMap((place, n) =>
+      entries(place, n).map(({ until = null, ...answers }, i) => ({
+        id: demoId('entry', code, place.id, `${100 + i}`),
+        place,
+        answers,
+        until,
+      })),
+    )
+    if (register !== undefined && rows.length > 0) await writeEntryVersions(ctx, services, register, rows, null, demoAuthor)
+  }
+}

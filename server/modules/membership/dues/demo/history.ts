@@ -1,0 +1,84 @@
+/** Demo history: twelve months of dues in some branches of every prefecture. The users on the sign-in page still owe the current month. */
+import { listDemoSites } from '#modules/directory/members'
+import { demoId, getDemoActor } from '#modules/directory/organisations'
+import { type Context, insert, type Services, sql } from '#platform'
+import { addMonths, dayOf, monthlyDues, SeededRandom } from '#rules'
+import type { AssessmentSecret } from '../accounts.ts'
+import { publishDues } from '../publish.ts'
+import { type DemoLedger, getDemoLedger, remitUpwards } from './remittances.ts'
+
+const collectionDay = 5
+
+export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  const today = dayOf(ctx.now)
+  const year = Number(today.slice(0, 4))
+  const started = await ctx.query(sql<{ id: string }>`select organisation_id as id from dues.book`)
+  const sites = (await listDemoSites(ctx, 4)).filter(({ branch }) => started.every(({ id }) => id !== branch.id))
+  const ledgers = await Promise.all(sites.map(({ branch }) => getDemoLedger(ctx, branch)))
+  await ctx.query(
+    insert(
+      'dues.book',
+      ledgers.map(({ node, clerks }) => ({ county: node.county, organisationId: node.id, day: collectionDay, clerks })),
+    ),
+  )
+  await assessMembers(ctx, services, ledgers)
+  await collectMonths(ctx, ledgers)
+  const committees = await remitUpwards(ctx, ledgers)
+  await ctx.query(sql`analyze dues.entry`)
+  const featured = ledgers.filter((_, n) => sites[n]?.isFeatured)
+  for (const { node, accountId: id, byName: name } of [...featured, ...committees.filter(({ clerks }) => clerks.length > 0)]) {
+    const clerk = await getDemoActor(ctx, services, node, 'RECORDER', { id, name, subjectId: null })
+    await clerk.run(today > `${year}-01-15` ? `${year}-01-15` : ctx.now, (past) => publishDues(past, node, year - 1))
+  }
+}
+
+/** Picks a dues category and base, in 分. */
+function declare(memberId: string, sector: string, work: string): Pick<AssessmentSecret, 'category' | 'fen'> {
+  const random = new SeededRandom(memberId)
+  if (sector === 'RURAL' && !['村医', '乡村教师', '护边员'].includes(work)) return { category: 'FARMER', fen: 100 }
+  if (work === '退休') return { category: 'PENSION', fen: (26 + random.below(22)) * 10_000 }
+  return { category: 'SALARY', fen: (22 + random.below(sector === 'RURAL' ? 8 : 40)) * 10_000 }
+}
+
+/** Assesses each member for last year's months and again for this year. */
+async function assessMembers(ctx: Context, { secrets }: Services, ledgers: readonly DemoLedger[]): Promise<void> {
+  const today = dayOf(ctx.now)
+  const [firstMonth, january] = [addMonths(today, -12).slice(0, 7), `${today.slice(0, 4)}-01`]
+  const clerkNames = new Map(ledgers.map(({ node, byName }) => [node.id, byName]))
+  const members = await ctx.query(sql<Record<'county' | 'memberId' | 'organisationId' | 'sector' | 'work' | 'since', string>>`
+    select m.county, m.id as member_id, m.organisation_id, o.sector, m.work, greatest(to_char(m.joined_on, 'YYYY-MM'), ${firstMonth}) as since
+    from members.member m join organisations.organisation o on o.id = m.organisation_id
+    where o.id = any(${[...clerkNames.keys()]}::uuid[]) and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')`)
+  const rows = members.flatMap(({ county, memberId, organisationId, sector, work, since }) => {
+    const declared = declare(memberId, sector, work)
+    const { monthly, percent, sentence } = monthlyDues(declared, { on: today, at: county })
+    const sealed = secrets.seal(JSON.stringify({ ...declared, percent, sentence, reason: '' } satisfies AssessmentSecret))
+    const shared = { county, memberId, monthly, sealed, byName: clerkNames.get(organisationId) }
+    return (since < january ? [since, january] : [since]).map((fromMonth, n) => ({
+      ...shared,
+      id: demoId('dues', memberId, fromMonth),
+      place: n + 1,
+      fromMonth,
+      onDay: `${fromMonth}-01`,
+    }))
+  })
+  await ctx.query(insert('dues.assessment', rows))
+}
+
+/** Records the monthly payments. About one member in eight has not paid this month yet. */
+async function collectMonths(ctx: Context, ledgers: readonly DemoLedger[]): Promise<void> {
+  const books = ledgers.map(({ node: { id, name }, accountId: account, byName: clerk }) => ({ id, name, account, clerk }))
+  await ctx.query(sql`analyze dues.assessment`)
+  await ctx.query(sql`
+    insert into dues.entry (county, id, organisation_id, path, organisation_name, kind, on_day, fen, member_id, name, months, way, account_id, by_name, content_hash)
+    select m.county, gen_random_uuid(), b.id, m.path, b.name, 'DUES', d.day, a.monthly, m.id, m.name,
+      jsonb_build_array(jsonb_build_object('month', to_char(first, 'YYYY-MM'), 'fen', a.monthly)),
+      case when a.monthly > 100 or m.mobility <> 'RESIDENT' then 'TRANSFER' else 'CASH' end, b.account, b.clerk, ''
+    from jsonb_to_recordset(${JSON.stringify(books)}::jsonb) as b(id uuid, name text, account uuid, clerk text)
+    join members.member m on m.organisation_id = b.id join dues.assessment a on a.member_id = m.id and a.place = 1
+    cross join generate_series(a.on_day, platform.today(), interval '1 month') as first
+    cross join lateral (select greatest(least(first::date + ${collectionDay - 1}::int, platform.today()), m.joined_on) as day) d
+    where d.day < coalesce(m.lost_contact_since, 'infinity')
+      and (first < date_trunc('month', platform.today()) or (m.id::text >= '2' and m.name not in (select name from identity.demo_person)))
+    order by d.day`)
+}

@@ -1,0 +1,85 @@
+import { useQueries } from '@tanstack/react-query'
+import { Tree, type TreeDataNode } from 'antd'
+import { type AriaAttributes, type Key, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
+import type { z } from 'zod'
+import { getOrganisation, listChildOrganisations, type OrganisationRow } from '#contract/directory/organisations'
+import { useT } from '../../../../shared/i18n.ts'
+import { queryOptionsFor, useOperation } from '../../../../shared/query.ts'
+import { Failed } from '../../../../shared/states.tsx'
+import './tree.css'
+
+type TreeOrganisation = Pick<z.output<typeof OrganisationRow>, 'id' | 'shortName' | 'children' | 'below'>
+
+interface TreeViewProps {
+  root: TreeOrganisation
+  selectedId: string
+  onChoose: (organisationId: string) => void
+}
+
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
+
+/** The organisations below `root`, loaded one level at a time and expanded to show the selection. */
+export function TreeView({ root, selectedId, onChoose }: TreeViewProps): ReactElement {
+  const t = useT()
+  const [open, setOpen] = useState([root.id])
+  const activeKey = useRef<Key | null>(null)
+  const container = useRef<HTMLDivElement>(null)
+  const selected = useOperation(getOrganisation, { params: { organisationId: selectedId }, query: {} }, { enabled: selectedId !== '' })
+  // Expand the selection's ancestors only when they change, so that the user can collapse them again.
+  const trail = selected.data?.trail
+  const [expandedTrail, setExpandedTrail] = useState<typeof trail>()
+  if (trail !== expandedTrail) {
+    setExpandedTrail(trail)
+    const ancestors = (trail ?? []).map(({ id }) => id).filter((id) => id !== selectedId)
+    // Those above the root are out of scope.
+    if (ancestors.includes(root.id)) setOpen([...new Set([...open, ...ancestors.slice(ancestors.indexOf(root.id))])])
+  }
+  const levels = useQueries({
+    queries: open.map((organisationId) => queryOptionsFor(listChildOrganisations, { params: { organisationId }, query: {} })),
+  })
+  const failed = levels.find(({ data, error }) => data === undefined && error !== null)
+
+  const toNode = ({ id, shortName: name, children, below }: TreeOrganisation, level: number): TreeDataNode & AriaAttributes => ({
+    key: id,
+    isLeaf: children === 0,
+    'aria-level': level,
+    'aria-label': children > 0 ? t('console.tree.item', { name, children, below }) : name,
+    title: (
+      <span className="tree-title" data-id={id} title={name} ref={id === selectedId ? reveal : undefined}>
+        <span>{name}</span>
+        {children > 0 && <small>{below === children ? below : `${children} / ${below}`}</small>}
+      </span>
+    ),
+    children: levels[open.indexOf(id)]?.data?.items.map((child) => toNode(child, level + 1)),
+  })
+
+  /** antd's Enter would only expand a committee. */
+  function chooseOnEnter(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || activeKey.current === null) return
+    event.preventDefault()
+    event.stopPropagation()
+    onChoose(String(activeKey.current))
+  }
+
+  return (
+    <div className="tree" ref={container} onKeyDownCapture={chooseOnEnter}>
+      <Tree
+        aria-label={t('console.tree.title')}
+        blockNode
+        virtual={false}
+        motion={false}
+        defaultExpandParent={false}
+        treeData={[toNode(root, 1)]}
+        expandedKeys={open}
+        selectedKeys={[selectedId]}
+        onExpand={(keys) => setOpen(keys.map(String))}
+        onSelect={(_keys, { node }) => onChoose(String(node.key))}
+        onActiveChange={(key) => {
+          activeKey.current = key
+          reveal(container.current?.querySelector(`[data-id="${String(key)}"]`) ?? null)
+        }}
+      />
+      {failed?.error && <Failed problem={failed.error} retry={() => void failed.refetch()} />}
+    </div>
+  )
+}

@@ -1,0 +1,105 @@
+/** The first pages of governance (基层治理) and public services (便民服务). */
+import { residentSystem } from '#contract/portal/measures'
+import { countCases, getGovernance, getGovernanceTrend } from '#contract/portal/overview'
+import { useT } from '../../../shared/i18n.ts'
+import { formatCount } from '../../../shared/portal/overview/figures.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { CaseTrend } from './CaseTrend.tsx'
+import { type KeyFigure, KeyFigures } from './KeyFigures.tsx'
+import { OverdueWarnings } from './OverdueWarnings.tsx'
+import { BreakdownPanel } from './BreakdownPanel.tsx'
+import { KindsPanel } from './panels.tsx'
+import { ScopeBar, useScope } from './Scope.tsx'
+import { countOf, type Governance, listPath, measureOf, type Subject, toKeyFigure, type View, viewsOf } from './subjects.ts'
+
+export const GovernanceOverviewPage = () => <CaseOverviewPage subjects={['reports', 'community']} />
+export const ServicesOverviewPage = () => <CaseOverviewPage subjects={[residentSystem]} />
+
+function CaseOverviewPage({ subjects }: { subjects: readonly Subject[] }) {
+  const { organisationId } = useScope()
+  const request = useOperation(getGovernance, { params: { organisationId } })
+  return (
+    <div className="page overview" data-colour="service" key={organisationId}>
+      <QueryBoundary request={request}>{(governance) => <CaseOverview governance={governance} wanted={subjects} />}</QueryBoundary>
+    </div>
+  )
+}
+
+/** Returns the counts of the displayed place and their cards. An area counts more cases than one post may list, and the card says so. */
+function useCaseFigures({ organisationId, systems, reports, own }: Governance) {
+  const t = useT()
+  const params = { organisationId }
+  const isOwn = useSession().post?.organisationId === organisationId
+  const officeReports = useOperation(countCases, { params }, { enabled: isOwn }).data?.reports
+  const lastMonth = useOperation(getGovernanceTrend, { params }).data?.series.at(-2)
+  const listable = { systems: isOwn ? own : {}, reports: officeReports?.opens ? officeReports.figures : null }
+  // A department leads no area, so it shows the reports that it handles.
+  const here = {
+    systems: Object.fromEntries(systems.map(({ code, figures }) => [code, figures])),
+    reports: reports ?? officeReports?.figures ?? null,
+  }
+  const figureOf = (subject: Subject, view: View): KeyFigure => {
+    const [value, listed] = [countOf(here, subject, view), countOf(listable, subject, view)]
+    const before = view === 'opened' || view === 'closed' ? lastMonth?.systems[subject]?.[view] : view === 'received' && lastMonth?.reports
+    const figure = toKeyFigure(t, subject, view, value)
+    figure.title = t('overview.cases.figure', { subject: t(`overview.subject.${subject}`), measure: figure.title })
+    if (value !== null && before) figure.note = t('overview.cases.lastMonth', { value: formatCount(before) })
+    if (listed && value && listed < value) figure.note = t('overview.cases.listed', { value: formatCount(listed) })
+    if (listed) figure.href = listPath(subject, view)
+    return figure
+  }
+  return { here, figureOf }
+}
+
+function CaseOverview({ governance, wanted }: { governance: Governance; wanted: readonly Subject[] }) {
+  const t = useT()
+  const { organisationId, pathAt } = useScope()
+  const { here, figureOf } = useCaseFigures(governance)
+  const subjects = wanted.filter((subject) => subject !== 'reports' || here.reports !== null)
+  const below = governance.below.map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName }))
+  const system = wanted.find((subject) => subject !== 'reports') ?? residentSystem
+  const kinds = governance.systems.find(({ code }) => code === system)?.kinds ?? []
+  const warnings = [
+    ...subjects.map((subject) => ({
+      name: t('overview.cases.total', { subject: t(`overview.subject.${subject}`) }),
+      late: countOf(here, subject, 'late') ?? 0,
+      href: figureOf(subject, 'late').href,
+    })),
+    ...below.map((row) => ({
+      name: row.shortName,
+      late: subjects.reduce((sum, subject) => sum + (countOf(row, subject, 'late') ?? 0), 0),
+      href: pathAt(row.organisationId),
+    })),
+  ]
+  const columns = subjects.flatMap((subject) =>
+    viewsOf(subject).map((view) => ({
+      title: `${t(`overview.subject.${subject}`)}\n${t(measureOf(subject, view).words)}`,
+      unit: t('overview.unit.cases'),
+      cell: (row: (typeof below)[number]) => countOf(row, subject, view)?.toLocaleString('zh-CN') ?? '—',
+    })),
+  )
+  return (
+    <>
+      <ScopeBar shown={{ ...governance, shortName: governance.area?.name ?? governance.shortName }} board="/screen/governance" />
+      {subjects.map((subject) => (
+        <KeyFigures key={subject} figures={viewsOf(subject).map((view) => figureOf(subject, view))} />
+      ))}
+      <div className="overview-columns">
+        {subjects.map((subject) => (
+          <CaseTrend key={subject} organisationId={organisationId} subject={subject} />
+        ))}
+      </div>
+      <div className="overview-columns">
+        <OverdueWarnings rows={warnings} />
+        <KindsPanel
+          title={t('overview.cases.kinds', { subject: t(`overview.subject.${system}`) })}
+          unit={t('overview.unit.cases')}
+          kinds={kinds.map(({ words, figures }) => ({ name: t(words), value: figures.opened }))}
+        />
+      </div>
+      <BreakdownPanel rows={below} columns={columns} />
+    </>
+  )
+}

@@ -1,0 +1,36 @@
+import { getGovernanceTrend } from '#contract/portal/overview'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { TrendPanel } from './panels.tsx'
+import type { Subject } from './subjects.ts'
+
+/** Twelve months of reports received, or of cases opened and closed. Shows nothing if no report count may be shown. */
+export function CaseTrend({ organisationId, subject }: { organisationId: string; subject: Subject }) {
+  const t = useT()
+  const request = useOperation(getGovernanceTrend, { params: { organisationId } })
+  if (subject === 'reports' && request.data?.series.every(({ reports }) => reports === null)) return null
+  return (
+    <QueryBoundary request={request}>
+      {({ series }) => (
+        <TrendPanel
+          title={t('overview.trend', { subject: t(`overview.subject.${subject}`) })}
+          kind="count"
+          months={series.map(({ month }) => month)}
+          series={
+            subject === 'reports'
+              ? [{ name: t('overview.cases.received'), colour: 'service', values: series.map(({ reports }) => reports) }]
+              : [
+                  {
+                    name: t('overview.cases.opened'),
+                    colour: 'service',
+                    values: series.map(({ systems }) => systems[subject]?.opened ?? 0),
+                  },
+                  { name: t('overview.cases.closed'), colour: 'ok', values: series.map(({ systems }) => systems[subject]?.closed ?? 0) },
+                ]
+          }
+        />
+      )}
+    </QueryBoundary>
+  )
+}

@@ -1,0 +1,57 @@
+import { RightOutlined } from '@ant-design/icons'
+import { Card, Statistic } from 'antd'
+import type { ComponentType } from 'react'
+import { Link } from 'wouter'
+import { useT } from '../../../shared/i18n.ts'
+import './translations.ts'
+import './overview.css'
+
+export interface KeyFigure {
+  title: string
+  icon: ComponentType
+  /** Null if it is suppressed or undefined. */
+  value: number | string | null
+  unit: string
+  note: string
+  /** The definition, shown on hover. */
+  means?: string
+  /** The list behind the figure, if the post may open it. */
+  href: string | undefined
+  colour?: 'service' | 'late'
+}
+
+/** A row of cards with one figure each. */
+export function KeyFigures({ figures }: { figures: readonly KeyFigure[] }) {
+  const t = useT()
+  return (
+    <ul className="key-figures" aria-label={t('overview.figures')}>
+      {figures.map(({ title, icon: Icon, value, unit, note, means, href, colour }) => {
+        const card = (
+          <Card size="small" hoverable={href !== undefined}>
+            <Statistic
+              title={
+                <>
+                  <i aria-hidden>
+                    <Icon />
+                  </i>
+                  {title}
+                </>
+              }
+              value={value ?? '—'}
+              suffix={value !== null && unit}
+            />
+            <p>
+              {note}
+              {href !== undefined && <RightOutlined aria-hidden />}
+            </p>
+          </Card>
+        )
+        return (
+          <li key={title} title={means} data-colour={colour}>
+            {href === undefined ? card : <Link href={href}>{card}</Link>}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}

@@ -1,0 +1,63 @@
+/** The key figures and trends on the workbench: party building for a party post, and its own work for a government office. */
+import { residentSystem } from '#contract/portal/measures'
+import { countCases, getOverview } from '#contract/portal/overview'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { usePermission } from '../../ui/permissions.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { CaseTrend } from './CaseTrend.tsx'
+import { KeyFigures } from './KeyFigures.tsx'
+import { PartyFigures, PartyTrends } from './PartyFigures.tsx'
+import { countOf, listPath, toKeyFigure, viewsOf } from './subjects.ts'
+
+export function WorkbenchFigures({ organisationId }: { organisationId: string }) {
+  const may = usePermission()
+  if (may('read:overview')) return <PartySummary organisationId={organisationId} />
+  return (
+    <>
+      <OfficeFigures organisationId={organisationId} />
+      {may('read:governance') && (
+        <div className="overview-columns">
+          <CaseTrend organisationId={organisationId} subject={residentSystem} />
+          <CaseTrend organisationId={organisationId} subject="reports" />
+        </div>
+      )}
+    </>
+  )
+}
+
+function PartySummary({ organisationId }: { organisationId: string }) {
+  const request = useOperation(getOverview, { params: { organisationId } })
+  return (
+    <QueryBoundary request={request}>
+      {(overview) => (
+        <>
+          <PartyFigures overview={overview} />
+          <PartyTrends overview={overview} />
+        </>
+      )}
+    </QueryBoundary>
+  )
+}
+
+/** Cards for the reports that the office handles, and for its first system of cases. */
+function OfficeFigures({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const { systems = [], reports } = useOperation(countCases, { params: { organisationId } }).data ?? {}
+  const counts = { systems: Object.fromEntries(systems.map(({ code, figures }) => [code, figures])), reports: reports?.figures ?? null }
+  const subjects = systems.slice(0, 1).map(({ code, words }) => ({ code, name: t(words), opens: true }))
+  if (reports) subjects.push({ code: 'reports', name: t('overview.subject.reports'), opens: reports.opens })
+  return subjects.map(({ code, name, opens }) => (
+    <KeyFigures
+      key={code}
+      figures={viewsOf(code).map((view) => {
+        const figure = toKeyFigure(t, code, view, countOf(counts, code, view))
+        return {
+          ...figure,
+          title: t('overview.cases.figure', { subject: name, measure: figure.title }),
+          href: opens ? listPath(code, view) : undefined,
+        }
+      })}
+    />
+  ))
+}

@@ -1,0 +1,55 @@
+/** The cards that overview pages are made of. */
+import { Card, Empty } from 'antd'
+import type { ReactNode } from 'react'
+import { type Trend, TrendChart } from '../../../shared/chart/TrendChart.tsx'
+import { useT } from '../../../shared/i18n.ts'
+import { formatCount } from '../../../shared/portal/overview/figures.ts'
+
+export function Panel({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
+  return (
+    <Card className="overview-panel" title={<h2>{title}</h2>} extra={<span className="quiet">{note}</span>}>
+      {children}
+    </Card>
+  )
+}
+
+function NoData() {
+  const t = useT()
+  return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('overview.empty')} />
+}
+
+export function TrendPanel({ title, ...trend }: Trend & { title: string }) {
+  const t = useT()
+  return (
+    <Panel title={title} note={t('overview.year')}>
+      <TrendChart {...trend} empty={<NoData />} />
+    </Panel>
+  )
+}
+
+/** One horizontal bar for each type that has a count. */
+export function KindsPanel({ title, unit, kinds }: { title: string; unit: string; kinds: readonly { name: string; value: number }[] }) {
+  const counted = kinds.filter(({ value }) => value > 0)
+  const most = Math.max(...counted.map(({ value }) => value))
+  return (
+    <Panel title={title}>
+      {counted.length === 0 ? (
+        <NoData />
+      ) : (
+        <ul className="overview-rows">
+          {counted.map(({ name, value }) => (
+            <li key={name}>
+              {name}
+              <span>
+                <b>{formatCount(value)}</b> {unit}
+              </span>
+              <span className="overview-bar">
+                <i style={{ width: `${(100 * value) / most}%` }} />
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Panel>
+  )
+}

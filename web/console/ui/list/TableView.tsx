@@ -1,0 +1,119 @@
+/** Renders `DataTable` with antd. Arrow keys move, Enter opens a row, and the open row is highlighted. */
+import { Button, Table, type TableColumnType } from 'antd'
+import { type ComponentProps, type KeyboardEvent, type MouseEvent, type ReactElement, useLayoutEffect, useRef } from 'react'
+import { useT } from '../../../shared/i18n.ts'
+import { useUnmatchedRows } from './tableText.ts'
+import type { Column, DataTableProps } from './tableProps.ts'
+
+// oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- rows take the focus and keys: a grid
+const gridComponents = { table: (props: ComponentProps<'table'>) => <table {...props} role="grid" aria-readonly="true" /> }
+
+function toTableColumn<Row>({ key, title, cell, number, namesRow, hideWhenNarrow }: Column<Row>): TableColumnType<Row> {
+  return {
+    key,
+    title,
+    render: (_value, row) => cell(row),
+    align: number ? 'end' : undefined,
+    rowScope: namesRow ? 'row' : undefined,
+    className: hideWhenNarrow ? 'hide-when-narrow' : undefined,
+  }
+}
+
+export function TableView<Row>({
+  label,
+  columns,
+  rows,
+  idOf,
+  openId,
+  onOpen,
+  more,
+  search = '',
+  embedded,
+}: DataTableProps<Row>): ReactElement {
+  const t = useT()
+  const root = useRef<HTMLDivElement>(null)
+  const activeId = useRef<string>(undefined)
+  const unmatched = useUnmatchedRows(root, search)
+  const shown = rows.filter((row) => !unmatched.has(idOf(row)))
+
+  /** Makes one row the table's tab stop. It bypasses React, because antd would render every cell again on each arrow key. */
+  function moveTabStop(): void {
+    const ids = shown.map((row) => idOf(row))
+    const current = [activeId.current, openId].find((id) => id !== undefined && ids.includes(id)) ?? ids[0]
+    for (const row of root.current?.querySelectorAll<HTMLElement>('tr[data-id]') ?? [])
+      row.tabIndex = row.dataset['id'] === current ? 0 : -1
+  }
+  useLayoutEffect(moveTabStop)
+
+  function focus(index: number): void {
+    const row = shown[Math.min(Math.max(index, 0), shown.length - 1)]
+    if (row === undefined) return
+    root.current?.querySelector<HTMLElement>(`[data-id="${CSS.escape(idOf(row))}"]`)?.focus()
+    // An open detail pane follows the focused row, as in a mail client.
+    if (openId !== undefined) onOpen?.(row)
+    if (index >= shown.length && more && !more.busy) more.fetch()
+  }
+
+  function onKey(event: KeyboardEvent, row: Row): void {
+    if (event.target !== event.currentTarget) return
+    const n = shown.indexOf(row)
+    const to = { ArrowDown: n + 1, ArrowUp: n - 1, Home: 0, End: shown.length - 1, PageDown: n + 15, PageUp: n - 15 }[event.key]
+    if (to !== undefined) focus(to)
+    else if (event.key === 'Enter' && onOpen) onOpen(row)
+    else return
+    event.preventDefault()
+  }
+
+  function getRowProps(row: Row): object {
+    const id = idOf(row)
+    if (embedded) return { 'aria-current': id === openId || undefined }
+    return {
+      'data-id': id,
+      'data-opens': onOpen ? '' : undefined,
+      'aria-selected': id === openId,
+      hidden: unmatched.has(id),
+      onFocus() {
+        activeId.current = id
+        moveTabStop()
+      },
+      onKeyDown: (event: KeyboardEvent) => onKey(event, row),
+      onClick({ target }: MouseEvent) {
+        if (!(target as HTMLElement).closest('a, button, label, input')) onOpen?.(row)
+      },
+    }
+  }
+
+  const counts = { count: rows.length, found: shown.length }
+  return (
+    <div ref={root} className={embedded ? 'data-table' : 'data-table rows'}>
+      {/* CSS makes the header sticky: antd's `sticky` and `scroll` would split the table and add a measuring row. */}
+      <Table<Row>
+        aria-label={label}
+        size="small"
+        components={embedded ? undefined : gridComponents}
+        columns={columns.map(toTableColumn)}
+        dataSource={rows}
+        rowKey={(row) => idOf(row)}
+        onRow={getRowProps}
+        rowHoverable={false}
+        pagination={false}
+        // Otherwise antd shows a row's `children` property as nested rows.
+        expandable={{ childrenColumnName: 'nestedRows' }}
+      />
+      {more && <p className="on-paper">{t('console.printedPart', counts)}</p>}
+      {search !== '' && <p className="on-paper">{t('lists.found', counts)}</p>}
+      {!embedded && (
+        <div className="rows-more">
+          <span aria-live="polite">
+            {search === '' ? t(more ? 'lists.loaded' : 'lists.total', counts) : t(more ? 'lists.foundInLoaded' : 'lists.found', counts)}
+          </span>
+          {more && (
+            <Button loading={more.busy} onClick={() => void more.fetch()}>
+              {t('console.more')}
+            </Button>
+          )}
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react'
+
+export interface Column<Row> {
+  key: string
+  title: ReactNode
+  cell: (row: Row) => ReactNode
+  /** Aligns the column to the right. */
+  number?: boolean
+  /** Screen readers announce this cell with the others in its row. */
+  namesRow?: boolean
+  /** Hides the column when space is limited. */
+  hideWhenNarrow?: boolean
+}
+
+export interface DataTableProps<Row> {
+  label: string
+  columns: readonly Column<Row>[]
+  rows: readonly Row[]
+  idOf: (row: Row) => string
+  /** Id of the row that is open in the detail pane. */
+  openId?: string | undefined
+  /** Omit it if rows cannot be opened. */
+  onOpen?: (row: Row) => void
+  /** Loads the next page. Undefined on the last page. */
+  more?: { busy: boolean; fetch(): unknown } | undefined
+  /** Shows only the rows whose text contains all of these words. */
+  search?: string | undefined
+  /** A short table inside a card: its text wraps and its rows take no focus. */
+  embedded?: boolean
+}

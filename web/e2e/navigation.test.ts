@@ -1,0 +1,137 @@
+/** Opens every entry and tab of the console's menu, for each distinct role of the demo. */
+import type { Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import type { ReturnsOf } from '#contract/operation'
+import { listDemoPeople, me as getMe } from '#contract/portal/identity'
+import { isOffice } from '#contract/roles'
+import { modules } from '../../server/modules.ts'
+import { seedDemoHistory } from '../../server/seed.ts'
+import { audienceOf } from '../console/ui/audience.ts'
+import { a11yViolations, clickMenuLink, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
+
+const timeout = 900_000
+/** Pages that open on the work that waits for this user, or on a search field. */
+const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 'posts', 'posts-people']
+
+let site: TestSite
+
+beforeAll(async () => {
+  site = await createTestSite()
+  await seedDemoHistory(site.databaseUrl, site.app, modules, () => {})
+}, timeout)
+afterEach(() => site.closePages())
+afterAll(() => site.close())
+
+/** Names one demo user for each combination of role, level and menu. */
+async function listDistinctUsers(): Promise<string[]> {
+  const { items } = (await (await fetch(`${site.url}/api${listDemoPeople.path}`)).json()) as ReturnsOf<typeof listDemoPeople>
+  const users = new Map<string, string>()
+  const device = await site.browser.newContext()
+  for (const name of new Set(items.map((person) => person.name))) {
+    await device.clearCookies()
+    const headers = { 'x-device-id': await signInDevice(device, site.url, name) }
+    const me = (await (await device.request.get(`${site.url}/api${getMe.path}`, { headers })).json()) as ReturnsOf<typeof getMe>
+    const post = me.posts.find(({ role }) => isOffice(role))
+    if (post === undefined) continue
+    const key = [post.role, /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
+    if (!users.has(key)) users.set(key, name)
+  }
+  await device.close()
+  return [...users.values()]
+}
+
+/** Runs in the browser. A page with a table row, a chart or a form is not empty, even if one of its sections is. */
+function readPageState(): 'loading' | 'refused' | 'blank' | 'empty' | 'filled' {
+  const has = (selector: string) => document.querySelector(`#main :is(${selector})`) !== null
+  const text = [...document.querySelectorAll('#main .selected > :not(header)')].map((part) => part.textContent).join('')
+  if (has('[data-state=loading]')) return 'loading'
+  if (has('[data-state=error]') || /无权|页面不存在/.test(text)) return 'refused'
+  if (text.trim() === '') return 'blank'
+  const hasContent = has('tbody tr:not(.ant-table-placeholder), canvas, form, dd, .ant-statistic')
+  return has('[data-state=empty], .ant-empty') && !hasContent ? 'empty' : 'filled'
+}
+
+/** Tracks the page's requests. Returns a function that waits for them, and then gives the page's state. */
+function watchPage(page: Page, onFault: (fault: string) => void): () => Promise<string> {
+  const pending = new Set<unknown>()
+  page.on('request', (request) => request.resourceType() !== 'eventsource' && pending.add(request))
+  page.on('requestfailed', (request) => pending.delete(request))
+  page.on('response', (response) => {
+    pending.delete(response.request())
+    if (response.status() === 403 || response.status() >= 500) onFault(`${response.status()} from ${response.url()}`)
+  })
+  page.on('pageerror', ({ message }) => onFault(message))
+  return async () => {
+    let [state, calmPolls] = ['loading', 0]
+    // One response can start the next request, so a fault must last for several polls.
+    const isSettled = async () => {
+      state = await page.evaluate(readPageState)
+      calmPolls = state === 'loading' || pending.size > 0 ? 0 : calmPolls + 1
+      return calmPolls > (state === 'filled' ? 0 : 4)
+    }
+    await expect.poll(isSettled, { interval: 30, timeout: 60_000 }).toBe(true)
+    return state
+  }
+}
+
+/** @param seen pages that axe has checked for an earlier user */
+async function findMenuFaults(user: string, seen: Set<string>): Promise<string[]> {
+  const faults: string[] = []
+  const page = await site.openAs(user, '/console', { size: 'console' })
+  const pageName = () =>
+    page
+      .url()
+      .replace(/.*\/console\/?/, '')
+      .replace(/^o\/[\w-]+/, 'o')
+      .replaceAll(/\W/g, '-')
+  const report = (fault: string) => void faults.push(`${user} /${pageName()}: ${fault}`)
+  const settle = watchPage(page, report)
+  const check = async () => {
+    const [state, name] = [await settle(), pageName()]
+    if (state !== 'filled' && !(state === 'empty' && inboxes.includes(name))) report(state)
+    if (seen.has(name)) return
+    seen.add(name)
+    for (const violation of await a11yViolations(page)) report(violation)
+    await saveScreenshot(page, `menu-${name}`)
+  }
+  await page.locator('.rail').waitFor()
+  for (const link of await page.locator('.rail a[href^="/console"]').all()) {
+    await clickMenuLink(link)
+    await check()
+    if ((await link.getAttribute('aria-current')) === null) report(`opened instead of ${await link.textContent()}`)
+    for (const tab of (await page.locator('.selected-head .tabs a').all()).slice(1)) {
+      await tab.click()
+      await check()
+    }
+  }
+  await site.closePages()
+  return faults
+}
+
+test('no menu entry of a demo role is blank, refused or empty', { timeout }, async () => {
+  const faults: string[] = []
+  const seen = new Set<string>()
+  for (const user of await listDistinctUsers()) faults.push(...(await findMenuFaults(user, seen)))
+  expect(faults.join('\n')).toBe('')
+})
+
+test('Ctrl-K finds the five centres and four modules by name', async () => {
+  const page = await site.openAs('王海燕', '/console', { size: 'console' })
+  await page.locator('.rail').waitFor()
+  for (const name of '大数据中心 调度指挥中心 制播运维中心 培训中心 展示体验中心 基层党建 干部管理 公务员管理 人才工作'.split(' ')) {
+    await page.keyboard.press('Control+k')
+    await page.locator('.find input').fill(name)
+    await page.keyboard.press('Enter')
+    await page.locator('.rail li', { hasText: name }).locator('a[aria-current]').waitFor()
+    await page.locator('.find').waitFor({ state: 'detached' })
+  }
+})
+
+test('an old address redirects with its query, and the big screen opens from the menu', async () => {
+  const page = await site.openAs('王海燕', '/console/making?kind=training-class&view=waiting', { size: 'console' })
+  await page.waitForURL(`${site.url}/console/classes?kind=training-class&view=waiting`)
+  await goToConsolePage(page, '年度计划')
+  await page.waitForURL(/\/year$/)
+  await goToConsolePage(page, '大屏')
+  await page.waitForURL(({ pathname }) => pathname.startsWith('/screen'))
+})

@@ -1,0 +1,58 @@
+import { formatDateTime } from '../../shared/dates.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
+import { type Duty, openDutiesByUrgency, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
+import { formatShortDay, today } from '../ui/days.ts'
+import { formatDuty } from './formatDuty.ts'
+import { type MyTask, useMyTasks } from './useMyTasks.ts'
+import { useAgenda } from './useAgenda.ts'
+import { sortByDueDate } from './sortByDueDate.ts'
+
+interface Todo extends MyTask {
+  /** Replaces the note where there is room for only one line. */
+  summary?: string
+  duty?: Duty
+}
+
+/** Merges the user's tasks, the gatherings that need them now and the branch's open duties into one list, by due date. */
+export function useTodos(): Todo[] {
+  const t = useT()
+  const say = useLocalize()
+  const language = useLanguage()
+  const { rows, gatherings, duties } = useAgenda()
+  const tasks = useMyTasks().map((task): Todo => ({
+    urgent: task.grave !== undefined,
+    summary: task.due ? t('mobile.duty.by', { day: formatShortDay(task.due, language) + (task.time ? ` ${task.time}` : '') }) : task.note,
+    ...task,
+  }))
+  const meetings = rows.flatMap(({ row, act }): Todo[] =>
+    act?.now
+      ? [
+          {
+            key: row.id,
+            title: row.title,
+            note: formatDateTime(row.plannedStart, language),
+            act: t(`mobile.act.${act.name}`),
+            href: act.href,
+            votes: false,
+            due: today(),
+            urgent: row.state === 'IN_PROGRESS',
+          },
+        ]
+      : [],
+  )
+  const reminders = openDutiesByUrgency(duties, gatherings, today()).map((duty): Todo => {
+    const { title, by, how, action } = formatDuty(duty, suggestDutyAction(duty, gatherings, today()), { t, say, language })
+    return {
+      key: `${duty.ruleId} ${duty.period}`,
+      title,
+      note: by || how,
+      act: t('homePage.handle'),
+      href: action?.href ?? null,
+      votes: false,
+      due: duty.periodEnd,
+      late: duty.state === 'MISSED' ? t('shared.turn.late') : undefined,
+      duty,
+    }
+  })
+  return sortByDueDate([...meetings, ...tasks, ...reminders])
+}

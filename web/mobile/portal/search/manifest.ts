@@ -1,0 +1,9 @@
+import { type Feature, page } from '../../ui/feature.ts'
+
+export const search: Feature = {
+  translations: () => import('./translations.ts'),
+  pages: [
+    page('/search', async () => (await import('./SearchPage.tsx')).SearchPage, { visitors: true }),
+    page('/all', async () => (await import('./AllFunctionsPage.tsx')).AllFunctionsPage, { visitors: true }),
+  ],
+}

@@ -1,0 +1,65 @@
+import { listProcedures } from '#contract/core/procedures'
+import { listItems } from '#contract/public-services/services'
+import { buildSearchKeys, searchByKeys } from '#procedures'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { loadDraft } from '../../../shared/offline/drafts.ts'
+import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useOptionalSession } from '../../../shared/session.tsx'
+import { menuEntries } from '../../ui/menu.ts'
+import { useItemRow } from './FoundItems.tsx'
+import { draftName } from './Apply.tsx'
+import { serviceThemes } from './themes.ts'
+import './translations.ts'
+
+/** The services and functions that the phone knows without a search request, so they are also found offline. */
+export function useServiceRows() {
+  const t = useT()
+  const localize = useLocalize()
+  const session = useOptionalSession()
+  const all = useOperation(listProcedures, {})
+  const itemRow = useItemRow()
+  const common = useOperation(listItems, { query: { view: 'common' } })
+  const canStart = useCanOpenCase()
+  const isForMe = ({ own, of, area }: { own: object | null; of: string; area: string }) =>
+    own !== null && (of === 'place' || (of === 'chosen' && area === 'services') || Boolean(session?.me.member))
+  const organisationId = session?.post?.organisationId
+  const rowsOf = (own: boolean) =>
+    (all.data?.items ?? [])
+      .filter((each) => (own ? isForMe(each) : !isForMe(each) && canStart(each)))
+      .map(({ code, words, about, spelt, voluntary = false }) => ({
+        voluntary,
+        icon: 'heart' as const,
+        href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
+        name: localize(words),
+        note:
+          own && session !== null && loadDraft(session.me.accountId, draftName(code)) !== null
+            ? t('mobile.services.goOn')
+            : localize(about),
+        by: buildSearchKeys(words, about, spelt),
+      }))
+  const items = (common.data?.items ?? []).map((item) => ({
+    ...itemRow(item),
+    icon: serviceThemes.find(({ members }) => members.some((each) => each === item.category))?.icon ?? ('guide' as const),
+    by: buildSearchKeys(item.name, item.about, item.spelt),
+  }))
+  const functions = menuEntries(session).map((entry) => ({
+    ...entry,
+    name: t(entry.name),
+    by: buildSearchKeys(entry.name, undefined, entry.keywords),
+  }))
+  const personal = rowsOf(true)
+  return {
+    request: common,
+    popular: items,
+    personal,
+    findFunctions: (query: string) => searchByKeys(functions, query, ({ by }) => by),
+    /** Includes the procedures of the user's organisation, and leaves out pages that are found as functions. */
+    findServices(query: string) {
+      const found = searchByKeys(functions, query, ({ by }) => by)
+      return searchByKeys([...items, ...personal, ...rowsOf(false)], query, ({ by }) => by).filter(({ href }) =>
+        found.every((entry) => entry.href !== href),
+      )
+    },
+  }
+}
