@@ -84,7 +84,7 @@ export class Phone {
     await context.clock.install({ time: options.at + options.ahead })
     const phone = new Phone(url, await context.newPage(), options)
     await phone.#hear()
-    await phone.go('/')
+    await phone.go('/sign-in')
     const { page } = phone
     await page.getByLabel('手机号').fill(options.number)
     await page.getByRole('button', { name: '获取验证码' }).click()
