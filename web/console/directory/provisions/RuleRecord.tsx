@@ -3,7 +3,8 @@ import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/directory/provisions'
 import { gatheringKindForRule, type Parameter, parametersOf, formatRuleParameters, formatParameterValue, withParameter } from '#rules'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { formatDate } from '../../../shared/dates.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
@@ -26,6 +27,7 @@ interface RuleRecordProps {
 export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const t = useT()
   const localize = useLocalize()
+  const language = useLanguage()
   const may = usePermission()
   const [isEditing, setEditing] = useState(false)
   const { name, citation, configurable, params, general, provisions, id, version } = rule
@@ -49,7 +51,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
           <ul className="effects points">
             {provisions.map((each) => (
               <li key={each.id}>
-                <b>{t('console.rules.from', { area: each.areaName, day: each.from })}</b>{' '}
+                <b>{t('console.rules.from', { area: each.areaName, day: formatDate(each.from, language) })}</b>{' '}
                 {each.params === null ? t('console.rules.givenBackLong') : localize(formatRuleParameters(each.params))}
                 <br />
                 <span className="quiet">{t('console.rules.by', { source: each.source, name: each.byName })}</span>

@@ -1,7 +1,8 @@
-/** Rules (规则): the values in effect here today, and the overrides of this province, prefecture or county. */
+/** Rules (制度规则配置): the values in effect here today, and the overrides of this province, prefecture or county. */
 import { listRules } from '#contract/directory/provisions'
 import { formatRuleParameters } from '#rules'
-import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
+import { formatDate } from '../../../shared/dates.ts'
+import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column } from '../../ui/list/DataTable.tsx'
@@ -56,6 +57,7 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
 function useRuleColumns(): Column<EffectiveRule>[] {
   const t = useT()
   const localize = useLocalize()
+  const language = useLanguage()
   return [
     { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(formatRuleParameters(params)) || '—' },
@@ -70,7 +72,10 @@ function useRuleColumns(): Column<EffectiveRule>[] {
         if (latest === undefined) return t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')
         return (
           <StatusBadge tone={latest.params === null ? 'calm' : 'accent'}>
-            {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', { area: latest.areaName, day: latest.from })}
+            {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', {
+              area: latest.areaName,
+              day: formatDate(latest.from, language),
+            })}
           </StatusBadge>
         )
       },
