@@ -29,14 +29,14 @@ export const stations = register({
     },
     hours: {
       words: { zh: '什么时候开门？', en: 'When is it open?' },
-      short: { zh: '时间', en: 'Hours' },
+      short: { zh: '办公时间', en: 'Hours' },
       type: 'text',
       optional: true,
       listed: true,
     },
     days: {
       words: { zh: '哪些天开门？不选就是法定工作日', en: 'On which days is it open? None chosen: on official working days' },
-      short: { zh: '开门的日子', en: 'Open on' },
+      short: { zh: '办公日', en: 'Open on' },
       type: 'some of',
       optional: true,
       options: {
