@@ -42,7 +42,7 @@ export function Console({ around: Around = Fragment }: { around?: ComponentType<
       <SessionGate
         face="console"
         prefers={(post) => holds(post.role, 'read:organisation')}
-        outside={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
+        signInNotice={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
       >
         <LocalRules />
         {isOfflineEnabled() && <ConsoleOfflineSync />}

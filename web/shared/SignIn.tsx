@@ -1,5 +1,5 @@
 /** The sign-in page of all three apps: phone number with an SMS code or a password. In demo mode it also lists one-tap demo users. */
-import { lazy, Suspense, useId, useState, type FormEvent } from 'react'
+import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
@@ -21,6 +21,8 @@ interface SignInProps {
   face: 'mobile' | 'console' | 'screen'
   /** True if the previous session ended without a sign-out on this device. */
   ended?: boolean
+  /** Shown above the form. */
+  notice?: ReactNode
   onSignedIn: () => void
 }
 
@@ -47,7 +49,7 @@ function deviceName(): string {
   return [system, browser].filter((part) => part !== undefined).join(' · ')
 }
 
-export function SignIn({ face, ended = false, onSignedIn }: SignInProps) {
+export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps) {
   const t = useT()
   const language = useLanguage()
   const largeText = useLargeText()
@@ -112,6 +114,7 @@ export function SignIn({ face, ended = false, onSignedIn }: SignInProps) {
           </p>
         </header>
         <p className="quiet">{t(isIntranet ? 'shared.signIn.inside' : 'shared.signIn.holds')}</p>
+        {notice}
         {isActivating ? (
           <Suspense>
             <Activate initialPhone={phone} deviceName={deviceName()} onSignedIn={onSignedIn} onBack={() => setActivating(false)} />

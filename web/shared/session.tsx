@@ -96,13 +96,15 @@ interface SessionGateProps {
   face: 'mobile' | 'console' | 'screen'
   /** Picks the initial post if none has been selected on this device. */
   prefers?: (post: Post) => boolean
+  /** Shown above the sign-in form. */
+  signInNotice?: ReactNode
   /** Renders the app for a visitor. `hasEnded` is true if this device had a session and the user did not sign out here. */
   renderVisitor?: (signInPage: ReactNode, hasEnded: boolean) => ReactNode
   children: ReactNode
 }
 
 /** Renders its children for a signed-in user, and otherwise the sign-in page. */
-export function SessionGate({ face, prefers, renderVisitor, children }: SessionGateProps) {
+export function SessionGate({ face, prefers, signInNotice, renderVisitor, children }: SessionGateProps) {
   const queries = useQueryClient()
   const [signedOut, setSignedOut] = useState(() => !mayBeSignedIn())
   const [hadAccount] = useState(() => loadLocal('account') !== null)
@@ -135,6 +137,7 @@ export function SessionGate({ face, prefers, renderVisitor, children }: SessionG
     const signInPage = (
       <SignIn
         face={face}
+        notice={signInNotice}
         ended={signedOut && me !== undefined && !signedOutHere}
         onSignedIn={() => {
           setSignedOutHere(false)
