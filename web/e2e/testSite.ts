@@ -1,5 +1,5 @@
 /** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
-import { randomBytes, randomUUID } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,8 +7,6 @@ import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
-import type { ReturnsOf } from '#contract/operation'
-import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { demoId } from '#modules/directory/organisations'
 import { clockAhead, dateAhead, type App, readConfig } from '#platform'
 import { openWitness } from '#witness'
@@ -17,6 +15,9 @@ import { openYigongli } from '../../server/open.ts'
 import { fileCopyStrategy, databaseUrl, runStatement } from '../../server/test/database.ts'
 import { runJobToEnd } from '../../server/test/passTime.ts'
 import { type BrowserAge, launchBrowser } from './browser.ts'
+import { signInDevice } from './signInDevice.ts'
+
+export { signInDevice }
 
 /** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
 const screenshotDir = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
@@ -144,31 +145,6 @@ export async function createTestSite({
         throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
     },
   }
-}
-
-/**
- * Signs a new device in as a demo user through the API, which saves rendering the sign-in page.
- * @param person a name or a post label
- * @returns the device's id
- */
-export async function signInDevice(context: BrowserContext, url: string, person: string): Promise<string> {
-  const deviceId = randomUUID()
-  const send = async ({ method, path }: { method: string; path: string }, data?: object) =>
-    (
-      await context.request.fetch(`${url}/api${path}`, {
-        method,
-        data,
-        headers: { 'x-device-id': deviceId, origin: url },
-        failOnStatusCode: true,
-      })
-    ).json()
-  const { items } = (await send(listDemoPeople)) as ReturnsOf<typeof listDemoPeople>
-  const phone = items.find(({ name, post }) => name === person || post.includes(person))?.phone
-  if (phone === undefined) throw new Error(`${person} is not a demo user`)
-  const { demoCode } = (await send(requestCode, { phone })) as ReturnsOf<typeof requestCode>
-  await send(signIn, { phone, code: demoCode, deviceId, deviceName: 'Linux · Chrome' })
-  await context.addInitScript((id) => void (location.protocol === 'http:' && (localStorage['yigongli.device'] ??= id)), deviceId)
-  return deviceId
 }
 
 /** Signs in as a demo user on the open sign-in page. */

@@ -1,0 +1,29 @@
+import { randomUUID } from 'node:crypto'
+import type { BrowserContext } from 'playwright-core'
+import type { ReturnsOf } from '#contract/operation'
+import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
+
+/**
+ * Signs a new device in as a demo user through the API, which saves rendering the sign-in page.
+ * @param person a name or a post label
+ * @returns the device's id
+ */
+export async function signInDevice(context: BrowserContext, url: string, person: string): Promise<string> {
+  const deviceId = randomUUID()
+  const send = async ({ method, path }: { method: string; path: string }, data?: object) =>
+    (
+      await context.request.fetch(`${url}/api${path}`, {
+        method,
+        data,
+        headers: { 'x-device-id': deviceId, origin: url },
+        failOnStatusCode: true,
+      })
+    ).json()
+  const { items } = (await send(listDemoPeople)) as ReturnsOf<typeof listDemoPeople>
+  const phone = items.find(({ name, post }) => name === person || post.includes(person))?.phone
+  if (phone === undefined) throw new Error(`${person} is not a demo user`)
+  const { demoCode } = (await send(requestCode, { phone })) as ReturnsOf<typeof requestCode>
+  await send(signIn, { phone, code: demoCode, deviceId, deviceName: 'Linux · Chrome' })
+  await context.addInitScript((id) => void (location.protocol === 'http:' && (localStorage['yigongli.device'] ??= id)), deviceId)
+  return deviceId
+}
