@@ -24,6 +24,8 @@ export interface PendingTask {
   /** Badge texts for severity (`grave`) and for being overdue (`late`). */
   grave?: string | undefined
   late?: string | undefined
+  /** Listed first on the phone, whatever its due date. */
+  urgent?: boolean
 }
 
 /**
@@ -92,6 +94,7 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
       due,
       time,
       grave: grave && localize(grave),
+      urgent: grave !== undefined || kind === 'assessments.join',
       late: formatOverdue(due === null ? undefined : daysLate(due, time)),
     })),
     ...actionable.map(({ id, kind, title, body, href }) => ({

@@ -10,8 +10,6 @@ import { hasUserInput, getCommandPage } from '../portal/sync/kinds.ts'
 export interface MyTask extends PendingTask {
   /** Records that the user voted on paper. Stored only on this device, because the voting method must stay secret. */
   onPaper?: () => void
-  /** Listed first, whatever its due date. */
-  urgent?: boolean
 }
 
 /** Task kinds to leave out, because the home page derives them from the gatherings. */

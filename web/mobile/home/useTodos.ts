@@ -20,7 +20,6 @@ export function useTodos(): Todo[] {
   const language = useLanguage()
   const { rows, gatherings, duties } = useAgenda()
   const tasks = useMyTasks().map((task): Todo => ({
-    urgent: task.grave !== undefined,
     summary: task.due ? t('mobile.duty.by', { day: formatShortDay(task.due, language) + (task.time ? ` ${task.time}` : '') }) : task.note,
     ...task,
   }))

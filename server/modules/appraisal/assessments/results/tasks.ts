@@ -1,4 +1,4 @@
-/** Tasks that follow settled scores. Appeals and rectifications are cases, so the cases module lists them on the Today (今天) page. */
+/** Tasks that follow settled scores. Appeals and rectifications are cases, so the cases module lists them on the workbench (工作台). */
 import { holds } from '#contract/roles'
 import { type Context, type LocalizedText, sql, type Task } from '#platform'
 import { findClosingBlocker } from './closing.ts'

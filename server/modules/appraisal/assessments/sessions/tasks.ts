@@ -1,4 +1,4 @@
-/** Session tasks on the Today (今天) page of experts, units and the office. */
+/** Session tasks on the workbench (工作台) of experts, units and the office. */
 import { holds } from '#contract/roles'
 import { type Context, formatNameList, type Node, type LocalizedText, sql, type Task } from '#platform'
 import { formatShanghaiTime, dayOf, minPanelScores } from '#rules'
