@@ -16,6 +16,7 @@ import {
   takeAdmissionStep,
 } from '../../../server/test/admission.ts'
 import type { Scenario } from './scenario.ts'
+import { openAllTasks } from './tasks.ts'
 
 const name = '刀金凤'
 export const phone = '19800000027'
@@ -42,9 +43,9 @@ export async function becomeMember(stage: Scenario, look: (page: Page, what: str
     officers = await signInOfficers(stage)
   }
 
-  const branch = await stage.open(officers.secretary, '/meetings')
+  const branch = await stage.open(officers.secretary, '/party')
   await stage.task('登记入党申请', branch, async () => {
-    await branch.getByRole('link', { name: '发展党员' }).click()
+    await branch.getByRole('link', { name: '发展党员', exact: true }).click()
     await branch.getByRole('link', { name: '登记入党申请' }).click()
     await branch.getByLabel('姓名').fill(name)
     await branch.getByLabel('身份证号').fill(nextApplicantIdentityNumber('1999-03-08'))
@@ -70,10 +71,11 @@ export async function becomeMember(stage: Scenario, look: (page: Page, what: str
   await passTo(addDays(began, 6))
   const home = await stage.open(officers.secretary, '/')
   await stage.task('记入党谈话', home, async () => {
+    await openAllTasks(home)
     await home.getByRole('article').filter({ hasText: name }).getByRole('link', { name: '登记谈话' }).click()
     await home.getByLabel('谈话要点').fill('种橡胶，参加巡边三年，想像老党员那样为大家办事。')
     await home.getByRole('button', { name: '登记谈话' }).click()
-    await home.getByText('“记谈话”已记下。').waitFor()
+    await home.getByText('“登记谈话”已完成。').waitFor()
   })
 
   await passTo(addMonths(began, 1))
@@ -106,7 +108,7 @@ export async function becomeMember(stage: Scenario, look: (page: Page, what: str
     await desk.getByRole('button', { name: '批准为预备党员' }).waitFor()
     await look(desk, 'approval')
     await desk.getByRole('button', { name: '批准为预备党员' }).click()
-    await desk.getByText('“批准为预备党员”已记下。').waitFor()
+    await desk.getByText('“批准为预备党员”已完成。').waitFor()
   })
   await advanceToStep(21)
 

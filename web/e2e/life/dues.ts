@@ -10,6 +10,7 @@ import { monthAfter } from '#rules'
 import { remitDues } from '../../../server/test/dues.ts'
 import type { Person } from '../../../server/test/person.ts'
 import type { Scenario } from './scenario.ts'
+import { openAllTasks } from './tasks.ts'
 
 interface Participants {
   /** An officer of the village, which must not have a dues ledger yet. */
@@ -27,35 +28,36 @@ export async function payDues(stage: Scenario, { clerk, admin, member }: Partici
   const fetchAccount = async () => (await member.call(getMyDues)).account ?? expect.unreachable('no member')
   const { name } = await fetchAccount()
   const beginning = await stage.open(clerk, '/dues/book')
-  await beginning.getByLabel('每月几号收').fill('1')
+  await beginning.getByLabel('每月收缴日').fill('1')
   await press(beginning, '保存并通知党员')
-  await beginning.getByRole('button', { name: /^核定这/ }).waitFor()
+  await beginning.getByRole('button', { name: /^确认核定/ }).waitFor()
 
   const phone = await stage.open(clerk, '/')
   await stage.task('核定全年党费', phone, async () => {
+    await openAllTasks(phone)
     await phone.getByRole('link', { name: '去核定' }).click()
     const row = phone.locator('details', { hasText: name }).first()
     await row.locator('summary').click()
-    await row.getByLabel('属于哪一类').selectOption('SALARY')
+    await row.getByLabel('交纳类别').selectOption('SALARY')
     await row.getByLabel('税后月工资').fill('3000.01')
     await row.getByText('3000.01 × 1% ≈ 30.00元').waitFor()
-    await press(phone, /^核定这/)
+    await press(phone, /^确认核定/)
     await phone.getByRole('button', { name: '请选择已交纳党员' }).waitFor()
   })
 
   await phone.goto(stage.faces.url)
   await stage.task('收三个人的党费', phone, async () => {
+    await openAllTasks(phone)
     await phone.getByRole('link', { name: '去收缴' }).click()
     await phone.getByRole('checkbox', { name }).first().check()
     for (let n = 0; n < 2; n += 1) await phone.getByRole('checkbox', { checked: false }).first().click()
-    await press(phone, /^收下3人的/)
-    await phone.getByText('已记3人').waitFor()
+    await press(phone, /^确认收款（3人，/)
+    await phone.getByText('已登记3人').waitFor()
   })
 
   const memberPhone = await stage.open(member, '/')
   await stage.task('查看并交纳本人党费', memberPhone, async () => {
-    await memberPhone.getByRole('link', { name: '我', exact: true }).click()
-    await memberPhone.getByRole('link', { name: '党员服务' }).click()
+    await memberPhone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '党务' }).click()
     await memberPhone.getByRole('link', { name: '我的党费' }).click()
     await memberPhone.getByText('全额按1%计算：3000.01 × 1% ≈ 30.00元').waitFor()
     await press(memberPhone, '预交党费')

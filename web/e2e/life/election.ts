@@ -9,6 +9,7 @@ import { type TestElection, makeTermDue, downloadElectionDocument, fetchElection
 import { Person } from '../../../server/test/person.ts'
 import { checkPage } from '../testSite.ts'
 import type { Scenario } from './scenario.ts'
+import { openAllTasks } from './tasks.ts'
 
 interface Participants {
   branch: Node
@@ -33,7 +34,7 @@ async function checkPageFromTop(page: Page, name: string): Promise<void> {
 }
 
 /**
- * Opens the election task from the superior's 今天 page.
+ * Opens the election task from the superior's 工作台.
  * @returns the page, with this step's form open
  */
 async function openSuperiorStep(stage: Scenario, superior: Person, status: string, step: string): Promise<Page> {
@@ -61,13 +62,11 @@ export async function electSecretary(
   await stage.catchUp()
 
   const phone = await stage.open(clerk, '/')
-  const more = phone.getByRole('button', { name: /还有/ })
-  await phone.locator('.duty-card').first().waitFor()
-  if ((await more.count()) > 0) await more.first().click()
+  await openAllTasks(phone)
   await phone.getByRole('link', { name: '办理选举' }).first().click()
-  await phone.getByLabel('打算哪天选举？').fill(stage.today())
-  const hasCommittee = (await phone.getByLabel('选几名委员').inputValue()) !== '0'
-  if (hasCommittee) await phone.getByLabel('选几名委员').fill('3')
+  await phone.getByLabel('拟选举日期').fill(stage.today())
+  const hasCommittee = (await phone.getByLabel('应选委员人数').inputValue()) !== '0'
+  if (hasCommittee) await phone.getByLabel('应选委员人数').fill('3')
   for (const deputy of await phone.getByRole('button', { name: '副书记', pressed: true }).all()) await deputy.click()
   await checkPageFromTop(phone, 'election-request')
   await press(phone, '提交请示')
@@ -85,7 +84,7 @@ export async function electSecretary(
   const [name = '', ...others] = [memberId, ...day.electable.filter((id) => id !== memberId)].map((id) => names[id] ?? '')
   const candidates = hasCommittee ? [name, ...others.slice(0, 3)] : []
   for (const one of candidates) await choose(phone, '委员候选人', one)
-  await choose(phone, '书记候选人（几人的', name)
+  await choose(phone, '书记候选人（选票', name)
   await checkPageFromTop(phone, 'election-candidates')
   await press(phone, '上报候选人')
   await phone.getByRole('heading', { name: '候选人待审查' }).waitFor()
@@ -114,7 +113,7 @@ export async function electSecretary(
   }
   const send = async () => {
     await press(phone, '确认与计票单一致并提交')
-    await phone.getByRole('heading', { name: /待开委员会会议|选举结果待上报/ }).waitFor()
+    await phone.getByRole('heading', { name: /待召开委员会会议|选举结果待上报/ }).waitFor()
   }
   const all = day.electable.length
   if (hasCommittee) {
@@ -140,7 +139,7 @@ export async function electSecretary(
   await press(phone, '报告选举结果')
   await phone.getByRole('heading', { name: '选举结果待批复' }).waitFor()
   const desk = await openSuperiorStep(stage, superior, '选举结果待批复', '批复同意')
-  await desk.getByLabel('批复的文号').fill(`党发〔${stage.today().slice(0, 4)}〕12号`)
+  await desk.getByLabel('批复文号').fill(`党发〔${stage.today().slice(0, 4)}〕12号`)
   await desk.getByLabel('书记手机号（本人提供）').fill(phoneNumber)
   await checkPageFromTop(desk, 'election-reply')
   await press(desk, '批复同意')
@@ -154,7 +153,8 @@ export async function electSecretary(
   )
   const secretary = await stage.again(new Person(stage.app.http, { ...holder, memberId, token: '', deviceId: '' }))
   const secretaryPhone = await stage.open(secretary, '/')
-  await secretaryPhone.getByText(`您担任${branch.name}的支部书记`).waitFor()
+  await openAllTasks(secretaryPhone)
+  await secretaryPhone.getByText(`您已担任${branch.name}的支部书记`).waitFor()
   await secretaryPhone.locator('a[href="/meetings/plan"]').first().click()
   await secretaryPhone.getByRole('heading', { name: '发起组织生活' }).waitFor()
   const filed = [

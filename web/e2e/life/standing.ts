@@ -1,9 +1,10 @@
-/** Test steps for a member's death. The recorder enters it on the member's record, and the township approves it from 今天. */
+/** Test steps for a member's death. The recorder enters it on the member's record, and the township approves it on the phone. */
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { getCase, listCases } from '#contract/core/cases'
 import { fillForm } from '../fillForm.ts'
 import { checkBothThemes, checkPage } from '../testSite.ts'
 import type { Scenario } from './scenario.ts'
+import { openAllTasks } from './tasks.ts'
 
 /** @returns the text of the approval */
 export async function recordDeath(stage: Scenario, name: string): Promise<string> {
@@ -15,15 +16,16 @@ export async function recordDeath(stage: Scenario, name: string): Promise<string
     await desk.getByText(name).first().click()
     await desk.getByRole('button', { name: '登记变动' }).click()
     const form = desk.locator('form.member-form')
-    await form.getByLabel('是什么变动').selectOption('DIED')
-    await fillForm(form, { 是哪一天: stage.today(), 情况是怎样的: '家属告知，已见死亡证明' })
+    await form.getByLabel('变更类型').selectOption('DIED')
+    await fillForm(form, { 发生日期: stage.today(), 事实及核实情况: '家属告知，已见死亡证明' })
     await form.locator('button[type=submit]').click()
     await desk.getByText('待党委审批').first().waitFor()
   })
   await checkPage(desk, 'life-standing-asked')
 
   const phone = await stage.open(await stage.named('周丽萍', 'COMMITTEE_ADMIN'), '/')
-  await phone.locator('li, article').filter({ hasText: '党籍和状态变动：待党委审批' }).last().getByRole('link').last().click()
+  await openAllTasks(phone)
+  await phone.locator('li, article').filter({ hasText: '党员信息变更：待党委审批' }).last().getByRole('link').last().click()
   await phone.getByRole('link', { name: '批准', exact: true }).waitFor()
   await checkPage(phone, 'life-standing-phone')
   await phone.getByRole('link', { name: '批准', exact: true }).click()

@@ -31,11 +31,11 @@ export async function compareRoster(stage: Scenario): Promise<Page> {
     await page.getByRole('link', { name: '全国系统核对' }).click()
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.locator('.file-choice').click()])
     await chooser.setFiles(file)
-    await page.getByText(`一致 ${rest.length} 人 · 不一致 1 人 · 只在本平台 1 人 · 只在全国系统 1 人`).waitFor()
-    await page.getByRole('button', { name: `按全国系统改：${first[0]}的学历` }).click()
-    await page.getByText(`一致 ${rest.length + 1} 人 · 不一致 0 人`).waitFor()
+    await page.getByText(`一致 ${rest.length} 人，不一致 1 人，仅本平台登记 1 人，仅全国系统登记 1 人`).waitFor()
+    await page.getByRole('button', { name: `按全国系统更正：${first[0]}的学历` }).click()
+    await page.getByText(`一致 ${rest.length + 1} 人，不一致 0 人`).waitFor()
   })
-  await page.getByRole('row', { name: /陈远山.*只在全国系统/ }).waitFor()
+  await page.getByRole('row', { name: /陈远山.*仅全国系统登记/ }).waitFor()
   return page
 }
 

@@ -1,6 +1,6 @@
 /**
  * Test steps for a transfer from 隔界村 to 彝人古镇 in 楚雄, another prefecture. The member applies on the phone, and each officer finds
- * the next step on 今天.
+ * the next step in the to-do list.
  */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -11,11 +11,12 @@ import type { Person } from '../../../server/test/person.ts'
 import { confirmTransfer, downloadStepDocument } from '../../../server/test/transfer.ts'
 import { checkPage } from '../testSite.ts'
 import type { Scenario } from './scenario.ts'
+import { openAllTasks } from './tasks.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const clickLink = (page: Page, name: string | RegExp) => page.getByRole('link', { name }).first().click()
 
-/** Locates the link of the task on 今天 that contains this text. */
+/** Locates the link of the task that contains this text. */
 const taskLink = (page: Page, text: string) => page.locator('li, article').filter({ hasText: text }).last().getByRole('link').last()
 
 /**
@@ -42,7 +43,7 @@ export async function moveToAnotherPrefecture(
     await clickLink(phone, '开始申请')
     await phone.getByRole('radio', { name: '本省' }).click()
     await press(phone, '下一步')
-    await phone.getByLabel(/转到哪个党委/).fill('彝人古镇')
+    await phone.getByLabel('接收党委').fill('彝人古镇')
     await phone.getByRole('button', { name: new RegExp(`^${committee.name}`) }).click()
     await press(phone, '下一步')
     await phone.getByRole('radio', { name: '工作变动' }).click()
@@ -66,6 +67,7 @@ export async function moveToAnotherPrefecture(
   for (const part of [`${name}同志系中共正式党员`, `${committee.name}：`, '有效期30天', '党费已交至']) expect(letter).toContain(part)
 
   const receiverPhone = await stage.open(admin, '/', { size: 'phone' })
+  await openAllTasks(receiverPhone)
   await taskLink(receiverPhone, '待接收党委接收').click()
   await clickLink(receiverPhone, '接收并编入支部')
   await receiverPhone.getByRole('button', { name: branch.name }).click()
@@ -74,8 +76,9 @@ export async function moveToAnotherPrefecture(
   expect(await signedInMember.call(getMyMember)).toMatchObject({ organisationId: stage.village.id })
 
   const secretaryPhone = await stage.open(secretary, '/', { size: 'phone' })
-  await taskLink(secretaryPhone, '待党员报到').waitFor()
+  await secretaryPhone.getByRole('region', { name: '待办事项' }).waitFor()
   await stage.task('确认党员报到', secretaryPhone, async () => {
+    await openAllTasks(secretaryPhone)
     await taskLink(secretaryPhone, '待党员报到').click()
     await clickLink(secretaryPhone, '确认报到')
     await press(secretaryPhone, '提交')
