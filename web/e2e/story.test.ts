@@ -59,17 +59,19 @@ function waitForFigureChange(page: Page, testId: string): Promise<number> {
 test('a branch holds a meeting, and the province sees it', { timeout: 240_000 }, async () => {
   // At the start, the phone shows which duties are due and why. This quarter has no general meeting yet.
   const phone = await site.openAs(secretary, '/')
+  await phone.getByRole('link', { name: /^全部 \d+ 项/ }).click()
   await phone.locator('.duty-card').first().waitFor()
   await saveScreenshot(phone, 'story-1-what-is-due')
-  await phone.getByRole('button', { name: '为什么？' }).first().click()
+  await phone.getByRole('button', { name: '政策依据' }).first().click()
   await phone.getByRole('dialog').getByText('条例').first().waitFor()
   await saveScreenshot(phone, 'story-1-why')
   await phone.keyboard.press('Escape')
   expect(await getGeneralMeetingDuty(), 'before').toMatchObject({ done: 0, required: 1 })
 
   // On the phone, the secretary plans a general meeting with a lecture and notifies the members.
-  await phone.getByRole('link', { name: '支部', exact: true }).click()
-  await phone.getByRole('link', { name: '安排' }).first().click()
+  await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '党务' }).click()
+  await phone.getByRole('link', { name: '三会一课', exact: true }).click()
+  await phone.getByRole('link', { name: '发起', exact: true }).first().click()
   await phone.getByRole('checkbox', { name: '支部党员大会' }).check()
   await phone.getByRole('checkbox', { name: '党课' }).check()
   await phone.getByLabel('标题').fill('支部党员大会：巡边排班和边疆治理党课')
@@ -96,27 +98,24 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   const [, , organisationId = '', gatheringId = ''] = address.split('/')
   await desk.goto(`${site.url}/console/o/${organisationId}/gatherings/${organisationId}/${gatheringId}`)
   await desk.getByRole('button', { name: '开始考勤' }).click()
-  const roll = desk.getByRole('grid', { name: '点名' })
+  const roll = desk.getByRole('grid', { name: '考勤登记' })
   await roll.locator('tbody tr').nth(10).waitFor()
   expect(await roll.locator('tbody tr').count(), 'eleven members are expected').toBe(11)
 
   // The member signs in remotely with one tap.
   await member.goto(`${site.url}${address}/sign-in`)
   await member.getByRole('button', { name: '线上签到' }).click()
-  await member.getByText('没有记录位置').waitFor()
+  await member.getByText('签到方式：线上参会').waitFor()
   await saveScreenshot(member, 'story-4-signed-in')
 
-  // The recorder calls the roll by keyboard. The heading shows the quorum, any shortfall and the article.
+  // The recorder calls the roll by keyboard. The heading shows the quorum that is still missing, and then the verdict with its article.
   await desk.reload()
   await roll.locator('tbody tr[data-mark="PRESENT_ONLINE"]').waitFor()
   await roll.locator('tbody tr').first().focus()
   for (let row = 0; row < 3; row += 1) await desk.keyboard.press('1')
-  await desk
-    .getByText(/还差 \d+ 人|不足|无效/)
-    .first()
-    .waitFor()
+  await desk.getByText(/已签到 [1-5]\/11 人，满 6 人方可表决/).waitFor()
   await saveScreenshot(desk, 'story-5-too-few')
-  await desk.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
+  await desk.getByRole('button', { name: /其余 \d+ 人记为到会/ }).click()
   await desk.getByText('已全部保存 ✓').waitFor()
   await desk
     .getByText(/第十一条/)
@@ -134,7 +133,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await desk.locator('.vote-result', { hasText: '决议通过' }).waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'story-6-record')
-  await desk.getByText(/^等.+确认，已经通知/).waitFor()
+  await desk.getByText(/^待.+确认，已发送通知/).waitFor()
 
   // The secretary confirms as the second person. The province's counter updates a moment later.
   const bigScreen = await site.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
