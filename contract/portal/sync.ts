@@ -132,8 +132,8 @@ export const getShelf = operation({
   summary: { zh: '增量获取本机离线数据', en: "Get the changes to this device's offline cache since a cursor" },
   access: { self: true },
   query: z.strictObject({
-    /** Cursor of the last page that the device stored. Omit it to get everything. */
-    since: z.string().max(4000).optional(),
+    /** Cursor of the last page that the device stored. Omit it to get everything. Earlier releases issued cursors above 4,000 characters. */
+    since: z.string().max(12_000).optional(),
   }),
   returns: z.object({
     /** The post that the data is for. The device must delete cached data of posts that the user no longer holds. */

@@ -3,7 +3,7 @@
  * describes what was sent, so the server stores no state per phone. After an interrupted download the phone repeats its previous cursor.
  */
 import { createHash } from 'node:crypto'
-import { z } from 'zod'
+import type { z } from 'zod'
 import { listReports } from '#contract/public-services/dispatch'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
 import { getMyCase, listMyCases, listOpenable } from '#contract/core/cases'
@@ -31,6 +31,7 @@ import { procedures } from '#procedures/definitions'
 import { addDays, addMonths, dayOf } from '#rules'
 import { commonItems } from '#modules/public-services/services'
 import { changedSince, currentRevision } from './changes.ts'
+import { type Cursor, decodeCursor, encodeCursor } from './cursor.ts'
 
 type Entry = z.output<typeof ShelfEntry>
 type Page = ReturnsOf<typeof getShelf>
@@ -44,35 +45,6 @@ const dutyDaysAhead = 400
 /** Gatherings per page, few enough for a weak connection. */
 const gatheringsPerPage = 25
 const maxGatherings = 600
-
-const Cursor = z.strictObject({
-  /** The format version. Increase it when the pages need data that older responses lack; phones then download everything again. */
-  shape: z.literal(2),
-  /** The post, role and node. A cursor for a different post is ignored. */
-  post: z.string(),
-  /** The hash (or, for daily entries, the date) of each entry other than gatherings, by short key. */
-  small: z.record(z.string(), z.string()),
-  /** A hash of all keys in the snapshot. */
-  held: z.string(),
-  /** Changes up to this revision were sent. */
-  revision: z.int(),
-  /** While paging: the target revision (`to`) and the last gathering sent (`after`). */
-  to: z.int().nullable(),
-  after: z.string().nullable(),
-})
-type Cursor = z.output<typeof Cursor>
-
-const encodeCursor = (cursor: Cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')
-
-/** Returns undefined for an invalid cursor, which causes a full download. */
-function decodeCursor(since: string | undefined): Cursor | undefined {
-  if (since === undefined) return undefined
-  try {
-    return Cursor.safeParse(JSON.parse(Buffer.from(since, 'base64url').toString())).data
-  } catch {
-    return undefined
-  }
-}
 
 const stampOf = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('base64url').slice(0, 10)
 
