@@ -239,17 +239,19 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
                 </a>
               )}
               {face === 'mobile' && (
-                <p className="sign-in-sent">
-                  <a href="/items">{t('shared.signIn.items')}</a> · <a href="/agencies">{t('shared.signIn.whoToAsk')}</a> ·{' '}
-                  <a href="/follow">{t('shared.signIn.follow')}</a> · <a href="/news">{t('shared.signIn.news')}</a>
+                <p className="sign-in-links">
+                  <a href="/items">{t('shared.signIn.items')}</a>
+                  <a href="/agencies">{t('shared.signIn.whoToAsk')}</a>
+                  <a href="/follow">{t('shared.signIn.follow')}</a>
                 </p>
               )}
             </form>
           </>
         )}
         {!isIntranet && (
-          <p className="sign-in-sent">
-            <a href="/terms">{t('signIn.terms')}</a> · <a href="/privacy">{t('signIn.privacy')}</a> ·{' '}
+          <p className="sign-in-links">
+            <a href="/terms">{t('signIn.terms')}</a>
+            <a href="/privacy">{t('signIn.privacy')}</a>
             <a href="/help/">{t('signIn.help')}</a>
           </p>
         )}

@@ -19,7 +19,7 @@ export function IconGrid({ label, items }: { label?: string; items: readonly Ico
         <li key={href + name}>
           <PlaceLink href={href}>
             <TileIcon name={icon} tone={tone} />
-            {name}
+            <span data-long={name.length > 5 || undefined}>{name}</span>
           </PlaceLink>
         </li>
       ))}
