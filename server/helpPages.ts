@@ -24,7 +24,7 @@ table { border-collapse: collapse } th, td { min-width: 3em; padding: 6px 10px; 
 const renderPage = (source: string): string => `<!doctype html>
 <html lang="zh-CN"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${/^# (.*)/.exec(source)?.[1] ?? ''} - 帮助</title><link rel="stylesheet" href="/help/style.css"></head>
-<body><nav><a href="/help/">帮助目录</a><a href="/">手机端</a><a href="/console">管理端</a></nav>
+<body><nav><a href="/help/">帮助目录</a><a href="/">手机端</a><a href="/console">办公端</a></nav>
 <main>${markdown.parse(source, { async: false })}</main></body></html>`
 
 /** Adds one route for each page and picture that exists at start-up. @param headers of an HTML response */
