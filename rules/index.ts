@@ -172,6 +172,7 @@ export {
   type StudyCredit,
   calculateStudyProgress,
   capDailyStudy,
+  capOverlappingStudy,
   classMinutesInYear,
   creditedStudyMinutes,
   toStudyHourTenths,

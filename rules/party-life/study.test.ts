@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { capDailyStudy, formatStudyHours, calculateStudyProgress, classMinutesInYear, creditedStudyMinutes } from './study.ts'
+import {
+  capDailyStudy,
+  capOverlappingStudy,
+  formatStudyHours,
+  calculateStudyProgress,
+  classMinutesInYear,
+  creditedStudyMinutes,
+} from './study.ts'
 
 const at = '532530'
 
@@ -48,4 +55,16 @@ test("gatherings and classes share a day's eight hours, and a longer class uses 
   expect(cap('2026-12-30', 480)).toEqual([120, 360])
   expect(cap('2026-12-31', 480)).toEqual([120, 480])
   expect(cap('2027-01-02', 960)).toEqual([120, 840])
+})
+
+test('gatherings that overlap count each minute once', () => {
+  const morning = { minutes: 180, start: 540, end: 720 }
+  expect(capOverlappingStudy([morning, morning])).toEqual([180, 0])
+  expect(capOverlappingStudy([{ minutes: 120, start: 660, end: 780 }, morning])).toEqual([60, 180])
+  expect(
+    capOverlappingStudy([
+      { ...morning, minutes: 60 },
+      { minutes: 60, start: 540, end: 600 },
+    ]),
+  ).toEqual([60, 60])
 })

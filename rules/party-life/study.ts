@@ -79,6 +79,26 @@ export function capDailyStudy(records: readonly DatedStudy[], year: string, at: 
   return spans.map(({ counted }) => counted)
 }
 
+/** Study at a gathering. `start` and `end` are whole minutes since 1970. */
+interface TimedStudy {
+  minutes: number
+  start: number
+  end: number
+}
+
+/** Returns the minutes that count for each of one member's gatherings, so that no minute of the clock counts twice. */
+export function capOverlappingStudy(records: readonly TimedStudy[]): number[] {
+  const spans = records.map((record) => ({ ...record, counted: 0 }))
+  const used = new Set<number>()
+  // Placing the earliest ending gathering first gives the highest total.
+  for (const span of spans.toSorted((a, b) => a.end - b.end))
+    for (let minute = span.start; minute < span.end && span.counted < span.minutes; minute += 1) {
+      if (!used.has(minute)) span.counted += 1
+      used.add(minute)
+    }
+  return spans.map(({ counted }) => counted)
+}
+
 /** Converts minutes to tenths of a study hour 学时, rounded down. Source: EDU-HOUR-LENGTH. */
 export const toStudyHourTenths = (minutes: number, when: RuleContext): number =>
   Math.trunc((minutes * 10) / ruleInteger('EDU-HOUR-LENGTH', 'minutes', when))

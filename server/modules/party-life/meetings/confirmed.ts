@@ -89,9 +89,11 @@ export interface GatheringSummary {
   title: string
   heldOn: string | null
   kinds: ConfirmedSegment['kind'][]
+  /** Actual start and end in whole minutes since 1970, if both are recorded. */
+  span: [start: number, end: number] | null
 }
 
-/** Title, day and kinds of these gatherings, by id. */
+/** Title, time and kinds of these gatherings, by id. */
 export async function getGatheringSummaries(
   ctx: Context,
   keys: readonly { county: string; gatheringId: string }[],
@@ -99,6 +101,8 @@ export async function getGatheringSummaries(
   if (keys.length === 0) return new Map()
   const rows = await ctx.query(sql<GatheringSummary>`
     select g.id, g.title, g.held_on,
+      case when g.actual_end >= g.actual_start then array[(extract(epoch from g.actual_start) / 60)::int,
+        (extract(epoch from g.actual_start) / 60)::int + (extract(epoch from g.actual_end - g.actual_start) / 60)::int] end as span,
       array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds
     from (select distinct * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ gatheringId }) => gatheringId)}::uuid[])
       as t(county, id)) t join meetings.gathering g using (county, id)`)

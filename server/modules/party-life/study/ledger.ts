@@ -2,11 +2,11 @@
 import type { z } from 'zod'
 import type { ReturnsOf } from '#contract/operation'
 import type { LearnedRow, Ledger, listLedgers } from '#contract/party-life/study'
-import { getGatheringSummaries } from '#modules/party-life/meetings'
+import { type GatheringSummary, getGatheringSummaries } from '#modules/party-life/meetings'
 import { rosterOf } from '#modules/directory/members'
 import { findTerm } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { capDailyStudy, dayOf, nationalDefault, calculateStudyProgress } from '#rules'
+import { capDailyStudy, capOverlappingStudy, dayOf, nationalDefault, calculateStudyProgress } from '#rules'
 import { type AttendedClass, listAttendedClasses } from './training.ts'
 
 interface Row {
@@ -30,6 +30,16 @@ async function leadersOf(ctx: Context, organisationId: string, year: string): Pr
   const last = `${year}-12-31`
   const term = await findTerm(ctx, organisationId, last < today ? last : today)
   return new Set(term?.seats.map(({ memberId }) => memberId) ?? [])
+}
+
+/** Reduces the minutes of one member's gatherings where they took place at the same time. */
+function withoutOverlaps(rows: readonly Row[], gatherings: ReadonlyMap<string, GatheringSummary>): Row[] {
+  const timed = rows.flatMap((row) => {
+    const span = gatherings.get(row.gatheringId)?.span
+    return span ? [{ row, minutes: row.minutes, start: span[0], end: span[1] }] : []
+  })
+  const counted = new Map(capOverlappingStudy(timed).map((minutes, n) => [timed[n]?.row, minutes]))
+  return rows.map((row) => ({ ...row, minutes: counted.get(row) ?? row.minutes }))
 }
 
 /** Applies the daily limit to one member's gatherings and classes. */
@@ -57,7 +67,8 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   const isLeader = home !== undefined && memberId !== null && (await leadersOf(ctx, home.id, year)).has(memberId)
   const at = home?.county ?? nationalDefault.at
   const classes = memberId === null ? [] : await listAttendedClasses(ctx, services, [memberId], year, at)
-  const records = withDailyLimit([...rows, ...classes], year, at)
+  const gatherings = await getGatheringSummaries(ctx, rows)
+  const records = withDailyLimit([...withoutOverlaps(rows, gatherings), ...classes], year, at)
   const learning = calculateStudyProgress(records, isLeader, year, dayOf(ctx.now), at)
   return {
     year,
@@ -65,6 +76,7 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
     items: await serializeLedgerRows(
       ctx,
       records.filter((record) => 'gatheringId' in record),
+      gatherings,
     ),
     classes: records
       .filter((record) => 'caseId' in record)
@@ -72,10 +84,13 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   }
 }
 
-async function serializeLedgerRows(ctx: Context, rows: readonly Row[]): Promise<z.output<typeof LearnedRow>[]> {
+async function serializeLedgerRows(
+  ctx: Context,
+  rows: readonly Row[],
+  gatherings: ReadonlyMap<string, GatheringSummary>,
+): Promise<z.output<typeof LearnedRow>[]> {
   const counties = [...new Set(rows.map(({ county }) => county))]
   const ids = rows.map(({ gatheringId }) => gatheringId)
-  const gatherings = await getGatheringSummaries(ctx, rows)
   const studied = await ctx.query(sql<{ id: string; titles: string[] }>`
     select gathering_id as id, array(select i ->> 'title' from jsonb_array_elements(items) i) as titles from study.collective
     where county = any(${counties}::text[]) and gathering_id = any(${ids}::uuid[])`)
@@ -102,15 +117,17 @@ export async function listBranchLedgers(
   const roster = await rosterOf(ctx, branch)
   const memberIds = roster.map(({ memberId }) => memberId)
   const rows = await ctx.query(sql<Row>`
-    select ${columns} from study.learned l where l.member_id = any(${memberIds}::uuid[]) and ${inYear(year)}`)
+    select ${columns} from study.learned l where l.member_id = any(${memberIds}::uuid[]) and ${inYear(year)}
+    order by l.held_on desc, l.gathering_id`)
   const leaders = await leadersOf(ctx, branch.id, year)
   const classes = await listAttendedClasses(ctx, services, memberIds, year, branch.county)
+  const gatherings = await getGatheringSummaries(ctx, rows)
   const byMember = Map.groupBy(rows, ({ memberId }) => memberId)
   ctx.audit({ operation: 'study.listLedgers', county: branch.county, subjectId: branch.id, rows: roster.length })
   return {
     year,
     items: roster.map(({ memberId, name }) => {
-      const credits = byMember.get(memberId) ?? []
+      const credits = withoutOverlaps(byMember.get(memberId) ?? [], gatherings)
       const trained = classes.filter((one) => one.memberId === memberId)
       const records = withDailyLimit([...credits, ...trained], year, branch.county)
       const learning = calculateStudyProgress(records, leaders.has(memberId), year, dayOf(ctx.now), branch.county)

@@ -9,6 +9,7 @@ import type { BodyIn } from '#contract/operation'
 import * as study from '#contract/party-life/study'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { rebuildProjection } from '#platform'
+import { dayOf } from '#rules'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
 import { createWavTone } from '../../../test/audio.ts'
 import { studyCreditsProjection } from './credits.ts'
@@ -202,6 +203,24 @@ describe('collective study', () => {
     const { items } = await member.call(study.getMyLedger, {})
     expect(items).toHaveLength(before + 1)
     expect(items.find(({ gatheringId }) => gatheringId === params.gatheringId)).toMatchObject({ training: true })
+  })
+
+  test('counts once when two gatherings take place at the same time', async () => {
+    const totals = async () => [
+      (await member.call(study.getMyLedger, {})).learning.tenths,
+      (await secretary.call(study.listLedgers, { params: branchParams() })).items.find(({ memberId }) => memberId === memberIds[0])
+        ?.learning.tenths,
+    ]
+    const [before = 0] = await totals()
+    const start = new Date(Date.now() - 3 * 3_600_000).toISOString()
+    for (let n = 0; n < 2; n += 1) {
+      const params = await holdThemeDay(recorder, secretary, branch(), 0, start)
+      await secretary.call(study.putStudyPlan, { params, body: { items: [item(30)], version: 0 } })
+    }
+    await testApp.catchUp()
+    // Three hours ago may be last year.
+    const added = dayOf(new Date(start)).slice(0, 4) === dayOf(new Date()).slice(0, 4) ? 5 : 0
+    expect(await totals()).toEqual([before + added, before + added])
   })
 
   test('is available to the member as a PDF, and the branch list is closed to superiors, recorders and members', async () => {
