@@ -6,7 +6,7 @@ import { seedHistory } from './demo/history/seed.ts'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
 import { visitHooks } from './bookings.ts'
-import { trainingClassHooks } from './trainingClasses.ts'
+import { enrolmentHooks, trainingClassHooks } from './trainingClasses.ts'
 import { minuteTimeoutsJob, dailyTimeoutsJob, describePendingCases } from './workflow/timeouts.ts'
 import { builtInChoiceProviders } from './community.ts'
 import { caseStepsHook } from './workflow/stepHooks.ts'
@@ -82,6 +82,7 @@ export const cases: Module = {
     openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('training-class', trainingClassHooks),
+    caseStepsHook.implement('enrolment', enrolmentHooks),
     caseStepsHook.implement('visit', visitHooks),
     caseStepsHook.implement('branch-visit', visitHooks),
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),

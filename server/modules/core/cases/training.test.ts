@@ -187,6 +187,19 @@ describe('an enrolled member', () => {
     expect(entries.filter((entry) => entry.step === 'changed')).toHaveLength(1)
   })
 
+  test('sees the new name of a renamed class', async () => {
+    for (const subject of ['支部书记轮训班', content().subject]) {
+      const answers = content({ firstDay: tomorrow, lastDay: tomorrow, hours: 8, subject })
+      await organiser.call(contract.takeStep, officeStepRequest(town, classId, 'change', answers))
+      await runTriggeredSteps()
+      const { items } = await organiser.call(contract.listCases, {
+        params: { organisationId: testApp.node(town).id },
+        query: { view: 'all', about: classId, state: 'PLACED' },
+      })
+      expect(items).toMatchObject([{ said: { class: { name: subject } } }, { said: { class: { name: subject } } }])
+    }
+  })
+
   test('is credited with the hours after the class ends and another person confirms attendance', async () => {
     await testApp.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
     await runTriggeredSteps()

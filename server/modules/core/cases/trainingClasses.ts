@@ -1,12 +1,14 @@
-/** Training classes (培训班): the hours of a class must not exceed the daily limit times its days. Source: EDU-TRAINING-DAY */
+/** Step hooks of training classes (培训班) and their enrolments. */
 import { validationError } from '#platform'
-import type { Answers } from '#procedures'
+import { type Answers, isChosen } from '#procedures'
 import { ruleInteger, countDaysInclusive } from '#rules'
 import { warnOfEndedEntries } from './bookings.ts'
+import { findSelectedCase } from './caseDetail.ts'
 import type { StepHooks } from './workflow/stepHooks.ts'
 
 /**
- * Checks the hours of a class. Returns `{}`, because this hook adds no answers.
+ * Checks that the hours of a class do not exceed the daily limit times its days. Returns `{}`, because this hook adds no answers.
+ * Source: EDU-TRAINING-DAY.
  * @param at county code
  * @throws DomainError INVALID
  */
@@ -26,4 +28,14 @@ export const trainingClassHooks: Partial<StepHooks> = {
   warnings: warnOfEndedEntries('lastDay', { room: 'rooms', teacher: 'teachers' }),
   opens: (_ctx, _services, { organisation }, answers) => assertHoursFitDays(answers, organisation?.county ?? ''),
   brings: (_ctx, { county }, _step, answers) => assertHoursFitDays(answers, county),
+}
+
+export const enrolmentHooks: Partial<StepHooks> = {
+  /** Copies the new name of a renamed class, which the certificate prints. */
+  async brings(ctx, { life }, step, _answers, services) {
+    const chosen = life.answers['class']
+    if (step !== 'changed' || !isChosen(chosen)) return {}
+    const name = (await findSelectedCase(ctx, services, life.answers, 'class'))?.life.answers['subject']
+    return typeof name === 'string' && name !== chosen.name ? { class: { ...chosen, name } } : {}
+  },
 }
