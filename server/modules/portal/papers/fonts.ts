@@ -57,6 +57,7 @@ const wordBullets: Record<number, string> = {
   0xf0d8: '▶',
   0xf0e0: '→',
   0xf0fc: '✓',
+  ...Object.fromEntries(Array.from({ length: 10 }, (_, n) => [0xf081 + n, String.fromCodePoint(0x2460 + n)])), // ① to ⑩
 }
 
 let cachedFonts: Promise<Fonts> | undefined
