@@ -58,7 +58,11 @@ export async function getRatingView(ctx: Context, keys: Keys, caseId: string, de
 }
 
 const errorsByState = {
-  NONE: ['WRONG_STATE', '该办件尚未办结或不在评价范围内。', 'This case is still open or cannot be rated.'],
+  NONE: [
+    'WRONG_STATE',
+    '该办件尚未办结或不在评价范围内。留有手机号的，请在办结后通过短信链接或“我的办件”评价。',
+    'This case is still open or cannot be rated here. If you gave a phone number, use the SMS link or My applications after it closes.',
+  ],
   GIVEN: ['WRONG_STATE', '该办件已评价，不能重复评价。', 'This case has already been rated.'],
   OVER: ['WRONG_STATE', '评价期限已过。', 'The rating period has ended.'],
   NOT_HERE: [
