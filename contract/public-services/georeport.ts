@@ -127,7 +127,7 @@ export const listRequests = operation({
     page_size: z.coerce.number().int().min(1).max(1000).default(1000),
     service_request_id: text(4000).optional(),
     service_code: text(400).optional(),
-    status: z.enum(['', 'open', 'closed', 'open,closed', 'closed,open']).optional(),
+    status: z.enum(['', 'open', 'closed', 'open,closed', 'closed,open', 'OPEN', 'CLOSED']).optional(),
   }),
   returns: z.array(Open311Request),
 })
@@ -166,7 +166,11 @@ export const postUpdate = operation({
   summary: { zh: 'Open311：反馈问题是否解决（需要 api_key）', en: "Open311: submit the reporter's feedback (needs api_key)" },
   ...postRoute(
     submissionFields
-      .extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED', 'REOPEN', 'CLOSED']) })
+      .extend({
+        service_request_id: text(100),
+        update_id: text(100),
+        status: z.enum(['OPEN', 'FIXED', 'REOPEN', 'CLOSED', 'open', 'closed']),
+      })
       .partial(),
   ),
   returns: z.array(strings('update_id')),

@@ -134,7 +134,7 @@ export async function postUpdate(ctx: Context, keys: Services, input: BodyOf<typ
   const { report } = await getOrder(ctx, keys, partner, order.orderNumber)
   const objectionStep = (['dispute', 'object'] as const).find((step) => report?.steps.includes(step)) ?? 'reopen'
   const note = [redactReporter(input, input.description), ...mediaUrlsIn(input)].join('\n').trim()
-  const response = { step: input.status === 'OPEN' || input.status === 'REOPEN' ? objectionStep : 'confirm', note } as const
+  const response = { step: ['OPEN', 'REOPEN'].includes(input.status?.toUpperCase() ?? '') ? objectionStep : 'confirm', note } as const
   if (!report?.line.some(({ id }) => id === entryId)) await answerOrder(ctx, keys, partner, { ...order, entryId }, response)
   return [{ update_id: entryId }]
 }

@@ -178,7 +178,8 @@ const updateTimeOf = ({ movedOn }: PublicReport, start?: string): string =>
   start && dayOf(new Date(start)) === movedOn ? start : startOfDay(movedOn)
 
 export async function listRequests(ctx: Context, origin: string, query: QueryOf<typeof contract.listRequests>) {
-  const { service_request_id: numbers, service_code: codes, status, page_size: limit } = query
+  const { service_request_id: numbers, service_code: codes, page_size: limit } = query
+  const status = query.status?.toLowerCase()
   const offset = (query.page - 1) * limit
   if (numbers) return (await listRequestsByNumber(ctx, origin, numbers.match(/\d{12,}/g) ?? [])).slice(offset, offset + limit)
   const which = [

@@ -292,15 +292,18 @@ test('all updates in the range are listed, because FixMyStreet does not page', a
   expect(after).toHaveLength(before.length + 100)
 })
 
-test('the statuses REOPEN and CLOSED reopen and confirm a fixed report', async () => {
+test.each([
+  ['REOPEN', 'CLOSED'],
+  ['open', 'closed'],
+])('the statuses %s and %s reopen and confirm a fixed report', async (reopen, close) => {
   const [{ service_request_id = '' } = {}] = await post('json')
   const { id } = await rowOf(service_request_id)
   await centre.take(id, 'dispatch', rubbish)
-  for (const status of ['REOPEN', 'CLOSED']) {
+  for (const status of [reopen, close]) {
     await urban.take(id, 'fix', { note: '清了' })
     const update = { api_key: app.secret, service_request_id, update_id: status, status, description: '看过了' }
     await open311('servicerequestupdates.xml', update, 'POST')
-    expect(await rowOf(service_request_id)).toMatchObject({ reopened: true, solved: status === 'CLOSED' })
+    expect(await rowOf(service_request_id)).toMatchObject({ reopened: true, solved: status === close })
   }
 })
 
