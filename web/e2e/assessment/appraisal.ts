@@ -8,6 +8,7 @@ import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
 import { Person } from '../../../server/test/person.ts'
 import { checkBothThemes } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
+import { openPhoneTask } from './phoneTasks.ts'
 
 interface Participants {
   office: Person
@@ -27,40 +28,40 @@ export async function runAppraisal(
   const ownReport = reports.find(({ memberId }) => memberId === secretary.memberId) ?? expect.unreachable('the secretary does not report')
 
   const phone = await stage.open(secretary, '/')
-  await phone.getByRole('link', { name: /写述职/ }).click()
-  await phone.getByLabel('述职', { exact: true }).fill('偏远道班的党课开得少。明年书记每季度到道班讲一次。')
+  await openPhoneTask(phone, '填写述职报告')
+  await phone.getByLabel('述职报告', { exact: true }).fill('偏远道班的党课开得少。明年书记每季度到道班讲一次。')
   await phone.getByRole('button', { name: '提交述职报告' }).click()
-  await phone.getByText('已交。').waitFor()
+  await phone.getByText('已提交，述职会开始前可修改。').waitFor()
   await checkBothThemes(phone, 'appraisal-report')
 
   const desk = await stage.open(office, '/console', { size: 'console' })
-  await desk.getByRole('link', { name: /去开始/ }).click()
+  await desk.getByRole('link', { name: '开始测评' }).click()
   const step = async (name: string) => {
     await desk.getByRole('button', { name }).click()
     await desk.getByRole('group', { name }).getByRole('button', { name }).click()
   }
   await step('开始测评')
-  await desk.getByText('已有 0 人领票').waitFor()
+  await desk.getByText('已领票 0 人').waitFor()
 
   const [first = office, ...others] = voters
   const voting = await stage.open(first, '/')
-  await voting.getByRole('link', { name: /去投票/ }).click()
+  await openPhoneTask(voting, '去投票')
   await voting.getByRole('group', { name: ownReport.name, exact: true }).getByLabel('较好').check()
   await checkBothThemes(voting, 'appraisal-ballot')
   await voting.getByRole('button', { name: '提交投票' }).click()
   await voting.getByRole('dialog').getByRole('button', { name: '提交投票' }).click()
-  await voting.getByText('您已投票').waitFor()
+  await voting.getByText('您已完成投票').waitFor()
   const rows = reports.map(({ memberId }) => ({ memberId, grade: 'GOOD' as const }))
   for (const voter of others)
     await voteOnSecretaries(voter, new Person(stage.app.http), { organisationId: params.organisationId, year: String(year) }, rows)
 
-  await step('截止计票')
+  await step('截止并计票')
   await desk.getByRole('button', { name: '反馈结果' }).waitFor()
   await desk.getByRole('row', { name: ownReport.unitName }).click()
   await desk.getByLabel('点评').fill('问题找得实，道班党课要落到日子上。')
   await desk.getByLabel('综合评价').selectOption({ label: '好' })
   await desk.getByRole('button', { name: '保存' }).click()
-  await desk.getByRole('row', { name: ownReport.unitName }).getByText('已写').waitFor()
+  await desk.getByRole('row', { name: ownReport.unitName }).getByText('已提交').waitFor()
   await checkBothThemes(desk, 'appraisal-console')
   for (const { memberId, band, version } of (await office.call(getAppraisal, { params })).appraisal?.reports ?? []) {
     const body = { remark: '', comment: '工作扎实，继续保持。', band: 'FAIRLY_GOOD' as const, version }

@@ -11,6 +11,7 @@ import { oneDaySchedule, inviteMembers, nextWorkingDay, type AssessmentParams, r
 import { Person } from '../../../server/test/person.ts'
 import { checkBothThemes, saveScreenshot, checkPage } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
+import { openPhoneTask } from './phoneTasks.ts'
 
 /** Thirty experts sit on panels. The rest are substitutes. */
 const invitedCount = 33
@@ -62,17 +63,14 @@ export async function drawAndSchedule(stage: Scenario, office: Person, params: A
   )
 
   const phone = await stage.open(await signInPostHolder(stage, 'MEMBER', first.accountId), '/')
-  await phone
-    .getByRole('link', { name: /答复/ })
-    .or(phone.getByRole('button', { name: /答复/ }))
-    .click()
+  await openPhoneTask(phone, '回复')
   await phone.getByText('本单位（系统识别）').waitFor()
   await phone.getByLabel('请选择其他回避单位').selectOption({ index: 1 })
   await phone.getByRole('button', { name: '亲属关系' }).click()
-  await phone.getByText(`有亲属 · ${first.name}申报`).waitFor()
+  await phone.getByText(`亲属关系（${first.name}申报）`).waitFor()
   await checkBothThemes(phone, 'panels-invitation')
   await phone.getByRole('button', { name: '接受邀请' }).click()
-  await phone.getByText('您已答应').waitFor()
+  await phone.getByText('您已确认担任').waitFor()
   for (const { accountId } of others)
     await (
       await signInPostHolder(stage, 'EXPERT', accountId)
@@ -92,20 +90,20 @@ export async function drawAndSchedule(stage: Scenario, office: Person, params: A
   await desk.getByLabel('第1天').fill(day)
   await desk.getByLabel('考核室（间）').fill('3')
   await desk.getByRole('button', { name: '生成日程' }).click()
-  await desk.getByText('3间考核室在大家有空时只排得下12场').waitFor()
+  await desk.getByText('3间考核室仅可安排12场').waitFor()
   await checkPage(desk, 'panels-obstacle')
   await desk.getByRole('button', { name: '考核室增至4间' }).click()
   await desk.locator('.slot').nth(15).waitFor()
   await office.call(putSchedule, { params, body: oneDaySchedule(day) })
   await desk.locator('.slot').first().click()
   await desk
-    .getByRole('button', { name: /专家组重叠/ })
+    .getByRole('button', { name: /专家组场次冲突/ })
     .first()
     .click()
-  await desk.getByRole('alert').getByText('时间重叠').first().waitFor()
+  await desk.getByRole('alert').getByText('场次时间冲突').first().waitFor()
   await checkBothThemes(desk, 'panels-clash')
   await desk.getByRole('button', { name: '自动调整' }).click()
-  await desk.getByText('没有冲突了').waitFor()
+  await desk.getByText('冲突已消除').waitFor()
   await desk.keyboard.press('Escape')
   await desk.getByRole('button', { name: '发布日程（16场）' }).click()
   await desk.getByText('已通知16场').waitFor()
@@ -115,13 +113,13 @@ export async function drawAndSchedule(stage: Scenario, office: Person, params: A
 
   const { units } = await readPanels(office, params)
   const secretary = await stage.open(await signInPostHolder(stage, 'BRANCH_SECRETARY', units[0]?.unitId ?? ''), '/')
-  await secretary.getByRole('link', { name: /答复/ }).click()
+  await openPhoneTask(secretary, '回复')
   await secretary.getByRole('button', { name: '确认参加' }).waitFor()
   await checkBothThemes(secretary, 'panels-appointment')
   await secretary.getByRole('button', { name: '确认参加' }).click()
   await secretary.getByText('抽签记录').click()
   await secretary.getByRole('button', { name: '核验抽签结果' }).click()
-  await secretary.getByText('结果完全一样').waitFor()
+  await secretary.getByText('核验一致').waitFor()
   await saveScreenshot(secretary, 'panels-repeated')
   return { day, units }
 }
@@ -132,9 +130,9 @@ export async function drawAndSchedule(stage: Scenario, office: Person, params: A
  */
 export async function checkMonitoringDesk(stage: Scenario, office: Person, params: AssessmentParams): Promise<void> {
   const desk = await stage.open(office, '/console', { size: 'console' })
-  await desk.getByRole('link', { name: /打开专家席/ }).click()
+  await desk.getByRole('link', { name: /进入考核调度台/ }).click()
   await desk.locator('.desk-late').getByRole('button', { name: /^呼叫/ }).first().click()
-  await desk.locator('.desk-late').getByText('正在响铃').waitFor()
+  await desk.locator('.desk-late').getByText('呼叫中').waitFor()
   expect((await office.call(getDesk, { params })).sessions.flatMap(({ people }) => people.map(({ ring }) => ring))).toContain('RINGING')
   await checkPage(desk, 'panels-desk')
   await desk.context().close()

@@ -15,6 +15,7 @@ import { acceptResult, takeResultStep, findArchiveFaults, sendAllResults } from 
 import { readZip } from '../../../server/test/zip.ts'
 import { checkBothThemes } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
+import { openPhoneTask } from './phoneTasks.ts'
 
 interface AssessmentParams {
   organisationId: string
@@ -30,9 +31,9 @@ interface Participants {
   unitId: string
 }
 
-const clickAndConfirm = async (desk: Page, name: string | RegExp) => {
-  await desk.getByRole('button', { name }).click()
-  await desk.getByRole('group', { name }).getByRole('button', { name }).click()
+const clickAndConfirm = async (page: Page, name: string | RegExp, confirmation = name) => {
+  await page.getByRole('button', { name }).click()
+  await page.getByRole('group', { name }).getByRole('button', { name: confirmation }).click()
 }
 
 /** Sends the settled scores to every unit. One unit appeals and receives a corrected result. */
@@ -51,13 +52,13 @@ export async function sendResultsAndAppeal(
   await desk.getByRole('row', { name: unitName }).click()
   await desk.getByLabel('主要成效').fill('防汛抢通时党员都在一线。')
   await checkBothThemes(desk, 'results-telling')
-  await clickAndConfirm(desk, /反馈给这个单位/)
+  await clickAndConfirm(desk, '反馈结果')
   await desk.getByRole('row', { name: unitName }).getByText('申诉期内').waitFor()
-  await clickAndConfirm(desk, /按拟好的意见反馈/)
-  await desk.getByText('各单位的结果都确定后才能结束').waitFor()
+  await clickAndConfirm(desk, /批量反馈/)
+  await desk.getByText('各单位结果均确定后方可结束').waitFor()
 
   const phone = await stage.open(secretary, '/')
-  await phone.getByRole('link', { name: /看结果/ }).click()
+  await openPhoneTask(phone, '查看结果')
   await phone.getByText('防汛抢通时党员都在一线。').waitFor()
   await checkBothThemes(phone, 'results-own')
   const fetchOwnResult = () => secretary.call(getOwnResult, { params: sessionParams })
@@ -65,16 +66,16 @@ export async function sendResultsAndAppeal(
   if (line === undefined || other === undefined) throw new Error('the panel marked this unit too well')
   await phone.getByRole('region', { name: '得分明细' }).locator('summary', { hasText: line.name }).click()
   await phone.getByRole('button', { name: '发起申诉' }).click()
-  await phone.getByLabel('哪里不对？').fill('连线中断，道班的现场没有看到。')
+  await phone.getByLabel('申诉理由').fill('连线中断，道班的现场没有看到。')
   await checkBothThemes(phone, 'results-appeal')
-  await phone.getByRole('button', { name: '提出申诉' }).click()
+  await phone.getByRole('button', { name: '提交申诉' }).click()
   await phone.getByText('本项已申诉。').waitFor()
 
   const review = await stage.open(reviewer, '/console', { size: 'console' })
   await review.getByRole('listitem').filter({ hasText: '考核申诉：待复核' }).getByRole('link').click()
   await review.getByRole('button', { name: '支持申诉并更正' }).click()
-  await review.getByLabel('这一项改为几分').fill(formatPoints(line.weight))
-  await review.getByLabel('为什么？').fill('补看了道班现场，情况属实。')
+  await review.getByLabel('更正后分值').fill(formatPoints(line.weight))
+  await review.getByLabel('复核意见').fill('补看了道班现场，情况属实。')
   await checkBothThemes(review, 'results-review')
   await review.locator('form').getByRole('button', { name: '支持申诉并更正' }).click()
   await expect.poll(async () => (await fetchOwnResult()).state).toBe('CHANGED')
@@ -86,11 +87,11 @@ export async function sendResultsAndAppeal(
   expect(await stage.keepPaper('反馈意见书', await secretary.call(getOwnResultPaper, { params: sessionParams }))).toContain(
     '补看了道班现场',
   )
-  await clickAndConfirm(phone, /没有异议/)
+  await clickAndConfirm(phone, '确认结果', '确认无异议')
   await phone.getByText('已确定', { exact: true }).waitFor()
-  await phone.getByRole('listitem').filter({ hasText: other.name }).getByRole('link', { name: '报整改情况' }).click()
+  await phone.getByRole('listitem').filter({ hasText: other.name }).getByRole('link', { name: '报送整改情况' }).click()
   await phone.getByRole('textbox').fill('书记每季度到道班讲一次党课，第一次已讲。')
-  await phone.getByRole('button', { name: /报整改情况|提交/ }).click()
+  await phone.getByRole('button', { name: /^提交/ }).click()
   const item = async () => (await fetchOwnResult()).mending.find(({ code }) => code === other.code)
   await expect.poll(item).toMatchObject({ state: 'DONE' })
   await takeResultStep(office, params.organisationId, (await item())?.caseId ?? '', 'verify')
@@ -115,7 +116,7 @@ export async function closeAssessmentYear(
     await acceptResult(await headOf(unitId), { organisationId: unitId, sessionId })
   }
   const desk = await stage.open(office, '/console', { size: 'console' })
-  await desk.getByRole('link', { name: /去结束/ }).click()
+  await desk.getByRole('link', { name: '结束考核' }).click()
   await clickAndConfirm(desk, '结束考核')
   const [download] = await Promise.all([desk.waitForEvent('download'), desk.getByRole('button', { name: /下载全部档案/ }).click()])
   await checkBothThemes(desk, 'results-closed')

@@ -6,8 +6,9 @@ import { expect } from 'vitest'
 import { getScheme } from '#contract/appraisal/schemes'
 import type { Person } from '../../../server/test/person.ts'
 import { commentOn, type SchemeParams } from '../../../server/test/scheme.ts'
-import { checkBothThemes } from '../testSite.ts'
+import { checkBothThemes, goToConsolePage } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
+import { openPhoneTask } from './phoneTasks.ts'
 
 interface Participants {
   /** The administrator of the assessing organisation, which must have an assessment for last year and none for this year. */
@@ -25,12 +26,12 @@ export async function draftAndPublishScheme(
   const desk = await stage.open(office, '/console/scheme', { size: 'console' })
   const press = (name: string) => desk.getByRole('button', { name, exact: true }).click()
   await press('沿用上年方案')
-  await desk.getByText('这一版还没有试算').waitFor()
+  await desk.getByText('当前版本尚未试算').waitFor()
   const params = { organisationId, assessmentId: new URL(desk.url()).searchParams.get('assessment') ?? '' }
 
   await desk.getByLabel('支部党员大会的分值').fill('9.9')
   await desk.getByLabel('主题党日的分值').fill('18')
-  await desk.getByText('还差0.1分').waitFor()
+  await desk.getByText('尚差0.1分').waitFor()
   const formula = desk.getByLabel('公式', { exact: true })
   await formula.fill('min(1, (themeMet + 1) / themeOwd)')
   await desk.getByText('第25个字符').waitFor()
@@ -39,38 +40,38 @@ export async function draftAndPublishScheme(
   await formula.fill('min(1, (themeMet + 1) /')
   await press('应开展主题党日')
   await desk.keyboard.type(')')
-  await desk.getByText('min(1, (已开展的主题党日 + 1) ÷ 应开展的主题党日)').waitFor()
+  await desk.getByText('min(1, (已开展主题党日 + 1) ÷ 应开展主题党日)').waitFor()
   await press('保存为第2版')
   await desk.getByText('分值合计99.9分，应为100分，尚差0.1分。').waitFor()
   await desk.getByLabel('支部党员大会的分值').fill('10')
   await desk.keyboard.press('Control+s')
 
   await press('试算')
-  await expect.poll(() => desk.locator('.simulated tbody tr').count()).toBe(16)
+  await expect.poll(() => desk.getByRole('table', { name: '各单位试算得分' }).locator('tbody tr').count()).toBe(16)
   await desk.getByRole('button', { name: /^昭通/ }).click()
   await desk.locator('summary', { hasText: '支部党员大会' }).click()
-  await desk.getByRole('button', { name: /^应开的党员大会/ }).click()
+  await desk.getByRole('button', { name: /^应召开党员大会/ }).click()
   await desk.locator('.fact-rows li').first().waitFor()
   await checkBothThemes(desk, 'assessment-scheme-simulation')
   await press('征求意见')
-  await desk.getByText('还有16个单位没有回复').waitFor()
+  await desk.getByText('尚有16个单位未回复').waitFor()
 
   const [first = '', ...others] = (await office.call(getScheme, { params })).units.map(({ id }) => id)
   const phone = await stage.open(await secretaryOf(first), '/')
-  await phone.getByRole('link', { name: /看方案/ }).click()
+  await openPhoneTask(phone, '查看方案')
   await phone.getByText('重复填报：0项').waitFor()
   await checkBothThemes(phone, 'assessment-unit')
   await phone.locator('summary', { hasText: '支部党员大会' }).click()
-  await phone.getByRole('button', { name: /^应开的党员大会/ }).click()
+  await phone.getByRole('button', { name: /^应召开党员大会/ }).click()
   await phone.locator('.fact-rows li').nth(2).scrollIntoViewIfNeeded()
   await checkBothThemes(phone, 'assessment-unit-rows')
   await phone.getByRole('button', { name: '填写意见' }).click()
   await phone.keyboard.type('汛期抢通的月份，主题党日能不能合到下个月？')
   await phone.getByRole('button', { name: '提交意见' }).click()
-  await phone.getByText('等待答复').waitFor()
+  await phone.getByText('待答复').waitFor()
   for (const unitId of others) await commentOn(await secretaryOf(unitId), unitId, params)
 
-  await desk.locator('.rail').getByRole('link', { name: '今天' }).click()
+  await goToConsolePage(desk, '工作台')
   await desk
     .getByRole('link', { name: /答复意见/ })
     .first()

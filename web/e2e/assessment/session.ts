@@ -6,6 +6,7 @@ import type { Person } from '../../../server/test/person.ts'
 import { type AssessmentSessionParams, giveAllMarks } from '../../../server/test/session.ts'
 import { checkBothThemes } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
+import { openPhoneTask } from './phoneTasks.ts'
 
 interface Participants {
   /** The session's experts: at least three, the chair first. The last expert gives an outlier mark. */
@@ -38,36 +39,34 @@ export async function runLiveSession(
   const { indicators, unitName } = await chair.call(getSeatedSession, { params })
   const marked = indicators.filter(({ kind }) => kind === 'RUBRIC')
   const item = indicators.find(({ formula }) => formula !== undefined) ?? marked[0] ?? expect.unreachable('no indicator')
-  const openTask = (page: Page, label: string) =>
-    page
-      .getByRole('link', { name: new RegExp(label) })
-      .first()
-      .click()
 
   const desk = await stage.open(chair, '/console', { size: 'console' })
-  await openTask(desk, '进入考核会')
+  await desk.getByRole('link', { name: '进入考核会' }).first().click()
   await press(desk, '开始考核会')
   await desk.locator('.room').waitFor()
   const phone = await stage.open(secretary, '/')
   await stage.task('进入考核视频', phone, async () => {
-    await openTask(phone, '进入会议')
+    // A running session comes first on the home page, even before overdue tasks.
+    await phone.locator('.todo-line').first().getByRole('link', { name: '进入会议' }).click()
     await Promise.all([waitForRemoteVideo(phone), waitForRemoteVideo(desk)])
   })
   await press(desk, '录像')
   await press(phone, '同意录制')
 
   await desk.getByRole('navigation', { name: '议程' }).locator(`[data-code="${item.code}"] button`).click()
-  await phone.getByText(`正在谈：${item.name}`).waitFor()
+  // The video room repeats the agenda item as a message.
+  const status = phone.locator('.session-own > [role=status]')
+  await status.getByText(`当前议题：${item.name}`).waitFor()
   if (item.formula !== undefined) {
-    await desk.getByRole('region', { name: '证据' }).locator('.chip').first().click()
+    await desk.getByRole('region', { name: '佐证材料' }).locator('.chip').first().click()
     await expect
       .poll(async () => (await secretary.call(getOwnSession, { params: { organisationId: unitId, sessionId: params.sessionId } })).openings)
       .toHaveLength(1)
   }
-  await press(desk, '随机抽查')
+  await press(desk, '抽取记录')
   const sample = desk.getByRole('region', { name: '随机抽查' })
-  await sample.getByText(/不再重抽|没有可抽的/).waitFor()
-  if ((await sample.getByText('不再重抽').count()) > 0) {
+  await sample.getByText(/随机种子|无法抽查/).waitFor()
+  if ((await sample.getByText('随机种子').count()) > 0) {
     await sample.getByText('查看会议记录').first().click()
     await sample.locator('article').waitFor()
   }
@@ -79,13 +78,13 @@ export async function runLiveSession(
   await checkBothThemes(phone, 'session-unit')
   await meanwhile?.(desk, phone)
 
-  await press(desk, '中断')
-  await phone.getByText('暂时中断').waitFor()
+  await press(desk, '暂停')
+  await status.getByText('考核会已暂停').waitFor()
   await press(desk, '继续')
-  await phone.getByText('当前议题').waitFor()
+  await status.getByText('当前议题').waitFor()
   await press(desk, '结束考核会')
   await press(desk, '确定结束')
-  await phone.getByText('考核会已经结束').waitFor()
+  await phone.getByText('考核会已结束，专家评分中').waitFor()
 
   await desk.context().setOffline(true)
   const pad = desk.getByRole('form', { name: '我的评分' })
@@ -93,17 +92,17 @@ export async function runLiveSession(
   await pad.getByText('已保存到本机').waitFor()
   await press(desk, '提交评分')
   await press(desk, '确定提交')
-  await desk.getByText('一联网就自动提交').waitFor()
+  await desk.getByRole('region', { name: '我的评分' }).getByText('联网后自动提交').waitFor()
   await desk.context().setOffline(false)
-  await desk.getByText('已提交。').waitFor()
+  await desk.getByText('已提交，待全部专家提交后合议。').waitFor()
   for (const [n, expert] of others.entries()) await giveAllMarks(expert, params, 8600 + 100 * n)
 
   const watching = await stage.open(office, `/console/scores?session=${params.sessionId}`, { size: 'console' })
-  await watching.getByText('谁也看不到分数').waitFor()
+  await watching.getByText('评分全部提交后显示').waitFor()
   await checkBothThemes(watching, 'session-progress')
 
   const expertPhone = await stage.open(last, '/')
-  await openTask(expertPhone, '去评分')
+  await openPhoneTask(expertPhone, '去评分')
   const fields = expertPhone.getByRole('form', { name: '我的评分' }).getByRole('textbox')
   await fields.first().waitFor()
   for (const [n, field] of (await fields.all()).entries()) await field.fill(n === 0 ? '55' : '87')
@@ -111,13 +110,13 @@ export async function runLiveSession(
   await checkBothThemes(expertPhone, 'session-pad')
   await press(expertPhone, '提交评分')
   await press(expertPhone, '确定提交')
-  await expertPhone.getByText('您这一项与其他专家相差较大').waitFor()
+  await expertPhone.getByText('本项评分偏差较大').waitFor()
   await checkBothThemes(expertPhone, 'session-standing-out')
   await expertPhone.getByLabel('我的评分').fill('84')
   await expertPhone.getByLabel('理由').fill('漏看了下半年的记录。')
-  await press(expertPhone, '调整')
+  await press(expertPhone, '保存调整')
 
-  await desk.getByText('从55改为84').waitFor()
+  await desk.getByText('由55分调整为84分').waitFor()
   await checkBothThemes(desk, 'session-calibration')
   await press(desk, '确认评分')
   await watching.getByRole('row', { name: unitName }).getByText('评分已确认').waitFor()
