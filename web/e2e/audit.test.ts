@@ -30,7 +30,7 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await secretary.locator('.member-name').waitFor()
 
   const page = await site.openAs('吴凯', '/console', { size: 'console' })
-  await goToConsolePage(page, '安全')
+  await goToConsolePage(page, '审计记录')
   await rows(page).first().waitFor()
   await page.getByRole('searchbox', { name: '操作人' }).fill('李阿普')
   await page.keyboard.press('Enter')
@@ -49,35 +49,35 @@ test('the auditor finds who opened a member record and detects tampering in the 
 
   // The printout shows the filters and who printed it.
   await page.emulateMedia({ media: 'print' })
-  await page.getByText('时间：最早 至 现在').waitFor()
-  await page.getByText('条件：谁办的 李阿普').waitFor()
-  await page.getByText(/^吴凯打印/).waitFor()
+  await page.getByText('时间：最早 至 当前').waitFor()
+  await page.getByText('筛选条件：操作人 李阿普').waitFor()
+  await page.getByText(/^打印人：吴凯/).waitFor()
   await saveScreenshot(page, 'console-audit-print')
   await page.emulateMedia({ media: 'screen' })
 
   await page.getByRole('link', { name: '审计见证' }).click()
-  await page.getByText('见证方在线').waitFor()
-  await page.getByText('还没有核对过').waitFor()
+  await page.getByText('见证服务在线').waitFor()
+  await page.getByText('暂无校验记录').waitFor()
   await page.getByRole('button', { name: '立即校验' }).click()
-  await page.getByText(/与当时写下的一致/).waitFor()
+  await page.getByText(/未发现异常/).waitFor()
 
   await queryAsOwner(`update platform.audit set actor_name = '别人' where operation = 'members.getMember' and actor_name = '李阿普'`)
   // The button ignores clicks while verification runs.
   await page.locator('.ant-btn-loading').waitFor({ state: 'detached' })
   await page.getByRole('button', { name: '立即校验' }).click()
-  await page.getByText(/处不符/).waitFor()
+  await page.getByText(/处异常/).waitFor()
   await page.getByText('内容被篡改').first().click()
-  await page.getByText('只有直接操作数据库的人才能改').first().waitFor()
+  await page.getByText('系直接修改数据库所致').first().waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-audit-witness')
   await page.locator('.witness-report details a').first().click()
   await page.locator('.beside-record').getByText('别人').waitFor()
 
   const dark = await site.openAs('吴凯', '/console/audit/witness', { size: 'console', theme: 'dark' })
-  await dark.getByText(/处不符/).waitFor()
+  await dark.getByText(/处异常/).waitFor()
   await saveScreenshot(dark, 'console-audit-witness-dark')
   await dark.goto(`${site.url}/console/audit?person=${encodeURIComponent('谁也不是')}`)
-  await dark.getByText('没有符合的记录').waitFor()
+  await dark.getByText('暂无符合条件的记录').waitFor()
   await dark.goto(`${site.url}/console/audit`)
   await rows(dark).first().waitFor()
   expect(await a11yViolations(dark)).toEqual([])
@@ -86,5 +86,5 @@ test('the auditor finds who opened a member record and detects tampering in the 
 
 test('a user who is not an auditor has no audit page', { timeout: 120_000 }, async () => {
   const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
-  await expect.poll(() => page.getByText('您的岗位只管机器').count()).toBe(1)
+  await expect.poll(() => page.getByText('当前岗位无权查看业务数据').count()).toBe(1)
 })

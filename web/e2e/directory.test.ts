@@ -54,7 +54,7 @@ test('an item is added and changed, and the catalogue is confirmed', async () =>
   await page.getByRole('button', { name: '编辑事项' }).click()
   await page.getByLabel('即办件（当场办结）').check()
   await page.getByRole('button', { name: '保存' }).click()
-  await page.getByText(/不再有承诺时限/).waitFor()
+  await page.getByText(/删除承诺时限/).waitFor()
   await expect.poll(() => page.getByRole('row', { name: /农具借用/ }).count()).toBe(1)
   await checkPage(page, 'items')
   const confirm = page.getByRole('button', { name: '确认目录' })

@@ -43,7 +43,7 @@ test('a pasted notice fills the form, a mistake is reported, and the saved year 
 
 test('a default is found by its filter and leaves the list once confirmed', async () => {
   const page = await site.openAs('王海燕', '/console', { size: 'console' })
-  await goToConsolePage(page, '规则')
+  await goToConsolePage(page, '制度规则配置')
   await page.getByLabel('搜索规则').waitFor()
   await page.goto(`${page.url().split('?')[0]}?which=unconfirmed&rule=LIFE-TALK`)
   await page.getByText('未与文件原文核对').waitFor()

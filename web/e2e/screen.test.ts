@@ -204,7 +204,7 @@ describe('drill-down', () => {
     for (const figure of figures) {
       await page.getByTestId(figure).click()
       const panel = page.locator(`[data-opening="${figure.split('-')[1]}"]`)
-      for (const term of ['指标说明', '怎么算的', '范围', '数据来源', '更新时间'])
+      for (const term of ['指标说明', '计算方式', '统计范围', '数据来源', '更新时间'])
         expect(await panel.locator('dt', { hasText: term }).count(), `${figure}: ${term}`).toBe(1)
       await panel.locator('.rows').first().waitFor()
       await page.keyboard.press('Escape')
@@ -264,10 +264,10 @@ describe('治理与服务', () => {
     await page.locator('.governance .tiles-map').waitFor()
   })
 
-  test('a county head starts on this board and sees the same figure on 今天', async () => {
+  test('a county head starts on this board and sees the same figure on 工作台', async () => {
     const page = await site.openAs('段永平', '/screen', { size: 'screen', theme: 'dark' })
     openPages.push(page)
-    const inProgress = await page.getByRole('button', { name: /^指挥和值班 在办/ }).textContent()
+    const inProgress = await page.getByRole('button', { name: /^值班调度 在办/ }).textContent()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-county-head-dark')
     await page.goto(`${site.url}/console`)
@@ -451,7 +451,7 @@ describe('display sizes and language', () => {
   test('the screen can be switched to English', async () => {
     const page = await openScreen('light')
     await page.getByRole('button', { name: 'English' }).click()
-    await page.getByText('Duties met').first().waitFor()
+    await page.getByText('Task completion').first().waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-english-light')
   })

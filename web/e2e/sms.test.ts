@@ -56,7 +56,7 @@ test('a printed code lets a post holder set a password on the phone', async () =
   const code = await page.locator('.activation-code').innerText()
   await checkBothThemes(page, 'activation-slips')
 
-  const phone = await site.open('/')
+  const phone = await site.open('/sign-in')
   await phone.getByRole('button', { name: '激活码登录' }).click()
   await phone.getByRole('heading', { name: '激活账号' }).waitFor()
   const values = { 手机号: '19800000078', 激活码: code, 设置密码: 'a long password', 确认密码: 'a long password' }
@@ -71,7 +71,7 @@ test('a branch’s slips are printed ten to a sheet, and a reset waits for a sec
   await page.getByRole('row', { name: '新任记录人' }).getByRole('button', { name: '重置账号' }).click()
   await page.getByLabel('重置原因').fill('忘记密码')
   await page.getByRole('button', { name: '提交复核' }).click()
-  await page.getByText('已提交，等另一个人').waitFor()
+  await page.getByText('已提交，待复核人').waitFor()
   await checkBothThemes(page, 'activation-reset')
   await page.getByRole('combobox', { name: '党组织或办事机构' }).fill('龙山村')
   await page.locator('.ant-select-item-option', { hasText: '龙山村党支部' }).first().click()

@@ -26,7 +26,7 @@ test('the secretary accepts the proposed plan for the quarter, and it appears in
   const titles = await page.locator('.proposal h2').allTextContents()
   expect(titles.length).toBeGreaterThan(0)
   expect(await page.locator('.proposal p').allTextContents()).toContainEqual(expect.stringContaining('依据：《'))
-  await page.getByRole('button', { name: /就这样安排/ }).click()
+  await page.getByRole('button', { name: /确认安排/ }).click()
   await page.waitForURL('**/year')
   await page.goto(`${site.url}/year`)
   await page.getByText('本季度组织生活已全部安排').waitFor()
