@@ -1,4 +1,4 @@
-import { formatDateTime } from '../../shared/dates.ts'
+import { formatDateTime, momentAt } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { type Duty, openDutiesByUrgency, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { formatShortDay, today } from '../ui/days.ts'
@@ -19,8 +19,10 @@ export function useTodos(): Todo[] {
   const say = useLocalize()
   const language = useLanguage()
   const { rows, gatherings, duties } = useAgenda()
+  const formatDue = (day: string, time: string | undefined) =>
+    time ? formatDateTime(momentAt(day, time), language) : formatShortDay(day, language)
   const tasks = useMyTasks().map((task): Todo => ({
-    summary: task.due ? t('mobile.duty.by', { day: formatShortDay(task.due, language) + (task.time ? ` ${task.time}` : '') }) : task.note,
+    summary: task.due ? t('mobile.duty.by', { day: formatDue(task.due, task.time) }) : task.note,
     ...task,
   }))
   const meetings = rows.flatMap(({ row, act }): Todo[] =>
