@@ -1,4 +1,4 @@
-import { lazy, type ReactElement, Suspense } from 'react'
+import { lazy, type ReactElement, type ReactNode, Suspense } from 'react'
 import { getMyLife } from '#contract/party-life/anniversaries'
 import type { Attached, Chosen, Member } from '#procedures'
 import type { ValueProps } from '../../../shared/form/fields.ts'
@@ -29,20 +29,22 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
   const { type } = field
   const { value, error, onChange } = state
   const definition = toFieldDefinition(field, today())
-  const hint = field.why && t('mobile.services.why', { why: t(field.why) })
+  const why = field.why && t('mobile.services.why', { why: t(field.why) })
+  // People, checkboxes, entries and files have one note for both the hint and the reason.
+  const hint = definition.hint !== undefined && why !== undefined ? [definition.hint, <br key="break" />, why] : (definition.hint ?? why)
   // These two render their own card.
   if (type === 'person') return <PersonInputs {...state} definition={{ ...definition, hint }} offerSelf={offerSelf} />
   if (type === 'some of') return <FormField {...state} definition={{ ...definition, hint }} />
 
-  const card = (content: ReactElement): ReactElement => (
+  const card = (content: ReactElement, note: ReactNode): ReactElement => (
     <section className="card question">
       {content}
-      {hint !== undefined && <p className="note">{hint}</p>}
+      {note !== undefined && <p className="note">{note}</p>}
     </section>
   )
   const picker = { label: definition.label, error, onChange }
-  if (type === 'entry') return card(<EntryChoice {...picker} code={code} field={name} value={value as Chosen | undefined} />)
-  if (type === 'files') return card(<FilesQuestion {...picker} value={(value ?? []) as Attached[]} />)
+  if (type === 'entry') return card(<EntryChoice {...picker} code={code} field={name} value={value as Chosen | undefined} />, hint)
+  if (type === 'files') return card(<FilesQuestion {...picker} value={(value ?? []) as Attached[]} />, hint)
 
   const renderControl: RenderControl = (aria) =>
     type === 'spot' || type === 'outline' ? (
@@ -54,7 +56,7 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
     )
   const marksOptional = field.optional === true && definition.type !== 'radios'
   const label = marksOptional ? t('mobile.services.optional', { label: definition.label }) : definition.label
-  return card(<FormField {...state} definition={{ ...definition, label }} renderControl={renderControl} onEnter={onEnter} />)
+  return card(<FormField {...state} definition={{ ...definition, label }} renderControl={renderControl} onEnter={onEnter} />, why)
 }
 
 /** Selects a member of the user's own branch. */

@@ -35,7 +35,7 @@ export function CheckboxGroup({ definition: { label, hint, options }, value, err
 }
 
 /** Radio buttons whose values may be strings or booleans. */
-export function RadioGroup({ definition: { label, options }, value, error, onChange }: GroupProps): ReactElement {
+export function RadioGroup({ definition: { label, hint, options }, value, error, onChange }: GroupProps): ReactElement {
   return (
     <>
       <Choice
@@ -45,6 +45,7 @@ export function RadioGroup({ definition: { label, options }, value, error, onCha
         onChange={(key) => onChange(options.find((option) => String(option.value) === key)?.value)}
       />
       <FieldError error={error} />
+      {hint !== undefined && <p className="note">{hint}</p>}
     </>
   )
 }
