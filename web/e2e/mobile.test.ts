@@ -9,6 +9,7 @@ import {
   a11yViolations,
   type TestSite,
   checkBothThemes,
+  checkPage,
   saveScreenshot,
   type DisplayOptions,
   createTestSite,
@@ -28,6 +29,8 @@ afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const waitForHeading = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name }).waitFor()
+const mainTab = (page: Page, name: string) => page.getByRole('navigation', { name: '主导航' }).getByRole('link', { name })
+
 async function openPhone(name: string, path = '/', options: DisplayOptions = {}): Promise<Page> {
   const page = await site.openAs(name, '/', options)
   await page.locator('.tabs').waitFor()
@@ -77,6 +80,8 @@ async function allPages(page: Page): Promise<[name: string, path: string][]> {
   const completed = await findGatheringPath(page, 'ARCHIVED').catch(() => findGatheringPath(page, 'CONFIRMED'))
   return [
     ['home', '/'],
+    ['tasks', '/tasks'],
+    ['party', '/party'],
     ['meetings', '/meetings'],
     ['plan', '/meetings/plan?kind=PARTY_LECTURE'],
     ['meeting-told', notified],
@@ -151,15 +156,17 @@ describe('a gathering', () => {
     // The member's notification explains why he received it.
     await go(memberPhone, '/notices')
     const notice = memberPhone.locator('.notice', { hasText: '冬季巡边' })
-    expect(await notice.textContent()).toContain('应到名单')
+    expect(await notice.textContent()).toContain('属本次应到人员')
     await notice.getByRole('link').click()
     await memberPhone.getByRole('link', { name: '请假' }).waitFor()
     expect(await memberPhone.getByRole('link', { name: '签到' }).count()).toBe(0)
 
     // The meeting starts with no attendees. The page shows the quorum shortfall and cites the article.
-    await recorderPhone.getByRole('button', { name: '开始' }).click()
-    await recorderPhone.locator('.late-edge', { hasText: '支部党员大会' }).waitFor()
-    expect(await recorderPhone.locator('.late-edge').first().textContent()).toMatch(/还差\d+人.*第十一条/)
+    await recorderPhone.getByRole('button', { name: '开始会议' }).click()
+    const quorum = recorderPhone.locator('.verdicts li', { hasText: '支部党员大会：签到中' })
+    expect(await quorum.textContent()).toContain('已签到 0/11 人，满 6 人方可表决')
+    await quorum.getByRole('button', { name: '政策依据' }).click()
+    expect(await recorderPhone.getByRole('dialog').textContent()).toMatch(/尚缺6人.*第十一条/)
 
     // The member scans the code on the recorder's phone. Opening its URL signs him in without a further tap.
     await go(recorderPhone, `${path}/code`)
@@ -170,7 +177,7 @@ describe('a gathering', () => {
     const token = (await recorderPhone.locator('.code-words code').textContent())?.replace(' ', '')
     await go(memberPhone, `${path}/sign-in?token=${token}`)
     await memberPhone.locator('.signed-in', { hasText: /已签到 \d\d:\d\d/ }).waitFor()
-    expect(await memberPhone.locator('.signed-in').textContent()).toContain('没有记录位置')
+    expect(await memberPhone.locator('.signed-in').textContent()).toContain('签到方式：现场扫码')
     expect(await a11yViolations(memberPhone)).toEqual([])
     await saveScreenshot(memberPhone, 'mobile-story-signed-in')
 
@@ -180,22 +187,28 @@ describe('a gathering', () => {
     expect(await present.textContent()).toBe('1')
     const first = recorderPhone.locator('.name', { hasNotText: member }).first()
     const cell = recorderPhone.locator('.name', { hasText: (await first.locator('b').textContent()) ?? '' })
-    for (const label of ['到', '线上', '请假', '缺席', '未点', '到']) {
+    for (const label of ['到会', '线上', '请假', '缺席', '未登记', '到会']) {
       await cell.getByRole('button').click()
       expect(await cell.locator('span').first().textContent()).toContain(label)
     }
-    await recorderPhone.getByRole('status').getByText('已保存').waitFor()
+    await recorderPhone
+      .getByRole('status')
+      .getByText(/已保存 \d/)
+      .waitFor()
     expect(await present.textContent()).toBe('2')
     await cell.getByRole('button').click()
     await cell.getByRole('button').click()
     await cell.getByRole('combobox').selectOption('BORDER_PATROL')
-    await recorderPhone.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
+    await recorderPhone.getByRole('button', { name: /其余 \d+ 人记为到会/ }).click()
     await recorderPhone.locator('.arithmetic .ok', { hasText: '支部党员大会：有效' }).waitFor()
-    await recorderPhone.getByRole('status').getByText('已保存').waitFor()
+    await recorderPhone
+      .getByRole('status')
+      .getByText(/已保存 \d/)
+      .waitFor()
     await saveScreenshot(recorderPhone, 'mobile-story-roll')
 
     // The record has a vote. A wrong total is reported while the user types.
-    await recorderPhone.getByRole('link', { name: '写记录' }).click()
+    await recorderPhone.getByRole('link', { name: '填写记录' }).click()
     await waitForHeading(recorderPhone, '会议记录')
     await recorderPhone.getByLabel('讨论情况及结论').fill('从下月起两人一组，每天两班。')
     await recorderPhone.getByRole('button', { name: '添加表决' }).click()
@@ -206,11 +219,11 @@ describe('a gathering', () => {
     await recorderPhone.getByLabel('反对').fill('0')
     // The host and the end time have no guessed defaults. The error for a missing value scrolls into view.
     await recorderPhone.getByRole('button', { name: '签名并保存' }).click()
-    const missing = recorderPhone.getByRole('alert').filter({ hasText: '请填写几点结束' })
+    const missing = recorderPhone.getByRole('alert').filter({ hasText: '请选择结束时间' })
     await expect.poll(() => missing.evaluate((line) => line.getBoundingClientRect().top)).toBeGreaterThan(0)
-    const start = await recorderPhone.getByLabel('开始', { exact: true }).inputValue()
+    const start = await recorderPhone.getByLabel('开始时间', { exact: true }).inputValue()
     await recorderPhone
-      .getByLabel('结束', { exact: true })
+      .getByLabel('结束时间', { exact: true })
       .fill(timeOf(new Date(Date.parse(`2026-01-01T${start}:00+08:00`) + 3_600_000).toISOString()))
     await recorderPhone.getByLabel('主持人').selectOption({ index: 1 })
     await recorderPhone.getByRole('button', { name: '签名并保存' }).click()
@@ -220,7 +233,7 @@ describe('a gathering', () => {
 
     // The secretary opens the record from the home page, confirms it and sees which duties it met.
     await go(chair, '/')
-    await chair.locator('.meeting-card', { hasText: '冬季巡边' }).getByRole('link', { name: '审核记录' }).click()
+    await chair.locator('.todo-line', { hasText: '冬季巡边' }).getByRole('link', { name: '审核记录' }).click()
     await chair.getByRole('button', { name: '确认' }).click()
     await chair.getByRole('dialog').waitFor()
     expect(await a11yViolations(chair)).toEqual([])
@@ -234,14 +247,14 @@ describe('a gathering', () => {
 
     // The meeting appears in the member's attendance list.
     await go(memberPhone, '/me/attendance')
-    expect(await memberPhone.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('到会')
+    expect(await memberPhone.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('已参会')
   }, 120_000)
 
   test('is rejected without a kind, shows the error at the field and keeps the input', async () => {
     const page = await openPhone(secretary, '/meetings/plan')
     await page.getByLabel('标题').fill('没有选类型')
     await page.getByRole('button', { name: '保存草稿' }).click()
-    expect(await page.locator('.kinds').getByRole('alert').textContent()).toContain('至少选一种')
+    expect(await page.locator('.kinds').getByRole('alert').textContent()).toContain('请至少选择一种会议类型')
     expect(await page.getByLabel('标题').inputValue()).toBe('没有选类型')
     // The draft survives a reload, which an incoming call can cause.
     await page.reload()
@@ -256,11 +269,14 @@ describe('a gathering', () => {
     await cell.getByRole('button').click()
     await page
       .getByRole('status')
-      .getByText(/已存在本机/)
+      .getByText(/考勤已保存到本机/)
       .waitFor()
     await saveScreenshot(page, 'mobile-roll-offline')
     await page.context().setOffline(false)
-    await page.getByRole('status').getByText('已保存').waitFor({ timeout: 15_000 })
+    await page
+      .getByRole('status')
+      .getByText(/已保存 \d/)
+      .waitFor({ timeout: 15_000 })
     await page.reload()
     expect(await cell.locator('span').first().textContent()).toContain('线上')
   })
@@ -269,12 +285,13 @@ describe('a gathering', () => {
 describe('home', () => {
   test('shows a duty and explains it with the rule, the article and the calculation', async () => {
     const page = await openPhone(secretary)
+    await page.getByRole('link', { name: /^全部 \d+ 项/ }).click()
     const duty = page.locator('.duty-card').first()
-    expect(await duty.locator('h3').textContent()).toMatch(/还差 \d+ 次/)
-    await duty.getByRole('button', { name: '为什么' }).click()
+    expect(await duty.locator('h3').textContent()).toMatch(/待完成 \d+ 次/)
+    await duty.getByRole('button', { name: '政策依据' }).click()
     const sheet = page.getByRole('dialog')
-    await sheet.getByText('依据').waitFor()
-    expect(await sheet.textContent()).toMatch(/应 \d+ 次，已 \d+ 次.*《.+》/)
+    await sheet.getByText('文件依据').waitFor()
+    expect(await sheet.textContent()).toMatch(/应完成 \d+ 次，已完成 \d+ 次.*《.+》/)
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'mobile-why')
     await page.keyboard.press('Escape')
@@ -283,12 +300,49 @@ describe('home', () => {
 
   test('hides branch duties from a member, including a secretary who switches to the member post', async () => {
     const page = await openPhone(member)
+    expect(await page.locator('.branch-progress').count()).toBe(0)
+    await go(page, '/tasks')
     expect(await page.locator('.duty-card').count()).toBe(0)
-    const chair = await openPhone(secretary)
+    const chair = await openPhone(secretary, '/tasks')
     await chair.locator('.duty-card').first().waitFor()
+    await mainTab(chair, '首页').click()
+    await chair.locator('.branch-progress').waitFor()
     await chair.locator('.choose-post select').selectOption({ label: '党员 · 隔界村党支部' })
     await waitForLoaded(chair)
+    expect(await chair.locator('.branch-progress').count()).toBe(0)
+    await navigateInApp(chair, '/tasks')
+    await waitForHeading(chair, '待办事项')
     expect(await chair.locator('.duty-card').count()).toBe(0)
+  })
+
+  test('opens for a visitor, who is asked to sign in only on a personal page', async () => {
+    const page = await site.open('/')
+    await waitForHeading(page, '一公里')
+    const linksOf = (name: string) => page.getByRole('navigation', { name }).getByRole('link').allTextContents()
+    expect(await linksOf('频道')).toEqual(['党务', '政务', '服务', '资讯'])
+    expect(await linksOf('主导航')).toEqual(['首页', '资讯', '随手拍', '服务', '我的'])
+    expect(await page.getByLabel('手机号').count()).toBe(0)
+    await page.locator('.feed-list a').first().waitFor()
+    await checkPage(page, 'mobile-visitor')
+    await mainTab(page, '我的').click()
+    await page.getByLabel('手机号').waitFor()
+  })
+
+  test('has a search that finds 交党费 and 三会一课 for a member', async () => {
+    const page = await openPhone(member)
+    for (const [query, title] of [
+      ['交党费', '我的党费'],
+      ['三会一课', '三会一课'],
+    ] as const) {
+      await go(page, '/')
+      await page.getByRole('link', { name: '搜索功能' }).click()
+      await page.getByRole('searchbox').fill(query)
+      const result = page.getByRole('region', { name: '功能' }).getByRole('link').first()
+      await expect.poll(() => result.textContent()).toContain(title)
+      await checkPage(page, 'mobile-search')
+      await result.click()
+      await waitForHeading(page, title)
+    }
   })
 })
 
@@ -299,11 +353,11 @@ async function countPlaintextValues(page: Page, name: string) {
 }
 
 describe('states', () => {
-  test('an empty month explains when gatherings will appear', async () => {
+  test('an empty month says that it has no gatherings', async () => {
     const page = await openPhone(member, '/meetings')
     for (let month = 0; month < 4; month += 1) await page.getByRole('button', { name: '下个月' }).click()
     await waitForLoaded(page)
-    expect(await page.locator('[data-state=empty]').textContent()).toContain('支部发出通知后会出现在这里')
+    expect(await page.locator('[data-state=empty]').textContent()).toContain('本月暂无会议')
     await saveScreenshot(page, 'mobile-meetings-empty')
   })
 
@@ -352,7 +406,7 @@ describe('states', () => {
 
 test('sign-in, tabs and bottom sheets work by keyboard', async () => {
   const page = await site.open('/')
-  await page.locator('.sign-in-demo button').first().waitFor()
+  await page.getByRole('link', { name: '演示导览' }).waitFor()
   const tabTo = async (name: string, exact = false) => {
     for (let step = 0; step < 60; step += 1) {
       await page.keyboard.press('Tab')
@@ -361,17 +415,25 @@ test('sign-in, tabs and bottom sheets work by keyboard', async () => {
     }
     throw new Error(`Tab never reached ${name}`)
   }
+  await tabTo('登录', true)
+  await page.keyboard.press('Enter')
+  await page.locator('.sign-in-demo').waitFor()
+  await tabTo('全部演示账号')
+  await page.keyboard.press('Enter')
   await tabTo(secretary)
   await page.keyboard.press('Enter')
-  await page.locator('.tabs').waitFor()
+  await page.locator('.todo-line').first().waitFor()
   await waitForLoaded(page)
-  await tabTo('为什么')
+  await tabTo('全部 ')
+  await page.keyboard.press('Enter')
+  await page.locator('.duty-card').first().waitFor()
+  await tabTo('政策依据')
   expect(await page.evaluate(() => getComputedStyle(document.activeElement ?? document.body).outlineStyle)).not.toBe('none')
   await page.keyboard.press('Enter')
   await page.getByRole('dialog').waitFor()
   await page.keyboard.press('Escape')
-  await tabTo('支部', true)
+  await tabTo('党务', true)
   await page.keyboard.press('Enter')
-  await waitForHeading(page, '组织生活')
+  await waitForHeading(page, '网上党支部')
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1')
 })
