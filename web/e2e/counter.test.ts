@@ -153,9 +153,9 @@ test('a clerk completes six tasks online', { timeout: 300_000 }, async () => {
 
   // The prefilled bank account is cleared when another person's ID number is entered.
   await startApplication('aside', 'F4', 'xels', '小额临时救助')
-  expect(await page.getByLabel('钱打到哪个账号').inputValue()).toBe('6230000000001234')
+  expect(await page.getByLabel('收款账号').inputValue()).toBe('6230000000001234')
   await page.getByLabel('身份证号').fill(farmer.number)
-  expect(await page.getByLabel('钱打到哪个账号').inputValue()).toBe('')
+  expect(await page.getByLabel('收款账号').inputValue()).toBe('')
 
   await startApplication('health insurance, without a card', 'F2', 'cxjmyb', '城乡居民医保参保登记', farmer)
   await answerField(farmer.name)
@@ -200,15 +200,15 @@ test('the queue works offline after a reload and syncs on reconnection', async (
   const desk = await page.context().newPage()
   await desk.goto(`${site.url}/console/queue`)
   const give = async (key: string, before: number) => {
-    await desk.getByText(`${before}人在等`).waitFor()
+    await desk.getByText(`${before}人等候`).waitFor()
     await desk.keyboard.press(key)
-    await desk.getByText(`${before + 1}人在等`).waitFor()
+    await desk.getByText(`${before + 1}人等候`).waitFor()
   }
   await give('1', 0)
   await page.context().setOffline(true)
   await desk.reload()
   await give('2', 1)
-  await desk.getByText('队先排在这台电脑上').waitFor()
+  await desk.getByText('请仅在本机取号、叫号').waitFor()
   await page.context().setOffline(false)
   const url = `/api/stations/${agencyId('532530102000')}/calls`
   await expect.poll(async () => (await site.app.http.inject({ url })).json()).toMatchObject({ waiting: [2, 1] })
@@ -219,7 +219,7 @@ test('applications taken offline survive a reload three days later and are each 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.context().setOffline(true)
   await page.reload()
-  await receivedList().getByText('网络未连接').waitFor()
+  await receivedList().getByText('当前离线').waitFor()
 
   await startApplication('minimum income, with two scans', 'F2', 'zdshbz', '最低生活保障', widow)
   await readCard(widow)
@@ -255,7 +255,7 @@ test('applications taken offline survive a reload three days later and are each 
   // The old woman's son submits a duplicate of her application. This is not one of the ten tasks.
   await page.context().addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead() + 3 * 86_400_000})`)
   await page.reload()
-  await receivedList().getByText('3 件待送出').waitFor()
+  await receivedList().getByText('3 件待同步').waitFor()
   await startApplication('aside', 'F2', 'gljt', '高龄津贴', createVisitor('her son', '19700102'))
   await readCard(granny)
   await press('Enter', 'Enter', 'Enter')
@@ -279,7 +279,7 @@ test('applications taken offline survive a reload three days later and are each 
   // A child cannot apply alone. The printed receipt stays valid after the correction.
   task = 'correct what was refused'
   visitor = child.name
-  await receivedList().getByText('1 件被退回').waitFor()
+  await receivedList().getByText('1 件已退回').waitFor()
   await press('F9', 'Enter')
   await region('社会保障卡挂失').getByRole('alert').first().waitFor()
   await checkPage(page, 'counter-refused')
@@ -314,7 +314,7 @@ test('eighty pages scanned offline all arrive in order, and the office can page 
   await page.context().setOffline(true)
   await startApplication('aside', 'F2', 'gljt', '高龄津贴', createVisitor('盘阿公', '19390102'))
   await readCard(createVisitor('盘阿公', '19390102'))
-  await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
+  await page.getByLabel('收款账号').fill('6230000000009999')
   await page.getByRole('radio', { name: /电子送达/ }).check()
   const choice = page.getByLabel('添加扫描件或照片')
   // If the disk fills at page 40, no page is stored and one error appears. Lowering the quota would also work, but Chromium needs half a
@@ -329,17 +329,17 @@ test('eighty pages scanned offline all arrive in order, and the office can page 
     }
   })
   await choice.setInputFiles(paths)
-  await page.getByRole('alert').getByText('这 80 页都没有加上').waitFor()
+  await page.getByRole('alert').getByText('80 页均未添加').waitFor()
 
   await choice.setInputFiles(paths)
-  await page.getByText(/读完才能收件/).waitFor()
+  await page.getByText(/完成后可收件/).waitFor()
   await press('Control+Enter')
   await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
   await checkPage(page, 'counter-pages')
   const receipt = await submitApplication()
-  await receivedList().getByText('1 件待送出').waitFor()
+  await receivedList().getByText('1 件待同步').waitFor()
   await page.context().setOffline(false)
-  await receivedList().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
+  await receivedList().getByText('1 件待同步').waitFor({ state: 'detached', timeout: 300_000 })
   const { id, entries } = await getCaseByReceipt(receipt)
   expect(entries[0]?.answers['scans']).toMatchObject(paths.toReversed().map((path) => ({ name: basename(path) })))
 

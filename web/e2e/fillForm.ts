@@ -2,7 +2,7 @@
 import type { Locator } from 'playwright-core'
 import { expect } from 'vitest'
 
-/** Form values, keyed by part of the field's label. A string is typed, or picked in a combobox. An array lists the options to click. */
+/** Form values, keyed by part of the field's short label. A string is typed, or picked in a combobox. An array lists the options to click. */
 export type FormAnswers = Readonly<Record<string, string | readonly string[]>>
 
 export async function fillForm(form: Locator, answers: FormAnswers): Promise<void> {

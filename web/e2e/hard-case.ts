@@ -1,5 +1,5 @@
 /**
- * Test steps in which a community calls three co-building units to a hard case (吹哨报到). Each user finds the task on 今天 without
+ * Test steps in which a community calls three co-building units to a hard case (吹哨报到). Each user finds the task on 工作台 without
  * reloading the page.
  */
 import type { Locator, Page } from 'playwright-core'
@@ -13,7 +13,7 @@ const reportTitle = '楼顶加盖彩钢房'
 const workByUser = { 鲁永康: '业主同意了，楼顶已经拆干净', 何志坚: '补好了四十米路面', 段晓梅: '商户已经搬进正规门面' }
 
 async function takeStep(page: Page, status: string, step: string, answers?: FormAnswers): Promise<void> {
-  await goToConsolePage(page, '今天')
+  await goToConsolePage(page, '工作台')
   const task = page
     .getByRole('listitem')
     .filter({ hasText: `吹哨报到：${status}` })
@@ -25,7 +25,7 @@ async function takeStep(page: Page, status: string, step: string, answers?: Form
     await fillForm(record.locator('form'), answers)
     await record.locator('button[type=submit]').click()
   }
-  await page.getByText(`已办：${step}`).waitFor()
+  await page.getByText(`操作成功：${step}`).waitFor()
 }
 
 /** Checks that users can find the community features in the console search and on the phone, and that English navigation labels fit. */
@@ -46,10 +46,10 @@ export async function checkCommunityNavigation(site: TestSite): Promise<void> {
     expect.soft(await becomesVisible(desk.getByRole('option', { name })), name.source).toBe(true)
   await desk.keyboard.press('Escape')
   await desk.getByRole('button', { name: 'English' }).click()
-  await desk.locator('.rail').getByText('Governance').waitFor()
+  await desk.locator('.rail').getByText('Governance', { exact: true }).waitFor()
   const tooLong = await desk
-    .locator('.rail a')
-    .evaluateAll((all) => all.filter((a) => a.scrollWidth > a.clientWidth).map((a) => a.textContent))
+    .locator('.rail :is(a, .ant-menu-title-content)')
+    .evaluateAll((all) => all.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent))
   expect.soft(tooLong).toEqual([])
   const phone = await site.openAs('鲁永康', '/services')
   expect.soft(await becomesVisible(phone.getByRole('link', { name: /^志愿服务记录/ })), 'volunteering').toBe(true)
@@ -66,11 +66,11 @@ export async function resolveHardCase(site: TestSite): Promise<void> {
   await caller.getByText(reportTitle).click()
   await record.getByRole('link', { name: /吹哨/ }).click()
   await fillForm(record.locator('form'), {
-    什么事: caseDescription,
-    吹哪种哨: ['攻坚哨'],
-    牵头: '物业',
-    第二个: '公路分局',
-    第三个: '市场监督',
+    事由及地点: caseDescription,
+    吹哨类型: ['攻坚哨'],
+    牵头单位: '物业',
+    配合单位一: '公路分局',
+    配合单位二: '市场监督',
   })
   await saveScreenshot(caller, 'hard-case-call')
   await record.locator('button[type=submit]').click()
@@ -87,8 +87,8 @@ export async function resolveHardCase(site: TestSite): Promise<void> {
       return { page, done }
     }),
   )
-  await Promise.all(units.map(({ page }) => takeStep(page, '待到场', '已到场')))
-  await Promise.all(units.map(({ page, done }) => takeStep(page, '正在办', '提交结果', { 做了什么: done })))
+  await Promise.all(units.map(({ page }) => takeStep(page, '待到场', '确认到场')))
+  await Promise.all(units.map(({ page, done }) => takeStep(page, '办理中', '提交结果', { 办理结果: done })))
 
   for (const { page } of units.slice(0, 1)) {
     await page.getByRole('link', { name: '查看关联随手拍' }).click()
@@ -100,7 +100,7 @@ export async function resolveHardCase(site: TestSite): Promise<void> {
     await saveScreenshot(page, 'hard-case-report')
   }
 
-  await takeStep(caller, '待评价', '评价', { 事情解决了吗: ['解决了'], 居民怎么说: '三家一起来，一个星期就拆了' })
+  await takeStep(caller, '待评价', '评价', { 解决情况: ['已解决'], 评价意见: '三家一起来，一个星期就拆了' })
   await waitForLoaded(caller)
   for (const done of Object.values(workByUser)) expect(await record.innerText()).toContain(done)
   await saveScreenshot(caller, 'hard-case-rated')

@@ -1,10 +1,10 @@
-/** Runs the main procedure of each system from start to end. Each user finds the task on 今天 and takes the step from there. */
+/** Runs the main procedure of each system from start to end. Each user takes the step from their task list. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { catchUp, setClock, sql, transact } from '#platform'
 import { runJobToEnd } from '../../server/test/passTime.ts'
-import { type TestSite, checkPage as lookedAt, createTestSite, waitForLoaded, syncClock } from './testSite.ts'
+import { type TestSite, checkPage as lookedAt, createTestSite, goToConsolePage, waitForLoaded, syncClock } from './testSite.ts'
 import { type FormAnswers, fillForm } from './fillForm.ts'
 
 let site: TestSite
@@ -49,8 +49,8 @@ async function getConsolePage(who: string): Promise<Page> {
 }
 
 /**
- * Opens a user's task from 今天 and takes a step. Tasks of one kind may be grouped into one row.
- * @param kind the task's label on 今天
+ * Opens a user's task from 工作台 and takes a step. Tasks of one kind may be grouped into one row.
+ * @param kind the task's label on 工作台
  */
 async function takeStep(who: string, kind: string | RegExp, what: string, step: string, answers?: FormAnswers): Promise<Page> {
   const page = await getConsolePage(who)
@@ -69,8 +69,16 @@ async function takeStep(who: string, kind: string | RegExp, what: string, step: 
     await fillForm(form, answers)
     await form.getByRole('button', { name: step, exact: true }).click()
   }
-  await page.getByText(`已办：${step}`).waitFor()
+  await page.getByText(`操作成功：${step}`).waitFor()
   return page
+}
+
+/** Signs in on a phone and goes from the home page to the list of all tasks. */
+async function openTasksOnPhone(who: string): Promise<Page> {
+  const phone = await site.openAs(who, '/')
+  await phone.getByRole('region', { name: '待办事项' }).getByRole('link', { name: /^全部/ }).click()
+  await phone.getByRole('heading', { name: '待办事项', level: 1 }).waitFor()
+  return phone
 }
 
 /**
@@ -78,10 +86,10 @@ async function takeStep(who: string, kind: string | RegExp, what: string, step: 
  * @param name prefix of the screenshots
  */
 async function takeStepOnPhone(who: string, what: string, step: string, name: string): Promise<Page> {
-  const phone = await site.openAs(who, '/')
+  const phone = await openTasksOnPhone(who)
   const card = phone.getByRole('article').filter({ hasText: what })
   await card.waitFor()
-  await checkFormPage(phone, `${name}-today`)
+  await checkFormPage(phone, `${name}-tasks`)
   await card.getByRole('link').click()
   await phone.getByRole('button', { name: step, exact: true }).click()
   await phone.locator('.time-line li').first().getByText(step, { exact: true }).waitFor()
@@ -100,7 +108,7 @@ async function submitCase(who: string, path: string, answers: FormAnswers): Prom
   await fillForm(form, answers)
   await form.locator('button[type=submit]').click()
   // A personal case belongs to the user and does not appear in the organisation's list.
-  await page.locator('.beside-record .time-line').or(page.getByText('已提交')).first().waitFor()
+  await page.locator('.beside-record .time-line').or(page.getByText('提交成功')).first().waitFor()
   return page
 }
 
@@ -142,12 +150,12 @@ test('资讯: an article is written, reviewed by three others, published and rec
   const title = '草果收购价每公斤涨了两元'
   const writer = await submitCase('白云芬', '/making?kind=article&new=yes', {
     标题: title,
-    放在哪个栏目: ['便民提示'],
+    栏目: ['便民提示'],
     正文: '合作社今天起按新价收购，赶集天在村口过秤。带上身份证，当场付款，不打白条。',
-    给谁看: ['所有人'],
+    发布范围: ['所有人'],
   })
   await checkFormPage(writer, 'article')
-  const passes = { 这一审通过吗: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
+  const passes = { 审校意见: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
   await takeStep('李阿普', '资讯', title, '初审初校', passes)
   await takeStep('周丽萍', '资讯：待复审', title, '复审复校', passes)
   await takeStep('杨志强', '资讯：待终审', title, '终审终校', passes)
@@ -156,8 +164,8 @@ test('资讯: an article is written, reviewed by three others, published and rec
   await checkFormPage(phone, 'news')
   // The column filter works by keyboard and is restored when the user goes back from an article.
   await phone.goto(`${site.url}/news`)
-  await phone.getByRole('radio', { name: '资讯', exact: true }).press('Space')
-  await phone.getByRole('checkbox', { name: '便民提示' }).press('Space')
+  await phone.getByRole('button', { name: '新闻动态' }).press('Space')
+  await phone.getByRole('button', { name: '便民提示' }).press('Space')
   await checkFormPage(phone, 'news-column')
   await phone.getByRole('link', { name: title }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
@@ -170,37 +178,37 @@ test('资讯: an article is written, reviewed by three others, published and rec
   await desk.getByRole('row').filter({ hasText: title }).click()
   const record = desk.locator('.beside-record')
   await record.getByRole('button', { name: '撤下', exact: true }).click()
-  await fillForm(record.locator('form').first(), { 为什么撤下: '价格写错了', 改好以后还发吗: ['否'] })
+  await fillForm(record.locator('form').first(), { 撤下原因: '价格写错了', 修改后重新发布: ['否'] })
   await record.locator('form').first().getByRole('button', { name: '撤下', exact: true }).click()
-  await desk.getByText('已办：撤下').waitFor()
+  await desk.getByText('操作成功：撤下').waitFor()
   await phone.reload()
-  await phone.getByText('暂无匹配结果').or(phone.getByText('不存在')).first().waitFor()
+  await phone.getByText('不存在').first().waitFor()
   expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
 })
 
 test("党务村务财务公开: the village publishes a disclosure and publicly answers a resident's question", { timeout: 240_000 }, async () => {
   const title = '水管修好了，花了多少'
-  await submitCase('白云芬', '/governing?kind=disclosure&new=yes', {
-    公开什么: title,
-    属于哪一类: ['村（居）务'],
-    具体内容: '水管换了三百米，材料是镇里给的，误工每人每天一百二十元，一共九个工。',
-    以哪个单位的名义公布: '隔界村村民委员会',
-    监督委员会谁看过: '监督委员会三人都看过',
-    公开到哪天: inDays(90),
+  await submitCase('白云芬', '/disclosures?kind=disclosure&new=yes', {
+    标题: title,
+    类别: ['村（居）务'],
+    内容: '水管换了三百米，材料是镇里给的，误工每人每天一百二十元，一共九个工。',
+    公布单位: '隔界村村民委员会',
+    监督委员会审核人: '监督委员会三人都看过',
+    公开截止日期: inDays(90),
   })
-  await checkFormPage(await takeStep('李阿普', '财务公开', title, '审核通过并公开', { 查过了吗: ['是'] }), 'disclosure')
+  await checkFormPage(await takeStep('李阿普', '财务公开', title, '审核通过并公开', { 已通过保密和隐私审查: ['是'] }), 'disclosure')
   const phone = await site.openAs('李阿香', '/')
   await openNewsItem(phone, title)
-  await phone.getByRole('link', { name: '看不明白就问' }).click()
-  await phone.getByLabel('想问什么').fill('误工是哪几个人？')
+  await phone.getByRole('link', { name: '对公开内容有疑问，可在线提问' }).click()
+  await phone.getByLabel('问题描述').fill('误工是哪几个人？')
   await checkFormPage(phone, 'question')
   await phone.locator('.foot button').click()
-  await phone.getByText('现在由隔界村党支部办理').waitFor()
+  await phone.getByText('当前由隔界村党支部办理').waitFor()
   // Type one character at a time. The phone form must not advance after the first character.
-  const village = await site.openAs('白云芬', '/')
+  const village = await openTasksOnPhone('白云芬')
   await village.getByRole('article').filter({ hasText: '公开事项咨询' }).getByRole('link').click()
   await village.getByRole('link', { name: '答复', exact: true }).click()
-  await village.getByLabel('怎么答复').pressSequentially('名单贴在村委会，九个人都签了字。')
+  await village.getByLabel('答复内容').pressSequentially('名单贴在村委会，九个人都签了字。')
   await checkFormPage(village, 'answer')
   await village.locator('.foot button').click()
   await village.getByRole('radio', { name: '否' }).check()
@@ -215,46 +223,46 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
 test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 240_000 }, async () => {
   const what = '进村的路边塌方，压住一辆三轮车'
   const desk = await submitCase('罗小琴', '/governing?kind=event&new=yes', {
-    发生了什么: what,
-    在哪里: '隔界村三组路口',
-    属于哪一类: ['自然灾害'],
-    怎么知道的: ['群众来电来访'],
-    有多严重: ['一般（Ⅳ级）'],
+    事件描述: what,
+    事发地点: '隔界村三组路口',
+    类别: ['自然灾害'],
+    来源: ['群众来电来访'],
+    事件等级: ['一般（Ⅳ级）'],
   })
   await checkFormPage(desk, 'event')
   await takeStep('杨晓东', '待县级定级指派', what, '定级指派', {
-    响应预计到什么时候: '今天天黑前',
-    派哪个单位: '金平县民政局',
-    到了先做什么: '先救人，再清石头。',
+    预计期限: '今天天黑前',
+    牵头单位: '金平县民政局',
+    处置任务: '先救人，再清石头。',
   })
-  const county = await takeStep('杨晓东', '待上报', what, '登记上报情况', { 向上级哪里报告了: '17:05 电话报告州总值班室' })
+  const county = await takeStep('杨晓东', '待上报', what, '登记上报情况', { 上报时间及单位: '17:05 电话报告州总值班室' })
   expect(new URL(county.url()).pathname).toBe('/console/governing')
-  await takeStepOnPhone('杨丽红', what, '已到场', 'event')
-  await takeStep('杨丽红', '现场处置中', what, '提交处置结果', { 做了什么: '人送到卫生院了，没有大碍，路清开了。' })
-  await takeStep('杨晓东', '待县级确认', what, '解除响应', { 报了处置结果: '18:40 电话报告州总值班室' })
+  await takeStepOnPhone('杨丽红', what, '确认到场', 'event')
+  await takeStep('杨丽红', '现场处置中', what, '提交处置结果', { 处置结果: '人送到卫生院了，没有大碍，路清开了。' })
+  await takeStep('杨晓东', '待县级确认', what, '解除响应', { 终报时间及单位: '18:40 电话报告州总值班室' })
   const over = await takeStep('杨晓东', '待复盘', what, '复盘', {
-    怎么发生的: '连下三天雨',
-    哪里好: '发现得早',
-    要改什么: '雨天封路，镇里下月底前装好栏杆',
-    总结什么时候: '书面报州政府办公室',
+    经过和原因: '连下三天雨',
+    经验教训: '发现得早',
+    改进措施: '雨天封路，镇里下月底前装好栏杆',
+    总结报送时间及单位: '书面报州政府办公室',
   })
   await over.locator('.beside-record').getByText('已复盘').first().waitFor()
 })
 
-test('向下级要材料: an information request is approved, then stopped after a branch objects', { timeout: 240_000 }, async () => {
+test('报表任务下发: an information request is approved, then stopped after a branch objects', { timeout: 240_000 }, async () => {
   const rest = '每个支部报一张展板照片'
   const desk = await submitCase('杨志强', '/figures?kind=info-request&new=yes', {
-    除了这些: rest,
-    依据哪个文件: '年底汇报用',
-    要哪一级报: ['党支部'],
-    多久报一次: ['每月'],
-    哪天前报: inDays(10),
-    报到哪天为止: inDays(180),
-    每个单位报一次: '30',
+    报送内容: rest,
+    依据和用途: '年底汇报用',
+    报送层级: ['党支部'],
+    报送频次: ['每月'],
+    首次报送期限: inDays(10),
+    停报日期: inDays(180),
+    单次用时: '30',
   })
   await checkFormPage(desk, 'burden')
   await takeStep('王海燕', '报表任务下发', rest, '同意下发')
-  const phone = await site.openAs('白云芬', '/')
+  const phone = await openTasksOnPhone('白云芬')
   await phone.getByRole('article').filter({ hasText: rest }).scrollIntoViewIfNeeded()
   await checkFormPage(phone, 'burden-owed')
   await openNewsItem(phone, rest)
@@ -262,12 +270,12 @@ test('向下级要材料: an information request is approved, then stopped after
   await phone.getByRole('link', { name: '减负问题反映' }).click()
   await phone.getByRole('radio', { name: '平台已有数据' }).check()
   await phone.locator('.foot button').click()
-  await phone.getByLabel('具体说明').fill('活动照片都在会议记录里。')
+  await phone.getByLabel('说明', { exact: true }).fill('活动照片都在会议记录里。')
   await phone.locator('.foot button').click()
   await phone.getByRole('radio', { name: '否' }).check()
   await phone.locator('.foot button').click()
   await phone.locator('.foot button').click()
-  await phone.getByText('现在由金平县委办理').waitFor()
+  await phone.getByText('当前由金平县委办理').waitFor()
   await takeStep('杨志强', '减负问题反映', rest, '采纳并停报')
   await phone.getByRole('heading', { name: '已采纳并停报' }).waitFor()
   await phone.goto(`${site.url}/news`)
@@ -277,18 +285,18 @@ test('向下级要材料: an information request is approved, then stopped after
 
 test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 240_000 }, async () => {
   const [need, subject] = ['老人不会用手机，我们也讲不清', '怎么用手机帮老人办事']
-  await submitCase('白云芬', '/making?kind=training-need&new=yes', { 需要学什么: need, 大概多少人要学: '6' })
-  const desk = await submitCase('周丽萍', '/making?kind=training-class&new=yes', {
-    办什么班: subject,
-    哪些人参加: '在村里办事的党员',
-    哪天开班: inDays(0),
-    哪天结束: inDays(0),
-    全程参加: '8',
-    有多少名额: '20',
-    在哪里上课: '党员活动室',
+  await submitCase('白云芬', '/classes?kind=training-need&new=yes', { 培训内容: need, 预计人数: '6' })
+  const desk = await submitCase('周丽萍', '/classes?kind=training-class&new=yes', {
+    培训班名称: subject,
+    培训对象: '在村里办事的党员',
+    开班日期: inDays(0),
+    结束日期: inDays(0),
+    学时: '8',
+    名额: '20',
+    培训地点: '党员活动室',
   })
   await checkFormPage(desk, 'class')
-  await takeStep('周丽萍', /培训需求.*：待答复/, need, '通知报名', { 哪个班: subject })
+  await takeStep('周丽萍', /培训需求.*：待答复/, need, '通知报名', { 培训班: subject })
   const branch = await getConsolePage('李阿普')
   await branch.goto(`${site.url}/console/news`)
   await branch.getByRole('row').filter({ hasText: subject }).click()
@@ -296,18 +304,18 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   await branch.locator('.beside-record form').getByText(subject).filter({ visible: true }).first().waitFor()
   await waitForLoaded(branch)
   const form = branch.locator('.beside-record form').first()
-  await fillForm(form, { 谁去参加: '盘文亮' })
+  await fillForm(form, { 参训人员: '盘文亮' })
   await form.locator('button[type=submit]').click()
   await branch.locator('.beside-record .time-line').waitFor()
   await branch.getByRole('button', { name: '复制新建' }).click()
-  await fillForm(form, { 谁去参加: '刀玉香' })
+  await fillForm(form, { 参训人员: '刀玉香' })
   await form.locator('button[type=submit]').click()
   await branch.locator('.beside-record .time-line').waitFor()
   expect(await branch.getByRole('row').filter({ hasText: subject }).allInnerTexts(), 'the class is not chosen again').toEqual([
     expect.stringContaining('刀玉香'),
     expect.stringContaining('盘文亮'),
   ])
-  await takeStep('白云芬', '培训通知已发', need, '确认完成报名')
+  await takeStep('白云芬', /培训需求.*：待报名/, need, '确认完成报名')
   await takeStep('周丽萍', '培训报名', '盘文亮', '审核通过')
   const phone = await site.openAs('盘文亮', '/')
   await openNewsItem(phone, subject)
@@ -331,64 +339,65 @@ test('预约参观: a resident books a visit on a phone and the hall assigns a g
   await visitor.getByText('袋子是后来照原样缝的').waitFor()
   await checkFormPage(visitor, 'exhibit')
   const desk = await getConsolePage('王海燕')
-  await desk.locator('.rail').getByRole('link', { name: '组织', exact: true }).click()
-  await desk.locator('.tabs').getByRole('link', { name: '名册', exact: true }).click()
-  await desk.getByText('展品', { exact: true }).click()
+  await goToConsolePage(desk, '展品管理')
   await desk.getByRole('row').filter({ hasText: '马背上的文件袋' }).click()
-  await desk.getByRole('img', { name: /给参观的人扫/ }).waitFor()
+  await desk.getByRole('img', { name: /参观二维码/ }).waitFor()
   await checkFormPage(desk, 'exhibit-code')
   const phone = await site.openAs('李阿香', '/services/visit/apply')
   const next = () => phone.locator('.foot button').click()
-  await phone.getByLabel('谁来参观').fill('金水河小学三年级')
+  await phone.getByLabel('参观团体').fill('金水河小学三年级')
   await next()
   await phone.locator('.row-button').first().click()
   await next()
-  await phone.getByLabel('哪天参观').fill(inDays(9))
+  await phone.getByLabel('参观日期').fill(inDays(1))
   await next()
   await phone.getByRole('radio', { name: '上午' }).check()
   await next()
-  await phone.getByLabel('一共多少人').fill('32')
+  await phone.getByLabel('参观人数').fill('32')
   await next()
   await phone.getByRole('radio', { name: '汉语' }).check()
   await next()
   await phone.getByRole('radio', { name: '否' }).check()
   await next()
-  await phone.getByLabel('当天谁带队').fill('罗老师 13800000000')
+  await phone.getByLabel('领队及电话').fill('罗老师 13800000000')
   await next()
   await checkFormPage(phone, 'visit')
   await next()
-  await phone.getByText(/^现在由/).waitFor()
-  const answers = { 谁讲解: '段晓梅', 在哪里集合: '正门，0871-65100000' }
+  await phone.getByText(/^当前由/).waitFor()
+  const answers = { 讲解员: '段晓梅', 集合地点和电话: '正门，0871-65100000' }
   await checkFormPage(await takeStep('王海燕', '展厅预约', '金水河小学三年级', '确认预约', answers), 'visit-at-the-hall')
   await phone.getByRole('heading', { name: '已预约' }).waitFor()
   await checkFormPage(phone, 'visit-agreed')
-  await phone.getByRole('region', { name: '现在' }).getByText('正门，0871-65100000').waitFor()
-  expect(await phone.getByText(/^现在由/).count(), 'no step is pending').toBe(0)
-  await takeStep('王海燕', '已预约', '金水河小学三年级', '登记参观人数', { 实际来了多少人: '30' })
+  await phone.getByRole('region', { name: '当前环节' }).getByText('正门，0871-65100000').waitFor()
+  expect(await phone.getByText(/^当前由/).count(), 'no step is pending').toBe(0)
+  // The server refuses to record a visit before its booked day.
+  await advanceDays(1)
+  await takeStep('王海燕', '已预约', '金水河小学三年级', '登记参观人数', { 实到人数: '30' })
+  await syncClock(phone.context())
   await phone.reload()
   await phone.getByRole('heading', { name: '已参观（可留言）' }).waitFor()
 })
 
 test('制播: a film is published after three reviews and an independent rights check', { timeout: 240_000 }, async () => {
   const title = '火塘边的党小组会'
-  const maker = await submitCase('白云芬', '/making?kind=film&new=yes', {
-    片名是什么: title,
-    是哪一类: ['案例'],
-    说什么语言: ['汉语'],
-    讲什么: '一次小组会从头到尾，给不常开会的党小组看。',
+  const maker = await submitCase('白云芬', '/films?kind=film&new=yes', {
+    片名: title,
+    类别: ['案例'],
+    语言: ['汉语'],
+    内容简介: '一次小组会从头到尾，给不常开会的党小组看。',
   })
   await checkFormPage(maker, 'film')
-  await takeStep('李阿普', '党员教育片：选题待审批', title, '同意选题', { 哪天前交片: inDays(20) })
-  await takeStep('白云芬', '党员教育片：采编中', title, '交片', { 片长几分钟: '12', 片子在哪里: '介质 GJ-01', 给谁看: ['所有人'] })
-  const passes = { 这一审通过吗: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
+  await takeStep('李阿普', '党员教育片：选题待审批', title, '同意选题', { 交片日期: inDays(20) })
+  await takeStep('白云芬', '党员教育片：采编中', title, '提交成片', { 片长: '12', 片源: '介质 GJ-01', 发布范围: ['所有人'] })
+  const passes = { 审校意见: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
   await takeStep('李阿普', '党员教育片：待初审', title, '初审初校', passes)
   await takeStep('周丽萍', '党员教育片：待复审', title, '复审复校', passes)
   await takeStep('杨志强', '党员教育片：待终审', title, '终审终校', passes)
-  await takeStep('李阿普', '党员教育片：待核授权', title, '核对授权并发布', {
-    版权是谁的: '隔界村党支部',
+  await takeStep('李阿普', '党员教育片：待核验授权', title, '核对授权并发布', {
+    版权方: '隔界村党支部',
     授权书编号: '自有',
-    授权到哪天: inDays(300),
-    都同意使用吗: ['是'],
+    授权有效期至: inDays(300),
+    肖像均已授权: ['是'],
   })
   const phone = await site.open('/')
   await openNewsItem(phone, title)
@@ -396,18 +405,18 @@ test('制播: a film is published after three reviews and an independent rights 
   await checkFormPage(phone, 'film-on-a-phone')
 })
 
-test("数字不对: the township disputes a village's figure and the recorder corrects the record", { timeout: 240_000 }, async () => {
+test("数据纠错: the township disputes a village's figure and the recorder corrects the record", { timeout: 240_000 }, async () => {
   const figure = '去年第四季度党员大会，写着0场'
-  const desk = await submitCase('周丽萍', '/figures?kind=figure&new=yes', {
-    哪个单位的数字: '隔界村党支部',
-    哪个数字: figure,
-    应该是多少: '1场，我去参加了',
+  const desk = await submitCase('周丽萍', '/corrections?kind=figure&new=yes', {
+    数据所属单位: '隔界村党支部',
+    指标及当前数值: figure,
+    正确数值及依据: '1场，我去参加了',
   })
   await checkFormPage(desk, 'figure')
-  await takeStep('白云芬', '数据纠错', figure, '登记更正', { 改了哪条记录: '这个月主题党日的记录确认了' })
+  await takeStep('白云芬', '数据纠错', figure, '登记更正', { 更正内容: '这个月主题党日的记录确认了' })
   const phone = await site.openAs('周丽萍', '/')
   await phone.goto(`${site.url}/services`)
-  await phone.getByRole('link', { name: /记录已改/ }).click()
+  await phone.getByRole('link', { name: /数据纠错.*已更正/ }).click()
   await phone.getByRole('heading', { name: '已更正' }).waitFor()
   await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)
   await checkFormPage(phone, 'figure-on-a-phone')
@@ -415,13 +424,13 @@ test("数字不对: the township disputes a village's figure and the recorder co
 
 test('值班: a shift is handed over, and a colleague takes a shift through a swap', { timeout: 240_000 }, async () => {
   const left = '明早八点再看一次水位'
-  const desk = await submitCase('罗小琴', '/governing?kind=handover&new=yes', { 值班时有什么事: '金水河涨了三十厘米', 哪些还没办完: left })
+  const desk = await submitCase('罗小琴', '/handovers?kind=handover&new=yes', { 值班情况: '金水河涨了三十厘米', 未完成事项: left })
   await checkFormPage(desk, 'handover')
   const phone = await takeStepOnPhone('李建明', left, '接班', 'handover')
   await phone.goto(`${site.url}/desk`)
   await phone.getByRole('link', { name: '指挥调度', exact: true }).waitFor()
   await phone.getByRole('link', { name: '值班表' }).click()
-  await phone.getByText(/夜班 · 李建明/).waitFor()
+  await phone.getByText(/夜班：李建明/).waitFor()
   await desk.keyboard.press('Control+k')
   await desk.getByRole('dialog').getByRole('combobox').fill('值班')
   await desk.getByRole('option', { name: /^交接班/ }).waitFor()
@@ -432,15 +441,15 @@ test('值班: a shift is handed over, and a colleague takes a shift through a sw
     ctx.get(sql<{ name: string; day: string }>`
         select name, until_on - 1 as day from registers.entry where register = 'shifts' and answers ->> 'who' = '罗小琴' order by until_on desc limit 1`),
   )
-  await submitCase('罗小琴', '/governing?kind=shift-swap&new=yes', {
-    哪个班值不了: shift.name,
-    是哪天的班: shift.day,
-    想请谁替: swapRequest,
+  await submitCase('罗小琴', '/handovers?kind=shift-swap&new=yes', {
+    班次: shift.name,
+    值班日期: shift.day,
+    换班意向: swapRequest,
   })
-  await takeStep('赵国华', '换班：待负责人同意', swapRequest, '同意换班')
+  await takeStep('赵国华', '换班申请：待负责人审批', swapRequest, '同意换班')
   const taken = await takeStep('李建明', '待替班', swapRequest, '确认替班')
   await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
-  // The demo's handover is overdue, because the training test advanced the clock by a day.
+  // The demo's handover is overdue, because earlier tests advanced the clock.
   await taken.goto(`${site.url}/console`)
   await taken
     .getByRole('listitem')
@@ -463,32 +472,34 @@ test('人才: an application from a phone is recommended, checked, selected, ann
   await phone.getByLabel('姓名').fill('李阿香')
   await phone.getByLabel('身份证号').fill('530000190001010010')
   await next()
+  await phone.getByText('按公务员管理的也算').waitFor()
   await phone.getByRole('radio', { name: '否' }).check()
   await next()
   await phone.getByRole('radio', { name: '首席技师' }).check()
   await next()
-  await phone.getByLabel('公示时怎么介绍您').fill(line)
+  await phone.getByLabel('公示内容').fill(line)
   await next()
+  await phone.getByText('就选它的主管部门').waitFor()
   await phone.getByRole('searchbox').fill('金平县残疾人联合会')
   await phone.locator('.row-button', { hasText: '金平县残疾人联合会' }).click()
   await next()
-  await phone.getByLabel('这几年做成了什么').fill('三年给四十名残疾人做了上门康复')
+  await phone.getByLabel('主要业绩').fill('三年给四十名残疾人做了上门康复')
   await next()
   await next()
   await checkFormPage(phone, 'talent')
   await next()
-  await phone.getByText('现在由金平县残疾人联合会办理').waitFor()
+  await phone.getByText('当前由金平县残疾人联合会办理').waitFor()
   const kind = '兴滇英才'
-  await takeStep('普建民', kind, line, '推荐', { 情况属实吗: '属实，乡亲们都找她', 署名推荐吗: ['否'] })
+  await takeStep('普建民', kind, line, '推荐', { 推荐意见: '属实，乡亲们都找她', 署名推荐: ['否'] })
   await takeStep('钱晓敏', kind, line, '审查通过')
   await takeStep('孙国良', kind, line, '审查通过并报省级')
   await takeStep('周文', kind, line, '评审通过')
   await checkFormPage(await takeStep('和志明', kind, line, '审核通过并公示'), 'talent-reviewed')
   await openNewsItem(phone, line)
   await backdateCases(12, 'talent', '李阿香')
-  await takeStep('和志明', kind, line, '审定入选', { 哪天审定的: '12月30日，云人才〔2026〕8号' })
+  await takeStep('和志明', kind, line, '审定入选', { 审定日期及文号: '12月30日，云人才〔2026〕8号' })
   const signed = await takeStep('普建民', '待签协议', line, '确认签约')
   await expect.poll(() => signed.locator('.beside-record').getByText('已入选，支持中').count()).toBeGreaterThan(0)
   await backdateCases(370, 'talent', '李阿香')
-  await takeStep('普建民', '待报送年度情况', line, '报送年度情况', { 这一年做了什么: '又带出两名康复员，还在村里' })
+  await takeStep('普建民', '待报送年度情况', line, '报送年度情况', { 年度情况: '又带出两名康复员，还在村里' })
 })

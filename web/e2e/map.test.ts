@@ -16,9 +16,9 @@ test('a grid is drawn by keyboard and mouse, and official boundaries appear with
   const press = (name: string) => page.getByRole('button', { name }).click()
   for (const name of ['金水河镇', '金水河村', '绘制网格']) await press(name)
   const record = page.locator('.beside-record')
-  const answers = { 叫什么: '新寨网格', 网格员是谁: '李小妹', 工作电话: '0870-1', 监督电话: '12345', 管哪些事: '环境卫生' }
-  for (const [question, answer] of Object.entries(answers)) await record.getByLabel(question).fill(answer)
-  const [map, corners] = [record.getByRole('application'), record.getByLabel('边界在哪里')]
+  const answers = { 名称: '新寨网格', 网格员: '李小妹', 电话: '0870-1', 监督电话: '12345', 事项清单: '环境卫生' }
+  for (const [label, answer] of Object.entries(answers)) await record.getByLabel(label, { exact: true }).fill(answer)
+  const [map, corners] = [record.getByRole('application'), record.getByLabel('边界', { exact: true })]
   await map.press('Enter')
   expect(await corners.inputValue(), 'the middle of the village').toBe('103.1505, 22.621')
   for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await map.press(key)
@@ -33,13 +33,13 @@ test('a grid is drawn by keyboard and mouse, and official boundaries appear with
   await press('官方边界')
   await record.getByLabel('选择 GeoJSON 文件').setInputFiles(file)
   await record.locator('[type=submit]').click()
-  await record.getByText(/请照原样填写审图号/).waitFor()
+  await record.getByText(/请输入完整的审图号/).waitFor()
   await record.getByLabel('审图号').fill('云S(2026)001号')
   await record.locator('[type=submit]').click()
   await page.getByText('审图号 云S(2026)001号').waitFor()
   await record.waitFor({ state: 'detached' })
   await press('官方边界')
   await saveScreenshot(page, 'console-map')
-  await record.getByRole('button', { name: /撤\s?下/ }).click()
+  await record.getByRole('button', { name: /移\s?除/ }).click()
   await page.locator('.map-approval').waitFor({ state: 'detached' })
 })

@@ -1,13 +1,13 @@
 /**
  * Three kinds of service item in 金水河村. A birth is filed on a phone, passes two departments, and ends with a certificate and a rating.
- * An allowance by mandate and an instant certificate are taken at an offline counter. All staff find their tasks on 今天.
+ * An allowance by mandate and an instant certificate are taken at an offline counter. All staff find their tasks on 工作台.
  */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { readPdf } from '../../server/test/pdf.ts'
-import { type TestSite, checkPage, createTestSite } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -22,10 +22,10 @@ const today = dayOf(new Date())
 const consolePages = new Map<string, Page>()
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
-/** Opens the user's task from 今天. */
+/** Opens the user's task from 工作台. */
 async function openTask(who: string, taskTitle: string): Promise<Page> {
   const page = consolePages.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
-  if (consolePages.has(who)) await page.locator('.rail').getByRole('link', { name: /^今天/ }).click()
+  if (consolePages.has(who)) await goToConsolePage(page, '工作台')
   consolePages.set(who, page)
   await page.getByRole('listitem').filter({ hasText: taskTitle }).getByRole('link').click()
   return page
@@ -38,7 +38,7 @@ async function takeStep(page: Page, step: string, fill?: () => Promise<void>): P
     await fill()
     await press(page, step)
   }
-  await page.getByText(`已办：${step}`).first().waitFor()
+  await page.getByText(`操作成功：${step}`).first().waitFor()
 }
 
 async function decide(item: string, officer: string, head: string, amount?: string): Promise<void> {
@@ -47,7 +47,7 @@ async function decide(item: string, officer: string, head: string, amount?: stri
   const deciding = await openTask(head, `${item}：待决定`)
   await deciding.getByRole('button', { name: '批准', exact: true }).waitFor()
   if (amount !== undefined) await checkPage(deciding, 'station-decision')
-  await takeStep(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('发多少元？').fill(amount))
+  await takeStep(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('金额').fill(amount))
 }
 
 async function downloadFile(page: Page, button: Locator): Promise<Buffer> {
@@ -57,9 +57,9 @@ async function downloadFile(page: Page, button: Locator): Promise<Buffer> {
 
 test('one birth application passes two departments, yields a verifiable certificate and is rated', { timeout: 400_000 }, async () => {
   const phone = await site.openAs(mother.name, '/')
-  await phone.getByRole('link', { name: '办事', exact: true }).click()
+  await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '服务' }).click()
   await phone.getByRole('link', { name: /出生一件事/ }).click()
-  await phone.getByText('公安部门已有').first().waitFor()
+  await phone.getByText('由公安部门共享，免提交').first().waitFor()
   await phone.getByLabel('居住地').fill('金水河村')
   await phone.getByRole('button', { name: /^金水河村/ }).click()
   await phone.getByText('金水河村便民服务站').first().waitFor()
@@ -77,18 +77,19 @@ test('one birth application passes two departments, yields a verifiable certific
   for (const part of ['出生医学证明', '出生登记']) await phone.getByRole('checkbox', { name: part }).check()
   await checkPage(phone, 'station-parts')
   await next()
-  await phone.getByLabel('孩子叫什么名字？').fill('李小禾')
+  await phone.getByLabel('儿童姓名').fill('李小禾')
   await next()
-  await phone.getByLabel('孩子哪天出生？').fill(addDays(today, -5))
+  await phone.getByLabel('出生日期').fill(addDays(today, -5))
   await next()
   await phone.getByRole('radio', { name: '女' }).check()
   await next()
+  await phone.getByRole('group', { name: '申请材料' }).waitFor()
   await phone.getByText('材料的照片或扫描件').waitFor()
   await next()
   await phone.getByRole('radio', { name: '电子送达' }).check()
   await next()
   await press(phone, '提交申请')
-  await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
+  await phone.getByText('当前由金水河镇便民服务中心办理').waitFor()
   expect(readPdf(await downloadFile(phone, phone.getByRole('button', { name: '收件回执' }))).text).toContain('李小禾')
 
   const birth = phone.url()
@@ -96,7 +97,7 @@ test('one birth application passes two departments, yields a verifiable certific
   await next()
   await phone.getByRole('radio', { name: '额外索要材料或证明' }).check()
   await next()
-  await phone.getByLabel('在哪里、哪天、发生了什么？').fill('窗口打电话让我再开一张村里的证明')
+  await phone.getByLabel('投诉内容').fill('窗口打电话让我再开一张村里的证明')
   await next()
   await press(phone, '提交申请')
   await phone.getByRole('heading', { name: '待核实答复' }).waitFor()
@@ -146,9 +147,9 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await begin('F2', '委托代办')
   await counter.keyboard.type(`${grandfather.name} ${grandfather.number}\n`)
   await counter.getByLabel('低保、救助、养老、婚姻').check()
-  await counter.getByLabel('委托到哪天？').fill(addDays(today, 30))
+  await counter.getByLabel('委托期限').fill(addDays(today, 30))
   const mandate = await receive()
-  await openTask('盘秀英', '请村服务站代办：待代办员当面确认')
+  await openTask('盘秀英', '委托代办：待代办员当面确认')
   await takeStep(counter, '接受委托', () => counter.getByRole('radio', { name: '是' }).check())
 
   await counter.evaluate(async () => void (await navigator.serviceWorker.ready))
@@ -157,28 +158,28 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await counter.getByText('当前离线，可正常收件').waitFor()
   await begin('F2', '高龄津贴')
   await counter.keyboard.type(`${grandfather.name} ${grandfather.number}\n`)
-  await counter.getByLabel('钱打到哪个账号？').fill('6230000000001234')
+  await counter.getByLabel('收款账号').fill('6230000000001234')
   await counter.getByLabel('村服务站代取').check()
   await counter
-    .getByRole('radiogroup', { name: /凭委托代办/ })
+    .getByRole('radiogroup', { name: /委托代办/ })
     .getByLabel('是')
     .check()
   await checkPage(counter, 'station-counter')
   const [number = ''] = await receive()
   await begin('F2', '在本村居住情况证明')
   await counter.keyboard.type(`${mother.name} ${mother.number}\n`)
-  await counter.getByLabel('办来做什么用？').fill('孩子入园')
+  await counter.getByLabel('用途').fill('孩子入园')
   const proof = await receive()
   await counter.getByRole('button', { name: '当场办结' }).click()
   await checkPage(counter, 'station-offline')
   await counter.context().setOffline(false)
-  await counter.getByText('件待送出').waitFor({ state: 'detached' })
+  await counter.getByText('件待同步').waitFor({ state: 'detached' })
 
   await takeStep(await openTask('罗小琴', '高龄津贴：待受理'), '受理')
   await decide('高龄津贴', '杨丽红', '马国栋', '50')
   await openTask('盘秀英', '高龄津贴')
   await counter.getByRole('row').filter({ hasText: grandfather.name }).filter({ hasText: '高龄津贴' }).click()
-  await takeStep(counter, '登记领取', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
+  await takeStep(counter, '登记领取', () => counter.getByLabel('领取人').fill('送到家里，本人签收'))
 
   /** Opens a case with only its receipt, without signing in. */
   const openByReceipt = ([caseNumber = '', secret = '']: string[]) =>

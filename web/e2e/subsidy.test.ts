@@ -1,12 +1,12 @@
 /**
  * A disability subsidy (残疾人两项补贴), from a resident's offline phone to the payment. Six people take part, and each officer finds the
- * task on 今天.
+ * task on 工作台.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
-import { type TestSite, saveScreenshot, checkPage, createTestSite } from './testSite.ts'
+import { type TestSite, saveScreenshot, checkPage, chooseDemoUser, createTestSite } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -16,7 +16,7 @@ afterAll(() => site.close())
 
 const father = { name: '李老根', identityNumber: '530000190001010010' }
 
-/** Opens the user's task from 今天. */
+/** Opens the user's task from 工作台. */
 async function openTask(who: string, act: (page: Page) => Promise<void>): Promise<void> {
   const page = await site.openAs(who, '/console', { size: 'console' })
   const waiting = page.getByRole('listitem').filter({ hasText: '残疾人两项补贴' })
@@ -30,7 +30,7 @@ async function openTask(who: string, act: (page: Page) => Promise<void>): Promis
 
 test('an offline subsidy application passes through six people and is paid', { timeout: 300_000 }, async () => {
   const phone = await site.openAs('李阿香', '/')
-  await phone.getByRole('link', { name: '办事', exact: true }).click()
+  await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '服务' }).click()
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()
   await checkPage(phone, 'services-guide')
   await phone.getByRole('link', { name: '开始申请' }).click()
@@ -54,7 +54,7 @@ test('an offline subsidy application passes through six people and is paid', { t
   await next()
   await phone.getByRole('radio', { name: '是' }).check()
   await next()
-  await phone.getByLabel('补贴发到哪个银行账号？').fill('6230 0000 0000 1234')
+  await phone.getByLabel('银行账号').fill('6230 0000 0000 1234')
   await next()
   await next()
   await phone.getByText(father.name).waitFor()
@@ -64,18 +64,18 @@ test('an offline subsidy application passes through six people and is paid', { t
   await checkPage(phone, 'services-kept-here')
   await phone.context().setOffline(false)
   await phone.evaluate(() => void window.dispatchEvent(new Event('online')))
-  await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
+  await phone.getByText('当前由金水河镇便民服务中心办理').waitFor()
   await checkPage(phone, 'services-case')
   await phone.goto(`${site.url}/services/disability-subsidy/apply`)
   await expect.soft(phone.getByText(/金水河村/).waitFor({ timeout: 9000 }), 'the village is remembered').resolves.toBeUndefined()
   await checkPage(phone, 'services-again')
-  await phone.getByRole('link', { name: /已经申请过.*李老根/ }).click({ timeout: 9000 })
+  await phone.getByRole('link', { name: /已有申请正在办理.*李老根/ }).click({ timeout: 9000 })
 
   await openTask('罗小琴', async (page) => {
     await checkPage(page, 'cases-record')
     await page.getByRole('button', { name: '受理' }).click()
     await page.getByRole('button', { name: '安排入户' }).click()
-    await page.getByLabel('哪天上门？申请人会看到').fill(addDays(dayOf(new Date()), 2))
+    await page.getByLabel('入户核查日期').fill(addDays(dayOf(new Date()), 2))
     await page.getByRole('button', { name: '安排入户' }).click()
     await page.getByRole('button', { name: '登记核查结果' }).click()
     await page.getByLabel('核查情况').fill('家中一人，生活不能自理')
@@ -87,14 +87,14 @@ test('an offline subsidy application passes through six people and is paid', { t
     await openTask(who, async (page) => {
       await page.getByRole('button', { name: '审核同意' }).click()
       await page.getByRole('button', { name: '审核同意' }).click()
-      await page.getByText(/已办：审核同意/).waitFor()
+      await page.getByText(/操作成功：审核同意/).waitFor()
     })
   await openTask('马国栋', async (page) => {
     await page.getByRole('button', { name: '批准', exact: true }).click()
-    await page.getByLabel('每月发多少元？').fill('100')
+    await page.getByLabel('每月金额').fill('100')
     await checkPage(page, 'cases-decision')
     await page.getByRole('button', { name: '批准', exact: true }).click()
-    await page.getByText(/已办：批准/).waitFor()
+    await page.getByText(/操作成功：批准/).waitFor()
   })
   await openTask('白文清', async (page) => {
     await page.getByRole('button', { name: '核对证件号、电话和账号（留痕）' }).click()
@@ -103,10 +103,10 @@ test('an offline subsidy application passes through six people and is paid', { t
     expect(await page.getByText(/6230 0000 0000 1234/).evaluate((text) => getComputedStyle(text).fontSize)).toBe('18.9px')
     await checkPage(page, 'cases-elder')
     await page.getByRole('button', { name: '发放' }).click()
-    await page.getByText(/已办：发放/).waitFor()
+    await page.getByText(/操作成功：发放/).waitFor()
   })
   await phone.getByRole('heading', { name: '已发放' }).waitFor()
-  expect(await phone.getByText(/^现在由/).count()).toBe(0)
+  expect(await phone.getByText(/^当前由/).count()).toBe(0)
   await checkPage(phone, 'services-done')
 })
 
@@ -134,7 +134,7 @@ test(
     const signIn = async () => {
       await book()
       // Do not use 李阿香. She applied in the test above, so a new device would ask her for more than a code.
-      await kiosk.locator('.sign-in-demo button', { hasText: '自美芳' }).click()
+      await chooseDemoUser(kiosk, '自美芳')
       await kiosk.getByLabel('怎么称呼去办事的人？').waitFor()
     }
     await kiosk.getByText('卫生院对面').waitFor()
@@ -143,6 +143,7 @@ test(
     const nothing = { ...before, cookies: [], words: [], databases: [], caches: [] }
     expect(before).toEqual(nothing)
 
+    // A kiosk uses large type, so each label is the whole question.
     await signIn()
     const next = () => kiosk.getByRole('button', { name: '下一步' }).click()
     await kiosk.getByLabel('怎么称呼去办事的人？').fill('盘阿婆')
@@ -178,7 +179,7 @@ test(
 
     // Simulate a power cut during a form. The leftover cookie must not grant access.
     await signIn()
-    await kiosk.goto(`${site.url}/services`)
+    await kiosk.goto(`${site.url}/cases`)
     await kiosk.getByRole('button', { name: '获取验证码' }).click()
     expect(
       await kiosk.evaluate(
@@ -199,7 +200,7 @@ test(
     await desk.getByRole('button', { name: '签到取号' }).press('Enter')
     await done('2号')
     await desk.keyboard.press('n')
-    await desk.getByRole('region', { name: '正在叫' }).getByText('2号', { exact: true }).waitFor()
+    await desk.getByRole('region', { name: '当前叫号' }).getByText('2号', { exact: true }).waitFor()
     await checkPage(desk, 'station-queue')
     const television = await site.open(`/screen/stations/${centre}`, { size: 'screen' })
     await television.getByText('2号 请到1号窗口').waitFor()
@@ -214,7 +215,7 @@ test(
 test('a visitor without a phone is served at the counter, and the receipt opens the case on any device', { timeout: 120_000 }, async () => {
   const counter = await site.openAs('罗小琴', '/console/cases', { size: 'console' })
   await counter.getByRole('button', { name: '代办申请' }).click()
-  await counter.getByLabel('办什么事').and(counter.getByRole('combobox')).fill('老年人优待证')
+  await counter.getByLabel('办理事项').and(counter.getByRole('combobox')).fill('老年人优待证')
   await counter.keyboard.press('Enter')
   await counter.getByLabel('姓名').fill('盘阿婆')
   await counter.getByLabel('身份证号').fill('530000190001020016')
