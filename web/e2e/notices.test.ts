@@ -14,13 +14,13 @@ import { type TestSite, createTestSite, waitForLoaded } from './testSite.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
-/** For experts only. assessment/session.ts opens it from 今天 in both apps. */
+/** For experts only. assessment/session.ts opens it from the to-do list in both apps. */
 const isExpertLink = (address: string) => address.startsWith('/sessions/')
 const partnersLink = '/console/partners'
 const stockLink = '/console/registers?register=stock'
 /** For village stations only. */
 const homeVisitsLink = '/console/round'
-/** For exchange officers only. zones/exchange.ts opens it from 今天. */
+/** For exchange officers only. zones/exchange.ts opens it from 工作台. */
 const exchangeLink = '/console/exchange'
 /** The list of stuck transfers is for committees only. */
 const isTransfersLink = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
@@ -45,7 +45,7 @@ const excludedFiles = [
   'directory/agencies/staffing',
 ].map((file) => `server/modules/${file}.ts`)
 
-/** These modules have pages only on the intranet. two-zones.test.ts opens some of them from 今天. */
+/** These modules have pages only on the intranet. two-zones.test.ts opens some of them from 工作台. */
 const isIntranetFile = (path: string) => intranetModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
 /** The link in overdue-case notifications for intranet roles. */
 const intranetHomeLink = '/console/'
@@ -102,6 +102,10 @@ async function findBrokenLinks(page: Page, list: string): Promise<string[]> {
   return broken
 }
 
+/** The menu entry or tab that marks the console page at this address as open. */
+const currentPageLink = (page: Page, address: string) =>
+  page.locator(`:is(.rail, .tabs) [aria-current][href^="${address.split('?')[0]}"]`).first()
+
 test('every notification link opens a page, on the phone and in the console', async () => {
   const phone = await site.openAs(secretary, '/')
   const { accountId, organisationId } = await transact(site.app.jobsPool, (ctx) =>
@@ -109,7 +113,7 @@ test('every notification link opens a page, on the phone and in the console', as
       select a.id as "accountId", p.node_id as "organisationId" from platform.account a join platform.post p on p.account_id = a.id
       where a.name = ${secretary} and p.role = 'BRANCH_SECRETARY'`),
   )
-  // Exclude links for offices. subsidy.test.ts opens a case from 今天, and the rest are opened below.
+  // Exclude links for offices. subsidy.test.ts opens a case from 工作台, and the rest are opened below.
   const common = collectLinkTemplates().filter(
     (address) =>
       !address.startsWith('/console/cases') && ![partnersLink, stockLink, homeVisitsLink, exchangeLink, intranetHomeLink].includes(address),
@@ -127,18 +131,18 @@ test('every notification link opens a page, on the phone and in the console', as
   const head = await site.openAs('李春华', partnersLink, { size: 'console' })
   await head.locator('a[href="/api/docs#tag-partners"]').waitFor()
   await head.goto(`${site.url}${stockLink}`)
-  await head.getByText('窗口要用的表格').waitFor()
+  await head.getByText('登记窗口表格').waitFor()
   const committee = await site.openAs('周丽萍', fillLinkTemplate(common.find(isTransfersLink) ?? '', organisationId), { size: 'console' })
-  await committee.locator('.tabs [aria-current]').getByText('转接').waitFor()
+  await committee.getByRole('heading', { level: 1, name: '组织关系转接' }).waitFor()
   for (const address of common.filter(isAssessmentLink)) {
     await committee.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
-    await committee.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
+    await currentPageLink(committee, address).waitFor()
   }
   const agent = await site.openAs('盘秀英', homeVisitsLink, { size: 'console' })
-  await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
+  await agent.getByRole('heading', { level: 1, name: '上门清单' }).waitFor()
   const top = await site.openAs('王海燕', '/console', { size: 'console' })
   for (const address of common.filter(isSettingsLink)) {
     await top.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
-    await top.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
+    await currentPageLink(top, address).waitFor()
   }
 }, 300_000)

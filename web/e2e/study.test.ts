@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createWavTone } from '../../server/test/audio.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
+import { a11yViolations, chooseDemoUser, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 import { type FaultProxy, startFaultProxy } from './faultProxy.ts'
 
 let site: TestSite
@@ -23,7 +23,7 @@ const title = '巡边路上听'
 /** Publishes a pack with an article and an audio file, as the town committee, to all organisations below it. */
 async function publish(): Promise<void> {
   const page = await site.openAs('周丽萍', '/console', { size: 'console' })
-  await goToConsolePage(page, '学习')
+  await goToConsolePage(page, '学习资源')
   await page.getByRole('button', { name: '发布学习资料' }).click()
   await page.getByLabel('标题').fill(title)
   await page.getByRole('button', { name: '添加文章' }).click()
@@ -46,38 +46,41 @@ test('an interrupted pack download resumes, the pack works offline, and the ledg
   await publish()
   const page = await site.open('/')
   await page.goto(`${proxy.url}/study`)
-  await page.locator('.sign-in-demo button', { hasText: '盘文亮' }).first().click()
+  await chooseDemoUser(page, '盘文亮')
   const ranges: (string | undefined)[] = []
   page.on('request', (request) => {
     if (request.url().endsWith('/content')) ranges.push(request.headers()['range'])
   })
-  await pack(page).waitFor()
+  const link = page.getByRole('link', { name: title })
+  await link.waitFor()
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-study')
 
   // The browser does not report the network type, so the app shows the size and asks for confirmation.
+  await link.click()
   await pack(page)
     .getByRole('button', { name: /^下载（800 KB）/ })
     .click()
   proxy.holdAfter(400_000)
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /现在下载/ })
+    .getByRole('button', { name: /立即下载/ })
     .click()
   // Unread bytes are lost when a connection drops, so wait until part of the file is stored.
   await expect.poll(() => pack(page).locator('progress').getAttribute('value').then(Number)).toBeGreaterThan(100_000)
   proxy.break()
-  await pack(page).getByText('网络断了').waitFor()
+  await pack(page).getByText('网络中断').waitFor()
   await saveScreenshot(page, 'mobile-study-cut')
   proxy.mend()
   await pack(page).getByRole('button', { name: '继续下载' }).click()
-  await pack(page).getByRole('link', { name: '打开' }).waitFor()
+  await page.getByRole('button', { name: '播放', exact: true }).waitFor()
   expect(ranges.filter((range) => /^bytes=[1-9]\d{4,}-$/.test(range ?? ''))).toHaveLength(1)
 
   // Reopen the app in flight mode.
   await page.context().setOffline(true)
-  await page.reload()
+  await page.goto(`${proxy.url}/study`)
+  await page.getByRole('button', { name: '已下载' }).click()
   await pack(page).getByRole('link', { name: '打开' }).click()
   await page.getByRole('heading', { name: '出门前三件事' }).waitFor()
   await page.getByRole('button', { name: '播放', exact: true }).click()
@@ -92,7 +95,7 @@ test('an interrupted pack download resumes, the pack works offline, and the ledg
 
   await page.context().setOffline(false)
   await page.goto(`${proxy.url}/study/ledger`)
-  await page.getByText(/年集体学习和集中培训共记[\d.]+学时/).waitFor()
+  await page.getByText(/年集体学习和集中培训累计[\d.]+学时/).waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-study-ledger')
 })
