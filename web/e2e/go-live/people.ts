@@ -46,6 +46,8 @@ export function createCounty(browser: Browser, origin: string, texts: readonly {
 
   async function openAs(person: keyof typeof phones, path: string): Promise<Page> {
     const page = await open(path)
+    // The phone's home page is public; the other pages show the sign-in form themselves.
+    if (path === '/') await page.getByRole('link', { name: '登录', exact: true }).click()
     await page.getByText('金平先锋').waitFor()
     await page.getByLabel('手机号').fill(phones[person])
     await page.getByLabel('手机号').press('Enter')
