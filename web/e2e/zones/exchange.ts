@@ -56,7 +56,7 @@ export async function pairZones({ outer, inner }: TestZones): Promise<void> {
   const [one, other] = await Promise.all([downloadCard(outer), downloadCard(inner)])
   const join = async (here: typeof one, there: typeof one) => {
     await here.page.getByLabel('导入对方公钥').setInputFiles(there.card)
-    await here.page.getByText('须由另一个人核对指纹').waitFor()
+    await here.page.getByText('须由其他人员核对校验码').waitFor()
     const page = await here.stage.open(here.approver, '/console', consoleSize)
     await openTask(page, '去核对')
     await page.getByLabel('对方显示的校验码').fill(there.fingerprint)
@@ -79,8 +79,8 @@ export async function exchangeViaUi(zones: TestZones, from: Zone): Promise<void>
     target.open(receiver, '/console/exchange', consoleSize),
   ])
   await openTask(making, '去打包')
-  await button(making, '打包').click()
-  await making.getByText('没有等候打包的内容').waitFor()
+  await button(making, '生成交换包').click()
+  await making.getByText('暂无待打包数据').waitFor()
   const packages = (await maker.call(getExchange)).packages.filter(({ state }) => state === 'MADE').toReversed()
 
   const approving = await source.open(approver, '/console', consoleSize)
@@ -94,9 +94,9 @@ export async function exchangeViaUi(zones: TestZones, from: Zone): Promise<void>
     if (n === 0) await checkBothThemes(approving, `exchange-approving-${from}`)
     await button(approving, '批准导出').click()
     await receiving.getByLabel('导入交换包或回执').setInputFiles(await download(approving, row.getByRole('button', { name: /下 ?载/ })))
-    await receiving.getByText(`已收齐到第 ${number} 号包`).waitFor()
+    await receiving.getByText(`已接收第 ${number} 号及之前的交换包`).waitFor()
   }
-  await approving.getByLabel('对方回执码（8位）').fill(await receiving.locator('p', { hasText: '已收齐到第' }).locator('code').innerText())
+  await approving.getByLabel('对方回执码（8位）').fill(await receiving.locator('p', { hasText: '已接收第' }).locator('code').innerText())
   await approving.getByLabel('对方回执码（8位）').press('Enter')
   await approving.getByLabel('对方回执码（8位）').waitFor({ state: 'detached' })
   await Promise.all([making, approving, receiving].map((page) => page.context().close()))

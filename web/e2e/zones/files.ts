@@ -24,8 +24,8 @@ export async function openFileFromRoster({ inner, office }: TestZones, name: str
   await education.getByRole('radio', { name: '全日制教育' }).check()
   await education.getByLabel('学历', { exact: true }).fill('大学')
   await education.getByLabel('毕业院校系及专业').fill('云南民族大学行政管理专业')
-  await education.getByLabel('从哪天起').fill('2008-09-01')
-  await education.getByLabel('到哪天止').fill('2012-07-01')
+  await education.getByLabel('开始日期').fill('2008-09-01')
+  await education.getByLabel('结束日期').fill('2012-07-01')
   await education.getByRole('button', { name: /保\s*存/ }).click()
   await education.getByText('2008.09.01 – 2012.07.01').waitFor()
 

@@ -34,16 +34,16 @@ export async function applyOnExtranet({ outer }: TestZones): Promise<Page> {
     await phone.getByRole('radio', { name: answer }).check()
     await next()
   }
-  await phone.getByLabel('公示时怎么介绍您').fill(`${name}，金水河村康复员`)
+  await phone.getByLabel('公示内容').fill(`${name}，金水河村康复员`)
   await next()
   await phone.getByRole('searchbox').fill('金平县残疾人联合会')
   await phone.locator('.row-button', { hasText: '金平县残疾人联合会' }).click()
   await next()
-  await phone.getByLabel('这几年做成了什么').fill(`三年给四十名残疾人做了上门康复，“${name}康复法”在全县推广`)
+  await phone.getByLabel('主要业绩').fill(`三年给四十名残疾人做了上门康复，“${name}康复法”在全县推广`)
   await next()
   await next()
   await next()
-  await phone.getByText('现在由金平县残疾人联合会办理').waitFor()
+  await phone.getByText('当前由金平县残疾人联合会办理').waitFor()
   const caseId = new URL(phone.url()).pathname.split('/').at(-1) ?? ''
   const desk = async (who: string, area: string, matter: string) => deskOf(await outer.named(who, 'CASE_OFFICER'), agencyId(area, matter))
   const employer = await desk('普建民', '532530000000', 'DISABILITY')
@@ -52,7 +52,7 @@ export async function applyOnExtranet({ outer }: TestZones): Promise<Page> {
   return phone
 }
 
-/** Opens the user's task from 今天. */
+/** Opens the user's task from 工作台. */
 async function openTask(inner: Scenario, who: string, role: Role, label: string): Promise<Page> {
   const page = await inner.open(await inner.named(who, role), '/console', { size: 'console' })
   await page.getByRole('listitem').filter({ hasText: '人才申报' }).getByRole('link', { name: label }).click()
