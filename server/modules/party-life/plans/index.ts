@@ -4,7 +4,7 @@
  */
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
+import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export const plans: Module = {
@@ -12,4 +12,5 @@ export const plans: Module = {
   tables,
   handlers: routes,
   seed,
+  seedHistory,
 }

@@ -2,6 +2,7 @@
 import type { Module } from '#platform'
 import { studyCreditsProjection } from './credits.ts'
 import { routes } from './routes.ts'
+import { seedHistory } from './demo/history.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
@@ -13,4 +14,5 @@ export const study: Module = {
   handlers: routes,
   projections: [studyCreditsProjection],
   seed,
+  seedHistory,
 }

@@ -1,17 +1,18 @@
 /**
  * Demo history: this year's assessments. The highway bureau has held all sessions but 昭通's, which is today. The other demo users'
- * organisations have published their schemes and drawn their panels.
+ * organisations have scheduled their sessions for the coming weeks.
  */
 import { putAppraisal } from '#contract/appraisal/appraisals'
 import { listResults, tellResults } from '#contract/appraisal/results'
 import { featuredCommitteeIds } from '#modules/directory/members'
 import { demoId, directlyBelow, findNodes, getDemoActor } from '#modules/directory/organisations'
+import { listDemoWorkplaces } from '#modules/directory/registers'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type Assessment, getAssessment } from '../read.ts'
 import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
 import { formGuestPanels, formPanels } from './panels.ts'
-import { holdPastSessions, scheduleSessions } from './sessions.ts'
+import { holdPastSessions, scheduleSessions, scheduleUpcomingSessions } from './sessions.ts'
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const day = (n: number) => addDays(dayOf(ctx.now), n)
@@ -28,6 +29,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     const assessment = await office.run(day(-24), (past) => publishScheme(past, node, year))
     if (node.id !== demoId('highways')) {
       await office.run(day(-2), (past) => formGuestPanels(past, services, assessment, node.parentId === null))
+      await office.run(day(-1), (past) => scheduleUpcomingSessions(past, assessment, day(0)))
       continue
     }
     const params = { assessmentId: assessment.id }
@@ -43,6 +45,22 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       meetsOn: day(14),
       voterIds: [],
     })
+  }
+  await publishBranchSchemes(ctx, services, year)
+}
+
+/** Publishes a scheme for each demo user's branch whose superior has none yet. */
+async function publishBranchSchemes(ctx: Context, services: Services, year: number): Promise<void> {
+  const { branches } = await listDemoWorkplaces(ctx)
+  const superiors = await ctx.query(sql<{ id: string }>`
+    select unnest(${branches.map(({ parentId }) => parentId)}::uuid[]) as id
+    except select organisation_id from assessments.assessment where year = ${year}`)
+  for (const node of await findNodes(
+    ctx,
+    superiors.map(({ id }) => id),
+  )) {
+    const office = await getDemoActor(ctx, services, node, 'COMMITTEE_ADMIN')
+    await office.run(addDays(dayOf(ctx.now), -24), (past) => publishScheme(past, node, year))
   }
 }
 

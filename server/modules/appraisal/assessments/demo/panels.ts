@@ -48,7 +48,7 @@ async function getSeedFor(ctx: Context, assessment: Assessment, wanted: readonly
 }
 
 /**
- * Draws the panels of another office and leaves the schedule to its user. The experts come from the highway bureau. The province also
+ * Draws the panels of another office. The experts come from the highway bureau. The province also
  * assesses that bureau, so it gets a second panel from 金水河镇.
  */
 export async function formGuestPanels(ctx: Context, services: Services, assessment: Assessment, isProvince: boolean): Promise<void> {

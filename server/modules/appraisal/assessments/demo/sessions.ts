@@ -1,4 +1,4 @@
-/** Demo history: the highway bureau's schedule, and the sessions that were held before today. */
+/** Demo history: the assessments' schedules, and the sessions that were held before today. */
 import { randomUUID } from 'node:crypto'
 import { getSeatedSession, giveMarks, putSessionStep, settleSession } from '#contract/appraisal/sessions'
 import { getDemoActor } from '#modules/directory/organisations'
@@ -14,7 +14,7 @@ const officeHours = [
   { from: '14:00', until: '18:00' },
 ]
 const startTimes = ['08:30', '10:30', '14:00', '16:00']
-const former = [{ how: '实地考核', days: 11, experts: 30 }]
+const formerRounds = [{ how: '实地考核', days: 11, experts: 30 }]
 const timeOn = (day: string, time: string) => new Date(momentOn(day, time)).getTime()
 
 /** Schedules the other units on the last working day, and the featured one at the next start time, so that it is not overdue in the evening. */
@@ -34,7 +34,35 @@ export async function scheduleSessions(ctx: Context, assessment: Assessment, now
   const hours = startTimes.includes(time)
     ? officeHours
     : [...officeHours, { from: time, until: formatShanghaiTime(timeOn(today, time) + 90 * 60_000) }]
-  const frame = { days: [earlier, today], hours, reading: 30, talk: 60, pause: 30, rooms: 4 }
+  await storeSchedule(ctx, assessment, { days: [earlier, today], hours, former: formerRounds, placed })
+}
+
+/** Schedules four sessions a day for each panel, on working days from next week. */
+export async function scheduleUpcomingSessions(ctx: Context, assessment: Assessment, today: string): Promise<void> {
+  const byPanel = Map.groupBy(await listUnitSessions(ctx, assessment), ({ panel }) => panel)
+  const dayCount = Math.ceil(Math.max(...[...byPanel.values()].map(({ length }) => length)) / startTimes.length)
+  const days: string[] = []
+  for (let day = addDays(today, 7); days.length < dayCount; day = addDays(day, 1)) if (isWorkingDay(day, assessment.county)) days.push(day)
+  const placed = [...byPanel].flatMap(([room, own]) =>
+    own.map(({ unitId }, n) => ({
+      unitId,
+      room,
+      start: timeOn(days[Math.floor(n / startTimes.length)] ?? '', startTimes[n % startTimes.length] ?? ''),
+    })),
+  )
+  await storeSchedule(ctx, assessment, { days, hours: officeHours, former: [], placed })
+}
+
+interface Schedule {
+  days: string[]
+  hours: typeof officeHours
+  former: typeof formerRounds
+  /** `start` is in milliseconds since 1970. */
+  placed: { unitId: string; room: number | null; start: number }[]
+}
+
+async function storeSchedule(ctx: Context, assessment: Assessment, { days, hours, former, placed }: Schedule): Promise<void> {
+  const frame = { days, hours, reading: 30, talk: 60, pause: 30, rooms: 4 }
   await ctx.query(insert('assessments.plan', { county: assessment.county, assessmentId: assessment.id, frame, former, placed }))
   // Not `announceSessions`: it rejects a holiday, and the demo needs a session on any day.
   const announced = { minutes: frame.reading + frame.talk, readingMinutes: frame.reading, announcedAt: ctx.now, isConfirmed: true }

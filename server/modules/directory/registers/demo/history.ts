@@ -25,10 +25,17 @@ const equipment: Entries = (_, n) => [
   { name: '打印复印一体机', kind: 'PRINTER', where: '办公室', works: n % 9 === 4 ? 'REPAIR' : 'YES', serial: `DY-${3400 + n}` },
 ]
 
-const stock: Entries = (_, n) => [
-  { name: '办事指南折页', amount: 200 + n * 15, least: 50, unit: '份' },
-  { name: '档案盒', amount: 30 + n * 2, least: 10, unit: '个' },
-]
+const stock: Entries = ({ name }, n) =>
+  name.includes('应急')
+    ? [
+        { name: '救灾帐篷', amount: 80 + n * 10, least: 50, unit: '顶' },
+        { name: '棉被', amount: 600 + n * 40, least: 300, unit: '床' },
+        { name: '移动发电机', amount: 6 + n, least: 4, unit: '台' },
+      ]
+    : [
+        { name: '办事指南折页', amount: 200 + n * 15, least: 50, unit: '份' },
+        { name: '档案盒', amount: 30 + n * 2, least: 10, unit: '个' },
+      ]
 
 const resources: Entries = () => [{ name: '党员志愿服务队', kind: 'CARE', times: ['WORKDAY', 'WEEKEND'] }]
 

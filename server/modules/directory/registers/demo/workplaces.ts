@@ -10,12 +10,14 @@ export interface DemoWorkplaces {
   branches: Node[]
   /** The agencies that have staff. */
   agencies: Node[]
-  /** The committees of all prefectures. */
+  /** The committees of the other prefectures. */
   prefectures: Node[]
 }
 
 const committees = [
-  ...['530000000000', '532530000000', '532530102000', '530602104000', '532301102000'].map((area) => demoId('committee', area)),
+  ...['530000000000', '532500000000', '532530000000', '532530102000', '530602104000', '532301102000'].map((area) =>
+    demoId('committee', area),
+  ),
   demoId('village', '532301102006'),
   demoId('highways'),
   demoId('floating', 'committee'),
@@ -39,7 +41,7 @@ export async function listDemoWorkplaces(ctx: Context): Promise<DemoWorkplaces> 
     committees: await load(committees),
     branches: await load(branches),
     agencies: await load(staffed),
-    prefectures: await load(areas.map((area) => demoId('committee', area))),
+    prefectures: await load(areas.map((area) => demoId('committee', area)).filter((id) => !committees.includes(id))),
   }
 }
 

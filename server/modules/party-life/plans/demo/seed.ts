@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import type { KitInput } from '#contract/party-life/plans'
 import { demoId, findNode } from '#modules/directory/organisations'
+import { listDemoWorkplaces } from '#modules/directory/registers'
 import { type Context, hashOf, insert, type Node } from '#platform'
 import { addMonths, dayOf } from '#rules'
 
@@ -35,6 +36,33 @@ export async function seed(ctx: Context): Promise<void> {
     await addKit(ctx, town, { ...kit, month: addMonths(`${today.slice(0, 7)}-01`, n).slice(0, 7) })
   }
 }
+
+/** Gives each other committee and general branch of the demo users a kit for next month. */
+export async function seedHistory(ctx: Context): Promise<void> {
+  const month = addMonths(`${dayOf(ctx.now).slice(0, 7)}-01`, 1).slice(0, 7)
+  const { committees, branches } = await listDemoWorkplaces(ctx)
+  for (const [n, committee] of [...committees, ...branches]
+    .filter(({ id, kind }) => id !== borderTown && kind !== 'BRANCH' && kind !== 'FLOATING_ORG')
+    .entries()) {
+    const [title, task] = themes[n] ?? []
+    if (title === undefined || task === undefined) return
+    const agenda = agendaOf(title, '重温入党誓词', `围绕“${title}”交流发言`, '商定本月为群众办的一件实事')
+    await addKit(ctx, committee, { title, agenda, reading: '', task, fileIds: [], month })
+  }
+}
+
+/** Title and task, in the order of `listDemoWorkplaces`. */
+const themes = [
+  ['我为群众办实事', '每个支部确定一件实事，明确责任人和完成时间。'],
+  ['传承红色基因', '参观一处本地的党史教育基地。'],
+  ['民族团结一家亲', '走访一户结对家庭。'],
+  ['共建和美乡村', '组织一次村庄环境整治。'],
+  ['走进网格听民声', '收集并认领一条居民建议。'],
+  ['邻里守望', '探访一位独居老人。'],
+  ['保畅通、保安全', '排查一处道路安全隐患。'],
+  ['离乡不离党', '与家乡支部联系一次。'],
+  ['冰雪路段党员先上', '检查一次防滑物资和除雪设备。'],
+]
 
 async function addKit(ctx: Context, { county, id: organisationId }: Node, kit: Kit): Promise<void> {
   await ctx.query(insert('plans.kit', { county, id: demoId('kit', kit.title), organisationId, ...kit, contentHash: hashOf(kit) }))

@@ -25,7 +25,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await recomputeAllCredits(ctx)
 }
 
-const article = (name: string, title: string, text: string): Parts[number] => ({
+export const article = (name: string, title: string, text: string): Parts[number] => ({
   id: demoId('part', name),
   kind: 'ARTICLE',
   title,

@@ -4,12 +4,14 @@
  */
 import { readFile } from 'node:fs/promises'
 import sharp from 'sharp'
+import { assertNoTransaction } from '#platform'
 
 /** The rows of the sheet. Each has two pictures of 800 × 600 pixels: before and after the fix. */
 const scenes = ['rubbish', 'manhole', 'lamp', 'pothole', 'stall']
 
 /** Cuts a scene out as a JPEG. @param n shifts the view, so that no two photos are the same */
 export async function drawScene(name: string, isFixed: boolean, n: number): Promise<Buffer> {
+  assertNoTransaction('a demo photo')
   const view = { left: (isFixed ? 800 : 0) + ((n * 14) % 80), top: scenes.indexOf(name) * 600 + 48, width: 720, height: 540 }
   return sharp(await readFile(new URL('scenes.png', import.meta.url)))
     .extract(view)

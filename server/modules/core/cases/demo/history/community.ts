@@ -25,6 +25,12 @@ HOUSING | 住房和城乡建设局 | 临街房屋外墙砖脱落 | 已设置围�
 URBAN | 城市管理局 | 集市占道经营影响通行 | 已划定临时经营区，道路恢复畅通
 EMERGENCY | 应急管理局 | 出租房电动自行车违规充电 | 排查出租房32户，隐患已整改`)
 
+/** Problem and result, for a unit of any kind. */
+const jointWork = parseTable(`
+排水沟淤堵，需增派人手清理 | 已组织党员清理排水沟300米
+独居老人住房漏雨，需协助修缮 | 已更换破损瓦片
+集市日车辆乱停，需协助疏导 | 已安排人员轮流值守`)
+
 /** Topic, reason, plan. */
 const topics = parseTable(`
 公共活动场地使用时间 | 晚间活动音量较大，影响周边住户休息 | 活动于21时前结束，并写入公约
@@ -149,5 +155,42 @@ export function branchScripts(at: Node, members: readonly Member[], host: Node, 
         steps: [['confirm', 1]],
       },
     ]),
+  ]
+}
+
+/** A whistle and a project of a community in which this unit took part. */
+export function partnerScripts(unit: Node, community: Node, n: number, today: string): CaseScript[] {
+  const [called, started] = [toWeekday(addDays(today, -16 - n)), toWeekday(addDays(today, -60 - n * 2))]
+  const [what, result] = cycle(jointWork, n)
+  return [
+    {
+      procedure: 'whistle',
+      at: community,
+      on: called,
+      answers: { what, kind: 'EVERYDAY', unit: placeChoice(unit) },
+      steps: [
+        ['acknowledge', 0],
+        ['arrive', 0],
+        ['finish', 2, { result }],
+        ['rate', 3, solved],
+      ],
+    },
+    {
+      procedure: 'project',
+      at: community,
+      on: started,
+      answers: {
+        what: cycle(['留守儿童周末课堂', '困难家庭走访慰问', '高龄老人上门探访'], n),
+        kind: 'CARE',
+        day: addDays(started, 30),
+        time: 'WEEKEND',
+      },
+      steps: [
+        ['ask', 1, { resource: demoRegisterChoice('resources', unit.id, 100, '党员志愿服务队') }],
+        ['claim', 2, { plan: '每周安排两名党员参加', dueOn: addDays(started, 30), budget: 100_000 }],
+        ['finish', 21, { result: '已开展活动3次', spent: 86_000, hours: 18 }],
+        ['rate', 42, solved],
+      ],
+    },
   ]
 }

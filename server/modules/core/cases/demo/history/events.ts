@@ -51,8 +51,8 @@ function routineEvent(village: DemoVillage, on: string, random: SeededRandom): C
   }
 }
 
-/** An event commanded at the level of the agency, which takes part in the response. */
-function gradedEvent(village: DemoVillage, agency: Node, n: number, on: string): CaseScript {
+/** An event commanded at the level of the agency or party committee, which takes part in the response. */
+export function gradedEvent(village: DemoVillage, agency: Node, n: number, on: string): CaseScript {
   const level = agency.county.endsWith('0000') ? 'II' : agency.county.endsWith('00') ? 'III' : 'IV'
   const order = { level, expected: '三天', unit: placeChoice(agency), task: '按预案分工做好群众转移安置保障' }
   const request = { level, need: '请求支援专业力量和安置物资' }

@@ -3,14 +3,15 @@ import { findPlaces } from '#modules/directory/agencies'
 import { rosterOf } from '#modules/directory/members'
 import { demoId } from '#modules/directory/organisations'
 import { listDemoWorkplaces } from '#modules/directory/registers'
-import type { Context, Services } from '#platform'
-import { dayOf } from '#rules'
-import { branchScripts, projectScripts, neighbourhoodScripts } from './community.ts'
-import { eventScripts } from './events.ts'
+import type { Context, Node, Services } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { branchScripts, partnerScripts, projectScripts, neighbourhoodScripts } from './community.ts'
+import { eventScripts, gradedEvent } from './events.ts'
 import { dutyScripts, requestScripts } from './officeWork.ts'
 import { disclosureScripts, localPublicationScripts, provincialPublicationScripts } from './publications.ts'
+import { toWeekday } from './script.ts'
 import { listDemoVillages } from './spread.ts'
-import { talentScripts } from './talents.ts'
+import { partySchoolScript, talentScripts } from './talents.ts'
 import { classScripts, branchTrainingScripts, visitScripts } from './training.ts'
 import { writeClosedScripts, writeScripts } from './write.ts'
 
@@ -26,6 +27,12 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   const [province, ...lower] = committees
   const home = communities.find(({ id }) => id === demoId('village', '532301102006'))
   if (province === undefined || home === undefined) return
+  const nearestCommunity = ({ county }: Node) => communities.find((each) => each.county === county) ?? home
+  const places = [...committees, ...branches, ...agencies]
+  const superiors = await findPlaces(
+    ctx,
+    [...new Set(branches.flatMap(({ parentId }) => parentId ?? []))].filter((id) => !places.some((place) => place.id === id)),
+  )
   const scripts = [
     ...provincialPublicationScripts(province, today),
     ...[...lower, ...branches, ...prefectures].flatMap((at, n) => localPublicationScripts(at, n, today)),
@@ -33,7 +40,16 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     ...[...committees, ...prefectures].flatMap((at, n) => [...classScripts(at, n, today), ...visitScripts(at, n, today)]),
     ...[...agencies, ...committees, ...branches].flatMap((at, n) => dutyScripts(at, n, today)),
     ...seats.flatMap((village, n) => talentScripts(village, n, today)),
-    ...(await requestScripts(ctx, services, [...committees, ...branches, ...agencies])),
+    // The first three committees are the province, 红河州 and 金平县.
+    ...committees.slice(0, 3).map((committee, n) => partySchoolScript(committee, '532530', n, today)),
+    ...(await requestScripts(ctx, services, [...places, ...superiors])),
+    ...[...branches, ...agencies.filter(({ kind, county }) => kind === 'DEPARTMENT' && !county.endsWith('00'))].flatMap((unit, n) =>
+      partnerScripts(unit, nearestCommunity(unit), n, today),
+    ),
+    ...committees.flatMap((committee, n) => {
+      const village = seats.find(({ code, isHome }) => isHome && code.startsWith(committee.county.replace(/(00)+$/, ''))) ?? seats[0]
+      return village === undefined ? [] : gradedEvent(village, committee, n, toWeekday(addDays(today, -20 - n * 9)))
+    }),
   ]
   for (const [n, village] of seats.entries()) {
     const at = communities.find(({ id }) => id === demoId('village', village.code))
@@ -47,10 +63,9 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   for (const [n, branch] of branches.entries()) {
     const members = (await rosterOf(ctx, branch)).slice(0, 3).map(({ memberId, name }) => ({ memberId, name }))
     const superior = committees.findLastIndex(({ path }) => branch.path.startsWith(path))
-    const community = communities.find(({ county }) => county === branch.county) ?? home
     scripts.push(
       ...branchTrainingScripts(branch, members, committees[superior] ?? province, superior, today),
-      ...branchScripts(branch, members, community, n, today),
+      ...branchScripts(branch, members, nearestCommunity(branch), n, today),
     )
   }
   await writeScripts(ctx, services, scripts)

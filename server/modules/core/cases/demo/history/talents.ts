@@ -1,5 +1,6 @@
 /** Demo history of the talent programme (兴滇英才). */
 import { agencyId } from '#modules/directory/agencies'
+import type { Node } from '#platform'
 import { addDays } from '#rules'
 import { type CaseScript, cycle, demoPerson, parseTable, placeChoice, toWeekday } from './script.ts'
 import type { DemoVillage } from './spread.ts'
@@ -43,4 +44,18 @@ export function talentScripts({ code, countyName }: DemoVillage, n: number, toda
     }
     return isStaffed && i === 0 ? [application, service] : [application]
   })
+}
+
+/** An application from the party school of a county's or province's committee, which recommends it as the employer. */
+export function partySchoolScript(committee: Node, countyCode: string, n: number, today: string): CaseScript {
+  const on = toWeekday(addDays(today, -8 - n))
+  const person = demoPerson(660 + n, 42, on)
+  const [line, work] = [`${person.name}，${committee.name}党校高级讲师`, '开发基层党务课程6门，送课下乡80余场']
+  return {
+    procedure: 'talent',
+    area: `${countyCode}000000`,
+    on,
+    answers: { person, civil: false, programme: 'TEACHER', line, employer: placeChoice(committee), work },
+    steps: [['recommend', 0, { recommendation: '申报材料属实，同意推荐。', three: false }]],
+  }
 }
