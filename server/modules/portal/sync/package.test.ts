@@ -181,7 +181,7 @@ describe('a bad package returns a specific error and runs nothing:', () => {
         part[where % part.length] = (part[where % part.length] ?? 0) ^ (1 << bit)
         const error = await refused(content.packageId, altered.map((each) => each.toString('base64url')).join('.'))
         // A changed header can look like another platform's package, or like no package. Any other change is PACKAGE_DAMAGED.
-        expect(error).toMatch(which === 0 ? /^(PACKAGE_DAMAGED|PACKAGE_FOR_ANOTHER|INVALID)/ : /^PACKAGE_DAMAGED: 包裹在路上被改动/)
+        expect(error).toMatch(which === 0 ? /^(PACKAGE_DAMAGED|PACKAGE_FOR_ANOTHER|INVALID)/ : /^PACKAGE_DAMAGED: 离线数据包已被修改/)
       }),
       { numRuns: 60 },
     )
@@ -191,10 +191,10 @@ describe('a bad package returns a specific error and runs nothing:', () => {
     const content = contentOf([markPresentCommand(roster[0])])
     const { packageId } = content
     expect(await refused(packageId, await encodePackage(content, { kid: 'another' }))).toMatch(
-      /^PACKAGE_FOR_ANOTHER: 这个包裹是封给另一个平台的/,
+      /^PACKAGE_FOR_ANOTHER: 离线数据包属于其他平台/,
     )
     const { privateKey } = await generateKeyPair('ES256')
-    const unknown = /^PACKAGE_KEY_UNKNOWN: 包裹上的签名不是登记过的手机签的/
+    const unknown = /^PACKAGE_KEY_UNKNOWN: 离线数据包的签名设备未登记/
     expect(await refused(packageId, await encodePackage(content, { by: { keyId: 'nobody', privateKey } }))).toMatch(unknown)
     expect(await refused(packageId, await encodePackage(content, { by: { keyId: phone.keyId, privateKey } }))).toMatch(unknown)
     // A device key is valid only for its owner, and only for the package type.
@@ -208,7 +208,7 @@ describe('a bad package returns a specific error and runs nothing:', () => {
     const text = await encodePackage(content)
     const current = (await recorder.call(listSessions)).items.find((session) => session.current)
     await recorder.call(revokeSession, { params: { sessionId: current?.id ?? '' } })
-    expect(await refused(content.packageId, text)).toMatch(/^PACKAGE_SESSION_ENDED: 打包的手机已退出登录/)
+    expect(await refused(content.packageId, text)).toMatch(/^PACKAGE_SESSION_ENDED: 导出数据的手机已退出登录/)
   })
 
   test('a reused package id, or an id that differs from the URL', async () => {
@@ -224,7 +224,7 @@ describe('a bad package returns a specific error and runs nothing:', () => {
 
   test('unreadable content, or a decompression bomb', async () => {
     const { packageId, ...rest } = contentOf([markPresentCommand(roster[0])])
-    const unreadable = /^PACKAGE_CONTENT: 包裹能打开/
+    const unreadable = /^PACKAGE_CONTENT: 离线数据包格式无法识别/
     const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024))
     for (const small of [randomBytes(40), Buffer.from(''), deflateRawSync('[1'), deflateRawSync('"\\ud800"'), bomb])
       expect(await refused(packageId, await encodePackage({}, { small }))).toMatch(unreadable)

@@ -76,7 +76,7 @@ export async function deliverFile(
   await within((ctx) => files.put(ctx, id, name, prepared, device.accountId))
 }
 
-const idMismatchMessage = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'
+const idMismatchMessage = '离线数据包编号不一致，请重新读取 / the package ID does not match; read the package again'
 
 /**
  * Finds the receipt of an earlier delivery.
@@ -144,7 +144,7 @@ function assertSessionWasActive(ctx: Context, { accountId, endsAt }: Device, kep
   if (Math.min(latestSigningTime.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
   throw domainError(
     'PACKAGE_SESSION_ENDED',
-    '打包的手机已退出登录，或被本人撤销，包裹里的事一件也没有办。请本人重新登录：事都还在手机里，联网后会自己发出，也可以重新打包。',
-    'The phone that packed this was signed out or revoked; nothing in it was done. Its author should sign in again: everything is still on the phone, and will be sent or can be packed again.',
+    '导出数据的手机已退出登录或被下线，未导入任何数据。请导出人重新登录，本机数据将在联网后自动同步，也可重新导出。',
+    'The exporting phone was signed out or revoked, so nothing was imported. Ask its user to sign in again, then sync or export again.',
   )
 }

@@ -93,29 +93,31 @@ const packageError = (code: string, zh: string, en: string) => new DomainError(c
 
 const notAPackageError = () =>
   new DomainError('INVALID', {
-    fields: [{ path: 'body.sealed', message: '这不是本平台的交接包，请核对文件 / this is not a package of this platform; check the file' }],
+    fields: [
+      { path: 'body.sealed', message: '非本平台的离线数据包，请核对文件 / not an offline package from this platform; check the file' },
+    ],
   })
 const wrongPlatformError = () =>
   packageError(
     'PACKAGE_FOR_ANOTHER',
-    '这个包裹是封给另一个平台的，或者封装用的钥匙这里没有，打不开。请送到它原来的平台，或请本人联网后重新打包。',
-    'This package was sealed for another platform, or to a key that is not here. Take it where it belongs, or ask its author to pack again.',
+    '离线数据包属于其他平台或密钥不匹配，无法导入。请上传至原平台，或由导出人联网后重新导出。',
+    'The package is for another platform or an unknown key. Upload it to that platform, or ask its author to go online and export again.',
   )
 const damagedError = () =>
   packageError(
     'PACKAGE_DAMAGED',
-    '包裹在路上被改动了，或没有读全，里面的事一件也没有办。请重新读一遍二维码，或重新拷贝文件。',
-    'The package was altered on its way, or not read whole; nothing in it was done. Read the codes or copy the file again.',
+    '离线数据包已被修改或不完整，未导入任何数据。请重新扫码或拷贝文件。',
+    'The package is altered or incomplete, so nothing was imported. Scan the codes or copy the file again.',
   )
 const unknownKeyError = () =>
   packageError(
     'PACKAGE_KEY_UNKNOWN',
-    '包裹上的签名不是登记过的手机签的，里面的事一件也没有办。请本人在自己登录的手机上重新打包。',
-    'The package was not signed by a registered phone; nothing in it was done. Its author should pack it again on their own phone.',
+    '离线数据包的签名设备未登记，未导入任何数据。请导出人在本人登录的手机上重新导出。',
+    'The package was not signed by a registered phone, so nothing was imported. Ask its author to export again on their own phone.',
   )
 const invalidContentError = () =>
   packageError(
     'PACKAGE_CONTENT',
-    '包裹能打开，但里面的写法这里不认识，一件也没有办：可能是更新版本的应用打的包。请告诉系统管理员。',
-    'The package opens, but what it holds is not known here and nothing was done; a later version may have made it. Tell the system administrator.',
+    '离线数据包格式无法识别，可能由更高版本的应用生成，未导入任何数据。请联系系统管理员。',
+    'The package format is unknown, so nothing was imported. It may come from a later version. Contact the system administrator.',
   )
