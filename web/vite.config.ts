@@ -102,9 +102,9 @@ const loadingPlaceholder: Plugin = {
       '<div id="root"></div>',
       `<div id="root"><main class="not-open-yet">
         <h1>一公里</h1>
-        <p>页面还没有打开。网络慢时请再等一等；一直这样，就是这个浏览器太旧了：请更新它，或者换一部手机。需要 ${minBrowserNames.join('、')} 或更新的版本。</p>
-        <p lang="en">This page has not opened yet. On a slow network, wait a little; if it stays like this, the browser is too old: update it or use another phone. It takes ${minBrowserNames.join(', ')} or newer.</p>
-        <p><a href="">再试一次 · Try again</a></p>
+        <p>页面加载中，请稍候。如长时间无法打开，请升级浏览器或更换设备。支持 ${minBrowserNames.join('、')} 及以上版本。</p>
+        <p lang="en">Loading. If the page does not open, update your browser or use another device. Requires ${minBrowserNames.join(', ')} or later.</p>
+        <p><a href="">重试 / Retry</a></p>
       </main></div>`,
     ),
 }
@@ -182,7 +182,7 @@ export default defineConfig({
           },
       output: {
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
-        // Bundle the small contract files together, which saves a phone 17 requests. Parts that 今天 does not need load with their own
+        // Bundle the small contract files together, which saves a phone 17 requests. Parts that 首页 does not need load with their own
         // pages.
         codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }] },
       },
