@@ -72,7 +72,8 @@ const inBrowser = {
   experimental,
 }
 
-const slowest = /\/(remote-assessment|mainProcedures|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
+const slowest =
+  /\/(navigation|remote-assessment|mainProcedures|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
 const projectOrder = ['browser', 'browser-smoke', 'server', 'gates', 'pure']
 
 /** Starts the slowest projects and files first, so that a run does not end with one long file and an idle core. */

@@ -1,6 +1,7 @@
 /** The type of a console feature's `manifest.ts`. The side menu, the tabs, Ctrl-K and the routes are built from the manifests. */
 import type { ComponentType } from 'react'
 import type { getOrganisation } from '#contract/directory/organisations'
+import type { me } from '#contract/portal/identity'
 import type { ReturnsOf } from '#contract/operation'
 import type { Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
@@ -21,6 +22,8 @@ export interface Page {
   entry?: Words
   /** Only these audiences have the page in their menu. Links still open it for any post that `needs` admits. */
   audiences?: readonly Audience[]
+  /** Leaves the page out of the menu of a post that has no use for it. */
+  notInMenuIf?: (post: ReturnsOf<typeof me>['posts'][number]) => boolean
   /** The path below `/console`. Use `/o/:scope/<name>` for a page about the organisation selected in the tree. */
   path: string
   /** The post needs one of these permissions. Without `needs`, every signed-in user sees the page. */

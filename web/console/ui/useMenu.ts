@@ -3,7 +3,7 @@ import type { Words } from '#contract/vocabulary'
 import { useSession } from '../../shared/session.tsx'
 import { audienceOf } from './audience.ts'
 import { buildMenu, type MenuEntry, type MenuGroup } from './menu.ts'
-import { findPage, pageAt } from './navigation.ts'
+import { findPage, getPage, pageAt } from './navigation.ts'
 import { usePermittedPages } from './permissions.ts'
 import { useUrlState } from './urls.ts'
 
@@ -17,7 +17,9 @@ interface CurrentMenu {
 
 /** Returns the current post's menu and the open page's place in it. */
 export function useMenu(): CurrentMenu {
-  const groups = buildMenu(usePermittedPages()(), audienceOf(useSession().post))
+  const { post } = useSession()
+  const applicable = usePermittedPages()().filter((id) => post === null || getPage(id).notInMenuIf?.(post) !== true)
+  const groups = buildMenu(applicable, audienceOf(post))
   const page = pageAt(useLocation()[0])
   const view = useUrlState().get('view')
   const entries = groups.flatMap((group) => group.entries).filter(({ pages }) => page !== undefined && pages.includes(page))

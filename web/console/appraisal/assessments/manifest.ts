@@ -83,6 +83,7 @@ export const assessments = defineFeature({
       area: areas.assessment,
       order: 90,
       path: '/assessed',
+      notInMenuIf: (post) => post.atTop === true,
       needs: ['answer:assessment'],
       load: async () => (await import('./Assessed.tsx')).Assessed,
     },

@@ -11,6 +11,7 @@ import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Loading } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { type Audience, audienceOf, counters } from '../../ui/audience.ts'
 import { casePageOf, isWorkOf, pageKinds } from '../../ui/casePages.ts'
 import { pageAt, pathOf } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
@@ -25,6 +26,10 @@ import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 type ProcedureSummary = ReturnsOf<typeof listProcedures>['items'][number]
+
+/** These levels answer requests, ask for training and book visits. They send no requests, hold no classes and run no halls. */
+const lowestLevels: readonly Audience[] = ['village', 'branch', ...counters]
+const lowestLevelKinds: readonly string[] = ['info-answer', 'training-need', 'branch-visit']
 
 /** Rendered above the open case. */
 type Above = ComponentType<{ organisationId: string; caseId: string }> | undefined
@@ -54,6 +59,7 @@ export function WorkAreaPage({ only, Above }: { only?: string | readonly string[
           .sort((a, b) => Number(isMain(b)) - Number(isMain(a)))
         const first =
           kinds.find(({ code }) => waiting.data?.items.some(({ procedure }) => procedure === code)) ??
+          kinds.find(({ code }) => lowestLevelKinds.includes(code) && lowestLevels.includes(audienceOf(post))) ??
           kinds.find(({ agencies }) => agencies && !isParty) ??
           kinds[0]
         return post === null ? null : (

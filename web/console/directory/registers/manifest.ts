@@ -15,6 +15,7 @@ export const registers = defineFeature({
       order: 10,
       path: '/o/:scope/registers',
       needs: ['read:register'],
+      notInMenuIf: (post) => post.role === 'EXPERT',
       load: async () => (await import('./Registers.tsx')).RegistersPage,
     },
     resources: {

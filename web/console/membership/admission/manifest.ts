@@ -10,6 +10,7 @@ export const admission = defineFeature({
       area: areas.party,
       order: 50,
       path: '/o/:scope/admissions',
+      notInMenuIf: (post) => post.hostsFloatingOnly === true,
       needs: ['read:member'],
       load: async () => (await import('./AdmissionsPage.tsx')).AdmissionsPage,
     },

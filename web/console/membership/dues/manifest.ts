@@ -10,6 +10,8 @@ export const dues = defineFeature({
       area: areas.party,
       order: 80,
       path: '/o/:scope/dues',
+      // A general branch keeps no ledger.
+      notInMenuIf: (post) => post.organisationKind === 'GENERAL_BRANCH',
       needs: ['read:member'],
       load: async () => (await import('./DuesPage.tsx')).DuesPage,
     },

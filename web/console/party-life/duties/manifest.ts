@@ -12,6 +12,7 @@ export const duties = defineFeature({
       order: 34,
       entry: entries.meetings,
       path: '/o/:scope/duties',
+      notInMenuIf: (post) => post.hostsFloatingOnly === true,
       needs: ['read:duty'],
       component: DutiesPage,
     },

@@ -8,7 +8,7 @@ export const meetings = defineFeature({
   pages: {
     gatherings: {
       title: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
-      keywords: 'sanhuiyike shyk zhutidangri ztdr huiyihehuodong hyhhd',
+      keywords: 'sanhuiyike shyk zhutidangri ztdr 会议 huiyihehuodong hyhhd',
       area: areas.party,
       order: 30,
       entry: entries.meetings,
