@@ -1,6 +1,6 @@
 /**
- * The scripts and styles of a first visit to the phone app (sign-in and home) total at most 200 KB compressed. The test measures
- * actual requests, so it catches a page that loads too much at once. It was seen to fail with a limit of 20 KB.
+ * The scripts and styles of a first visit to the phone app (visitor home, sign-in and home) total at most 200 KB compressed. The test
+ * measures actual requests, so it catches a page that loads too much at once. It was seen to fail with a limit of 20 KB.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,7 +24,10 @@ test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipp
     if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), () => response.body())
   })
   await page.reload()
-  await page.locator('.sign-in-demo button').first().click()
+  await page.waitForLoadState('networkidle')
+  await page.getByRole('link', { name: '登录', exact: true }).click()
+  await page.locator('.sign-in-demo summary').click()
+  await page.locator('.demo-people button').first().click()
   await page.locator('.sign-in').waitFor({ state: 'detached' })
   await page.locator('nav').first().waitFor()
   await page.waitForLoadState('networkidle')

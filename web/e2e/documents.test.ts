@@ -24,9 +24,9 @@ async function captureDownload(page: Page, press: () => Promise<void>): Promise<
 
 test('the secretary corrects the branch address and downloads the ledger and the yearbook', async () => {
   const page = await site.openAs('李阿普', '/console', { size: 'console' })
-  await goToConsolePage(page, '概况')
+  await goToConsolePage(page, '党组织概况')
   const basics = page.getByRole('region', { name: '基本情况' })
-  await basics.getByText('还没有登记：联系人').waitFor()
+  await basics.getByText('待补充：联系人').waitFor()
   await saveScreenshot(page, 'console-particulars')
   await basics.getByRole('button', { name: '修改' }).click()
   await basics.getByLabel('通信地址').fill('隔界村文化路3号')
@@ -60,7 +60,7 @@ test('a member downloads a meeting notice on the phone, then creates and revokes
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-calendar')
   await page.getByRole('button', { name: '停用 我的手机' }).click()
-  await page.getByText('还没有订阅').waitFor()
+  await page.getByText('暂无订阅').waitFor()
   expect((await read()).status).toBe(404)
 })
 
@@ -94,9 +94,9 @@ test('an Excel amendment of an item is rejected if unlawful, and otherwise appro
   await page.getByRole('button', { name: /^提交/ }).click()
   await page.getByText(/已提交 1 项/).waitFor()
   const other = await site.openAs('和春梅', '/console', { size: 'console' })
-  await other.getByRole('region', { name: '待办事项' }).getByRole('link', { name: '去办', exact: true }).first().click()
+  await other.getByRole('region', { name: '待办事项' }).getByRole('link', { name: '去办理', exact: true }).first().click()
   await other.getByRole('button', { name: '同意并办理' }).click()
-  await other.getByText('没有等您同意的事').waitFor()
+  await other.getByText('暂无待复核事项').waitFor()
   await other.goto(`${site.url}/console/catalogue?item=service.old-age-allowance`)
   await other.getByText(/云政务发〔2026〕12号/).waitFor()
   expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')

@@ -98,29 +98,33 @@ test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAn
   await saveScreenshot(member, 'minutes-answered')
 
   await page.goto(`${site.url}${meeting}`)
-  await page.getByText('会到：盘文亮').waitFor()
+  await page.getByText('确认参加：盘文亮').waitFor()
   expect(await a11yViolations(page)).toEqual([])
   const input = createInputCounter(page)
 
   // Shortly after midnight the meeting falls on yesterday, so the button offers a late entry.
-  await input.tap(/^开始$|^补记/)
+  await input.tap(/^开始会议$|^补录/)
   await input.tapLink('考勤登记')
   await page.locator('.names li').nth(10).waitFor()
   expect(await page.locator('.names li').count()).toBe(11)
-  await input.tap(/其余 \d+ 人都到/)
-  await page.getByRole('status').getByText('已保存').waitFor()
+  await input.tap(/其余 \d+ 人记为到会/)
+  const saved = page.getByRole('status').getByText(/已保存 \d/)
+  await saved.waitFor()
   // The member was called to a border patrol. Two taps cycle 到 → 线上 → 请假.
   for (let tap = 0; tap < 2; tap += 1) await input.tap(/盘文亮/)
   await input.choose('盘文亮的请假事由', '巡边')
+  // A new vote is prefilled from the saved attendance.
+  await saved.waitFor()
+  await page.locator('.arithmetic').getByText('实到 10 人').waitFor()
   await saveScreenshot(page, 'minutes-roll')
 
-  await input.tapLink('写记录')
+  await input.tapLink('填写记录')
   await page.getByLabel('第 1 项议题', { exact: true }).waitFor()
   // The agenda, host, date and times are prefilled from the plan.
   expect(await page.getByLabel('第 1 项议题', { exact: true }).inputValue()).toBe('先修哪一段')
   const [from, until] = [
-    await page.getByLabel('开始', { exact: true }).inputValue(),
-    await page.getByLabel('结束', { exact: true }).inputValue(),
+    await page.getByLabel('开始时间', { exact: true }).inputValue(),
+    await page.getByLabel('结束时间', { exact: true }).inputValue(),
   ]
   expect(minutesBetween(from, until)).toBe(90)
   await input.type('讨论情况及结论', '同意先修水渠')
@@ -157,12 +161,12 @@ test('a contribution from a patrol is queued offline and counts as attendance on
   expect(await a11yViolations(member)).toEqual([])
   await member.context().setOffline(true)
   await member.getByLabel('文字发言').fill('同意。界桩那边一切正常。')
-  await member.getByRole('button', { name: '发给支部' }).click()
-  await member.getByText('本地已存 1 项').waitFor()
+  await member.getByRole('button', { name: '提交发言' }).click()
+  await member.getByText('1 项已保存到本机').waitFor()
   await saveScreenshot(member, 'minutes-patrol')
   await member.context().setOffline(false)
   await member.locator('.truth-line').waitFor({ state: 'detached', timeout: 30_000 })
-  await member.getByText('待记录人核对').waitFor()
+  await member.getByText('待记录人认定').waitFor()
 
   const recorder = await openPhone('白云芬', meeting)
   await recorder.getByText('界桩那边一切正常').waitFor()

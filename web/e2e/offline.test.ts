@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { projectionLag, sql, transact } from '#platform'
 import { timeOf } from '../shared/dates.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite } from './testSite.ts'
 import { startFaultProxy } from './faultProxy.ts'
 import { callApi, readObjectStore } from './phone.ts'
 
@@ -66,12 +66,12 @@ test('offline commands survive a restart and are each recorded once', async () =
   for (const phone of [recorder, member]) await phone.context().setOffline(true)
   await recorder.goto(`${site.url}${page}/roll`)
   await syncStatusBar(recorder).getByText('网络未连接').waitFor()
-  // Regression check: the member's own leave request must not be labelled “请假 · 自己签到”.
+  // Regression check: the member's own leave request must not be labelled 本人签到.
   await recorder.locator('.name-leave').getByText('本人请假').waitFor()
   await recorder.locator('.names button').nth(1).click()
-  await syncStatusBar(recorder).getByText('本地已存 1 项').waitFor()
-  await recorder.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
-  await syncStatusBar(recorder).getByText('本地已存 2 项').waitFor()
+  await syncStatusBar(recorder).getByText('1 项已保存到本机').waitFor()
+  await recorder.getByRole('button', { name: /其余 \d+ 人记为到会/ }).click()
+  await syncStatusBar(recorder).getByText('2 项已保存到本机').waitFor()
   await saveScreenshot(recorder, 'offline-roll')
   expect(await a11yViolations(recorder)).toEqual([])
 
@@ -79,20 +79,21 @@ test('offline commands survive a restart and are each recorded once', async () =
   await member.goto(`${site.url}${page}/sign-in`)
   await member.getByRole('button', { name: /线上/ }).last().click()
   await member.getByText('界河边的党课').waitFor()
-  await syncStatusBar(member).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(member).getByText('1 项已保存到本机').waitFor()
 
   // The recorder's outbox survives a restart of the app.
   const context = recorder.context()
   await recorder.close()
   const restarted = await context.newPage()
   await restarted.goto(`${site.url}/sync`)
-  await restarted.getByText('待发送 2 项').waitFor()
+  await restarted.getByText('待同步 2 项').waitFor()
   await saveScreenshot(restarted, 'offline-outbox')
   expect(await a11yViolations(restarted)).toEqual([])
-  // Regression check: no green freshness indicator contradicts the status bar.
+  // Regression check: the home page shows no update time that contradicts the status bar.
   await restarted.goto(site.url)
   await syncStatusBar(restarted).getByText('数据截至').waitFor()
-  expect(await restarted.locator('.fresh').count()).toBe(0)
+  await restarted.locator('.tabs').waitFor()
+  expect(await restarted.getByText(/\d:\d\d 更新/).count()).toBe(0)
   await restarted.goto(`${site.url}/me`)
   await restarted.getByRole('button', { name: '退出登录' }).click()
   await restarted.getByText('2 项内容尚未同步').waitFor()
@@ -133,7 +134,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await phone.getByLabel('会议记录').waitFor()
   await phone.context().setOffline(true)
   await phone.getByLabel('主持人').selectOption({ label: '李阿普' })
-  await phone.getByLabel('结束', { exact: true }).fill(timeOf(new Date().toISOString()))
+  await phone.getByLabel('结束时间', { exact: true }).fill(timeOf(new Date().toISOString()))
 
   // The client rejects input that it can tell is invalid.
   await phone.getByLabel('第 1 项议题', { exact: true }).fill('修哪一段')
@@ -151,7 +152,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await agree.fill(String(all))
   await phone.getByRole('button', { name: '签名并保存' }).click()
   await phone.getByRole('heading', { name: '决议' }).waitFor()
-  await syncStatusBar(phone).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(phone).getByText('1 项已保存到本机').waitFor()
 
   // Meanwhile the secretary marks five members absent.
   const secretary = await site.openAs('李阿普', '/')
@@ -159,7 +160,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await phone.context().setOffline(false)
   await syncStatusBar(phone).getByText('1 项待查看').waitFor()
   await phone.goto(site.url)
-  const card = phone.locator('.card', { hasText: '没有办成：会议记录（村口的党课）' })
+  const card = phone.locator('.todo-line', { hasText: '同步失败：会议记录（村口的党课）' })
   await card.getByText(/票数合计/).waitFor()
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'offline-refused-home')
@@ -185,7 +186,7 @@ test('an invalid floating registration shows the error at the field and keeps th
   await phone.getByLabel('外出日期').fill('2031-12-28')
   await phone.getByLabel('预计返回日期').fill('2031-12-25')
   await phone.getByRole('button', { name: '登记外出' }).click()
-  await phone.getByRole('alert').filter({ hasText: '预计返回不能早于外出日期' }).waitFor()
+  await phone.getByRole('alert').filter({ hasText: '预计返回日期不能早于外出日期' }).waitFor()
   expect(await phone.getByLabel('外出日期').inputValue()).toBe('2031-12-28')
   expect(await a11yViolations(phone)).toEqual([])
 })
@@ -194,8 +195,8 @@ test('after a truncated response, the command stays pending and is resent automa
   const proxy = await startFaultProxy(Number(new URL(site.url).port))
   try {
     const phone = await site.open('/')
-    await phone.goto(proxy.url)
-    await phone.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click()
+    await phone.goto(`${proxy.url}/sign-in`)
+    await chooseDemoUser(phone, '白云芬')
     await phone.locator('.tabs').waitFor()
     const { path, page } = await beginLecture(phone, '信号断在半路的党课')
     await phone.goto(`${proxy.url}${page}/roll`)
@@ -203,8 +204,11 @@ test('after a truncated response, the command stays pending and is resent automa
     await first.waitFor()
     proxy.cutAnswerTo('PUT /api/me/acts/')
     await first.click()
-    await phone.getByRole('status').getByText('1 人已存在本机').waitFor()
-    await phone.getByRole('status').getByText('已保存').waitFor()
+    await phone.getByRole('status').getByText('1 人考勤已保存到本机').waitFor()
+    await phone
+      .getByRole('status')
+      .getByText(/已保存 \d/)
+      .waitFor()
     await expect.poll(() => syncStatusBar(phone).count()).toBe(0)
     const { roster } = await callApi<GatheringDetail>(phone, 'GET', path)
     expect(roster.filter(({ state }) => state.startsWith('PRESENT'))).toHaveLength(1)

@@ -12,7 +12,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launchBrowser } from './browser.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, syncClock } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite, syncClock } from './testSite.ts'
 
 const recorder = '白云芬'
 const carrier = '盘文亮'
@@ -53,8 +53,8 @@ async function openPhone(name: string): Promise<Page> {
   })
   await syncClock(context)
   const page = await context.newPage()
-  await page.goto(site.url)
-  await page.locator('.sign-in-demo button', { hasText: name }).first().click()
+  await page.goto(`${site.url}/sign-in`)
+  await chooseDemoUser(page, name)
   await page.locator('.tabs').waitFor()
   // While online, the phone caches the app, the user's data and the keys.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
@@ -134,11 +134,11 @@ test('a package reaches the server through a second phone by QR codes, and its r
   await names.nth(1).click()
   await names.nth(2).click()
   await recorderPhone
-    .getByText(/2 人已存在本机|2 项，待发送/)
+    .getByText(/2 人考勤已保存到本机|2 项已保存到本机，待同步/)
     .first()
     .waitFor()
   await go(recorderPhone, '/carry')
-  await recorderPhone.getByText(/本机有 [12] 件事还没送到平台/).waitFor()
+  await recorderPhone.getByText(/本机有 [12] 项数据待同步/).waitFor()
   expect(await a11yViolations(recorderPhone)).toEqual([])
   await recorderPhone.getByRole('button', { name: '生成离线数据包' }).click()
   const series = recorderPhone.locator('.codes')
@@ -152,20 +152,20 @@ test('a package reaches the server through a second phone by QR codes, and its r
     recorderPhone.getByRole('button', { name: '保存文件' }).click(),
   ])
   const file = await readFile(await download.path(), 'utf8')
-  await recorderPhone.getByRole('button', { name: '好了' }).click()
+  await recorderPhone.getByRole('button', { name: '完成' }).click()
   const name = (await recorderPhone.locator('article h3').first().textContent()) ?? ''
-  expect(name).toMatch(/^包裹 [0-9A-F]{4}-[0-9A-F]{4}$/)
+  expect(name).toMatch(/^离线数据包 [0-9A-F]{4}-[0-9A-F]{4}$/)
 
   // A second offline phone scans the codes and rejects an unrelated code among them.
   const carrierPhone = await openPhone(carrier)
   await go(carrierPhone, '/carry/others')
-  await carrierPhone.getByText('还没有替人带的包裹').waitFor()
+  await carrierPhone.getByText('暂无代传记录').waitFor()
   await carrierPhone.context().setOffline(true)
   await carrierPhone.getByRole('button', { name: '扫码读取' }).click()
-  await carrierPhone.getByText('这不是本平台的交接码').waitFor()
+  await carrierPhone.getByText('二维码无效').waitFor()
   await saveScreenshot(carrierPhone, 'carry-foreign')
   expect(await a11yViolations(carrierPhone)).toEqual([])
-  await carrierPhone.getByRole('button', { name: '不读了' }).click()
+  await carrierPhone.getByRole('button', { name: '停止扫描' }).click()
   await showToCamera([
     qrImages[0] ?? Buffer.alloc(0),
     await renderQrCode('https://example.org/not-ours'),
@@ -173,13 +173,13 @@ test('a package reaches the server through a second phone by QR codes, and its r
   ])
   await carrierPhone.getByRole('button', { name: '扫码读取' }).click()
   await carrierPhone.getByRole('heading', { name }).waitFor({ timeout: 60_000 })
-  await carrierPhone.getByText('还没有送到').waitFor()
+  await carrierPhone.getByText('待上传').waitFor()
   await saveScreenshot(carrierPhone, 'carry-carried')
   expect(await countRecords()).toEqual(before)
 
   // Once online, the carrier's phone uploads the package automatically.
   await carrierPhone.context().setOffline(false)
-  await carrierPhone.getByText(/平台 .* 收到，共 [12] 件/).waitFor({ timeout: 30_000 })
+  await carrierPhone.getByText(/上传成功，共 [12] 项/).waitFor({ timeout: 30_000 })
   const after = await countRecords()
   expect(after.packages).toBe(before.packages + 1)
   await carrierPhone.getByRole('button', { name: '出示回执' }).click()
@@ -189,8 +189,8 @@ test('a package reaches the server through a second phone by QR codes, and its r
 
   // The recorder, still offline, scans the receipt.
   await recorderPhone.getByRole('button', { name: '扫描回执' }).click()
-  await recorderPhone.getByText('收到回执').waitFor({ timeout: 60_000 })
-  await recorderPhone.getByText(/其中 [12] 件已有回执/).waitFor()
+  await recorderPhone.getByText('已收到回执，数据已上传至平台').waitFor({ timeout: 60_000 })
+  await recorderPhone.getByText(/其中 [12] 项已收到回执/).waitFor()
   await saveScreenshot(recorderPhone, 'carry-received')
 
   // Once online, the recorder's phone resends the commands. They are not recorded twice.
@@ -204,11 +204,11 @@ test('a package reaches the server through a second phone by QR codes, and its r
   const upload = (fileName: string, text: string) =>
     input.setInputFiles({ name: fileName, mimeType: 'text/plain', buffer: Buffer.from(text) })
   await upload('a.txt', file)
-  await office.getByText(/就已送到，共 [12] 件，没有重复记/).waitFor()
+  await office.getByText(/此前已于 .* 上传，共 [12] 项，未重复记录/).waitFor()
   await upload('b.txt', file.trim().replace(/.{8}$/, 'AAAAAAAA'))
-  await office.getByText('包裹在路上被改动了').waitFor()
+  await office.getByText('离线数据包已被修改').waitFor()
   await upload('c.txt', '会议记录')
-  await office.getByText('不是本平台的交接包').waitFor()
+  await office.getByText('非本平台的离线数据包').waitFor()
   await saveScreenshot(office, 'carry-console')
   expect(await a11yViolations(office)).toEqual([])
   expect(await countRecords()).toEqual(after)

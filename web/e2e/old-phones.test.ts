@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { minBrowserNames } from '../browsers.ts'
 import { oldChromiumSkipReason } from './browser.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite } from './testSite.ts'
 
 const sizes = [
   ['phone', '/'],
@@ -32,8 +32,8 @@ describe.skipIf(oldChromiumSkipReason !== undefined)('in Chromium 92', () => {
     const page = await site.open(path, { size })
     const errors = collectPageErrors(page)
     await page.reload()
-    await page.locator('.sign-in-demo button').first().click()
-    await page.locator('.sign-in').waitFor({ state: 'detached' })
+    if (size === 'phone') await page.getByRole('link', { name: '登录', exact: true }).click()
+    await chooseDemoUser(page, '李阿普')
     await page.locator('main').first().waitFor()
     await page.waitForLoadState('networkidle')
     await saveScreenshot(page, size)
@@ -71,15 +71,15 @@ describe('in current Chromium', () => {
     })
     await page.goto('http://village.test/')
     expect(await page.evaluate(() => [isSecureContext, 'randomUUID' in crypto])).toEqual([false, false])
-    await page.locator('.sign-in-demo button').first().click()
-    await page.locator('.sign-in').waitFor({ state: 'detached' })
+    await page.getByRole('link', { name: '登录', exact: true }).click()
+    await chooseDemoUser(page, '李阿普')
     await page.locator('.tabs').waitFor()
     await page.waitForLoadState('networkidle')
     await saveScreenshot(page, 'plain-http')
     await page.goto('http://village.test/carry')
-    await page.getByText('这个网址不是 https').waitFor()
+    await page.getByText('当前连接不支持签名和加密').waitFor()
     await page.goto('http://village.test/console')
-    await page.getByRole('heading', { name: '今天' }).waitFor()
+    await page.getByRole('heading', { name: '工作台' }).waitFor()
     expect(errors).toEqual([])
   })
 
@@ -108,18 +108,20 @@ describe('in current Chromium', () => {
       ? page.addInitScript('globalThis.setInterval = () => { throw new Error("nobody expected this") }')
       : page.route('**/api/demo-people', (route) => route.fulfill({ json: { items: [null] } }), { times: 1 })
 
-  test.each([...sizes, ['phone', '/verify'] as const])(
-    'an unexpected error shows a message and a retry button: %s, %s',
-    async (size, path) => {
-      const page = await site.open('/api/docs', { size })
-      await breakPage(page, path)
-      await page.goto(`${site.url}${path}`)
-      await page.getByRole('heading', { name: '页面异常' }).waitFor()
-      expect(await a11yViolations(page)).toEqual([])
-      await saveScreenshot(page, `unexpected-${path.slice(1) || size}`)
-      await page.getByRole('button', { name: '重试' }).click()
-      // After the retry, the demo users are valid again, but `setInterval` still throws.
-      await page.getByRole('heading', { name: path === '/verify' ? '页面异常' : '登录' }).waitFor()
-    },
-  )
+  test.each([
+    ['phone', '/sign-in'],
+    ['console', '/console'],
+    ['screen', '/screen'],
+    ['phone', '/verify'],
+  ] as const)('an unexpected error shows a message and a retry button: %s, %s', async (size, path) => {
+    const page = await site.open('/api/docs', { size })
+    await breakPage(page, path)
+    await page.goto(`${site.url}${path}`)
+    await page.getByRole('heading', { name: '页面异常' }).waitFor()
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, `unexpected-${path.slice(1)}`)
+    await page.getByRole('button', { name: '重试' }).click()
+    // After the retry, the demo users are valid again, but `setInterval` still throws.
+    await page.getByRole('heading', { name: path === '/verify' ? '页面异常' : '登录' }).waitFor()
+  })
 })

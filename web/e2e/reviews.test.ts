@@ -52,20 +52,20 @@ test('a member creates, updates and closes a pledge, each on a single page', asy
   await go(page, '/reviews')
   await saveScreenshot(page, 'promises-mine')
   await page.getByRole('link', { name: '新增承诺' }).click()
-  await page.getByLabel('承诺办一件什么实事？').fill('给三户老人挑水')
+  await page.getByLabel('承诺事项').fill('给三户老人挑水')
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'promises-write')
   await page.getByRole('button', { name: '提交' }).click()
-  await page.getByRole('heading', { name: '正在办' }).waitFor()
+  await page.getByRole('heading', { name: '践诺中' }).waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'promises-one')
-  for (const [act, question, text] of [
-    ['写进展', '现在怎么样了？', '两户天天去'],
-    ['结束承诺', '用一句话说说结果', '三户都挑到了'],
+  for (const [act, label, text] of [
+    ['更新进展', '进展情况', '两户天天去'],
+    ['结束承诺', '践诺结果', '三户都挑到了'],
   ] as const) {
     await go(page, '/reviews')
     await page.getByRole('listitem').filter({ hasText: '给三户老人挑水' }).getByRole('link', { name: act }).click()
-    await page.getByLabel(question).fill(text)
+    await page.getByLabel(label).fill(text)
     await page.getByRole('button', { name: '提交' }).click()
     await page.getByText(text).first().waitFor()
   }
@@ -92,7 +92,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
     .getByRole('link', { name: /反馈意见书/ })
     .first()
     .click()
-  await member.getByText('不是对党籍的处理').waitFor()
+  await member.getByText('不属于党籍处理').waitFor()
   expect(await a11yViolations(member)).toEqual([])
   await saveScreenshot(member, 'reviews-letter-dark')
 
@@ -112,26 +112,26 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await secretaryPhone.getByRole('button', { name: '截止并计票' }).waitFor()
   await expectFocusInMain(secretaryPhone)
 
-  // 今天 asks the member to write a self-assessment and to vote. His draft is restored when he returns.
+  // 首页 asks the member to write a self-assessment and to vote. His draft is restored when he returns.
   await go(member, '/')
   await member.getByRole('link', { name: '去投票' }).waitFor()
   expect(await a11yViolations(member)).toEqual([])
   await saveScreenshot(member, 'reviews-turns-dark')
   await member.getByRole('link', { name: '填写自评' }).click()
-  await member.getByLabel('一年来做得怎样').fill('护边没有缺过班')
+  await member.getByLabel('年度表现、不足及改进措施').fill('护边没有缺过班')
   await member.getByRole('link', { name: '返回' }).click()
   await member.reload()
   await member.getByRole('link', { name: '填写自评' }).click()
-  await expect.poll(() => member.getByLabel('一年来做得怎样').inputValue()).toBe('护边没有缺过班')
-  await member.getByLabel('一年来做得怎样').fill('护边没有缺过班，不足是学习不够系统。')
+  await expect.poll(() => member.getByLabel('年度表现、不足及改进措施').inputValue()).toBe('护边没有缺过班')
+  await member.getByLabel('年度表现、不足及改进措施').fill('护边没有缺过班，不足是学习不够系统。')
   expect(await a11yViolations(member)).toEqual([])
   await member.getByRole('button', { name: '提交自评' }).click()
-  await member.getByText('已封存').waitFor()
+  await member.getByText('已提交，评议截止前可修改').waitFor()
   await go(recorderPhone, '/reviews/ballot')
   expect(await a11yViolations(recorderPhone)).toEqual([])
   await saveScreenshot(recorderPhone, 'reviews-ballot')
   for (const page of [member, recorderPhone, secretaryPhone]) await vote(page)
-  await go(member, '/')
+  await go(member, '/tasks')
   for (const name of ['填写自评', '去投票']) expect(await member.getByRole('link', { name }).count(), name).toBe(0)
 
   // After the ballot box is lost, each phone resends its ballot automatically and anonymously when the app opens.
@@ -145,8 +145,8 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
     expect((await (await ballotRequest).response())?.ok()).toBe(true)
   }
   await go(secretaryPhone, '/reviews/branch')
-  await secretaryPhone.getByText('已领票 3 · 箱中 2').waitFor()
-  await secretaryPhone.getByText('有 1 张票还没进票箱').waitFor()
+  await secretaryPhone.getByText('已领票 3 张，已投票 2 张').waitFor()
+  await secretaryPhone.getByText('1 张选票待同步').waitFor()
   await saveScreenshot(secretaryPhone, 'reviews-branch-missing')
   await go(member, '/')
 
@@ -164,7 +164,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   const desk = await site.openAs(recorder, '/console', { size: 'console' })
   await goToConsolePage(desk, '民主评议')
   await waitForLoaded(desk)
-  await desk.getByText('已领票 3 · 箱中 3').waitFor()
+  await desk.getByText('已领票 3 张，已投票 3 张').waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'reviews-console')
   await desk.getByRole('button', { name: '互评纸质票' }).click()
@@ -179,15 +179,15 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await desk.getByText('2 · 4 · 0 · 0').waitFor()
   const office = await site.openAs(secretary, '/console', { size: 'console' })
   await goToConsolePage(office, '民主评议')
-  await office.getByText('白云芬的纸质票还没有录入').waitFor()
+  await office.getByText('白云芬的纸质票尚未录入').waitFor()
   await office.getByRole('button', { name: '截止并计票' }).click()
-  await office.getByText('截止后不能再投票').waitFor()
+  await office.getByText('截止后不可再投票').waitFor()
   await office.getByRole('button', { name: '截止并计票' }).click()
   // With only three ballots, voters could be identified.
   await office.getByText(/不足5张/).waitFor()
   await saveScreenshot(office, 'reviews-console-too-few')
   await office.getByRole('button', { name: '作废线上选票，改用纸质票' }).click()
-  await office.getByText('不能恢复').waitFor()
+  await office.getByText('不可恢复').waitFor()
   expect(await a11yViolations(office)).toEqual([])
   await office.getByRole('button', { name: '作废', exact: true }).click()
   await office.getByText(/“优秀”一般不超过三分之一/).waitFor()
@@ -195,14 +195,15 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
 
   // The member's phone tells him that his ballot was voided.
   await go(member, '/reviews')
-  await member.getByText('手机票已全部作废').waitFor()
+  await member.getByText('线上选票已作废').waitFor()
   await go(member, '/')
-  await member.getByText('线上选票已作废，请改投纸质票').waitFor()
+  await member.getByRole('article').filter({ hasText: '线上选票已作废，请改投纸质票' }).getByRole('link').click()
+  await member.getByRole('button', { name: '确认已投纸质票' }).waitFor()
   await saveScreenshot(member, 'reviews-turns-paper-dark')
   await member.getByRole('button', { name: '确认已投纸质票' }).click()
   await member.getByText('线上选票已作废，请改投纸质票').waitFor({ state: 'detached' })
   await expectFocusInMain(member)
-  await go(secretaryPhone, '/')
+  await go(secretaryPhone, '/tasks')
   await secretaryPhone.getByRole('link', { name: '填写意见' }).waitFor()
   await saveScreenshot(secretaryPhone, 'reviews-turns-secretary')
 
@@ -214,7 +215,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByLabel('组织意见', { exact: true }).fill('护边固边走在前。')
   expect(await a11yViolations(office)).toEqual([])
   await saveScreenshot(office, 'reviews-console-opinion')
-  await office.getByRole('button', { name: '存下', exact: true }).click()
+  await office.getByRole('button', { name: '保存', exact: true }).click()
   await office.getByText('已封存').waitFor()
 
   // Check the print views of last year's letter and of the rectification list.
@@ -235,5 +236,5 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
 
   // The member sees who opened his documents and why.
   await go(member, '/me/looked-at')
-  await member.getByText('写评定意见').first().waitFor()
+  await member.getByText('填写评定意见').first().waitFor()
 })

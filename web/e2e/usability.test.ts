@@ -49,21 +49,21 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   const phone = await site.openAs('李阿普', '/')
   const later = await planGathering(phone, { at: inDays(40) })
   await phone.goto(`${site.url}${later.href}`)
-  await phone.getByText(/起可以点“开始”/).waitFor()
-  expect(await phone.getByRole('button', { name: '开始', exact: true }).count()).toBe(0)
+  await phone.getByText(/起可开始会议/).waitFor()
+  expect(await phone.getByRole('button', { name: '开始会议', exact: true }).count()).toBe(0)
   await saveScreenshot(phone, 'use-not-yet')
 
   const now = await planGathering(phone)
   await phone.goto(`${site.url}${now.href}`)
-  await phone.getByRole('button', { name: '开始', exact: true }).click()
+  await phone.getByRole('button', { name: '开始会议', exact: true }).click()
   await phone.getByRole('link', { name: '考勤登记' }).waitFor()
   await saveScreenshot(phone, 'use-started')
   await phone.getByRole('button', { name: '撤销开始' }).click()
-  await phone.getByRole('button', { name: '开始', exact: true }).waitFor()
+  await phone.getByRole('button', { name: '开始会议', exact: true }).waitFor()
 
   // If the month already has a gathering, the form offers to combine the two and asks for the lecturer.
   await phone.goto(`${site.url}/meetings/plan?kind=PARTY_LECTURE&day=${dayOf(new Date(inDays(40)))}`)
-  await phone.getByText(/已有主题党日，把党课加进去？/).waitFor()
+  await phone.getByText(/已安排主题党日，是否与党课合并召开？/).waitFor()
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'use-same-month')
   await phone.getByRole('link', { name: '合并召开' }).click()
@@ -71,7 +71,7 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   expect(await phone.getByRole('checkbox', { name: '党课' }).isChecked()).toBe(true)
   await phone.getByLabel('授课人').fill('普志华')
   await saveScreenshot(phone, 'use-lecturer')
-  await phone.getByRole('button', { name: '存下', exact: true }).click()
+  await phone.getByRole('button', { name: '保存', exact: true }).click()
   await phone.locator('.agenda').getByText('党课：普志华').waitFor()
   expect(new URL(phone.url()).pathname).toBe(later.href)
 
@@ -80,7 +80,7 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   const day = dayOf(new Date(inDays(40)))
   const path = `/console/o/${branch}/gatherings/${branch}/new?kind=GENERAL_MEETING&day=${day}`
   const desk = await site.openAs('李阿普', path, { size: 'console' })
-  await desk.getByText(/已有.*主题党日.*，把支部党员大会加进去？/).waitFor()
+  await desk.getByText(/已安排.*主题党日.*，是否与支部党员大会合并召开？/).waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'use-same-month-console')
   await desk.getByRole('button', { name: '合并召开' }).click()
@@ -89,7 +89,7 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   expect(await desk.getByRole('checkbox', { name: '支部党员大会' }).isChecked()).toBe(true)
 })
 
-test('when the secretary writes the minutes, another committee member is asked on 今天 to confirm them', { timeout: 240_000 }, async () => {
+test('when the secretary writes the minutes, another committee member is asked on 首页 to confirm them', { timeout: 240_000 }, async () => {
   const phone = await site.openAs('李阿普', '/')
   const { path, href, hostId } = await planGathering(phone)
   const at = inDays(0)
@@ -98,16 +98,16 @@ test('when the secretary writes the minutes, another committee member is asked o
   const body = { actualStart: at, actualEnd: inDays(0), hostId, agenda: [], minutes: '先修上段。', version }
   await callApi(phone, 'PUT', `${path}/record`, body)
   await phone.goto(`${site.url}${href}`)
-  await phone.getByText(/等.*陶正学.*确认/).waitFor()
+  await phone.getByText(/待.*陶正学.*确认/).waitFor()
   await saveScreenshot(phone, 'use-who-confirms')
 
   // 陶正学 has a seat in the committee and no post.
-  const seated = await site.open('/')
+  const seated = await site.open('/sign-in')
   await seated.getByLabel('手机号').fill('19900000003')
   await seated.getByRole('button', { name: '获取验证码' }).click()
   await seated.getByRole('status').getByText(/\d{6}/).waitFor()
   await seated.getByRole('button', { name: '登录', exact: true }).click()
-  const taskCard = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '待您确认' })
+  const taskCard = seated.locator('.todo-line', { hasText: '会议记录待确认：商量修水渠' })
   await taskCard.waitFor()
   expect(await a11yViolations(seated)).toEqual([])
   await saveScreenshot(seated, 'use-her-turn')
@@ -115,7 +115,7 @@ test('when the secretary writes the minutes, another committee member is asked o
   await seated.getByRole('button', { name: '确认', exact: true }).click()
   // No attendance was recorded, so the dialog warns about it before the final confirmation.
   const sheet = seated.getByRole('dialog')
-  await sheet.getByText(/人里只记了 0 人到会/).waitFor()
+  await sheet.getByText(/人中仅 0 人登记到会/).waitFor()
   await saveScreenshot(seated, 'use-look-before')
 })
 
@@ -131,7 +131,7 @@ test('a long roll call can be filtered to unmarked people and searched by name',
   await expect.poll(() => names.count()).toBe(1)
   await names.first().getByRole('button').click()
   await phone.locator('.name-present_onsite').waitFor()
-  await phone.getByRole('button', { name: /^未点/ }).click()
+  await phone.getByRole('button', { name: /^未登记/ }).click()
   await expect.poll(() => names.count()).toBe(40)
   // Verdicts are dimmed while a mark is being sent.
   await phone.locator('.arithmetic .stale').waitFor({ state: 'detached' })
@@ -139,7 +139,7 @@ test('a long roll call can be filtered to unmarked people and searched by name',
   expect(await a11yViolations(phone)).toEqual([])
 
   const desk = await site.openAs('李阿普', `/console${href.replace(/\/meetings\/([^/]+)/, '/o/$1/gatherings/$1')}`, { size: 'console' })
-  await desk.getByRole('button', { name: /^未点/ }).waitFor()
+  await desk.getByRole('button', { name: /^未登记/ }).waitFor()
   expect(await desk.locator('.roll-table tbody tr').count()).toBe(40)
   await saveScreenshot(desk, 'use-roll-console')
   expect(await a11yViolations(desk)).toEqual([])
@@ -151,10 +151,10 @@ test('a merge at a township asks for both organisations and never defaults to th
   await goToConsolePage(desk, '党组织设置与调整')
   await desk.getByRole('button', { name: '新建调整文件' }).first().click()
   const preview = desk.locator('.change-preview')
-  await desk.getByLabel('办什么').selectOption('DISSOLVE')
+  await desk.getByLabel('调整类型').selectOption('DISSOLVE')
   await desk.getByLabel('拟撤销党组织').waitFor()
-  await preview.getByText('填好左边').waitFor()
-  await desk.getByLabel('办什么').selectOption('MERGE')
+  await preview.getByText('填写后显示调整影响').waitFor()
+  await desk.getByLabel('调整类型').selectOption('MERGE')
   for (const [label, name] of [
     ['被合并党组织', '隔界村党支部'],
     ['拟并入党组织', '金水河村第一党支部'],
@@ -172,7 +172,7 @@ test('a merge at a township asks for both organisations and never defaults to th
 test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by their initials', { timeout: 240_000 }, async () => {
   const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
-  const find = async (query: string, found: string) => {
+  const find = async (query: string, found: string | RegExp) => {
     await desk.keyboard.press('Control+k')
     await desk.keyboard.type(query)
     await desk.locator('.find-goals [role=option]', { hasText: found }).first().click()
@@ -180,7 +180,8 @@ test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by th
   }
   await find('panwenliang', '盘文亮')
   await desk.locator('.member-name', { hasText: '盘文亮' }).waitFor()
-  await find('主题党日', '主题党日')
+  // Skip the page 三会一课与主题党日, which matches too.
+  await find('主题党日', /(?<!三会一课与)主题党日/)
   await desk.locator('.gathering-head').waitFor()
   await find('tzwj', '党组织设置与调整')
   await expect.poll(() => desk.locator('.tabs a[aria-current]').textContent()).toBe('党组织设置与调整')

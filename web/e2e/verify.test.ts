@@ -95,7 +95,7 @@ async function open(
 
 async function check(page: Page, text: string): Promise<string> {
   await page.locator('#typed').fill(text)
-  await page.getByRole('button', { name: '核对', exact: true }).click()
+  await page.getByRole('button', { name: '核验', exact: true }).click()
   const card = page.locator('.verdict-card')
   await card.waitFor()
   return (await card.getAttribute('data-outcome')) ?? ''
@@ -169,9 +169,9 @@ test('an uploaded image is scanned, and an image without a code shows an error',
     .png()
     .toBuffer()
   await input.setInputFiles({ name: 'blank.png', mimeType: 'image/png', buffer: blank })
-  await page.getByText('没有找到二维码').waitFor()
+  await page.getByText('未识别到二维码').waitFor()
   await input.setInputFiles({ name: 'x.png', mimeType: 'image/png', buffer: Buffer.from('no picture') })
-  await page.getByText('不是能打开的照片').waitFor()
+  await page.getByText('图片无法打开').waitFor()
   expect(await page.locator('.verdict-card').count()).toBe(0)
 })
 
@@ -203,7 +203,7 @@ test('after one visit the page works offline, shows the age of its lists and ref
   // After five days offline, the verdict warns that the revocation list is old.
   const later5 = await open({ at: later(5 * 86_400) }, context)
   expect(await check(later5, textOf('VALID_PAPER'))).toBe('LIST_OLD')
-  await later5.getByText('按 5 天前的吊销名单核对').waitFor()
+  await later5.getByText('按 5 天前的吊销名单核验').waitFor()
 
   // Once online, the page refetches the bundle automatically and ignores an invalid one.
   const before = trustRequests
