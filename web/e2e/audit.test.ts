@@ -86,5 +86,5 @@ test('the auditor finds who opened a member record and detects tampering in the 
 
 test('a user who is not an auditor has no audit page', { timeout: 120_000 }, async () => {
   const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
-  await expect.poll(() => page.getByText('当前岗位无权查看业务数据').count()).toBe(1)
+  await expect.poll(() => page.getByText('本岗位不查看业务数据').count()).toBe(1)
 })

@@ -353,7 +353,7 @@ test(
     await saveScreenshot(page, 'console-not-found')
 
     const adminPage = await site.openAs('何明辉', '/console', wide)
-    await adminPage.getByText('当前岗位无权查看业务数据').waitFor()
+    await adminPage.getByText('本岗位不查看业务数据').waitFor()
     expect(await a11yViolations(adminPage)).toEqual([])
   },
   testTimeoutMs,

@@ -83,7 +83,7 @@ const standardErrors = {
   ENDED: [
     409,
     '该单位已撤销，无法新增内容；原有记录仍可查阅和办结。',
-    'This organisation is dissolved and accepts no new records. Existing records can still be viewed and completed.',
+    'This unit is dissolved and accepts no new records. Existing records can still be viewed and completed.',
   ],
   REPLACED: [410, '该办理方式已停用，请更新程序。', 'This is no longer supported; update the program.'],
   WRONG_STATE: [409, '当前状态不支持此操作。', 'This action is unavailable in the current status.'],

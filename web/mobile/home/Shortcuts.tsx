@@ -32,7 +32,7 @@ const shortcuts = {
   follow: { href: '/follow', icon: 'clock', tone: 'service' },
   insurance: { href: '/items?theme=insurance', icon: 'insurance', tone: 'service' },
   medical: { href: '/items?theme=medical', icon: 'medical', tone: 'service' },
-  household: { href: '/items?theme=household', icon: 'card', tone: 'service' },
+  residency: { href: '/items?theme=residency', icon: 'card', tone: 'service' },
   elder: { href: '/items?theme=elder', icon: 'elder' },
   aid: { href: '/items?theme=aid', icon: 'heart' },
   mandate: { href: '/services/mandate', icon: 'people' },
@@ -44,7 +44,7 @@ type Name = keyof typeof shortcuts
 /** Lists the user's shortcuts, most used first. The last ones fill the grid of a post with few permissions. */
 function listShortcuts(viewer: Viewer | null): Name[] {
   if (viewer === null || (viewer.post === null && !hasBranch(viewer)))
-    return ['insurance', 'medical', 'household', 'elder', 'aid', 'mandate', 'disclosure']
+    return ['insurance', 'medical', 'residency', 'elder', 'aid', 'mandate', 'disclosure']
   const { post } = viewer
   const when = (permission: Permission, ...names: Name[]): Name[] =>
     postHasPermission(post, permission, post?.organisationId) ? names : []

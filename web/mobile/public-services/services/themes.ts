@@ -12,7 +12,7 @@ const theme = <Name extends string, Icon extends string>(name: Name, icon: Icon,
 export const serviceThemes = [
   theme('insurance', 'insurance', ['PENSION', 'SOCIAL_CARD', 'WORK_INJURY', 'UNEMPLOYMENT']),
   theme('medical', 'medical', ['HEALTH_INSURANCE', 'MEDICAL_BILLS', 'PUBLIC_HEALTH', 'CLINICS']),
-  theme('household', 'card', ['HOUSEHOLD', 'IDENTITY', 'RESIDENCE', 'PROOFS', 'TRAVEL']),
+  theme('residency', 'card', ['HOUSEHOLD', 'IDENTITY', 'RESIDENCE', 'PROOFS', 'TRAVEL']),
   theme('elder', 'elder', ['OLD_AGE', 'RETIREMENT', 'VETERANS', 'SERVICE_FAMILIES']),
   theme('aid', 'heart', ['MINIMUM_LIVING', 'HARDSHIP', 'CHILDREN_IN_NEED', 'DISABILITY', 'DISASTER']),
   theme('family', 'people', ['BIRTH', 'CHILDCARE', 'MARRIAGE', 'ADOPTION', 'FAMILY_PLANNING', 'DEATH']),
