@@ -42,15 +42,20 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
     Object.assign(window, { spoken })
     window.speechSynthesis.speak = (utterance) => void spoken.push(utterance.text)
   })
-  for (const path of ['/', '/notices', '/notices/ring', '/me', '/me/reminders', '/meetings']) {
+  for (const path of ['/', '/tasks', '/party', '/notices', '/notices/ring', '/me', '/me/reminders', '/meetings']) {
     await go(page, path)
     expect(await findSmallTargets(page), path).toEqual([])
     expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), path).toBeLessThanOrEqual(0)
   }
   await go(page, '/')
-  const urgent = await page.locator('section[aria-labelledby=urgent] h3').first().textContent()
-  await expect.poll(() => page.locator('section[aria-labelledby=urgent] article').count()).toBe(1)
-  await page.getByRole('button', { name: '语音播报' }).click()
+  const todos = page.getByRole('region', { name: '待办事项' })
+  // The title is the heading's first node. An overdue badge follows it on some dates.
+  const urgent = await todos
+    .locator('h3')
+    .first()
+    .evaluate((heading) => heading.firstChild?.textContent)
+  await expect.poll(() => todos.locator('article').count()).toBe(1)
+  await todos.getByRole('button', { name: '语音播报' }).click()
   const spoken = await page.evaluate(() => (window as unknown as { spoken: string[] }).spoken.join(' '))
   expect(spoken).toContain('待办事项')
   expect(spoken).toContain(urgent)
