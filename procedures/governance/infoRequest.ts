@@ -8,13 +8,13 @@ const when = 'size(answers.rest) > 0'
 
 const existingDataOptions = {
   MEMBERS: { zh: '党员人数、名单（见“党员”）', en: 'Members (see Members)' },
-  ORGANISATIONS: { zh: '党组织和班子（见“概况”）', en: 'Organisations and committees (see Overview)' },
+  ORGANISATIONS: { zh: '党组织和班子（见“党组织”）', en: 'Organisations and committees (see Organisations)' },
   GATHERINGS: { zh: '会议及参会情况（见“三会一课与主题党日”）', en: 'Meetings and attendance (see Meetings)' },
   DUTIES: { zh: '三会一课完成情况（见“组织生活督办”）', en: 'Completion of required meetings' },
   FLOATING: { zh: '流动党员情况（见“流动党员”）', en: 'Floating members (see Floating members)' },
-  STUDY: { zh: '学习和学时（见“学习”）', en: 'Study hours (see Study)' },
+  STUDY: { zh: '学习和学时（见“学习资源”）', en: 'Study hours (see Study)' },
   REGISTERS: { zh: '站点、场所、设备、师资（见“基础台账”）', en: 'Stations, rooms, equipment, teachers (see Registers)' },
-  CASES: { zh: '办件量及超期情况（见“办件”）', en: 'Case volume and timeliness (see Cases)' },
+  CASES: { zh: '办件量及超期情况（见“办件管理”）', en: 'Case volume and timeliness (see Cases)' },
 } as const
 
 export const infoRequest = procedure({

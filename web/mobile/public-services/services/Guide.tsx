@@ -37,9 +37,9 @@ export function Guide({ code }: { code: string }) {
       <section className="card" aria-labelledby="asked">
         <h2 id="asked">{t('mobile.services.asked')}</h2>
         <ol className="points">
-          {questions.map(({ words, why }) => (
+          {questions.map(({ words, short, why }) => (
             <li key={words.zh}>
-              {localize(words)}
+              {localize(short ?? words)}
               {why !== undefined && <small>{localize(why)}</small>}
             </li>
           ))}
