@@ -19,7 +19,7 @@ export function IconGrid({ label, items }: { label?: string; items: readonly Ico
         <li key={href + name}>
           <PlaceLink href={href}>
             <TileIcon name={icon} tone={tone} />
-            <span data-long={name.length > 5 || undefined}>{name}</span>
+            <span data-long={(name.length > 5 && name.length <= 8) || undefined}>{name}</span>
           </PlaceLink>
         </li>
       ))}

@@ -1,4 +1,5 @@
 import type { FunctionComponent } from 'react'
+import { holds } from '#contract/roles'
 import { areas } from '../../ui/areas.ts'
 import { committees, counters, departments, localLeaders } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
@@ -15,7 +16,7 @@ export const registers = defineFeature({
       order: 10,
       path: '/o/:scope/registers',
       needs: ['read:register'],
-      notInMenuIf: (post) => post.role === 'EXPERT',
+      notInMenuIf: (post) => !holds(post.role, 'keep:register'),
       load: async () => (await import('./Registers.tsx')).RegistersPage,
     },
     resources: {

@@ -68,7 +68,19 @@ export function gradedEvent(village: DemoVillage, agency: Node, n: number, on: s
       ['provinceCommands', 0, order],
     ],
   }
-  const what = cycle(['山体滑坡威胁住户安全', '大风冰雹造成房屋受损', '山体崩塌导致道路中断'], n)
+  const what = cycle(
+    [
+      '山体滑坡威胁住户安全',
+      '大风冰雹造成房屋受损',
+      '山体崩塌导致道路中断',
+      '山洪冲毁便桥和农田',
+      '泥石流淤埋村道',
+      '连续降雨致民房墙体开裂',
+      '河堤出现局部垮塌',
+      '雷击导致片区停电',
+    ],
+    n,
+  )
   const review = {
     cause: '局地灾害性天气影响',
     lesson: '预警及时，物资调运仍需提速',
