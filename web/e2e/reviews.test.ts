@@ -216,7 +216,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   expect(await a11yViolations(office)).toEqual([])
   await saveScreenshot(office, 'reviews-console-opinion')
   await office.getByRole('button', { name: '保存', exact: true }).click()
-  await office.getByText('已封存').waitFor()
+  await office.getByText('已封存，查阅后方可修改').waitFor()
 
   // Check the print views of last year's letter and of the rectification list.
   const last = String(new Date().getFullYear() - 1)

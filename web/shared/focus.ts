@@ -19,8 +19,12 @@ export function rememberFocus(): () => void {
       const next = connected.flatMap((element) => [
         ...(element.matches(focusableSelector) ? [element] : []),
         ...element.querySelectorAll<HTMLElement>(focusableSelector),
+        // If no control is left in the main area, the area itself takes the focus.
+        ...(element.matches('main') ? [element] : []),
       ])
-      next.find((element) => element.getClientRects().length > 0)?.focus({ preventScroll: true })
+      const target = next.find((element) => element.getClientRects().length > 0)
+      if (target?.matches('main:not([tabindex])')) target.tabIndex = -1
+      target?.focus({ preventScroll: true })
     })
 }
 
