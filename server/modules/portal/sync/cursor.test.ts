@@ -14,7 +14,7 @@ const cursorWith = (count: number) => ({
 
 test('the cursor of a phone with 200 entries is accepted and keeps them all', () => {
   const since = encodeCursor(cursorWith(200))
-  expect(getShelf.query.safeParse({ since }).success).toBe(true)
+  expect(getShelf.query?.safeParse({ since }).success).toBe(true)
   expect(decodeCursor(since)).toEqual(cursorWith(200))
 })
 
@@ -26,7 +26,7 @@ test('a cursor with too many entries drops some and keeps its revision', () => {
 
 test('a long uncompressed cursor of an earlier release is accepted', () => {
   const since = Buffer.from(JSON.stringify(cursorWith(150))).toString('base64url')
-  expect(getShelf.query.safeParse({ since }).success).toBe(true)
+  expect(getShelf.query?.safeParse({ since }).success).toBe(true)
   expect(decodeCursor(since)).toEqual(cursorWith(150))
 })
 
