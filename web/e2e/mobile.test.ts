@@ -331,7 +331,7 @@ describe('home', () => {
   test('has a search that finds 交党费 and 三会一课 for a member', async () => {
     const page = await openPhone(member)
     for (const [query, title] of [
-      ['交党费', '我的党费'],
+      ['交党费？', '我的党费'],
       ['三会一课', '三会一课'],
     ] as const) {
       await go(page, '/')

@@ -28,7 +28,8 @@ export function NextMeeting({ gathering: { row, my, act } }: { gathering: HomeGa
   const mayReply = my?.state === 'EXPECTED' && !my.coming && isPossible('answer', row.state) && post?.organisationId === row.organisationId
   const label = t(isRunning ? 'homePage.running' : 'homePage.upcoming')
   const time = formatDateTime(row.plannedStart, language)
-  const place = row.mode === 'ONLINE' || row.place === '' ? t(gatheringModes.words[row.mode]) : row.place
+  const mode = t(gatheringModes.words[row.mode])
+  const place = row.mode === 'ONLINE' || row.place === '' ? mode : row.mode === 'HYBRID' ? `${row.place}\u2003${mode}` : row.place
   return (
     <article className="card lead-card">
       <h2>

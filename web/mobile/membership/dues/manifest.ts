@@ -19,7 +19,7 @@ export const dues: Feature = {
       href: '/dues',
       title: { zh: '我的党费', en: 'My dues' },
       icon: 'dues',
-      keywords: '交党费 缴党费 党费交纳 交纳党费 党费缴纳 缴纳党费',
+      keywords: '交党费 缴党费 党费交纳 交纳党费 党费缴纳 缴纳党费 dangfei',
       visible: isMember,
     },
   ],

@@ -19,6 +19,6 @@ export const study: Feature = {
       icon: 'talk',
       visible: ({ me, post }) => post !== null && me.member !== null,
     },
-    { section: 'life', order: 20, href: '/study', title: { zh: '学习', en: 'Study' }, icon: 'study', keywords: '党课 课程 学时' },
+    { section: 'life', order: 20, href: '/study', title: { zh: '学习', en: 'Study' }, icon: 'study', keywords: '党课 课程 学时 学习台账' },
   ],
 }

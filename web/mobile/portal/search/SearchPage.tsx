@@ -41,7 +41,7 @@ export function SearchPage(): ReactElement {
           </div>
         </Section>
       ) : (
-        <Results query={query} />
+        <Results query={query.replaceAll(/[?!,？！，。]/g, ' ').trim() || query} />
       )}
     </Page>
   )
