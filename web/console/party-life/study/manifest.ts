@@ -1,3 +1,4 @@
+import { holds } from '#contract/roles'
 import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { StudyPage } from './StudyPage.tsx'
@@ -12,6 +13,8 @@ export const study = defineFeature({
       order: 20,
       path: '/o/:scope/study',
       needs: ['publish:study', 'read:ledger'],
+      // Ledgers are kept by the branches below a general branch.
+      notInMenuIf: (post) => post.organisationKind === 'GENERAL_BRANCH' && !holds(post.role, 'publish:study'),
       component: StudyPage,
     },
   },
