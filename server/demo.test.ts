@@ -117,7 +117,9 @@ describe.skipIf(process.env['SIMULATIONS'] === 'small')('the demo with its histo
     expect(await testApp.inside(listBrokenReferences)).toEqual([])
   })
 
-  test('has counts and duties that match the records', () => assertProjectionsConsistent(testApp.app))
+  test('has counts and duties that match the records', async () => {
+    await expect(assertProjectionsConsistent(testApp.app)).resolves.toBeUndefined()
+  })
 
   test.each([
     "dues.entry where kind = 'DUES'",

@@ -122,14 +122,14 @@ test('Ctrl-K finds the five centres and four modules by name', async () => {
     await page.keyboard.press('Control+k')
     await page.locator('.find input').fill(name)
     await page.keyboard.press('Enter')
-    await page.locator('.rail li', { hasText: name }).locator('a[aria-current]').waitFor()
+    await expect.poll(() => page.locator('.rail li', { hasText: name }).locator('a[aria-current]').count(), { message: name }).toBe(1)
     await page.locator('.find').waitFor({ state: 'detached' })
   }
 })
 
 test('an old address redirects with its query, and the big screen opens from the menu', async () => {
   const page = await site.openAs('王海燕', '/console/making?kind=training-class&view=waiting', { size: 'console' })
-  await page.waitForURL(`${site.url}/console/classes?kind=training-class&view=waiting`)
+  await expect.poll(() => page.url()).toBe(`${site.url}/console/classes?kind=training-class&view=waiting`)
   await goToConsolePage(page, '年度计划')
   await page.waitForURL(/\/year$/)
   await goToConsolePage(page, '大屏')

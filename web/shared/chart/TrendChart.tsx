@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useColours } from '../appearance.ts'
 import { useLanguage } from '../i18n.ts'
 import { formatPercent } from '../portal/overview/figures.ts'
@@ -18,11 +18,10 @@ function describe({ kind, months, series }: Trend): string {
 export function TrendChart({ empty, ...trend }: Trend & { empty?: ReactNode }): ReactNode {
   const colours = useColours()
   const language = useLanguage()
-  const element = useRef<HTMLDivElement>(null)
+  const [target, setTarget] = useState<HTMLDivElement | null>(null)
   // Compared as JSON, so that a refetch with the same values does not redraw the chart.
   const content = JSON.stringify(trend)
   useEffect(() => {
-    const target = element.current
     if (target === null) return undefined
     let isCurrent = true
     let dispose: (() => void) | undefined
@@ -35,7 +34,7 @@ export function TrendChart({ empty, ...trend }: Trend & { empty?: ReactNode }): 
       isCurrent = false
       dispose?.()
     }
-  }, [content, colours, language])
+  }, [target, content, colours, language])
   const hasData = trend.series.some(({ values }) => values.some((value) => value !== null && (value > 0 || trend.kind === 'rate')))
-  return hasData ? <div className="chart" role="img" aria-label={describe(trend)} ref={element} /> : empty
+  return hasData ? <div className="chart" role="img" aria-label={describe(trend)} ref={setTarget} /> : empty
 }

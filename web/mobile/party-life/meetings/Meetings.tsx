@@ -68,7 +68,7 @@ export function Meetings() {
           { value: '', name: t('mobile.meetings.allKinds') },
           ...segmentKinds.map((value) => ({ value, name: t(segmentKinds.words[value]) })),
         ]}
-        onChange={(next) => navigate(`/meetings?kind=${next}`, { replace: true })}
+        onChange={(chosen) => navigate(`/meetings?kind=${chosen}`, { replace: true })}
       />
       <div className="month">
         <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(addMonths(month, -1))}>

@@ -55,7 +55,7 @@ export function useServiceRows() {
     personal,
     findFunctions: (query: string) => searchByKeys(functions, query, ({ by }) => by),
     /** Includes the procedures of the user's organisation, and leaves out pages that are found as functions. */
-    findServices(query: string) {
+    findServices: (query: string) => {
       const found = searchByKeys(functions, query, ({ by }) => by)
       return searchByKeys([...items, ...personal, ...rowsOf(false)], query, ({ by }) => by).filter(({ href }) =>
         found.every((entry) => entry.href !== href),

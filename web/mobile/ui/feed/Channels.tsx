@@ -15,6 +15,7 @@ export function Channels({ label, value, options, onChange, secondary = false }:
   const selected = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     selected.current?.scrollIntoView({ block: 'nearest', inline: 'center' })
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the ref moves to another button when the value changes
   }, [value])
   return (
     <div className={secondary ? 'feed-columns' : 'feed-channels'} role="group" aria-label={label}>

@@ -16,7 +16,9 @@ interface TreeViewProps {
   onChoose: (organisationId: string) => void
 }
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
+const reveal = (element: HTMLElement | null): void => {
+  element?.scrollIntoView({ block: 'nearest' })
+}
 
 /** The organisations below `root`, loaded one level at a time and expanded to show the selection. */
 export function TreeView({ root, selectedId, onChoose }: TreeViewProps): ReactElement {
