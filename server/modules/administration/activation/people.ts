@@ -74,13 +74,15 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
       where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
         and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),
     person as (
-      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.needs_approval, c.in_reach, place.name as place_name, place.county,
+      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.needs_approval, c.in_reach,
         coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
         coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'
           when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.needs_approval) then 'ISSUED'
           else 'LAPSED' end) as state
-      from candidate c join place on place.path = c.path left join activation.code k on k.person_id = c.id)
-    select * from person where ${where} order by path, id limit ${limit}`)
+      from candidate c left join activation.code k on k.person_id = c.id),
+    -- Places have no index here, so join them to one page only.
+    page as materialized (select * from person where ${where} order by path, id limit ${limit})
+    select page.*, place.name as place_name, place.county from page join place on place.path = page.path order by page.path, page.id`)
 }
 
 export function presentPerson({ secrets }: Services, person: Person): z.output<typeof ActivationPerson> {
