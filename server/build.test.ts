@@ -14,7 +14,8 @@ test('every file that the pages import, directly or not, is an input of the buil
   // Iterating over a set also visits the entries added meanwhile.
   for (const path of reached) {
     if (!/\.tsx?$/.test(path)) continue
-    for (const { to } of importsOf(root, [path])) if (to !== undefined && to !== 'nowhere' && !to.startsWith('node:')) reached.add(to)
+    for (const { to } of importsOf(root, [path]))
+      if (to !== undefined && to !== 'nowhere' && !to.startsWith('node:')) reached.add(to.replace(/\?.*/, ''))
   }
   expect([...reached]).toEqual(expect.arrayContaining(['procedures/index.ts', 'rules/index.ts', 'pass/index.ts']))
   expect([...reached].filter((file) => !inputs.has(file))).toEqual([])

@@ -59,7 +59,7 @@ test('an operator-issued password signs the user in, revokes old sessions and is
       where n.account_id = ${me.accountId} and n.kind = 'identity.password' and a.subject_id = n.account_id and a.operation = 'identity.setPassword'`),
   )
   expect(rows).toHaveLength(1)
-  await expect(issuePassword(intranetApp, '19700000002')).rejects.toThrow('尚未开通账号')
+  await expect(issuePassword(intranetApp, '19700000002')).rejects.toThrow('未开通账号')
 })
 
 test('an operator-issued password must be replaced by a different one before any other work', async () => {

@@ -50,7 +50,7 @@ test('a request that is returned, corrected and accepted produces a broadcast sl
   const entryId = await takeOfficeStep(recorder, caseId, 'accept', 3)
   expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
   const slip = await testApp.app.http.inject({ url: `/api/me/cases/${caseId}/papers/${entryId}`, headers: member.headers })
-  expect(readPdf(slip.rawPayload).text).toMatch(/广播单.*李阿香：.*同意广播.*明天上午8点到11点停水.*■早上一次/s)
+  expect(readPdf(slip.rawPayload).text).toMatch(/广播单.*李阿香：.*已批准.*明天上午8点到11点停水.*■早上一次/s)
 })
 
 test('a broadcast date in the past is rejected', async () => {

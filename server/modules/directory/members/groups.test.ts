@@ -48,7 +48,7 @@ test('creating a group gives its leader a post and notifies its members, who for
   expect(below.items).toMatchObject([{ id: first, kind: 'GROUP' }])
   const titles = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
   expect(await titles(leader)).toContain('您担任第一党小组的党小组长')
-  expect((await titles(member)).filter((title) => title === '您编入第一党小组')).toHaveLength(1)
+  expect((await titles(member)).filter((title) => title === '您已编入第一党小组')).toHaveLength(1)
 
   const { posts } = await leader.call(me)
   expect(posts.map(({ role, organisationId: at }) => [role, at])).toContainEqual(['GROUP_LEADER', first])

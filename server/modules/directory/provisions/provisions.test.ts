@@ -9,7 +9,7 @@ import { listDuties } from '#contract/party-life/duties'
 import type { BodyIn } from '#contract/operation'
 import { getRule, listProvisions, listRules, putProvision } from '#contract/directory/provisions'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { addDays, addMonths, dayOf } from '#rules'
+import { addDays, addMonths, dayOf, formatDayWithYear } from '#rules'
 import { withApproval } from '../../../test/approvals.ts'
 
 let testApp: TestApp
@@ -54,7 +54,7 @@ test('an approved provision applies from its start day, only in its county', asy
   const refusal = await county.refusal(putProvision, provisionRequest({}, id))
   expect(refusal.code).toBe('AGREEMENT_NEEDED')
   expect((await province.call(listAgreements)).others[0]?.about.zh).toBe(
-    `甲县委自${from}起对“每月相对固定1天开展主题党日”另行规定：至少2（原为1）。依据：甲县组发〔2026〕9号`,
+    `甲县委自${formatDayWithYear(from).zh}起对“每月相对固定1天开展主题党日”另行规定：至少2（原为1）。依据：甲县组发〔2026〕9号`,
   )
   expect(await withApproval(province, () => county.call(putProvision, provisionRequest({}, id)))).toMatchObject({ id, at: '532530', from })
   expect(await county.call(putProvision, provisionRequest({}, id)), 'sent again').toMatchObject({ id })

@@ -104,7 +104,7 @@ test('a report for a department without staff is given to the next staffed offic
   await bureau.take(id, 'dispatch', { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' })
   const { items } = await bureau.person.call(listReports, { params: { organisationId: bureau.organisationId }, query: { view: 'waiting' } })
   expect(items).toMatchObject([{ id, unitName: '长沙县政务服务管理局' }])
-  expect(JSON.stringify(await follow())).toContain('交给长沙县政务服务管理局')
+  expect(JSON.stringify(await follow())).toContain('派至长沙县政务服务管理局')
 })
 
 test('a complaint about an official never goes to a stand-in, and one about the only discipline office is refused', async () => {
