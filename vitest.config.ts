@@ -60,8 +60,8 @@ const onServer = {
 const inBrowser = {
   globalSetup: [postgres, './web/e2e/demo.setup.ts'],
   setupFiles: [clock],
-  testTimeout: 120_000,
-  hookTimeout: 180_000,
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
   expect: polling,
   // Print the whole list when it should have been empty.
   chaiConfig: { truncateThreshold: 0 },

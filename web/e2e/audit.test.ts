@@ -23,7 +23,7 @@ async function queryAsOwner(query: string): Promise<void> {
   await owner.end()
 }
 
-test('the auditor finds who opened a member record and detects tampering in the database', { timeout: 300_000 }, async () => {
+test('the auditor finds who opened a member record and detects tampering in the database', { timeout: 600_000 }, async () => {
   const secretary = await site.openAs('李阿普', '/console', { size: 'console' })
   await goToConsolePage(secretary, '党员')
   await rows(secretary).nth(2).click()

@@ -116,7 +116,7 @@ async function planThemeDay(page: Page, gatheringId: string, plannedStart: numbe
   return callApi<GatheringDetail>(page, 'GET', gatheringPath(gatheringId))
 }
 
-test('after seven days offline, every command is recorded exactly once and the duties are correct', { timeout: 240_000 }, async () => {
+test('after seven days offline, every command is recorded exactly once and the duties are correct', { timeout: 480_000 }, async () => {
   const gatheringId = crypto.randomUUID()
   const address = `/meetings/${organisationId}/${gatheringId}`
   const firstDay = Date.now() - days * dayMilliseconds

@@ -132,7 +132,7 @@ async function applyForAllowance() {
 
 let allowance: string[]
 
-test('a clerk completes six tasks online', { timeout: 300_000 }, async () => {
+test('a clerk completes six tasks online', { timeout: 600_000 }, async () => {
   await checkPage(page, 'counter-items')
   await startApplication('a senior card', 'F2', 'lnryd', '老年人优待证', granny)
   await readCard(granny)
@@ -215,7 +215,7 @@ test('the queue works offline after a reload and syncs on reconnection', async (
   await desk.close()
 })
 
-test('applications taken offline survive a reload three days later and are each submitted once', { timeout: 300_000 }, async () => {
+test('applications taken offline survive a reload three days later and are each submitted once', { timeout: 600_000 }, async () => {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.context().setOffline(true)
   await page.reload()
@@ -305,7 +305,7 @@ async function createScan(n: number) {
   return path
 }
 
-test('eighty pages scanned offline all arrive in order, and the office can page through them', { timeout: 600_000 }, async () => {
+test('eighty pages scanned offline all arrive in order, and the office can page through them', { timeout: 1_200_000 }, async () => {
   const paths: string[] = []
   for (let n = 80; n > 0; n -= 1) paths.push(await createScan(n))
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))

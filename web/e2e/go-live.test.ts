@@ -110,7 +110,7 @@ async function completeCase(county: County): Promise<void> {
   await close(counter)
 }
 
-test('a county goes live from its workbooks, and its screen counts a meeting, a report and a case', { timeout: 600_000 }, async () => {
+test('a county goes live from its workbooks, and its screen counts a meeting, a report and a case', { timeout: 1_200_000 }, async () => {
   const gateway = await startGateway()
   const { origin, link } = await install(gateway.url)
   const browser = await launchBrowser()

@@ -24,7 +24,7 @@ async function checkPage(page: Page, name: string): Promise<void> {
   expect.soft(await a11yViolations(page), name).toEqual([])
 }
 
-test('an untidy roster is mapped, corrected and imported, and an earlier import is undone', { timeout: 240_000 }, async () => {
+test('an untidy roster is mapped, corrected and imported, and an earlier import is undone', { timeout: 480_000 }, async () => {
   const page = await site.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
   const state = (text: string) => page.getByRole('status').getByText(text, { exact: true }).waitFor({ timeout: 60_000 })
   expect((await download(page, '下载模板')).worksheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])

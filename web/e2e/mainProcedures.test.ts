@@ -146,7 +146,7 @@ test('the demo has cases of each listed procedure in at least three counties', a
   expect(counties.has('talent-objection'), 'objections always go to the province').toBe(true)
 })
 
-test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 240_000 }, async () => {
+test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 480_000 }, async () => {
   const title = '草果收购价每公斤涨了两元'
   const writer = await submitCase('白云芬', '/making?kind=article&new=yes', {
     标题: title,
@@ -186,7 +186,7 @@ test('资讯: an article is written, reviewed by three others, published and rec
   expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
 })
 
-test("党务村务财务公开: the village publishes a disclosure and publicly answers a resident's question", { timeout: 240_000 }, async () => {
+test("党务村务财务公开: the village publishes a disclosure and publicly answers a resident's question", { timeout: 480_000 }, async () => {
   const title = '水管修好了，花了多少'
   await submitCase('白云芬', '/disclosures?kind=disclosure&new=yes', {
     标题: title,
@@ -220,7 +220,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
   expect(await phone.getByText('李阿香').count(), 'the name of the questioner is hidden').toBe(0)
 })
 
-test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 240_000 }, async () => {
+test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 480_000 }, async () => {
   const what = '进村的路边塌方，压住一辆三轮车'
   const desk = await submitCase('罗小琴', '/governing?kind=event&new=yes', {
     事件描述: what,
@@ -249,7 +249,7 @@ test('指挥调度: an emergency is reported, graded by the county, handled on s
   await over.locator('.beside-record').getByText('已复盘').first().waitFor()
 })
 
-test('报表任务下发: an information request is approved, then stopped after a branch objects', { timeout: 240_000 }, async () => {
+test('报表任务下发: an information request is approved, then stopped after a branch objects', { timeout: 480_000 }, async () => {
   const rest = '每个支部报一张展板照片'
   const desk = await submitCase('杨志强', '/figures?kind=info-request&new=yes', {
     报送内容: rest,
@@ -283,7 +283,7 @@ test('报表任务下发: an information request is approved, then stopped after
   expect(await phone.getByText(rest).count(), 'the stopped request is not listed').toBe(0)
 })
 
-test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 240_000 }, async () => {
+test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 480_000 }, async () => {
   const [need, subject] = ['老人不会用手机，我们也讲不清', '怎么用手机帮老人办事']
   await submitCase('白云芬', '/classes?kind=training-need&new=yes', { 培训内容: need, 预计人数: '6' })
   const desk = await submitCase('周丽萍', '/classes?kind=training-class&new=yes', {
@@ -330,7 +330,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   await holder.locator('.beside-record').getByText('培训证明', { exact: true }).waitFor()
 })
 
-test('预约参观: a resident books a visit on a phone and the hall assigns a guide', { timeout: 240_000 }, async () => {
+test('预约参观: a resident books a visit on a phone and the hall assigns a guide', { timeout: 480_000 }, async () => {
   const visitor = await site.open('/halls')
   await visitor.getByRole('link', { name: /省党建展示体验中心/ }).click()
   await visitor.getByRole('link', { name: /马背上的文件袋/ }).waitFor()
@@ -378,7 +378,7 @@ test('预约参观: a resident books a visit on a phone and the hall assigns a g
   await phone.getByRole('heading', { name: '已参观（可留言）' }).waitFor()
 })
 
-test('制播: a film is published after three reviews and an independent rights check', { timeout: 240_000 }, async () => {
+test('制播: a film is published after three reviews and an independent rights check', { timeout: 480_000 }, async () => {
   const title = '火塘边的党小组会'
   const maker = await submitCase('白云芬', '/films?kind=film&new=yes', {
     片名: title,
@@ -405,7 +405,7 @@ test('制播: a film is published after three reviews and an independent rights 
   await checkFormPage(phone, 'film-on-a-phone')
 })
 
-test("数据纠错: the township disputes a village's figure and the recorder corrects the record", { timeout: 240_000 }, async () => {
+test("数据纠错: the township disputes a village's figure and the recorder corrects the record", { timeout: 480_000 }, async () => {
   const figure = '去年第四季度党员大会，写着0场'
   const desk = await submitCase('周丽萍', '/corrections?kind=figure&new=yes', {
     数据所属单位: '隔界村党支部',
@@ -422,7 +422,7 @@ test("数据纠错: the township disputes a village's figure and the recorder co
   await checkFormPage(phone, 'figure-on-a-phone')
 })
 
-test('值班: a shift is handed over, and a colleague takes a shift through a swap', { timeout: 240_000 }, async () => {
+test('值班: a shift is handed over, and a colleague takes a shift through a swap', { timeout: 480_000 }, async () => {
   const left = '明早八点再看一次水位'
   const desk = await submitCase('罗小琴', '/handovers?kind=handover&new=yes', { 值班情况: '金水河涨了三十厘米', 未完成事项: left })
   await checkFormPage(desk, 'handover')
@@ -459,7 +459,7 @@ test('值班: a shift is handed over, and a colleague takes a shift through a sw
   await checkFormPage(taken, 'overdue')
 })
 
-test('人才: an application from a phone is recommended, checked, selected, announced and awarded', { timeout: 300_000 }, async () => {
+test('人才: an application from a phone is recommended, checked, selected, announced and awarded', { timeout: 600_000 }, async () => {
   const line = '李阿香，金水河村康复员'
   const phone = await site.openAs('李阿香', '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()

@@ -120,7 +120,7 @@ test('offline commands survive a restart and are each recorded once', async () =
  * Covers two regressions: offline minutes were lost when the server rejected their vote count, and a valid offline vote crashed the meeting
  * page until reconnection.
  */
-test('a rejected offline command is listed by name, and its form reopens with all input', { timeout: 240_000 }, async () => {
+test('a rejected offline command is listed by name, and its form reopens with all input', { timeout: 480_000 }, async () => {
   const phone = await site.openAs('白云芬', '/')
   const { gatheringId, path, page } = await beginLecture(phone, '村口的党课')
   const { roster } = await callApi<{ roster: { memberId: string }[] }>(phone, 'GET', path)

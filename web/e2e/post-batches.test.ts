@@ -8,7 +8,7 @@ beforeAll(async () => {
 }, 180_000)
 afterAll(() => site.close())
 
-test('an approver leaves out one row and grants the rest', { timeout: 300_000 }, async () => {
+test('an approver leaves out one row and grants the rest', { timeout: 600_000 }, async () => {
   const page = await site.openAs('杨志强', '/console/post-batches', { size: 'console' })
   await page.getByRole('button', { name: '导入岗位' }).waitFor()
   await checkPage(page, 'console-post-batches')

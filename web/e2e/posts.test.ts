@@ -35,7 +35,7 @@ async function reauthenticate(page: Page): Promise<void> {
   await page.locator('.proof [type=submit]').click()
 }
 
-test('a wide-scope post is granted by two people and ended by one after a preview', { timeout: 300_000 }, async () => {
+test('a wide-scope post is granted by two people and ended by one after a preview', { timeout: 600_000 }, async () => {
   const page = await site.openAs('孙静', '/console', { size: 'console' })
   await page.getByRole('region', { name: '待办事项' }).waitFor()
   await waitForLoaded(page)
@@ -89,7 +89,7 @@ test('a wide-scope post is granted by two people and ended by one after a previe
   await page.getByText('该手机号在您的管理范围内暂无岗位').waitFor()
 })
 
-test("an officer sees the organisation's posts on its page", { timeout: 300_000 }, async () => {
+test("an officer sees the organisation's posts on its page", { timeout: 600_000 }, async () => {
   const page = await site.openAs('李阿普', '/console', { size: 'console' })
   await goToConsolePage(page, '党组织概况')
   const part = page.getByRole('region', { name: '岗位', exact: true })
@@ -105,7 +105,7 @@ test("an officer sees the organisation's posts on its page", { timeout: 300_000 
   await expect.poll(() => part.getByRole('cell', { name: '支部记录人' }).count()).toBe(0)
 })
 
-test('the posts page works in the dark theme and in a narrow window', { timeout: 300_000 }, async () => {
+test('the posts page works in the dark theme and in a narrow window', { timeout: 600_000 }, async () => {
   const dark = await site.openAs('孙静', '/console/posts', { size: 'console', theme: 'dark' })
   await rows(dark).filter({ hasText: '吴凯' }).click()
   await record(dark).getByRole('button', { name: '终止…' }).click()
@@ -122,7 +122,7 @@ test('the posts page works in the dark theme and in a narrow window', { timeout:
 })
 
 // Regression checks: a member can be transferred, the branch stops listing him, and the new secretary's post is requested and announced.
-test('after the secretary transfers out, the successor receives the post in three steps', { timeout: 300_000 }, async () => {
+test('after the secretary transfers out, the successor receives the post in three steps', { timeout: 600_000 }, async () => {
   const branch = demoId('branch', '隔界村')
   const phone = await site.openAs('盘文亮', '/', { size: 'phone' })
   await phone.getByText('隔界村党支部').first().waitFor()

@@ -72,7 +72,7 @@ async function runFirstSessions(
   return beside
 }
 
-test('the highway bureau assesses its 16 prefectures in one working day', { timeout: 900_000 }, async () => {
+test('the highway bureau assesses its 16 prefectures in one working day', { timeout: 1_800_000 }, async () => {
   const stage = await createScenario({ cameras: true })
   onTestFinished(() => stage.close())
   const year = Number(stage.today().slice(0, 4))

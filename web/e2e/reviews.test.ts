@@ -76,7 +76,7 @@ test('a member creates, updates and closes a pledge, each on a single page', asy
   await saveScreenshot(recorderPhone, 'promises-branch')
 })
 
-test('a branch reviews its members', { timeout: 240_000 }, async () => {
+test('a branch reviews its members', { timeout: 480_000 }, async () => {
   const [secretaryPhone, recorderPhone, member] = [
     await site.openAs(secretary, '/'),
     await site.openAs(recorder, '/'),

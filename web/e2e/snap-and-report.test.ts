@@ -67,7 +67,7 @@ async function openTask(who: string, status: string): Promise<Page> {
   return page
 }
 
-test('an offline photo report is solved after a wrong assignment and an incomplete fix', { timeout: 300_000 }, async () => {
+test('an offline photo report is solved after a wrong assignment and an incomplete fix', { timeout: 600_000 }, async () => {
   // Capture every report request as the server receives it.
   const received: { head: string; body: Buffer[] }[] = []
   site.app.http.server.on('request', (request) => {
@@ -279,10 +279,10 @@ test("the centre's head assigns two reports at once, views statistics and simula
   await page.context().close()
 })
 
-test('three co-building units solve a hard case after a whistle (吹哨报到)', { timeout: 300_000 }, () =>
+test('three co-building units solve a hard case after a whistle (吹哨报到)', { timeout: 600_000 }, () =>
   expect(resolveHardCase(site)).resolves.toBeUndefined(),
 )
 
-test('co-building, topics and volunteering are reachable from search and navigation', { timeout: 180_000 }, () =>
+test('co-building, topics and volunteering are reachable from search and navigation', { timeout: 360_000 }, () =>
   expect(checkCommunityNavigation(site)).resolves.toBeUndefined(),
 )

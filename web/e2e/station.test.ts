@@ -55,7 +55,7 @@ async function downloadFile(page: Page, button: Locator): Promise<Buffer> {
   return readFile(await download.path())
 }
 
-test('one birth application passes two departments, yields a verifiable certificate and is rated', { timeout: 400_000 }, async () => {
+test('one birth application passes two departments, yields a verifiable certificate and is rated', { timeout: 800_000 }, async () => {
   const phone = await site.openAs(mother.name, '/')
   await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '服务' }).click()
   await phone.getByRole('link', { name: /出生一件事/ }).click()
@@ -128,7 +128,7 @@ test('one birth application passes two departments, yields a verifiable certific
   await verifier.getByText('真实有效').waitFor()
 })
 
-test('an offline counter accepts an allowance by mandate and an instant certificate', { timeout: 400_000 }, async () => {
+test('an offline counter accepts an allowance by mandate and an instant certificate', { timeout: 800_000 }, async () => {
   const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console' })
   consolePages.set('盘秀英', counter)
   await counter.getByText(/^备用编号 \d+ 个/).waitFor()

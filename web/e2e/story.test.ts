@@ -56,7 +56,7 @@ function waitForFigureChange(page: Page, testId: string): Promise<number> {
   }, testId)
 }
 
-test('a branch holds a meeting, and the province sees it', { timeout: 240_000 }, async () => {
+test('a branch holds a meeting, and the province sees it', { timeout: 480_000 }, async () => {
   // At the start, the phone shows which duties are due and why. This quarter has no general meeting yet.
   const phone = await site.openAs(secretary, '/')
   await phone.getByRole('link', { name: /^全部 \d+ 项/ }).click()

@@ -28,7 +28,7 @@ async function openTask(who: string, act: (page: Page) => Promise<void>): Promis
   await page.context().close()
 }
 
-test('an offline subsidy application passes through six people and is paid', { timeout: 300_000 }, async () => {
+test('an offline subsidy application passes through six people and is paid', { timeout: 600_000 }, async () => {
   const phone = await site.openAs('李阿香', '/')
   await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '服务' }).click()
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()

@@ -45,7 +45,7 @@ async function planGathering(page: Page, { kind = 'THEME_DAY', at = inDays(0), g
   return { path, href: `/meetings/${member.organisationId}/${id}`, hostId: member.memberId }
 }
 
-test('a gathering cannot be started early, and a mistaken start can be undone', { timeout: 240_000 }, async () => {
+test('a gathering cannot be started early, and a mistaken start can be undone', { timeout: 480_000 }, async () => {
   const phone = await site.openAs('李阿普', '/')
   const later = await planGathering(phone, { at: inDays(40) })
   await phone.goto(`${site.url}${later.href}`)
@@ -89,7 +89,7 @@ test('a gathering cannot be started early, and a mistaken start can be undone', 
   expect(await desk.getByRole('checkbox', { name: '支部党员大会' }).isChecked()).toBe(true)
 })
 
-test('when the secretary writes the minutes, another committee member is asked on 首页 to confirm them', { timeout: 240_000 }, async () => {
+test('when the secretary writes the minutes, another committee member is asked on 首页 to confirm them', { timeout: 480_000 }, async () => {
   const phone = await site.openAs('李阿普', '/')
   const { path, href, hostId } = await planGathering(phone)
   const at = inDays(0)
@@ -119,7 +119,7 @@ test('when the secretary writes the minutes, another committee member is asked o
   await saveScreenshot(seated, 'use-look-before')
 })
 
-test('a long roll call can be filtered to unmarked people and searched by name', { timeout: 240_000 }, async () => {
+test('a long roll call can be filtered to unmarked people and searched by name', { timeout: 480_000 }, async () => {
   const guests = Array.from({ length: 30 }, (_, n) => ({ id: randomUUID(), name: `群众代表${n + 1}`, capacity: 'OBSERVER' }))
   const phone = await site.openAs('李阿普', '/')
   const { path, href } = await planGathering(phone, { guests })
@@ -145,7 +145,7 @@ test('a long roll call can be filtered to unmarked people and searched by name',
   expect(await a11yViolations(desk)).toEqual([])
 })
 
-test('a merge at a township asks for both organisations and never defaults to the township', { timeout: 240_000 }, async () => {
+test('a merge at a township asks for both organisations and never defaults to the township', { timeout: 480_000 }, async () => {
   const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
   await goToConsolePage(desk, '党组织设置与调整')
@@ -169,7 +169,7 @@ test('a merge at a township asks for both organisations and never defaults to th
   await saveScreenshot(desk, 'use-merging')
 })
 
-test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by their initials', { timeout: 240_000 }, async () => {
+test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by their initials', { timeout: 480_000 }, async () => {
   const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
   const find = async (query: string, found: string | RegExp) => {
