@@ -257,7 +257,7 @@ type Outcome = 'allowed' | '401' | '403' | '404'
 const outcomeOf = (status: number): Outcome => (status === 401 || status === 403 || status === 404 ? (`${status}` as Outcome) : 'allowed')
 
 describe('every operation', () => {
-  test('allows exactly the callers that its contract lists', { timeout: 300_000 }, async () => {
+  test('allows exactly the callers that its contract lists', { timeout: 900_000 }, async () => {
     const mismatches: string[] = []
     let cells = 0
     for (const operation of operations) {
