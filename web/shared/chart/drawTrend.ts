@@ -46,7 +46,7 @@ const lineStyle = (colour: string, isFirst: boolean) => ({
 function buildOptions({ kind, months, series }: Trend, colours: Colours, language: Language, font: CSSStyleDeclaration): EChartsCoreOption {
   const isRate = kind === 'rate'
   const fontSize = Number.parseFloat(font.fontSize)
-  const textStyle = { color: colours.ink2, fontFamily: font.fontFamily, fontSize }
+  const textStyle = { color: colours.ink2, fontFamily: font.getPropertyValue('font-family'), fontSize }
   const axisFormat = new Intl.NumberFormat(language, isRate ? { style: 'percent' } : { notation: 'compact' })
   const monthFormat = new Intl.DateTimeFormat(language, { month: 'short' })
   return {
