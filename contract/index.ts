@@ -78,6 +78,9 @@ import * as postbatches from './portal/postBatches.ts'
 import * as directory from './directory/directory.ts'
 import * as setup from './administration/setup.ts'
 import * as imports from './administration/imports.ts'
+import * as news from './media/news.ts'
+import * as live from './media/live.ts'
+import * as terminals from './media/terminals.ts'
 
 /** The contract modules. Each exports operations and the schemas that `openapi.json` names. */
 export const contracts: object[] = [
@@ -158,6 +161,9 @@ export const contracts: object[] = [
   directory,
   setup,
   imports,
+  news,
+  live,
+  terminals,
 ]
 
 function isOperation(value: unknown): value is Operation {

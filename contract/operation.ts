@@ -64,7 +64,7 @@ export type Access =
     }
   | { may: Permission; within: 'post'; purpose?: true; fresh?: true; expect: Expected }
 
-export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE'
+export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE' | 'HEAD' | 'PATCH'
 
 export interface Operation<
   Params extends z.ZodType = z.ZodType,
@@ -87,8 +87,8 @@ export interface Operation<
   fails?: readonly string[]
   /** Maximum body size in bytes. Default: 1 MiB. */
   bodyLimit?: number
-  /** `bytes` for a raw file body; `form` where a standard requires form encoding. Default: JSON. */
-  bodyType?: 'json' | 'bytes' | 'form'
+  /** `bytes` for a raw file body; `stream` for one that the handler reads itself; `form` where a standard requires it. Default: JSON. */
+  bodyType?: 'json' | 'bytes' | 'stream' | 'form'
   /** The error format, where a standard requires one other than problem+json (`RouteHandler.refusal`). */
   refuses?: z.ZodType
   /** The response is a stream of server-sent events, resumable with `Last-Event-ID`. `returns` describes each event's data. */

@@ -42,6 +42,10 @@ import { imports } from '#modules/administration/imports'
 import { setup } from '#modules/administration/setup'
 import { status } from '#modules/administration/status'
 import { sms } from '#modules/administration/sms'
+import { library } from '#modules/media/library'
+import { news } from '#modules/media/news'
+import { live } from '#modules/media/live'
+import { terminals } from '#modules/media/terminals'
 
 export const modules: readonly Module[] = [
   areas,
@@ -61,6 +65,10 @@ export const modules: readonly Module[] = [
   partners,
   stations,
   rooms,
+  library,
+  news,
+  live,
+  terminals,
   meetings,
   standing,
   study,

@@ -16,7 +16,18 @@ const files = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', '
 const imports = importsOf(projectRoot, files)
 const moduleOrder = modules.map((m) => m.name)
 /** The groups of `server/modules`, lowest first. A module imports from its own group and from lower ones. */
-const groups = ['directory', 'core', 'public-services', 'party-life', 'portal', 'membership', 'appraisal', 'administration', 'intranet']
+const groups = [
+  'directory',
+  'core',
+  'public-services',
+  'media',
+  'party-life',
+  'portal',
+  'membership',
+  'appraisal',
+  'administration',
+  'intranet',
+]
 const moduleFolders = files.flatMap((path) => /^(server\/modules\/[^/]+\/[^/]+)\/index\.ts$/.exec(path)?.[1] ?? [])
 const folderOf = (name: string) => moduleFolders.find((folder) => folder.endsWith(`/${name}`))
 

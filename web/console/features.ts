@@ -15,6 +15,10 @@ import { members } from './directory/members/manifest.ts'
 import { organisations } from './directory/organisations/manifest.ts'
 import { provisions } from './directory/provisions/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
+import { library } from './media/library/manifest.ts'
+import { live } from './media/live/manifest.ts'
+import { news } from './media/news/manifest.ts'
+import { terminals } from './media/terminals/manifest.ts'
 import { admission } from './membership/admission/manifest.ts'
 import { dues } from './membership/dues/manifest.ts'
 import { statistics } from './membership/statistics/manifest.ts'
@@ -52,6 +56,10 @@ export const features = [
   organisations,
   provisions,
   registers,
+  library,
+  news,
+  live,
+  terminals,
   admission,
   dues,
   statistics,

@@ -7,6 +7,9 @@ import { agencies } from './directory/agencies/manifest.ts'
 import { members } from './directory/members/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
 import { home } from './home/manifest.ts'
+import { library } from './media/library/manifest.ts'
+import { live } from './media/live/manifest.ts'
+import { news } from './media/news/manifest.ts'
 import { admission } from './membership/admission/manifest.ts'
 import { dues } from './membership/dues/manifest.ts'
 import { transfers } from './membership/transfers/manifest.ts'
@@ -36,6 +39,9 @@ export const features: Feature[] = [
   agencies,
   members,
   registers,
+  library,
+  live,
+  news,
   admission,
   dues,
   transfers,

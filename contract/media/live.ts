@@ -1,0 +1,1 @@
+export const apiTag = { name: 'live', description: 'Live broadcasts 直播' }

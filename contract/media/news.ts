@@ -1,0 +1,1 @@
+export const apiTag = { name: 'news', description: 'News 资讯' }
