@@ -16,6 +16,7 @@ type LocalKey =
   | 'tour'
   | 'elder'
   | 'study.text'
+  | 'playback'
   | 'reports'
   | 'room'
   | 'region'
