@@ -1,5 +1,7 @@
 /** The type of a console feature's `manifest.ts`. The side menu, the tabs, Ctrl-K and the routes are built from the manifests. */
 import type { ComponentType } from 'react'
+import type { z } from 'zod'
+import type { Case } from '#contract/core/cases'
 import type { getOrganisation } from '#contract/directory/organisations'
 import type { me } from '#contract/portal/identity'
 import type { ReturnsOf } from '#contract/operation'
@@ -45,6 +47,19 @@ export interface Page {
 /** Maps a link in a notification or task to a console path. `own` is the id of the post's organisation; `groups` are the pattern's. */
 type LinkRule = [pattern: RegExp, toPath: (own: string, ...groups: string[]) => string]
 
+export interface CasePanelProps {
+  /** The organisation for which the user has opened the case. */
+  organisationId: string
+  caseDetail: z.output<typeof Case>
+}
+
+/** Shows a case's subject, such as a film, above the step buttons. */
+export interface CasePanel {
+  load: () => Promise<ComponentType<CasePanelProps>>
+  /** Keys of the answers that the panel shows, which the case page then leaves out. */
+  replaces?: readonly string[]
+}
+
 export interface Feature<Id extends string = string> {
   /** By page id, which is unique in the console. */
   pages: Record<Id, Page>
@@ -52,6 +67,8 @@ export interface Feature<Id extends string = string> {
   translations?: () => Promise<unknown>
   /** The first matching rule wins. A link without a rule opens the phone app. */
   links?: LinkRule[]
+  /** By procedure code. */
+  casePanels?: Record<string, CasePanel>
 }
 
 /** Declares a feature, keeping its page ids in the type. */

@@ -26,7 +26,9 @@ import { formatDate, formatDeadline } from '../../../shared/dates.ts'
 import { ElectionPart } from '../../../shared/membership/elections/lazy.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
+import { Loading } from '../../../shared/states.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
+import { findCasePanel } from '../../ui/navigation.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useCanOpenCase } from '../../ui/permissions.ts'
@@ -72,19 +74,19 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
   const address = useUrlState()
   const mayBegin = useCanOpenCase()
   const [isCopying, setCopying] = useState(false)
-  const [opening] = whole.entries
+  const panel = findCasePanel(whole.procedure)
+  const entries = whole.entries.map((entry) => ({ ...entry, answers: omitAnswers(entry.answers, panel?.replaces ?? []) }))
+  const [opening] = entries
   // The organisation that opened the case can copy it into a new case and change only the differences.
   const isOwn = whole.organisationId === organisationId && mayBegin(guide.begins, organisationId)
   // A case that an office opens for its area has no individual applicant.
   const hasApplicant = whole.organisationId === null && getPersonAnswers(opening?.answers ?? {}).length > 0
   // Show the latest input (a visit, opinions, a correction) next to the step buttons, where the next handler decides.
-  const entriesWithAnswers = whole.entries
+  const entriesWithAnswers = entries
     .map((entry, i) => ({
       entry,
       rows:
-        i === 0 || formatOverriddenAnswers(guide, whole.entries, i, localize).length > 0
-          ? []
-          : formatChangedAnswers(guide, whole.entries, i, localize),
+        i === 0 || formatOverriddenAnswers(guide, entries, i, localize).length > 0 ? [] : formatChangedAnswers(guide, entries, i, localize),
     }))
     .filter(({ rows }) => rows.length > 0)
   const isLong = ({ entry, rows }: (typeof entriesWithAnswers)[number]) => entry.paper !== null && rows.length > maxInlineRows
@@ -95,8 +97,8 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
    * above.
    */
   const timelineRows = (i: number) => {
-    const overruled = formatOverriddenAnswers(guide, whole.entries, i, localize)
-    return (i === 0 ? overruled : formatChangedAnswers(guide, whole.entries, i, localize)).map(([question, answer]): [string, string] => [
+    const overruled = formatOverriddenAnswers(guide, entries, i, localize)
+    return (i === 0 ? overruled : formatChangedAnswers(guide, entries, i, localize)).map(([question, answer]): [string, string] => [
       overruled.some((row) => String(row) === String([question, answer])) ? t('console.cases.former', { question }) : question,
       answer,
     ])
@@ -144,6 +146,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
           {localize(stateWords)}
         </p>
       ))}
+      <Suspense fallback={<Loading />}>{panel && <panel.Panel organisationId={organisationId} caseDetail={whole} />}</Suspense>
       {recentEntries.map(({ entry, rows }) => (
         <div key={entry.id} className="last-word">
           <p>
@@ -169,9 +172,9 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
       )}
       {opening !== undefined && (
         <>
-          <FormAnswers guide={guide} form={opening.form} answers={prefillFromEntries(guide, whole.entries, opening.form)} />
+          <FormAnswers guide={guide} form={opening.form} answers={prefillFromEntries(guide, entries, opening.form)} />
           <Attachments
-            answers={latestFormAnswers(whole.entries, opening.form)}
+            answers={latestFormAnswers(entries, opening.form)}
             fetch={(fileId) => callForFile(getCaseFile, { params: { organisationId, caseId: whole.id, fileId } })}
           />
           {typeof report === 'string' && (
@@ -194,7 +197,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
       ))}
       <h3>{t('console.cases.happened')}</h3>
       <ol className="time-line follows">
-        {whole.entries
+        {entries
           .map((entry, i) => ({ entry, i }))
           .toReversed()
           .map(({ entry, i }) => (
@@ -218,6 +221,9 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
     </div>
   )
 }
+
+const omitAnswers = (answers: Answers, keys: readonly string[]): Answers =>
+  Object.fromEntries(Object.entries(answers).filter(([key]) => !keys.includes(key)))
 
 function FormAnswers({ guide, form, answers }: { guide: Guide; form: string | null; answers: Answers }) {
   const localize = useLocalize()
