@@ -1,5 +1,6 @@
 import '../shared/polyfills.ts'
 import { lazy } from 'react'
+import { registerCasePanels } from '../shared/core/cases/casePanels.ts'
 import { isKiosk } from '../shared/device.ts'
 import zhMobile from '../shared/i18n/zh/mobile.json'
 import { startBranding } from '../shared/branding.tsx'
@@ -15,6 +16,7 @@ const Kiosk = lazy(async () => ({ default: (await import('./public-services/serv
 
 if (!isKiosk) startOffline(hasUserInput, canQueueOnMobile)
 registerMenus(features)
+registerCasePanels(features)
 startBranding()
 void startWebApp({
   name: 'mobile',

@@ -1,12 +1,11 @@
 /** The type of a console feature's `manifest.ts`. The side menu, the tabs, Ctrl-K and the routes are built from the manifests. */
 import type { ComponentType } from 'react'
-import type { z } from 'zod'
-import type { Case } from '#contract/core/cases'
 import type { getOrganisation } from '#contract/directory/organisations'
 import type { me } from '#contract/portal/identity'
 import type { ReturnsOf } from '#contract/operation'
 import type { Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
+import type { CasePanel } from '../../shared/core/cases/casePanels.ts'
 import type { Area } from './areas.ts'
 import type { Audience } from './audience.ts'
 
@@ -47,18 +46,7 @@ export interface Page {
 /** Maps a link in a notification or task to a console path. `own` is the id of the post's organisation; `groups` are the pattern's. */
 type LinkRule = [pattern: RegExp, toPath: (own: string, ...groups: string[]) => string]
 
-export interface CasePanelProps {
-  /** The organisation for which the user has opened the case. */
-  organisationId: string
-  caseDetail: z.output<typeof Case>
-}
-
-/** Shows a case's subject, such as a film, above the step buttons. */
-export interface CasePanel {
-  load: () => Promise<ComponentType<CasePanelProps>>
-  /** Keys of the answers that the panel shows, which the case page then leaves out. */
-  replaces?: readonly string[]
-}
+export type { CasePanelProps } from '../../shared/core/cases/casePanels.ts'
 
 export interface Feature<Id extends string = string> {
   /** By page id, which is unique in the console. */

@@ -1,10 +1,10 @@
 /** Looks up the console's pages. The entry point passes the manifests in, so a page can import this file without a cycle. */
-import type { ComponentType } from 'react'
 import type { Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
+import { registerCasePanels } from '../../shared/core/cases/casePanels.ts'
 import { lazyPage } from '../../shared/lazyPage.ts'
 import type { Area } from './areas.ts'
-import type { CasePanel, CasePanelProps, Feature, Page } from './feature.ts'
+import type { Feature, Page } from './feature.ts'
 
 /** Filled by `features.ts`, so that a mistyped page id is a type error. */
 export interface Register {}
@@ -15,7 +15,6 @@ let pages = new Map<string, Page>()
 /** The pages of this zone, in menu order. */
 let available: PageId[] = []
 let links: NonNullable<Feature['links']> = []
-let casePanels = new Map<string, CasePanel & { Panel: ComponentType<CasePanelProps> }>()
 
 /**
  * Sets the console's pages. Call it before the first render.
@@ -34,14 +33,10 @@ export function registerFeatures(features: readonly Feature[], isAvailable: (id:
     .sort(([, a], [, b]) => a.area.order - b.area.order || a.order - b.order)
     .map(([id]) => id as PageId)
   links = features.flatMap((feature) => feature.links ?? [])
-  casePanels = new Map()
-  for (const feature of features)
-    for (const [code, panel] of Object.entries(feature.casePanels ?? {}))
-      casePanels.set(code, { ...panel, Panel: lazyPage(panel.load, feature.translations) })
+  registerCasePanels(features)
 }
 
-/** The panel that a feature adds to the cases of this procedure. */
-export const findCasePanel = (procedure: string): ReturnType<typeof casePanels.get> => casePanels.get(procedure)
+export { findCasePanel } from '../../shared/core/cases/casePanels.ts'
 
 export const findPage = (id: PageId | undefined): Page | undefined => pages.get(id ?? '')
 

@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react'
 import { holds, type Permission } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
+import type { CasePanel } from '../../shared/core/cases/casePanels.ts'
 import type { Session } from '../../shared/session.tsx'
 import type { TileIconName } from './TileIcon.tsx'
 
@@ -46,6 +47,8 @@ export interface Feature {
   menu?: MenuEntry[]
   /** Imports the feature's `translations.ts` before one of its pages is shown. */
   translations?: () => Promise<unknown>
+  /** By procedure code. */
+  casePanels?: Record<string, CasePanel>
 }
 
 /** `/a/:id/:tab?` gives `{ id: string; tab: string | undefined }`. */

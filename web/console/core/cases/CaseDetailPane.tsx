@@ -19,6 +19,7 @@ import {
   prefillFromEntries,
   formatEntryTime,
 } from '../../../shared/core/cases/caseAnswers.ts'
+import { entriesBesidePanel, findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { PublicComments } from '../../../shared/core/cases/PublicComments.tsx'
 import { buildApiUrl, callForFile } from '../../../shared/client.ts'
@@ -28,7 +29,6 @@ import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Loading } from '../../../shared/states.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
-import { findCasePanel } from '../../ui/navigation.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useCanOpenCase } from '../../ui/permissions.ts'
@@ -75,7 +75,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
   const mayBegin = useCanOpenCase()
   const [isCopying, setCopying] = useState(false)
   const panel = findCasePanel(whole.procedure)
-  const entries = whole.entries.map((entry) => ({ ...entry, answers: omitAnswers(entry.answers, panel?.replaces ?? []) }))
+  const entries = entriesBesidePanel(whole)
   const [opening] = entries
   // The organisation that opened the case can copy it into a new case and change only the differences.
   const isOwn = whole.organisationId === organisationId && mayBegin(guide.begins, organisationId)
@@ -221,9 +221,6 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
     </div>
   )
 }
-
-const omitAnswers = (answers: Answers, keys: readonly string[]): Answers =>
-  Object.fromEntries(Object.entries(answers).filter(([key]) => !keys.includes(key)))
 
 function FormAnswers({ guide, form, answers }: { guide: Guide; form: string | null; answers: Answers }) {
   const localize = useLocalize()

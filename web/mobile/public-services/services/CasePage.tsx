@@ -2,6 +2,7 @@
 import { lazy, Suspense, useState } from 'react'
 import { Link, Redirect, useLocation, useSearch } from 'wouter'
 import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
+import { entriesBesidePanel, findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { newId } from '../../../shared/device.ts'
 import { ElectionPart, ElectionStep, isElectionStep } from '../../../shared/membership/elections/lazy.ts'
@@ -91,6 +92,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
   }
   if (caseData?.procedure === 'report' && guide !== undefined) return <Redirect to={`/reports/${caseId}?of=${of}`} replace />
   if (caseData?.procedure === 'admission') return <Redirect to={`/admissions/${caseId}?of=${of}`} replace />
+  const panel = of === null || caseData === undefined ? undefined : findCasePanel(caseData.procedure)
   const atOnce = {
     ...caseState,
     // The error is shown beside the button.
@@ -129,7 +131,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
         (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
       {caseData !== undefined && (rejected === undefined || caseData.number !== '') && (
         <CaseStatusView
-          whole={caseData}
+          whole={panel ? { ...caseData, entries: entriesBesidePanel(caseData) } : caseData}
           guide={guide}
           stepAt={casePath}
           partAt={({ id }) => casePath().replace(caseId, id)}
@@ -138,6 +140,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
           file={caseState.file}
           afterwards={
             <Suspense>
+              {of !== null && panel && <panel.Panel organisationId={of} caseDetail={caseData} />}
               {of === null && caseData.procedure === 'talent' && caseData.certified && caseData.end === null && (
                 <Link href="/talent" className="button outline wide">
                   {t('mobile.services.byCard')}
