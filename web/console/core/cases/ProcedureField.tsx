@@ -10,6 +10,7 @@ import { FormField } from '../../ui/form/FormField.tsx'
 import { PersonInputs } from './PersonInputs.tsx'
 
 const GroundControl = lazy(async () => ({ default: (await import('../../directory/maps/GroundControl.tsx')).GroundControl }))
+const AssetField = lazy(async () => ({ default: (await import('../../media/library/AssetField.tsx')).AssetField }))
 
 /** A choice with more options is shown as a dropdown. */
 const maxRadios = 11
@@ -35,12 +36,18 @@ export function ProcedureField({ error, ...props }: Props): ReactElement {
 export function CaseControl({
   code,
   name,
-  field: { type },
+  field: { type, among },
   organisationId = '',
   value,
   onChange,
   ...aria
 }: Omit<Props, 'error'>): ReactElement {
+  if (among !== undefined && 'found' in among && among.found === 'library.assets')
+    return (
+      <Suspense>
+        <AssetField {...aria} organisationId={organisationId} value={value as Chosen | undefined} onChange={onChange} />
+      </Suspense>
+    )
   if (type === 'entry') return <EntryField {...aria} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
   if (type === 'files') return <AttachmentsField files={(value ?? []) as Attached[]} onFiles={onChange} />
   if (type === 'person')

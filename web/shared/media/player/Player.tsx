@@ -62,8 +62,9 @@ function SourcePlayer(props: PlayerProps): ReactElement {
   const { captions = [] } = source
   const t = useT()
   const mediaRef = useRef<HTMLVideoElement>(null)
-  const [settings, setSettings] = useState<Settings>({ quality: 'auto', speed: 1, captions: captions[0]?.language ?? '', audioTrack: 0 })
-  const change = (part: Partial<Settings>) => setSettings((current) => ({ ...current, ...part }))
+  const [chosen, setChosen] = useState<Partial<Settings>>({})
+  const settings: Settings = { quality: 'auto', speed: 1, captions: captions[0]?.language ?? '', audioTrack: 0, ...chosen }
+  const change = (part: Partial<Settings>) => setChosen((current) => ({ ...current, ...part }))
   const playlistUrl = (settings.quality === 'audio' ? source.audioOnlyUrl : undefined) ?? source.hlsUrl
   const { status, qualities, restart } = useStream(mediaRef, {
     url: playlistUrl ?? source.download?.url ?? '',
@@ -71,7 +72,7 @@ function SourcePlayer(props: PlayerProps): ReactElement {
     isLive,
     autoPlay,
     startAt,
-    height: Number(settings.quality) || undefined,
+    quality: Number(settings.quality) || undefined,
     audioTrack: settings.audioTrack,
     onError,
   })

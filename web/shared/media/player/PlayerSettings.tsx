@@ -9,7 +9,7 @@ type FullSource = z.output<typeof Playback>
 export type PlayerSource = Pick<FullSource, 'id' | 'title' | 'kind' | 'hlsUrl'> & Partial<FullSource>
 
 export interface Settings {
-  /** `auto`, `audio` for the sound only, or a height in pixels. */
+  /** `auto`, `audio` for the sound only, or one of the qualities. */
   quality: string
   speed: number
   /** A language tag, or an empty string for no captions. */
@@ -25,7 +25,7 @@ const speeds = [0.5, 0.75, 1, 1.25, 1.5, 2]
 interface PlayerSettingsProps {
   source: PlayerSource
   isLive: boolean
-  /** Heights of the picture in pixels. */
+  /** The picture's shorter side in pixels, lowest first. */
   qualities: readonly number[]
   settings: Settings
   onChange: (change: Partial<Settings>) => void
@@ -36,7 +36,7 @@ export function PlayerSettings({ source, isLive, qualities, settings, onChange }
   const { captions = [], audioTracks = [], download } = source
   const qualityOptions: Option[] = [
     ['auto', t('player.auto')],
-    ...(qualities.length > 1 ? qualities.toReversed() : []).map((height): Option => [String(height), `${height}P`]),
+    ...(qualities.length > 1 ? qualities.toReversed() : []).map((quality): Option => [String(quality), `${quality}P`]),
   ]
   if (source.kind === 'VIDEO' && source.audioOnlyUrl) qualityOptions.push(['audio', t('player.audioOnly')])
   // The browser's own menu may have set another speed.

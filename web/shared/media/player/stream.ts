@@ -1,6 +1,6 @@
 /** Connects a media element to a playlist or a file, and keeps it connected on a weak network. */
 import type Hls from 'hls.js'
-import type { ErrorData, HlsConfig } from 'hls.js'
+import type { ErrorData, HlsConfig, Level } from 'hls.js'
 
 /** `unavailable`: withdrawn, expired or not permitted. `unplayable`: the browser cannot load or decode it. */
 export type PlaybackFailure = 'unavailable' | 'unplayable'
@@ -13,15 +13,15 @@ export interface StreamOptions {
   /** In seconds. */
   startAt: number
   onStatus: (status: StreamStatus) => void
-  /** Receives the heights of the picture in pixels, unless the browser chooses the quality itself. */
-  onQualities: (heights: number[]) => void
+  /** Receives the qualities (the picture's shorter side in pixels), unless the browser chooses the quality itself. */
+  onQualities: (qualities: number[]) => void
   /** Asks the caller to close this stream and open a new one. */
   onRestart: () => void
 }
 
 export interface Stream {
-  /** @param height in pixels; undefined adapts to the network. @param audioTrack 0 is the original sound */
-  select(height: number | undefined, audioTrack: number): void
+  /** @param quality undefined adapts to the network. @param audioTrack 0 is the original sound */
+  select(quality: number | undefined, audioTrack: number): void
   close(): void
 }
 
@@ -102,7 +102,7 @@ function openNatively(media: HTMLMediaElement, { url, isLive, startAt, signal, o
   media.addEventListener('error', onError, { signal })
   media.src = url
   return {
-    select(_height, track) {
+    select(_quality, track) {
       audioTrack = track
       applyAudioTrack()
     },
@@ -113,15 +113,17 @@ function openNatively(media: HTMLMediaElement, { url, isLive, startAt, signal, o
   }
 }
 
+const qualityOf = ({ width, height }: Level): number => Math.min(width, height)
+
 function openWithHlsJs(media: HTMLMediaElement, connection: Connection): Stream {
   const { url, isLive, startAt, signal, onStatus, onQualities, onRestart, retryLater } = connection
   let hls: Hls | undefined
-  let selected: { height: number | undefined; audioTrack: number } = { height: undefined, audioTrack: 0 }
+  let selected: { quality: number | undefined; audioTrack: number } = { quality: undefined, audioTrack: 0 }
   let hasRecoveredMedia = false
 
   function applySelection(): void {
     if (hls === undefined) return
-    const level = hls.levels.findIndex(({ height }) => height === selected.height)
+    const level = hls.levels.findIndex((each) => qualityOf(each) === selected.quality)
     // Unlike `currentLevel`, `nextLevel` does not interrupt playback.
     if (level !== hls.manualLevel) hls.nextLevel = level
     if (selected.audioTrack < hls.audioTracks.length && selected.audioTrack !== Math.max(hls.audioTrack, 0))
@@ -146,7 +148,7 @@ function openWithHlsJs(media: HTMLMediaElement, connection: Connection): Stream 
     const fillBuffer = () => void (player.config.maxMaxBufferLength = bufferSeconds.playing)
     media.addEventListener('play', fillBuffer, { signal })
     player.on(Events.MANIFEST_PARSED, () => {
-      onQualities(player.levels.map(({ height }) => height).filter((height) => height > 0))
+      onQualities(player.levels.map(qualityOf).filter((quality) => quality > 0))
       applySelection()
     })
     player.on(Events.AUDIO_TRACKS_UPDATED, () => queueMicrotask(applySelection))
@@ -158,8 +160,8 @@ function openWithHlsJs(media: HTMLMediaElement, connection: Connection): Stream 
 
   import('hls.js').then((module) => start(module.default)).catch(() => signal.aborted || onStatus('unplayable'))
   return {
-    select(height, audioTrack) {
-      selected = { height, audioTrack }
+    select(quality, audioTrack) {
+      selected = { quality, audioTrack }
       applySelection()
     },
     close: () => hls?.destroy(),

@@ -9,7 +9,7 @@ interface StreamInput {
   /** The first position, in seconds. */
   startAt: number
   /** The chosen quality in pixels; undefined adapts to the network. */
-  height: number | undefined
+  quality: number | undefined
   /** 0 is the original sound. */
   audioTrack: number
   onError: ((failure: PlaybackFailure) => void) | undefined
@@ -17,7 +17,7 @@ interface StreamInput {
 
 interface StreamState {
   status: StreamStatus
-  /** Heights of the picture in pixels. */
+  /** The picture's shorter side in pixels, lowest first. */
   qualities: number[]
   restart: () => void
 }
@@ -35,14 +35,14 @@ async function play(media: HTMLMediaElement): Promise<void> {
 
 /** Streams `url` into a media element. After a restart or a change of `url`, playback continues at the same position. */
 export function useStream(mediaRef: RefObject<HTMLMediaElement | null>, input: StreamInput): StreamState {
-  const { url, isHls, isLive, height, audioTrack } = input
+  const { url, isHls, isLive, quality, audioTrack } = input
   const [status, setStatus] = useState<StreamStatus>('ok')
   const [qualities, setQualities] = useState<number[]>([])
   const [attempt, setAttempt] = useState(0)
   const stream = useRef<Stream>(undefined)
   const progress = useRef({ seconds: input.startAt, isPlaying: input.autoPlay })
   const restart = () => setAttempt((count) => count + 1)
-  const applySelection = useEffectEvent(() => stream.current?.select(height, audioTrack))
+  const applySelection = useEffectEvent(() => stream.current?.select(quality, audioTrack))
   const onStatus = useEffectEvent((next: StreamStatus) => {
     setStatus(next)
     if (next === 'unavailable' || next === 'unplayable') input.onError?.(next)
@@ -58,7 +58,7 @@ export function useStream(mediaRef: RefObject<HTMLMediaElement | null>, input: S
       startAt: isLive ? 0 : progress.current.seconds,
       onStatus,
       // The audio-only playlist has no qualities, and the user must be able to switch back.
-      onQualities: (heights) => heights.length > 0 && setQualities(heights),
+      onQualities: (found) => found.length > 0 && setQualities(found),
       onRestart: () => setAttempt(attempt + 1),
     })
     stream.current = opened
@@ -74,6 +74,6 @@ export function useStream(mediaRef: RefObject<HTMLMediaElement | null>, input: S
     }
   }, [mediaRef, url, isHls, isLive, attempt])
 
-  useEffect(() => stream.current?.select(height, audioTrack), [height, audioTrack])
+  useEffect(() => stream.current?.select(quality, audioTrack), [quality, audioTrack])
   return { status, qualities, restart }
 }
