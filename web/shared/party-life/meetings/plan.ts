@@ -10,11 +10,12 @@ import {
   segmentName,
 } from '#contract/party-life/meetings'
 import { listChildOrganisations } from '#contract/directory/organisations'
+import { formatLectureItem } from '#rules'
 import { call, type Input, type Problem } from '../../client.ts'
 import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
-import { useT } from '../../i18n.ts'
+import { translate, useT } from '../../i18n.ts'
 import { lecturerOn, useLecturer } from './lecturer.ts'
 import { type FormState, optionsFrom, type Questions, createRowEditor } from '../../questions.ts'
 import { useOperation } from '../../query.ts'
@@ -52,6 +53,19 @@ export function newPlan(
   const { mode, place, plannedStart } = like
   const emptyFields = { groupId: '', hostId: '', hostName: '', agenda: [], guests: [] }
   return { id: newId(), title: null, segments: segmentsOf(kinds), mode, place, day, from: timeOf(plannedStart), until: '', ...emptyFields }
+}
+
+/** Fills in the `title`, `from`, `until` and `lecturer` that a link suggests, for example to watch a broadcast together. */
+export function withSuggestions(plan: PlanValues, search: URLSearchParams): PlanValues {
+  const time = (name: string) => /^([01]\d|2[0-3]):[0-5]\d$/.exec(search.get(name) ?? '')?.[0]
+  const lecturer = search.get('lecturer')
+  return {
+    ...plan,
+    title: search.get('title'),
+    from: time('from') ?? plan.from,
+    until: time('until') ?? plan.until,
+    agenda: lecturer === null ? plan.agenda : [{ id: newId(), title: translate(formatLectureItem(lecturer)), note: '' }],
+  }
 }
 
 type SavedPlan = Pick<

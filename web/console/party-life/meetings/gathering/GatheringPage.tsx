@@ -53,7 +53,6 @@ export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPa
           branchId={branchId}
           day={address.get('day')}
           kind={segmentKinds.find((each) => each === address.get('kind'))}
-          title={address.get('title')}
         />
       ) : (
         <QueryBoundary request={request}>{(gathering) => <GatheringContent gathering={gathering} />}</QueryBoundary>

@@ -1,7 +1,7 @@
 /** Form for planning (安排) a gathering: kinds, place, time and agenda. Input is stored as a draft until Ctrl-Enter saves it. */
 import { Button } from 'antd'
 import { useEffect, useRef, useState } from 'react'
-import { useLocation } from 'wouter'
+import { useLocation, useSearchParams } from 'wouter'
 import { gatheringModes, putGathering, segmentKinds } from '#contract/party-life/meetings'
 import { same } from '#contract/portal/merge'
 import { getOrganisation } from '#contract/directory/organisations'
@@ -17,6 +17,7 @@ import {
   type PlanFormState,
   toPlanValues,
   usePlanForm,
+  withSuggestions,
 } from '../../../../shared/party-life/meetings/plan.ts'
 import { optionLabel } from '../../../../shared/questions.ts'
 import { useOperation } from '../../../../shared/query.ts'
@@ -36,13 +37,13 @@ interface NewPlanProps {
   /** Initial values suggested by the previous page. */
   day: string | undefined
   kind: Kind | undefined
-  title: string | undefined
 }
 
-export function NewPlan({ selectedId, branchId, day, kind, title }: NewPlanProps) {
+export function NewPlan({ selectedId, branchId, day, kind }: NewPlanProps) {
   const t = useT()
   const [, navigate] = useLocation()
-  const [blank] = useState(() => ({ ...newPlan(day ?? dayOf(new Date()), kind === undefined ? [] : [kind]), title: title ?? null }))
+  const [search] = useSearchParams()
+  const [blank] = useState(() => withSuggestions(newPlan(day ?? dayOf(new Date()), kind === undefined ? [] : [kind]), search))
   return (
     <>
       <header className="gathering-head">

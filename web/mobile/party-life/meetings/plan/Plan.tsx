@@ -11,7 +11,15 @@ import { momentAt } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { withPlanDefaults } from '../../../../shared/offline/defaults.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
-import { type Kind, newPlan, type PlanValues, toPlanValues, segmentsOf, usePlanForm } from '../../../../shared/party-life/meetings/plan.ts'
+import {
+  type Kind,
+  newPlan,
+  type PlanValues,
+  toPlanValues,
+  segmentsOf,
+  usePlanForm,
+  withSuggestions,
+} from '../../../../shared/party-life/meetings/plan.ts'
 import { optionsFrom, errorPathsOf } from '../../../../shared/questions.ts'
 import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { newItem } from '../../../../shared/party-life/meetings/record.ts'
@@ -61,10 +69,10 @@ export function Plan() {
     <PlanForm
       organisationId={organisationId}
       // Each entry point to this form has its own draft.
-      draft={`plan.${rejected?.id ?? kinds.join('.')}`}
+      draft={`plan.${rejected?.id ?? [...kinds, ...search.getAll('title')].join('.')}`}
       given={
         rejected === undefined
-          ? newPlan(day, kinds, previous)
+          ? withSuggestions(newPlan(day, kinds, previous), search)
           : toPlanValues({ ...withPlanDefaults(rejected.body), id: rejected.params.gatheringId })
       }
       placeBefore={previous?.place}
