@@ -39,6 +39,8 @@ export const listShown = operation({
   access: { public: true },
   query: PageQuery.extend({
     procedure: z.string().max(60).optional(),
+    /** Procedures to leave out, separated by commas. */
+    except: line(200).optional(),
     /** Content of this county, its prefecture and the province. */
     county: County.optional(),
     /** Topics and projects of this community or village and its township. For a township, also those of all its villages. */

@@ -112,6 +112,11 @@ test("any user can ask about a disclosure, and the publisher's answer is shown w
   expect(JSON.stringify(await testApp.stranger.call(getShown, { params: { caseId: questionId } }))).not.toContain('张绍明')
 })
 
+test('a list leaves out the procedures named in `except`', async () => {
+  expect(await titles(testApp.stranger, { except: 'article' })).toHaveLength(1)
+  expect(await titles(testApp.stranger, { except: 'article,disclosure' })).toEqual([])
+})
+
 test('an out-of-range date or a malformed file id is rejected with the name of the field', async () => {
   const put = (answers: Record<string, unknown>) =>
     recorder.refusal(contract.openCase, {

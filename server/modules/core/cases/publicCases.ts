@@ -110,7 +110,7 @@ const isPostedAt = (
 
 const queryPublicCases = (
   ctx: Context,
-  { procedure, county, area, postedAt, about, cursor, limit }: QueryOf<typeof contract.listShown>,
+  { procedure, except, county, area, postedAt, about, cursor, limit }: QueryOf<typeof contract.listShown>,
 ): Promise<PublicCaseRow[]> => {
   const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const around = county ?? postedAt?.slice(0, 6)
@@ -120,6 +120,7 @@ const queryPublicCases = (
   return ctx.query(sql<PublicCaseRow>`
     (select ${columns}, ${shownAt} as shown_at from cases.case k
     where ${isPublishedToCaller} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? standaloneProcedures : procedures.map(({ code }) => code)}::text[])
+      and ${except === undefined ? sql`true` : sql`k.procedure <> all(${except.split(',')}::text[])`}
       and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countyAndAncestors(county)}::text[]))`}
       and ${area === undefined ? sql`true` : belongsToLocalArea(area)}
       and ${postedAt === undefined ? sql`true` : isPostedAt(postedAt)}
