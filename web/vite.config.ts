@@ -1,5 +1,5 @@
 /**
- * Builds the three apps and the public verification page from shared code. The server serves the output as static files, with no external
+ * Builds the three apps, the verification page and the station terminal from shared code. The server serves the output as static files, with no external
  * resources.
  */
 import { fileURLToPath } from 'node:url'
@@ -114,16 +114,26 @@ const workers = [
   { file: 'sw.js', page: 'mobile', address: '/', icons: ['icon.svg', 'icon-192.png', 'yigongli.webmanifest'] },
   { file: 'verify-sw.js', page: 'verify', address: '/verify', icons: ['icon.svg'] },
   { file: 'console-sw.js', page: 'console', address: '/console', icons: ['icon.svg'] },
+  { file: 'tv-sw.js', page: 'tv', address: '/tv', icons: ['icon.svg'] },
 ] as const
 
-/** Injects each service worker's precache list: its page and every script and style that the page may load. */
+/** Large libraries for streaming, editing and uploading, none of which works without a network. */
+const onlineOnlyLibraries = /[\\/]node_modules[\\/](hls\.js|@tiptap|prosemirror-[\w-]+|mammoth|tus-js-client)[\\/]/
+
+/** Injects each service worker's precache list: its page and every script and style that the page can use offline. */
 const precacheList: Plugin = {
   name: 'shell',
   // Run last, because other plugins still remove CSS-only chunks.
   enforce: 'post',
   generateBundle(_options, bundle) {
     const chunks = Object.values(bundle).filter((part) => part.type === 'chunk')
-    // The console's worker uses the same code as the verification page's.
+    const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]))
+    const needsNetwork = (fileName: string): boolean => {
+      const imported = new Set([fileName])
+      for (const each of imported) for (const next of byName.get(each)?.imports ?? []) imported.add(next)
+      return [...imported].some((each) => byName.get(each)?.moduleIds.some((id) => onlineOnlyLibraries.test(id)))
+    }
+    // The workers of the console and the terminal use the same code as the verification page's.
     const sharedWorkerCode = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
     for (const { file, page, address, icons } of workers) {
       const worker = chunks.find(({ fileName }) => fileName === file)
@@ -131,11 +141,14 @@ const precacheList: Plugin = {
       if (start === undefined) continue
       const reached = new Set<string>()
       const visit = (fileName: string) => {
-        const chunk = chunks.find((each) => each.fileName === fileName)
+        const chunk = byName.get(fileName)
         if (chunk === undefined || reached.has(fileName)) return
         reached.add(fileName)
         for (const style of chunk.viteMetadata?.importedCss ?? []) reached.add(style)
-        for (const next of [...chunk.imports, ...chunk.dynamicImports]) visit(next)
+        // The terminal also shows its illustrations without a network.
+        if (page === 'tv') for (const asset of chunk.viteMetadata?.importedAssets ?? []) reached.add(asset)
+        for (const next of chunk.imports) visit(next)
+        for (const next of chunk.dynamicImports) if (!reached.has(next) && !needsNetwork(next)) visit(next)
       }
       visit(start.fileName)
       const addresses = [address, ...[...icons, ...[...reached].sort()].map((path) => `/${path}`)]
@@ -146,9 +159,9 @@ const precacheList: Plugin = {
   },
 }
 
-/** Matches the contract files, except the large ones that the phone's first page never uses. */
+/** Matches the contract files, except those of the media centre and the large ones that the phone's first page never uses. */
 const firstVisitContract =
-  /[\\/]contract[\\/](?![\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
+  /[\\/]contract[\\/](?!media[\\/]|[\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
 
 /** Entries with fixed file names, because a browser fetches its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
@@ -177,6 +190,7 @@ export default defineConfig({
             console: resolvePath('console/index.html'),
             screen: resolvePath('screen/index.html'),
             verify: resolvePath('verify/index.html'),
+            tv: resolvePath('tv/index.html'),
             sw: resolvePath('mobile/sw.ts'),
             verifySw: resolvePath('shared/sw.ts'),
           },

@@ -16,7 +16,7 @@ export { type MemberCounts, type OpenWork, memberCountsHook, memberNamesHook, op
 export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
 export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
-export { pathUnder, superiorPaths } from './paths.ts'
+export { pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
 export { appointDemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
 export { demoId } from './demo/data.ts'

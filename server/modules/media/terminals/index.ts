@@ -1,4 +1,23 @@
-/** Station terminals 远程教育站点. */
+/** Station terminals 远程教育站点: pairing, weekly schedules, status reports, repair tasks and playout statistics. */
+import { reportedFaults } from '#contract/media/terminals'
 import type { Module } from '#platform'
+import { keepDemoTerminalsOnline, seed } from './demo/seed.ts'
+import { organisationsProjection } from './projections.ts'
+import { routes } from './routes.ts'
+import { repairTasks } from './tasks.ts'
 
-export const terminals: Module = { name: 'terminals', tables: [] }
+export const terminals: Module = {
+  name: 'terminals',
+  tables: [
+    { table: 'terminals.pairing', placement: 'local', open: 'no persons; written before authentication, read by code' },
+    { table: 'terminals.terminal', placement: 'local', values: { fault: reportedFaults } },
+    { table: 'terminals.film', placement: 'reference', open: 'titles only; read through slots and plays' },
+    { table: 'terminals.slot', placement: 'local', open: 'no persons; read by the levels below' },
+    { table: 'terminals.play', placement: 'local', open: 'no persons; read through the terminals in scope' },
+  ],
+  handlers: routes,
+  projections: [organisationsProjection],
+  tasks: repairTasks,
+  jobs: ({ demo }) => (demo ? [keepDemoTerminalsOnline] : []),
+  seed,
+}

@@ -1,0 +1,114 @@
+/** The terminals with their states. */
+import { CheckCircleOutlined, DisconnectOutlined, SyncOutlined, ToolOutlined } from '@ant-design/icons'
+import type { ReactElement } from 'react'
+import { countTerminals, listTerminals, terminalFaults, terminalStates } from '#contract/media/terminals'
+import { call } from '../../../shared/client.ts'
+import { formatTimestamp } from '../../../shared/dates.ts'
+import { formatBytes } from '../../../shared/formatBytes.ts'
+import { type translate, useT } from '../../../shared/i18n.ts'
+import { platformOrigin } from '../../../shared/origin.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { KeyFigures } from '../../portal/overview/KeyFigures.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { pathTo } from '../../ui/urls.ts'
+import { ExportAllButton, type TextColumn, toColumns } from './ExportAllButton.tsx'
+import { PairForm, type Terminal, TerminalActions } from './TerminalForms.tsx'
+
+const looks = {
+  ONLINE: { tone: 'ok', icon: CheckCircleOutlined },
+  OUTDATED: { tone: 'wait', icon: SyncOutlined },
+  OFFLINE: { tone: 'calm', icon: DisconnectOutlined },
+  FAILING: { tone: 'bad', icon: ToolOutlined },
+} as const
+const refresh = { refetchInterval: 60_000 }
+
+const columnsOf = (t: typeof translate): TextColumn<Terminal>[] => [
+  { key: 'organisation', title: t('terminals.organisation'), text: (row) => row.organisationName, namesRow: true },
+  { key: 'name', title: t('terminals.name'), text: (row) => row.name },
+  {
+    key: 'state',
+    title: t('terminals.state'),
+    text: ({ state }) => t(terminalStates.words[state]),
+    render: ({ state }) => <StatusBadge tone={looks[state].tone}>{t(terminalStates.words[state])}</StatusBadge>,
+  },
+  { key: 'seenAt', title: t('terminals.seenAt'), text: (row) => formatTimestamp(row.seenAt) },
+  ...[
+    {
+      key: 'lineup',
+      title: t('terminals.lineup'),
+      text: (row: Terminal) => t(row.isCurrent ? 'terminals.current' : 'terminals.notCurrent'),
+    },
+    { key: 'used', title: t('terminals.used'), text: (row: Terminal) => formatBytes(row.usedBytes), number: true },
+    { key: 'fault', title: t('terminals.fault'), text: ({ fault }: Terminal) => (fault === null ? '' : t(terminalFaults.words[fault])) },
+  ].map((column) => ({ ...column, hideWhenNarrow: true })),
+]
+
+export function TerminalList({ organisation }: { organisation: { id: string; shortName: string } }): ReactElement {
+  const t = useT()
+  const params = { organisationId: organisation.id }
+  const filters = useFilters({
+    q: { type: 'text', label: t('terminals.search') },
+    state: { type: 'one of', label: t('terminals.state'), options: terminalStates, none: t('terminals.allStates') },
+  })
+  const request = usePagedOperation(listTerminals, { params, query: filters.chosen }, refresh)
+  const counts = useOperation(countTerminals, { params }, refresh).data
+  const columns = columnsOf(t)
+  const label = t('terminals.title')
+  const figures = terminalStates.toReversed().map((state) => ({
+    title: t(terminalStates.words[state]),
+    icon: looks[state].icon,
+    value: counts?.[state] ?? null,
+    unit: t('terminals.unit'),
+    note: t(`terminals.meanings.${state}`),
+    href: `${pathTo(organisation.id, 'terminals')}?state=${state}`,
+    colour: state === 'FAILING' ? ('late' as const) : ('service' as const),
+  }))
+  return (
+    <ListPage
+      label={label}
+      above={<KeyFigures figures={figures} />}
+      filters={filters}
+      request={request}
+      empty={filters.narrowed ? t('terminals.noMatch') : t('terminals.empty', { address: `${platformOrigin()}/tv` })}
+      columns={toColumns(columns)}
+      idOf={({ id }) => id}
+      hasOwnExport
+      renderActions={() => (
+        <ExportAllButton
+          label={label}
+          columns={columns}
+          fetchPage={(page) => call(listTerminals, { params, query: { ...filters.chosen, ...page } })}
+        />
+      )}
+      adds={{ words: t('terminals.pair.title') }}
+      panes={{
+        terminal(id) {
+          const terminal = request.data?.items.find((each) => each.id === id)
+          return terminal && { title: terminal.name, body: <TerminalDetail terminal={terminal} /> }
+        },
+        new: (_id, open) => ({ title: t('terminals.pair.title'), body: <PairForm organisation={organisation} onDone={() => open()} /> }),
+      }}
+    />
+  )
+}
+
+function TerminalDetail({ terminal }: { terminal: Terminal }): ReactElement {
+  const t = useT()
+  const { freeBytes, pairedAt, repairedAt, repairNote } = terminal
+  return (
+    <div className="stack">
+      <DescriptionList
+        facts={[
+          ...columnsOf(t).map(({ title, text, render }) => [title, (render ?? text)(terminal)] as const),
+          [t('terminals.free'), freeBytes !== null && formatBytes(freeBytes)],
+          [t('terminals.pairedAt'), formatTimestamp(pairedAt)],
+          repairedAt !== null && [t('terminals.repairedAt'), `${formatTimestamp(repairedAt)} ${repairNote ?? ''}`],
+        ]}
+      />
+      <TerminalActions terminal={terminal} />
+    </div>
+  )
+}

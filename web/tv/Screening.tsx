@@ -1,0 +1,165 @@
+/** One film on the whole screen: its download if it is not stored yet, then its playback. */
+import { type ReactElement, type SyntheticEvent, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { newId } from '../shared/device.ts'
+import { useT } from '../shared/i18n.ts'
+import { Player } from '../shared/media/player/Player.tsx'
+import { isBackKey } from './remote.ts'
+import { type Film, readFile } from './storage.ts'
+import type { Terminal, TerminalState } from './terminal.ts'
+
+interface PlaybackProps {
+  terminal: Terminal
+  film: Film
+  /** In seconds. */
+  startAt: number
+  onClose: () => void
+}
+
+type Source = Parameters<typeof Player>[0]['source']
+
+const skipSeconds = 15
+/** A power cut loses at most this much of a play. */
+const logEverySeconds = 10
+
+/** Calls the listener before the focus or the video element gets the key. */
+function useKeys(listener: (event: KeyboardEvent) => void): void {
+  const onKey = useEffectEvent(listener)
+  useEffect(() => {
+    const handle = (event: KeyboardEvent) => onKey(event)
+    window.addEventListener('keydown', handle, true)
+    return () => window.removeEventListener('keydown', handle, true)
+  }, [])
+}
+
+/** A message or a paused film that viewers have left behind must not keep the next showing from starting. */
+function useCloseWhenIdle(isIdle: boolean, minutes: number, onClose: () => void): void {
+  const close = useEffectEvent(onClose)
+  useEffect(() => {
+    const timer = isIdle ? setTimeout(() => close(), minutes * 60_000) : undefined
+    return () => clearTimeout(timer)
+  }, [isIdle, minutes])
+}
+
+export function Screening({ state, ...props }: PlaybackProps & { state: TerminalState }): ReactElement {
+  const { terminal, film, onClose } = props
+  const t = useT()
+  const [hasFailed, setFailed] = useState(false)
+  useKeys((event) => isBackKey(event) && onClose())
+  const close = useEffectEvent(onClose)
+  useEffect(() => {
+    // Gives a back key that only navigates an entry to leave, instead of the page.
+    if (history.state === null) history.pushState('screening', '')
+    const onBack = () => close()
+    window.addEventListener('popstate', onBack)
+    terminal.choose(film.id)
+    return () => {
+      window.removeEventListener('popstate', onBack)
+      terminal.choose(undefined)
+    }
+  }, [terminal, film.id])
+  const isStored = state.stored.includes(film.id)
+  const fault = hasFailed ? 'PLAYBACK' : state.downloadFaults[film.id]?.kind
+  useCloseWhenIdle(fault !== undefined || (!isStored && !state.isOnline), 2, onClose)
+
+  function fail(): void {
+    setFailed(true)
+    void terminal.failPlayback(film)
+  }
+  if (isStored && !hasFailed) return <Playback {...props} onError={fail} />
+  const share = state.download?.filmId === film.id ? state.download.share : 0
+  return (
+    <main className="tv-message">
+      <h1>{film.title}</h1>
+      <p role="status">{t(fault === undefined ? (state.isOnline ? 'tv.fetching' : 'tv.needsNetwork') : `tv.faults.${fault}`)}</p>
+      {fault === undefined && <progress value={share} aria-label={t('tv.fetching')} />}
+      <small>{t('tv.keys.back')}</small>
+    </main>
+  )
+}
+
+/** Returns the stored file and its captions as blob URLs, once they are read. */
+function useSource({ db }: Terminal, film: Film, onError: () => void): Source | undefined {
+  const [source, setSource] = useState<Source>()
+  const read = useEffectEvent(async (toUrl: (blob: Blob) => string) => {
+    const { id, title, bytes, sha256 } = film
+    const download = { url: toUrl(await readFile(db, film)), bytes, sha256, mediaType: 'video/mp4' }
+    const tracks = (await db.get('films', id))?.captions ?? []
+    const captions = tracks.map(({ vtt, ...track }) => ({ ...track, url: toUrl(new Blob([vtt], { type: 'text/vtt' })) }))
+    setSource({ id, title, kind: 'VIDEO', hlsUrl: null, download, captions })
+  })
+  const fail = useEffectEvent(onError)
+  useEffect(() => {
+    const urls: string[] = []
+    function toUrl(blob: Blob): string {
+      const url = URL.createObjectURL(blob)
+      urls.push(url)
+      return url
+    }
+    read(toUrl).catch(() => fail())
+    return () => urls.forEach((url) => URL.revokeObjectURL(url))
+  }, [])
+  return source
+}
+
+/** Counts the time that was really played. @returns the listener for the player's position */
+function usePlayLog(terminal: Terminal, filmId: string): (position: number) => void {
+  const [play] = useState(() => ({ id: newId(), filmId, startedAt: new Date(terminal.now()).toISOString() }))
+  const progress = useRef({ position: 0, seconds: 0, logged: 0 })
+  async function log(): Promise<void> {
+    const seconds = Math.round(progress.current.seconds)
+    progress.current.logged = seconds
+    // Playback goes on when a full disk has no room for the log.
+    if (seconds > 0) await terminal.logPlay({ ...play, seconds }).catch(() => {})
+  }
+  const finish = useEffectEvent(() => log().then(terminal.wake))
+  useEffect(() => () => void finish(), [])
+  return (position) => {
+    const step = position - progress.current.position
+    progress.current.position = position
+    // A longer step is a skip.
+    if (step > 0 && step < 3) progress.current.seconds += step
+    if (progress.current.seconds >= progress.current.logged + logEverySeconds) void log()
+  }
+}
+
+function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps & { onError: () => void }): ReactElement {
+  const t = useT()
+  const source = useSource(terminal, film, onError)
+  const onTime = usePlayLog(terminal, film.id)
+  const videoRef = useRef<HTMLVideoElement>(null)
+  const [status, setStatus] = useState({ position: startAt, isPaused: false, isMuted: false })
+  /** Restarts the animation that shows the bar for a few seconds. */
+  const [presses, setPresses] = useState(0)
+  useCloseWhenIdle(status.isPaused, 30, onClose)
+
+  function observe({ target: video }: SyntheticEvent): void {
+    if (!(video instanceof HTMLVideoElement)) return
+    videoRef.current = video
+    // The browser's controls are too small for a television, and a remote cannot reach them.
+    video.controls = false
+    setStatus({ position: video.currentTime, isPaused: video.paused, isMuted: video.muted })
+  }
+  useKeys((event) => {
+    const video = videoRef.current
+    if (video === null || !['Enter', 'ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'].includes(event.key)) return
+    event.preventDefault()
+    setPresses(presses + 1)
+    // The player starts muted where the browser allows sound only after a key press.
+    if (video.muted) video.muted = false
+    else if (event.key === 'Enter' && video.paused) void video.play().catch(() => {})
+    else if (event.key === 'Enter') video.pause()
+    else if (event.key === 'ArrowLeft') video.currentTime -= skipSeconds
+    else if (event.key === 'ArrowRight') video.currentTime += skipSeconds
+  })
+  const hint = status.isMuted ? 'muted' : status.isPaused ? 'paused' : 'playing'
+  return (
+    <main className="tv-playback" onCanPlayCapture={observe} onTimeUpdateCapture={observe} onPauseCapture={observe}>
+      {source && <Player source={source} autoPlay startAt={startAt} onTime={onTime} onEnded={onClose} onError={onError} />}
+      <div key={presses} className="tv-bar" data-fades={hint === 'playing'}>
+        <h1>{film.title}</h1>
+        <span>{t(`tv.keys.${hint}`)}</span>
+        <progress value={status.position} max={film.durationSeconds} aria-label={t('tv.position')} />
+      </div>
+    </main>
+  )
+}
