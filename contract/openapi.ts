@@ -161,11 +161,12 @@ function headersOf({ access }: Operation): JsonObject[] {
 }
 
 function bodyOf(schemas: SchemaCollector, operation: Operation): JsonObject {
-  if (operation.bodyType === 'bytes') {
+  if (operation.bodyType === 'bytes' || operation.bodyType === 'stream') {
+    const type = operation.bodyType === 'bytes' ? 'application/octet-stream' : 'application/offset+octet-stream'
     return {
       requestBody: {
         required: true,
-        content: { 'application/octet-stream': { schema: { type: 'string', contentMediaType: 'application/octet-stream' } } },
+        content: { [type]: { schema: { type: 'string', contentMediaType: 'application/octet-stream' } } },
       },
     }
   }

@@ -108,7 +108,8 @@ export {
   unreadEvents,
   unreadEventsSql,
 } from './events/projections.ts'
-export type { FileOnDisk } from './operations/ranges.ts'
+export { type FileOnDisk, readStoredFile } from './operations/ranges.ts'
+export { StreamBody } from './operations/body.ts'
 export { listRowsWithOldKeys } from './events/keyRotation.ts'
 export {
   createKeyFile,

@@ -23,6 +23,8 @@ export type Job = {
   queue?: string
   /** Takes many seconds, so it runs in a separate worker and never blocks quick jobs. */
   slow?: true
+  /** Can take hours, so it runs in a third worker and does not block slow jobs either. */
+  long?: true
 } & (
   | {
       /**
@@ -66,8 +68,9 @@ export const runJobBatch = (
 const restartMilliseconds = 2000
 const sleepRatio = 4
 
-/** Concurrency of the quick and the slow worker. */
-const workerConcurrency = { quick: 3, slow: 1 }
+/** Concurrency of each worker. */
+const workerConcurrency = { quick: 3, slow: 1, long: 1 }
+const workerOf = ({ slow, long }: Job): keyof typeof workerConcurrency => (long === true ? 'long' : slow === true ? 'slow' : 'quick')
 
 const schedulesOf = (jobs: readonly Job[]) =>
   parseCronItems(
@@ -94,28 +97,15 @@ export async function runJobs(
   const catchUpTimer = setInterval(() => void catchUp(), 60_000).unref()
   const recovery = new JobRecovery(loginUrl(url, 'jobs'), log, checkMilliseconds)
   // Our own pool handles connection errors until the last one is released; graphile-worker removes its own listeners too early.
-  const connections = new pg.Pool({ connectionString: loginUrl(url, 'jobs'), max: 4 })
+  const connections = new pg.Pool({ connectionString: loginUrl(url, 'jobs'), max: 5 })
   connections.on('error', () => {})
   connections.on('connect', (client) => client.on('error', () => {}))
   process.on('unhandledRejection', rethrowUnlessOutage)
-  const workers = [
-    await superviseWorker(
-      connections,
-      pool,
-      jobs.filter(({ slow }) => slow !== true),
-      workerConcurrency.quick,
-      recovery,
-      log,
-    ),
-    await superviseWorker(
-      connections,
-      pool,
-      jobs.filter(({ slow }) => slow === true),
-      workerConcurrency.slow,
-      recovery,
-      log,
-    ),
-  ]
+  const workers: (() => Promise<void>)[] = []
+  for (const [name, concurrency] of Object.entries(workerConcurrency)) {
+    const own = jobs.filter((job) => workerOf(job) === name)
+    workers.push(await superviseWorker(connections, pool, own, concurrency, recovery, log))
+  }
   return {
     async stop() {
       clearInterval(catchUpTimer)

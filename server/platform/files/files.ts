@@ -1,10 +1,8 @@
 /** Content-addressed file storage. Anonymous uploads are encrypted, because any of them can become part of a complaint. */
-import { createHash, randomUUID } from 'node:crypto'
-import { createWriteStream } from 'node:fs'
-import { mkdir, open, readdir, readFile, rename, rm, stat, utimes } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
-import { type Readable, Transform } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
+import { createHash } from 'node:crypto'
+import { posix } from 'node:path'
+import type { Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import type { Context } from '../db/context.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
@@ -14,8 +12,9 @@ import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { encryptFile } from './encryption.ts'
-import { encryptedFolder, fileSubfolders, plainFolder, storedFilePath } from './layout.ts'
+import { encryptedFolder, fileSubfolders, plainFolder, storedFileKey } from './layout.ts'
 import { sanitizeFile } from './sanitize.ts'
+import { DiskStorage, type Storage } from './storage.ts'
 
 /** Owner of anonymous uploads. They have their own folder and quota, so they cannot use up other users' space. */
 export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
@@ -24,8 +23,6 @@ export const claimedFileOwner = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
 const isAnonymousOwner = (accountId: string): boolean => [anonymousOwner, claimedFileOwner].includes(accountId)
 /** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
-/** Other users of the operating system must not read uploads. */
-const privateFolderOptions = { recursive: true, mode: 0o700 } as const
 /** Owner of files that the app generates. */
 const systemOwner = '00000000-0000-0000-0000-000000000000'
 
@@ -47,10 +44,7 @@ const anonymousFileTypeError = () =>
     sentence: { zh: '仅支持上传照片和录音。', en: 'Only photos and voice recordings can be uploaded.' },
   })
 
-const [yes, no] = [() => true, () => false]
 const dayMilliseconds = 86_400_000
-
-const listFolder = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
 
 /** Which of these file names have a row in `platform.blob`? An encrypted copy replaces the one in `plainFolder`. */
 async function findReferenced(ctx: Context, names: readonly string[], subfolder: string): Promise<Set<string>> {
@@ -62,12 +56,11 @@ async function findReferenced(ctx: Context, names: readonly string[], subfolder:
 }
 
 /** Deletes a file older than a day. It is renamed before the age check, so a concurrent upload of the same bytes writes a new copy. */
-async function removeIfOld(path: string): Promise<boolean> {
-  const renamedPath = `${path}.swept`
-  if (!(await rename(path, renamedPath).then(yes, no))) return false
-  const { mtimeMs } = await stat(renamedPath)
-  const isOld = Date.now() - mtimeMs > dayMilliseconds
-  await (isOld ? rm(renamedPath) : rename(renamedPath, path))
+async function removeIfOld(storage: Storage, key: string): Promise<boolean> {
+  const renamed = `${key}.swept`
+  if (!(await storage.move(key, renamed))) return false
+  const isOld = Date.now() - ((await storage.stat(renamed))?.modifiedAt.getTime() ?? 0) > dayMilliseconds
+  await (isOld ? storage.remove(renamed) : storage.move(renamed, key))
   return isOld
 }
 
@@ -82,16 +75,14 @@ export interface PreparedFile {
 }
 
 export class Files {
-  readonly #folder: string
+  /** Holds the content. A module may keep unfinished uploads there, under a prefix of its own. */
+  readonly storage: Storage
   readonly #secrets: Secrets
 
-  constructor(folder: string, secrets: Secrets) {
-    this.#folder = folder
+  /** @param storage a storage, or the path of a folder on disk */
+  constructor(storage: Storage | string, secrets: Secrets) {
+    this.storage = typeof storage === 'string' ? new DiskStorage(storage) : storage
     this.#secrets = secrets
-  }
-
-  #path(sha256: string, subfolder = ''): string {
-    return storedFilePath(this.#folder, sha256, subfolder)
   }
 
   /**
@@ -105,7 +96,7 @@ export class Files {
     const sha256 = createHash('sha256').update(content).digest('hex')
     const prepared = { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
     if (isAnonymousOwner(accountId)) return { ...prepared, key: await this.#storeEncrypted(sha256, content) }
-    await this.#store(this.#path(sha256), content)
+    await this.#store(storedFileKey(sha256), content)
     return prepared
   }
 
@@ -157,20 +148,28 @@ export class Files {
   /** Streams a generated file of any type to disk, without holding it in memory. Call it outside any transaction. */
   async make(file: FileDescription, content: Readable): Promise<StoredFile> {
     assertNoTransaction('a file')
-    await mkdir(this.#folder, privateFolderOptions)
-    const tempPath = join(this.#folder, `making-${file.id}`)
-    const hash = createHash('sha256')
-    const counted = new Transform({ transform: (chunk: Buffer, _encoding, done) => done(null, (hash.update(chunk), chunk)) })
-    await pipeline(content, counted, createWriteStream(tempPath, { flush: true, mode: 0o600 })).catch(async (error: unknown) => {
-      await rm(tempPath, { force: true })
-      throw error
-    })
+    const [key, hash] = [`making-${file.id}`, createHash('sha256')]
+    let bytes = 0
+    // The stream can fail before it is read. Reading then reports the error.
+    content.on('error', () => {})
+    async function* count(): AsyncGenerator<Buffer> {
+      for await (const part of content as AsyncIterable<Buffer | string>) {
+        const chunk = typeof part === 'string' ? Buffer.from(part) : part
+        hash.update(chunk)
+        bytes += chunk.length
+        yield chunk
+      }
+    }
+    await this.storage.write(key, count())
     const sha256 = hash.digest('hex')
-    const { size } = await stat(tempPath)
-    const path = this.#path(sha256)
-    await mkdir(dirname(path), privateFolderOptions)
-    await rename(tempPath, path)
-    return { ...file, bytes: size, sha256 }
+    await this.adopt(key, sha256)
+    return { ...file, bytes, sha256 }
+  }
+
+  /** Moves content that is already in the storage to its permanent place. Does nothing if it was moved before. */
+  async adopt(key: string, sha256: string): Promise<void> {
+    await this.storage.touch(key)
+    await this.storage.move(key, storedFileKey(sha256))
   }
 
   /** Records a generated file, replacing any with the same id. It counts against no user's quota. */
@@ -195,9 +194,10 @@ export class Files {
 
   /** @throws DomainError NOT_FOUND, also when the file is missing or cut short on disk */
   async #find(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
-    const file = await this.#locate(ctx, condition)
-    const onDisk = await stat(file.path).catch(() => undefined)
-    if (onDisk !== undefined && onDisk.size >= file.bytes) return file
+    const { storageKey, ...file } = await this.#locate(ctx, condition)
+    const stored = await this.storage.stat(storageKey)
+    if (stored !== undefined && stored.bytes >= file.bytes)
+      return { ...file, path: this.storage.locate(storageKey), read: (first, last) => this.storage.read(storageKey, first, last) }
     throw new DomainError('NOT_FOUND', {
       sentence: {
         zh: '服务器上的文件缺失或已损坏，请联系系统管理员从备份恢复。',
@@ -206,15 +206,15 @@ export class Files {
     })
   }
 
-  async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
+  async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<Omit<FileOnDisk, 'path'> & { storageKey: string }> {
     const { accountId, keySealed, ...rest } = await ctx.get(sql<
       Omit<FileOnDisk, 'path' | 'key'> & { accountId: string; keySealed: Buffer | null }
     >`
       select encode(sha256, 'hex') as sha256, bytes, media_type, account_id, (select key_sealed from platform.blob b where b.sha256 = f.sha256)
       from platform.file f where ${condition}`)
-    if (!isAnonymousOwner(accountId)) return { path: this.#path(rest.sha256), ...rest }
-    if (keySealed === null) return { path: this.#path(rest.sha256, plainFolder), ...rest }
-    return { path: this.#path(rest.sha256, encryptedFolder), key: Buffer.from(this.#secrets.open(keySealed), 'base64'), ...rest }
+    if (!isAnonymousOwner(accountId)) return { storageKey: storedFileKey(rest.sha256), ...rest }
+    if (keySealed === null) return { storageKey: storedFileKey(rest.sha256, plainFolder), ...rest }
+    return { storageKey: storedFileKey(rest.sha256, encryptedFolder), key: Buffer.from(this.#secrets.open(keySealed), 'base64'), ...rest }
   }
 
   /**
@@ -225,15 +225,15 @@ export class Files {
   async sweep(within: RunInTransaction): Promise<number> {
     let deleted = 0
     for (const subfolder of fileSubfolders)
-      for (const part of await listFolder(join(this.#folder, subfolder))) {
-        const path = join(this.#folder, subfolder, part)
-        if (part.startsWith('making-') && (await removeIfOld(path))) deleted += 1
+      for (const part of await this.storage.list(subfolder)) {
+        const prefix = posix.join(subfolder, part)
+        if (part.startsWith('making-') && (await removeIfOld(this.storage, prefix))) deleted += 1
         if (!/^[0-9a-f]{2}$/.test(part)) continue
-        const names = await listFolder(path)
+        const names = await this.storage.list(prefix)
         const referenced = await within((ctx) => findReferenced(ctx, names, subfolder))
         const unused = names.filter((name) => !referenced.has(name)).map((id) => ({ id }))
         await forEachItem(within, unused, async ({ id }) => {
-          if (await removeIfOld(join(path, id))) deleted += 1
+          if (await removeIfOld(this.storage, posix.join(prefix, id))) deleted += 1
         })
         const unencrypted = subfolder === plainFolder ? [...referenced].map((id) => ({ id })) : []
         await forEachItem(within, unencrypted, ({ id }) => this.#encryptExisting(within, id))
@@ -243,16 +243,16 @@ export class Files {
 
   /** Encrypts a plain file. The plain copy stays for another day, because a running backup or download may still need it. */
   async #encryptExisting(within: RunInTransaction, sha256: string): Promise<void> {
-    const path = this.#path(sha256, plainFolder)
-    const key = await this.#storeEncrypted(sha256, await readFile(path))
-    await utimes(path, new Date(), new Date())
+    const plain = storedFileKey(sha256, plainFolder)
+    const key = await this.#storeEncrypted(sha256, await buffer(this.storage.read(plain)))
+    await this.storage.touch(plain)
     await within((ctx) => this.#saveKey(ctx, sha256, key))
   }
 
   /** Writes the encrypted copy of an anonymous upload. @returns its key */
   async #storeEncrypted(sha256: string, content: Buffer): Promise<Buffer> {
     const { key, encrypted } = encryptFile(content)
-    await this.#store(this.#path(sha256, encryptedFolder), encrypted)
+    await this.#store(storedFileKey(sha256, encryptedFolder), encrypted)
     return key
   }
 
@@ -261,24 +261,9 @@ export class Files {
       update platform.blob set key_sealed = ${this.#secrets.seal(key.toString('base64'))} where sha256 = decode(${sha256}, 'hex') and key_sealed is null`)
   }
 
-  /** Writes atomically: temporary file, fsync, rename. An existing file is only touched, so that `sweep` keeps it. */
-  async #store(path: string, content: Buffer): Promise<void> {
-    const now = new Date()
-    if (await utimes(path, now, now).then(yes, no)) return
-    await mkdir(dirname(path), privateFolderOptions)
-    const tempPath = `${path}.${randomUUID()}`
-    const handle = await open(tempPath, 'wx', 0o600)
-    try {
-      await handle.writeFile(content)
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
-    await rename(tempPath, path)
-    // The rename is durable only after the folder is synced, which not every system supports.
-    const folder = await open(dirname(path), 'r')
-    await folder.sync().catch(() => {})
-    await folder.close()
+  /** An existing file is only touched, so that `sweep` keeps it. */
+  async #store(key: string, content: Buffer): Promise<void> {
+    if (!(await this.storage.touch(key))) await this.storage.write(key, [content])
   }
 }
 

@@ -11,7 +11,7 @@ import { type Operation, placeOf } from '#contract/operation'
 import { deviceOf, identifyCaller, networkOf, queryOf } from './requestIdentity.ts'
 import { authorize } from '../operations/authorize.ts'
 import { GroupCommit } from '../load/groupCommit.ts'
-import { JsonText } from '../operations/body.ts'
+import { JsonText, StreamBody } from '../operations/body.ts'
 import type { Caller } from '../db/caller.ts'
 import { createResponseBuffer } from './response.ts'
 import { clockAhead } from '../runtime/clock.ts'
@@ -104,6 +104,10 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
   app.addContentTypeParser('*', { parseAs: 'buffer' }, (_request, body, done) => done(null, body))
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (_request, body: Buffer, done) =>
     done(null, body.length === 0 ? undefined : new JsonText(body)),
+  )
+  // The media type of the tus upload protocol.
+  app.addContentTypeParser('application/offset+octet-stream', (request, content, done) =>
+    done(null, new StreamBody(content, request.headers)),
   )
   const routeDeps: RouteDependencies = {
     ...deps,
@@ -281,7 +285,7 @@ function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
   }
   if (handler.kind === 'stream') return { run: () => Promise.resolve() }
   const options = {
-    reads: handler.operation.method === 'GET',
+    reads: ['GET', 'HEAD'].includes(handler.operation.method),
     ...(isListInScope(handler.operation) ? { planned: 'each' as const } : {}),
   }
   const within =

@@ -1,7 +1,11 @@
 /** Response extras besides JSON: cookies, raw bytes, a stored file and its download name. */
+import { gzipSync } from 'node:zlib'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ResponseExtras } from '../operations/handle.ts'
 import { type FileOnDisk, sendStoredFile } from '../operations/ranges.ts'
+
+/** HLS playlists and captions, which are long and repetitive, and which a player needs before it starts. */
+const compressedTypes = /mpegurl|^text\/vtt/
 
 /** Buffers cookies and bytes until commit, so that a failed or retried transaction sends none. */
 export function createResponseBuffer(
@@ -13,6 +17,8 @@ export function createResponseBuffer(
   let content: { bytes: Buffer; mediaType: string } | undefined
   let file: FileOnDisk | undefined
   let downloadName: string | undefined
+  const headers: Record<string, string | number> = {}
+  let isEmpty = false
   return {
     answer: {
       cookie(name, value, seconds) {
@@ -27,16 +33,27 @@ export function createResponseBuffer(
         file = stored
         downloadName = name
       },
+      headers: (values) => void Object.assign(headers, values),
+      noContent() {
+        isEmpty = true
+      },
     },
     send() {
       for (const cookie of cookies.values()) reply.header('set-cookie', cookie)
       if (downloadName !== undefined) reply.header('content-disposition', contentDisposition(downloadName))
+      reply.headers(headers)
+      if (isEmpty) {
+        reply.status(204).send()
+        return true
+      }
       if (file !== undefined) {
         sendStoredFile(request, reply, file)
         return true
       }
       if (content === undefined) return false
-      reply.type(content.mediaType).send(content.bytes)
+      const isGzipped = compressedTypes.test(content.mediaType) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '')
+      if (isGzipped) reply.header('content-encoding', 'gzip').header('vary', 'accept-encoding')
+      reply.type(content.mediaType).send(isGzipped ? gzipSync(content.bytes) : content.bytes)
       return true
     },
   }

@@ -3,7 +3,9 @@
  * and nesting depth are in this file.
  */
 import { isUtf8 } from 'node:buffer'
+import type { IncomingHttpHeaders } from 'node:http'
 import { parse } from 'node:querystring'
+import type { Readable } from 'node:stream'
 import { DomainError, type FieldProblem } from '../runtime/errors.ts'
 
 const maxDepth = 32
@@ -67,6 +69,16 @@ export class JsonText {
   readonly bytes: Buffer
   constructor(bytes: Buffer) {
     this.bytes = bytes
+  }
+}
+
+/** The unread body of an operation with `bodyType: 'stream'`. The handler enforces the size limit. */
+export class StreamBody {
+  readonly content: Readable
+  readonly headers: IncomingHttpHeaders
+  constructor(content: Readable, headers: IncomingHttpHeaders) {
+    this.content = content
+    this.headers = headers
   }
 }
 

@@ -17,6 +17,10 @@ export interface ResponseExtras {
   bytes(content: Buffer, mediaType: string, name?: string): void
   /** Responds with a stored file, or with the part of it that `Range` asks for. */
   kept(file: FileOnDisk, name?: string): void
+  /** Adds response headers, or replaces default ones such as `cache-control`. */
+  headers(values: Record<string, string | number>): void
+  /** Responds with 204 and no body. */
+  noContent(): void
 }
 
 export interface Call<O> {

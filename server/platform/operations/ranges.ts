@@ -3,8 +3,8 @@
  * file that has changed, gets the whole file.
  */
 import { createReadStream } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { decryptFile } from '../files/encryption.ts'
 
@@ -17,13 +17,16 @@ export interface FileOnDisk {
   sha256: string
   /** Present if the file at `path` is encrypted. */
   key?: Buffer
+  /** Streams the stored bytes from the storage. Default: reads `path` from disk. */
+  read?: (first?: number, last?: number) => Readable
 }
 
 /** Streams a file's content from byte `first` to byte `last`. An encrypted file is small, and is decrypted in memory. */
-export function readStoredFile({ path, bytes, key }: FileOnDisk, first = 0, last = bytes - 1): Readable {
-  if (key === undefined) return createReadStream(path, { start: first, end: last })
+export function readStoredFile(file: FileOnDisk, first = 0, last = file.bytes - 1): Readable {
+  const { key, read = (start, end) => createReadStream(file.path, { start, end }) } = file
+  if (key === undefined) return read(first, last)
   const decrypt = async function* () {
-    yield decryptFile(key, await readFile(path)).subarray(first, last + 1)
+    yield decryptFile(key, await buffer(read())).subarray(first, last + 1)
   }
   return Readable.from(decrypt(), { objectMode: false })
 }

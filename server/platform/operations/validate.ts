@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { en, zhCN } from 'zod/locales'
 import type { Operation } from '#contract/operation'
-import { sanitize, JsonText, maxReportedErrors, readForm, readJson } from './body.ts'
+import { sanitize, JsonText, StreamBody, maxReportedErrors, readForm, readJson } from './body.ts'
 import { DomainError, type FieldProblem } from '../runtime/errors.ts'
 
 const errorMaps = { zh: zhCN().localeError, en: en().localeError }
@@ -48,6 +48,11 @@ export function validateUrl(operation: Operation, params: unknown, query: unknow
 
 /** The body: bytes as they are, JSON and forms by their schema. @throws DomainError BODY_TYPE, NOT_JSON, INVALID */
 export function validateBody(operation: Operation, rawBody: unknown, language: 'zh' | 'en'): unknown {
+  if (operation.bodyType === 'stream') {
+    if (rawBody instanceof StreamBody) return rawBody
+    throw new DomainError('BODY_TYPE', { sentence: streamRequiredMessage })
+  }
+  if (rawBody instanceof StreamBody) throw new DomainError('BODY_TYPE')
   if (operation.bodyType === 'bytes' && rawBody instanceof JsonText) throw new DomainError('BODY_TYPE', { sentence: bytesRequiredMessage })
   if (operation.bodyType === 'form' && Buffer.isBuffer(rawBody) && rawBody.toString('latin1', 0, 2) === '--')
     throw new DomainError('BODY_TYPE', { sentence: formRequiredMessage })
@@ -74,6 +79,10 @@ export function validateBody(operation: Operation, rawBody: unknown, language: '
   return undefined
 }
 
+const streamRequiredMessage = {
+  zh: '请将文件内容作为请求体发送，类型为 application/offset+octet-stream。',
+  en: 'Send the raw file as the request body, using application/offset+octet-stream.',
+}
 const bytesRequiredMessage = {
   zh: '请将文件内容作为请求体发送，类型为 application/octet-stream。',
   en: 'Send the raw file as the request body, using application/octet-stream.',

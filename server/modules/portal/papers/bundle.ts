@@ -3,11 +3,10 @@
  * streamed, never fully in memory.
  */
 import { createHash } from 'node:crypto'
-import { createReadStream } from 'node:fs'
 import type { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
 import { gatheringStates } from '#contract/party-life/meetings'
-import { type FileOnDisk, assertNoTransaction } from '#platform'
+import { type FileOnDisk, assertNoTransaction, readStoredFile } from '#platform'
 import { formatDigest } from './verification.ts'
 import { formatDay, fileName, type Gathering, kindsOf, sanitizeFileName } from './format.ts'
 import type { GatheringSummary } from './year.ts'
@@ -57,9 +56,10 @@ export class YearbookBundle {
   }
 
   /** Adds a stored file. Its hash is already known, so it is read only once. */
-  #addKept(path: string, { path: onDisk, bytes, sha256 }: FileOnDisk): ZipEntry {
+  #addKept(path: string, file: FileOnDisk): ZipEntry {
+    const { bytes, sha256 } = file
     const options = { mtime: this.#mtime, size: bytes, compress: false }
-    this.#zip.addReadStreamLazy(path, options, (done) => done(null, createReadStream(onDisk).on('error', this.#end)))
+    this.#zip.addReadStreamLazy(path, options, (done) => done(null, readStoredFile(file).on('error', this.#end)))
     this.#entries.push({ path, bytes, sha256 })
     return { path, bytes, sha256 }
   }
