@@ -78,6 +78,10 @@ import * as postbatches from './portal/postBatches.ts'
 import * as directory from './directory/directory.ts'
 import * as setup from './administration/setup.ts'
 import * as imports from './administration/imports.ts'
+import * as library from './media/library.ts'
+import * as playback from './media/playback.ts'
+import * as richText from './media/document.ts'
+import * as newsEditing from './media/newsEditing.ts'
 import * as news from './media/news.ts'
 import * as live from './media/live.ts'
 import * as terminals from './media/terminals.ts'
@@ -161,6 +165,10 @@ export const contracts: object[] = [
   directory,
   setup,
   imports,
+  library,
+  playback,
+  richText,
+  newsEditing,
   news,
   live,
   terminals,

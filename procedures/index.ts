@@ -112,3 +112,4 @@ export {
   versionHeader,
 } from './engine/spreadsheet.ts'
 export * from './deprecated.ts'
+export { languages } from './engine/languages.ts'

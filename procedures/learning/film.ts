@@ -88,18 +88,28 @@ export const film = procedure({
         within: 'DAY-RANGE.longest',
       },
     },
+    // The library's step hook requires either `asset`, or `minutes` and `where`.
     film: {
+      asset: {
+        words: { zh: '从媒体库选择成片', en: 'Select the film from the media library' },
+        short: { zh: '成片', en: 'Film' },
+        type: 'entry',
+        among: { found: 'library.assets' },
+        optional: true,
+      },
       minutes: {
-        words: { zh: '片长几分钟？', en: 'How many minutes?' },
+        words: { zh: '未上传媒体库的，片长几分钟？', en: 'If it is not in the library, how many minutes?' },
         short: { zh: '片长（分钟）', en: 'Minutes' },
         type: 'number',
         between: [0.5, 600],
         fractions: true,
+        optional: true,
       },
       where: {
-        words: { zh: '片子在哪里？写链接或者介质编号', en: 'What is the video link or media number?' },
+        words: { zh: '未上传媒体库的，请填写链接或介质编号', en: 'If it is not in the library, what is its link or media number?' },
         short: { zh: '片源（链接或介质编号）', en: 'Video link or media number' },
         type: 'text',
+        optional: true,
       },
       files: {
         words: { zh: '有封面、字幕或片花吗？', en: 'Any cover image, subtitles or trailer?' },

@@ -72,6 +72,7 @@ export interface AppOptions {
   proxies?: readonly string[]
   /** Scheme, host and port of each server that webhooks may go to. */
   webhookOrigins?: readonly string[]
+  rtmp?: Services['rtmp']
   /** Bearer token for `/metrics`; without it the endpoint is disabled. */
   metricsToken?: string | undefined
   /** Default: the built-in engine on any free port. */
@@ -167,6 +168,7 @@ export async function createApp(options: AppOptions): Promise<App> {
       ),
     demo: options.demo,
     origin,
+    rtmp: options.rtmp,
     webhookOrigins: options.webhookOrigins ?? [],
     memoryDir: options.memoryDir,
     exchangeFolders: options.exchangeFolders ?? {},

@@ -34,6 +34,8 @@ export interface Services {
   files: Files
   /** Audio and video rooms. */
   video: VideoEngine
+  /** Where to listen for RTMP encoders; undefined: nowhere. */
+  rtmp: Config['rtmp']
   metrics: Metrics
   hierarchy: Hierarchy
   /** The app's hook implementations; the same as `ctx.hooks`. */

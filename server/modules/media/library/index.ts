@@ -1,4 +1,35 @@
-/** Media library 媒体库. */
+/** Media library 媒体库: uploads, transcoding and playback of video and audio, and the released films. */
+import { caseStepsHook, choicesHook } from '#modules/core/cases'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 import type { Module } from '#platform'
+import { holderAccessHook } from './access.ts'
+import { seed } from './demo/seed.ts'
+import { assetChoices, filmHooks, indexFilmsJob, mayReadFilms } from './films.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+import { libraryTasks } from './tasks.ts'
+import { stopTranscodingOnClose, transcodeJob } from './transcoding/job.ts'
+import { sweepUploadsJob } from './uploads.ts'
 
-export const library: Module = { name: 'library', tables: [] }
+export { holdAssets, holderAccessHook, releaseAssets } from './access.ts'
+export { listReleasedFilms, type ReleasedFilm } from './films.ts'
+export { openDownload, readCaptions } from './playback.ts'
+export { seedAsset } from './seedAsset.ts'
+export { hasFfmpeg } from './transcoding/ffmpeg.ts'
+export { importAsset } from './uploads.ts'
+
+export const library: Module = {
+  name: 'library',
+  tables,
+  handlers: routes,
+  hooks: [
+    caseStepsHook.implement('film', filmHooks),
+    choicesHook.implement('library.assets', assetChoices),
+    holderAccessHook.implement('library', mayReadFilms),
+  ],
+  projections: [createMovePathsProjection('library', ['library.asset', 'library.comment', ['library.film', 'audience_path']])],
+  tasks: libraryTasks,
+  seed,
+  whileOpen: stopTranscodingOnClose,
+  jobs: (services) => [transcodeJob(services), sweepUploadsJob(services), indexFilmsJob(services)],
+}

@@ -1,0 +1,163 @@
+/** Lists, reads and changes the assets of the media library. */
+import type * as contract from '#contract/media/library'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import { placeName } from '#modules/directory/agencies'
+import {
+  addJob,
+  afterCursor,
+  contains,
+  type Context,
+  deleteFiles,
+  domainError,
+  type Node,
+  pageOf,
+  Scope,
+  type Services,
+  sql,
+  timestampKey,
+  update,
+  validationError,
+} from '#platform'
+import { type AssetRecord, getAssetForUpdate, isLockedSql } from './access.ts'
+import { mediaFileUrl, type Viewer } from './playback.ts'
+import { hasFfmpeg } from './transcoding/ffmpeg.ts'
+
+type Asset = ReturnsOf<typeof contract.getAsset>
+type AssetRow = ReturnsOf<typeof contract.listAssets>['items'][number]
+type Stored<T> = Omit<T, 'posterUrl'> & { hasPoster: boolean }
+
+/** Where an upload lies in the storage until it is complete and its hash is known. */
+export const uploadKey = (assetId: string): string => `uploads/${assetId}`
+
+const rowColumns = sql`a.id, a.organisation_id, ${placeName(sql`a.organisation_id`)} as organisation_name, a.title, a.file_name, a.kind, a.state,
+  a.bytes, a.percent, a.failure, a.duration_seconds, a.licence_ends_on, ${isLockedSql} as is_locked, a.poster_file_id is not null as has_poster, a.created_at`
+
+const serialize = <Row extends Stored<AssetRow>>({ hasPoster, ...row }: Row, viewer: Viewer) => ({
+  ...row,
+  posterUrl: hasPoster ? mediaFileUrl(row.id, 'poster.jpg', viewer) : null,
+})
+
+export async function listAssets(
+  ctx: Context,
+  node: Node,
+  { q, kind, state, cursor, limit }: QueryOf<typeof contract.listAssets>,
+  viewer: Viewer,
+): Promise<ReturnsOf<typeof contract.listAssets>> {
+  const rows = await ctx.query(sql<Stored<AssetRow> & { key: string }>`
+    select ${rowColumns}, ${timestampKey(sql`a.created_at`)} as key from library.asset a
+    where a.organisation_id = ${node.id} and ${q === undefined ? sql`true` : contains(sql`a.title || ' ' || a.file_name`, q)}
+      and ${kind === undefined ? sql`true` : sql`a.kind = ${kind}`} and ${state === undefined ? sql`true` : sql`a.state = ${state}`}
+      and ${afterCursor(cursor, { at: sql`a.created_at`, id: sql`a.id` })}
+    order by a.created_at desc, a.id desc limit ${limit + 1}`)
+  const { items, next } = pageOf(rows, limit)
+  return { items: items.map((row) => serialize(row, viewer)), next, hasFfmpeg: hasFfmpeg() }
+}
+
+/** Gets an asset at or below `node`. @throws DomainError NOT_FOUND */
+export async function getAsset(ctx: Context, { files }: Services, node: Node, id: string, viewer: Viewer): Promise<Asset> {
+  const row = await ctx.get(sql<Stored<Omit<Asset, 'uploadUrl' | 'uploadedBytes'>>>`
+    select ${rowColumns}, a.original_seconds,
+      (select encode(sha256, 'hex') from platform.file where id = a.original_file_id) as sha256,
+      case when a.trim_start is not null then json_build_object('start', a.trim_start, 'end', a.trim_end) end as trim,
+      array(select rtrim(name, 'p')::int from library.rendition where asset_id = a.id and height is not null order by height) as qualities,
+      coalesce((select json_agg(json_build_object('language', language, 'cues', jsonb_array_length(cues)) order by language)
+        from library.caption where asset_id = a.id), '[]') as captions,
+      coalesce((select json_agg(json_build_object('language', t.language, 'audioAssetId', s.id, 'title', s.title) order by t.language)
+        from library.audio_track t join library.asset s on s.id = t.audio_asset_id where t.asset_id = a.id), '[]') as audio_tracks
+    from library.asset a where a.id = ${id} and ${new Scope(node.path).covers(sql`a.path`)}`)
+  const uploadedBytes = row.state === 'UPLOADING' ? ((await files.storage.stat(uploadKey(id)))?.bytes ?? 0) : row.bytes
+  return { ...serialize(row, viewer), uploadUrl: `/api/organisations/${node.id}/media/${id}/upload`, uploadedBytes }
+}
+
+/** Gets an asset whose content may change. @throws DomainError NOT_FOUND, WRONG_STATE if it is in use */
+export async function getUnlockedAsset(ctx: Context, node: Node, id: string): Promise<AssetRecord> {
+  const asset = await getAssetForUpdate(ctx, node, id)
+  if (!asset.isLocked) return asset
+  throw domainError(
+    'WRONG_STATE',
+    '该文件正在审核、已经发布或被用作配音，不能修改或删除。请先退回、撤下或移除配音。',
+    'The file is under review, published or used as an audio track. Return, recall or remove that first.',
+  )
+}
+
+export async function updateAsset(ctx: Context, node: Node, id: string, body: BodyOf<typeof contract.updateAsset>): Promise<void> {
+  await getAssetForUpdate(ctx, node, id)
+  await ctx.query(update('library.asset', { id }, body))
+  ctx.happened('library.asset.changed', node, id)
+}
+
+/** Deletes an asset's renditions, poster and small file. The original stays. */
+export async function deleteOutputs(ctx: Context, { id, originalFileId, downloadFileId, posterFileId }: AssetRecord): Promise<void> {
+  const renditions = await ctx.query(sql<{ fileId: string }>`delete from library.rendition where asset_id = ${id} returning file_id`)
+  const fileIds = [downloadFileId, posterFileId, ...renditions.map(({ fileId }) => fileId)].filter((each) => each !== originalFileId)
+  await deleteFiles(ctx, sql`id = any(${fileIds}::uuid[])`)
+  await ctx.query(update('library.asset', { id }, { downloadFileId: null, posterFileId: null }))
+}
+
+/** A running job notices the missing row and stops. The nightly sweeps remove the bytes. */
+export async function deleteAsset(ctx: Context, node: Node, id: string): Promise<void> {
+  const asset = await getUnlockedAsset(ctx, node, id)
+  await deleteOutputs(ctx, asset)
+  await deleteFiles(ctx, sql`id = ${asset.originalFileId}`)
+  await ctx.query(sql`delete from library.asset where id = ${id}`)
+  ctx.happened('library.asset.deleted', node, id)
+}
+
+/** Starts a new run, which also stops a running one. Organisations with fewer waiting files go first. */
+export async function queueTranscoding(ctx: Context, id: string): Promise<void> {
+  const { run, waiting } = await ctx.get(sql<{ run: number; waiting: number }>`
+    update library.asset a set state = 'QUEUED', run = run + 1, starts = 0, percent = 0, failure = null where id = ${id}
+    returning run, (select count(*)::int from library.asset where organisation_id = a.organisation_id and state = 'QUEUED') as waiting`)
+  await addJob(ctx, 'library.transcode', { id, run }, { behind: Math.min(waiting, 1000) })
+}
+
+/** @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function cancelTranscoding(ctx: Context, node: Node, id: string): Promise<void> {
+  const { state, run } = await getAssetForUpdate(ctx, node, id)
+  if (state === 'CANCELLED') return
+  if (state !== 'QUEUED' && state !== 'TRANSCODING')
+    throw domainError('WRONG_STATE', '该文件没有进行中的转码，请刷新查看。', 'The file is not being transcoded. Refresh the page.')
+  await ctx.query(update('library.asset', { id }, { state: 'CANCELLED', run: run + 1, percent: 0 }))
+  ctx.happened('library.asset.changed', node, id)
+}
+
+const uploadIncompleteError = (): Error =>
+  domainError('WRONG_STATE', '文件尚未上传完成，请先继续上传。', 'The upload is not complete. Resume it first.')
+
+/** A playable asset stays playable meanwhile. @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function retryTranscoding(ctx: Context, node: Node, id: string): Promise<void> {
+  const { state } = await getAssetForUpdate(ctx, node, id)
+  if (state === 'UPLOADING') throw uploadIncompleteError()
+  if (state === 'QUEUED' || state === 'TRANSCODING') return
+  await queueTranscoding(ctx, id)
+  ctx.happened('library.asset.changed', node, id)
+}
+
+/** @throws DomainError NOT_FOUND, WRONG_STATE, INVALID */
+export async function trimAsset(ctx: Context, node: Node, id: string, { trim }: BodyOf<typeof contract.trimAsset>): Promise<void> {
+  const asset = await getUnlockedAsset(ctx, node, id)
+  const { originalSeconds } = asset
+  if (originalSeconds === null)
+    throw domainError('WRONG_STATE', '请等待转码完成后再剪辑。', 'Wait until the file is transcoded, then trim it.')
+  if (trim !== null && (trim.end > originalSeconds + 0.5 || Math.min(trim.end, originalSeconds) - trim.start < 1))
+    throw validationError(
+      'INVALID',
+      'body.trim.end',
+      `结束时间应比开始时间晚至少1秒，且不超过原片长度（${originalSeconds.toFixed(1)}秒）。`,
+      `The end must be at least 1 second after the start, and within the original's ${originalSeconds.toFixed(1)} seconds.`,
+    )
+  const [trimStart, trimEnd] = trim === null ? [null, null] : [trim.start, Math.min(trim.end, originalSeconds)]
+  if (trimStart === asset.trimStart && trimEnd === asset.trimEnd) return
+  if (!hasFfmpeg())
+    throw domainError(
+      'WRONG_STATE',
+      '剪辑需要FFmpeg，请联系系统管理员安装。',
+      'Trimming needs FFmpeg. Ask the system administrator to install it.',
+    )
+  if ((await ctx.find(sql`select from library.audio_track where asset_id = ${id}`)) !== undefined)
+    throw domainError('WRONG_STATE', '剪辑后配音将无法对齐，请先删除配音。', 'The dubbed tracks would no longer fit. Delete them first.')
+  await deleteOutputs(ctx, asset)
+  await ctx.query(update('library.asset', { id }, { trimStart, trimEnd }))
+  await queueTranscoding(ctx, id)
+  ctx.happened('library.asset.changed', node, id)
+}

@@ -1,0 +1,38 @@
+/** The reasons for which a file is refused. Each says what the editor can do. */
+import { maxDurationSeconds } from '#contract/media/library'
+import { DomainError, type LocalizedText } from '#platform'
+
+const maxHours = maxDurationSeconds / 3600
+
+const reasons = {
+  playlist: {
+    zh: '这是播放列表，只记录了其他文件或网址。请上传音视频文件本身。',
+    en: 'This is a playlist, which only names other files or addresses. Upload the recording itself.',
+  },
+  truncated: {
+    zh: '文件不完整，可能在录制、复制或下载时中断。请重新获取完整文件后上传。',
+    en: 'The file is incomplete; its recording, copying or download may have been interrupted. Get the whole file and upload it again.',
+  },
+  unreadable: {
+    zh: '文件已损坏、已加密或不是音视频。请确认能在电脑上播放，或导出为MP4后上传。',
+    en: 'The file is damaged, encrypted or not a recording. Check that it plays on a computer, or export it as MP4.',
+  },
+  tooLong: { zh: `时长超过${maxHours}小时，请分段后上传。`, en: `It is longer than ${maxHours} hours. Split it into parts.` },
+  tooLarge: { zh: '画面超过8K，请降低分辨率后上传。', en: 'The picture is larger than 8K. Reduce its resolution.' },
+  timedOut: { zh: '转码超时。请稍后重试，或导出为MP4后上传。', en: 'Transcoding took too long. Retry later, or export the file as MP4.' },
+  diskFull: {
+    zh: '服务器磁盘已满，请联系系统管理员清理后重试。',
+    en: 'The server’s disk is full. Ask the system administrator, then retry.',
+  },
+  interrupted: {
+    zh: '转码多次中断，请重试；仍然失败的，请联系系统管理员。',
+    en: 'Transcoding was interrupted several times. Retry, and ask the system administrator if it fails again.',
+  },
+  needsFfmpeg: {
+    zh: '服务器未安装FFmpeg，只能播放H.264编码的MP4及M4A、MP3文件。请转换格式后上传，或请系统管理员安装FFmpeg后重试。',
+    en: 'The server has no FFmpeg, so only H.264 MP4, M4A and MP3 files play. Convert the file, or retry after FFmpeg is installed.',
+  },
+} satisfies Record<string, LocalizedText>
+
+/** The error that ends a transcoding for good. The job stores its sentence on the asset. */
+export const refusal = (reason: keyof typeof reasons): DomainError => new DomainError('FILE_NOT_READABLE', { sentence: reasons[reason] })

@@ -1,0 +1,80 @@
+/** Runs FFmpeg and ffprobe from PATH on files that cannot be trusted. */
+import { spawn } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { setPriority } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { assertNoTransaction } from '#platform'
+
+const isOnPath = (program: string): boolean =>
+  (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .some((folder) => existsSync(join(folder, process.platform === 'win32' ? `${program}.exe` : program)))
+
+/** Looks each time, so that FFmpeg can be installed without a restart. */
+export const hasFfmpeg = (): boolean => isOnPath('ffmpeg') && isOnPath('ffprobe')
+
+/** Containers that hold their own content. Playlists and scripts (HLS, DASH, concat) would make FFmpeg open other files or addresses. */
+const containers = 'mov,matroska,avi,asf,flv,mpeg,mpegts,rm,mxf,ogg,mp3,wav,flac,aac,amr'
+
+/** The arguments that open an untrusted file. Pictures are limited to 8K. */
+export const inputArguments = (path: string): string[] => [
+  '-protocol_whitelist',
+  'file',
+  '-format_whitelist',
+  containers,
+  '-max_streams',
+  '50',
+  '-i',
+  `file:${path}`,
+]
+
+export interface ProgramResult {
+  isSuccess: boolean
+  isTimedOut: boolean
+  /** The last 64 KiB of each. */
+  output: string
+  errors: string
+}
+
+interface RunOptions {
+  timeLimitSeconds: number
+  signal: AbortSignal
+  folder?: string
+  onOutput?: (text: string) => void
+}
+
+const keptCharacters = 64 * 1024
+
+/**
+ * Runs the program at low priority, so that requests and live broadcasts come first.
+ * @throws the signal's reason, after the program has ended
+ */
+export async function runProgram(program: 'ffmpeg' | 'ffprobe', args: readonly string[], options: RunOptions): Promise<ProgramResult> {
+  assertNoTransaction('FFmpeg')
+  const { timeLimitSeconds, signal, folder, onOutput } = options
+  signal.throwIfAborted()
+  const timeout = AbortSignal.timeout(Math.ceil(timeLimitSeconds * 1000))
+  const child = spawn(program, ['-v', 'error', '-max_alloc', `${2 ** 30}`, ...args], { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] })
+  const kill = () => child.kill('SIGKILL')
+  for (const each of [signal, timeout]) each.addEventListener('abort', kill)
+  const result = { output: '', errors: '' }
+  child.once('spawn', () => {
+    try {
+      setPriority(child.pid ?? -1, 5)
+    } catch {
+      // The program has already ended.
+    }
+  })
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    result.output = (result.output + text).slice(-keptCharacters)
+    onOutput?.(text)
+  })
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    result.errors = (result.errors + text).slice(-keptCharacters)
+  })
+  const code = await new Promise((done, fail) => void child.once('close', done).once('error', fail)).finally(() => {
+    for (const each of [signal, timeout]) each.removeEventListener('abort', kill)
+  })
+  signal.throwIfAborted()
+  return { ...result, isSuccess: code === 0, isTimedOut: timeout.aborted }
+}

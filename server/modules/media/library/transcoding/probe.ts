@@ -1,0 +1,114 @@
+/** Examines an uploaded file before it is transcoded or played. */
+import { EncodedPacketSink, FilePathSource, Input, MP3, MP4 } from 'mediabunny'
+import { z } from 'zod'
+import { maxDurationSeconds } from '#contract/media/library'
+import { DomainError } from '#platform'
+import { refusal } from './failures.ts'
+import { inputArguments, runProgram } from './ffmpeg.ts'
+
+export interface Source {
+  path: string
+  /** Undefined if the container does not say, as in a browser's recording. */
+  seconds: number | undefined
+  /** False if `seconds` is only estimated from the bit rate or the timestamps. */
+  isLengthExact: boolean
+  /** The size as it is displayed, after rotation and with square pixels. */
+  video: { index: number; width: number; height: number; framesPerSecond: number } | undefined
+  audioIndex: number | undefined
+}
+
+const maxPixels = 8192 * 4320
+const asfFileProperties = Buffer.from('a1dcab8c47a9cf118ee400c00c205365', 'hex')
+
+/** The file size that an AVI or WMV header announces. FFmpeg silently shortens such a file when it is cut off. */
+function announcedBytes(head: Buffer): number {
+  if (head.length >= 12 && head.toString('latin1', 0, 4) === 'RIFF' && head.toString('latin1', 8, 11) === 'AVI')
+    return head.readInt32LE(4) === -1 ? 0 : head.readUInt32LE(4)
+  const at = head.toString('hex', 0, 4) === '3026b275' ? head.indexOf(asfFileProperties) : -1
+  return at < 0 || at + 48 > head.length ? 0 : Number(head.readBigUInt64LE(at + 40))
+}
+
+/** Refuses what the first bytes give away. @throws DomainError FILE_NOT_READABLE */
+export function assertPlausibleHead(head: Buffer, bytes: number): void {
+  const start = head.toString('utf8', 0, 1000).trimStart()
+  if (/^(#EXT|ffconcat|\[playlist\]|\[reference\]|(<\?xml[^>]*>\s*)?<(MPD|ASX|smil|playlist))/i.test(start)) throw refusal('playlist')
+  if (announcedBytes(head) > bytes * 1.01) throw refusal('truncated')
+}
+
+const Probe = z.object({
+  format: z.object({ format_name: z.string(), duration: z.coerce.number().optional().catch(undefined) }),
+  streams: z.array(
+    z.object({
+      index: z.int(),
+      codec_type: z.string().optional(),
+      codec_name: z.string().optional(),
+      width: z.int().default(0),
+      height: z.int().default(0),
+      sample_aspect_ratio: z.string().default('1:1'),
+      avg_frame_rate: z.string().default('0/0'),
+      disposition: z.object({ default: z.int(), attached_pic: z.int() }),
+      side_data_list: z.array(z.object({ rotation: z.number().optional() })).default([]),
+    }),
+  ),
+})
+
+/** Evaluates `16:9` or `30000/1001`. @returns undefined for `0/0` and the like */
+function parseRatio(text: string): number | undefined {
+  const [numerator = 0, denominator = 0] = text.split(/[:/]/).map(Number)
+  return numerator > 0 && denominator > 0 ? numerator / denominator : undefined
+}
+
+function describeVideo(stream: z.output<typeof Probe>['streams'][number]): Source['video'] {
+  if (stream.width * stream.height > maxPixels) throw refusal('tooLarge')
+  const size = [stream.width * (parseRatio(stream.sample_aspect_ratio) ?? 1), stream.height]
+  const isTurned = stream.side_data_list.some(({ rotation = 0 }) => Math.abs(Math.round(rotation)) % 180 === 90)
+  const [width = 0, height = 0] = isTurned ? size.toReversed() : size
+  return { index: stream.index, width, height, framesPerSecond: parseRatio(stream.avg_frame_rate) ?? 25 }
+}
+
+/** Examines a file with ffprobe. @throws DomainError FILE_NOT_READABLE with the reason */
+export async function probe(path: string, signal: AbortSignal): Promise<Source> {
+  const entries =
+    'format=format_name,duration:stream=index,codec_type,codec_name,width,height,sample_aspect_ratio,avg_frame_rate:stream_disposition:stream_side_data=rotation'
+  const args = [...inputArguments(path), '-show_entries', entries, '-of', 'json']
+  const { isSuccess, isTimedOut, output, errors } = await runProgram('ffprobe', args, { timeLimitSeconds: 120, signal })
+  if (!isSuccess) throw refusal(isTimedOut ? 'timedOut' : /moov atom not found|End of file/.test(errors) ? 'truncated' : 'unreadable')
+  const { format, streams } = Probe.parse(JSON.parse(output))
+  // Cover art is a video stream too, and an iPhone adds sound in a codec that FFmpeg does not know.
+  const usable = streams
+    .filter(({ codec_name, disposition }) => codec_name !== undefined && disposition.attached_pic === 0)
+    .toSorted((a, b) => b.disposition.default - a.disposition.default)
+  const video = usable.find(({ codec_type, width, height }) => codec_type === 'video' && width * height > 0)
+  const audioIndex = usable.find(({ codec_type }) => codec_type === 'audio')?.index
+  if (video === undefined && audioIndex === undefined) throw refusal('unreadable')
+  const seconds = format.duration === 0 ? undefined : format.duration
+  if ((seconds ?? 0) > maxDurationSeconds) throw refusal('tooLong')
+  const isLengthExact = seconds !== undefined && /^(mov|matroska|flv|flac)/.test(format.format_name)
+  return { path, seconds, isLengthExact, video: video && describeVideo(video), audioIndex }
+}
+
+/**
+ * Checks, without FFmpeg, that every browser can play a file as it is.
+ * @throws DomainError FILE_NOT_READABLE with the reason
+ */
+export async function probePlayable(path: string): Promise<{ seconds: number; mediaType: string }> {
+  const input = new Input({ source: new FilePathSource(path), formats: [MP4, MP3] })
+  let isKnownFormat = false
+  try {
+    const format = await input.getFormat()
+    isKnownFormat = true
+    const tracks = [await input.getPrimaryVideoTrack(), await input.getPrimaryAudioTrack()].filter((track) => track !== null)
+    if (tracks.length === 0) throw refusal('truncated')
+    for (const track of tracks) {
+      if (!['avc', 'aac', 'mp3'].includes((await track.getCodec()) ?? '')) throw refusal('needsFfmpeg')
+      if ((await new EncodedPacketSink(track).getPacket(Infinity)) === null) throw refusal('truncated')
+    }
+    const seconds = await input.computeDuration()
+    if (seconds > maxDurationSeconds) throw refusal('tooLong')
+    return { seconds, mediaType: format === MP3 ? 'audio/mpeg' : tracks[0]?.isVideoTrack() === true ? 'video/mp4' : 'audio/mp4' }
+  } catch (error) {
+    throw error instanceof DomainError ? error : refusal(isKnownFormat ? 'truncated' : 'needsFfmpeg')
+  } finally {
+    input.dispose()
+  }
+}
