@@ -24,6 +24,7 @@ import { shiftSwap } from './governance/shiftSwap.ts'
 import { article } from './learning/article.ts'
 import { enrolment } from './learning/enrolment.ts'
 import { film } from './learning/film.ts'
+import { studyPack } from './learning/studyPack.ts'
 import { trainingClass } from './learning/trainingClass.ts'
 import { trainingNeed } from './learning/trainingNeed.ts'
 import { branchVisit, visit } from './learning/visit.ts'
@@ -100,6 +101,7 @@ export const written: readonly Procedure[] = [
   talentService,
   article,
   film,
+  studyPack,
   trainingNeed,
   trainingClass,
   enrolment,

@@ -45,6 +45,25 @@ export const Part = z.object({
   sha256: z.string(),
 })
 
+/** The states of the `study-pack` procedure. */
+export const packReviewStates = vocabulary({
+  FIRST: { zh: '待初审', en: 'First review' },
+  SECOND: { zh: '待复审', en: 'Second review' },
+  FINAL: { zh: '待终审', en: 'Final review' },
+  RETURNED: { zh: '待修改', en: 'Awaiting revision' },
+  DROPPED: { zh: '已取消发布', en: 'Cancelled' },
+  APPROVED: { zh: '已通过', en: 'Approved' },
+})
+
+/** Reviewers take their steps in this case, with `cases.takeStep`. */
+export const PackReview = z.object({
+  caseId: Id,
+  state: z.enum(packReviewStates),
+  /** While `RETURNED`: the changes that the reviewer asked for. */
+  returnReason: z.string(),
+})
+
+/** Readers get the content that last passed its reviews. Publishers and reviewers get the latest content. */
 export const PackRow = z.object({
   id: Id,
   organisationId: Id,
@@ -58,10 +77,15 @@ export const PackRow = z.object({
   minutes: z.int(),
   /** Last day on which it is offered; null: until it is withdrawn. */
   expiresOn: Day.nullable(),
+  /** Until the first publication, the time of submission. */
   publishedAt: Moment,
   withdrawnAt: Moment.nullable(),
   withdrawReason: z.string(),
   version: Version,
+  /** False until the pack has passed its reviews for the first time. */
+  isPublished: z.boolean(),
+  /** The latest review. Null for readers, and for a pack that has not changed since before reviews were required. */
+  review: PackReview.nullable(),
 })
 
 export const Pack = PackRow.extend({ parts: z.array(Part) })
@@ -125,11 +149,12 @@ export const listPublished = operation({
   returns: page(PackRow).extend({ reach: Reach }),
 })
 
+/** Members get the content after three reviews. Until then they keep the earlier content, if there is any. */
 export const putPack = operation({
   id: 'study.putPack',
   method: 'PUT',
   path: '/organisations/:organisationId/study-packs/:packId',
-  summary: { zh: '发布或修改学习包', en: 'Publish or change a pack' },
+  summary: { zh: '提交新增或修改的学习包送审', en: 'Submit a new or changed pack for review' },
   access: { may: 'publish:study', within: 'organisationId', expect: publishers },
   params: idParams('organisationId', 'packId'),
   body: PackInput,
@@ -330,6 +355,7 @@ export const auditNames = {
   'study.collective.planned': { zh: '安排集体学习内容', en: 'Plan group study' },
   'study.listLedgers': { zh: '查看集体学习台账', en: 'View study records' },
   'study.listQuestions': { zh: '查看学习提问', en: 'View study questions' },
+  'study.pack.submitted': { zh: '提交学习资料送审', en: 'Submit study material for review' },
   'study.pack.published': { zh: '发布学习资料', en: 'Publish study material' },
   'study.pack.withdrawn': { zh: '撤回学习资料', en: 'Withdraw study material' },
   'study.question.answered': { zh: '答复学习提问', en: 'Answer a question' },

@@ -1,9 +1,10 @@
-/** Offline study: a pack is published, its download resumes after a disconnect, and it is read and played in flight mode. */
+/** Offline study: a pack is reviewed and published, its download resumes after a disconnect, and it is read and played in flight mode. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createWavTone } from '../../server/test/audio.ts'
 import { a11yViolations, chooseDemoUser, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 import { type FaultProxy, startFaultProxy } from './faultProxy.ts'
+import { fillForm } from './fillForm.ts'
 
 let site: TestSite
 let proxy: FaultProxy
@@ -20,11 +21,11 @@ afterAll(async () => {
 
 const title = '巡边路上听'
 
-/** Publishes a pack with an article and an audio file, as the town committee, to all organisations below it. */
-async function publish(): Promise<void> {
+/** Submits a pack with an article and an audio file, as the town committee, for all organisations below it. */
+async function submit(): Promise<void> {
   const page = await site.openAs('周丽萍', '/console', { size: 'console' })
   await goToConsolePage(page, '学习资源')
-  await page.getByRole('button', { name: '发布学习资料' }).click()
+  await page.getByRole('button', { name: '新建学习资料' }).click()
   await page.getByLabel('标题').fill(title)
   await page.getByRole('button', { name: '添加文章' }).click()
   const article = page.getByRole('group', { name: /文章/ })
@@ -37,13 +38,42 @@ async function publish(): Promise<void> {
   await sound.getByText('✓ 已上传').waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-study')
-  await page.getByRole('button', { name: '发布', exact: true }).click()
+  await page.getByRole('button', { name: '提交审核', exact: true }).click()
   await page.getByRole('heading', { name: title }).waitFor()
+  await page.locator('.beside-record').getByText('待初审').waitFor()
+  await saveScreenshot(page, 'console-study-submitted')
 }
+
+/** A reviewer opens the task from 工作台, sees the pack's content and approves it. */
+async function approve(reviewer: string, state: string, step: string): Promise<void> {
+  const page = await site.openAs(reviewer, '/console', { size: 'console' })
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: `学习资料：${state}` })
+    .getByRole('link')
+    .first()
+    .click()
+  const record = page.locator('.beside-record')
+  await record.getByText('看天，看人，看东西。').waitFor()
+  await record.getByLabel('路上听').waitFor()
+  if (state === '待初审') expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-study-review')
+  await record.getByRole('button', { name: step, exact: true }).click()
+  const form = record.locator('form').first()
+  await fillForm(form, { 审校意见: ['通过（导向、事实、保密、隐私、文字均无问题）'] })
+  await form.getByRole('button', { name: step, exact: true }).click()
+  await page.getByText(`操作成功：${step}`).waitFor()
+  await page.close()
+}
+
 const pack = (page: Page) => page.getByRole('article', { name: title })
 
 test('an interrupted pack download resumes, the pack works offline, and the ledger shows study hours', async () => {
-  await publish()
+  await submit()
+  // The township has two administrators, so the county takes the later reviews.
+  await approve('黄启明', '待初审', '初审初校')
+  await approve('曹瑞芳', '待复审', '复审复校')
+  await approve('杨志强', '待终审', '终审终校')
   const page = await site.open('/')
   await page.goto(`${proxy.url}/study`)
   await chooseDemoUser(page, '盘文亮')

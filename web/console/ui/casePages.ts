@@ -18,7 +18,7 @@ export const pageKinds: Partial<Record<PageId, readonly string[]>> = {
   corrections: ['figure'],
   governing: ['event'],
   handovers: ['handover', 'shift-swap'],
-  films: ['film'],
+  films: ['film', 'study-pack'],
   classes: ['training-class', 'enrolment', 'training-need'],
   visits: ['visit', 'branch-visit'],
   whistles: ['whistle'],

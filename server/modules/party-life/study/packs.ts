@@ -1,4 +1,4 @@
-/** Study packs. A committee publishes a pack, and all organisations below it can read it. */
+/** Study packs. A committee submits a pack, and all organisations below it can read it once it has passed its reviews. */
 import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -10,58 +10,65 @@ import {
   type Context,
   DomainError,
   hashOf,
+  insert,
   timestampKey,
   type Node,
   pageOf,
   type RawBuilder,
-  save,
   Scope,
+  type Services,
   checkIdempotency,
   sql,
   advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
 import { buildParts } from './parts.ts'
+import { cancelReview, type PackContent, submitForReview } from './review.ts'
 
 type PackInput = BodyOf<typeof putPack>
-type StoredPack = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds'> & { county: string; path: string }
+type StoredPack = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds'> & { county: string; path: string; pending: PackContent | null }
 
 const columns = sql`p.county, p.id, p.organisation_id, p.path, p.title, p.summary, p.parts, p.bytes, p.minutes,
-  p.expires_on, p.published_at, p.withdrawn_at, p.withdraw_reason, p.version`
+  p.expires_on, p.published_at, p.withdrawn_at, p.withdraw_reason, p.version, p.is_published, p.pending, p.review`
+
+/** Publishers and reviewers see the latest content. Readers see the published content, and nothing of its review. */
+const forEditors = <Row extends StoredPack>(row: Row): Row => ({ ...row, ...row.pending })
+const forReaders = (row: StoredPack): StoredPack => ({ ...row, review: null })
 
 const kindsOf = (parts: readonly z.output<typeof Part>[]) => [...new Set(parts.map(({ kind }) => kind))]
 
 async function serializePacks(ctx: Context, rows: readonly StoredPack[]): Promise<z.output<typeof Pack>[]> {
   const names = await namesOf(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
-  return rows.map(({ county: _county, path: _path, ...row }) => ({
+  return rows.map(({ county: _county, path: _path, pending: _pending, ...row }) => ({
     ...row,
     kinds: kindsOf(row.parts),
     organisationName: names.get(row.organisationId) ?? '',
   }))
 }
 
-/** SQL condition: the pack is neither withdrawn nor expired today. */
-const isOffered = (ctx: Context) => sql<boolean>`p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${dayOf(ctx.now)})`
+/** SQL condition: the pack is published, and neither withdrawn nor expired today. */
+const isOffered = (ctx: Context) =>
+  sql<boolean>`p.is_published and p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${dayOf(ctx.now)})`
 
 /** Returns the organisation of the caller's post, if that post can read gatherings. */
 const findReaderOrganisation = (ctx: Context): Node | undefined =>
   ctx.caller.post !== null && holds(ctx.caller.post.role, 'read:gathering') ? ctx.caller.post.node : undefined
 
 /** Packs that meet the condition, the newest first. */
-async function listWhere(ctx: Context, where: RawBuilder<unknown>, { cursor, limit }: QueryOf<typeof listPacks>) {
+async function listWhere(ctx: Context, where: RawBuilder<unknown>, view: typeof forReaders, { cursor, limit }: QueryOf<typeof listPacks>) {
   const rows = await ctx.query(sql<StoredPack & { key: string }>`
     select ${columns}, ${timestampKey(sql`p.published_at`)} as key from study.pack p
     where ${where} and ${afterCursor(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
     order by p.published_at desc, p.id desc limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
-  return { items: (await serializePacks(ctx, items)).map(({ parts: _parts, ...row }) => row), next }
+  return { items: (await serializePacks(ctx, items.map(view))).map(({ parts: _parts, ...row }) => row), next }
 }
 
 /** Lists the current packs published by the caller's organisation or its superiors. */
 export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>) {
   const node = findReaderOrganisation(ctx)
   if (node === undefined) return { items: [], next: null }
-  return listWhere(ctx, sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`, query)
+  return listWhere(ctx, sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`, forReaders, query)
 }
 
 /** SQL: published by this organisation or one of its superiors. */
@@ -72,16 +79,18 @@ async function publishedHereOrAbove(ctx: Context, node: Node): Promise<RawBuilde
 }
 
 /**
- * Loads a pack that is offered to the caller's organisation or, for a publisher, was published within their scope.
+ * Loads a pack that is offered to the caller's organisation or, for a publisher or reviewer, any pack within their scope.
  * @throws DomainError NOT_FOUND
  */
 async function getReadablePack(ctx: Context, id: string): Promise<StoredPack> {
   const node = findReaderOrganisation(ctx)
   if (node === undefined) throw new DomainError('NOT_FOUND')
-  const publishes = ctx.caller.post !== null && holds(ctx.caller.post.role, 'publish:study')
-  const own = publishes ? new Scope(node.path).covers(sql`p.path`) : sql`false`
-  return ctx.get(sql<StoredPack>`
-    select ${columns} from study.pack p where p.id = ${id} and ((${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}) or ${own})`)
+  const edits = ctx.caller.post !== null && holds(ctx.caller.post.role, 'take:case')
+  const own = edits ? new Scope(node.path).covers(sql`p.path`) : sql`false`
+  const { isOwn, ...row } = await ctx.get(sql<StoredPack & { isOwn: boolean }>`
+    select ${columns}, ${own} as is_own from study.pack p
+    where p.id = ${id} and ((${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}) or ${own})`)
+  return isOwn ? forEditors(row) : forReaders(row)
 }
 
 export async function getPack(ctx: Context, id: string): Promise<z.output<typeof Pack>> {
@@ -105,12 +114,12 @@ export async function fileOfPart(ctx: Context, packId: string, partId: string): 
 export async function getPackTitles(ctx: Context, node: Node, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await ctx.query(sql<{ id: string; title: string }>`
-    select p.id, p.title from study.pack p where ${await publishedHereOrAbove(ctx, node)} and p.id = any(${ids}::uuid[])`)
+    select p.id, p.title from study.pack p where ${await publishedHereOrAbove(ctx, node)} and p.is_published and p.id = any(${ids}::uuid[])`)
   return new Map(rows.map(({ id, title }) => [id, title]))
 }
 
 export const listPublished = (ctx: Context, node: Node, query: QueryOf<typeof listPacks>) =>
-  listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, query)
+  listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, forEditors, query)
 
 const lockPack = (ctx: Context, node: Node, id: string) =>
   ctx.find(sql<StoredPack & { contentHash: Buffer }>`
@@ -130,20 +139,37 @@ async function assertIdUnused(ctx: Context, county: string, id: string): Promise
 }
 
 /**
- * Publishes or updates a pack. Idempotent.
+ * Submits a new or changed pack for review. Idempotent.
  * @throws DomainError ID_TAKEN, STALE_VERSION, NOT_FOUND, WRONG_STATE, INVALID
  */
-export async function publishPack(ctx: Context, node: Node, id: string, input: PackInput): Promise<z.output<typeof Pack>> {
+export async function submitPack(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  id: string,
+  input: PackInput,
+): Promise<z.output<typeof Pack>> {
   const { version, ...content } = input
   const contentHash = hashOf([node.id, content])
-  const before = await lockPack(ctx, node, id)
-  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getPack(ctx, id)
+  const stored = await lockPack(ctx, node, id)
+  const before = stored && forEditors(stored)
+  const review = before?.review ?? null
+  const isUnchanged = checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined
+  // A returned or cancelled pack may be resubmitted as it is. A retried request differs from that by its older version.
+  const isResubmitted = version === before?.version && (review?.state === 'RETURNED' || review?.state === 'DROPPED')
+  if (isUnchanged && !isResubmitted) return getPack(ctx, id)
   if (before !== undefined && before.withdrawnAt !== null) throw alreadyWithdrawnError()
   if (before === undefined) await assertIdUnused(ctx, node.county, id)
-  const parts = await buildParts(ctx, input.parts, before?.parts ?? [])
-  const pack = { ...content, parts, bytes: parts.reduce((sum, part) => sum + part.bytes, 0), contentHash }
-  await ctx.query(save('study.pack', before, { county: node.county, id }, pack, { organisationId: node.id, path: node.path }))
-  ctx.happened('study.pack.published', node, id, { data: { title: input.title, again: before !== undefined } })
+  const parts = await buildParts(ctx, input.parts, [...(stored?.parts ?? []), ...(before?.parts ?? [])])
+  const pending = { ...content, parts, bytes: parts.reduce((sum, part) => sum + part.bytes, 0), version: (before?.version ?? 0) + 1 }
+  const owner = { county: node.county, organisationId: node.id, path: node.path }
+  await ctx.query(
+    before === undefined
+      ? insert('study.pack', { id, ...owner, ...pending, isPublished: false, pending, contentHash })
+      : sql`update study.pack set pending = ${JSON.stringify(pending)}::jsonb, content_hash = ${contentHash} where county = ${node.county} and id = ${id}`,
+  )
+  await submitForReview(ctx, services, node, { id, title: input.title, review })
+  ctx.happened('study.pack.submitted', node, id, { data: { title: input.title } })
   return getPack(ctx, id)
 }
 
@@ -151,15 +177,23 @@ const alreadyWithdrawnError = () =>
   domainError('WRONG_STATE', '学习资料已撤回，无法修改，请重新发布。', 'Withdrawn study material cannot be edited. Publish it again.')
 
 /**
- * Withdraws a pack. Phones delete it at their next sync. Idempotent.
+ * Withdraws a pack and ends its review. Phones delete it at their next sync. Idempotent.
  * @throws DomainError NOT_FOUND
  */
-export async function withdrawPack(ctx: Context, node: Node, id: string, reason: string): Promise<z.output<typeof Pack>> {
+export async function withdrawPack(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  id: string,
+  reason: string,
+): Promise<z.output<typeof Pack>> {
   const before = await lockPack(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')
   if (before.withdrawnAt === null) {
     await ctx.query(sql`
-      update study.pack set withdrawn_at = platform.now(), withdraw_reason = ${reason}, version = version + 1 where county = ${node.county} and id = ${id}`)
+      update study.pack set withdrawn_at = platform.now(), withdraw_reason = ${reason}, version = ${forEditors(before).version + 1},
+        pending = pending - 'version' where county = ${node.county} and id = ${id}`)
+    await cancelReview(ctx, services, before.review)
     ctx.happened('study.pack.withdrawn', node, id)
   }
   return getPack(ctx, id)

@@ -2,7 +2,7 @@ import * as contract from '#contract/party-life/study'
 import { handle, type RouteHandler, type Services } from '#platform'
 import { getStudyPlan, setStudyPlan } from './collective.ts'
 import { listBranchLedgers, myLedger, yearOf } from './ledger.ts'
-import { fileOfPart, getPack, listOffered, listPublished, publishPack, withdrawPack } from './packs.ts'
+import { fileOfPart, getPack, listOffered, listPublished, submitPack, withdrawPack } from './packs.ts'
 import { answerQuestion, createQuestion, listBranchQuestions, listOwnQuestions } from './questions.ts'
 import { countAudience } from './audience.ts'
 
@@ -18,8 +18,8 @@ export function routes(services: Services): RouteHandler[] {
       ...(await listPublished(ctx, node, query)),
       reach: await countAudience(ctx, node),
     })),
-    handle(contract.putPack, (ctx, { node, params, body }) => publishPack(ctx, node, params.packId, body)),
-    handle(contract.withdrawPack, (ctx, { node, params, body }) => withdrawPack(ctx, node, params.packId, body.reason)),
+    handle(contract.putPack, (ctx, { node, params, body }) => submitPack(ctx, services, node, params.packId, body)),
+    handle(contract.withdrawPack, (ctx, { node, params, body }) => withdrawPack(ctx, services, node, params.packId, body.reason)),
     handle(contract.getStudyPlan, (ctx, { node, params }) => getStudyPlan(ctx, node, params.gatheringId)),
     handle(contract.putStudyPlan, (ctx, { node, params, body }) => setStudyPlan(ctx, node, params.gatheringId, body)),
     handle(contract.getMyLedger, (ctx, { query }) => myLedger(ctx, services, yearOf(ctx, query.year))),

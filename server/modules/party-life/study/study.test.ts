@@ -12,6 +12,7 @@ import { rebuildProjection } from '#platform'
 import { dayOf } from '#rules'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
 import { createWavTone } from '../../../test/audio.ts'
+import { approvePack } from '../../../test/studyPack.ts'
 import { studyCreditsProjection } from './credits.ts'
 
 let testApp: TestApp
@@ -37,9 +38,16 @@ afterAll(() => testApp.close())
 const article = (text = '第一段。') => ({ id: randomUUID(), kind: 'ARTICLE' as const, title: '读一读', text })
 const sound = createWavTone(5000)
 
+const reviewers = new Map<string, Person[]>()
+
+/** Submits a pack and has it approved. */
 async function publish(body: Partial<BodyIn<typeof study.putPack>> = {}, by = town, organisation = '甲镇党委') {
   const params = { organisationId: testApp.node(organisation).id, packId: randomUUID() }
-  return by.call(study.putPack, { params, body: { title: '守边护林', minutes: 30, parts: [article()], ...body } })
+  await by.call(study.putPack, { params, body: { title: '守边护林', minutes: 30, parts: [article()], ...body } })
+  const signIn = (name: string) => testApp.signIn(by === town ? 'COMMITTEE_ADMIN' : 'ORG_DEPARTMENT', organisation, { name })
+  if (!reviewers.has(organisation)) reviewers.set(organisation, [await signIn('赵初审'), await signIn('钱复审'), await signIn('孙终审')])
+  await approvePack(params.packId, reviewers.get(organisation) ?? [])
+  return by.call(study.getPack, { params: { packId: params.packId } })
 }
 
 async function upload(by = town): Promise<string> {
@@ -71,7 +79,7 @@ describe('a pack', () => {
     expect(await member.call(study.getPack, { params: { packId } })).toMatchObject({ title: '全省学' })
   })
 
-  test('is published idempotently and can be updated only with the current version', async () => {
+  test('is submitted idempotently and can be updated only with the current version', async () => {
     const params = { organisationId: testApp.node('甲镇党委').id, packId: randomUUID() }
     const body = { title: '开好会', minutes: 30, parts: [article()] }
     expect((await town.call(study.putPack, { params, body })).version).toBe(1)

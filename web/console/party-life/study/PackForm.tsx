@@ -32,12 +32,12 @@ const toFormValues = (pack: Pack | undefined) => ({
 
 export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
   const t = useT()
-  const publishing = useAction(putPack)
+  const submitting = useAction(putPack)
   const [packId] = useState(() => pack?.id ?? newIdFor(`pack.${organisationId}`))
   const draft = useDraft(`pack.${packId}`, toFormValues(pack))
   const { parts } = draft.value
   const setParts = (next: (current: PartFormValues[]) => PartFormValues[]) => draft.change((current) => ({ parts: next(current.parts) }))
-  const { problem } = publishing
+  const { problem } = submitting
   return (
     <Form
       draft={draft}
@@ -54,16 +54,17 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
         minutes: { type: 'digits', label: t('console.study.minutesField'), hint: t('console.study.minutesHint'), longest: 3 },
         expiresOn: { type: 'day', label: t('console.study.expires'), hint: t('console.study.expiresHint') },
       }}
-      action={publishing}
+      action={submitting}
       onSend={({ minutes, ...typed }) =>
-        publishing.run({ params: { organisationId, packId }, body: { ...typed, minutes: Number(minutes) } })
+        submitting.run({ params: { organisationId, packId }, body: { ...typed, minutes: Number(minutes) } })
       }
       readAgain={async () => toFormValues(await call(getPack, { params: { packId } }))}
       onDone={() => onDone(packId)}
-      submitLabel={t(pack === undefined ? 'console.study.publish' : 'console.study.saveChange')}
+      submitLabel={t('console.study.submit')}
       toldBelow={{ parts: t('console.study.parts') }}
       onLeave={pack && (() => onDone(packId))}
     >
+      <p className="quiet">{t('console.study.reviewHint')}</p>
       {parts.map((part, index) => (
         <PartFields
           key={part.id}

@@ -1,17 +1,21 @@
-/** Shows, edits or withdraws a published study pack. Withdrawing cannot be undone. */
+/** Shows, edits or withdraws a study pack. Withdrawing cannot be undone. */
 import { Button } from 'antd'
 import { useState } from 'react'
+import { Link } from 'wouter'
 import type { z } from 'zod'
-import { getPack, type Pack as PackShape, partKinds, withdrawPack } from '#contract/party-life/study'
+import { getPack, type Pack as PackShape, withdrawPack } from '#contract/party-life/study'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
+import { PackParts } from '../../../shared/party-life/study/PackParts.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
+import { workPath } from '../../ui/urls.ts'
 import { PackForm } from './PackForm.tsx'
+import { PackStatus } from './PackStatus.tsx'
 
 type Pack = z.output<typeof PackShape>
 
@@ -34,13 +38,16 @@ export function PackRecord({ packId }: { packId: string }) {
 function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
   const t = useT()
   const language = useLanguage()
+  const { review } = pack
   return (
     <div className="stack">
       <h3 className="title">{pack.title}</h3>
       <p>{pack.summary}</p>
       <DescriptionList
         facts={[
-          [t('console.study.published'), formatDateTime(pack.publishedAt, language)],
+          [t('console.study.state'), <PackStatus key="state" pack={pack} />],
+          review?.state === 'RETURNED' && [t('console.study.returnReason'), review.returnReason],
+          pack.isPublished && [t('console.study.published'), formatDateTime(pack.publishedAt, language)],
           [t('console.study.expires'), pack.expiresOn === null ? t('console.study.noEnd') : formatDate(pack.expiresOn, language)],
           [t('console.study.minutesField'), t('console.study.minutes', { minutes: pack.minutes })],
           [t('console.study.size'), formatBytes(pack.bytes)],
@@ -48,35 +55,17 @@ function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
           pack.withdrawnAt !== null && [t('console.study.withdrawReasonShown'), pack.withdrawReason],
         ]}
       />
-      {pack.parts.map((part) => (
-        <section key={part.id} className="card">
-          <h4>
-            {t(partKinds.words[part.kind])} · {part.title} <small>{formatBytes(part.bytes)}</small>
-          </h4>
-          {part.kind === 'ARTICLE' && <ArticleText text={part.text} />}
-        </section>
-      ))}
+      <PackParts pack={pack} />
       {pack.withdrawnAt === null && (
         <>
           <div className="buttons">
             <Button onClick={onEdit}>{t('console.study.edit')}</Button>
+            {review !== null && (
+              <Link href={`${workPath('education', 'study-pack')}&case=${review.caseId}`}>{t('console.study.showReview')}</Link>
+            )}
           </div>
           <WithdrawPackForm pack={pack} />
         </>
-      )}
-    </div>
-  )
-}
-
-/** Renders an article as the mobile app does. */
-function ArticleText({ text }: { text: string }) {
-  const lines = text.split('\n').filter((line) => line.trim() !== '')
-  return (
-    <div className="long stack">
-      {lines.map((line, n) =>
-        // Paragraphs are never reordered, so the index is a stable key.
-        // oxlint-disable-next-line react/no-array-index-key
-        line.startsWith('## ') ? <h5 key={n}>{line.slice(3)}</h5> : <p key={n}>{line}</p>,
       )}
     </div>
   )

@@ -1,16 +1,16 @@
-/** Lists the study packs that this organisation has published, with the size of their audience. */
+/** Lists the study packs that this organisation has submitted, with the size of their audience. */
 import type { z } from 'zod'
 import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
-import { dayOf, formatDate, formatDateTime } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { PackForm } from './PackForm.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { PackRecord } from './PackRecord.tsx'
+import { PackStatus } from './PackStatus.tsx'
 
 type PackRow = z.output<typeof PackRowShape>
 
@@ -45,12 +45,6 @@ export function Packs({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function stateOf({ withdrawnAt, expiresOn }: PackRow): { tone: Tone; name: 'offered' | 'expired' | 'withdrawn' } {
-  if (withdrawnAt !== null) return { tone: 'calm', name: 'withdrawn' }
-  if (expiresOn !== null && expiresOn < dayOf(new Date())) return { tone: 'wait', name: 'expired' }
-  return { tone: 'ok', name: 'offered' }
-}
-
 function useColumns(): Column<PackRow>[] {
   const t = useT()
   const language = useLanguage()
@@ -58,16 +52,12 @@ function useColumns(): Column<PackRow>[] {
     { key: 'title', title: t('console.study.name'), cell: (row) => <b>{row.title}</b> },
     { key: 'parts', title: t('console.study.parts'), cell: (row) => row.kinds.map((kind) => t(partKinds.words[kind])).join(' · ') },
     { key: 'size', title: t('console.study.size'), number: true, cell: (row) => formatBytes(row.bytes) },
-    {
-      key: 'state',
-      title: t('console.study.state'),
-      cell: (row) => <StatusBadge tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</StatusBadge>,
-    },
+    { key: 'state', title: t('console.study.state'), cell: (row) => <PackStatus pack={row} /> },
     {
       key: 'published',
       title: t('console.study.published'),
       hideWhenNarrow: true,
-      cell: (row) => formatDateTime(row.publishedAt, language),
+      cell: (row) => (row.isPublished ? formatDateTime(row.publishedAt, language) : '—'),
     },
     {
       key: 'expires',

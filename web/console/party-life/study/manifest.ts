@@ -18,4 +18,10 @@ export const study = defineFeature({
       component: StudyPage,
     },
   },
+  casePanels: {
+    'study-pack': {
+      load: async () => (await import('../../../shared/party-life/study/PackReviewPanel.tsx')).PackReviewPanel,
+      replaces: ['packId'],
+    },
+  },
 })

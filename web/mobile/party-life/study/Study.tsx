@@ -39,11 +39,17 @@ export function Study() {
     .map(({ id, title, organisationName, publishedAt }) => ({ href: `/study/${id}`, title, source: organisationName, date: publishedAt }))
   return (
     <Page title={t('mobile.study.title')}>
-      {me.member !== null && (
-        <ul className="rows card">
-          <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} />
-        </ul>
-      )}
+      <ul className="rows card">
+        {me.member !== null && <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} />}
+        {(['films', 'live'] as const).map((name) => (
+          <li key={name}>
+            <Link href={`/${name}`}>
+              <span>{t(`mobile.study.${name}`)}</span>
+              <Icon name="forward" />
+            </Link>
+          </li>
+        ))}
+      </ul>
       <Channels
         label={t('mobile.study.channels')}
         value={channel}

@@ -10,6 +10,12 @@ export const study: Feature = {
     page('/study/questions', async () => (await chunk()).Questions),
     page('/study/:packId', async () => (await chunk()).PackPage),
   ],
+  casePanels: {
+    'study-pack': {
+      load: async () => (await import('../../../shared/party-life/study/PackReviewPanel.tsx')).PackReviewPanel,
+      replaces: ['packId'],
+    },
+  },
   menu: [
     {
       section: 'branch',
