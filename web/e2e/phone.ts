@@ -29,7 +29,7 @@ interface StoredRow {
 }
 
 /** Reads all rows of an IndexedDB object store without decrypting them. */
-export const readObjectStore = (page: Page, store: 'shelf' | 'outbox'): Promise<StoredRow[]> =>
+export const readObjectStore = (page: Page, store: 'shelf' | 'outbox' | 'words'): Promise<StoredRow[]> =>
   page.evaluate(async (name) => {
     const done = <Result>(request: IDBRequest<Result>) =>
       new Promise<Result>((resolve, reject) => {

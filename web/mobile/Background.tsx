@@ -15,6 +15,10 @@ const HandIn = lazy(async () => {
   await firstPageShown()
   return { default: (await import('./party-life/reviews/BallotResubmitter.tsx')).BallotResubmitter }
 })
+const OfflineNews = lazy(async () => {
+  await firstPageShown()
+  return { default: (await import('./media/news/OfflineNews.tsx')).OfflineNews }
+})
 const TrustAhead = lazy(async () => {
   await firstPageShown()
   // Not urgent: on a weak network the visible page gets the bandwidth first.
@@ -43,6 +47,9 @@ export function Background(): ReactNode {
       </Suspense>
       <Suspense>
         <HandIn />
+      </Suspense>
+      <Suspense>
+        <OfflineNews />
       </Suspense>
       <Suspense>
         <TrustAhead />

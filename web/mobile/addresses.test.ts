@@ -26,6 +26,8 @@ describe('the service worker serves the mobile app', () => {
     '/metrics',
     '/yigongli.webmanifest',
     '/feeds/a.ics',
+    '/feeds/news/1',
+    '/tv',
   ])('but not at %s', (path) => {
     expect(isMobileAppPath(path)).toBe(false)
   })

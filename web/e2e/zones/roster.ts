@@ -15,7 +15,7 @@ export async function expectOnRoster(office: Page, organisationId: string, name:
  * @returns the notice's text
  */
 export async function readNotice(phone: Page, title: string): Promise<string> {
-  await phone.goto(new URL('/news', phone.url()).href)
+  await phone.goto(new URL('/news/notices', phone.url()).href)
   await phone.getByRole('link', { name: title }).first().click()
   return phone.locator('.article-text').innerText()
 }

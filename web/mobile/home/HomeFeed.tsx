@@ -7,24 +7,25 @@ import { useT } from '../../shared/i18n.ts'
 import { Cover } from '../../shared/illustrations/Cover.tsx'
 import { useOperation } from '../../shared/query.ts'
 import { useOptionalSession } from '../../shared/session.tsx'
-import { toFeedItem, useNews } from '../core/cases/news/news.ts'
+import { toFeedItem } from '../media/news/NewsCover.tsx'
+import { useFeed } from '../media/news/useFeed.ts'
 import { loadLastArea } from '../public-services/reports/lastArea.ts'
 import { hasBranch } from '../ui/tabSets.ts'
 import { Feed } from '../ui/feed/Feed.tsx'
 import { LinkList } from '../ui/LinkList.tsx'
 import { Section } from '../ui/Section.tsx'
 
-export function HomeFeed({ county, newsHref }: { county: string | undefined; newsHref: string }): ReactElement {
+export function HomeFeed(): ReactElement {
   const t = useT()
   const session = useOptionalSession()
   const inBranch = session !== null && hasBranch(session)
-  const news = useNews(county).data?.items.slice(0, 4) ?? []
+  const news = useFeed().items?.slice(0, 4) ?? []
   return (
     <>
       {inBranch && <Courses />}
       {news.length > 0 && (
-        <Section title={t('homePage.tabs.news')} more={newsHref}>
-          <Feed items={news.map(toFeedItem)} />
+        <Section title={t('homePage.tabs.news')} more="/news">
+          <Feed items={news.map((item) => toFeedItem(item))} />
         </Section>
       )}
       {!inBranch && <NearestStation />}

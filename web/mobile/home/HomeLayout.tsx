@@ -16,14 +16,12 @@ const HomeFeed = lazy(async () => ({ default: (await import('./HomeFeed.tsx')).H
 export function HomeLayout({ title, aside, children }: { title: string; aside: ReactNode; children: ReactNode }): ReactElement {
   const t = useT()
   const session = useOptionalSession()
-  const county = session?.post?.county ?? session?.me.member?.county ?? loadLastArea()?.code.slice(0, 6)
-  const newsHref = county === undefined ? '/news' : `/news?in=${county}`
   const channels = [
     // For a user without a branch, party affairs are what the branches disclose.
-    { name: 'party', href: session !== null && hasBranch(session) ? '/party' : '/news?kind=disclosure' },
+    { name: 'party', href: session !== null && hasBranch(session) ? '/party' : '/news/disclosures' },
     { name: 'government', href: '/items' },
     { name: 'services', href: '/services' },
-    { name: 'news', href: newsHref },
+    { name: 'news', href: '/news' },
   ] as const
   const banner = (
     <>
@@ -52,7 +50,7 @@ export function HomeLayout({ title, aside, children }: { title: string; aside: R
     <Page title={title} aside={aside} banner={banner}>
       {children}
       <Suspense>
-        <HomeFeed county={county} newsHref={newsHref} />
+        <HomeFeed />
       </Suspense>
     </Page>
   )

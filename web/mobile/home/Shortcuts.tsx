@@ -26,7 +26,7 @@ const shortcuts = {
   console: { href: '/console', icon: 'computer' },
   review: { href: '/organisation/cases', icon: 'review', tone: 'service' },
   guides: { href: '/items', icon: 'guide', tone: 'service' },
-  disclosure: { href: '/news?kind=disclosure', icon: 'board', tone: 'service' },
+  disclosure: { href: '/news/disclosures', icon: 'board', tone: 'service' },
   snap: { href: '/snap', icon: 'camera', tone: 'service' },
   agencies: { href: '/agencies', icon: 'place', tone: 'service' },
   follow: { href: '/follow', icon: 'clock', tone: 'service' },

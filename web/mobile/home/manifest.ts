@@ -42,7 +42,7 @@ export const home: Feature = {
     {
       section: 'government',
       order: 40,
-      href: '/news?kind=disclosure',
+      href: '/news/disclosures',
       title: { zh: '三务公开', en: 'Disclosures' },
       icon: 'board',
       keywords: '党务公开 村务公开 财务公开 公示',

@@ -5,8 +5,6 @@ import '../public-services/services/translations.ts'
 
 export { Agencies } from '../directory/agencies/Agencies.tsx'
 export { Exhibit, Hall, Halls } from '../directory/registers/Halls.tsx'
-export { News } from '../core/cases/news/News.tsx'
-export { NewsPage } from '../core/cases/news/NewsPage.tsx'
 export { Apply } from '../public-services/services/Apply.tsx'
 export { CasePage } from '../public-services/services/CasePage.tsx'
 export { TrackCasePage } from '../public-services/services/TrackCasePage.tsx'

@@ -34,6 +34,10 @@ interface StoreSchema extends DBSchema {
 /** The key prefix of drafts in the `words` store. */
 const draftPrefix = 'draft '
 
+/** Starts the ID of a file that was downloaded rather than written here. Such files are deleted with the cached responses. */
+export const cachedFilePrefix = 'cached '
+const cachedFiles = () => IDBKeyRange.bound(`file ${cachedFilePrefix}`, `file ${cachedFilePrefix}\uffff`)
+
 const databaseName = (accountId: string) => `yigongli.${accountId}`
 
 /** Creates the device key. If two tabs do so at once, both use the key that was stored first. */
@@ -159,7 +163,7 @@ export class EncryptedStore implements SyncStore, DraftStore {
     await this.#database.put('words', await this.#seal(value), name)
   }
 
-  /** Reads a file that has not been uploaded yet. */
+  /** Reads a file that has not been uploaded yet, or a cached one. */
   async file(fileId: string): Promise<Blob | undefined> {
     const encrypted = await this.#database.get('words', `file ${fileId}`)
     return encrypted && new Blob([await this.#decrypt(encrypted)])
@@ -171,6 +175,13 @@ export class EncryptedStore implements SyncStore, DraftStore {
 
   forgetFile(fileId: string): Promise<void> {
     return this.#database.delete('words', `file ${fileId}`)
+  }
+
+  /** Returns the bytes that each cached file takes, by file ID. */
+  async cachedFileSizes(): Promise<Map<string, number>> {
+    const { store } = this.#database.transaction('words')
+    const [names, values] = await Promise.all([store.getAllKeys(cachedFiles()), store.getAll(cachedFiles())])
+    return new Map(names.map((name, n) => [name.slice('file '.length), values[n]?.bytes.byteLength ?? 0]))
   }
 
   async drafts(): Promise<Map<string, unknown>> {
@@ -225,9 +236,10 @@ export class EncryptedStore implements SyncStore, DraftStore {
     return kept
   }
 
-  /** Deletes the cached responses and cursors of all posts except these. The outbox is not affected. */
+  /** Deletes the cached responses and cursors of all posts except these, and with the last post the cached files. The outbox stays. */
   async keepPosts(postIds: readonly string[]): Promise<void> {
     const transaction = this.#database.transaction(['shelf', 'words'], 'readwrite')
+    if (postIds.length === 0) void transaction.objectStore('words').delete(cachedFiles())
     for (const key of await transaction.objectStore('shelf').getAllKeys())
       if (!postIds.includes(key[0])) void transaction.objectStore('shelf').delete(key)
     for (const name of await transaction.objectStore('words').getAllKeys()) {

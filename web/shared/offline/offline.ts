@@ -5,7 +5,7 @@
 import { putAttendance } from '#contract/party-life/attendance'
 import { openCase } from '#contract/core/cases'
 import { getGathering } from '#contract/party-life/meetings'
-import type { Operation } from '#contract/operation'
+import type { Operation, ReturnsOf } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
 import {
   type AnyInput,
@@ -332,7 +332,8 @@ export function startOffline(holds: typeof hasUserInput, covers: (operation: Ope
     },
   })
   onResponseTiming(handleResponseTiming)
-  onSignedOut(() => void opened?.store.keepPosts([]).then(reloadAndNotifyTabs, () => {}))
+  // At startup, the server can report an ended session before the store has opened.
+  onSignedOut(() => void opening.then(() => opened?.store.keepPosts([]).then(reloadAndNotifyTabs, () => {})))
   channel?.addEventListener('message', () => void reloadState().then(() => invalidateQueries()))
   window.addEventListener('online', () => void sync())
   window.addEventListener('offline', () => setSyncState({ reached: false }))
@@ -356,6 +357,18 @@ export async function openAccountStore(accountId: string): Promise<EncryptedStor
   await openStore(accountId)
   return opened?.store
 }
+
+/** Returns the store that is open now. Unlike `openAccountStore`, it cannot create one again after sign-out. */
+export const findOpenStore = (): EncryptedStore | undefined => opened?.store
+
+/**
+ * Lists the cached responses of an operation, whatever their parameters.
+ * @param postIds defaults to the current post
+ */
+export const listCachedAnswers = <O extends Operation>({ id }: O, postIds: readonly string[] = [activePostId()]): ReturnsOf<O>[] =>
+  postIds.flatMap((postId) =>
+    [...(cachedEntries.get(postId)?.values() ?? [])].flatMap(({ operation, answer }) => (operation === id ? [answer as ReturnsOf<O>] : [])),
+  )
 
 /** Returns the cached gathering that a command refers to. */
 export const findCommandGathering = ({ postId, params }: PendingCommand): GatheringDetail | undefined =>

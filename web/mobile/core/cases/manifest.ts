@@ -1,13 +1,10 @@
 import { type Feature, page, permitted } from '../../ui/feature.ts'
 
-const servicesChunk = () => import('../../pages/services.ts')
 const meChunk = () => import('../../pages/me.ts')
 
 export const cases: Feature = {
   translations: () => import('./translations.ts'),
   pages: [
-    page('/news', async () => (await servicesChunk()).News, { public: true }),
-    page('/news/:id', async () => (await servicesChunk()).NewsPage, { public: true }),
     page('/desk', async () => (await meChunk()).CaseInbox),
     page('/roster', async () => (await meChunk()).Roster),
     page('/below', async () => (await meChunk()).SubordinatesPage),

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage } from '../../../shared/i18n.ts'
@@ -10,6 +11,11 @@ export interface FeedItem {
   source: string
   /** `YYYY-MM-DD` or a timestamp. */
   date: string
+  /** Replaces the default cover. */
+  cover?: ReactNode
+  /** A short label before the source, such as 置顶. */
+  badge?: string | undefined
+  summary?: string | undefined
 }
 
 /** Articles or courses with thumbnail, source and date. With `lead`, the first has a large picture. */
@@ -18,13 +24,15 @@ export function Feed({ items, lead = false }: { items: readonly FeedItem[]; lead
   if (items.length === 0) return null
   return (
     <ul className="card feed-list">
-      {items.map(({ href, title, source, date }, n) => (
+      {items.map(({ href, title, source, date, cover, badge, summary }, n) => (
         <li key={href}>
           <Link href={href} className={lead && n === 0 ? 'feed-lead' : 'feed-row'}>
-            <Cover title={title} />
+            {cover ?? <Cover title={title} />}
             <div>
               <b>{title}</b>
+              {summary !== undefined && <p className="quiet feed-summary">{summary}</p>}
               <p className="feed-byline">
+                {badge !== undefined && <span className="feed-badge">{badge}</span>}
                 <span>{source}</span> <time dateTime={date}>{formatDate(date, language)}</time>
               </p>
             </div>
