@@ -1,7 +1,4 @@
-/**
- * Demo articles (资讯) and education films (党员教育片), published or awaiting review. One film of each kind was released in the last few
- * days.
- */
+/** Demo articles (资讯) and education films (党员教育片) from the plain forms. The illustrated ones are in the `news` and `library` modules. */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
 import type { DemoCase } from './demoCase.ts'
@@ -56,28 +53,11 @@ const film = (
   }
 }
 
-const centreStaff = ['段晓梅', '李文山', '和丽华', '赵永昌', '李文山'] as const
-
 export const publicationCases: readonly DemoCase[] = [
   article(border, ['白云芬'], 0, {
     title: '雨后巡边，这三段路绕着走',
     column: 'DAILY',
     text: '昨晚下了一夜雨，七号界碑下面的土坡塌了一角，老鹰岩和小河口两处路面全是稀泥。这几天巡边、上山收草果，请走上面的机耕路，多花二十分钟，稳当。\n路修好了再告诉大家。',
-  }),
-  article(committee('532530102000'), ['罗正刚', '何丽', '马文忠'], 0, {
-    title: '赶街天，镇上多开两个办事窗口',
-    column: 'NOTICE',
-    text: '从这个月起，逢赶街天便民服务中心多开两个窗口，中午不休息。\n带身份证就能办，材料不齐的先收件，回去用手机补。不会用手机的，窗口有人帮着填。',
-  }),
-  article(committee('532530000000'), ['李志宏', '白玉珍', '张建华', '普文华'], 1, {
-    title: '四个村的草果合到一起卖',
-    column: 'VILLAGES',
-    text: '往年各家背到街上卖，一天一个价。今年四个村的党支部商量好，统一烘干、统一过秤、统一找买家。\n第一批货上周装车，钱当天打到各家账上。下一批月底收，想一起卖的找本村支部登记。',
-  }),
-  article(committee('532530000000'), ['李志宏'], 0, {
-    title: '外出务工前，先把这三件事办了',
-    column: 'POLICY',
-    text: '第一，党员在手机上登记外出，支部帮着联系那边的党组织。第二，家里有老人孩子的，告诉村里留个电话。第三，医保先备案，在外面看病就能直接结算。',
   }),
   article(committee('530602104000'), ['吴兴平', '赵德明', '王秀英', '刘永贵'], 5, {
     title: '返乡党员的学习安排',
@@ -95,42 +75,6 @@ export const publicationCases: readonly DemoCase[] = [
     column: 'PEOPLE',
     text: '楼道灯一坏，大家先想到的不是物业，是三楼的张阿姨。她退休前在电厂，工具箱一直放在门口。\n问她图什么，她说：黑着灯，老人孩子容易摔。',
   }),
-  film(
-    committee('530000000000'),
-    centreStaff,
-    1,
-    {
-      title: '开好一次支部党员大会',
-      kind: 'COURSE',
-      languages: ['zh'],
-      about: '从通知到记录，一步一步讲给新任支部书记听。',
-    },
-    { owner: '省党员教育中心', licence: '自有', days: 700 },
-  ),
-  film(
-    committee('530000000000'),
-    centreStaff,
-    2,
-    {
-      title: '界碑旁的党小组',
-      kind: 'FILM',
-      languages: ['zh', 'hni'],
-      about: '一个边境村党小组的一年，给全省党员看。',
-    },
-    { owner: '州广播电视台', licence: '授字2026-118号', days: 180 },
-  ),
-  film(
-    committee('530000000000'),
-    centreStaff,
-    4,
-    {
-      title: '议事会怎么把停车位议出来的',
-      kind: 'CASE',
-      languages: ['zh'],
-      about: '一个老小区开了五次会，给社区干部参考。',
-    },
-    { owner: '省党员教育中心', licence: '自有', days: 700 },
-  ),
   film(committee('530000000000'), ['段晓梅'], 1, {
     title: '用佤语讲党章',
     kind: 'COURSE',

@@ -4,7 +4,7 @@ import { addDays } from '#rules'
 import { branchScripts, neighbourhoodScripts, projectScripts } from './community.ts'
 import { eventScripts } from './events.ts'
 import { dutyScripts } from './officeWork.ts'
-import { disclosureScripts, localPublicationScripts } from './publications.ts'
+import { articleScripts, disclosureScripts, filmScripts } from './publications.ts'
 import { replayScript } from './script.ts'
 import { talentScripts } from './talents.ts'
 import { branchTrainingScripts, classScripts, visitScripts } from './training.ts'
@@ -18,7 +18,7 @@ test('the demo scripts follow their procedures on weekdays, weekends and holiday
   for (let day = 0; day < 366; day += 3) {
     const [today, n] = [addDays('2026-06-01', day), day % 8]
     const scripts = [
-      ...[dutyScripts, disclosureScripts, localPublicationScripts, classScripts, visitScripts].flatMap((build) => build(at, n, today)),
+      ...[dutyScripts, disclosureScripts, articleScripts, filmScripts, classScripts, visitScripts].flatMap((build) => build(at, n, today)),
       ...[projectScripts, neighbourhoodScripts].flatMap((build) => build(at, village, n, today)),
       ...[branchScripts, branchTrainingScripts].flatMap((build) => build(at, members, at, n, today)),
       ...talentScripts(village, n, today),

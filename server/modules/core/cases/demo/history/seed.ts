@@ -8,7 +8,7 @@ import { addDays, dayOf } from '#rules'
 import { branchScripts, partnerScripts, projectScripts, neighbourhoodScripts } from './community.ts'
 import { eventScripts, gradedEvent } from './events.ts'
 import { dutyScripts, requestScripts } from './officeWork.ts'
-import { disclosureScripts, localPublicationScripts, provincialPublicationScripts } from './publications.ts'
+import { articleScripts, disclosureScripts, filmScripts } from './publications.ts'
 import { toWeekday } from './script.ts'
 import { listDemoVillages } from './spread.ts'
 import { partySchoolScript, talentScripts } from './talents.ts'
@@ -24,7 +24,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     ctx,
     seats.map(({ code }) => demoId('village', code)),
   )
-  const [province, ...lower] = committees
+  const [province] = committees
   const home = communities.find(({ id }) => id === demoId('village', '532301102006'))
   if (province === undefined || home === undefined) return
   const nearestCommunity = ({ county }: Node) => communities.find((each) => each.county === county) ?? home
@@ -34,8 +34,9 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     [...new Set(branches.flatMap(({ parentId }) => parentId ?? []))].filter((id) => !places.some((place) => place.id === id)),
   )
   const scripts = [
-    ...provincialPublicationScripts(province, today),
-    ...[...lower, ...branches, ...prefectures].flatMap((at, n) => localPublicationScripts(at, n, today)),
+    // The media modules seed the films of the first three committees, and the articles of the first four and of the first branch.
+    ...[...committees.slice(3), ...branches, ...prefectures].flatMap((at, n) => filmScripts(at, n, today)),
+    ...[...committees.slice(4), ...branches.slice(1), ...prefectures].flatMap((at, n) => articleScripts(at, n, today)),
     ...[...committees, ...branches].flatMap((at, n) => disclosureScripts(at, n, today)),
     ...[...committees, ...prefectures].flatMap((at, n) => [...classScripts(at, n, today), ...visitScripts(at, n, today)]),
     ...[...agencies, ...committees, ...branches].flatMap((at, n) => dutyScripts(at, n, today)),
