@@ -1,4 +1,7 @@
-/** News article (资讯). Three people other than the author review it. It is then published in the phone app until its end date. */
+/**
+ * News article (资讯). Three people other than the author review it. It is then published in the phone app until its end date. The
+ * `brought` fields come from the editor (server/modules/media/news); an article from the plain form has none of them.
+ */
 import { procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
@@ -8,6 +11,20 @@ const publishedStateSettings = {
   otherwise: 'end',
   paper: { zh: '公开栏张贴件', en: 'Notice board copy' },
 } as const
+
+const brought = { brought: true, optional: true } as const
+const publishedStates = ['SHOWN', 'SHOWN_BELOW', 'SHOWN_SUBTREE'] as const
+const isForSubtree = 'answers.audience != ""'
+
+const reviewSteps = reviewed.steps(
+  ['open', 'correct'],
+  [
+    { when: `${reviewed.hasPassed} && answers.isScheduled`, to: 'SCHEDULED' },
+    { when: `${reviewed.hasPassed} && ${isForSubtree}`, to: 'SHOWN_SUBTREE' },
+    { when: `${reviewed.hasPassed} && ${reviewed.isForAll}`, to: 'SHOWN' },
+    { when: reviewed.hasPassed, to: 'SHOWN_BELOW' },
+  ],
+)
 
 export const article = procedure({
   code: 'article',
@@ -79,24 +96,41 @@ export const article = procedure({
         lies: 'ahead',
         optional: true,
       },
+      revision: { words: { zh: '送审版本', en: 'Revision' }, type: 'number', ...brought },
+      channel: { words: { zh: '本级栏目', en: 'Own channel' }, type: 'text', listed: true, ...brought },
+      audience: { words: { zh: '仅限以下党组织', en: 'Only for this organisation' }, type: 'text', listed: true, ...brought },
+      publishAt: { words: { zh: '定时发布', en: 'Scheduled for' }, type: 'text', listed: true, ...brought },
+      // Listed as members, so that the engine bars them from the reviews.
+      authors: { words: { zh: '撰稿人', en: 'Authors' }, type: 'own', ...brought },
     },
     ...reviewed.forms,
+    review: {
+      ...reviewed.forms.review,
+      isScheduled: { words: { zh: '未到发布时间', en: 'Not yet due' }, type: 'yes/no', ...brought },
+    },
   },
   inner: reviewed.inner,
+  tells: ['title', 'column', 'agreed', 'text', 'files', 'source', 'corrects', 'reach', 'until'],
   opens: { by: 'staff', form: 'article', state: 'FIRST' },
   states: {
     ...reviewed.states,
     SHOWN: { words: { zh: '已发布', en: 'Published' }, shown: 'everybody', ...publishedStateSettings },
     SHOWN_BELOW: { words: { zh: '已发布（党员可见）', en: 'Published to members' }, shown: 'below', ...publishedStateSettings },
+    // These two have no `shown`, which knows neither a time nor a subtree. The news module publishes `SHOWN_SUBTREE` itself.
+    SHOWN_SUBTREE: { words: { zh: '已发布（指定党组织可见）', en: 'Published to one organisation' }, ...publishedStateSettings },
+    SCHEDULED: { words: { zh: '待定时发布', en: 'Scheduled' }, untimed: true },
   },
   steps: {
-    ...reviewed.steps(
-      ['open', 'correct'],
-      [
-        { when: `${reviewed.hasPassed} && ${reviewed.isForAll}`, to: 'SHOWN' },
-        { when: reviewed.hasPassed, to: 'SHOWN_BELOW' },
-      ],
-    ),
+    ...reviewSteps,
+    recall: { ...reviewSteps.recall, from: [...publishedStates, 'SCHEDULED'] },
+    end: { ...reviewSteps.end, from: publishedStates },
+    release: {
+      words: { zh: '定时发布', en: 'Published as scheduled' },
+      from: 'SCHEDULED',
+      by: 'machine',
+      to: [{ when: isForSubtree, to: 'SHOWN_SUBTREE' }, { when: reviewed.isForAll, to: 'SHOWN' }, { to: 'SHOWN_BELOW' }],
+      anytime: true,
+    },
     correct: {
       words: { zh: '修改后重新提交', en: 'Edit and resubmit' },
       from: 'RETURNED',

@@ -28,12 +28,14 @@ import { putReview } from '#contract/party-life/reviews'
 import { holds, type Role, roleNames } from '#contract/roles'
 import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
+import { seedArticle } from '#modules/media/news'
 import { sql } from '#platform'
 import { createTestAdmission } from './admission.ts'
 import { insertTestAssessment } from './assessment.ts'
 import { createTestCase, insertTestReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
 import { insertTestImport } from './importFile.ts'
+import { articleContent } from './news.ts'
 
 /** The kind does not matter here. FLOATING_ORG is used because it can be nested and has members and gatherings at every level. */
 const organisation = (name: string, above: string | null, county: string): TestOrganisation => ({
@@ -65,6 +67,8 @@ interface Records {
   registrationId: string
   caseId: string
   admissionId: string
+  /** An article in review, with `fileId` as its cover. */
+  articleId: string
   assessmentId: string
   sessionId: string
   entryId: string
@@ -156,10 +160,13 @@ beforeAll(async () => {
       params: { ...rooms, batchId },
       body: { trial: false, asks: Object.keys(room), rows: [hall] },
     })
+    const article = { id: randomUUID(), node: testApp.node(name), content: articleContent({ coverFileId: fileId }), daysAgo: 0 }
+    await testApp.inside((ctx) => seedArticle(ctx, testApp.app.services, { ...article, people: [{ name: '-' }] }))
     records.set(name, {
       // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
       ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
+      articleId: article.id,
       itemId,
       batchId,
       memberId,
@@ -193,7 +200,7 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
     year: '2025',
     month: '2025-07',
     matter: 'ANY',
-    number: '53253026030000001',
+    number: operation.id === 'news.getRevision' ? '1' : '53253026030000001',
     register: 'rooms',
     rowId: '0',
     ...of,

@@ -1,4 +1,28 @@
-/** News 资讯. */
+/** News (资讯): drafts, channels, the reader's feed and search. The three reviews are cases of the `article` procedure. */
+import { caseStepsHook } from '#modules/core/cases'
+import { createMovePathsProjection } from '#modules/directory/organisations'
+import { holderAccessHook } from '#modules/media/library'
 import type { Module } from '#platform'
+import { seed } from './demo/seed.ts'
+import { mayReadAny } from './items.ts'
+import { articleHooks, backfillJob, disclosureHooks, releaseJob } from './publishing.ts'
+import { routes } from './routes.ts'
+import { submissionTasks } from './submissions.ts'
+import { tables } from './tables.ts'
 
-export const news: Module = { name: 'news', tables: [] }
+export { seedArticle } from './seeding.ts'
+
+export const news: Module = {
+  name: 'news',
+  tables,
+  handlers: routes,
+  seed,
+  hooks: [
+    caseStepsHook.implement('article', articleHooks),
+    caseStepsHook.implement('disclosure', disclosureHooks),
+    holderAccessHook.implement('news', mayReadAny),
+  ],
+  projections: [createMovePathsProjection('news', ['news.article', 'news.submission', ['news.publication', 'audience_path']])],
+  tasks: submissionTasks,
+  jobs: (services) => [releaseJob(services), backfillJob(services)],
+}

@@ -7,7 +7,7 @@ const Cursor = z.strictObject({
   shape: z.literal(2),
   /** The post, role and node. A cursor for a different post is ignored. */
   post: z.string(),
-  /** The hash (or, for daily entries, the date) of each entry other than gatherings, by short key. */
+  /** The hash, revision or (for daily entries) date of each entry other than gatherings, by short key. */
   small: z.record(z.string(), z.string()),
   /** A hash of all keys in the snapshot. */
   held: z.string(),

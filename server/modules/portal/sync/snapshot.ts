@@ -11,6 +11,7 @@ import { getProcedure, listProcedures } from '#contract/core/procedures'
 import { getRule, listProvisions } from '#contract/directory/provisions'
 import { me } from '#contract/portal/identity'
 import { getGathering } from '#contract/party-life/meetings'
+import { getArticle, listChannels, listFavourites, listFeed } from '#contract/media/news'
 import { getMyFloating } from '#contract/party-life/floating'
 import { getMyLedger, getMyMonth } from '#contract/party-life/participations'
 import { getMyMember, listMembers } from '#contract/directory/members'
@@ -36,6 +37,7 @@ import { type Cursor, decodeCursor, encodeCursor } from './cursor.ts'
 type Entry = z.output<typeof ShelfEntry>
 type Page = ReturnsOf<typeof getShelf>
 type Duties = ReturnsOf<typeof listDuties>
+type Feed = ReturnsOf<typeof listFeed>
 
 /** The snapshot has the gatherings within this many months before and after today. */
 const monthsKept = 13
@@ -54,6 +56,8 @@ interface SnapshotQuery {
   query?: Record<string, unknown>
   /** Fetch at most once a day, because the data rarely changes or reading it is audited. */
   daily?: true
+  /** Fetch again only when this number changes. */
+  revision?: number
   /** The query's date range moves with time, so the entry is stored without its query. */
   moving?: true
   /** Reduces the response to the part that is cached. */
@@ -72,8 +76,12 @@ const filterRecentDuties = (today: string) => (answer: unknown) => {
   }
 }
 
-/** Must match the mobile app's query (web/mobile/core/cases/news). */
-const newsQuery = (post: Post | null) => ({ limit: 20, ...(post === null ? {} : { county: post.node.county }) })
+/** Selects the published cases other than news, such as classes and notices. */
+const noticesQuery = (post: Post | null) => ({
+  limit: 20,
+  except: 'article,disclosure',
+  ...(post === null ? {} : { county: post.node.county }),
+})
 
 /** Lists the queries to cache for this post, other than gatherings. */
 function snapshotQueries(
@@ -93,8 +101,12 @@ function snapshotQueries(
     { operation: listMyTasks },
     { operation: listMyCases },
     ...openCases.map((caseId) => ({ operation: getMyCase, params: { caseId } })),
-    // Published articles, for offline reading. Recalled ones are removed from the phone.
-    { operation: listShown, query: newsQuery(post) },
+    // News for offline reading; the text of each listed item follows (`itemQueriesOf`). Recalled items are removed from the phone.
+    { operation: listChannels },
+    { operation: listFeed, query: { limit: 10 } },
+    { operation: listFeed, query: { limit: 5, channelId: 'DISCLOSURE' } },
+    { operation: listFavourites, query: { limit: 20 } },
+    { operation: listShown, query: noticesQuery(post) },
     ...publishedIds.map((caseId) => ({ operation: getShown, params: { caseId }, daily: true as const })),
     // Procedures and their forms, so that users can apply offline.
     { operation: listProcedures, daily: true },
@@ -186,7 +198,13 @@ export async function getSnapshotPage(ctx: Context, perform: Services['perform']
   const previous = decoded?.post === postName ? decoded : undefined
   const [entries, small] = await loadChangedEntries(
     runQuery,
-    snapshotQueries(post, today, await isRegisteredOut(ctx), await listOwnOpenCaseIds(ctx), await listPublicCaseIds(ctx, newsQuery(post))),
+    snapshotQueries(
+      post,
+      today,
+      await isRegisteredOut(ctx),
+      await listOwnOpenCaseIds(ctx),
+      await listPublicCaseIds(ctx, noticesQuery(post)),
+    ),
     previous,
     today,
   )
@@ -242,23 +260,33 @@ async function loadChangedEntries(
   const stamps: Record<string, string> = {}
   const all = [...requests]
   for (let request = all.shift(); request !== undefined; request = all.shift()) {
-    const { operation, daily, moving, keep } = request
+    const { operation, daily, revision, moving, keep } = request
     const { query: _days, ...always } = request
     const named: SnapshotQuery = moving === true ? always : request
     const key = shortKey(keyOf({ ...named, operation: operation.id }))
-    if (daily === true && previous?.small[key] === today) {
-      stamps[key] = today
+    if (key in stamps) continue
+    const knownStamp = daily === true ? today : revision?.toString()
+    if (knownStamp !== undefined && previous?.small[key] === knownStamp) {
+      stamps[key] = knownStamp
       continue
     }
     const response = await runQuery(request)
     if (response === undefined) continue
     const answer = keep === undefined ? response : keep(response)
-    stamps[key] = daily === true ? today : stampOf(answer)
+    stamps[key] = knownStamp ?? stampOf(answer)
     if (stamps[key] !== previous?.small[key]) entries.push(entryOf(named, answer))
     if (operation === listDuties) all.push(...ruleQueriesOf(answer as Duties))
+    if (operation === listFeed || operation === listFavourites) all.push(...itemQueriesOf(answer as Feed))
   }
   return [entries, stamps]
 }
+
+/** Builds queries for the text of these news items. A correction raises the revision, so the phone gets it at its next contact. */
+const itemQueriesOf = ({ items }: Feed): SnapshotQuery[] =>
+  items.map(({ id, kind, revision }) => ({
+    ...(kind === 'article' ? { operation: getArticle, params: { articleId: id } } : { operation: getShown, params: { caseId: id } }),
+    revision,
+  }))
 
 /** Builds queries for the rules behind these duties, so that users can read them offline. */
 const ruleQueriesOf = ({ items }: Duties): SnapshotQuery[] =>

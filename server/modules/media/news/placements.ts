@@ -1,0 +1,80 @@
+/** The articles in an organisation's channels, with its lead (头条) and pinned (置顶) articles. */
+import type * as contract from '#contract/media/newsEditing'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import {
+  advisoryLock,
+  afterCursor,
+  contains,
+  type Context,
+  domainError,
+  type Node,
+  pageOf,
+  sql,
+  timestampKey,
+  validationError,
+} from '#platform'
+import { itemColumns, type ItemRow, withChannel } from './items.ts'
+
+const maxPinned = 3
+
+type Row = ItemRow & { isOwn: boolean; isPinned: boolean; isLead: boolean }
+
+export async function listPlacements(
+  ctx: Context,
+  node: Node,
+  { q, channelId, cursor, limit }: QueryOf<typeof contract.listPlacements>,
+): Promise<ReturnsOf<typeof contract.listPlacements>> {
+  const columns = sql`${itemColumns({ channelId: sql`p.channel_id` })}, n.organisation_id = p.organisation_id as is_own, p.is_pinned, p.is_lead`
+  const placed = sql`news.placement p join news.publication n on n.id = p.item_id
+    where p.organisation_id = ${node.id} and n.kind = 'article' and ${q === undefined ? sql`true` : contains(sql`n.title`, q)}
+      and ${channelId === undefined ? sql`true` : sql`p.channel_id = ${channelId}`}`
+  const featured =
+    cursor === undefined
+      ? await ctx.query(
+          sql<Row>`select ${columns} from ${placed} and (p.is_pinned or p.is_lead) order by p.is_lead desc, n.published_at desc`,
+        )
+      : []
+  const others = await ctx.query(sql<Row & { key: string }>`
+    select ${columns}, ${timestampKey(sql`n.published_at`)} as key from ${placed} and not (p.is_pinned or p.is_lead)
+      and ${afterCursor(cursor, { at: sql`n.published_at`, id: sql`n.id` })}
+    order by n.published_at desc, n.id desc limit ${limit + 1}`)
+  const { items, next } = pageOf(others, limit)
+  return { items: [...featured, ...items].map(withChannel), next }
+}
+
+const getPlacement = (ctx: Context, node: Node, articleId: string) =>
+  ctx.get(sql<{ isOwn: boolean }>`
+    select n.organisation_id = p.organisation_id as is_own from news.placement p join news.publication n on n.id = p.item_id
+    where p.item_id = ${articleId} and p.organisation_id = ${node.id} and n.kind = 'article'`)
+
+/** @throws DomainError NOT_FOUND, INVALID for a fourth pinned article */
+export async function putPlacement(
+  ctx: Context,
+  node: Node,
+  articleId: string,
+  { isPinned, isLead }: BodyOf<typeof contract.putPlacement>,
+): Promise<void> {
+  await advisoryLock(ctx, `news placements ${node.id}`)
+  await getPlacement(ctx, node, articleId)
+  const others = sql`organisation_id = ${node.id} and item_id <> ${articleId}`
+  if (isPinned && (await ctx.query(sql`select from news.placement where ${others} and is_pinned`)).length >= maxPinned)
+    throw validationError(
+      'INVALID',
+      'body.isPinned',
+      `最多置顶${maxPinned}篇，请先取消一篇。`,
+      `At most ${maxPinned} articles can be pinned. Unpin one first.`,
+    )
+  if (isLead) await ctx.query(sql`update news.placement set is_lead = false where ${others} and is_lead`)
+  await ctx.query(sql`
+    update news.placement set is_pinned = ${isPinned}, is_lead = ${isLead} where organisation_id = ${node.id} and item_id = ${articleId}`)
+  ctx.happened('news.placement.changed', node, articleId)
+}
+
+/** Removes an accepted article. Its submission then counts as declined. @throws DomainError NOT_FOUND, WRONG_STATE for an own article */
+export async function deletePlacement(ctx: Context, node: Node, articleId: string): Promise<void> {
+  if ((await getPlacement(ctx, node, articleId)).isOwn)
+    throw domainError('WRONG_STATE', '本级发布的资讯请点击“撤下”。', 'This is your own article. Recall it instead.')
+  await ctx.query(sql`delete from news.placement where organisation_id = ${node.id} and item_id = ${articleId}`)
+  await ctx.query(sql`update news.submission set state = 'DECLINED' where superior_id = ${node.id} and article_id = ${articleId}`)
+  ctx.happened('news.placement.changed', node, articleId)
+}
