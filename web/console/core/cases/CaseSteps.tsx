@@ -2,6 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { Button } from 'antd'
 import { Suspense, useState } from 'react'
+import { useLocation } from 'wouter'
 import { takeStep } from '#contract/core/cases'
 import type { Answers } from '#procedures'
 import { type CaseDetail, formOf, type Guide, prefillFromEntries } from '../../../shared/core/cases/caseAnswers.ts'
@@ -10,6 +11,7 @@ import { newId } from '../../../shared/device.ts'
 import { ElectionStep, isElectionStep } from '../../../shared/membership/elections/lazy.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { editorPath } from '../../media/news/paths.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { useToast } from '../../ui/toast.tsx'
@@ -30,6 +32,7 @@ export function CaseSteps({
   const t = useT()
   const localize = useLocalize()
   const toast = useToast()
+  const [, navigate] = useLocation()
   const queries = useQueryClient()
   const taking = useAction(takeStep)
   const [chosen, choose] = useState<CaseDetail['steps'][number]>()
@@ -96,6 +99,7 @@ export function CaseSteps({
           type={n === 0 && !step.quiet ? 'primary' : step.quiet ? 'link' : 'default'}
           loading={taking.busy}
           onClick={() => {
+            if (whole.procedure === 'article' && step.step === 'correct') return navigate(editorPath(whole.id))
             if (step.form === null && !step.quiet) return void take(step, {}, whole.entries.length)
             setSeen(whole.entries.length)
             choose(step)

@@ -1,5 +1,6 @@
 /** Form with which an organisation opens a new case. */
 import { Suspense, useState } from 'react'
+import { Redirect } from 'wouter'
 import { getAgency } from '#contract/directory/agencies'
 import { openCase, openMyCase } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
@@ -13,10 +14,12 @@ import {
   prefillFromPublished,
   prefillSimilarCase,
 } from '../../../shared/core/cases/caseAnswers.ts'
+import { newId } from '../../../shared/device.ts'
 import { ElectionRequest } from '../../../shared/membership/elections/lazy.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/field/Field.tsx'
+import { editorPath } from '../../media/news/paths.ts'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useToast } from '../../ui/toast.tsx'
@@ -43,6 +46,7 @@ export function NewCaseForm({ procedure, about, like, known, texts = [], ...rest
   const request = useOperation(getProcedure, { params: { code: procedure }, query: {} })
   const publishedCase = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== undefined })
   if (about !== undefined && publishedCase.isPending) return null
+  if (procedure === 'article') return <Redirect to={editorPath(newId(), like?.id)} replace />
   if (procedure === 'election')
     return (
       <Suspense>

@@ -1,4 +1,4 @@
-/** News and public notices (资讯和公开): published cases, their content, and the follow-up procedures that they offer. */
+/** Public notices (公示公告): published cases other than articles, their content, and the follow-up procedures that they offer. */
 import { Button } from 'antd'
 import { useLocation } from 'wouter'
 import { getProcedure } from '#contract/core/procedures'
@@ -23,7 +23,9 @@ type Row = ReturnsOf<typeof listShown>['items'][number]
 export function News() {
   const t = useT()
   const { post } = useSession()
-  const request = usePagedOperation(listShown, { query: { limit: 50, ...(post === null ? {} : { county: post.county }) } })
+  const request = usePagedOperation(listShown, {
+    query: { limit: 50, except: 'article', ...(post === null ? {} : { county: post.county }) },
+  })
   const columns = useColumns()
   return (
     <ListPage
