@@ -74,6 +74,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     exchangeFolders: config.exchangeFolders,
     metricsToken: config.metricsToken,
     video: config.video,
+    rtmp: config.rtmp,
     logLevel: config.logLevel,
   })
   if (config.zone === 'extranet') addDocs(app.http, readOpenapi())

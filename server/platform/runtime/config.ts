@@ -6,6 +6,11 @@ import { join } from 'node:path'
 import { z } from 'zod'
 import type { VideoSettings } from '#video'
 
+const FixedPort = z
+  .string()
+  .refine((text) => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65535, 'must be a number from 1 to 65535')
+  .transform(Number)
+
 const Environment = z.object({
   ZONE: z.enum(['extranet', 'intranet'], 'must be extranet or intranet').default('extranet'),
   PORT: z
@@ -54,11 +59,7 @@ const Environment = z.object({
     .string()
     .regex(/^[A-Za-z0-9+/]{59}=$/, 'must be the key that npm run witness prints')
     .optional(),
-  VIDEO_PORT: z
-    .string()
-    .refine((text) => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65535, 'must be a number from 1 to 65535')
-    .transform(Number)
-    .optional(),
+  VIDEO_PORT: FixedPort.optional(),
   VIDEO_ADDRESS: z
     .string()
     .refine((text) => isIP(text) !== 0, 'must be an address such as 203.0.113.7')
@@ -74,6 +75,7 @@ const Environment = z.object({
     )
     .optional(),
   TURN_SECRET: z.string().min(16, 'must have at least 16 characters').optional(),
+  RTMP_PORT: FixedPort.optional(),
   EXCHANGE_IN: z.string().min(1).optional(),
   EXCHANGE_OUT: z.string().min(1).optional(),
   WEB_DIST: z.string().min(1).optional(),
@@ -117,6 +119,8 @@ export interface Config {
   witness: { url: string; publicKey: string } | undefined
   /** The video engine, and how browsers reach it. */
   video: VideoSettings
+  /** Where to listen for RTMP encoders; undefined: nowhere. */
+  rtmp: { host: string; port: number } | undefined
   /** Folders for packages that arrive automatically from the other zone, and for packages sent to it. */
   exchangeFolders: { inward?: string | undefined; outward?: string | undefined }
   /** Folder of prebuilt front ends; undefined: they are built at start-up. */
@@ -205,6 +209,7 @@ export function readConfig(environment: Record<string, string | undefined>): Con
       janus: e.JANUS_URL === undefined || e.JANUS_SECRET === undefined ? undefined : { url: e.JANUS_URL, secret: e.JANUS_SECRET },
       relay: e.TURN_URLS === undefined || e.TURN_SECRET === undefined ? undefined : { urls: e.TURN_URLS, secret: e.TURN_SECRET },
     },
+    rtmp: e.RTMP_PORT === undefined ? undefined : { host: e.HOST, port: e.RTMP_PORT },
     exchangeFolders: { inward: e.EXCHANGE_IN, outward: e.EXCHANGE_OUT },
     webDist: e.WEB_DIST,
     logLevel: e.LOG_LEVEL,

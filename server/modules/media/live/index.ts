@@ -1,4 +1,36 @@
-/** Live broadcasts 直播. */
+/** Live broadcasts 直播: from a browser or an RTMP encoder to HLS, with an announcement before and a replay after. */
+import { broadcastAudiences, broadcastStates } from '#contract/media/live'
+import { holderAccessHook } from '#modules/media/library'
 import type { Module } from '#platform'
+import { mayReplay } from './audience.ts'
+import { seed } from './demo/seed.ts'
+import { ingestOf } from './ingest.ts'
+import { jobs } from './jobs.ts'
+import { broadcastTasks } from './notifications.ts'
+import { routes } from './routes.ts'
+import { listenForRtmp } from './rtmp.ts'
 
-export const live: Module = { name: 'live', tables: [] }
+export const live: Module = {
+  name: 'live',
+  tables: [
+    {
+      table: 'live.broadcast',
+      placement: 'local',
+      values: { state: broadcastStates, audience: broadcastAudiences },
+      open: 'read by visitors and subordinate organisations; every query checks the audience',
+    },
+    { table: 'live.segment', placement: 'local', open: 'no persons' },
+  ],
+  handlers: routes,
+  hooks: [holderAccessHook.implement('live', mayReplay)],
+  whileServing(services) {
+    const stopListening = listenForRtmp(services)
+    return () => {
+      stopListening()
+      ingestOf(services).stop()
+    }
+  },
+  tasks: broadcastTasks,
+  jobs,
+  seed,
+}

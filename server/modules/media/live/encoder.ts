@@ -1,0 +1,108 @@
+/** Runs FFmpeg on one connection of a source, and hands over its two-second segments in both qualities. */
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
+import { mkdtempSync } from 'node:fs'
+import { readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+
+export const segmentSeconds = 2
+/** At the bit rate of `high`, eight hours stay below the media library's largest file. */
+export const maxRecordedSeconds = 8 * 3600
+const framesPerSecond = 25
+/** FFmpeg gets this long to write its last segment. */
+const exitMilliseconds = 10_000
+
+/** The largest picture in pixels, and the highest bit rates in kbit/s. `low` plays at 300 kbit/s. */
+export const qualities = {
+  low: { width: 426, height: 240, video: 150, audio: 32 },
+  high: { width: 1280, height: 720, video: 1500, audio: 64 },
+} as const
+export type Quality = keyof typeof qualities
+export const qualityNames = Object.keys(qualities) as Quality[]
+
+export interface EncoderOptions {
+  /** FFmpeg's name of the container. It is never guessed, because other formats can name files and addresses. */
+  format: 'matroska' | 'flv'
+  /** The length of the recording so far. Timestamps continue there, so that the segments can be joined. */
+  startSeconds: number
+  /** Called for one segment at a time. A rejection stops the encoder. */
+  onSegment(content: Record<Quality, Buffer>, seconds: number): Promise<void>
+}
+
+function buildArguments({ format, startSeconds }: EncoderOptions): string[] {
+  const input = `-v error -protocol_whitelist pipe -f ${format} -analyzeduration 1000000 -max_pixels ${4096 * 2304} -threads 1 -i pipe:0`
+  const outputs = qualityNames.map((quality) => {
+    const { width, height, video, audio } = qualities[quality]
+    // The picture is never enlarged. Padding to 16:9 keeps the shape when the source changes.
+    const scale = `scale='min(${width},iw)':'min(${height},ih)':force_original_aspect_ratio=decrease:force_divisible_by=2`
+    return `-map 0:v:0 -map 0:a:0 -map_metadata -1 -t ${maxRecordedSeconds - startSeconds} -output_ts_offset ${startSeconds}
+      -vf fps=${framesPerSecond}:start_time=0,${scale},pad=aspect=16/9:x=-1:y=-1,setsar=1 -pix_fmt yuv420p
+      -c:v libx264 -preset superfast -tune zerolatency -profile:v main -threads 2 -crf 25 -maxrate ${video}k -bufsize ${video}k
+      -g ${segmentSeconds * framesPerSecond} -sc_threshold 0
+      -af aresample=44100:async=1:first_pts=0,asetnsamples=n=1024 -ac 1 -c:a aac -b:a ${audio}k
+      -f segment -segment_time 0.01 -segment_format mpegts -segment_format_options mpegts_flags=initial_discontinuity
+      -segment_list pipe:1 -segment_list_type csv ${quality}-%d.ts`
+  })
+  return [input, ...outputs].join(' ').split(/\s+/)
+}
+
+export class Encoder {
+  /** Resolves when FFmpeg has ended and its last segment is handed over, with the error text if it failed. */
+  readonly ended: Promise<string | undefined>
+  readonly #process: ChildProcessWithoutNullStreams
+
+  constructor(options: EncoderOptions) {
+    const folder = mkdtempSync(join(tmpdir(), 'yigongli-live-'))
+    this.#process = spawn('ffmpeg', buildArguments(options), { cwd: folder })
+    // A write to an ended process fails; `ended` reports the reason.
+    this.#process.stdin.on('error', () => {})
+    this.ended = this.#run(folder, options).finally(() => rm(folder, { recursive: true, force: true }))
+  }
+
+  async #run(folder: string, options: EncoderOptions): Promise<string | undefined> {
+    let messages = ''
+    this.#process.stderr.on('data', (text) => (messages = `${messages}${text}`.slice(-500)))
+    this.#process.on('error', ({ message }) => (messages = message))
+    const exitCode = new Promise((resolve) => void this.#process.on('close', resolve))
+    try {
+      await this.#collectSegments(folder, options)
+    } catch (error) {
+      this.kill()
+      messages = String(error)
+    }
+    return (await exitCode) === 0 ? undefined : messages
+  }
+
+  /** FFmpeg prints `name,start,end` for each finished file. A segment is complete when all qualities have reported it. */
+  async #collectSegments(folder: string, options: EncoderOptions): Promise<void> {
+    const reported = { low: 0, high: 0 }
+    let previousEnd = options.startSeconds
+    for await (const line of createInterface(this.#process.stdout)) {
+      const [name = '', , end] = line.split(',')
+      const index = reported[name.split('-')[0] as Quality]++
+      if (qualityNames.some((quality) => reported[quality] <= index)) continue
+      const take = async (quality: Quality) => {
+        const path = join(folder, `${quality}-${index}.ts`)
+        return readFile(path).finally(() => rm(path))
+      }
+      await options.onSegment({ low: await take('low'), high: await take('high') }, Math.min(segmentSeconds, Number(end) - previousEnd))
+      previousEnd = Number(end)
+    }
+  }
+
+  /** Resolves when FFmpeg has taken the bytes, which slows down a source that sends too fast. */
+  write(bytes: Buffer): Promise<void> {
+    return new Promise((resolve) => void this.#process.stdin.write(bytes, () => resolve()))
+  }
+
+  /** Ends the input, so that FFmpeg writes its last segment. */
+  finish(): void {
+    this.#process.stdin.end()
+    setTimeout(() => this.kill(), exitMilliseconds).unref()
+  }
+
+  kill(): void {
+    this.#process.kill('SIGKILL')
+  }
+}
