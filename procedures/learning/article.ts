@@ -97,9 +97,10 @@ export const article = procedure({
         optional: true,
       },
       revision: { words: { zh: '送审版本', en: 'Revision' }, type: 'number', ...brought },
-      channel: { words: { zh: '本级栏目', en: 'Own channel' }, type: 'text', listed: true, ...brought },
-      audience: { words: { zh: '仅限以下党组织', en: 'Only for this organisation' }, type: 'text', listed: true, ...brought },
-      publishAt: { words: { zh: '定时发布', en: 'Scheduled for' }, type: 'text', listed: true, ...brought },
+      // In a form with an `own` field, the generic pages show a reviewer only those `brought` texts that are `long`.
+      channel: { words: { zh: '本级栏目', en: 'Own channel' }, type: 'text', long: true, ...brought },
+      audience: { words: { zh: '仅限以下党组织', en: 'Only for this organisation' }, type: 'text', long: true, ...brought },
+      publishAt: { words: { zh: '定时发布', en: 'Scheduled for' }, type: 'text', long: true, ...brought },
       // Listed as members, so that the engine bars them from the reviews.
       authors: { words: { zh: '撰稿人', en: 'Authors' }, type: 'own', ...brought },
     },

@@ -19,6 +19,7 @@ import * as files from '#contract/portal/files'
 import * as meetings from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
 import * as members from '#contract/directory/members'
+import { putAsset } from '#contract/media/library'
 import type { Operation, Relation } from '#contract/operation'
 import { putKit } from '#contract/party-life/plans'
 import { putYearbook } from '#contract/portal/papers'
@@ -69,6 +70,7 @@ interface Records {
   admissionId: string
   /** An article in review, with `fileId` as its cover. */
   articleId: string
+  assetId: string
   assessmentId: string
   sessionId: string
   entryId: string
@@ -162,11 +164,14 @@ beforeAll(async () => {
     })
     const article = { id: randomUUID(), node: testApp.node(name), content: articleContent({ coverFileId: fileId }), daysAgo: 0 }
     await testApp.inside((ctx) => seedArticle(ctx, testApp.app.services, { ...article, people: [{ name: '-' }] }))
+    const assetId = randomUUID()
+    await secretary.call(putAsset, { params: { organisationId, assetId }, body: { title: '片', fileName: 'a.mp4', bytes: 9 } })
     records.set(name, {
       // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
       ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       articleId: article.id,
+      assetId,
       itemId,
       batchId,
       memberId,
@@ -200,6 +205,8 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
     year: '2025',
     month: '2025-07',
     matter: 'ANY',
+    language: 'zh',
+    name: 'download',
     number: operation.id === 'news.getRevision' ? '1' : '53253026030000001',
     register: 'rooms',
     rowId: '0',
@@ -241,10 +248,11 @@ async function probe(person: Person, operation: Operation, params: Record<string
   if (operation.stream === true) return probeStream(person, operation, params)
   // Only its uploader finds an import, so each person has their own (`insertTestImport`).
   const ownImport: Record<string, string> = 'importId' in params && person !== testApp.stranger ? { importId: person.accountId } : {}
+  const hasNoJsonBody = ['GET', 'HEAD'].includes(operation.method) || operation.bodyType === 'bytes' || operation.bodyType === 'stream'
   return person.ask(operation, {
     params: { ...params, ...ownImport },
     query: (queries[operation.id] ?? {}) as never,
-    ...(operation.method === 'GET' || operation.bodyType === 'bytes' ? {} : { body: { unknownField: true } as never }),
+    ...(hasNoJsonBody ? {} : { body: { unknownField: true } as never }),
     purpose: '核对',
   })
 }

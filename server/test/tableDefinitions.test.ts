@@ -262,6 +262,7 @@ describe('personal data', () => {
       'sms',
       'activation',
       'imports',
+      'news',
       ...intranetModules.map(({ name }) => name),
     ]
     for (const table of rowSecuredTables.filter(

@@ -131,6 +131,18 @@ test('an article is frozen during its review, and a correction is reviewed again
   expect((await reviewers.final.call(contract.getRevision, { params: { ...params, number: 1 } })).content).toEqual(articleContent())
 })
 
+test('row-level security shows articles and revisions only within the scope', async () => {
+  const id = await desk.submit()
+  const countAt = (path: string) =>
+    transact(testApp.app.services.pool, async (ctx) => {
+      await ctx.query(sql`select set_config('app.scope', ${path}, true)`)
+      const rows = sql`select from news.article where id = ${id} union all select from news.revision where article_id = ${id}`
+      return (await ctx.query(rows)).length
+    })
+  const paths = ['省委', '甲县委', '甲镇党委', '乙县委'].map((name) => testApp.node(name).path)
+  expect(await Promise.all([...paths, ''].map(countAt))).toEqual([2, 2, 0, 0, 0])
+})
+
 test('a colleague who edited the draft can take no review and gets no task for it', async () => {
   const town = await createNewsDesk(testApp, '甲镇党委')
   const id = randomUUID()

@@ -10,6 +10,7 @@ export const tables: TableDefinition[] = [
   {
     table: 'news.publication',
     placement: 'local',
+    values: { kind: ['article', 'disclosure'] },
     open: 'published content, filtered by audience in each query; a policy would keep searches from using the index',
   },
   { table: 'news.favourite', placement: 'distributed', by: 'account_id', open: 'ids only, read by account' },
