@@ -21,11 +21,12 @@ const startTimeoutMs = 120_000
 /**
  * Starts `server/main.ts` as `npm start` does, with an empty page for each web app.
  * @param more.demo runs in demo mode, which seeds the demo data if it is missing
+ * @param more.dist the built pages to serve instead
  */
 export async function startServer(
   dataDir: string,
   url: string,
-  more: { port?: number; execArgv?: string[]; demo?: boolean } = {},
+  more: { port?: number; execArgv?: string[]; demo?: boolean; dist?: string | undefined } = {},
 ): Promise<RunningServer> {
   const port = more.port ?? (await freePort())
   // Creates the key file if it is missing.
@@ -39,7 +40,7 @@ export async function startServer(
       PORT: String(port),
       ...(more.demo === true ? { DEMO: '1' } : { DEMO: '0', SMS_URL: 'http://127.0.0.1:9/' }),
       KEY_FILE: keyFileOf(undefined, dataDir),
-      WEB_DIST: await writeEmptyPages(dataDir),
+      WEB_DIST: more.dist ?? (await writeEmptyPages(dataDir)),
       LOG_LEVEL: 'fatal',
     },
     execArgv: [...manifest.config.server.split(' '), ...(more.execArgv ?? [])],
@@ -91,7 +92,7 @@ async function stopProcess(child: ChildProcess): Promise<void> {
   await ended
 }
 
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer().on('error', reject)
     server.listen(0, '127.0.0.1', () => {
