@@ -25,7 +25,13 @@ export type Perform = (ctx: Context, operation: Operation, caller: Caller, input
 const throwJsonOnly = (): never => {
   throw new Error('an operation run with perform can only return JSON')
 }
-const noResponseExtras = { cookie: throwJsonOnly, bytes: throwJsonOnly, kept: throwJsonOnly } as ResponseExtras
+const noResponseExtras: ResponseExtras = {
+  cookie: throwJsonOnly,
+  bytes: throwJsonOnly,
+  kept: throwJsonOnly,
+  headers: throwJsonOnly,
+  noContent: throwJsonOnly,
+}
 
 /**
  * Runs calls of one batch operation, in a transaction whose `selves` lists all their callers. The handler rejects a call before writing, so

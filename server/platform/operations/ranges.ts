@@ -23,7 +23,7 @@ export interface FileOnDisk {
 
 /** Streams a file's content from byte `first` to byte `last`. An encrypted file is small, and is decrypted in memory. */
 export function readStoredFile(file: FileOnDisk, first = 0, last = file.bytes - 1): Readable {
-  const { key, read = (start, end) => createReadStream(file.path, { start, end }) } = file
+  const { key, read = (start?: number, end?: number) => createReadStream(file.path, { start, end }) } = file
   if (key === undefined) return read(first, last)
   const decrypt = async function* () {
     yield decryptFile(key, await buffer(read())).subarray(first, last + 1)

@@ -13,8 +13,8 @@ export const isLockedSql = sql<boolean>`(exists (select from library.hold h wher
   or exists (select from library.audio_track t where t.audio_asset_id = a.id))`
 
 /** Editors and reviewers see the assets of their own organisation and of those below it. */
-export const isEditorOf = ({ caller: { post } }: Context, path: string): boolean =>
-  post !== null && holds(post.role, 'take:case', true) && path.startsWith(post.node.path)
+export const isEditorOf = ({ caller: { account, post } }: Context, path: string): boolean =>
+  post !== null && account?.mustChangePassword !== true && holds(post.role, 'take:case', true) && path.startsWith(post.node.path)
 
 /**
  * Gets an asset that the caller may play: as an editor, or as a reader of a publication that uses it, while its licence lasts.

@@ -114,7 +114,7 @@ export async function transcode(
   // Two cores need about a third of the playing time for 1080p, and several times the playing time for 4K.
   const options = { folder, signal, timeLimitSeconds: 600 + 10 * (expected ?? maxDurationSeconds) }
   const onOutput = (text: string) => {
-    const microseconds = /out_time_us=(\d+)/.exec(text)?.[1]
+    const microseconds = [...text.matchAll(/out_time_us=(\d+)/g)].at(-1)?.[1]
     if (microseconds !== undefined && expected !== undefined) onProgress(Math.min(99, Math.floor(Number(microseconds) / 1e4 / expected)))
   }
   // The limit on CPU time also ends an FFmpeg whose worker was killed.

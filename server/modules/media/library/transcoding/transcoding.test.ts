@@ -11,6 +11,8 @@ import { createTestApp, type Person, type TestApp } from '#test-app'
 import { runFfmpeg, testSignal, uploadAsset } from '../../../../test/media.ts'
 import { runQueuedJobs } from '../../../../test/passTime.ts'
 import { hasFfmpeg } from './ffmpeg.ts'
+import { transcode } from './ladder.ts'
+import { probe } from './probe.ts'
 
 describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
   const county = '甲县委'
@@ -137,14 +139,25 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
     expect((await editor.refusal(contract.deleteAsset, { params: paramsOf(audioAssetId) })).code).toBe('WRONG_STATE')
   })
 
-  test('a run reports progress, can be cancelled and retried, and starts again after its worker is killed', async () => {
-    const file = await runFfmpeg(testApp, '-f lavfi -i testsrc=d=400:s=64x36:r=1 -pix_fmt yuv420p slow.mp4')
+  test('progress is reported as a share of the playing time, and stays below 100 until the result is stored', async () => {
+    const [percents, { signal }] = [[0], new AbortController()]
+    const source = await probe(join(testApp.dataDir, 'plain.mp4'), signal)
+    await transcode(source, null, { folder: testApp.dataDir, signal, onProgress: (percent) => percents.push(percent) })
+    expect(Math.max(...percents)).toBeGreaterThan(90)
+    expect(Math.max(...percents)).toBeLessThan(100)
+  })
+
+  test('a run can be cancelled and retried, and starts again after its worker is killed', async () => {
+    const file = await runFfmpeg(testApp, '-f lavfi -i testsrc=d=120:s=64x36:r=1 -pix_fmt yuv420p slow.mp4')
     const { id } = await uploadAsset(testApp, editor, county, file, true)
     const script = `
       const { readConfig } = await import('#platform')
       const { openYigongli } = await import('./server/open.ts')
       await (await openYigongli(readConfig({ DATA_DIR: process.argv[1], KEY_FILE: process.argv[1] + '/keys.json', DEMO: '0', LOG_LEVEL: 'error' }), process.argv[2])).startWorker(false)`
-    const worker = spawn(process.execPath, ['--input-type=module', '-e', script, testApp.dataDir, testApp.url], { stdio: 'inherit' })
+    const worker = spawn(process.execPath, ['--input-type=module', '-e', script, testApp.dataDir, testApp.url], {
+      stdio: 'inherit',
+      detached: true,
+    })
     const exit = once(worker, 'exit')
     const listWorkFolders = () => readdir(join(testApp.dataDir, 'transcoding'))
     const waitForState = (state: string) =>
@@ -156,15 +169,13 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
       await waitForState('TRANSCODING')
       await expect.poll(listWorkFolders, { interval: 5 }).toHaveLength(1)
     } finally {
-      worker.kill('SIGKILL')
+      // The whole process group, as in a power cut.
+      process.kill(-Number(worker.pid), 'SIGKILL')
       await exit
     }
     expect((await reload(id)).state).toBe('TRANSCODING')
-    const percents = new Set<number>()
-    const watching = expect.poll(async () => percents.add((await reload(id)).percent).has(100), { timeout: 120_000 }).toBe(true)
-    await Promise.all([runQueuedJobs(testApp.app, 'library.transcode'), watching])
-    expect(await reload(id)).toMatchObject({ state: 'READY', durationSeconds: 400 })
-    expect([...percents].some((percent) => percent > 0 && percent < 100)).toBe(true)
+    await runQueuedJobs(testApp.app, 'library.transcode')
+    expect(await reload(id)).toMatchObject({ state: 'READY', durationSeconds: 120 })
     expect(await listWorkFolders()).toEqual([])
   })
 })
