@@ -12,6 +12,8 @@ export interface FaultProxy {
    * text.
    */
   cutAnswerTo(beginning: string): void
+  /** Drops a connection once, after forwarding this many more bytes to the server. */
+  cutUploadAfter(bytes: number): void
   close(): void
 }
 
@@ -21,6 +23,7 @@ export interface FaultProxy {
  */
 export async function startFaultProxy(port: number): Promise<FaultProxy> {
   let bytesLeft = Infinity
+  let uploadBytesLeft = Infinity
   let broken = false
   let cutPrefix: string | undefined
   const sockets = new Set<Socket>()
@@ -47,6 +50,13 @@ export async function startFaultProxy(port: number): Promise<FaultProxy> {
         cutting = true
         cutPrefix = undefined
       }
+      if (bytes.length > uploadBytesLeft) {
+        phone.pause()
+        platform.write(bytes.subarray(0, uploadBytesLeft), () => setTimeout(() => phone.destroy(), 500))
+        uploadBytesLeft = Infinity
+        return
+      }
+      uploadBytesLeft -= bytes.length
       platform.write(bytes)
     })
     platform.on('data', (bytes: Buffer) => {
@@ -68,6 +78,7 @@ export async function startFaultProxy(port: number): Promise<FaultProxy> {
       broken = false
     },
     cutAnswerTo: (beginning) => void (cutPrefix = beginning),
+    cutUploadAfter: (bytes) => void (uploadBytesLeft = bytes),
     close: () => {
       breakNow()
       server.close()

@@ -46,8 +46,6 @@ export interface Page {
 /** Maps a link in a notification or task to a console path. `own` is the id of the post's organisation; `groups` are the pattern's. */
 type LinkRule = [pattern: RegExp, toPath: (own: string, ...groups: string[]) => string]
 
-export type { CasePanelProps } from '../../shared/core/cases/casePanels.ts'
-
 export interface Feature<Id extends string = string> {
   /** By page id, which is unique in the console. */
   pages: Record<Id, Page>

@@ -36,8 +36,6 @@ export function registerFeatures(features: readonly Feature[], isAvailable: (id:
   registerCasePanels(features)
 }
 
-export { findCasePanel } from '../../shared/core/cases/casePanels.ts'
-
 export const findPage = (id: PageId | undefined): Page | undefined => pages.get(id ?? '')
 
 export function getPage(id: PageId): Page {

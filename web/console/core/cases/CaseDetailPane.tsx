@@ -79,6 +79,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
   const [opening] = entries
   // The organisation that opened the case can copy it into a new case and change only the differences.
   const isOwn = whole.organisationId === organisationId && mayBegin(guide.begins, organisationId)
+  const openingFields = askedIn(formOf(guide, guide.opens), {})
   // A case that an office opens for its area has no individual applicant.
   const hasApplicant = whole.organisationId === null && getPersonAnswers(opening?.answers ?? {}).length > 0
   // Show the latest input (a visit, opinions, a correction) next to the step buttons, where the next handler decides.
@@ -165,7 +166,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
       <Suspense>
         {whole.procedure === 'election' && <ElectionPart organisationId={organisationId} whole={whole} PlaceLink={PlaceLink} />}
       </Suspense>
-      {isOwn && whole.procedure !== 'election' && !askedIn(formOf(guide, guide.opens), {}).some(([, { type }]) => type === 'own') && (
+      {isOwn && whole.procedure !== 'election' && openingFields.length > 0 && !openingFields.some(([, { type }]) => type === 'own') && (
         <p>
           <Button onClick={() => setCopying(true)}>{t('console.cases.another')}</Button>
         </p>

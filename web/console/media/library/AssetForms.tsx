@@ -77,7 +77,7 @@ export function TrimForm({ asset, seconds }: { asset: AssetDetail; seconds: numb
           label={t(`mediaLibrary.trim.${edge}`)}
           error={isSubmitted && secondsOf(edge) === undefined ? t('mediaLibrary.trim.badTime') : undefined}
           hint={
-            <button type="button" className="link" onClick={() => setTyped({ ...typed, [edge]: formatTrimMark(saved.start + seconds) })}>
+            <button type="button" className="text" onClick={() => setTyped({ ...typed, [edge]: formatTrimMark(saved.start + seconds) })}>
               {t('mediaLibrary.trim.useCurrent')}
             </button>
           }

@@ -36,7 +36,7 @@ function AssetContent({ asset, hasFfmpeg, onDeleted }: AssetContentProps): React
   const [seconds, setSeconds] = useState(0)
   const [seekTo, setSeekTo] = useState<{ seconds: number }>()
   const isReady = asset.state === 'READY'
-  // A transcoding that failed after an edit is repaired by undoing the edit.
+  // Not only when ready: if the transcoding of a trim fails, the user must be able to undo the trim.
   const canEdit = !asset.isLocked && asset.originalSeconds !== null
   const tabs = [
     { key: 'details', shown: true, children: <DetailsForm asset={asset} /> },
@@ -47,10 +47,9 @@ function AssetContent({ asset, hasFfmpeg, onDeleted }: AssetContentProps): React
   ] as const
   return (
     <div className="stack asset-pane">
-      <h3>{asset.title}</h3>
+      <AssetHeader asset={asset} hasFfmpeg={hasFfmpeg} onDeleted={onDeleted} />
       {isReady ? <MediaPlayer assetId={asset.id} seekTo={seekTo} onTime={setSeconds} /> : <AssetStatus asset={asset} />}
       {asset.isLocked && <p className="quiet">{t('mediaLibrary.locked')}</p>}
-      <AssetActions asset={asset} hasFfmpeg={hasFfmpeg} onDeleted={onDeleted} />
       <Tabs
         items={tabs.filter(({ shown }) => shown).map(({ key, children }) => ({ key, children, label: t(`mediaLibrary.tabs.${key}`) }))}
       />
@@ -58,7 +57,7 @@ function AssetContent({ asset, hasFfmpeg, onDeleted }: AssetContentProps): React
   )
 }
 
-function AssetActions({ asset, hasFfmpeg, onDeleted }: AssetContentProps): ReactElement {
+function AssetHeader({ asset, hasFfmpeg, onDeleted }: AssetContentProps): ReactElement {
   const t = useT()
   const toast = useToast()
   const input = { params: paramsOf(asset) }
@@ -74,7 +73,8 @@ function AssetActions({ asset, hasFfmpeg, onDeleted }: AssetContentProps): React
   const isUntranscoded = asset.state === 'READY' && asset.kind === 'VIDEO' && asset.qualities.length === 0
   return (
     <>
-      <div className="buttons">
+      <div className="apart">
+        <h3>{asset.title}</h3>
         {(asset.state === 'QUEUED' || asset.state === 'TRANSCODING') && (
           <Button loading={cancelling.busy} onClick={() => void cancelling.run(input).catch(() => {})}>
             {t('mediaLibrary.cancelTranscoding')}

@@ -25,17 +25,7 @@ interface AssetPickerProps {
 export function AssetPicker({ open, ...props }: AssetPickerProps): ReactElement {
   const t = useT()
   return (
-    <Modal
-      open={open}
-      title={t('mediaLibrary.pickerTitle')}
-      width={820}
-      footer={null}
-      onCancel={(event) => {
-        // Otherwise Esc also closes the detail pane behind the dialog.
-        event.preventDefault()
-        props.onClose()
-      }}
-    >
+    <Modal open={open} title={t('mediaLibrary.pickerTitle')} width={820} footer={null} onCancel={props.onClose}>
       {open && <AssetChoices {...props} />}
     </Modal>
   )

@@ -7,10 +7,10 @@ import { languages } from '#procedures'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
+import { FileButton } from '../../ui/field/FileButton.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { AssetPicker } from './AssetPicker.tsx'
 import { type AssetDetail, paramsOf } from './assets.ts'
-import { FileButton } from './FileButton.tsx'
 
 const languageOptions = vocabulary<string>(languages)
 
@@ -25,11 +25,12 @@ export function Captions({ asset }: { asset: AssetDetail }): ReactElement {
       onDelete={(language) => void deleting.run({ params: { ...paramsOf(asset), language } }).catch(() => {})}
       renderAdd={(language) => (
         <FileButton
-          label={t('mediaLibrary.captions.upload')}
           accept=".srt,.vtt"
-          disabled={adding.busy}
-          onFile={(body) => void adding.run({ params: { ...paramsOf(asset), language }, body }).catch(() => {})}
-        />
+          loading={adding.busy}
+          onFiles={([body]) => void adding.run({ params: { ...paramsOf(asset), language }, body }).catch(() => {})}
+        >
+          {t('mediaLibrary.captions.upload')}
+        </FileButton>
       )}
     >
       <FormError problem={adding.problem ?? deleting.problem} />

@@ -1,9 +1,10 @@
+import { UploadOutlined } from '@ant-design/icons'
 import { Alert } from 'antd'
 import type { ReactElement } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
-import { FileButton } from './FileButton.tsx'
+import { FileButton } from '../../ui/field/FileButton.tsx'
 import { startUpload } from './uploads.ts'
 
 /** Some systems do not know the media type of the older formats. */
@@ -20,16 +21,18 @@ interface UploadBarProps {
 export function UploadBar({ organisationId, hasFfmpeg, onStarted }: UploadBarProps): ReactElement {
   const t = useT()
   const starting = useAsyncAction((file: File) => startUpload(organisationId, file))
-  function upload(file: File): void {
+  function upload([file]: [File, ...File[]]): void {
     starting.run(file).then(
       ({ id }) => onStarted?.(id),
       () => {},
     )
   }
   return (
-    <div className="stack">
+    <div className="stack upload-bar">
       <div className="buttons">
-        <FileButton label={t('mediaLibrary.upload')} accept={mediaFiles} isPrimary disabled={starting.busy} onFile={upload} />
+        <FileButton type="primary" icon={<UploadOutlined aria-hidden />} accept={mediaFiles} loading={starting.busy} onFiles={upload}>
+          {t('mediaLibrary.upload')}
+        </FileButton>
         <span className="quiet">{t('mediaLibrary.uploadHint')}</span>
       </div>
       <FormError problem={starting.problem} />

@@ -16,5 +16,5 @@ export const library = defineFeature({
       load: async () => (await import('./LibraryPage.tsx')).LibraryPage,
     },
   },
-  casePanels: { film: { load: async () => (await import('../../../shared/media/library/FilmPanel.tsx')).FilmPanel } },
+  casePanels: { film: { load: async () => (await import('../../../shared/media/library/FilmPanel.tsx')).FilmPanel, replaces: ['asset'] } },
 })

@@ -32,7 +32,8 @@ export function SplitView({ list, record, onClose }: SplitViewProps) {
     if (!open) return undefined
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]')) return
-      close()
+      // Esc in an antd dialog closes only the dialog.
+      if ((event.target as Element).closest('[aria-modal]') === null) close()
     }
     document.addEventListener('keydown', onKey)
     return () => document.removeEventListener('keydown', onKey)

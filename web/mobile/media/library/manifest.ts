@@ -16,5 +16,5 @@ export const library: Feature = {
       keywords: '视频 点播 远程教育',
     },
   ],
-  casePanels: { film: { load: async () => (await import('../../../shared/media/library/FilmPanel.tsx')).FilmPanel } },
+  casePanels: { film: { load: async () => (await import('../../../shared/media/library/FilmPanel.tsx')).FilmPanel, replaces: ['asset'] } },
 }
