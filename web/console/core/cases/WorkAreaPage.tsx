@@ -5,6 +5,7 @@ import { listCases } from '#contract/core/cases'
 import { getProcedure, listProcedures } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import type { Guide } from '../../../shared/core/cases/caseAnswers.ts'
+import { findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -147,6 +148,7 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       panes={{
         case: (caseId) => ({
           title: localize(kind.words),
+          wide: findCasePanel(code) !== undefined,
           body: (
             <>
               {Above && <Above organisationId={officeOf(caseId)} caseId={caseId} />}
