@@ -112,9 +112,9 @@ async function submitCase(who: string, path: string, answers: FormAnswers): Prom
   return page
 }
 
-/** Opens a published item from the phone's news list. */
-async function openNewsItem(phone: Page, title: string): Promise<void> {
-  await phone.goto(`${site.url}/news`)
+/** Opens a published item from one of the phone's lists. */
+async function openNewsItem(phone: Page, title: string, list = '/news/notices'): Promise<void> {
+  await phone.goto(`${site.url}${list}`)
   await phone.getByRole('link', { name: new RegExp(title) }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
 }
@@ -148,29 +148,33 @@ test('the demo has cases of each listed procedure in at least three counties', a
 
 test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 480_000 }, async () => {
   const title = '草果收购价每公斤涨了两元'
-  const writer = await submitCase('白云芬', '/making?kind=article&new=yes', {
-    标题: title,
-    栏目: ['便民提示'],
-    正文: '合作社今天起按新价收购，赶集天在村口过秤。带上身份证，当场付款，不打白条。',
-    发布范围: ['所有人'],
-  })
+  const writer = await getConsolePage('白云芬')
+  // The address of the former plain form leads to the editor.
+  await writer.goto(`${site.url}/console/making?kind=article&new=yes`)
+  await writer.getByRole('textbox', { name: '正文' }).fill('合作社今天起按新价收购，赶集天在村口过秤。带上身份证，当场付款，不打白条。')
+  await writer.getByLabel('标题', { exact: true }).fill(title)
+  await writer.getByLabel('栏目', { exact: true }).selectOption({ label: '便民提示' })
+  await writer.getByRole('button', { name: '提交审核' }).click()
+  await writer.locator('.beside-record .time-line').waitFor()
   await checkFormPage(writer, 'article')
   const passes = { 审校意见: ['通过（导向、事实、保密、隐私、文字均无问题）'] }
   await takeStep('李阿普', '资讯', title, '初审初校', passes)
   await takeStep('周丽萍', '资讯：待复审', title, '复审复校', passes)
   await takeStep('杨志强', '资讯：待终审', title, '终审终校', passes)
   const phone = await site.open('/')
-  await openNewsItem(phone, title)
+  await openNewsItem(phone, title, '/news')
   await checkFormPage(phone, 'news')
   // The column filter works by keyboard and is restored when the user goes back from an article.
   await phone.goto(`${site.url}/news`)
-  await phone.getByRole('button', { name: '新闻动态' }).press('Space')
   await phone.getByRole('button', { name: '便民提示' }).press('Space')
   await checkFormPage(phone, 'news-column')
+  const listed = () => phone.locator('.feed-list a').allTextContents()
+  const serviceTips = await listed()
   await phone.getByRole('link', { name: title }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
   await phone.goBack()
-  await expect.poll(() => phone.getByRole('main').getByRole('link').allTextContents()).toEqual([expect.stringContaining(title)])
+  await phone.getByRole('button', { name: '便民提示', pressed: true }).waitFor()
+  await expect.poll(listed).toEqual(serviceTips)
   await phone.getByRole('link', { name: title }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
   const desk = await getConsolePage('李阿普')
@@ -198,7 +202,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
   })
   await checkFormPage(await takeStep('李阿普', '财务公开', title, '审核通过并公开', { 已通过保密和隐私审查: ['是'] }), 'disclosure')
   const phone = await site.openAs('李阿香', '/')
-  await openNewsItem(phone, title)
+  await openNewsItem(phone, title, '/news/disclosures')
   await phone.getByRole('link', { name: '对公开内容有疑问，可在线提问' }).click()
   await phone.getByLabel('问题描述').fill('误工是哪几个人？')
   await checkFormPage(phone, 'question')
@@ -215,7 +219,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
   await village.locator('.foot button').click()
   await village.locator('.foot button').click()
   await village.getByRole('heading', { name: /^已答复/ }).waitFor()
-  await openNewsItem(phone, title)
+  await openNewsItem(phone, title, '/news/disclosures')
   await phone.getByText('名单贴在村委会').waitFor()
   expect(await phone.getByText('李阿香').count(), 'the name of the questioner is hidden').toBe(0)
 })
@@ -278,7 +282,7 @@ test('报表任务下发: an information request is approved, then stopped after
   await phone.getByText('当前由金平县委办理').waitFor()
   await takeStep('杨志强', '减负问题反映', rest, '采纳并停报')
   await phone.getByRole('heading', { name: '已采纳并停报' }).waitFor()
-  await phone.goto(`${site.url}/news`)
+  await phone.goto(`${site.url}/news/notices`)
   await waitForLoaded(phone)
   expect(await phone.getByText(rest).count(), 'the stopped request is not listed').toBe(0)
 })
@@ -400,7 +404,7 @@ test('制播: a film is published after three reviews and an independent rights 
     肖像均已授权: ['是'],
   })
   const phone = await site.open('/')
-  await openNewsItem(phone, title)
+  await openNewsItem(phone, title, '/films')
   expect(await phone.getByText('自有').count(), 'the licence is not public').toBe(0)
   await checkFormPage(phone, 'film-on-a-phone')
 })
