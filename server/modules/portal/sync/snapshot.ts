@@ -283,10 +283,10 @@ async function loadChangedEntries(
 
 /** Builds queries for the text of these news items. A correction raises the revision, so the phone gets it at its next contact. */
 const itemQueriesOf = ({ items }: Feed): SnapshotQuery[] =>
-  items.map(({ id, kind, revision }) => ({
-    ...(kind === 'article' ? { operation: getArticle, params: { articleId: id } } : { operation: getShown, params: { caseId: id } }),
-    revision,
-  }))
+  items.map(({ id, kind, revision }): SnapshotQuery => {
+    if (kind === 'article') return { operation: getArticle, params: { articleId: id }, revision }
+    return { operation: getShown, params: { caseId: id }, revision }
+  })
 
 /** Builds queries for the rules behind these duties, so that users can read them offline. */
 const ruleQueriesOf = ({ items }: Duties): SnapshotQuery[] =>
