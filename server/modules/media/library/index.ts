@@ -16,6 +16,8 @@ export { listReleasedFilms, type ReleasedFilm } from './films.ts'
 export { openDownload, readCaptions } from './playback.ts'
 export { seedAsset } from './seedAsset.ts'
 export { hasFfmpeg } from './transcoding/ffmpeg.ts'
+export { ladderArguments } from './transcoding/ladder.ts'
+export { probe } from './transcoding/probe.ts'
 export { importAsset } from './uploads.ts'
 
 export const library: Module = {
