@@ -71,23 +71,25 @@ export function TrimForm({ asset, seconds }: { asset: AssetDetail; seconds: numb
 
   return (
     <form className="member-form" onSubmit={submit}>
-      {(['start', 'end'] as const).map((edge) => (
-        <Field
-          key={edge}
-          label={t(`mediaLibrary.trim.${edge}`)}
-          error={isSubmitted && secondsOf(edge) === undefined ? t('mediaLibrary.trim.badTime') : undefined}
-          hint={
-            <button type="button" className="text" onClick={() => setTyped({ ...typed, [edge]: formatTrimMark(saved.start + seconds) })}>
-              {t('mediaLibrary.trim.useCurrent')}
-            </button>
-          }
-        >
-          <Input
-            value={typed[edge] ?? formatTrimMark(saved[edge])}
-            onChange={({ target }) => setTyped({ ...typed, [edge]: target.value })}
-          />
-        </Field>
-      ))}
+      <fieldset>
+        {(['start', 'end'] as const).map((edge) => (
+          <Field
+            key={edge}
+            label={t(`mediaLibrary.trim.${edge}`)}
+            error={isSubmitted && secondsOf(edge) === undefined ? t('mediaLibrary.trim.badTime') : undefined}
+            hint={
+              <button type="button" className="text" onClick={() => setTyped({ ...typed, [edge]: formatTrimMark(saved.start + seconds) })}>
+                {t('mediaLibrary.trim.useCurrent')}
+              </button>
+            }
+          >
+            <Input
+              value={typed[edge] ?? formatTrimMark(saved[edge])}
+              onChange={({ target }) => setTyped({ ...typed, [edge]: target.value })}
+            />
+          </Field>
+        ))}
+      </fieldset>
       <p className="quiet">{t('mediaLibrary.trim.hint', { length: formatTimeMark(originalSeconds) })}</p>
       <FormError problem={trimming.problem} />
       <div className="buttons">

@@ -9,7 +9,6 @@ import { MediaPlayer } from '../../../shared/media/player/Player.tsx'
 import { useOperation } from '../../../shared/query.ts'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Section } from '../../ui/Section.tsx'
 import '../../ui/feed/feed.css'
 
 export function FilmPage({ caseId }: { caseId: string }): ReactElement {
@@ -24,21 +23,23 @@ export function FilmPage({ caseId }: { caseId: string }): ReactElement {
             {assetId === null ? (
               <>
                 <Cover title={title} />
-                <Section title={t('films.source')}>
+                <section className="card">
+                  <h2>{t('films.source')}</h2>
                   <p className="prose">{linkify(source)}</p>
-                </Section>
+                </section>
               </>
             ) : (
               <MediaPlayer assetId={assetId} />
             )}
-            <Section title={t('films.synopsis')}>
+            <section className="card">
+              <h2>{t('films.synopsis')}</h2>
               <p className="prose">{synopsis}</p>
               <p className="feed-byline">
                 <span className="tag">{t(kindName)}</span>
                 <span>{t('films.publisher', { name: organisationName })}</span>
                 <time dateTime={releasedOn}>{formatDate(releasedOn, language)}</time>
               </p>
-            </Section>
+            </section>
           </>
         )}
       </QueryBoundary>

@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useState } from 'react'
 import { useSearchParams } from 'wouter'
 import type { z } from 'zod'
 import { type FilmRow, listFilms } from '#contract/media/playback'
-import { useT } from '../../../shared/i18n.ts'
+import { translate, useT } from '../../../shared/i18n.ts'
 import { formatTimeMark } from '../../../shared/media/player/timeMarks.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useKnownUser } from '../../../shared/session.tsx'
@@ -23,7 +23,7 @@ const toFeedItem = ({ id, title, organisationName, releasedOn, posterUrl, durati
   title,
   source: organisationName,
   date: releasedOn,
-  badge: formatTimeMark(durationSeconds),
+  summary: translate('films.duration', { length: formatTimeMark(durationSeconds) }),
   cover: posterUrl === null ? undefined : <img className="illustration" src={posterUrl} alt="" width={640} height={360} loading="lazy" />,
 })
 
