@@ -6,7 +6,18 @@ import { type RawBuilder, sql } from './database.ts'
 
 type Row = Readonly<Record<string, unknown>>
 
-const toColumnName = (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
+/** A bulk insert converts the same few names for every row. */
+const columnNames = new Map<string, string>()
+
+function toColumnName(name: string): string {
+  let columnName = columnNames.get(name)
+  if (columnName === undefined) {
+    columnName = name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
+    columnNames.set(name, columnName)
+  }
+  return columnName
+}
+
 const column = (name: string) => sql.ref(toColumnName(name))
 const definedKeys = (row: Row) => Object.keys(row).filter((name) => row[name] !== undefined)
 
@@ -18,10 +29,14 @@ function allDefinedKeys(rows: readonly Row[]): string[] {
 }
 
 /** A row as JSON input for PostgreSQL, with buffers as hex text. */
-const asJson = (row: Row) =>
-  Object.fromEntries(
-    definedKeys(row).map((name) => [toColumnName(name), Buffer.isBuffer(row[name]) ? `\\x${row[name].toString('hex')}` : row[name]]),
-  )
+function asJson(row: Row): Row {
+  const json: Record<string, unknown> = {}
+  for (const name of Object.keys(row)) {
+    const value = row[name]
+    if (value !== undefined) json[toColumnName(name)] = Buffer.isBuffer(value) ? `\\x${value.toString('hex')}` : value
+  }
+  return json
+}
 
 /** SQL: rows as a relation with the columns of their table; omitted columns are null. */
 export const relation = (table: string, rows: readonly Row[]): RawBuilder<unknown> =>

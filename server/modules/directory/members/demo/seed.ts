@@ -72,16 +72,13 @@ async function countAll(ctx: Context): Promise<void> {
 
 /** Picks a leader for each committee above branch level from members without another seat, so that superiors have a contact to call. */
 function pickCommitteeLeaders(committees: readonly Node[], branches: readonly Branch[]): Pick<Branch, 'id' | 'members'>[] {
-  const free = new Set(
-    branches.flatMap(({ path, members }) =>
-      members.filter((member, n) => n >= maxSeats && isFull(member) && member.phone !== null).map((member) => ({ path, member })),
-    ),
-  )
+  const candidates = branches.map(({ path, members }) => ({
+    path,
+    free: members.filter((member, n) => n >= maxSeats && isFull(member) && member.phone !== null),
+  }))
   return committees.flatMap(({ id, path }) => {
-    const found = free.values().find((each) => each.path.startsWith(path))
-    if (found === undefined) return []
-    free.delete(found)
-    return [{ id, members: [found.member] }]
+    const leader = candidates.find((branch) => branch.free.length > 0 && branch.path.startsWith(path))?.free.shift()
+    return leader === undefined ? [] : [{ id, members: [leader] }]
   })
 }
 
