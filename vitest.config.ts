@@ -29,6 +29,10 @@ const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,
 /** Needs a spreadsheet program, and neither database nor pages. */
 const office = ['server/modules/intranet/cadres/form/office.test.ts']
 
+/** Server tests that read the seeded demo. They run in the browser projects, whose global setup seeds it once. */
+const demoTest = 'server/modules/party-life/meetings/demo.test.ts'
+const demoTests = [demoTest, 'server/demoHistory.test.ts']
+
 /** Long tests of processes, simulations and access. They say little about SQL, so `--integration` skips them. */
 const longTests = [
   'server/{demo,main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
@@ -46,7 +50,7 @@ const smoke = [
 
 const onServer = {
   include: ['server/**/*.test.ts'],
-  exclude: [...ignored, ...staticTests, ...office],
+  exclude: [...ignored, ...staticTests, ...office, ...demoTests],
   globalSetup: [postgres],
   setupFiles: [clock, properties],
   experimental,
@@ -73,7 +77,7 @@ const inBrowser = {
 }
 
 const slowest =
-  /\/(navigation|remote-assessment|mainProcedures|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
+  /\/(navigation|demoHistory|remote-assessment|mainProcedures|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
 const projectOrder = ['browser', 'browser-smoke', 'server', 'gates', 'pure']
 
 /** Starts the slowest projects and files first, so that a run does not end with one long file and an idle core. */
@@ -114,12 +118,12 @@ export default defineConfig({
       { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...longTests] } },
       { test: { name: 'smoke', ...onServer, include: smoke } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
-      { test: { name: 'browser-smoke', include: ['web/e2e/story.test.ts'], ...inBrowser } },
+      { test: { name: 'browser-smoke', include: ['web/e2e/story.test.ts', demoTest], ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       { test: { name: 'office', include: office, testTimeout: 120_000 } },
-      // `stories` and `pages` together, sharing one demo database.
-      { test: { name: 'browser', include: ['web/e2e/**/*.test.ts'], exclude: ignored, ...inBrowser } },
+      // `stories`, `pages` and the tests of the demo together, sharing one demo database.
+      { test: { name: 'browser', include: ['web/e2e/**/*.test.ts', ...demoTests], exclude: ignored, ...inBrowser } },
       { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...ignored, ...stories], ...inBrowser } },
     ],
   },

@@ -1,22 +1,12 @@
 /**
  * The database content decides whether this is a demo. Guards against showing sign-in codes for a real database when `NODE_ENV` is unset or
- * misspelled, and against starting production on demo accounts. Also tests the demo's history.
+ * misspelled, and against starting production on demo accounts. Also tests how the history resumes.
  */
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { createTestApp, createTestDatabase, type TestApp, type TestDatabase } from '#test-app'
-import { type Module, openPool, type RawBuilder, readConfig, sql, transact } from '#platform'
-import { getSeatedSession } from '#contract/appraisal/sessions'
-import { getMyDues } from '#contract/membership/dues'
-import { listMyTasks } from '#contract/portal/tasks'
-import { demoId } from '#modules/directory/organisations'
-import { addMonths, dayOf } from '#rules'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { createTestApp, createTestDatabase, type TestDatabase } from '#test-app'
+import { type Module, openPool, readConfig, sql, transact } from '#platform'
 import { isDemo } from './demo.ts'
-import { modules } from './modules.ts'
-import { seedDemo, seedDemoHistory } from './seed.ts'
-import { Person } from './test/person.ts'
-import { assertProjectionsConsistent } from './test/projectionConsistency.ts'
-import { listBrokenReferences } from './test/references.ts'
-import { holdSession } from './test/session.ts'
+import { seedDemoHistory } from './seed.ts'
 
 const databases: Record<'empty' | 'demo' | 'real', TestDatabase | undefined> = { empty: undefined, demo: undefined, real: undefined }
 beforeAll(async () => {
@@ -91,63 +81,4 @@ test('a failed or interrupted history is redone by the next run, and a finished 
   await run(async () => {})
   await run(async () => {})
   expect(done).toEqual(['second', 'overview', 'first', 'overview'])
-})
-
-// The whole demo takes over a minute, so the quick `npm test` leaves it to `--all`.
-describe.skipIf(process.env['SIMULATIONS'] === 'small')('the demo with its history', { timeout: 600_000 }, () => {
-  let testApp: TestApp
-  beforeAll(async () => {
-    testApp = await createTestApp([], { spoilt: true })
-    await seedDemo(testApp.url, testApp.app, modules, () => {})
-    await seedDemoHistory(testApp.url, testApp.app, modules, () => {})
-  }, 1_200_000)
-  afterAll(() => testApp.close())
-
-  const queryRows = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.query(query))
-  const signIn = (phone: string, role: string) =>
-    testApp.inside(async (ctx) => {
-      const { identity } = testApp.app.services
-      const [accountId, deviceId] = [(await identity.findAccount(ctx, phone))?.id ?? '', crypto.randomUUID()]
-      const postId = (await identity.posts(ctx, accountId)).find((post) => post.role === role)?.id ?? ''
-      const token = await identity.openSession(ctx, accountId, deviceId, '手机')
-      return new Person(testApp.app.http, { accountId, deviceId, postId, memberId: null, token })
-    })
-
-  test('has valid foreign keys', async () => {
-    expect(await testApp.inside(listBrokenReferences)).toEqual([])
-  })
-
-  test('has counts and duties that match the records', async () => {
-    await expect(assertProjectionsConsistent(testApp.app)).resolves.toBeUndefined()
-  })
-
-  test.each([
-    "dues.entry where kind = 'DUES'",
-    "cases.case where procedure = 'transfer' and closed_on is not null",
-    "cases.case where procedure = 'election' and state = 'SEATED'",
-    "cases.case where procedure = 'admission'",
-    'floating.registration',
-    "reviews.review where state = 'CLOSED'",
-    "organisations.change where kind = 'RENAME'",
-  ])('has %s in all 16 prefectures', async (source) => {
-    const prefectures = await queryRows(sql`
-      select distinct left(area_code, 4) from organisations.organisation where id in (select organisation_id from ${sql.raw(source)})`)
-    expect(prefectures).toHaveLength(16)
-  })
-
-  test('leaves this month for 盘文亮 to pay', async () => {
-    const { account } = await (await signIn('19900000004', 'MEMBER')).call(getMyDues)
-    expect(account?.paidUntil).toBe(addMonths(dayOf(new Date()), -1).slice(0, 7))
-  })
-
-  test('lets the first three experts on the sign-in page score 昭通 today', async () => {
-    const people = await queryRows(sql<{ phone: string }>`
-      select phone from identity.demo_person where place > (select place + 1 from identity.demo_person where name = '赵建军') order by place limit 3`)
-    const experts = await Promise.all(people.map(({ phone }) => signIn(phone, 'EXPERT')))
-    const task = (await experts[0]?.call(listMyTasks))?.items.find(({ kind }) => kind === 'assessments.hold')
-    expect(task?.title.zh).toContain('昭通')
-    const params = { organisationId: demoId('highways'), sessionId: task?.key.split(':')[1] ?? '' }
-    await holdSession(experts, params)
-    expect(await experts[0]?.call(getSeatedSession, { params })).toMatchObject({ state: 'SETTLED' })
-  })
 })

@@ -1,8 +1,16 @@
 /** Checks the foreign keys that seeding skips. */
-import { type Context, sql } from '#platform'
+import { type Context, openPool, sql, transact } from '#platform'
 
-/** Lists the foreign keys that some row violates. */
-export async function listBrokenReferences(ctx: Context): Promise<string[]> {
+/**
+ * Lists the foreign keys that some row violates.
+ * @param url the owner's connection URL. Row-level security hides some referenced rows from every other role.
+ */
+export function listBrokenReferences(url: string): Promise<string[]> {
+  const pool = openPool(url, 'owner', 1, 300_000)
+  return transact(pool, checkReferences).finally(() => pool.end())
+}
+
+async function checkReferences(ctx: Context): Promise<string[]> {
   const references = await ctx.query(sql<{ from: string; to: string; columns: string[]; targets: string[] }>`
     select c.conrelid::regclass::text as from, c.confrelid::regclass::text as to,
       (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.conkey) with ordinality as k(number, n)

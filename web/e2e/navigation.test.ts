@@ -4,8 +4,6 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { ReturnsOf } from '#contract/operation'
 import { listDemoPeople, me as getMe } from '#contract/portal/identity'
 import { isOffice } from '#contract/roles'
-import { modules } from '../../server/modules.ts'
-import { seedDemoHistory } from '../../server/seed.ts'
 import { audienceOf } from '../console/ui/audience.ts'
 import { a11yViolations, clickMenuLink, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
 
@@ -16,9 +14,8 @@ const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 
 let site: TestSite
 
 beforeAll(async () => {
-  site = await createTestSite()
-  await seedDemoHistory(site.databaseUrl, site.app, modules, () => {})
-}, timeout)
+  site = await createTestSite({ history: true })
+})
 afterEach(() => site.closePages())
 afterAll(() => site.close())
 

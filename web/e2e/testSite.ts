@@ -1,18 +1,17 @@
 /** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
-import { randomBytes } from 'node:crypto'
-import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { clockAhead, dateAhead, type App, readConfig } from '#platform'
+import { clockAhead, dateAhead, type App } from '#platform'
 import { openWitness } from '#witness'
 import { servePages } from '../../server/staticPages.ts'
 import { openYigongli } from '../../server/open.ts'
-import { fileCopyStrategy, databaseUrl, runStatement } from '../../server/test/database.ts'
+import { runStatement } from '../../server/test/database.ts'
+import { copyDemo } from '../../server/test/demoCopy.ts'
 import { runJobToEnd } from '../../server/test/passTime.ts'
 import { type BrowserAge, launchBrowser } from './browser.ts'
 import { signInDevice } from './signInDevice.ts'
@@ -67,6 +66,8 @@ interface TestSiteOptions {
    * quarter.
    */
   dutyDue?: boolean
+  /** Uses the demo with its history. List the test file in `needsHistory` in demo.setup.ts. */
+  history?: boolean
 }
 
 /** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
@@ -82,21 +83,14 @@ export async function createTestSite({
   ownClock = false,
   cameras = false,
   dutyDue = false,
+  history = false,
 }: TestSiteOptions = {}): Promise<TestSite> {
-  const admin = inject('adminUrl')
-  const { template, keyFile, dist } = inject('demo')
-  const name = `faces_${randomBytes(6).toString('hex')}`
-  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
-  if (dutyDue) await runStatement(databaseUrl(admin, name), earlyReminderSql)
-  const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-faces-'))
-  const witness = await openWitness({ folder: join(dataDir, 'witness'), host: '127.0.0.1', port: 0 })
-  const app = await openYigongli(
-    readConfig({ DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFile, DEMO: '1', LOG_LEVEL: 'error' }),
-    databaseUrl(admin, name),
-    () => witness,
-  )
+  const demo = await copyDemo({ history })
+  if (dutyDue) await runStatement(demo.url, earlyReminderSql)
+  const witness = await openWitness({ folder: join(demo.config.dataDir, 'witness'), host: '127.0.0.1', port: 0 })
+  const app = await openYigongli(demo.config, demo.url, () => witness)
   if (dutyDue) await runJobToEnd(app, 'duties.turnTheDay')
-  await servePages(app.http, dist)
+  await servePages(app.http, inject('demo').dist)
   await app.startWorker(!ownClock)
   const url = await app.http.listen({ port: 0, host: '127.0.0.1' })
   const browser = await launchBrowser(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
@@ -124,7 +118,7 @@ export async function createTestSite({
   }
   return {
     url,
-    databaseUrl: databaseUrl(admin, name),
+    databaseUrl: demo.url,
     app,
     browser,
     open,
@@ -139,8 +133,7 @@ export async function createTestSite({
       await browser.close()
       await app.close()
       await witness.close()
-      await runStatement(admin, `drop database if exists ${name} with (force)`)
-      await rm(dataDir, { recursive: true, force: true })
+      await demo.close()
       if (cspViolations.size > 0)
         throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
     },

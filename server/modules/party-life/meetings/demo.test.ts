@@ -1,32 +1,26 @@
 /** Checks record invariants on the demo data that `npm start` creates, because that data is inserted in bulk. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type TestApp, createTestApp } from '#test-app'
 import { checkIdentityNumber, dayOf, nationalDefault, countRoster, evaluateSegment } from '#rules'
 import { demoId } from '#modules/directory/organisations'
-import { type RawBuilder, sql } from '#platform'
-import { modules } from '../../../modules.ts'
-import { seedDemo } from '../../../seed.ts'
+import { type App, type RawBuilder, sql, transact } from '#platform'
+import { openYigongli } from '../../../open.ts'
+import { copyDemo, type DemoCopy } from '../../../test/demoCopy.ts'
 import { listBrokenReferences } from '../../../test/references.ts'
 import { personNameToPinyin } from '#modules/directory/areas'
 
-/** The modules to seed. Data derived by duties and overview is tested in those modules. */
-const seededModules = ['areas', 'organisations', 'members', 'meetings', 'floating', 'identity']
-
-let testApp: TestApp
-
+let demo: DemoCopy
+let app: App
 beforeAll(async () => {
-  testApp = await createTestApp([], { spoilt: true })
-  await seedDemo(
-    testApp.url,
-    testApp.app,
-    modules.filter((module) => seededModules.includes(module.name)),
-    () => {},
-  )
-}, 600_000)
-afterAll(() => testApp.close())
+  demo = await copyDemo()
+  app = await openYigongli(demo.config, demo.url)
+})
+afterAll(async () => {
+  await app.close()
+  await demo.close()
+})
 
-const queryRows = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.query(query))
-const queryOne = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.get(query))
+const queryRows = <Row>(query: RawBuilder<Row>) => transact(app.jobsPool, (ctx) => ctx.query(query))
+const queryOne = <Row>(query: RawBuilder<Row>) => transact(app.jobsPool, (ctx) => ctx.get(query))
 const village = demoId('branch', '隔界村')
 
 describe('members', () => {
@@ -49,7 +43,7 @@ describe('members', () => {
       select identity_sealed as identity, identity_hash as hash, identity_masked as masked, born_on as "bornOn" from members.member
       where ('x' || right(id::text, 2))::bit(8)::int % 16 = 0`)
     expect(sealed.length).toBeGreaterThan(1000)
-    const { secrets } = testApp.app.services
+    const { secrets } = app.services
     for (const { identity, hash, masked, bornOn } of sealed) {
       const number = secrets.open(identity)
       expect(checkIdentityNumber(number)).toEqual({ ok: true })
@@ -307,7 +301,7 @@ test('every PARTICIPATING registration has a participation date', async () => {
 })
 
 test('all foreign keys are valid, although they are not checked during seeding', async () => {
-  expect(await testApp.inside(listBrokenReferences)).toEqual([])
+  expect(await listBrokenReferences(demo.url)).toEqual([])
 })
 
 test('every prefecture has a county with branches, members and a year of organisational life', async () => {
