@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig, parseSync, type Plugin } from 'vite'
+import { defineConfig, parseSync, type Plugin, type Rolldown } from 'vite'
 import { minBrowserVersions, minBrowserNames } from './browsers.ts'
 import { tokensCss } from './shared/tokens.ts'
 
@@ -163,6 +163,21 @@ const precacheList: Plugin = {
 const firstVisitContract =
   /[\\/]contract[\\/](?!media[\\/]|[\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
 
+/** Bundles the code that the console needs to start and that no other app imports. It would otherwise be seventy small files. */
+const consoleStart: Rolldown.CodeSplittingGroup = {
+  tags: ['$initial'],
+  includeDependenciesRecursively: false,
+  name(id, context) {
+    const importers = new Set([id])
+    for (const importer of importers) {
+      if (/[\\/]web[\\/](mobile|screen|verify)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
+      const module = context.getModuleInfo(importer)
+      for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
+    }
+    return 'console'
+  },
+}
+
 /** Entries with fixed file names, because a browser fetches its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
 
@@ -198,7 +213,7 @@ export default defineConfig({
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
         // Bundle the small contract files together, which saves a phone 17 requests. Parts that 首页 does not need load with their own
         // pages.
-        codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }] },
+        codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }, consoleStart] },
       },
       // The rules, calendar and pass modules have no side effects, so each page includes only what it uses.
       treeshake: {
