@@ -45,6 +45,8 @@ export function SideMenu({ scope, onChoose }: SideMenuProps) {
         mode="inline"
         inlineIndent={18}
         forceSubMenuRender
+        // The menu never collapses to icons, and a hidden tooltip for each entry slows down every navigation.
+        tooltip={false}
         items={items}
         selectedKeys={current ? [keyOf(current)] : []}
         openKeys={open.keys}
