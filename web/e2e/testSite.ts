@@ -1,5 +1,5 @@
 /** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
-import { mkdir, readFile } from 'node:fs/promises'
+import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
@@ -13,6 +13,7 @@ import { openYigongli } from '../../server/open.ts'
 import { runStatement } from '../../server/test/database.ts'
 import { copyDemo } from '../../server/test/demoCopy.ts'
 import { runJobToEnd } from '../../server/test/passTime.ts'
+import { runAxe } from './axe.ts'
 import { type BrowserAge, launchBrowser } from './browser.ts'
 import { signInDevice } from './signInDevice.ts'
 
@@ -20,8 +21,6 @@ export { signInDevice }
 
 /** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
 const screenshotDir = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
-
-const axeSource = await readFile(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
 const viewports = {
   phone: { width: 360, height: 780 },
@@ -197,25 +196,8 @@ const axeProfiles: Record<AxeProfile, axe.RunOptions> = {
   },
 }
 
-/** Finishes CSS transitions so that axe sees the final colours. Runs for several frames because some transitions start later. */
-const finishTransitions = (page: Page) =>
-  page.evaluate(async () => {
-    for (let frame = 0; frame < 4; frame += 1) {
-      await new Promise((resolve) => void requestAnimationFrame(resolve))
-      for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
-    }
-  })
-
 /** Runs axe and returns one string per accessibility violation. */
-export async function a11yViolations(page: Page, profile: AxeProfile = 'all'): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
-  await finishTransitions(page)
-  const { violations } = await page.evaluate(
-    (options) => (globalThis as unknown as { axe: typeof axe }).axe.run(document, { ...options, resultTypes: ['violations'] }),
-    axeProfiles[profile],
-  )
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`))
-}
+export const a11yViolations = (page: Page, profile: AxeProfile = 'all'): Promise<string[]> => runAxe(page, axeProfiles[profile])
 
 /**
  * Checks accessibility and takes a screenshot in both the light and the dark theme, without a reload.
