@@ -28,11 +28,13 @@ export function BroadcastPage({ broadcastId }: { broadcastId: string }): ReactEl
   const t = useT()
   const request = useBroadcast(broadcastId)
   return (
-    <div className="page cards">
-      <Link className="back" href="/live">
-        <LeftOutlined aria-hidden /> {t('live.back')}
-      </Link>
-      <QueryBoundary request={request}>{(broadcast) => <Content key={broadcast.id} broadcast={broadcast} />}</QueryBoundary>
+    <div className="page">
+      <Flex vertical gap={12}>
+        <Link className="back" href="/live">
+          <LeftOutlined aria-hidden /> {t('live.back')}
+        </Link>
+        <QueryBoundary request={request}>{(broadcast) => <Content key={broadcast.id} broadcast={broadcast} />}</QueryBoundary>
+      </Flex>
     </div>
   )
 }
