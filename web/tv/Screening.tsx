@@ -80,12 +80,12 @@ export function Screening({ state, ...props }: PlaybackProps & { state: Terminal
 /** Returns the stored file and its captions as blob URLs, once they are read. */
 function useSource({ db }: Terminal, film: Film, onError: () => void): Source | undefined {
   const [source, setSource] = useState<Source>()
-  const read = useEffectEvent(async (toUrl: (blob: Blob) => string) => {
+  const read = useEffectEvent(async (toUrl: (blob: Blob) => string): Promise<Source> => {
     const { id, title, bytes, sha256 } = film
     const download = { url: toUrl(await readFile(db, film)), bytes, sha256, mediaType: 'video/mp4' }
     const tracks = (await db.get('films', id))?.captions ?? []
     const captions = tracks.map(({ vtt, ...track }) => ({ ...track, url: toUrl(new Blob([vtt], { type: 'text/vtt' })) }))
-    setSource({ id, title, kind: 'VIDEO', hlsUrl: null, download, captions })
+    return { id, title, kind: 'VIDEO', hlsUrl: null, download, captions }
   })
   const fail = useEffectEvent(onError)
   useEffect(() => {
@@ -95,29 +95,27 @@ function useSource({ db }: Terminal, film: Film, onError: () => void): Source | 
       urls.push(url)
       return url
     }
-    read(toUrl).catch(() => fail())
+    read(toUrl).then(setSource, () => fail())
     return () => urls.forEach((url) => URL.revokeObjectURL(url))
   }, [])
   return source
 }
 
-/** Counts the time that was really played. @returns the listener for the player's position */
-function usePlayLog(terminal: Terminal, filmId: string): (position: number) => void {
+/** Logs the parts that were really played. @returns the listener for the video's `played` ranges */
+function usePlayLog(terminal: Terminal, filmId: string): (played: TimeRanges) => void {
   const [play] = useState(() => ({ id: newId(), filmId, startedAt: new Date(terminal.now()).toISOString() }))
-  const progress = useRef({ position: 0, seconds: 0, logged: 0 })
+  const progress = useRef({ seconds: 0, logged: 0 })
   async function log(): Promise<void> {
-    const seconds = Math.round(progress.current.seconds)
+    const { seconds } = progress.current
     progress.current.logged = seconds
     // Playback goes on when a full disk has no room for the log.
     if (seconds > 0) await terminal.logPlay({ ...play, seconds }).catch(() => {})
   }
   const finish = useEffectEvent(() => log().then(terminal.wake))
   useEffect(() => () => void finish(), [])
-  return (position) => {
-    const step = position - progress.current.position
-    progress.current.position = position
-    // A longer step is a skip.
-    if (step > 0 && step < 3) progress.current.seconds += step
+  return (played) => {
+    const lengths = Array.from({ length: played.length }, (_, n) => played.end(n) - played.start(n))
+    progress.current.seconds = Math.max(progress.current.seconds, Math.round(lengths.reduce((sum, length) => sum + length, 0)))
     if (progress.current.seconds >= progress.current.logged + logEverySeconds) void log()
   }
 }
@@ -125,7 +123,7 @@ function usePlayLog(terminal: Terminal, filmId: string): (position: number) => v
 function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps & { onError: () => void }): ReactElement {
   const t = useT()
   const source = useSource(terminal, film, onError)
-  const onTime = usePlayLog(terminal, film.id)
+  const logPlayed = usePlayLog(terminal, film.id)
   const videoRef = useRef<HTMLVideoElement>(null)
   const [status, setStatus] = useState({ position: startAt, isPaused: false, isMuted: false })
   /** Restarts the animation that shows the bar for a few seconds. */
@@ -135,8 +133,7 @@ function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps &
   function observe({ target: video }: SyntheticEvent): void {
     if (!(video instanceof HTMLVideoElement)) return
     videoRef.current = video
-    // The browser's controls are too small for a television, and a remote cannot reach them.
-    video.controls = false
+    logPlayed(video.played)
     setStatus({ position: video.currentTime, isPaused: video.paused, isMuted: video.muted })
   }
   useKeys((event) => {
@@ -154,7 +151,7 @@ function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps &
   const hint = status.isMuted ? 'muted' : status.isPaused ? 'paused' : 'playing'
   return (
     <main className="tv-playback" onCanPlayCapture={observe} onTimeUpdateCapture={observe} onPauseCapture={observe}>
-      {source && <Player source={source} autoPlay startAt={startAt} onTime={onTime} onEnded={onClose} onError={onError} />}
+      {source && <Player source={source} bare autoPlay startAt={startAt} onEnded={onClose} onError={onError} />}
       <div key={presses} className="tv-bar" data-fades={hint === 'playing'}>
         <h1>{film.title}</h1>
         <span>{t(`tv.keys.${hint}`)}</span>

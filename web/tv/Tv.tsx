@@ -44,7 +44,7 @@ function Paired({ terminal, state, lineup }: { terminal: Terminal; state: Termin
   const film = choice?.isOpen === true ? films.find(({ id }) => id === choice.filmId) : undefined
   // A showing does not interrupt a chosen film. One that has begun is joined where it is now.
   const [due] = showings
-  if (film === undefined && due !== undefined && due.start <= now && due.start > lastStarted && state.stored.includes(due.film.id)) {
+  if (film === undefined && due !== undefined && due.start <= now && due.start !== lastStarted && state.stored.includes(due.film.id)) {
     const lateSeconds = (now - due.start) / 1000
     setLastStarted(due.start)
     setChoice({ filmId: due.film.id, startAt: lateSeconds < 5 ? 0 : lateSeconds, isOpen: true })

@@ -212,6 +212,8 @@ export class Terminal {
       if (isUnreachable(error)) throw error
       const isFull = (error as Error).name === 'QuotaExceededError'
       if (isFull && (await this.#evict())) return true
+      // The other films and the playout log need the room.
+      if (isFull) await deleteFile(this.db, film)
       this.#setDownloadFault(film.id, this.#newFault(isFull ? 'STORAGE_FULL' : 'DOWNLOAD'))
     }
     this.#set({ download: null })

@@ -1,21 +1,32 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
-import { fileURLToPath } from 'node:url'
+import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putCaptions } from '#contract/media/library'
 import * as contract from '#contract/media/terminals'
 import type { BodyIn, QueryIn } from '#contract/operation'
 import { listMyTasks } from '#contract/portal/tasks'
 import { carryOutChange } from '#modules/directory/organisations'
-import { seedAsset } from '#modules/media/library'
+import { hasFfmpeg } from '#modules/media/library'
 import { insert, onBehalfOf, setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { runFfmpeg, testSignal, uploadAsset } from '../../../test/media.ts'
 
 let testApp: TestApp
 let province: Person
+/** The recording of every film. It counts as half an hour long. */
+let assetId: string
 
 beforeAll(async () => {
   setClock('2027-03-01T10:00:00+08:00')
   testApp = await createTestApp()
   province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const file = await (hasFfmpeg()
+    ? runFfmpeg(testApp, `${testSignal(2)} a.mp4`)
+    : readFile(new URL('../library/demo/films/flood.mp4', import.meta.url)))
+  assetId = (await uploadAsset(testApp, province, '省委', file)).id
+  const body = Buffer.from('1\n00:00:00,000 --> 00:00:01,000\n向高处转移\n')
+  await province.call(putCaptions, { params: { ...at('省委'), assetId, language: 'zh' }, body })
+  await testApp.inside((ctx) => ctx.query(sql`update library.asset set duration_seconds = 1800`))
 })
 afterAll(() => testApp.close())
 
@@ -37,17 +48,10 @@ async function pairAt(organisation: string, name = '活动室') {
 
 /** Adds a film for the members at and below an organisation. The library's tests cover its way through the reviews. */
 async function releaseFilm(title: string, organisation = '省委', endsOn = '2030-01-01'): Promise<string> {
-  const [id, assetId, node] = [randomUUID(), randomUUID(), testApp.node(organisation)]
-  const path = fileURLToPath(new URL('../library/demo/films/flood.mp4', import.meta.url))
-  const captions = { zh: '1\n00:00:00,000 --> 00:00:01,000\n向高处转移\n' }
-  await testApp.inside(async (ctx) => {
-    await seedAsset(ctx, testApp.app.services, { id: assetId, node, title, path, captions })
-    await ctx.query(sql`update library.asset set duration_seconds = 1800 where id = ${assetId}`)
-    const release = { county: node.county, organisationId: node.id, audiencePath: node.path, releasedAt: ctx.now, endsOn }
-    await ctx.query(
-      insert('library.film', { id, assetId, title, kind: 'FILM', synopsis: '', source: '', durationSeconds: 1800, ...release }),
-    )
-  })
+  const [id, node] = [randomUUID(), testApp.node(organisation)]
+  const release = { county: node.county, organisationId: node.id, audiencePath: node.path, releasedAt: new Date(), endsOn }
+  const film = { id, assetId, title, kind: 'FILM', synopsis: '', source: '', durationSeconds: 1800, ...release }
+  await testApp.inside((ctx) => ctx.query(insert('library.film', film)))
   return id
 }
 
@@ -231,8 +235,8 @@ test('a terminal follows its organisation through a move, a merger and a dissolu
   await change('乙村党支部', { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
   expect((await terminal.lineup())?.slots).toEqual([{ weekday: 5, time: '19:30', filmId }])
   expect((await province.call(contract.listTerminals, { params: at('乙县委') })).items.map(({ id }) => id)).toContain(terminal.id)
-  await change('乙村党支部', { kind: 'MERGE', into: testApp.node('丙村党支部').id })
-  expect(await terminal.lineup()).toMatchObject({ organisationName: '丙村党支部', slots: [] })
-  await change('丙村党支部', { kind: 'DISSOLVE' })
-  expect((await terminal.row())?.organisationName).toBe('乙镇党委')
+  await change('乙村党支部', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
+  expect(await terminal.lineup()).toMatchObject({ organisationName: '甲村党支部', slots: [{ weekday: 3 }] })
+  await change('甲村党支部', { kind: 'DISSOLVE' })
+  expect((await terminal.row())?.organisationName).toBe('甲镇党委')
 })

@@ -69,7 +69,11 @@ export function TerminalList({ organisation }: { organisation: { id: string; sho
   return (
     <ListPage
       label={label}
-      above={<KeyFigures figures={figures} />}
+      above={
+        <div style={{ paddingTop: 12 }}>
+          <KeyFigures figures={figures} />
+        </div>
+      }
       filters={filters}
       request={request}
       empty={filters.narrowed ? t('terminals.noMatch') : t('terminals.empty', { address: `${platformOrigin()}/tv` })}

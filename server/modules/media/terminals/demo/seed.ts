@@ -1,4 +1,4 @@
-/** The demo's terminals: one in each township and village, the schedules of two levels, and four weeks of plays. */
+/** The demo's terminals: one in each township and village, the schedules of two levels, and two weeks of plays. */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert, type Job, type Node, sql } from '#platform'
 import { SeededRandom } from '#rules'
@@ -12,11 +12,14 @@ const schedules = [
   { areaCode: '532530000000', weekdays: [2, 5, 6], time: '19:30' },
 ]
 
-function demoTerminal({ id, path, kind }: Pick<Node, 'id' | 'path' | 'kind'>, now: Date): Record<string, unknown> {
+type Site = Pick<Node, 'id' | 'path' | 'kind'> & { areaCode: string }
+
+function demoTerminal({ id, path, kind, areaCode }: Site, now: Date): Record<string, unknown> {
   const random = new SeededRandom(id)
   const minutesAgo = (minutes: number) => new Date(now.getTime() - minutes * 60_000)
   const roll = random.below(100)
-  const fault = roll === 0 ? (random.permille(500) ? 'STORAGE_FULL' : 'PLAYBACK') : null
+  // Only 金平 has faults: most other counties have no administrator, so theirs would fill the province's to-do list.
+  const fault = roll < 4 && areaCode.startsWith('532530') ? (random.permille(500) ? 'STORAGE_FULL' : 'PLAYBACK') : null
   return {
     id: demoId('terminal', id),
     organisationId: id,
@@ -33,10 +36,20 @@ function demoTerminal({ id, path, kind }: Pick<Node, 'id' | 'path' | 'kind'>, no
   }
 }
 
+/** Each terminal played about two thirds of its slots in these days before today. */
+const addPlays = (ctx: Context, days: number): Promise<unknown> =>
+  ctx.query(sql`
+    insert into terminals.play (terminal_id, id, film_id, started_at, seconds)
+    select t.id, md5(s.id::text || day)::uuid, f.id, (day::date + s.time::time) at time zone 'Asia/Shanghai', f.duration_seconds
+    from generate_series(platform.today() - ${days}::int, platform.today() - 1, interval '1 day') day
+    join terminals.slot s on s.weekday = extract(isodow from day) join terminals.film f on f.id = s.film_id
+    join terminals.terminal t on starts_with(t.path, s.path) and t.lineup_version = ${demoVersion}
+    where hashtext(t.id::text || day) % 3 <> 0 on conflict do nothing`)
+
 export async function seed(ctx: Context): Promise<void> {
-  const sites = await ctx.query(sql<Pick<Node, 'id' | 'path' | 'kind'> & { areaCode: string }>`
+  const sites = await ctx.query(sql<Site>`
     select id, path, kind, area_code from organisations.organisation where dissolved_on is null and kind <> 'LOCAL_COMMITTEE'`)
-  const isSite = ({ id, areaCode }: (typeof sites)[number]) =>
+  const isSite = ({ id, areaCode }: Site) =>
     [demoId('committee', areaCode), demoId('village', areaCode), demoId('branch', '隔界村')].includes(id)
   const terminals = sites.filter(isSite).map((site) => demoTerminal(site, ctx.now))
   for (const { areaCode, weekdays, time } of schedules) {
@@ -48,16 +61,10 @@ export async function seed(ctx: Context): Promise<void> {
     }
   }
   await ctx.query(insert('terminals.terminal', terminals))
-  // Each terminal played about two thirds of its slots.
-  await ctx.query(sql`
-    insert into terminals.play (terminal_id, id, film_id, started_at, seconds)
-    select t.id, md5(s.id::text || day)::uuid, f.id, (day::date + s.time::time) at time zone 'Asia/Shanghai', f.duration_seconds
-    from generate_series(platform.today() - 28, platform.today() - 1, interval '1 day') day
-    join terminals.slot s on s.weekday = extract(isodow from day) join terminals.film f on f.id = s.film_id
-    join terminals.terminal t on starts_with(t.path, s.path) where hashtext(t.id::text || day) % 3 <> 0`)
+  await addPlays(ctx, 14)
 }
 
-/** Moves the last reports of the demo's terminals along with the clock. Otherwise all would be offline a quarter of an hour after the start. */
+/** Moves the demo's reports and plays along with the clock. Otherwise all terminals would be offline a quarter of an hour after the start. */
 export const keepDemoTerminalsOnline: Job = {
   name: 'terminals.keepDemoOnline',
   cron: '*/5 * * * *',
@@ -65,5 +72,6 @@ export const keepDemoTerminalsOnline: Job = {
     await ctx.query(sql`
       update terminals.terminal set seen_at = seen_at + (select ${ctx.now} - max(seen_at) from terminals.terminal where lineup_version = ${demoVersion})
       where lineup_version = ${demoVersion}`)
+    await addPlays(ctx, 1)
   },
 }
