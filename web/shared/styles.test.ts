@@ -47,7 +47,7 @@ test('every class in a style sheet is used by a page', () => {
   const unknown = styles.flatMap(([file, text]) =>
     [...text.matchAll(/([^{}]+)\{/g)]
       .flatMap(([, selector = '']) => [...selector.matchAll(/\.([a-z][\w-]*)/gi)].map(([, name = '']) => name))
-      .filter((name) => !/^(ant-|anticon$)/.test(name) && !words.has(name) && !viteConfig.includes(`"${name}"`))
+      .filter((name) => !/^(ant-|anticon$|ProseMirror-|selectedCell$)/.test(name) && !words.has(name) && !viteConfig.includes(`"${name}"`))
       .filter((name) => !beginnings.some((part) => name.startsWith(part)) && !endings.some((part) => name.endsWith(part)))
       .map((name) => `${file} .${name}`),
   )

@@ -49,7 +49,7 @@ export function DraftList({ organisationId }: { organisationId: string }) {
           title: t('newsroom.status'),
           cell: ({ status, state }) => <StatusBadge tone={tones[status]}>{t(state)}</StatusBadge>,
         },
-        { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name) },
+        { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
         { key: 'editor', title: t('newsroom.editor'), cell: ({ editorName }) => editorName, hideWhenNarrow: true },
         { key: 'updated', title: t('newsroom.updatedAt'), cell: ({ updatedAt }) => formatDateTime(updatedAt, language) },
       ]}

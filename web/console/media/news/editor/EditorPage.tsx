@@ -111,7 +111,7 @@ function ArticleEditor({ params, opened, isRestored, session, loadFile }: OpenDr
       {status.state === 'conflict' && (
         <SaveConflict session={session} mine={content} theirs={status.theirs} onReplaced={() => setEditorKey(editorKey + 1)} />
       )}
-      <FormError problem={problem} />
+      <FormError problem={problem} except={['body.content.title']} />
       <div className="columns uneven">
         <div className="stack">
           <Field label={t('newsroom.field.title')} error={problem?.of('body.content.title')}>

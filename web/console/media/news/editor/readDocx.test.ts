@@ -1,17 +1,10 @@
 import { zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { createDocx, numbered, paragraph } from '../../../../../server/test/docx.ts'
+import { createDocx, numbered, paragraph } from '../../../../e2e/media/docx.ts'
 import { maxDocxMegabytes, readDocx } from './readDocx.ts'
 
 const read = (bytes: Uint8Array) => readDocx(new Blob([new Uint8Array(bytes)]))
 const compoundFile = (stream: string) => Buffer.concat([Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from(stream, 'utf16le')])
-
-/** Sets the unpacked size of the first entry in the archive's central directory. */
-function declareHugeXml(): Buffer {
-  const docx = createDocx([])
-  docx.writeUInt32LE(1_000_000_000, docx.indexOf('PK\x01\x02') + 24)
-  return docx
-}
 
 test('alignment and lists are kept, and numbered paragraphs with text between them keep their numbers', async () => {
   const sections = [
@@ -34,7 +27,11 @@ test.each([
   ['a spreadsheet', 'other', () => zipSync({ 'xl/workbook.xml': new Uint8Array(1) })],
   ['an RTF file', 'other', () => Buffer.from(String.raw`{\rtf1 a}`)],
   ['a large file', 'tooLarge', () => Buffer.alloc(maxDocxMegabytes * 1_000_000 + 1)],
-  ['a small file that unpacks to a large one', 'tooLarge', declareHugeXml],
+  [
+    'a small file that unpacks to a large one',
+    'tooLarge',
+    () => zipSync({ 'word/document.xml': new Uint8Array(41_000_000) }, { level: 1 }),
+  ],
 ])('%s is reported as %s', async (_name, problem, create) => {
   expect(await read(create())).toEqual({ problem })
 })
