@@ -871,6 +871,212 @@ declare module './platform/db/rows.ts' {
       cameAt: string
       wentAt: string | null
     }
+    'library.asset': {
+      id: string
+      organisationId: string
+      path: string
+      title: string
+      fileName: string
+      bytes: number
+      createdBy: string | null
+      createdAt: string
+      state: string
+      run: number
+      starts: number
+      percent: number
+      failure: unknown
+      kind: string | null
+      originalSeconds: number | null
+      durationSeconds: number | null
+      trimStart: number | null
+      trimEnd: number | null
+      licenceEndsOn: string | null
+      originalFileId: string | null
+      downloadFileId: string | null
+      posterFileId: string | null
+      version: number
+    }
+    'library.audio_track': {
+      assetId: string
+      language: string
+      audioAssetId: string
+    }
+    'library.caption': {
+      assetId: string
+      language: string
+      cues: unknown
+    }
+    'library.comment': {
+      id: string
+      assetId: string
+      path: string
+      atSeconds: number
+      text: string
+      accountId: string
+      authorName: string
+      createdAt: string
+    }
+    'library.film': {
+      id: string
+      county: string
+      organisationId: string
+      audiencePath: string
+      title: string
+      kind: string
+      synopsis: string
+      assetId: string | null
+      source: string
+      durationSeconds: number
+      releasedAt: string
+      endsOn: string
+    }
+    'library.hold': {
+      assetId: string
+      holderId: string
+    }
+    'library.rendition': {
+      assetId: string
+      name: string
+      fileId: string
+      playlist: string
+      bandwidth: number
+      width: number | null
+      height: number | null
+    }
+    'news.article': {
+      id: string
+      organisationId: string
+      path: string
+      state: string
+      content: unknown
+      fileIds: string[]
+      authors: unknown
+      editorName: string
+      revision: number
+      version: number
+      updatedAt: string
+    }
+    'news.channel': {
+      id: string
+      organisationId: string
+      name: string
+      position: number
+      isHidden: boolean
+    }
+    'news.favourite': {
+      accountId: string
+      itemId: string
+      addedAt: string
+    }
+    'news.placement': {
+      itemId: string
+      organisationId: string
+      county: string
+      channelId: string
+      isPinned: boolean
+      isLead: boolean
+    }
+    'news.publication': {
+      id: string
+      kind: string
+      revision: number
+      organisationId: string
+      audiencePath: string
+      channelId: string
+      title: string
+      summary: string
+      thumbnailId: string | null
+      searchText: string
+      grams: string[]
+      content: unknown
+      publishedAt: string
+    }
+    'news.revision': {
+      articleId: string
+      number: number
+      content: unknown
+      authorName: string
+      submittedAt: string
+    }
+    'news.submission': {
+      id: string
+      articleId: string
+      organisationId: string
+      path: string
+      superiorId: string
+      channelId: string
+      state: string
+      reason: string
+      submittedAt: string
+    }
+    'live.broadcast': {
+      id: string
+      organisationId: string
+      title: string
+      speaker: string
+      announcement: string
+      audience: string
+      startsAt: string
+      endsAt: string
+      standbyFileId: string | null
+      state: string
+      streamKeyHash: Buffer | null
+      hasSourceFailed: boolean
+      lastSegmentAt: string | null
+      cutOffReason: string | null
+      replayAssetId: string | null
+      isReplayShown: boolean
+      version: number
+    }
+    'live.segment': {
+      broadcastId: string
+      sequence: number
+      part: number
+      startSeconds: number
+      seconds: number
+    }
+    'terminals.film': {
+      id: string
+      title: string
+      durationSeconds: number
+    }
+    'terminals.pairing': {
+      terminalId: string
+      code: string
+      expiresAt: string
+    }
+    'terminals.play': {
+      terminalId: string
+      id: string
+      filmId: string
+      startedAt: string
+      seconds: number
+    }
+    'terminals.slot': {
+      id: string
+      organisationId: string
+      path: string
+      weekday: number
+      time: string
+      filmId: string
+    }
+    'terminals.terminal': {
+      id: string
+      organisationId: string
+      path: string
+      name: string
+      pairedAt: string
+      unpairedAt: string | null
+      seenAt: string
+      lineupVersion: string | null
+      isCurrent: boolean
+      usedBytes: number
+      freeBytes: number | null
+      fault: string | null
+      faultSince: string | null
+      repairedAt: string | null
+      repairNote: string | null
+    }
     'meetings.amendment': {
       county: string
       id: string
@@ -1026,6 +1232,9 @@ declare module './platform/db/rows.ts' {
       withdrawReason: string
       version: number
       contentHash: Buffer
+      isPublished: boolean
+      pending: unknown
+      review: unknown
     }
     'study.question': {
       county: string
