@@ -170,7 +170,7 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
   name(id, context) {
     const importers = new Set([id])
     for (const importer of importers) {
-      if (/[\\/]web[\\/](mobile|screen|verify)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
+      if (/[\\/]web[\\/](mobile|screen|verify|tv)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
       const module = context.getModuleInfo(importer)
       for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
     }

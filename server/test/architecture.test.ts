@@ -194,6 +194,8 @@ test('every server file that uses a slow package or fetch calls assertNoTransact
     (path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
   )
   const slowFiles = new Set([...importing.map(({ from }) => from), ...fetching])
+  // A script without a database.
+  slowFiles.delete('server/modules/media/library/demo/render.ts')
   expect(slowFiles.size).toBeGreaterThan(5)
   expect([...slowFiles].filter((path) => !readFileSync(join(projectRoot, path), 'utf8').includes('assertNoTransaction('))).toEqual([])
 })

@@ -263,6 +263,7 @@ describe('personal data', () => {
       'activation',
       'imports',
       'news',
+      'terminals',
       ...intranetModules.map(({ name }) => name),
     ]
     for (const table of rowSecuredTables.filter(

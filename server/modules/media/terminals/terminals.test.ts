@@ -7,7 +7,7 @@ import type { BodyIn, QueryIn } from '#contract/operation'
 import { listMyTasks } from '#contract/portal/tasks'
 import { carryOutChange } from '#modules/directory/organisations'
 import { hasFfmpeg } from '#modules/media/library'
-import { insert, onBehalfOf, setClock, sql } from '#platform'
+import { insert, onBehalfOf, setClock, sql, transact } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { runFfmpeg, testSignal, uploadAsset } from '../../../test/media.ts'
 
@@ -61,6 +61,19 @@ const slotInput = (organisation: string, weekday: number, time: string, filmId: 
 })
 const repairTasksOf = async (person: Person) =>
   (await person.call(listMyTasks)).items.filter(({ kind }) => kind === 'terminals.repair').map(({ note }) => note.en)
+
+test('row-level security shows a terminal only within the scope, and to itself', async () => {
+  const { id, params } = await pairAt('甲村党支部')
+  const countWith = (setting: string, value: string) =>
+    transact(testApp.app.services.pool, async (ctx) => {
+      await ctx.query(sql`select set_config(${setting}, ${value}, true)`)
+      return (await ctx.query(sql`select from terminals.terminal where id = ${id}`)).length
+    })
+  const paths = [...['省委', '甲村党支部', '乙村党支部'].map((name) => testApp.node(name).path), '']
+  expect(await Promise.all(paths.map((path) => countWith('app.scope', path)))).toEqual([1, 1, 0, 0])
+  expect([await countWith('app.record', id), await countWith('app.record', randomUUID())]).toEqual([1, 0])
+  await province.call(contract.unpairTerminal, { params })
+})
 
 test('a code pairs one terminal once; after unpairing its secret is refused', async () => {
   const secret = newSecret()
