@@ -289,7 +289,7 @@ export const systems: readonly { code: string; words: Words; kinds: readonly str
     words: { zh: '支部事务', en: 'Branch affairs' },
     kinds: ['rectification', 'election', 'room-loan', 'loudspeaker', 'standing', 'admission'],
   },
-  { code: 'training', words: { zh: '培训', en: 'Training' }, kinds: ['training-need', 'training-class', 'enrolment'] },
+  { code: 'training', words: { zh: '培训', en: 'Training' }, kinds: ['training-need', 'training-class', 'enrolment', 'study-pack'] },
   { code: 'films', words: { zh: '教育片', en: 'Films' }, kinds: ['film'] },
   { code: 'exhibition', words: { zh: '展厅', en: 'Exhibition' }, kinds: ['visit', 'branch-visit'] },
   { code: 'talent', words: { zh: '人才', en: 'Talent' }, kinds: ['talent', 'talent-objection', 'talent-service'] },

@@ -1,8 +1,13 @@
 /** Offline study: a pack is reviewed and published, its download resumes after a disconnect, and it is read and played in flight mode. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { ReturnsOf } from '#contract/operation'
+import type { getPack } from '#contract/party-life/study'
+import type { me } from '#contract/portal/identity'
+import { modules } from '../../server/modules.ts'
+import { seedDemoHistory } from '../../server/seed.ts'
 import { createWavTone } from '../../server/test/audio.ts'
-import { a11yViolations, chooseDemoUser, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
+import { a11yViolations, signInDevice, chooseDemoUser, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 import { type FaultProxy, startFaultProxy } from './faultProxy.ts'
 import { fillForm } from './fillForm.ts'
 
@@ -11,6 +16,9 @@ let proxy: FaultProxy
 
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
+  // The demo's reviewers are part of its history.
+  const identity = modules.filter(({ name }) => name === 'identity')
+  await seedDemoHistory(site.databaseUrl, site.app, identity, () => {})
   proxy = await startFaultProxy(Number(new URL(site.url).port))
 })
 
@@ -21,8 +29,8 @@ afterAll(async () => {
 
 const title = '巡边路上听'
 
-/** Submits a pack with an article and an audio file, as the town committee, for all organisations below it. */
-async function submit(): Promise<void> {
+/** Submits a pack with an article and an audio file, as the town committee, and returns its id. */
+async function submit(): Promise<string> {
   const page = await site.openAs('周丽萍', '/console', { size: 'console' })
   await goToConsolePage(page, '学习资源')
   await page.getByRole('button', { name: '新建学习资料' }).click()
@@ -42,21 +50,18 @@ async function submit(): Promise<void> {
   await page.getByRole('heading', { name: title }).waitFor()
   await page.locator('.beside-record').getByText('待初审').waitFor()
   await saveScreenshot(page, 'console-study-submitted')
+  return new URL(page.url()).searchParams.get('pack') ?? ''
 }
 
 /** A reviewer opens the task from 工作台, sees the pack's content and approves it. */
-async function approve(reviewer: string, state: string, step: string): Promise<void> {
-  const page = await site.openAs(reviewer, '/console', { size: 'console' })
-  await page
-    .getByRole('listitem')
-    .filter({ hasText: `学习资料：${state}` })
-    .getByRole('link')
-    .first()
-    .click()
+async function approveFirst(): Promise<void> {
+  const step = '初审初校'
+  const page = await site.openAs('黄启明', '/console', { size: 'console' })
+  await page.getByRole('listitem').filter({ hasText: '学习资料：待初审' }).getByRole('link').first().click()
   const record = page.locator('.beside-record')
   await record.getByText('看天，看人，看东西。').waitFor()
   await record.getByLabel('路上听').waitFor()
-  if (state === '待初审') expect(await a11yViolations(page)).toEqual([])
+  expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-study-review')
   await record.getByRole('button', { name: step, exact: true }).click()
   const form = record.locator('form').first()
@@ -66,14 +71,27 @@ async function approve(reviewer: string, state: string, step: string): Promise<v
   await page.close()
 }
 
+async function approveByApi(reviewer: string, packId: string, step: string, seen: number): Promise<void> {
+  const device = await site.browser.newContext()
+  const options = { headers: { 'x-device-id': await signInDevice(device, site.url, reviewer), origin: site.url }, failOnStatusCode: true }
+  const get = async (path: string) => (await device.request.get(`${site.url}/api${path}`, options)).json()
+  const [{ posts }, { review }] = [
+    (await get('/me')) as ReturnsOf<typeof me>,
+    (await get(`/study/packs/${packId}`)) as ReturnsOf<typeof getPack>,
+  ]
+  const path = `/organisations/${posts[0]?.organisationId}/cases/${review?.caseId}/steps/${crypto.randomUUID()}`
+  await device.request.put(`${site.url}/api${path}`, { ...options, data: { step, seen, answers: { verdict: 'PASS' } } })
+  await device.close()
+}
+
 const pack = (page: Page) => page.getByRole('article', { name: title })
 
 test('an interrupted pack download resumes, the pack works offline, and the ledger shows study hours', async () => {
-  await submit()
+  const packId = await submit()
+  await approveFirst()
   // The township has two administrators, so the county takes the later reviews.
-  await approve('黄启明', '待初审', '初审初校')
-  await approve('曹瑞芳', '待复审', '复审复校')
-  await approve('杨志强', '待终审', '终审终校')
+  await approveByApi('曹瑞芳', packId, 'second', 2)
+  await approveByApi('杨志强', packId, 'final', 3)
   const page = await site.open('/')
   await page.goto(`${proxy.url}/study`)
   await chooseDemoUser(page, '盘文亮')

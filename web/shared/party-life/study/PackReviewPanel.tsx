@@ -16,11 +16,15 @@ export function PackReviewPanel({ caseDetail: { id, entries } }: CasePanelProps)
   const packId = String(latestFormAnswers(entries, 'pack')['packId'])
   const { data: pack, error, refetch } = useOperation(getPack, { params: { packId } })
   // A new entry may be an edit, and a reviewer must not approve content that is no longer the submitted one.
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies
   useEffect(() => void refetch({ cancelRefetch: false }), [entries.length, refetch])
   if (pack === undefined) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
   if (pack.review?.caseId !== id) return <p className="card">{t('packReview.superseded')}</p>
   return (
     <section className="card stack" aria-label={t('packReview.content')}>
+      <p>
+        <b>{pack.title}</b>
+      </p>
       {pack.review.state === 'RETURNED' && <a href={`/console/o/${pack.organisationId}/study?pack=${packId}`}>{t('packReview.edit')}</a>}
       {pack.summary !== '' && <p>{pack.summary}</p>}
       <p className="quiet">{t('packReview.minutes', { minutes: pack.minutes })}</p>
