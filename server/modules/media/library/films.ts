@@ -71,8 +71,8 @@ export const filmHooks: Partial<StepHooks> = {
   },
 }
 
-/** Indexes the open films whose steps ran no hooks: those of earlier releases, and the demo's. */
-export async function indexFilms(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void> {
+/** Indexes the open films of earlier releases. Their answers are encrypted, so the migration can only queue this job. */
+async function indexFilms(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void> {
   const missing = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case k where procedure = 'film' and closed_on is null and not exists (select from library.film f where f.id = k.id)`)
   for (const { county, id } of missing)

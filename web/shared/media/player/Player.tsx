@@ -99,7 +99,7 @@ function SourcePlayer(props: PlayerProps): ReactElement {
         preload="metadata"
         poster={source.posterUrl ?? undefined}
         onTimeUpdate={({ currentTarget: media }) => media.readyState > media.HAVE_NOTHING && onTime?.(media.currentTime)}
-        onRateChange={({ currentTarget: media }) => change({ speed: media.playbackRate })}
+        onRateChange={({ currentTarget: media }) => !isLive && change({ speed: media.playbackRate })}
         onEnded={onEnded}
       >
         {shownCaptions && (

@@ -42,7 +42,9 @@ const hlsConfig: Partial<HlsConfig> = {
   maxMaxBufferLength: bufferSeconds.beforePlay,
   backBufferLength: 60,
   liveSyncDurationCount: 2,
-  liveMaxLatencyDurationCount: 6,
+  // After a slow start the player catches up: a little faster, or with a jump once it is 10 seconds behind.
+  liveMaxLatencyDurationCount: 5,
+  maxLiveSyncPlaybackRate: 1.2,
   liveDurationInfinity: true,
   // Captions are `<track>` elements, which these controllers would empty or disable.
   timelineController: undefined,
