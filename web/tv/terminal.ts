@@ -85,7 +85,7 @@ export class Terminal {
       if (isReportDue || this.#state.lineup === null) await this.#report()
       return (await this.#download()) ? 0 : Math.max(0, this.#reportDue - performance.now()) / 1000
     } catch (error) {
-      if (error instanceof Problem && error.code === 'NOT_PAIRED') return await this.#reset()
+      if (error instanceof Problem && error.code === 'NOT_PAIRED') return this.#reset()
       this.#set({ isOnline: false, code: null, download: null })
       this.#reportDue = performance.now() + 1
       await this.#deleteOldFiles().catch(() => {})
@@ -160,7 +160,7 @@ export class Terminal {
     const { secret, lineup, stored, playbackFault, downloadFaults } = this.#state
     const missing = this.#scheduledFilms().filter(({ id }) => !stored.includes(id))
     const plays = await this.db.getAll('plays', null, maxPlaysPerReport)
-    const { quota, usage = 0 } = globalThis.isSecureContext ? await navigator.storage.estimate() : {}
+    const { quota, usage = 0 } = 'storage' in navigator && 'estimate' in navigator.storage ? await navigator.storage.estimate() : {}
     const body = {
       version: lineup?.version ?? null,
       isReady: missing.length === 0,

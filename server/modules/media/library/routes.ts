@@ -16,7 +16,7 @@ export function routes(services: Services): RouteHandler[] {
   const change = <O extends Operation>(operation: O, work: (ctx: Context, call: Call<O>, assetId: string) => Promise<void>) =>
     handle<Operation>(operation, async (ctx, call) => {
       const { assetId = '' } = call.params
-      await work(ctx, call as Call<O>, assetId)
+      await work(ctx, call, assetId)
       return getAsset(ctx, services, call.node, assetId, call)
     })
   return [

@@ -61,7 +61,8 @@ export function useStudio(broadcast: Broadcast): Studio {
     stream,
     error,
     start(source) {
-      if (findMediaType() === undefined) return setError(translate('live.studio.unsupported'))
+      const canCapture = findMediaType() !== undefined && (source === 'camera' || 'getDisplayMedia' in navigator.mediaDevices)
+      if (!canCapture) return setError(translate('live.studio.unsupported'))
       const stopping = new AbortController()
       running.current = { stopping, done: run(source, stopping) }
     },

@@ -34,7 +34,7 @@ export async function syncPictures(
 }
 
 /** One missing picture must not hold back the others. */
-function skipUnlessOffline(error: { code?: string }): undefined {
+function skipUnlessOffline(error: Error & { code?: string }): undefined {
   if (error.code === 'OFFLINE') throw error
   return undefined
 }

@@ -19,7 +19,7 @@ interface SaveConflictProps {
   onReplaced: () => void
 }
 
-const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'center' })
+const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' })
 
 export function SaveConflict({ session, mine, theirs, onReplaced }: SaveConflictProps) {
   const t = useT()
