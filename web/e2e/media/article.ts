@@ -99,6 +99,13 @@ export async function publishArticle(site: TestSite): Promise<{ id: string; titl
   await editor.getByText('第 1 张图片（位于“雨天不要过河”之后）保存在其他网站').waitFor()
   await editor.getByText('领取补贴').click()
   expect(await editor.evaluate(() => 'wasRun' in window)).toBe(false)
+  // Typing after a video in the middle of the text must not replace it.
+  await editor.getByText('三、联系方式').click()
+  await editor.keyboard.press('End')
+  await editor.getByRole('button', { name: '音视频' }).click()
+  await editor.getByRole('dialog').getByRole('button', { name: /^选择/ }).last().click()
+  await editor.locator('.rich-text:focus .rich-attachment').waitFor()
+  await editor.keyboard.insertText('请看视频')
   await editor.getByRole('button', { name: '使用正文首图' }).click()
   await editor.getByText('已自动保存').waitFor()
   await checkPage(editor, 'article-editor')
@@ -125,6 +132,8 @@ export async function publishArticle(site: TestSite): Promise<{ id: string; titl
     { type: 'table', content: [{ content: [{ attrs: { colspan: 2 } }] }, {}, {}] },
     { type: 'orderedList', content: [item('带好证件', { type: 'bulletList', content: [item('身份证')] }), item('关闭电源')] },
     { content: [{ text: '三、联系方式' }] },
+    { type: 'media' },
+    { content: [{ text: '请看视频' }] },
     { type: 'image', attrs: { width: 320 } },
     { attrs: { textAlign: 'center' }, content: [{ text: '雨天不要过河', marks: [{ type: 'bold' }] }] },
     { content: [{ text: '领取补贴，' }, { text: '查看预警', marks: [{ type: 'link' }] }] },

@@ -1,5 +1,5 @@
 /** Brings pasted HTML, Word files, pictures and attachments into the editor, and reports what it could not take over. */
-import type { Editor } from '@tiptap/core'
+import { type Editor, isNodeSelection } from '@tiptap/core'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { cleanHtml, textBefore } from './cleanHtml.ts'
@@ -69,7 +69,10 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
     problems.push(translate('newsroom.missed.media', { place: placeOf(embedded) }))
     embedded.remove()
   }
-  if (!editor.isDestroyed) editor.view.pasteHTML(body.innerHTML)
+  if (!editor.isDestroyed) {
+    editor.view.pasteHTML(body.innerHTML)
+    moveBelowSelectedBlock(editor)
+  }
   return problems
 }
 
@@ -115,7 +118,18 @@ export async function insertAttachment({ editor, addFile }: InsertTarget, file: 
   return []
 }
 
-/** Inserts after the selection, because a block that was just inserted is selected and would be replaced. */
+/** Tiptap may leave an inserted block selected, and the next keystroke would then replace it. */
+function moveBelowSelectedBlock(editor: Editor): void {
+  const { selection } = editor.state
+  if (isNodeSelection(selection)) editor.commands.insertContentAt(selection.to, { type: 'paragraph' })
+}
+
+/** Inserts after the selection, with an empty paragraph below for the cursor. The next block takes that paragraph's place. */
 export function insertBlock(editor: Editor, type: 'image' | 'attachment' | 'media', attrs: object): void {
-  if (!editor.isDestroyed) editor.chain().focus().insertContentAt(editor.state.selection.to, { type, attrs }).run()
+  if (!editor.isDestroyed)
+    editor
+      .chain()
+      .focus()
+      .insertContentAt(editor.state.selection.to, [{ type, attrs }, { type: 'paragraph' }])
+      .run()
 }
