@@ -54,11 +54,16 @@ export async function holdAssets(ctx: Context, holderId: string, assetIds: reado
   const assets = await ctx.query(sql<Pick<AssetRecord, 'id' | 'path' | 'title' | 'state'> & { isHeld: boolean }>`
     select id, path, title, state, exists (select from library.hold where asset_id = a.id and holder_id = ${holderId}) as is_held
     from library.asset a where id = any(${ids}::uuid[]) order by id for share`)
-  for (const id of assetIds) {
+  for (const [index, id] of assetIds.entries()) {
     const asset = assets.find((each) => each.id === id)
     if (asset?.isHeld === true) continue
     if (asset === undefined || (ctx.caller.post !== null && !isEditorOf(ctx, asset.path)))
-      throw validationError('INVALID', field, '音视频不存在，请从媒体库重新选择。', 'The media file does not exist. Select it again.')
+      throw validationError(
+        'INVALID',
+        field,
+        `第${index + 1}个音视频已不在媒体库中，请移除或重新选择。`,
+        `Media file ${index + 1} is no longer in the library. Remove it or select another.`,
+      )
     if (ctx.caller.post !== null && asset.state !== 'READY')
       throw validationError(
         'INVALID',

@@ -42,12 +42,13 @@ function languageName(tag: string): LocalizedText {
   return Object.hasOwn(languages, tag) ? languages[tag as keyof typeof languages] : { zh: inLocale('zh'), en: inLocale('en') }
 }
 
-/** The pictures from small to large, then the original sound, then the dubbed tracks. */
+/** The pictures from small to large, then the original sound, then the dubbed tracks whose licence lasts. */
 const listRenditions = (ctx: Context, id: string): Promise<Rendition[]> =>
   ctx.query(sql<Rendition>`
     select name, file_id, bandwidth, width, height, asset_id as source_id, null as language from library.rendition where asset_id = ${id}
     union all select 'audio-' || t.language, r.file_id, r.bandwidth, null, null, r.asset_id, t.language
-    from library.audio_track t join library.rendition r on r.asset_id = t.audio_asset_id and r.name = 'audio' where t.asset_id = ${id}
+    from library.audio_track t join library.rendition r on r.asset_id = t.audio_asset_id and r.name = 'audio' join library.asset s on s.id = r.asset_id
+    where t.asset_id = ${id} and coalesce(s.licence_ends_on, 'infinity') >= platform.today()
     order by height nulls last, language nulls first`)
 
 /** @throws DomainError NOT_FOUND, WRONG_STATE if it is not playable yet */

@@ -13,8 +13,16 @@ const lengthTolerance = 5
 
 /** @throws DomainError NOT_FOUND, WRONG_STATE, FILE_NOT_READABLE */
 export async function putCaptions(ctx: Context, node: Node, { assetId, language }: TrackKey, file: Buffer): Promise<void> {
-  const { trimStart } = await getUnlockedAsset(ctx, node, assetId)
-  const cues = JSON.stringify(shiftCues(parseCaptions(file), trimStart ?? 0))
+  const { trimStart, durationSeconds } = await getUnlockedAsset(ctx, node, assetId)
+  const parsed = parseCaptions(file)
+  // Editing programs often start their timeline at 01:00:00.
+  if (durationSeconds !== null && parsed.every(({ start }) => start >= durationSeconds))
+    throw domainError(
+      'FILE_NOT_READABLE',
+      '所有字幕都在片尾之后。请确认字幕与本片对应，且时间从00:00:00起算。',
+      'All captions start after the end. Check that they belong to this file, and that their times count from 00:00:00.',
+    )
+  const cues = JSON.stringify(shiftCues(parsed, trimStart ?? 0))
   await ctx.query(sql`
     insert into library.caption values (${assetId}, ${language}, ${cues}::jsonb) on conflict (asset_id, language) do update set cues = excluded.cues`)
   ctx.happened('library.asset.changed', node, assetId)

@@ -14,7 +14,7 @@ const isOnPath = (program: string): boolean =>
 export const hasFfmpeg = (): boolean => isOnPath('ffmpeg') && isOnPath('ffprobe')
 
 /** Containers that hold their own content. Playlists and scripts (HLS, DASH, concat) would make FFmpeg open other files or addresses. */
-const containers = 'mov,matroska,avi,asf,flv,mpeg,mpegts,rm,mxf,ogg,mp3,wav,flac,aac,amr'
+const containers = 'mov,matroska,avi,asf,flv,mpeg,mpegts,rm,mxf,ogg,mp3,wav,flac,aac,ac3,eac3,amr,aiff,caf,ape'
 
 /** The arguments that open an untrusted file. Pictures are limited to 8K. */
 export const inputArguments = (path: string): string[] => [

@@ -67,6 +67,7 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
       ['aac', 'h264 426x240'],
     ],
     ['MP3', '-i plain.mp4 -vn a.mp3', ['aac']],
+    ['AC-3', '-i plain.mp4 -vn a.ac3', ['aac']],
   ])('%s plays afterwards', async (_name, args, streams) => {
     const { id, state, failure, durationSeconds } = await upload(args)
     expect([state, failure]).toEqual(['READY', null])
@@ -117,6 +118,8 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
   test('trimming moves the captions, can be undone, and a dubbed track must fit', async () => {
     const { id } = await upload(`${testSignal(12)} -pix_fmt yuv420p long.mp4`)
     const [params, lisu] = [paramsOf(id), { ...paramsOf(id), language: 'lis' }]
+    const lateCaptions = { params: lisu, body: Buffer.from('1\n01:00:09,000 --> 01:00:10,000\n撤离') }
+    expect((await editor.refusal(contract.putCaptions, lateCaptions)).detail).toContain('片尾之后')
     await editor.call(contract.putCaptions, { params: lisu, body: Buffer.from('1\n00:00:09,000 --> 00:00:10,000\n撤离') })
     const audioAssetId = (await upload('-i plain.mp4 -vn dub.wav')).id
     expect((await editor.refusal(contract.putAudioTrack, { params: lisu, body: { audioAssetId } })).detail).toContain(
@@ -137,6 +140,9 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
     expect(audioTracks.map(({ label }) => label.zh)).toEqual(['傈僳语'])
     expect(await play(hlsUrl)).toEqual(['aac', 'aac', 'h264 426x240'])
     expect((await editor.refusal(contract.deleteAsset, { params: paramsOf(audioAssetId) })).code).toBe('WRONG_STATE')
+    await editor.call(contract.updateAsset, { params: paramsOf(audioAssetId), body: { title: '配音', licenceEndsOn: '2020-01-01' } })
+    expect((await editor.call(getPlayback, { params: { assetId: id } })).audioTracks, 'its licence has ended').toEqual([])
+    expect((await editor.refusal(getMediaFile, { params: { assetId: id, name: 'audio-lis.mp4' } })).status).toBe(404)
   })
 
   test('progress is reported as a share of the playing time, and stays below 100 until the result is stored', async () => {
