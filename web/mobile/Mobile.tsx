@@ -65,7 +65,7 @@ function VisitorRoutes({ signInPage, hasEnded }: { signInPage: ReactNode; hasEnd
   const t = useT()
   const [searchParams] = useSearchParams()
   const [hasDeclined, setDeclined] = useState(false)
-  const mayBrowse = !searchParams.has('activate') && (!hasEnded || hasDeclined)
+  const mayBrowse = !searchParams.has('activate') && !searchParams.has('sign-in') && (!hasEnded || hasDeclined)
   return (
     <Switch>
       {mayBrowse && <Route path="/" component={VisitorHome} />}

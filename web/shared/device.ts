@@ -17,6 +17,7 @@ type LocalKey =
   | 'elder'
   | 'study.text'
   | 'playback'
+  | 'playback.settings'
   | 'reports'
   | 'room'
   | 'region'

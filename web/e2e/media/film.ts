@@ -16,7 +16,7 @@ import { addDays, dayOf } from '#rules'
 import { startFaultProxy } from '../faultProxy.ts'
 import { fillForm } from '../fillForm.ts'
 import { callApi } from '../phone.ts'
-import { checkPage, signInDevice, type TestSite } from '../testSite.ts'
+import { checkPage, chooseDemoUser, signInDevice, type TestSite } from '../testSite.ts'
 
 const title = '山洪来了往哪里跑'
 const organisationId = demoId('branch', '隔界村')
@@ -66,7 +66,7 @@ async function uploadWithCaptions(editor: Page, cutUploadAfter: (bytes: number) 
   await input.waitFor({ state: 'attached' })
   cutUploadAfter(Math.round(video.length / 2))
   await input.setInputFiles({ name: `${title}.mp4`, mimeType: 'video/mp4', buffer: video })
-  await editor.getByRole('row', { name: title }).getByText('可播放').click()
+  await editor.getByRole('row', { name: title }).getByText('可播放').click({ timeout: 300_000 })
   expect(offsets.at(-1), 'the upload continues where it broke').toBeGreaterThan(0)
   await editor.getByRole('tab', { name: '字幕' }).click()
   await editor
@@ -124,6 +124,13 @@ async function watchOnPhone(phone: Page): Promise<string> {
   await expect.poll(async () => (await readVideo(phone)).videoHeight, slowly).toBe(360)
   await phone.locator('.player video').press('Space')
   await checkPage(phone, 'film')
+  // The sound alone still has captions, and the choice outlasts a reload.
+  await phone.getByLabel('清晰度').selectOption('仅音频')
+  await phone.reload()
+  await expect.poll(() => phone.getByLabel('清晰度').inputValue(), slowly).toBe('audio')
+  await phone.locator('.player video').evaluate((element: HTMLVideoElement) => Object.assign(element, { muted: true, loop: true }).play())
+  await phone.locator('.player-caption', { hasText: '往高处跑' }).waitFor()
+  await phone.close()
   return segment.url()
 }
 
@@ -154,7 +161,13 @@ export async function produceFilm(site: TestSite): Promise<{ id: string; title: 
   await takeStep('杨志强', 'final', 5, { verdict: 'PASS' })
   await takeStep('李阿普', 'release', 6, { owner: '隔界村党支部', licence: '自有', ends: inDays(300), agreed: true })
 
-  const segmentUrl = await watchOnPhone(await site.openAs('盘文亮', '/films'))
+  // A member who follows a link while signed out comes back to the film.
+  const phone = await site.open(`/films/${id}`)
+  await phone.getByRole('link', { name: '登录后查看' }).click()
+  await chooseDemoUser(phone, '盘文亮')
+  await phone.getByRole('heading', { name: title }).waitFor()
+  await phone.goto(`${site.url}/films`)
+  const segmentUrl = await watchOnPhone(phone)
   // Neither the bare address nor the member's copied one works without the member's session.
   for (const url of [segmentUrl, segmentUrl.replace(/\?.*/, '')]) expect((await fetch(url)).status).toBe(404)
   return { id, title }

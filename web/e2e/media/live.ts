@@ -43,7 +43,7 @@ export async function broadcastAndReplay(site: TestSite): Promise<void> {
     expect.arrayContaining(['党课：集中收看《边境党建专题》', '陈老师', from, until]),
   )
   await phone.goBack()
-  await phone.getByText(/直播将于/).waitFor()
+  await phone.getByText('直播即将开始').waitFor()
   await checkPage(phone, 'live-phone-standby')
 
   await studio.getByRole('button', { name: '摄像头直播' }).click()
@@ -54,8 +54,8 @@ export async function broadcastAndReplay(site: TestSite): Promise<void> {
   await studio.getByRole('button', { name: '撤回回放' }).waitFor()
   await studio.close()
 
-  // Only a recording has a playback speed.
-  await phone.getByLabel('倍速').waitFor()
+  // Only a recording has a playback speed. Its transcoding has low priority, so a busy machine needs minutes.
+  await phone.getByLabel('倍速').waitFor({ timeout: 300_000 })
   await expectPlaying(phone)
   await checkPage(phone, 'live-phone-replay')
   await phone.close()

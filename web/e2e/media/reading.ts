@@ -16,7 +16,7 @@ async function findStored(phone: Page, ids: string[]): Promise<string[]> {
   return ids.filter((id) => rows.some(({ key }) => key.includes(id)))
 }
 
-/** @param article published by 隔界村, with a picture in its text */
+/** @param article published by 隔界村, with a picture and a video in its text */
 export async function readArticleOffline(site: TestSite, { id, title }: { id: string; title: string }): Promise<void> {
   const writer = await site.openAs('白云芬', '/favourites')
   const { document } = await callApi<ReturnsOf<typeof getArticle>>(writer, 'GET', `/news/articles/${id}`)
@@ -35,6 +35,7 @@ export async function readArticleOffline(site: TestSite, { id, title }: { id: st
   await phone.locator('.rich-text figure').first().scrollIntoViewIfNeeded()
   const picture = phone.locator('.rich-text img').first()
   await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), syncTimeout).toBeGreaterThan(0)
+  await phone.getByText('音视频须联网播放').waitFor()
   await checkPage(phone, 'news-article-offline')
 
   const reconnect = async () => {

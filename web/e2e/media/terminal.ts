@@ -35,12 +35,16 @@ async function schedule(office: Page, title: string): Promise<number> {
   return momentOn(day, '19:30')
 }
 
-/** Resolves once a video has played past its first second. It listens in the page, because polling could miss a short film. */
+/** Resolves once a video has played for a second, wherever it started. It listens in the page, because polling could miss a short film. */
 const playsOn = (tv: Page): Promise<unknown> =>
   tv.evaluate(
     () =>
       new Promise((resolve) => {
-        const onTime = ({ target }: Event) => target instanceof HTMLVideoElement && target.currentTime > 1 && resolve(true)
+        const onTime = ({ target }: Event) =>
+          target instanceof HTMLVideoElement &&
+          target.played.length > 0 &&
+          target.played.end(0) - target.played.start(0) > 1 &&
+          resolve(true)
         document.addEventListener('timeupdate', onTime, true)
       }),
   )
@@ -82,7 +86,7 @@ export async function playOnTerminal(site: TestSite, { title }: { id: string; ti
     await tv.getByText('已联网').waitFor()
     await office.getByRole('link', { name: '播放统计' }).click()
     await office.getByText('按终端').click()
-    await office.getByRole('row', { name }).getByRole('cell', { name: '2', exact: true }).waitFor()
+    await office.getByRole('row', { name }).getByRole('gridcell', { name: '2', exact: true }).waitFor()
     await checkPage(office, 'terminals-plays')
   } finally {
     await site.closePages()

@@ -9,12 +9,19 @@ import { MediaPlayer } from '../../../shared/media/player/Player.tsx'
 import { useOperation } from '../../../shared/query.ts'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { Unavailable } from '../../ui/Unavailable.tsx'
 import '../../ui/feed/feed.css'
 
 export function FilmPage({ caseId }: { caseId: string }): ReactElement {
   const t = useT()
   const language = useLanguage()
   const request = useOperation(getFilm, { params: { caseId } })
+  if (request.error?.code === 'NOT_FOUND')
+    return (
+      <Page title={t('films.title')} back="/films">
+        <Unavailable />
+      </Page>
+    )
   return (
     <Page title={request.data?.title ?? t('films.title')} back="/films">
       <QueryBoundary request={request}>

@@ -10,6 +10,7 @@ import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Section } from '../../ui/Section.tsx'
+import { Unavailable } from '../../ui/Unavailable.tsx'
 import { StateTag } from './StateTag.tsx'
 
 export function LivePage({ broadcastId }: { broadcastId: string }): ReactElement {
@@ -18,6 +19,12 @@ export function LivePage({ broadcastId }: { broadcastId: string }): ReactElement
   const post = useKnownUser()?.post
   const request = useBroadcast(broadcastId)
   const lectureHref = request.data && watchTogetherHref(request.data, post)
+  if (request.error?.code === 'NOT_FOUND')
+    return (
+      <Page title={t('live.title')} back="/live">
+        <Unavailable />
+      </Page>
+    )
   return (
     <Page title={t('live.title')} back="/live">
       <QueryBoundary request={request}>

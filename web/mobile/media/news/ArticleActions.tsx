@@ -91,7 +91,7 @@ function FavouriteAction({ itemId, onMessage }: { itemId: string; onMessage: (me
   const action = useAction(putFavourite)
 
   async function toggle() {
-    if (!isSignedIn) return onMessage(<Link href="/sign-in">{t('reading.signIn')}</Link>)
+    if (!isSignedIn) return onMessage(<Link href={`/news/${itemId}?sign-in`}>{t('reading.signIn')}</Link>)
     onMessage(undefined)
     try {
       await action.run({ params: { itemId }, body: { isFavourite: !isFavourite } })

@@ -7,9 +7,10 @@ import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { DocumentView } from '../../../shared/media/document/DocumentView.tsx'
 import { useOperation } from '../../../shared/query.ts'
-import { Empty, Failed, Loading } from '../../../shared/states.tsx'
+import { Failed, Loading } from '../../../shared/states.tsx'
 import { PublishedCasePage } from '../../core/cases/news/PublishedCasePage.tsx'
 import { Page } from '../../ui/Page.tsx'
+import { Unavailable } from '../../ui/Unavailable.tsx'
 import { ArticleActions, useTextSize } from './ArticleActions.tsx'
 import { loadFile } from './pictures.ts'
 import './news.css'
@@ -29,11 +30,11 @@ export function ItemPage({ id }: { id: string }): ReactElement {
   return (
     <Page title={t('reading.detail')} back="/news">
       {isGone ? (
-        <Empty text={t('reading.gone')}>
+        <Unavailable>
           <Link href="/news" className="button outline">
             {t('reading.more')}
           </Link>
-        </Empty>
+        </Unavailable>
       ) : other.error ? (
         <Failed problem={other.error} retry={() => void Promise.all([article.refetch(), other.refetch()])} />
       ) : (

@@ -6,7 +6,7 @@ import { useLanguage, useT } from '../../i18n.ts'
 import { Cover } from '../../illustrations/Cover.tsx'
 import { useOperation } from '../../query.ts'
 import { MediaPlayer, Player } from '../player/Player.tsx'
-import type { Broadcast } from './broadcast.ts'
+import { type Broadcast, isLate } from './broadcast.ts'
 import './live.css'
 
 const maxDelayMilliseconds = 15_000
@@ -30,8 +30,8 @@ export function BroadcastScreen({ broadcast, autoPlay = true }: { broadcast: Bro
       <Player isLive autoPlay={autoPlay} source={{ id, title, kind: 'VIDEO', hlsUrl: wantedUrl }} onEnded={() => setPlayingUrl(null)} />
     )
   if (replayAssetId !== null) return <Replay broadcast={broadcast} assetId={replayAssetId} />
-  const text = hasReplay ? t('live.screen.preparing') : t(`live.screen.${state}`, { time: formatDateTime(startsAt, language) })
-  return <Standby broadcast={broadcast} text={text} />
+  const phase = hasReplay ? 'preparing' : isLate(broadcast) ? 'late' : state
+  return <Standby broadcast={broadcast} text={t(`live.screen.${phase}`, { time: formatDateTime(startsAt, language) })} />
 }
 
 function Replay({ broadcast, assetId }: { broadcast: Broadcast; assetId: string }): ReactElement {

@@ -13,6 +13,9 @@ export type Broadcast = ReturnsOf<typeof getBroadcast>
 
 export const isOpen = ({ state }: Broadcast): boolean => state === 'SCHEDULED' || state === 'LIVE'
 
+/** Whether the planned start has passed without a signal. */
+export const isLate = ({ state, startsAt }: Broadcast): boolean => state === 'SCHEDULED' && Date.parse(startsAt) < Date.now()
+
 /** Loads a broadcast and follows its state: every few seconds while a signal or its replay is expected, and otherwise twice a minute. */
 export function useBroadcast(broadcastId: string): UseQueryResult<Broadcast, Problem> {
   const isChanging = (broadcast: Broadcast) =>

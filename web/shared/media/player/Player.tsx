@@ -3,9 +3,9 @@ import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { getPlayback } from '#contract/media/playback'
 import { useT } from '../../i18n.ts'
 import { useOperation } from '../../query.ts'
-import { Failed, Loading } from '../../states.tsx'
+import { Loading } from '../../states.tsx'
 import { type PlayerSource, PlayerSettings, type Settings } from './PlayerSettings.tsx'
-import { loadPosition, savePosition } from './positions.ts'
+import { loadPosition, loadSettings, savePosition, saveSettings } from './positions.ts'
 import type { PlaybackFailure } from './stream.ts'
 import { useStream } from './useStream.ts'
 import './translations.ts'
@@ -36,10 +36,18 @@ interface PlayerProps extends PositionProps {
 
 /** Plays a library asset, from where it last stopped on this device. */
 export function MediaPlayer({ assetId, onTime, seekTo }: PositionProps & { assetId: string }): ReactElement {
-  const request = useOperation(getPlayback, { params: { assetId } })
-  const source = request.data
-  if (request.error && (source === undefined || request.error.code === 'NOT_FOUND'))
-    return <Failed problem={request.error} retry={() => void request.refetch()} />
+  const t = useT()
+  const { data: source, error, refetch } = useOperation(getPlayback, { params: { assetId } })
+  // One line, because the player is often only a part of an article.
+  if (error && (source === undefined || error.code === 'NOT_FOUND'))
+    return (
+      <p className="inset" role="status">
+        {error.code === 'NOT_FOUND' ? t('player.unavailable') : error.code === 'OFFLINE' ? t('player.offline') : error.message}
+        <button type="button" className="text" onClick={() => void refetch()}>
+          {t('player.retry')}
+        </button>
+      </p>
+    )
   if (source === undefined) return <Loading />
   return (
     <Player
@@ -62,7 +70,8 @@ function SourcePlayer(props: PlayerProps): ReactElement {
   const { captions = [] } = source
   const t = useT()
   const mediaRef = useRef<HTMLVideoElement>(null)
-  const [chosen, setChosen] = useState<Partial<Settings>>({})
+  const [chosen, setChosen] = useState<Partial<Settings>>(() => (isLive || bare ? {} : loadSettings(source.id)))
+  const [cueText, setCueText] = useState('')
   const settings: Settings = { quality: 'auto', speed: 1, captions: captions[0]?.language ?? '', audioTrack: 0, ...chosen }
   const change = (part: Partial<Settings>) => setChosen((current) => ({ ...current, ...part }))
   const playlistUrl = (settings.quality === 'audio' ? source.audioOnlyUrl : undefined) ?? source.hlsUrl
@@ -78,6 +87,9 @@ function SourcePlayer(props: PlayerProps): ReactElement {
   })
 
   useEffect(() => {
+    if (!isLive && !bare && Object.keys(chosen).length > 0) saveSettings(source.id, chosen)
+  }, [chosen, source.id, isLive, bare])
+  useEffect(() => {
     if (seekTo !== undefined && mediaRef.current !== null) mediaRef.current.currentTime = seekTo.seconds
   }, [seekTo])
   useEffect(() => {
@@ -85,8 +97,9 @@ function SourcePlayer(props: PlayerProps): ReactElement {
     if (mediaRef.current !== null) Object.assign(mediaRef.current, { defaultPlaybackRate: settings.speed, playbackRate: settings.speed })
   }, [settings.speed])
 
-  // Only a video element draws captions.
-  const Media = source.kind === 'AUDIO' && captions.length === 0 ? 'audio' : 'video'
+  const Media = source.kind === 'AUDIO' ? 'audio' : 'video'
+  // Browsers draw captions only on a picture.
+  const hasPicture = source.kind === 'VIDEO' && settings.quality !== 'audio'
   const shownCaptions = captions.find(({ language }) => language === settings.captions)
   return (
     <div className="player">
@@ -100,12 +113,13 @@ function SourcePlayer(props: PlayerProps): ReactElement {
         poster={source.posterUrl ?? undefined}
         onTimeUpdate={({ currentTarget: media }) => media.readyState > media.HAVE_NOTHING && onTime?.(media.currentTime)}
         onRateChange={({ currentTarget: media }) => !isLive && change({ speed: media.playbackRate })}
+        onPlay={({ currentTarget: media }) => pauseOthers(media)}
         onEnded={onEnded}
       >
         {shownCaptions && (
           <track
             key={shownCaptions.url}
-            ref={showTrack}
+            ref={(element) => (element === null ? undefined : showTrack(element, setCueText))}
             kind="captions"
             src={shownCaptions.url}
             srcLang={shownCaptions.language}
@@ -113,6 +127,7 @@ function SourcePlayer(props: PlayerProps): ReactElement {
           />
         )}
       </Media>
+      {!hasPicture && shownCaptions && <p className="player-caption prose">{cueText}</p>}
       <p className={status === 'reconnecting' ? 'player-status wait' : 'player-status bad'} role="status">
         {status !== 'ok' && t(`player.${status}`)}
         {!bare && (status === 'unplayable' || status === 'unavailable') && (
@@ -126,7 +141,17 @@ function SourcePlayer(props: PlayerProps): ReactElement {
   )
 }
 
-/** Browsers apply the `default` attribute only to the tracks that exist when loading starts. */
-function showTrack(element: HTMLTrackElement | null): void {
-  if (element !== null) element.track.mode = 'showing'
+function pauseOthers(playing: HTMLMediaElement): void {
+  for (const media of document.querySelectorAll<HTMLMediaElement>('.player > video, .player > audio')) if (media !== playing) media.pause()
+}
+
+/**
+ * Shows the captions, because browsers apply the `default` attribute only to the tracks that exist when loading starts.
+ * @returns a function that stops reporting the current text
+ */
+function showTrack({ track }: HTMLTrackElement, onText: (text: string) => void): () => void {
+  const report = () => onText(Array.from(track.activeCues ?? [], (cue) => (cue as VTTCue).getCueAsHTML().textContent).join('\n'))
+  track.mode = 'showing'
+  track.addEventListener('cuechange', report)
+  return () => track.removeEventListener('cuechange', report)
 }

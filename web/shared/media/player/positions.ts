@@ -1,5 +1,6 @@
-/** Resume positions. They stay on the device, because the platform keeps no record of what a person watched. */
+/** Resume positions and settings. They stay on the device, because the platform keeps no record of what a person watched. */
 import { loadLocal, saveLocal } from '../../device.ts'
+import type { Settings } from './PlayerSettings.tsx'
 
 type Position = [assetId: string, seconds: number]
 
@@ -27,3 +28,15 @@ export function savePosition(assetId: string, seconds: number): void {
   if (String(positions[0]) === String(latest)) return
   saveLocal('playback', JSON.stringify([latest, ...positions.filter(([id]) => id !== assetId)].slice(0, maxPositions)))
 }
+
+/** Returns what the user chose for this recording, if it is the last one whose settings they changed. */
+export function loadSettings(id: string): Partial<Settings> {
+  try {
+    return (JSON.parse(loadLocal('playback.settings') ?? '{}') as Record<string, Partial<Settings>>)[id] ?? {}
+  } catch {
+    return {}
+  }
+}
+
+export const saveSettings = (id: string, settings: Partial<Settings>): void =>
+  saveLocal('playback.settings', JSON.stringify({ [id]: settings }))
