@@ -84,7 +84,7 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await saveScreenshot(dark, 'console-audit-dark')
 })
 
-test('a user who is not an auditor has no audit page', { timeout: 120_000 }, async () => {
+test('a user who is not an auditor has no audit page', async () => {
   const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
   await expect.poll(() => page.getByText('本岗位不查看业务数据').count()).toBe(1)
 })

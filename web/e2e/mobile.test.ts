@@ -248,7 +248,7 @@ describe('a gathering', () => {
     // The meeting appears in the member's attendance list.
     await go(memberPhone, '/me/attendance')
     expect(await memberPhone.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('已参会')
-  }, 120_000)
+  })
 
   test('is rejected without a kind, shows the error at the field and keeps the input', async () => {
     const page = await openPhone(secretary, '/meetings/plan')

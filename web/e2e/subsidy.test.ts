@@ -212,7 +212,7 @@ test(
   },
 )
 
-test('a visitor without a phone is served at the counter, and the receipt opens the case on any device', { timeout: 120_000 }, async () => {
+test('a visitor without a phone is served at the counter, and the receipt opens the case on any device', async () => {
   const counter = await site.openAs('罗小琴', '/console/cases', { size: 'console' })
   await counter.getByRole('button', { name: '代办申请' }).click()
   await counter.getByLabel('办理事项').and(counter.getByRole('combobox')).fill('老年人优待证')
