@@ -92,8 +92,8 @@ const Problem = z.strictObject({
 })
 
 /** Describes what is wrong with a response, or returns undefined. A validation error must name its fields. */
-function findResponseDefect(response: { status: number; body: unknown }, { refuses }: Operation): string | undefined {
-  if (response.status < 400) return undefined
+function findResponseDefect(response: { status: number; body: unknown }, { method, refuses }: Operation): string | undefined {
+  if (response.status < 400 || (method === 'HEAD' && response.status < 500)) return undefined
   if (response.status < 500 && refuses?.safeParse(response.body).success === true) return undefined
   // The module's own tests check XML responses.
   if (response.status < 500 && refuses !== undefined && Buffer.isBuffer(response.body)) return undefined

@@ -123,7 +123,8 @@ export class Person {
       },
       ...(input.body === undefined ? {} : { payload: input.body as Buffer | object }),
     })
-    const isJson = /json/.test(String(response.headers['content-type']))
+    // A response to HEAD has a type but no body.
+    const isJson = operation.method !== 'HEAD' && /json/.test(String(response.headers['content-type']))
     const body = isJson ? response.json<unknown>() : response.rawPayload
     if (isJson && response.statusCode === 200) assertPublishedResponse(operation.id, body)
     return { status: response.statusCode, body }

@@ -186,7 +186,7 @@ test('资讯: an article is written, reviewed by three others, published and rec
   await record.locator('form').first().getByRole('button', { name: '撤下', exact: true }).click()
   await desk.getByText('操作成功：撤下').waitFor()
   await phone.reload()
-  await phone.getByText('不存在').first().waitFor()
+  await phone.getByText('内容已撤下').waitFor()
   expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
 })
 
