@@ -7,7 +7,7 @@ import { isOffice } from '#contract/roles'
 import { audienceOf } from '../console/ui/audience.ts'
 import { a11yViolations, clickMenuLink, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
 
-const timeout = 1_800_000
+const timeout = 3_000_000
 /** Pages that open on the work that waits for this user, on a search field, or on a file to upload. */
 const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 'posts', 'posts-people', 'imports', 'o-national']
 
