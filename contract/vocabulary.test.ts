@@ -50,6 +50,7 @@ const unlabelledEnums: readonly (readonly string[])[] = [
   ['RUNNING', 'OPEN', 'LOCKING', 'LOCKED'],
   ['WAITING', 'WORKING', 'READY', 'FAILED'],
   ['MINE', 'THEIRS'],
+  ['LEAD', 'PINNED', 'LOCAL'],
   ['NONE', 'OPEN', 'CAST'],
   ['OPEN', 'ENDED', 'REMOVED'],
   ['RINGING', 'ANSWERED', 'DECLINED', 'MISSED'],

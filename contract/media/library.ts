@@ -19,7 +19,7 @@ export const assetStates = vocabulary({
   CANCELLED: { zh: '已取消转码', en: 'Transcoding cancelled' },
 })
 
-export const assetKinds = ['VIDEO', 'AUDIO'] as const
+export const assetKinds = vocabulary({ VIDEO: { zh: '视频', en: 'Video' }, AUDIO: { zh: '音频', en: 'Audio' } })
 
 /** A BCP 47 language tag, such as `zh`, `en` or `lis`. */
 export const LanguageTag = z

@@ -3,6 +3,7 @@
  * public until its end date; some party affairs are for members only. Source: 村民委员会组织法 35, 37, 城市居民委员会组织法 34, 36,
  * 党务公开条例 2, 15.
  */
+import { disclosureCategories } from '#contract/media/news'
 import { reach } from '../learning/threeReviews.ts'
 import { procedure } from '../engine/procedure.ts'
 
@@ -34,11 +35,7 @@ export const disclosure = procedure({
         short: { zh: '类别', en: 'Category' },
         type: 'one of',
         listed: true,
-        options: {
-          PARTY: { zh: '党务', en: 'Party affairs' },
-          VILLAGE: { zh: '村（居）务', en: 'Village or community affairs' },
-          MONEY: { zh: '财务', en: 'Finances' },
-        },
+        options: disclosureCategories.words,
       },
       text: { words: { zh: '具体内容', en: 'Details' }, short: { zh: '内容', en: 'Content' }, type: 'text', long: true },
       income: {

@@ -2,6 +2,7 @@
  * News article (资讯). Three people other than the author review it. It is then published in the phone app until its end date. The
  * `brought` fields come from the editor (server/modules/media/news); an article from the plain form has none of them.
  */
+import { builtInChannels } from '#contract/media/news'
 import { procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
@@ -45,14 +46,7 @@ export const article = procedure({
         short: { zh: '栏目', en: 'Channel' },
         type: 'one of',
         listed: true,
-        options: {
-          NEWS: { zh: '要闻', en: 'News' },
-          NOTICE: { zh: '通知公告', en: 'Notices' },
-          VILLAGES: { zh: '基层动态', en: 'Local news' },
-          POLICY: { zh: '政策解读', en: 'Policy guides' },
-          PEOPLE: { zh: '身边榜样', en: 'Role models' },
-          DAILY: { zh: '便民提示', en: 'Service tips' },
-        },
+        options: builtInChannels.words,
       },
       agreed: {
         words: {

@@ -26,7 +26,6 @@ export function LibraryPage(): ReactElement {
       label: t('mediaLibrary.kind'),
       none: t('mediaLibrary.allKinds'),
       options: assetKinds,
-      nameOf: (kind) => t(`mediaLibrary.kinds.${kind as 'VIDEO'}`),
     },
     state: { type: 'one of', label: t('mediaLibrary.state'), none: t('mediaLibrary.allStates'), options: assetStates },
   })

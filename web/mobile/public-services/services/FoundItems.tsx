@@ -1,15 +1,14 @@
 /** Paged list of service items from the catalogue. */
-import { useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { listItems } from '#contract/public-services/services'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
+import { useDebounced } from '../../ui/useDebounced.ts'
 import './items.css'
 
 const pageSize = 20
-const debounceMilliseconds = 250
 
 /** Returns a function that converts an item to a row. Example items are always labelled as examples. */
 export function useItemRow() {
@@ -20,16 +19,6 @@ export function useItemRow() {
     name: localize(name),
     note: example ? t('items.exampleShort') : localize(about),
   })
-}
-
-/** Debounces the search text, to avoid a request for every keystroke on a weak network. */
-export function useDebounced(typed: string): string {
-  const [debounced, setDebounced] = useState(typed)
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(typed), debounceMilliseconds)
-    return () => clearTimeout(timer)
-  }, [typed])
-  return debounced
 }
 
 interface FoundItemsProps {
