@@ -105,6 +105,7 @@ function findDirectionViolation(i: Import, from: string, to: string): string | u
         '#contract/appraisal/panels',
         '#contract/intranet/personnel',
         '#contract/public-services/ratings',
+        '#contract/media/news',
         '#contract/vocabulary',
       ].includes(i.specifier)
       ? undefined

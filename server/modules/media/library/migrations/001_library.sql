@@ -116,3 +116,15 @@ comment on column library.film.ends_on is 'The last day of its licence.';
 
 select platform.add_job('library.indexFilms', '{}'::json, 'library.indexFilms', 0)
 where exists (select from cases.case where procedure = 'film' and shown_below is not null);
+
+comment on column library.asset.percent is 'Progress of transcoding.';
+comment on column library.asset.original_seconds is 'Playing time before trimming.';
+comment on column library.rendition.playlist is 'The text of the HLS playlist.';
+comment on column library.rendition.width is 'Pixels; null for sound.';
+comment on column library.rendition.height is 'Pixels; null for sound.';
+comment on column library.caption.language is 'Language code, such as zh.';
+comment on column library.audio_track.language is 'Language code of the dubbed sound.';
+comment on column library.comment.at_seconds is 'The position in the asset that the comment is about.';
+comment on column library.comment.text is 'What the reviewer wrote.';
+comment on column library.film.synopsis is 'The description that viewers read.';
+comment on column library.film.duration_seconds is 'Playing time of the released asset.';

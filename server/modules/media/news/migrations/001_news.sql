@@ -129,3 +129,6 @@ comment on table news.favourite is 'An item that a reader has chosen to keep (æ”
 
 select platform.add_job('news.backfill', '{}'::json, 'news.backfill', 0)
 where exists (select from cases.case where procedure in ('article', 'disclosure'));
+
+comment on column news.revision.content is 'The article as it was in this revision.';
+comment on column news.publication.summary is 'The short description for lists, shared links and RSS.';

@@ -75,3 +75,7 @@ create table terminals.play (
 create index play_start on terminals.play (started_at);
 comment on table terminals.play is 'The playout log: a terminal played a film. It never says who watched.';
 comment on column terminals.play.seconds is 'Time played, without pauses and skipped parts.';
+
+comment on column terminals.pairing.code is 'Eight digits that the TV shows and an office enters.';
+comment on column terminals.terminal.fault_since is 'When the current fault began.';
+comment on column terminals.film.duration_seconds is 'Playing time.';
