@@ -110,6 +110,7 @@ export default defineConfig({
           setupFiles: [properties],
           // This package imports its files without extensions, which Node cannot resolve.
           server: { deps: { inline: ['@ldclabs/cose-ts'] } },
+          testTimeout: 60_000,
           isolate,
           maxWorkers,
         },
