@@ -13,7 +13,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { operations } from '#contract'
 import * as files from '#contract/portal/files'
 import * as meetings from '#contract/party-life/meetings'
@@ -189,6 +189,10 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
+/** These tests make more out-of-scope requests than one person may make in an hour. */
+const resetOutOfScopeLimit = () => testApp.inside((ctx) => ctx.query(sql`delete from platform.attempt where kind = 'beyond'`))
+beforeEach(async () => void (await resetOutOfScopeLimit()))
+
 const personOf = (role: Role): Person => {
   const person = people.get(role)
   if (person === undefined) throw new Error(role)
@@ -277,6 +281,7 @@ describe('every operation', () => {
     let cells = 0
     for (const operation of operations) {
       const { access } = operation
+      await resetOutOfScopeLimit()
       for (const { role, relation, expected } of expectations(operation)) {
         const params = buildPathParams(operation, testApp.node(relation).id, records.get(relation))
         const { status } = await probe(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
@@ -291,7 +296,7 @@ describe('every operation', () => {
     expect(cells).toBeGreaterThan(1200)
   })
 
-  test('gives the same response for an out-of-scope organisation as for a missing one', async () => {
+  test('gives the same response for an out-of-scope organisation as for a missing one', { timeout: 300_000 }, async () => {
     const different: string[] = []
     let compared = 0
     for (const operation of operations) {
@@ -299,6 +304,7 @@ describe('every operation', () => {
       if (!('may' in access) || access.within === 'post') continue
       const role = roleNames.find((name) => holds(name, access.may))
       if (role === undefined) continue
+      await resetOutOfScopeLimit()
       const missing = await probe(personOf(role), operation, buildPathParams(operation, randomUUID(), undefined))
       expect(missing.status, operation.id).toBe(404)
       for (const relation of ['parent', 'sibling', 'other'] as const) {
