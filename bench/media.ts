@@ -1,6 +1,6 @@
 /**
  * `npm run bench:media`: measures transcoding, upload memory, segment serving, live delay and playback on weak networks, on a real server.
- * Prints Markdown in about five minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
+ * Prints Markdown in about seven minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
  */
 import { execFile, spawn } from 'node:child_process'
 import { randomBytes, randomUUID } from 'node:crypto'
