@@ -1,4 +1,4 @@
-/** RSS feeds and share pages. Both show public items only, whoever is signed in. */
+/** RSS feeds and share pages. Both show only public items, even to a signed-in user. */
 import type { getRssFeed } from '#contract/media/news'
 import type { QueryOf } from '#contract/operation'
 import { type Context, sql } from '#platform'

@@ -17,7 +17,7 @@ const mediaTypes = ['video/webm;codecs=h264,opus', 'video/webm;codecs=vp8,opus']
 const chunkMilliseconds = 500
 const retryMilliseconds = 1000
 const requestTimeoutMilliseconds = 20_000
-/** One minute. A longer backlog is dropped, and the stream starts anew. */
+/** One minute. A longer backlog is dropped, and the stream restarts. */
 const maxBacklogChunks = 120
 const maxChunksPerRequest = 10
 
