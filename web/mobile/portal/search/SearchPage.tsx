@@ -18,7 +18,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
 import { Section } from '../../ui/Section.tsx'
 import { useItemRow } from '../../public-services/services/FoundItems.tsx'
-import { useDebounced } from '../../ui/useDebounced.ts'
+import { useDebounced } from '../../../shared/useDebounced.ts'
 import { useServiceRows } from '../../public-services/services/useServiceRows.ts'
 
 /** Notices, films and courses are matched on the phone, among this many of the latest. */

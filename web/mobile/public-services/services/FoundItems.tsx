@@ -5,7 +5,7 @@ import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
-import { useDebounced } from '../../ui/useDebounced.ts'
+import { useDebounced } from '../../../shared/useDebounced.ts'
 import './items.css'
 
 const pageSize = 20

@@ -1,11 +1,12 @@
 /** Form for a new change document. The server previews its effects while the user types. It cannot be submitted without a preview. */
 import { Button, Input } from 'antd'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { changeKinds, getOrganisation, previewChange, putChange } from '#contract/directory/organisations'
 import type { Problem } from '../../../../shared/client.ts'
 import { dayOf } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
+import { useDebounced } from '../../../../shared/useDebounced.ts'
 import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
@@ -37,7 +38,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
   const draft = useDraft<ChangeFormValues>(`change.${organisation.id}`, blank)
   const values = draft.value
   const first = useAutoFocus<HTMLSelectElement>()
-  const debounced = useDebouncedValues(values)
+  const debounced = useDebounced(values, debounceMilliseconds)
   const needsChild = targetsSubordinate(values, organisation)
   const ending = useOperation(
     getOrganisation,
@@ -137,14 +138,4 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
       </div>
     </form>
   )
-}
-
-/** Returns the form values once the user pauses typing. */
-function useDebouncedValues(values: ChangeFormValues): ChangeFormValues {
-  const [debounced, setDebounced] = useState(values)
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(values), debounceMilliseconds)
-    return () => clearTimeout(timer)
-  }, [values])
-  return debounced
 }
