@@ -9,6 +9,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notify, sql, transact } from '#platform'
 import { intranetModules } from '../../server/intranet.ts'
+import { nonPagePaths } from '../../server/staticPages.ts'
 import { filesBelow } from '../../server/test/importGraph.ts'
 import { type TestSite, createTestSite, waitForLoaded } from './testSite.ts'
 
@@ -43,6 +44,7 @@ const excludedFiles = [
   'directory/maps/tiles',
   'administration/setup/branding',
   'directory/agencies/staffing',
+  'media/live/read',
 ].map((file) => `server/modules/${file}.ts`)
 
 /** These modules have pages only on the intranet. two-zones.test.ts opens some of them from 工作台. */
@@ -50,13 +52,15 @@ const isIntranetFile = (path: string) => intranetModules.some(({ name }) => path
 /** The link in overdue-case notifications for intranet roles. */
 const intranetHomeLink = '/console/'
 
-/** Collects the link templates from the modules' source. No other string there starts with a slash and a lowercase letter. */
+/** Collects the link templates from the modules' source. Other strings that start with a slash and a lowercase letter are files or API paths. */
 function collectLinkTemplates(): string[] {
   const files = [...filesBelow(projectRoot, 'server/modules'), 'web/shared/tasks.ts'].filter(
     (path) => !path.endsWith('.test.ts') && !excludedFiles.includes(path) && !isIntranetFile(path),
   )
   const written = files.flatMap((path) => [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
-  return [...new Set(written.map(([, , address = '']) => address))]
+  return [...new Set(written.map(([, , address = '']) => address))].filter(
+    (address) => !nonPagePaths.test(address) && !/\.png$/.test(address),
+  )
 }
 
 /** Fills a link template's placeholders with sample values. */
