@@ -26,8 +26,8 @@ const staticTests = [
 /** The main user stories and the size of the first visit. The other browser tests are the project `pages` (docs/adr/0033). */
 const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle,go-live}.test.ts']
 
-/** Needs a spreadsheet program, and neither database nor pages. */
-const office = ['server/modules/intranet/cadres/form/office.test.ts']
+/** Need LibreOffice, and neither database nor pages. */
+const office = ['server/modules/intranet/cadres/form/office.test.ts', 'server/modules/party-life/study/documents/slides.test.ts']
 
 /** Server tests that read the seeded demo. They run in the browser projects, whose global setup seeds it once. */
 const demoTest = 'server/modules/party-life/meetings/demo.test.ts'

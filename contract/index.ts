@@ -85,6 +85,14 @@ import * as newsEditing from './media/newsEditing.ts'
 import * as news from './media/news.ts'
 import * as live from './media/live.ts'
 import * as terminals from './media/terminals.ts'
+import * as quiz from './party-life/quiz.ts'
+import * as questionbank from './party-life/questionbank.ts'
+import * as courses from './party-life/courses.ts'
+import * as classes from './education/classes.ts'
+import * as timetable from './education/timetable.ts'
+import * as exams from './education/exams.ts'
+import * as planning from './education/planning.ts'
+import * as exhibition from './education/exhibition.ts'
 
 /** The contract modules. Each exports operations and the schemas that `openapi.json` names. */
 export const contracts: object[] = [
@@ -172,6 +180,14 @@ export const contracts: object[] = [
   news,
   live,
   terminals,
+  quiz,
+  questionbank,
+  courses,
+  classes,
+  timetable,
+  exams,
+  planning,
+  exhibition,
 ]
 
 function isOperation(value: unknown): value is Operation {

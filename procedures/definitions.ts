@@ -24,7 +24,7 @@ import { shiftSwap } from './governance/shiftSwap.ts'
 import { article } from './learning/article.ts'
 import { enrolment } from './learning/enrolment.ts'
 import { film } from './learning/film.ts'
-import { studyPack } from './learning/studyPack.ts'
+import { exhibitionHall, studyPack } from './learning/contentReview.ts'
 import { trainingClass } from './learning/trainingClass.ts'
 import { trainingNeed } from './learning/trainingNeed.ts'
 import { branchVisit, visit } from './learning/visit.ts'
@@ -102,6 +102,7 @@ export const written: readonly Procedure[] = [
   article,
   film,
   studyPack,
+  exhibitionHall,
   trainingNeed,
   trainingClass,
   enrolment,

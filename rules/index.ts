@@ -177,6 +177,7 @@ export {
   creditedStudyMinutes,
   toStudyHourTenths,
 } from './party-life/study.ts'
+export { type HowTo, howTos } from './party-life/howTo.ts'
 export { citeRuleVersion, cite, citationOf, toChineseNumeral, setCitingProvince } from './cite.ts'
 export { arrangeGatherings, type Arrangement, findBetterDay, type ProposedAddition, type ProposedGathering } from './party-life/arrange.ts'
 export { type Clash, findDayClashes, meetingSlotOf, type PlanningContext } from './party-life/arrangeClash.ts'

@@ -46,6 +46,9 @@ import { library } from '#modules/media/library'
 import { news } from '#modules/media/news'
 import { live } from '#modules/media/live'
 import { terminals } from '#modules/media/terminals'
+import { questionbank } from '#modules/party-life/questionbank'
+import { training } from '#modules/education/training'
+import { exhibition } from '#modules/education/exhibition'
 
 export const modules: readonly Module[] = [
   areas,
@@ -71,6 +74,7 @@ export const modules: readonly Module[] = [
   terminals,
   meetings,
   standing,
+  questionbank,
   study,
   reviews,
   duties,
@@ -88,6 +92,8 @@ export const modules: readonly Module[] = [
   overview,
   ratings,
   identity,
+  training,
+  exhibition,
   legacy,
   sms,
   activation,

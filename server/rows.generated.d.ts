@@ -1198,6 +1198,37 @@ declare module './platform/db/rows.ts' {
       byName: string
       at: string
     }
+    'questionbank.question': {
+      id: string
+      organisationId: string
+      usage: string
+      type: string
+      topic: string
+      stem: string
+      isRetired: boolean
+      fingerprint: Buffer
+      contentHash: Buffer
+      version: number
+      position: number
+    }
+    'questionbank.revision': {
+      questionId: string
+      version: number
+      content: unknown
+      authorName: string
+      savedAt: string
+    }
+    'study.assignment': {
+      id: string
+      organisationId: string
+      title: string
+      audience: string
+      packIds: string[]
+      dueOn: string | null
+      isEnded: boolean
+      createdAt: string
+      version: number
+    }
     'study.collective': {
       county: string
       gatheringId: string
@@ -1205,6 +1236,18 @@ declare module './platform/db/rows.ts' {
       items: unknown
       addedLater: boolean
       version: number
+    }
+    'study.completion': {
+      memberId: string
+      packId: string
+      title: string
+      minutes: number
+      completedOn: string
+      isRequired: boolean
+    }
+    'study.document': {
+      fileId: string
+      pages: unknown
     }
     'study.learned': {
       county: string
@@ -1235,6 +1278,12 @@ declare module './platform/db/rows.ts' {
       isPublished: boolean
       pending: unknown
       review: unknown
+      topic: string
+    }
+    'study.progress': {
+      memberId: string
+      packId: string
+      partIds: string[]
     }
     'study.question': {
       county: string
@@ -2177,6 +2226,134 @@ declare module './platform/db/rows.ts' {
       accountId: string | null
       createdAccount: boolean
       smsDue: boolean
+    }
+    'training.attempt': {
+      id: string
+      classId: string
+      memberId: string
+      path: string
+      number: number
+      questions: unknown
+      responses: unknown
+      lateResponses: unknown
+      manualMarks: unknown
+      startedAt: string
+      endsAt: string
+      submittedAt: string | null
+      mark: number | null
+      fullMarks: number
+    }
+    'training.attendance': {
+      lessonId: string
+      memberId: string
+      path: string
+      state: string
+      reason: string
+      markedAt: string
+    }
+    'training.class': {
+      id: string
+      quotas: unknown
+      minAttendancePercent: number
+      version: number
+    }
+    'training.computation': {
+      organisationId: string
+      year: string
+      startedAt: string
+      finishedAt: string | null
+      lastPath: string
+      done: number
+      total: number
+    }
+    'training.exam': {
+      classId: string
+      organisationId: string
+      title: string
+      opensAt: string
+      closesAt: string
+      keysPublicAt: string
+      minutes: number
+      maxAttempts: number
+      passPercent: number
+      sections: unknown
+      contentHash: Buffer
+      version: number
+    }
+    'training.feedback': {
+      classId: string
+      count: number
+      totals: unknown
+      comments: string[]
+    }
+    'training.lesson': {
+      id: string
+      classId: string
+      organisationId: string
+      title: string
+      mode: string
+      startsAt: string
+      endsAt: string
+      roomId: string | null
+      roomName: string
+      teacherId: string | null
+      teacherName: string
+      packId: string | null
+      code: string
+      contentHash: Buffer
+      version: number
+    }
+    'training.need': {
+      year: string
+      kind: string
+      memberId: string
+      county: string
+      path: string
+      missingTenths: number
+      dueOn: string
+      computedAt: string
+    }
+    'training.plan_item': {
+      id: string
+      organisationId: string
+      year: string
+      title: string
+      need: string | null
+      month: number
+      hours: number
+      places: number
+      quotas: unknown
+      classId: string | null
+      version: number
+    }
+    'training.respondent': {
+      classId: string
+      memberId: string
+    }
+    'exhibition.booking': {
+      caseId: string
+      venueId: string
+      day: string
+      half: string
+      heads: number
+      holdsPlaces: boolean
+    }
+    'exhibition.hall': {
+      id: string
+      organisationId: string
+      draft: unknown
+      published: unknown
+      review: unknown
+      contentHash: Buffer
+      createdAt: string
+      version: number
+    }
+    'exhibition.kiosk_step': {
+      hallId: string
+      code: string
+      exhibitId: string | null
+      step: number
+      steppedAt: string
     }
     'sms.link': {
       keyHash: Buffer

@@ -14,6 +14,7 @@ export const importKinds = vocabulary({
   items: { zh: '服务事项', en: 'Service items' },
   registers: { zh: '基础台账', en: 'Registers' },
   'past-cases': { zh: '历史办件', en: 'Past cases' },
+  questions: { zh: '试题', en: 'Questions' },
 })
 export type ImportKind = (typeof importKinds)[number]
 
@@ -27,6 +28,7 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   items: 'manage:installation',
   registers: 'keep:register',
   'past-cases': 'erase:case',
+  questions: 'publish:study',
 }
 
 /** One finding about a row. An `error` keeps the row from being stored; a `warning` does not. */

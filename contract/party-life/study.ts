@@ -1,9 +1,11 @@
 /**
- * Study (学习): packs published by committees, collective study in gatherings, each member's study ledger, and questions to the
+ * Study (学习): courses, which the API calls packs, collective study in gatherings, each member's study ledger, and questions to the
  * branch. Individual reading and reading time are not tracked.
  */
 import { z } from 'zod'
 import { gatheringAttenders, gatheringReaders, gatheringWriters, segmentKinds } from './meetings.ts'
+import { RichDocument } from '../media/document.ts'
+import { QuizQuestion } from './quiz.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
@@ -12,7 +14,8 @@ export const partKinds = vocabulary({
   ARTICLE: { zh: '文章', en: 'Article' },
   AUDIO: { zh: '音频', en: 'Audio' },
   VIDEO: { zh: '视频', en: 'Video' },
-  BOOKLET: { zh: '学习手册', en: 'Booklet' },
+  BOOKLET: { zh: '文档课件', en: 'Document' },
+  QUIZ: { zh: '测验', en: 'Quiz' },
 })
 export const studyForms = vocabulary({
   COLLECTIVE: { zh: '集体学习', en: 'Group study' },
@@ -22,7 +25,7 @@ export const studyForms = vocabulary({
 /** A calendar year. */
 const Year = z.string().regex(/^(19|20|21)\d\d$/, '需要形如 2026 的年份 / must be a year like 2026')
 
-/** One part of a study pack. An article contains its text; other kinds refer to a file. */
+/** One chapter of a course. An article contains its text, a quiz names its questions, and other kinds refer to a file or an asset. */
 export const PartInput = z.strictObject({
   id: Id,
   kind: z.enum(partKinds),
@@ -30,7 +33,17 @@ export const PartInput = z.strictObject({
   /** Paragraphs, divided by line breaks; `## ` begins a heading. */
   text: text(20000).default(''),
   fileId: Id.nullable().default(null),
+  /** An article's rich text, which replaces `text`. */
+  document: RichDocument.nullable().optional(),
+  /** Audio or video from the media library, which replaces `fileId`. */
+  assetId: Id.nullable().optional(),
+  /** A quiz's practice questions. Their latest versions are copied. */
+  questionIds: z.array(Id).max(50).optional(),
 })
+export type PartInput = z.output<typeof PartInput>
+
+/** WebVTT. */
+export const Captions = z.object({ language: z.string(), label: Sentence, vtt: z.string() })
 
 export const Part = z.object({
   id: Id,
@@ -43,7 +56,14 @@ export const Part = z.object({
   bytes: z.int(),
   /** Hash of the file in hex; empty for an article. */
   sha256: z.string(),
+  document: RichDocument.nullable(),
+  assetId: Id.nullable(),
+  questions: z.array(QuizQuestion),
+  /** An article's pictures and files, or the pages of a document with their text. `getPartFile` takes their ids as `partId`. */
+  attachments: z.array(z.object({ id: Id, mediaType: z.string(), bytes: z.int(), sha256: z.string(), text: z.string() })),
+  captions: z.array(Captions),
 })
+export type Part = z.output<typeof Part>
 
 /** The states of the `study-pack` procedure. */
 export const packReviewStates = vocabulary({
@@ -70,10 +90,12 @@ export const PackRow = z.object({
   organisationName: z.string(),
   title: z.string(),
   summary: z.string(),
+  topic: z.string(),
+  partCount: z.int(),
   kinds: z.array(z.enum(partKinds)),
-  /** Total size of all parts. */
+  /** The size of the download. */
   bytes: z.int(),
-  /** The publisher's estimate of the study time. */
+  /** The nominal study time, which a completed course adds to the ledger. */
   minutes: z.int(),
   /** Last day on which it is offered; null: until it is withdrawn. */
   expiresOn: Day.nullable(),
@@ -93,9 +115,10 @@ export const Pack = PackRow.extend({ parts: z.array(Part) })
 export const PackInput = z.strictObject({
   title: line(80),
   summary: text(300).default(''),
+  topic: text(20).trim().optional(),
   minutes: z.int().min(1, '至少 1 分钟 / at least one minute').max(480, '最多 480 分钟 / at most 480 minutes'),
   expiresOn: Day.nullable().default(null),
-  parts: z.array(PartInput).min(1, '请至少添加一篇文章或一个文件 / add at least one article or file').max(20),
+  parts: z.array(PartInput).min(1, '请至少添加一篇文章或一个文件 / add at least one article or file').max(50),
   version: Version.optional(),
 })
 
@@ -108,8 +131,9 @@ export const listPacks = operation({
   path: '/study/packs',
   summary: { zh: '查询本人所在党组织的学习包', en: 'List the study packs available to my organisation' },
   access: { self: true },
-  query: PageQuery,
-  returns: page(PackRow),
+  /** `q` searches titles, summaries and the text of chapters. */
+  query: PageQuery.extend({ q: line(60).optional(), topic: line(20).optional() }),
+  returns: page(PackRow).extend({ topics: z.array(z.string()) }),
 })
 
 export const getPack = operation({
@@ -256,7 +280,18 @@ export const ClassRow = z.object({
   minutes: z.int(),
 })
 
-export const Ledger = z.object({ year: Year, learning: Learning, items: z.array(LearnedRow), classes: z.array(ClassRow) })
+/** 网络学习: a completed course. Only the member sees the ones that were not required. */
+export const OnlineRow = z.object({ packId: Id, title: z.string(), completedOn: Day, minutes: z.int(), isRequired: z.boolean() })
+
+/** `learning` counts gatherings and classes. `onlineTenths` are tenths of an hour, and do not count towards the requirement. */
+export const Ledger = z.object({
+  year: Year,
+  learning: Learning,
+  items: z.array(LearnedRow),
+  classes: z.array(ClassRow),
+  online: z.array(OnlineRow),
+  onlineTenths: z.int(),
+})
 
 export const getMyLedger = operation({
   id: 'study.getMyLedger',
@@ -288,7 +323,9 @@ export const listLedgers = operation({
   query: z.strictObject({ year: Year.optional() }),
   returns: z.object({
     year: Year,
-    items: z.array(z.object({ memberId: Id, name: z.string(), gatherings: z.int(), classes: z.int(), learning: Learning })),
+    items: z.array(
+      z.object({ memberId: Id, name: z.string(), gatherings: z.int(), classes: z.int(), learning: Learning, onlineTenths: z.int() }),
+    ),
   }),
 })
 

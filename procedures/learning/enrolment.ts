@@ -61,6 +61,9 @@ export const enrolment = procedure({
     reason: {
       reason: { words: { zh: '为什么安排不了？', en: 'Why is there no place?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' },
     },
+    removal: {
+      removal: { words: { zh: '为什么取消参训？', en: 'Why is the learner removed?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' },
+    },
     fault: {
       fault: { words: { zh: '哪里登记错了？', en: 'What is wrong?' }, short: { zh: '错误说明', en: 'Error details' }, type: 'text' },
     },
@@ -83,6 +86,13 @@ export const enrolment = procedure({
       words: { zh: '已发培训证明', en: 'Certified' },
       paper: { zh: '培训证明', en: 'Certificate of training' },
       reads: ['兹证明{member}同志于{firstDay~lastDay}参加{@}举办的“{class}”，计{part|hours}学时。', '特此证明。'],
+      end: 'done',
+    },
+    GRADUATED: {
+      words: { zh: '已结业（已计学时）', en: 'Graduated (hours credited)' },
+      paper: { zh: '结业证书', en: 'Certificate of completion' },
+      certificate: {},
+      reads: ['{member}同志于{firstDay~lastDay}参加{@}举办的“{class}”，计{part|hours}学时，考核合格，准予结业。', '特发此证。'],
       end: 'done',
     },
     ABSENT: { words: { zh: '未参训', en: 'Did not attend' }, end: 'withdrawn' },
@@ -118,6 +128,14 @@ export const enrolment = procedure({
       to: 'GIVEN_BACK',
       anytime: true,
     },
+    remove: {
+      words: { zh: '取消参训', en: 'Remove from class' },
+      from: 'PLACED',
+      by: 'holder',
+      to: 'WITHDRAWN',
+      form: 'removal',
+      anytime: true,
+    },
     depart: { ...departureOf('member'), from: ['ASKED', 'WAITING'], to: 'WITHDRAWN' },
     vacate: { ...departureOf('member'), from: 'PLACED', to: 'GIVEN_BACK' },
     noted: { words: { zh: '确认知悉', en: 'Acknowledge' }, from: 'GIVEN_BACK', by: 'holder', to: 'WITHDRAWN', bulk: true },
@@ -147,6 +165,7 @@ export const enrolment = procedure({
       follows: 'class.end',
     },
     attended: { words: { zh: '登记参训', en: 'Mark attended' }, from: 'HELD', by: 'holder', to: 'ATTENDED', form: 'attended', bulk: true },
+    graduate: { words: { zh: '准予结业', en: 'Graduate' }, from: 'HELD', by: 'holder', to: 'GRADUATED', form: 'attended' },
     missed: { words: { zh: '登记缺勤', en: 'Mark absent' }, from: 'HELD', by: 'holder', to: 'MISSED' },
     correct: {
       words: { zh: '更正考勤', en: 'Correct attendance' },

@@ -37,6 +37,7 @@ import { createTestCase, insertTestReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
 import { insertTestImport } from './importFile.ts'
 import { articleContent } from './news.ts'
+import { openClass } from './training.ts'
 
 /** The kind does not matter here. FLOATING_ORG is used because it can be nested and has members and gatherings at every level. */
 const organisation = (name: string, above: string | null, county: string): TestOrganisation => ({
@@ -71,6 +72,8 @@ interface Records {
   /** An article in review, with `fileId` as its cover. */
   articleId: string
   assetId: string
+  classId: string
+  assignmentId: string
   assessmentId: string
   sessionId: string
   entryId: string
@@ -166,7 +169,15 @@ beforeAll(async () => {
     await testApp.inside((ctx) => seedArticle(ctx, testApp.app.services, { ...article, people: [{ name: '-' }] }))
     const assetId = randomUUID()
     await secretary.call(putAsset, { params: { organisationId, assetId }, body: { title: '片', fileName: 'a.mp4', bytes: 9 } })
+    const [{ classId }, assignmentId] = [await openClass(admin, organisationId), randomUUID()]
+    await testApp.inside((ctx) =>
+      ctx.query(
+        sql`insert into study.assignment values (${assignmentId}, ${organisationId}, '必修', 'ALL_MEMBERS', '{}', null, false, now())`,
+      ),
+    )
     records.set(name, {
+      classId,
+      assignmentId,
       // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
       ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
@@ -204,7 +215,7 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
   const fixed: Record<string, string> = {
     organisationId,
     agencyId: organisationId,
-    code: '530000000000',
+    code: operation.path.includes('/kiosks/') ? '123456' : '530000000000',
     ruleId: 'NO-RULE',
     year: '2025',
     month: '2025-07',
@@ -228,6 +239,7 @@ const queries: Record<string, Record<string, string>> = {
   'identity.listPostProposals': { batchId: postBatchId },
   'maps.removeBase': { kind: 'TILES' },
   'files.putFile': { name: 'a.png' },
+  'study.putCourseDocument': { name: 'a.pdf' },
   'imports.upload': { kind: 'roster', name: 'a.xlsx' },
   // An unknown register is refused at once, so no workbook is written.
   'imports.getTemplate': { kind: 'registers', variant: 'none' },

@@ -25,6 +25,7 @@ const groups = [
   'portal',
   'membership',
   'appraisal',
+  'education',
   'administration',
   'intranet',
 ]

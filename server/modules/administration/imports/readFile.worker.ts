@@ -2,12 +2,15 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Words } from '#contract/vocabulary'
 import { inSlices, pack } from './pack.ts'
+import { readQuestionText } from './questionText/read.ts'
 import { readWorkbook } from './spreadsheet/read.ts'
 import type { Sheet } from './spreadsheet/workbook.ts'
 
 export interface ReadInput {
   bytes: Uint8Array
   fileName: string
+  /** A text file may hold questions instead of a table. */
+  acceptsQuestionText?: boolean
   /** The sheet of a template that explains it. Its rows are dropped. */
   guide: { name: string; firstCell: string }
 }
@@ -44,10 +47,11 @@ function headOf(sheet: Sheet, isGuide: boolean): SheetHead {
   return { head: { ...sheet, rows, merges }, isGuide, rowCount: sheet.rows.length, filled }
 }
 
-async function read({ bytes, fileName, guide }: ReadInput): Promise<ReadOutput> {
+async function read({ bytes, fileName, acceptsQuestionText, guide }: ReadInput): Promise<ReadOutput> {
   const sheets: SheetHead[] = []
   const parts: string[] = []
-  for (const [index, sheet] of (await readWorkbook(bytes, fileName)).sheets.entries()) {
+  const workbook = (acceptsQuestionText ? readQuestionText(bytes, fileName) : undefined) ?? (await readWorkbook(bytes, fileName))
+  for (const [index, sheet] of workbook.sheets.entries()) {
     const isGuide = sheet.name === guide.name && sheet.rows[0]?.cells[0] === guide.firstCell
     if (isGuide) sheet.rows = []
     sheets.push(headOf(sheet, isGuide))

@@ -101,7 +101,7 @@ export async function upload(within: RunInTransaction, services: Services, reque
   })
   if (repeated !== undefined) return repeated
 
-  const input: ReadInput = { bytes: content, fileName, guide: guideSheet }
+  const input: ReadInput = { bytes: content, fileName, acceptsQuestionText: kind === 'questions', guide: guideSheet }
   const read = await runInWorker<ReadOutput>(new URL('./readFile.worker.ts', import.meta.url), input)
   if ('refusal' in read) throw validationError('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
   const layout: Layout = { sheets: [], notices: [] }

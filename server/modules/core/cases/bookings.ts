@@ -1,10 +1,9 @@
 /** Checks on cases that book a register entry, such as a hall, room or teacher, for a day. */
 import { findSelectableEntry } from '#modules/directory/registers'
-import { type Context, domainError, type LocalizedText } from '#platform'
+import type { Context, LocalizedText } from '#platform'
 import { isChosen } from '#procedures'
-import { dayOf, formatDayWithYear } from '#rules'
+import { dayOf } from '#rules'
 import type { CaseDetail } from './caseDetail.ts'
-import type { StepHooks } from './workflow/stepHooks.ts'
 
 /**
  * Creates a hook that warns of entries that end before the booked day. The case stays open, because the organiser may find a replacement.
@@ -29,13 +28,3 @@ export const warnOfEndedEntries =
     }
     return warnings
   }
-
-export const visitHooks: Partial<StepHooks> = {
-  warnings: warnOfEndedEntries('day', { hall: 'halls' }),
-  async brings(ctx, { life }, step) {
-    const { day } = life.answers
-    if (step !== 'guided' || typeof day !== 'string' || day <= dayOf(ctx.now)) return {}
-    const { zh, en } = formatDayWithYear(day)
-    throw domainError('WRONG_STATE', `未到参观日期（${zh}），请在参观后登记人数。`, `The visit is booked for ${en}; record it afterwards.`)
-  },
-}

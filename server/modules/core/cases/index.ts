@@ -5,8 +5,7 @@ import type { Found } from '#procedures'
 import { seedHistory } from './demo/history/seed.ts'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
-import { visitHooks } from './bookings.ts'
-import { enrolmentHooks, trainingClassHooks } from './trainingClasses.ts'
+import { trainingClassHooks } from './trainingClasses.ts'
 import { minuteTimeoutsJob, dailyTimeoutsJob, describePendingCases } from './workflow/timeouts.ts'
 import { builtInChoiceProviders } from './community.ts'
 import { caseStepsHook } from './workflow/stepHooks.ts'
@@ -63,7 +62,9 @@ export { agenciesWithStranded } from './workflow/standIns.ts'
 export { findBySecret as findCaseByReceipt } from './routes.ts'
 export { serializeCase } from './serialize.ts'
 export { redactForReader, isAccused, grantReadAccess, readOfficeCase, revokeReadAccess, performStep } from './workflow/takeStep.ts'
-export { type EntryRow, readCaseUnrestricted, readCaseDetail, type CaseDetail } from './caseDetail.ts'
+export { warnOfEndedEntries } from './bookings.ts'
+export { cancelReview, type ContentReview, submitForReview, toContentReview } from './workflow/contentReview.ts'
+export { type EntryRow, findSelectedCase, readCaseUnrestricted, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 export const cases: Module = {
   name: 'cases',
@@ -82,9 +83,6 @@ export const cases: Module = {
     openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('training-class', trainingClassHooks),
-    caseStepsHook.implement('enrolment', enrolmentHooks),
-    caseStepsHook.implement('visit', visitHooks),
-    caseStepsHook.implement('branch-visit', visitHooks),
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),
     caseStepsHook.implement('info-request', infoRequestHooks),
     caseStepsHook.implement('info-objection', infoObjectionHooks),

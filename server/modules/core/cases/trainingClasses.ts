@@ -1,9 +1,8 @@
-/** Step hooks of training classes (培训班) and their enrolments. */
+/** Step hooks of training classes (培训班). */
 import { validationError } from '#platform'
-import { type Answers, isChosen } from '#procedures'
+import type { Answers } from '#procedures'
 import { ruleInteger, countDaysInclusive } from '#rules'
 import { warnOfEndedEntries } from './bookings.ts'
-import { findSelectedCase } from './caseDetail.ts'
 import type { StepHooks } from './workflow/stepHooks.ts'
 
 /**
@@ -28,14 +27,4 @@ export const trainingClassHooks: Partial<StepHooks> = {
   warnings: warnOfEndedEntries('lastDay', { room: 'rooms', teacher: 'teachers' }),
   opens: (_ctx, _services, { organisation }, answers) => assertHoursFitDays(answers, organisation?.county ?? ''),
   brings: (_ctx, { county }, _step, answers) => assertHoursFitDays(answers, county),
-}
-
-export const enrolmentHooks: Partial<StepHooks> = {
-  /** Copies the new name of a renamed class, which the certificate prints. */
-  async brings(ctx, { life }, step, _answers, services) {
-    const chosen = life.answers['class']
-    if (step !== 'changed' || !isChosen(chosen)) return {}
-    const name = (await findSelectedCase(ctx, services, life.answers, 'class'))?.life.answers['subject']
-    return typeof name === 'string' && name !== chosen.name ? { class: { ...chosen, name } } : {}
-  },
 }

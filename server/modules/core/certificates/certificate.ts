@@ -2,7 +2,7 @@
 import { decryptAnswers, type CaseDetail } from '#modules/core/cases'
 import type { certificateStatus } from '#pass'
 import { type Context, advisoryLock, type LocalizedText, sql } from '#platform'
-import { isOffice, permissionOf, type Side, getCaseState, findCaseSubject } from '#procedures'
+import { isOffice, permissionOf, type Side, getCaseState, findCaseSubject, getMemberAnswers } from '#procedures'
 import { addDays, addMonths, dayOf } from '#rules'
 
 export interface Edition {
@@ -22,7 +22,7 @@ export interface Certificate {
   whole: CaseDetail
   entryId: string
   title: LocalizedText
-  /** The name of the subject: a child, a deceased person, or the applicant. */
+  /** The name of the subject: a child, a deceased person, the applicant, or the member whom the case names. */
   holder: string
   /** The issuing side, and the office currently on that side. */
   issuer: { side: string; id: string; path: string; name: string }
@@ -83,7 +83,7 @@ export async function findCertificate(ctx: Context, detail: CaseDetail): Promise
     whole: detail,
     entryId: entry.id,
     title: paper,
-    holder: findCaseSubject(life.answers)?.[1].name ?? '',
+    holder: (findCaseSubject(life.answers) ?? getMemberAnswers(life.answers)[0])?.[1].name ?? '',
     issuer,
     validFrom: entry.on,
     validUntil: validMonths === undefined ? null : lastValidDay(entry.on, validMonths),

@@ -1,6 +1,6 @@
 /** SQL relations for organisations' current and past positions in the tree, used to roll counts up to their ancestors. */
 import { type MeasureSource, type RawBuilder, sql } from '#platform'
-import { isWithin } from './paths.ts'
+import { isWithin, superiorPaths } from './paths.ts'
 
 /** Kinds that are counted as branches 党支部. */
 export const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH']
@@ -73,6 +73,10 @@ export const selectPastAndPresentSubtreeIds = (organisationId: string): RawBuild
 /** SQL: the IDs of the active organisations in a subtree, including its root. */
 export const selectActiveSubtreeIds = (path: string): RawBuilder<unknown> =>
   sql`select id from organisations.organisation where ${isWithin(sql`path`, path)} and dissolved_on is null`
+
+/** SQL: the IDs of the organisation at this path and of all its superiors. */
+export const selectOwnAndSuperiorIds = (path: string): RawBuilder<unknown> =>
+  sql`select id from organisations.organisation where path = any(${[...superiorPaths(path), path]}::text[])`
 
 /** SQL: `county` and `organisation_id` of one county's organisations, including dissolved ones. */
 export const organisationsOf = (county: string): RawBuilder<unknown> =>

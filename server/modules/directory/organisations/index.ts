@@ -17,7 +17,7 @@ export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from 
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
 export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
-export { appointDemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
+export { appointDemoActor, type DemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
 export { demoId } from './demo/data.ts'
 export { type Kind, findParentKindProblem } from './kinds.ts'
@@ -27,6 +27,7 @@ export {
   directlyBelow,
   selectPastAndPresentSubtreeIds,
   selectActiveSubtreeIds,
+  selectOwnAndSuperiorIds,
   organisationsOf,
   selectAncestryByMonth,
   selectChildrenInMonth,

@@ -133,6 +133,26 @@ export async function readCaptions(
   }))
 }
 
+/** An asset's small file, and its captions as WebVTT. */
+export interface AssetDownload {
+  fileId: string
+  mediaType: string
+  bytes: number
+  sha256: string
+  captions: Awaited<ReturnType<typeof readCaptions>>
+}
+
+/** Describes the downloads of those assets that have one, by asset id. The caller checks access. */
+export async function describeDownloads(ctx: Context, assetIds: readonly string[]): Promise<Map<string, AssetDownload>> {
+  const downloads = new Map<string, AssetDownload>()
+  if (assetIds.length === 0) return downloads
+  const rows = await ctx.query(sql<Omit<AssetDownload, 'captions'> & { id: string }>`
+    select a.id, f.id as file_id, f.media_type, f.bytes, encode(f.sha256, 'hex') as sha256
+    from library.asset a join platform.file f on f.id = a.download_file_id where a.id = any(${assetIds}::uuid[])`)
+  for (const { id, ...file } of rows) downloads.set(id, { ...file, captions: await readCaptions(ctx, id) })
+  return downloads
+}
+
 const downloadExtensions: Record<string, string> = { 'audio/mp4': 'm4a', 'audio/mpeg': 'mp3' }
 
 /** Responds with one of an asset's files. @throws DomainError NOT_FOUND */

@@ -10,7 +10,9 @@ import { routes } from './routes.ts'
 import { submissionTasks } from './submissions.ts'
 import { tables } from './tables.ts'
 
+export { pictureId as demoPictureId } from './demo/demoArticle.ts'
 export { seedArticle } from './seeding.ts'
+export { openArticleFile as openReducibleFile } from './files.ts'
 
 export const news: Module = {
   name: 'news',

@@ -1,6 +1,9 @@
-/** Study: packs for all members, credited collective study, and one ledger per member. */
+/** Study: courses and assignments, credited collective study, and one ledger per member. */
 import { caseStepsHook } from '#modules/core/cases'
+import { holderAccessHook } from '#modules/media/library'
 import type { Module } from '#platform'
+import { assignmentTasks } from './assignments.ts'
+import { mayReadPacks } from './packs.ts'
 import { studyCreditsProjection } from './credits.ts'
 import { packReviewHooks } from './review.ts'
 import { routes } from './routes.ts'
@@ -8,13 +11,18 @@ import { seedHistory } from './demo/history.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
-export { homeOf, myLedger, yearOf } from './ledger.ts'
+export { calculateBranchLedgers, homeOf, myLedger, yearOf } from './ledger.ts'
+export { getPackTitles } from './packs.ts'
+export { findCompleted } from './progress.ts'
+export { selectSeats } from './seats.ts'
+export { listAttendedClasses } from './training.ts'
 
 export const study: Module = {
   name: 'study',
   tables,
   handlers: routes,
-  hooks: [caseStepsHook.implement('study-pack', packReviewHooks)],
+  hooks: [caseStepsHook.implement('study-pack', packReviewHooks), holderAccessHook.implement('study', mayReadPacks)],
+  tasks: assignmentTasks,
   projections: [studyCreditsProjection],
   seed,
   seedHistory,

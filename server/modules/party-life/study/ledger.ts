@@ -1,12 +1,12 @@
 /** Calculates a member's yearly study ledger: gatherings and classes, their topics and minutes, and the hours still required. */
 import type { z } from 'zod'
 import type { ReturnsOf } from '#contract/operation'
-import type { LearnedRow, Ledger, listLedgers } from '#contract/party-life/study'
+import type { LearnedRow, Ledger, listLedgers, OnlineRow } from '#contract/party-life/study'
 import { type GatheringSummary, getGatheringSummaries } from '#modules/party-life/meetings'
 import { rosterOf } from '#modules/directory/members'
 import { findTerm } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { capDailyStudy, capOverlappingStudy, dayOf, nationalDefault, calculateStudyProgress } from '#rules'
+import { capDailyStudy, capOverlappingStudy, dayOf, nationalDefault, calculateStudyProgress, toStudyHourTenths } from '#rules'
 import { type AttendedClass, listAttendedClasses } from './training.ts'
 
 interface Row {
@@ -52,6 +52,19 @@ function withDailyLimit(
   return records.map((record, n) => ({ ...record, minutes: counted[n] ?? 0, capped: counted[n] !== record.minutes }))
 }
 
+type Completion = z.output<typeof OnlineRow> & { memberId: string }
+
+const listCompletions = (ctx: Context, memberIds: readonly string[], year: string): Promise<Completion[]> =>
+  ctx.query(sql<Completion>`
+    select member_id, pack_id, title, completed_on, minutes, is_required from study.completion
+    where member_id = any(${memberIds}::uuid[]) and completed_on between ${`${year}-01-01`} and ${`${year}-12-31`} order by completed_on desc, title`)
+
+const sumTenths = (completions: readonly Completion[], year: string, at: string): number =>
+  toStudyHourTenths(
+    completions.reduce((sum, { minutes }) => sum + minutes, 0),
+    { on: `${year}-01-01`, at },
+  )
+
 /** Returns the caller's home branch, whichever post they act in. */
 export const homeOf = (ctx: Context): Node | undefined => ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node
 
@@ -70,9 +83,12 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   const gatherings = await getGatheringSummaries(ctx, rows)
   const records = withDailyLimit([...withoutOverlaps(rows, gatherings), ...classes], year, at)
   const learning = calculateStudyProgress(records, isLeader, year, dayOf(ctx.now), at)
+  const online = await listCompletions(ctx, memberId === null ? [] : [memberId], year)
   return {
     year,
     learning,
+    online: online.map(({ memberId: _member, ...row }) => row),
+    onlineTenths: sumTenths(online, year, at),
     items: await serializeLedgerRows(
       ctx,
       records.filter((record) => 'gatheringId' in record),
@@ -107,8 +123,8 @@ async function serializeLedgerRows(
   }))
 }
 
-/** Summarises each branch member's ledger, in roster order. Self-study is not tracked. */
-export async function listBranchLedgers(
+/** Summarises each branch member's ledger, in roster order. Of online study, only required courses count. */
+export async function calculateBranchLedgers(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   branch: Node,
@@ -123,7 +139,7 @@ export async function listBranchLedgers(
   const classes = await listAttendedClasses(ctx, services, memberIds, year, branch.county)
   const gatherings = await getGatheringSummaries(ctx, rows)
   const byMember = Map.groupBy(rows, ({ memberId }) => memberId)
-  ctx.audit({ operation: 'study.listLedgers', county: branch.county, subjectId: branch.id, rows: roster.length })
+  const required = (await listCompletions(ctx, memberIds, year)).filter(({ isRequired }) => isRequired)
   return {
     year,
     items: roster.map(({ memberId, name }) => {
@@ -131,7 +147,27 @@ export async function listBranchLedgers(
       const trained = classes.filter((one) => one.memberId === memberId)
       const records = withDailyLimit([...credits, ...trained], year, branch.county)
       const learning = calculateStudyProgress(records, leaders.has(memberId), year, dayOf(ctx.now), branch.county)
-      return { memberId, name, gatherings: credits.length, classes: trained.length, learning }
+      const online = required.filter((one) => one.memberId === memberId)
+      return {
+        memberId,
+        name,
+        gatherings: credits.length,
+        classes: trained.length,
+        learning,
+        onlineTenths: sumTenths(online, year, branch.county),
+      }
     }),
   }
+}
+
+/** `calculateBranchLedgers` with an audit row. */
+export async function listBranchLedgers(
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  branch: Node,
+  year: string,
+): Promise<ReturnsOf<typeof listLedgers>> {
+  const ledgers = await calculateBranchLedgers(ctx, services, branch, year)
+  ctx.audit({ operation: 'study.listLedgers', county: branch.county, subjectId: branch.id, rows: ledgers.items.length })
+  return ledgers
 }

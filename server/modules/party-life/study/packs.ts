@@ -2,7 +2,9 @@
 import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import type { listPacks, Pack, Part, putPack } from '#contract/party-life/study'
+import type { listPacks, listPublished as listPublishedPacks, Pack, Part, putPack } from '#contract/party-life/study'
+import { cancelReview, submitForReview } from '#modules/core/cases'
+import { getPlayableAsset, holdAssets, releaseAssets } from '#modules/media/library'
 import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
   domainError,
@@ -22,42 +24,54 @@ import {
   advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
-import { buildParts } from './parts.ts'
-import { cancelReview, type PackContent, submitForReview } from './review.ts'
+import { assetIdsOf, buildParts, countDownloadBytes, withCurrentAssets, partDefaults } from './parts.ts'
+import type { PackContent } from './review.ts'
 
 type PackInput = BodyOf<typeof putPack>
-type StoredPack = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds'> & { county: string; path: string; pending: PackContent | null }
+type StoredPack = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds' | 'partCount'> & {
+  county: string
+  path: string
+  pending: PackContent | null
+}
 
-const columns = sql`p.county, p.id, p.organisation_id, p.path, p.title, p.summary, p.parts, p.bytes, p.minutes,
+const columns = sql`p.county, p.id, p.organisation_id, p.path, p.title, p.summary, p.topic, p.bytes, p.minutes,
   p.expires_on, p.published_at, p.withdrawn_at, p.withdraw_reason, p.version, p.is_published, p.pending, p.review`
+/** A list needs only the kind of each chapter. */
+const partKindsOnly = sql`(select jsonb_agg(jsonb_build_object('kind', part -> 'kind')) from jsonb_array_elements(p.parts) part) as parts`
 
 /** Publishers and reviewers see the latest content. Readers see the published content, and nothing of its review. */
 const forEditors = <Row extends StoredPack>(row: Row): Row => ({ ...row, ...row.pending })
 const forReaders = (row: StoredPack): StoredPack => ({ ...row, review: null })
 
-const kindsOf = (parts: readonly z.output<typeof Part>[]) => [...new Set(parts.map(({ kind }) => kind))]
+const kindsOf = (parts: readonly Part[]) => [...new Set(parts.map(({ kind }) => kind))]
 
 async function serializePacks(ctx: Context, rows: readonly StoredPack[]): Promise<z.output<typeof Pack>[]> {
   const names = await namesOf(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
   return rows.map(({ county: _county, path: _path, pending: _pending, ...row }) => ({
     ...row,
     kinds: kindsOf(row.parts),
+    partCount: row.parts.length,
     organisationName: names.get(row.organisationId) ?? '',
   }))
 }
 
-/** SQL condition: the pack is published, and neither withdrawn nor expired today. */
-const isOffered = (ctx: Context) =>
-  sql<boolean>`p.is_published and p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${dayOf(ctx.now)})`
+/** SQL condition: the pack is published and not withdrawn, and has not expired on this day. */
+const isOffered = (ctx: Context, day = dayOf(ctx.now)) =>
+  sql<boolean>`p.is_published and p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${day})`
 
 /** Returns the organisation of the caller's post, if that post can read gatherings. */
 const findReaderOrganisation = (ctx: Context): Node | undefined =>
   ctx.caller.post !== null && holds(ctx.caller.post.role, 'read:gathering') ? ctx.caller.post.node : undefined
 
 /** Packs that meet the condition, the newest first. */
-async function listWhere(ctx: Context, where: RawBuilder<unknown>, view: typeof forReaders, { cursor, limit }: QueryOf<typeof listPacks>) {
+async function listWhere(
+  ctx: Context,
+  where: RawBuilder<unknown>,
+  view: typeof forReaders,
+  { cursor, limit }: QueryOf<typeof listPublishedPacks>,
+) {
   const rows = await ctx.query(sql<StoredPack & { key: string }>`
-    select ${columns}, ${timestampKey(sql`p.published_at`)} as key from study.pack p
+    select ${columns}, ${partKindsOnly}, ${timestampKey(sql`p.published_at`)} as key from study.pack p
     where ${where} and ${afterCursor(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
     order by p.published_at desc, p.id desc limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
@@ -67,8 +81,20 @@ async function listWhere(ctx: Context, where: RawBuilder<unknown>, view: typeof 
 /** Lists the current packs published by the caller's organisation or its superiors. */
 export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>) {
   const node = findReaderOrganisation(ctx)
-  if (node === undefined) return { items: [], next: null }
-  return listWhere(ctx, sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`, forReaders, query)
+  if (node === undefined) return { items: [], next: null, topics: [] }
+  const { q, topic = null } = query
+  const offered = sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`
+  const searched = sql`concat_ws(' ', p.title, p.summary, p.topic, (select string_agg(concat(part ->> 'title', ' ', part ->> 'text'), ' ') from jsonb_array_elements(p.parts) part))`
+  const matches = q === undefined ? sql`true` : sql`position(lower(${q}) in lower(${searched})) > 0`
+  const [found, topics] = await Promise.all([
+    listWhere(ctx, sql`${offered} and p.topic = coalesce(${topic}, p.topic) and ${matches}`, forReaders, query),
+    ctx.query(
+      sql<{
+        topic: string
+      }>`select topic from study.pack p where ${offered} and topic <> '' group by topic order by count(*) desc, topic limit 30`,
+    ),
+  ])
+  return { ...found, topics: topics.map((row) => row.topic) }
 }
 
 /** SQL: published by this organisation or one of its superiors. */
@@ -88,13 +114,30 @@ async function getReadablePack(ctx: Context, id: string): Promise<StoredPack> {
   const edits = ctx.caller.post !== null && holds(ctx.caller.post.role, 'take:case')
   const own = edits ? new Scope(node.path).covers(sql`p.path`) : sql`false`
   const { isOwn, ...row } = await ctx.get(sql<StoredPack & { isOwn: boolean }>`
-    select ${columns}, ${own} as is_own from study.pack p
+    select ${columns}, p.parts, ${own} as is_own from study.pack p
     where p.id = ${id} and ((${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}) or ${own})`)
   return isOwn ? forEditors(row) : forReaders(row)
 }
 
 export async function getPack(ctx: Context, id: string): Promise<z.output<typeof Pack>> {
-  return firstOrThrow(await serializePacks(ctx, [await getReadablePack(ctx, id)]))
+  const pack = await getReadablePack(ctx, id)
+  return firstOrThrow(await serializePacks(ctx, [{ ...pack, parts: await withCurrentAssets(ctx, pack.parts) }]))
+}
+
+/** Gets the published content of a pack that was offered to the caller on a day. @throws DomainError NOT_FOUND */
+export async function getPackOfferedOn(ctx: Context, id: string, day: string): Promise<StoredPack> {
+  const node = findReaderOrganisation(ctx)
+  if (node === undefined) throw new DomainError('NOT_FOUND')
+  return ctx.get(sql<StoredPack>`
+    select ${columns}, p.parts from study.pack p where p.id = ${id} and ${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx, day)}`)
+}
+
+/** Is one of these packs offered to the caller? An asset that only the pending content holds has no address that a reader knows. */
+export async function mayReadPacks(ctx: Context, ids: readonly string[]): Promise<boolean> {
+  const node = findReaderOrganisation(ctx)
+  if (node === undefined) return false
+  const offered = sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`
+  return (await ctx.find(sql`select from study.pack p where p.id = any(${ids}::uuid[]) and ${offered}`)) !== undefined
 }
 
 function firstOrThrow<T>([first]: readonly T[]): T {
@@ -102,10 +145,12 @@ function firstOrThrow<T>([first]: readonly T[]): T {
   return first
 }
 
-/** The file of a part the caller may read. @throws DomainError NOT_FOUND */
+/** The file of a chapter, or an attachment, of a pack that the caller may read. @throws DomainError NOT_FOUND */
 export async function fileOfPart(ctx: Context, packId: string, partId: string): Promise<string> {
   const { parts } = await getReadablePack(ctx, packId)
-  const fileId = parts.find(({ id }) => id === partId)?.fileId ?? null
+  if (parts.some((part) => ({ ...partDefaults, ...part }).attachments.some(({ id }) => id === partId))) return partId
+  const part = parts.find(({ id }) => id === partId)
+  const fileId = part?.assetId ? (await getPlayableAsset(ctx, part.assetId)).downloadFileId : (part?.fileId ?? null)
   if (fileId === null) throw new DomainError('NOT_FOUND')
   return fileId
 }
@@ -118,12 +163,12 @@ export async function getPackTitles(ctx: Context, node: Node, ids: readonly stri
   return new Map(rows.map(({ id, title }) => [id, title]))
 }
 
-export const listPublished = (ctx: Context, node: Node, query: QueryOf<typeof listPacks>) =>
+export const listPublished = (ctx: Context, node: Node, query: QueryOf<typeof listPublishedPacks>) =>
   listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, forEditors, query)
 
 const lockPack = (ctx: Context, node: Node, id: string) =>
   ctx.find(sql<StoredPack & { contentHash: Buffer }>`
-    select ${columns}, p.content_hash from study.pack p where p.county = ${node.county} and p.id = ${id} for update`)
+    select ${columns}, p.parts, p.content_hash from study.pack p where p.county = ${node.county} and p.id = ${id} for update`)
 
 /**
  * Checks that no other county uses this id, because packs are looked up by id alone. The lookup runs after the lock is acquired, so two
@@ -160,15 +205,17 @@ export async function submitPack(
   if (isUnchanged && !isResubmitted) return getPack(ctx, id)
   if (before !== undefined && before.withdrawnAt !== null) throw alreadyWithdrawnError()
   if (before === undefined) await assertIdUnused(ctx, node.county, id)
-  const parts = await buildParts(ctx, input.parts, [...(stored?.parts ?? []), ...(before?.parts ?? [])])
-  const pending = { ...content, parts, bytes: parts.reduce((sum, part) => sum + part.bytes, 0), version: (before?.version ?? 0) + 1 }
+  const parts = await buildParts(ctx, node, input.parts, [...(stored?.parts ?? []), ...(before?.parts ?? [])])
+  await holdAssets(ctx, id, assetIdsOf([...parts, ...(stored?.isPublished === true ? stored.parts : [])]), 'body.parts')
+  const topic = input.topic ?? before?.topic ?? ''
+  const pending = { ...content, topic, parts, bytes: countDownloadBytes(parts), version: (before?.version ?? 0) + 1 }
   const owner = { county: node.county, organisationId: node.id, path: node.path }
   await ctx.query(
     before === undefined
       ? insert('study.pack', { id, ...owner, ...pending, isPublished: false, pending, contentHash })
       : sql`update study.pack set pending = ${JSON.stringify(pending)}::jsonb, content_hash = ${contentHash} where county = ${node.county} and id = ${id}`,
   )
-  await submitForReview(ctx, services, node, { id, title: input.title, review })
+  await submitForReview(ctx, services, node, { procedure: 'study-pack', answers: { title: input.title, packId: id }, review })
   ctx.happened('study.pack.submitted', node, id, { data: { title: input.title } })
   return getPack(ctx, id)
 }
@@ -194,6 +241,7 @@ export async function withdrawPack(
       update study.pack set withdrawn_at = platform.now(), withdraw_reason = ${reason}, version = ${forEditors(before).version + 1},
         pending = pending - 'version' where county = ${node.county} and id = ${id}`)
     await cancelReview(ctx, services, before.review)
+    await releaseAssets(ctx, id)
     ctx.happened('study.pack.withdrawn', node, id)
   }
   return getPack(ctx, id)

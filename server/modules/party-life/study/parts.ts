@@ -1,56 +1,122 @@
-/** Validates the parts of a pack. An article has text; every other part needs an uploaded file of the matching media type. */
-import type { z } from 'zod'
+/** Validates the chapters of a course, and collects the files and questions that a phone needs to use them offline. */
+import { documentAssetIds, documentFiles, documentText } from '#contract/media/document'
 import type { Part, PartInput } from '#contract/party-life/study'
-import { type Context, DomainError, sql } from '#platform'
+import { describeDownloads } from '#modules/media/library'
+import { getQuizQuestions } from '#modules/party-life/questionbank'
+import { type Context, type DomainError, type Node, sql, validationError } from '#platform'
 
-type Input = z.output<typeof PartInput>
-type StoredPart = z.output<typeof Part>
+/** Chapters that were stored before these fields existed lack them. */
+export const partDefaults = { document: null, assetId: null, questions: [], attachments: [], captions: [] } satisfies Partial<Part>
 
-interface UploadedFile {
-  id: string
-  mediaType: string
-  bytes: number
-  sha256: string
+type StoredFile = Omit<Part['attachments'][number], 'text'> & { pages: Part['attachments'] | null }
+type Content = Partial<Part> & Pick<Part, 'mediaType' | 'bytes'>
+
+/** Accepted media types for each kind of chapter with a file. */
+const mediaOf = {
+  AUDIO: { pattern: /^audio\//, zh: '音频', en: 'an audio file' },
+  VIDEO: { pattern: /^video\//, zh: '视频', en: 'a video' },
+  BOOKLET: { pattern: /^image\/|^application\/pdf$/, zh: 'PDF、幻灯片或图片', en: 'a PDF, slides or an image' },
 }
 
-/** Accepted media types for each kind of part. */
-const mediaOf: Record<Exclude<StoredPart['kind'], 'ARTICLE'>, { fits(mediaType: string): boolean; zh: string; en: string }> = {
-  AUDIO: { fits: (type) => type.startsWith('audio/'), zh: '音频（MP3、M4A、WAV）', en: 'an audio file (MP3, M4A, WAV)' },
-  VIDEO: { fits: (type) => type.startsWith('video/'), zh: '视频（MP4、WebM）', en: 'a video (MP4, WebM)' },
-  BOOKLET: { fits: (type) => type === 'application/pdf' || type.startsWith('image/'), zh: 'PDF 或图片', en: 'a PDF or an image' },
+const invalidPart = (index: number, name: string, zh: string, en: string): DomainError =>
+  validationError('INVALID', `body.parts.${index}.${name}`, zh, en)
+
+const sumBytes = (files: readonly { bytes: number }[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0)
+export const assetIdsOf = (parts: readonly Part[]): string[] => parts.flatMap(({ assetId }) => assetId ?? [])
+
+/** An older client omits the newer fields. Their stored values stay, unless it changed the text or file that they stand for. */
+function withStoredValues(input: PartInput, stored: Part | undefined): PartInput {
+  return {
+    ...input,
+    document: input.document === undefined && stored?.text === input.text ? stored.document : input.document,
+    assetId: input.assetId === undefined && stored?.fileId === input.fileId ? stored.assetId : input.assetId,
+    questionIds: input.questionIds ?? stored?.questions?.map(({ id }) => id),
+  }
 }
 
-const invalidPartError = (index: number, name: string, zh: string, en: string) =>
-  new DomainError('INVALID', { fields: [{ path: `body.parts.${index}.${name}`, message: `${zh} / ${en}` }] })
+/** Loads the files that the caller uploaded, or that the course already has. */
+async function loadUsableFiles(ctx: Context, inputs: readonly PartInput[], before: readonly Part[]): Promise<Map<string, StoredFile>> {
+  const idsOf = ({ fileId, document }: Pick<PartInput, 'fileId' | 'document'>) => [
+    ...(fileId === null ? [] : [fileId]),
+    ...(document ? documentFiles(document).map((file) => file.fileId) : []),
+  ]
+  const files = await ctx.query(sql<StoredFile>`
+    select id, media_type, bytes, encode(sha256, 'hex') as sha256, (select pages from study.document where file_id = f.id) from platform.file f
+    where id = any(${inputs.flatMap(idsOf)}::uuid[]) and (account_id = ${ctx.account.id} or id = any(${before.flatMap(idsOf)}::uuid[]))`)
+  return new Map(files.map((file) => [file.id, file]))
+}
+
+function buildArticle({ document = null, fileId, ...input }: PartInput, index: number, files: ReadonlyMap<string, StoredFile>): Content {
+  const text = document === null ? input.text : documentText(document)
+  const attachments = (document === null ? [] : documentFiles(document)).map(({ fileId: id, name }) => {
+    const file = files.get(id)
+    if (file === undefined)
+      throw invalidPart(index, 'document', `“${name}”尚未上传成功，请删除后重新插入。`, `“${name}” was not uploaded. Insert it again.`)
+    return { id, mediaType: file.mediaType, bytes: file.bytes, sha256: file.sha256, text: '' }
+  })
+  if (text.trim() === '' && attachments.length === 0) throw invalidPart(index, 'text', '请输入文章正文。', 'Enter the article text.')
+  if (fileId !== null) throw invalidPart(index, 'fileId', '文件请作为单独的章节添加。', 'Add the file as a chapter of its own.')
+  if (document !== null && documentAssetIds(document).length > 0)
+    throw invalidPart(
+      index,
+      'document',
+      '音视频请作为单独的章节添加，以便离线学习。',
+      'Add audio and video as chapters, so that they work offline.',
+    )
+  return { text, document, attachments, mediaType: 'text/plain', bytes: Buffer.byteLength(text) + sumBytes(attachments) }
+}
+
+async function buildFile(
+  ctx: Context,
+  { text, fileId, assetId = null }: PartInput,
+  media: (typeof mediaOf)[keyof typeof mediaOf],
+  index: number,
+  files: ReadonlyMap<string, StoredFile>,
+): Promise<Content> {
+  const asset = assetId === null ? undefined : (await describeDownloads(ctx, [assetId])).get(assetId)
+  const file = assetId === null ? files.get(fileId ?? '') : asset && { ...asset, id: asset.fileId, pages: null }
+  if (file === undefined) throw invalidPart(index, 'fileId', `请先上传或选择${media.zh}。`, `Upload or choose ${media.en} first.`)
+  const { id, mediaType, bytes, sha256, pages } = file
+  if (!media.pattern.test(mediaType))
+    throw invalidPart(index, 'fileId', `仅支持${media.zh}，请重新选择文件。`, `This must be ${media.en}; choose another file.`)
+  return { text, fileId: id, assetId, mediaType, bytes, sha256, attachments: pages ?? [] }
+}
 
 /**
- * Validates the parts and returns them in stored form. Each file must have been uploaded by the caller or be in the pack already.
- * @throws DomainError INVALID with the path of the part
+ * Validates the chapters and returns them in stored form.
+ * @param before the course's published chapters, then its pending ones
+ * @throws DomainError INVALID with the path of the chapter
  */
-export async function buildParts(ctx: Context, inputs: readonly Input[], before: readonly StoredPart[]): Promise<StoredPart[]> {
-  const existingFileIds = before.flatMap(({ fileId }) => fileId ?? [])
-  const requestedFileIds = inputs.flatMap(({ fileId }) => fileId ?? [])
-  const files = await ctx.query(sql<UploadedFile>`
-    select id, media_type, bytes, encode(sha256, 'hex') as sha256 from platform.file
-    where id = any(${requestedFileIds}::uuid[]) and (account_id = ${ctx.account.id} or id = any(${existingFileIds}::uuid[]))`)
-  const byId = new Map(files.map((file) => [file.id, file]))
-  if (new Set(inputs.map(({ id }) => id)).size !== inputs.length)
-    throw invalidPartError(0, 'id', '内容编号不能重复。', 'Each section needs a unique ID.')
-  return inputs.map((input, index) => (input.kind === 'ARTICLE' ? buildArticlePart(input, index) : buildFilePart(input, index, byId)))
+export async function buildParts(ctx: Context, node: Node, sent: readonly PartInput[], before: readonly Part[]): Promise<Part[]> {
+  if (new Set(sent.map(({ id }) => id)).size !== sent.length)
+    throw invalidPart(0, 'id', '内容编号不能重复。', 'Each section needs a unique ID.')
+  const stored = new Map(before.map((part) => [part.id, part]))
+  const inputs = sent.map((input) => withStoredValues(input, stored.get(input.id)))
+  const files = await loadUsableFiles(ctx, inputs, before)
+  const parts: Part[] = []
+  for (const [index, input] of inputs.entries()) {
+    const { id, kind, title } = input
+    const empty = { ...partDefaults, id, kind, title, text: '', fileId: null, sha256: '' }
+    if (kind === 'QUIZ') {
+      const questions = await getQuizQuestions(ctx, node, input.questionIds ?? [], `body.parts.${index}.questionIds`)
+      parts.push({ ...empty, questions, mediaType: 'application/json', bytes: Buffer.byteLength(JSON.stringify(questions)) })
+    } else
+      parts.push({
+        ...empty,
+        ...(kind === 'ARTICLE' ? buildArticle(input, index, files) : await buildFile(ctx, input, mediaOf[kind], index, files)),
+      })
+  }
+  return parts
 }
 
-function buildArticlePart({ id, kind, title, text, fileId }: Input, index: number): StoredPart {
-  if (text.trim() === '') throw invalidPartError(index, 'text', '请输入文章正文。', 'Enter the article text.')
-  if (fileId !== null)
-    throw invalidPartError(index, 'fileId', '文章仅支持文字，文件请单独添加。', 'Articles are text only. Add the file separately.')
-  return { id, kind, title, text, fileId: null, mediaType: 'text/plain', bytes: Buffer.byteLength(text), sha256: '' }
-}
+/** The bytes that a phone downloads. It takes the pages of a converted document instead of the PDF. */
+export const countDownloadBytes = (parts: readonly Part[]): number =>
+  sumBytes(
+    parts.flatMap((part): { bytes: number }[] => (part.kind === 'BOOKLET' && part.attachments.length > 0 ? part.attachments : [part])),
+  )
 
-function buildFilePart({ id, kind, title, text, fileId }: Input, index: number, files: ReadonlyMap<string, UploadedFile>): StoredPart {
-  const media = mediaOf[kind as keyof typeof mediaOf]
-  const file = files.get(fileId ?? '')
-  if (file === undefined) throw invalidPartError(index, 'fileId', `请先上传${media.zh}。`, `Upload ${media.en} first.`)
-  if (!media.fits(file.mediaType))
-    throw invalidPartError(index, 'fileId', `仅支持${media.zh}，请重新选择文件。`, `This must be ${media.en}; choose another file.`)
-  return { id, kind, title, text, fileId: file.id, mediaType: file.mediaType, bytes: file.bytes, sha256: file.sha256 }
+/** Adds the current file and the captions of each library asset, because transcoding it again replaces its file. */
+export async function withCurrentAssets(ctx: Context, parts: readonly Part[]): Promise<Part[]> {
+  const downloads = await describeDownloads(ctx, assetIdsOf(parts))
+  return parts.map((part) => ({ ...partDefaults, ...part, ...downloads.get(part.assetId ?? '') }))
 }

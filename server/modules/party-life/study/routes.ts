@@ -1,9 +1,13 @@
+import * as courses from '#contract/party-life/courses'
 import * as contract from '#contract/party-life/study'
-import { handle, type RouteHandler, type Services } from '#platform'
+import { handle, handleInSteps, type RouteHandler, type Services } from '#platform'
 import { getStudyPlan, setStudyPlan } from './collective.ts'
 import { listBranchLedgers, myLedger, yearOf } from './ledger.ts'
 import { fileOfPart, getPack, listOffered, listPublished, submitPack, withdrawPack } from './packs.ts'
 import { answerQuestion, createQuestion, listBranchQuestions, listOwnQuestions } from './questions.ts'
+import { listAssignableCourses, listAssignments, listCompletions, putAssignment } from './assignments.ts'
+import { putDocument } from './documents/upload.ts'
+import { finishChapter, getMyStudy } from './progress.ts'
 import { countAudience } from './audience.ts'
 
 export function routes(services: Services): RouteHandler[] {
@@ -28,5 +32,19 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.listQuestions, (ctx, { node, query }) => listBranchQuestions(ctx, node, query)),
     handle(contract.answerQuestion, (ctx, { node, params, body }) => answerQuestion(ctx, node, params.questionId, body.text)),
     handle(contract.listMyQuestions, (ctx) => listOwnQuestions(ctx)),
+    handle(courses.getMyStudy, getMyStudy),
+    handle(courses.finishChapter, (ctx, { params, body }) => finishChapter(ctx, params, body)),
+    handle(courses.listAssignments, (ctx, { node, query }) => listAssignments(ctx, node, query)),
+    handle(courses.listAssignableCourses, (ctx, { node }) => listAssignableCourses(ctx, node)),
+    handle(courses.putAssignment, (ctx, { node, params, body }) => putAssignment(ctx, node, params.assignmentId, body)),
+    handle(courses.listCompletions, (ctx, { node, params, query }) => listCompletions(ctx, node, params.assignmentId, query), {
+      atOnce: 3,
+      mostWaiting: 60,
+    }),
+    handleInSteps(
+      courses.putCourseDocument,
+      ({ params, query, body }, within) => putDocument(within, services, { ...params, ...query }, body),
+      { atOnce: 1, mostWaiting: 4 },
+    ),
   ]
 }

@@ -66,7 +66,11 @@ describe('a pack', () => {
     expect(await offeredTitles(await testApp.signIn('MEMBER', '丙村党支部'))).not.toContain('只给甲镇')
     const elsewhere = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
     expect(await elsewhere.refusal(study.getPack, { params: { packId: pack.id } })).toMatchObject({ status: 404 })
-    expect(await (await testApp.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({ items: [], next: null })
+    expect(await (await testApp.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({
+      items: [],
+      next: null,
+      topics: [],
+    })
   })
 
   test('cannot be published by a town under the id of a provincial pack', async () => {

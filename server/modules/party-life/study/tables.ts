@@ -1,3 +1,4 @@
+import { assignmentAudiences } from '#contract/party-life/courses'
 import type { TableDefinition } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -7,4 +8,8 @@ export const tables: TableDefinition[] = [
   { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'study.learned', placement: 'distributed', by: 'county' },
   { table: 'study.question', placement: 'distributed', by: 'county' },
+  { table: 'study.document', placement: 'local', open: 'no persons' },
+  { table: 'study.progress', placement: 'local' },
+  { table: 'study.completion', placement: 'local' },
+  { table: 'study.assignment', placement: 'local', open: 'no persons', values: { audience: assignmentAudiences } },
 ]

@@ -107,7 +107,7 @@ function fieldsToPrint(guide: Guide, caseDetail: Case, entry: Entry): Form<Compi
 }
 
 /** Fills in a document's template paragraphs (`reads` in procedures/engine/procedure.ts) with the answers at this entry. */
-function fillTemplate(reads: readonly string[], guide: Guide, caseDetail: Case, entry: Entry): string[] {
+export function fillTemplate(reads: readonly string[], guide: Guide, caseDetail: Case, entry: Entry): string[] {
   const latestAnswers = answersAtEntry(guide, caseDetail, entry)
   const steps = caseDetail.entries.slice(0, caseDetail.entries.indexOf(entry) + 1)
   const fields = Object.fromEntries(Object.keys(guide.forms).flatMap((name) => Object.entries(formOf(guide, name))))

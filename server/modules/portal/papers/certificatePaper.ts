@@ -16,6 +16,7 @@ import {
   rulingParagraphs,
   formatAnswers,
 } from './caseFormat.ts'
+import { fillTemplate } from './casePaper.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, dayOfMoment } from './format.ts'
@@ -92,10 +93,17 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
   pdf.centred(title, { ...heading, size: Math.max(20, Math.min(heading.size, Math.floor(440 / title.length))) }, true)
   pdf.centred(`编号　${numberInParts(caseDetail.number)}`, { size: 12, lead: 30 })
   pdf.gap(isFull ? 8 : 28)
-  pdf.paragraph(`根据${guide.source.zh}${basis}，${isDecision ? '作出本决定' : '特发此证'}。`, isFull ? small : body)
-  pdf.gap(14)
-  const rows = facts.map(([name = '', text = '']) => [centred(name, true), { text }])
-  pdf.table([120, 328], rows, { height: isFull ? 0 : 36 })
+  const { reads } =
+    Object.values(findProcedure(caseDetail.procedure, caseDetail.version)?.states ?? {}).find(({ paper }) => paper?.zh === title) ?? {}
+  if (reads !== undefined && entry !== undefined) {
+    for (const text of fillTemplate(reads, guide, caseDetail, entry)) pdf.paragraph(text)
+    if (present.edition > 1) pdf.paragraph(`补发：${reissueNote}`, note)
+  } else {
+    pdf.paragraph(`根据${guide.source.zh}${basis}，${isDecision ? '作出本决定' : '特发此证'}。`, isFull ? small : body)
+    pdf.gap(14)
+    const rows = facts.map(([name = '', text = '']) => [centred(name, true), { text }])
+    pdf.table([120, 328], rows, { height: isFull ? 0 : 36 })
+  }
   if (isDecision) {
     pdf.gap(8)
     for (const text of ruling ?? []) pdf.paragraph(text, small)
@@ -109,7 +117,7 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
   pdf.attach('certificate.sd-jwt', 'application/dc+sd-jwt', new URL(address).hash.slice(1))
   const below = pdf.room - qrSize - 10
   pdf.gap(36)
-  pdf.right(`${isDecision ? '决定' : '发证'}机关（盖章）`, small, 0)
+  pdf.right(`${isDecision ? '决定' : '发证'}${reads === undefined ? '机关' : '单位'}（盖章）`, small, 0)
   pdf.right(present.office, present.office.length > 19 ? note : small, 0)
   pdf.right(formatDay(validFrom), small, 0)
   pdf.gap(pdf.room - below)

@@ -11,7 +11,7 @@ import { centred, note, PdfDocument, small } from './pdfDocument.ts'
  * @param today the print date
  */
 export async function writeStudyLedger(
-  { year, learning, items, classes }: z.output<typeof Ledger>,
+  { year, learning, items, classes, online, onlineTenths }: z.output<typeof Ledger>,
   { name, home, today }: { name: string; home: Node | undefined; today: string },
 ): Promise<Buffer> {
   const title = `${year}年党员学习台账`
@@ -35,7 +35,16 @@ export async function writeStudyLedger(
     ])
   if (rows.length === 0) pdf.paragraph('本年度暂无集体学习记录', small, 0)
   else pdf.table([84, 300, 64], rows, { head: ['日期', '活动与学习内容', '学时'].map((text) => centred(text, true)) })
+  if (online.length > 0) {
+    pdf.heading(`网络学习（${formatStudyHours(onlineTenths)}学时）`, small)
+    const courseRows = online.map(({ completedOn, title: text, minutes }) => [
+      centred(completedOn),
+      { text },
+      centred(formatStudyHours(toStudyHourTenths(minutes, ruleContext))),
+    ])
+    pdf.table([84, 300, 64], courseRows, { head: ['完成日期', '课程', '学时'].map((text) => centred(text, true)) })
+  }
   pdf.gap(14)
-  pdf.paragraph(`根据已确认的会议记录和参训记录生成，仅统计集体学习和集中培训，自学不计入学时。${today}`, note, 0)
+  pdf.paragraph(`根据已确认的会议记录和参训记录生成，网络学习单列，不计入集体学习和集中培训学时。${today}`, note, 0)
   return pdf.finish()
 }

@@ -303,6 +303,17 @@ export class PdfDocument {
     this.#doc.compress = true
   }
 
+  /** Fills the current page with a name card that stands when folded in the middle, so the upper half is upside down. */
+  tentCard(name: string): void {
+    const size = Math.min(130, Math.floor(textWidth / Math.max(1, Array.from(name).length)))
+    for (const degrees of [0, 180]) {
+      this.#doc.save().rotate(degrees, { origin: [page.width / 2, page.height / 2] })
+      this.#y = page.height / 2 + 40
+      this.centred(name, { size, lead: 170 }, true)
+      this.#doc.restore()
+    }
+  }
+
   /** Draws a certificate's double border on the current page. */
   frame(): void {
     for (const [inset, weight] of [

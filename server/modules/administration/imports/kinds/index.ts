@@ -6,6 +6,7 @@ import { itemsImport } from './items.ts'
 import { organisationsImport } from './organisations.ts'
 import { pastCasesImport } from './pastCases.ts'
 import { postsImport } from './posts.ts'
+import { questionsImport } from './questions.ts'
 import { registersImport } from './registers.ts'
 import { rosterImport } from './roster.ts'
 import { staffImport } from './staff.ts'
@@ -19,4 +20,5 @@ export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   items: itemsImport,
   registers: registersImport,
   'past-cases': pastCasesImport,
+  questions: questionsImport,
 }

@@ -20,7 +20,8 @@ function encodingsOf(bytes: Buffer): string[] {
   return ['utf-8', 'gb18030']
 }
 
-function decodeText(bytes: Buffer): string {
+/** Decodes UTF-8, UTF-16 or GBK. @throws DomainError INVALID */
+export function decodeText(bytes: Buffer): string {
   for (const encoding of encodingsOf(bytes)) {
     try {
       return new TextDecoder(encoding, { fatal: true }).decode(bytes)

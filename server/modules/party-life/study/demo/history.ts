@@ -1,7 +1,8 @@
-/** Demo history: a study pack from each demo user's committee that has none. */
+/** Demo history: a study pack from each demo user's committee that has none, and assignments. */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert } from '#platform'
 import { addDays, addYears, dayOf } from '#rules'
+import { addAssignments } from './assignments.ts'
 import { article } from './seed.ts'
 
 const packs: [organisationId: string, title: string, text: string][] = [
@@ -43,6 +44,7 @@ const packs: [organisationId: string, title: string, text: string][] = [
 ]
 
 export async function seedHistory(ctx: Context): Promise<void> {
+  await addAssignments(ctx)
   const today = dayOf(ctx.now)
   for (const [n, [organisationId, title, text]] of packs.entries()) {
     const node = await findNode(ctx, organisationId)

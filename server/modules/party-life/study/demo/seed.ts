@@ -8,9 +8,11 @@ import { addDays, addYears, dayOf } from '#rules'
 import { buildBookletPdf } from './booklet.ts'
 import { generateBellsWav } from './sound.ts'
 import { borderText, fraudText, lawText } from './texts.ts'
+import { addCourses } from './courses.ts'
+import { partDefaults } from '../parts.ts'
 import { recomputeAllCredits } from '../credits.ts'
 
-type Parts = z.output<typeof Part>[]
+type Parts = Part[]
 type Items = z.output<typeof StudyItem>[]
 
 const borderTown = demoId('committee', '532530102000')
@@ -21,11 +23,13 @@ const branchKinds: readonly OrganisationKind[] = ['BRANCH']
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
   await addPacks(ctx, services)
+  await addCourses(ctx, services)
   await addCollective(ctx)
   await recomputeAllCredits(ctx)
 }
 
 export const article = (name: string, title: string, text: string): Parts[number] => ({
+  ...partDefaults,
   id: demoId('part', name),
   kind: 'ARTICLE',
   title,
@@ -50,7 +54,7 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
       bytes,
       sha256,
     } = await files.put(ctx, demoId('file', name), file, await files.prepare(content), publisher)
-    return { id: demoId('part', name), kind, title, text: '', fileId, mediaType, bytes, sha256 }
+    return { ...partDefaults, id: demoId('part', name), kind, title, text: '', fileId, mediaType, bytes, sha256 }
   }
   const packs = [
     {

@@ -1,0 +1,89 @@
+/** Reviews of a new or changed course or exhibition hall. The owning module opens the case, holds the content and publishes it. */
+import type { LocalizedText } from '#rules'
+import { type Procedure, procedure } from '../engine/procedure.ts'
+import * as reviewed from './threeReviews.ts'
+
+const { FIRST, SECOND, FINAL, RETURNED, DROPPED } = reviewed.states
+const { first, second, final, lapse } = reviewed.steps(['open', 'correct'], [{ when: reviewed.hasPassed, to: 'APPROVED' }])
+const underReview = ['FIRST', 'SECOND', 'FINAL'] as const
+
+interface ReviewedContent extends Pick<Procedure, 'code' | 'words' | 'about'> {
+  /** The name of the opening form. Its field `<form>Id` holds the id of the content. */
+  form: 'pack' | 'hall'
+  /** The label of the step that ends the review of withdrawn content. */
+  withdrawn: LocalizedText
+}
+
+const defineReview = ({ form, withdrawn, ...names }: ReviewedContent): Procedure =>
+  procedure<Procedure>({
+    ...names,
+    version: 1,
+    area: 'education',
+    basis: 'PUBLISH-REVIEW',
+    sides: reviewed.sides,
+    forms: {
+      [form]: {
+        title: { words: { zh: '标题', en: 'Title' }, type: 'text', listed: true, brought: true },
+        [`${form}Id`]: { words: names.words, type: 'own', brought: true },
+      },
+      review: reviewed.forms.review,
+      why: reviewed.forms.why,
+    },
+    inner: ['review', 'why'],
+    opens: { by: 'staff', form, state: 'FIRST' },
+    states: { FIRST, SECOND, FINAL, RETURNED, DROPPED, APPROVED: { words: { zh: '已发布', en: 'Published' }, end: 'done' } },
+    steps: {
+      first,
+      second,
+      final,
+      lapse,
+      correct: {
+        words: { zh: '重新提交审核', en: 'Resubmit for review' },
+        from: 'RETURNED',
+        by: 'staff',
+        to: 'FIRST',
+        form,
+        most: 30,
+      },
+      withdraw: {
+        words: { zh: '撤回审核', en: 'Withdraw from review' },
+        from: [...underReview, 'RETURNED'],
+        by: 'staff',
+        to: 'DROPPED',
+        form: 'why',
+        anytime: true,
+      },
+      // An edit during the review takes this step and then `correct`, so the reviews start again and the editor counts as an author.
+      restart: { words: { zh: '内容已修改', en: 'Content changed' }, from: underReview, by: 'machine', to: 'RETURNED', anytime: true },
+      cancel: {
+        words: withdrawn,
+        from: [...underReview, 'RETURNED'],
+        by: 'machine',
+        to: 'DROPPED',
+        anytime: true,
+      },
+    },
+    whole: [],
+  })
+
+export const studyPack = defineReview({
+  code: 'study-pack',
+  words: { zh: '学习资料', en: 'Study material' },
+  about: {
+    zh: '新增或修改的学习资料经三审三校后发布。请在“学习资源”中编写并提交。',
+    en: 'New or changed study material is published after three reviews. Write and submit it under Study materials.',
+  },
+  form: 'pack',
+  withdrawn: { zh: '学习资料已撤回', en: 'Study material withdrawn' },
+})
+
+export const exhibitionHall = defineReview({
+  code: 'exhibition-hall',
+  words: { zh: '网上展厅', en: 'Online hall' },
+  about: {
+    zh: '新建或修改的网上展厅经三审三校后开放。请在“网上展厅”中布展并提交。',
+    en: 'A new or changed hall opens after three reviews. Build and submit it under Online halls.',
+  },
+  form: 'hall',
+  withdrawn: { zh: '展厅已关闭', en: 'Hall closed' },
+})

@@ -1,0 +1,119 @@
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { listBankQuestions } from '#contract/party-life/questionbank'
+import { createTestApp, type TestApp } from '#test-app'
+import { importFile, type ImportInput, undoFile } from '../../../../test/importFile.ts'
+import { readQuestionText } from '../questionText/read.ts'
+import { questionsFormat } from './questionsFormat.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+
+let testApp: TestApp
+beforeAll(async () => {
+  testApp = await createTestApp()
+})
+afterAll(() => testApp.close())
+
+const format = questionsFormat('EXAM')
+const parseCells = (cells: Record<string, string>) => format.parse({ cells } as Parameters<typeof format.parse>[0])
+
+/** Returns each question of a text, or its first problem. */
+function parseText(text: string) {
+  const [header, ...rows] = readQuestionText(Buffer.from(text), 'a.txt')?.sheets[0]?.rows ?? []
+  const keys = header?.cells.map((name) => format.fields.find(({ heading }) => heading.zh === name)?.key) ?? []
+  return rows.map(({ cells }) => {
+    const { value, problems } = parseCells(Object.fromEntries(keys.map((key, n) => [key, cells[n]])))
+    return value ?? problems[0]?.message.zh
+  })
+}
+
+const options = { optionA: '甲', optionB: '乙', optionC: '丙', optionD: '丁' }
+
+test.each(['ABD', 'a,b,d', 'Ａ、Ｂ、Ｄ', 'D B A', 'A；B；D。'])('the key %s names three options', (key) => {
+  expect(parseCells({ stem: '题', ...options, key }).value).toMatchObject({ type: 'MULTIPLE', key: ['A', 'B', 'D'] })
+})
+
+test.each([
+  ['对', 'A'],
+  ['√', 'A'],
+  ['正确', 'A'],
+  ['×', 'B'],
+  ['错误', 'B'],
+])('the key %s is read as true or false', (key, letter) => {
+  expect(parseCells({ stem: '题', key }).value).toMatchObject({ type: 'TRUE_FALSE', key: [letter] })
+})
+
+test('numbered text from Word keeps its sections, inline keys and explanations', () => {
+  const text = `党务知识测试
+一、单项选择题（每题2分）
+1．预备期为（B）。
+A．半年 B．一年 C．两年
+2、党费按什么交纳？
+A、月
+B、年
+答案：A
+解析：按月交纳。
+二、判断题
+3. 预备党员有表决权。（×）
+三、填空题
+4. 三会一课中的课指____，每年至少讲____次。
+答案：党课；1|一`
+  expect(parseText(text)).toMatchObject([
+    { type: 'SINGLE', stem: '预备期为（　）。', options: ['半年', '一年', '两年'], key: ['B'] },
+    { type: 'SINGLE', options: ['月', '年'], key: ['A'], explanation: '按月交纳。' },
+    { type: 'TRUE_FALSE', key: ['B'] },
+    { type: 'FILL_IN', key: ['党课', '1|一'] },
+  ])
+})
+
+test('Aiken is read with or without blank lines', () => {
+  const text = 'Which river is red?\r\nA. Honghe\r\nB. Nujiang\r\nANSWER: A\r\nWhich is a lake?\r\nA) Ailao\r\nB) Dianchi\r\nANSWER: B\r\n'
+  expect(parseText(text)).toMatchObject([
+    { stem: 'Which river is red?', options: ['Honghe', 'Nujiang'], key: ['A'] },
+    { stem: 'Which is a lake?', options: ['Ailao', 'Dianchi'], key: ['B'] },
+  ])
+})
+
+test('GIFT is read with titles, weights, feedback and escapes, and an unsupported type is named', () => {
+  const text = String.raw`// A comment
+$CATEGORY: top/Rivers
+
+::Q1:: Is 1 \= 1? {T}
+
+::Q2::[html]<p>Pick two.</p>{~%50%Tea#Yes ~%50%Rice ~%-100%Ice ####Both grow here.}
+
+The capital is {=Kunming =昆明} today.
+
+Describe your village. {}
+
+Match these. {=a -> 1 =b -> 2}`
+  expect(parseText(text)).toMatchObject([
+    { type: 'TRUE_FALSE', stem: 'Is 1 = 1?', key: ['A'], topic: 'Rivers' },
+    { type: 'MULTIPLE', stem: 'Pick two.', options: ['Tea', 'Rice', 'Ice'], key: ['A', 'B'], explanation: 'Both grow here.' },
+    { type: 'FILL_IN', stem: 'The capital is ____ today.', key: ['Kunming|昆明'] },
+    { type: 'ESSAY' },
+    expect.stringContaining('匹配题'),
+  ])
+})
+
+test('a key that names no option fails with its row, a second import adds nothing, and undo retires the questions', async () => {
+  const person = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const into = testApp.node('甲县委')
+  const load = (file: ImportInput['file'], name?: string) => importFile(testApp, person, { kind: 'questions', into, file, name })
+  const stems = async () =>
+    (await person.call(listBankQuestions, { params: { organisationId: into.id }, query: {} })).items.map(({ stem }) => stem)
+  const sheet = [
+    ['题目', 'A', 'B', '正确答案'],
+    ['预备期多长？', '半年', '一年', 'b'],
+    ['党费怎么交？', '按月', '按年', 'E'],
+  ]
+  const first = await load(sheet)
+  expect(first.outcomes).toEqual(['added', 'failed'])
+  expect(first.rows[1]).toMatchObject({
+    line: 3,
+    problems: [{ field: 'key', message: { zh: expect.stringContaining('“E”没有对应的选项') } }],
+  })
+  expect((await load(Buffer.from('1. 预备期多长？\nA. 半年\nB. 一年\n答案：B'), '试题.txt')).outcomes).toEqual(['unchanged'])
+  expect(await stems()).toEqual(['预备期多长？'])
+  await undoFile(testApp, person, first.id)
+  expect(await stems()).toEqual([])
+})

@@ -1,0 +1,113 @@
+/** Decides who graduates (结业). The step `graduate` of an enrolment issues the certificate, and the ledger reads its hours. */
+import { activeStates, admittedStates, type BatchResult, type listResults as listResultsOperation } from '#contract/education/classes'
+import type { AttemptRow, Exam } from '#contract/education/exams'
+import type { Lesson } from '#contract/education/timetable'
+import type { ReturnsOf } from '#contract/operation'
+import { applyAutomaticStep, readCaseDetail } from '#modules/core/cases'
+import { type Context, domainError, DomainError, type LocalizedText, type Services, sql } from '#platform'
+import { dayOf } from '#rules'
+import { listAttemptRows } from '../exams/grading.ts'
+import { findExam } from '../exams/settings.ts'
+import { listAttendance } from '../lessons/attendance.ts'
+import { listLessons } from '../lessons/read.ts'
+import { forEachMember, takeStep } from './enrolments.ts'
+import { getSettings } from './quotas.ts'
+import { assertNotCancelled, listLearners, type OwnClass } from './read.ts'
+
+type Result = ReturnsOf<typeof listResultsOperation>['items'][number]
+
+/** A course counts with its nominal length, because it may be open for days. */
+async function weighLessons(ctx: Context, lessons: readonly Lesson[]): Promise<Map<string, number>> {
+  const packIds = lessons.flatMap(({ packId }) => packId ?? [])
+  const packs = await ctx.query(sql<{ id: string; minutes: number }>`select id, minutes from study.pack where id = any(${packIds}::uuid[])`)
+  const minutesOf = ({ packId, startsAt, endsAt }: Lesson) =>
+    packs.find(({ id }) => id === packId)?.minutes ?? (Date.parse(endsAt) - Date.parse(startsAt)) / 60_000
+  return new Map(lessons.map((lesson) => [lesson.id, minutesOf(lesson)]))
+}
+
+function findExamObstacle(exam: Exam | undefined, attempts: readonly AttemptRow[]): LocalizedText | null {
+  if (exam === undefined || attempts.some(({ isPassed }) => isPassed)) return null
+  if (attempts.length === 0) return { zh: '未参加考试', en: 'Has not taken the exam' }
+  return attempts.some(({ mark }) => mark === null)
+    ? { zh: '尚未交卷或待阅卷', en: 'Not yet handed in or marked' }
+    : { zh: '考试未合格', en: 'Failed the exam' }
+}
+
+async function calculateResults(ctx: Context, own: OwnClass, memberIds?: readonly string[]): Promise<Result[]> {
+  const learners = (await listLearners(ctx, own.id, memberIds)).filter(({ state }) => admittedStates.includes(state))
+  const ids = learners.map(({ memberId }) => memberId)
+  const [lessons, exam, { minAttendancePercent: least }] = await Promise.all([
+    listLessons(ctx, own.id),
+    findExam(ctx, own.id),
+    getSettings(ctx, own.id),
+  ])
+  const weights = await weighLessons(ctx, lessons)
+  const total = [...weights.values()].reduce((sum, minutes) => sum + minutes, 0)
+  const attended = (await listAttendance(ctx, lessons, ids)).filter(({ state }) => state === 'ATTENDED')
+  const attendance = Map.groupBy(attended, ({ memberId }) => memberId)
+  const attempts = Map.groupBy(await listAttemptRows(ctx, own.id, ids), ({ memberId }) => memberId)
+  return learners.map(({ path: _path, ...learner }) => {
+    const minutes = (attendance.get(learner.memberId) ?? []).reduce((sum, { lessonId }) => sum + (weights.get(lessonId) ?? 0), 0)
+    const percent = total === 0 ? null : Math.floor((minutes * 100) / total)
+    const hours = total === 0 || minutes === total ? own.hours : Math.floor((own.hours * minutes * 2) / total) / 2
+    const taken = attempts.get(learner.memberId) ?? []
+    const marks = taken.flatMap(({ mark }) => mark ?? [])
+    const tooLittle = {
+      zh: `出勤${percent}%，要求${Math.max(1, least)}%以上且满半学时`,
+      en: `Attended ${percent}%; ${least}% and half an hour are required`,
+    }
+    const obstacle = (percent ?? 100) < least || hours < 0.5 ? tooLittle : findExamObstacle(exam, taken)
+    return {
+      ...learner,
+      attendancePercent: percent,
+      mark: marks.length === 0 ? null : Math.max(...marks),
+      hours,
+      obstacle: learner.state === 'GRADUATED' ? null : activeStates.includes(learner.state) ? obstacle : learner.stateName,
+    }
+  })
+}
+
+export async function listResults(ctx: Context, own: OwnClass): Promise<{ items: Result[] }> {
+  const items = await calculateResults(ctx, own)
+  ctx.audit({ operation: 'training.listResults', county: own.node.county, subjectId: own.id, rows: items.length })
+  return { items }
+}
+
+/** Ends a class on its last day instead of the night after, once its lessons in a room or by video are over. */
+async function endClass(ctx: Context, services: Services, own: OwnClass): Promise<void> {
+  assertNotCancelled(own)
+  if (own.state !== 'ANNOUNCED') return
+  const lessons = await listLessons(ctx, own.id)
+  if (dayOf(ctx.now) < own.lastDay || lessons.some(({ mode, endsAt }) => mode !== 'COURSE' && new Date(endsAt) > ctx.now))
+    throw domainError(
+      'WRONG_STATE',
+      `培训尚未结束，请在${own.lastDay}最后一课结束后办理结业。`,
+      `The class is not over. Graduate learners after its last lesson on ${own.lastDay}.`,
+    )
+  await applyAutomaticStep(ctx, services, own.detail, 'end')
+}
+
+/** Graduates those of the members who meet the conditions. Idempotent. @throws DomainError WRONG_STATE if the class is not over */
+export async function graduateLearners(
+  ctx: Context,
+  services: Services,
+  own: OwnClass,
+  memberIds: readonly string[],
+): Promise<BatchResult> {
+  await endClass(ctx, services, own)
+  const results = await calculateResults(ctx, own, memberIds)
+  return forEachMember(ctx, memberIds, async (part, memberId) => {
+    const result = results.find((each) => each.memberId === memberId)
+    if (result === undefined) throw domainError('WRONG_STATE', '该党员未被本班录取。', 'This member was not admitted to the class.')
+    const { caseId, state, stateName, obstacle, hours } = result
+    if (obstacle !== null) throw new DomainError('WRONG_STATE', { sentence: obstacle })
+    if (state === 'GRADUATED') return stateName
+    // A job carries changes and the end of the class to its enrolments, and may not have run yet.
+    const read = () => readCaseDetail(part, services, sql`k.id = ${caseId}`, true)
+    const { answers } = (await read()).life
+    if (answers['hours'] !== own.hours || answers['lastDay'] !== own.lastDay)
+      await applyAutomaticStep(part, services, await read(), 'changed')
+    await applyAutomaticStep(part, services, await read(), 'end')
+    return takeStep(part, services, own.node, caseId, 'graduate', hours < own.hours ? { part: hours } : {})
+  })
+}

@@ -1,0 +1,139 @@
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { enrolMembers, getClassPaper } from '#contract/education/classes'
+import * as exams from '#contract/education/exams'
+import type { BodyIn } from '#contract/operation'
+import { type BankQuestion, listQuestionVersions, putBankQuestion } from '#contract/party-life/questionbank'
+import { setClock } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { runJobToEnd } from '../../../test/passTime.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { addQuestion, openClass } from '../../../test/training.ts'
+
+let testApp: TestApp
+let town: Person
+let learner: Person
+let organisationId: string
+let memberId: string
+
+const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
+
+beforeAll(async () => {
+  testApp = await createTestApp()
+  organisationId = testApp.node('甲镇党委').id
+  ;[memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  learner = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
+})
+afterAll(() => testApp.close())
+
+/** Opens an exam of two minutes that closes in five, with ten marks per question, and starts an attempt. */
+async function start(questions: BankQuestion[], more: Partial<BodyIn<typeof exams.putExam>> = {}) {
+  const params = await openClass(town, organisationId, { lastDay: addDays(dayOf(new Date()), 1) })
+  await town.call(enrolMembers, { params, body: { memberIds: [memberId] } })
+  const sections = questions.map(({ id, type }) => ({ type, marks: 10, questionIds: [id] }))
+  const window = { opensAt: inMinutes(-1).toISOString(), closesAt: inMinutes(5).toISOString() }
+  await town.call(exams.putExam, {
+    params,
+    body: { title: '结业考试', ...window, minutes: 2, maxAttempts: 2, passPercent: 60, sections, ...more },
+  })
+  const again = () => ({ params: { classId: params.classId, attemptId: randomUUID() } })
+  const attempt = await learner.call(exams.startAttempt, again())
+  const own = { params: { attemptId: attempt.id } }
+  const save = (responses: [index: number, value: string[], editedAt?: number][], handsIn = false) =>
+    learner.call(exams.saveResponses, {
+      ...own,
+      body: { responses: responses.map(([index, value, editedAt = 0]) => ({ index, value, editedAt })), handsIn },
+    })
+  return { params, attempt, again, save, read: () => learner.call(exams.getMyAttempt, own) }
+}
+
+const question = (values: Parameters<typeof addQuestion>[2] = {}) => addQuestion(town, organisationId, values)
+
+test('a learner gets no key until the exam has closed', async () => {
+  const { attempt, save, read } = await start([await question({ explanation: '条例规定' })])
+  const handedIn = await save([[0, ['B']]], true)
+  expect(handedIn).toMatchObject({ mark: 10, isPassed: true })
+  expect(JSON.stringify([attempt, handedIn, await read()])).not.toMatch(/"key"|条例规定/)
+  setClock(inMinutes(6))
+  expect((await read()).questions).toMatchObject([{ solution: { key: ['B'], explanation: '条例规定' } }])
+})
+
+test('a second tab continues the same attempt, and an older answer does not replace a newer one', async () => {
+  const { attempt, again, save } = await start([await question(), await question({ type: 'MULTIPLE', key: ['A', 'C'] })])
+  setClock(inMinutes(1))
+  await save([[0, ['B'], 20_000]])
+  await save([
+    [0, ['A'], 10_000],
+    [1, ['C', 'A'], 10_000],
+  ])
+  const continued = await learner.call(exams.startAttempt, again())
+  expect(continued).toMatchObject({ id: attempt.id, responses: [{ value: ['B'] }, { value: ['C', 'A'] }] })
+  expect(continued.remaining).toBeLessThanOrEqual(60_000)
+  expect(await save([], true)).toMatchObject({ mark: 20 })
+})
+
+test('the server ends an attempt, and answers that arrive later count only if the organiser accepts them', async () => {
+  const { params, attempt, save } = await start([await question(), await question()])
+  await save([[0, ['B']]])
+  setClock(inMinutes(3))
+  await runJobToEnd(testApp.app, 'training.closeExpiredAttempts')
+  expect((await town.call(exams.getExam, { params })).attempts).toMatchObject([{ mark: 10, isPassed: false }])
+  expect(await save([[1, ['B'], 5000]], true)).toMatchObject({ mark: 10, hasLateAnswers: true })
+  const accepted = await town.call(exams.markAttempt, {
+    params: { ...params, attemptId: attempt.id },
+    body: { marks: [], acceptsLateAnswers: true },
+  })
+  expect(accepted).toMatchObject({ mark: 20, isPassed: true, hasLateAnswers: false })
+})
+
+test('an essay waits for its mark, and retakes are limited', async () => {
+  const blanks = await question({ type: 'FILL_IN', stem: '____和____', options: [], key: ['党课', '1|一'] })
+  const { params, attempt, again, save } = await start([blanks, await question({ type: 'ESSAY', options: [], key: [] })], {
+    maxAttempts: 1,
+  })
+  const responses: [number, string[]][] = [
+    [0, ['团课', ' １ ']],
+    [1, ['先通知，再开会。']],
+  ]
+  expect(await save(responses, true)).toMatchObject({ mark: null })
+  const marking = (earned: number) => ({ params: { ...params, attemptId: attempt.id }, body: { marks: [{ index: 1, earned }] } })
+  expect(await town.refusal(exams.markAttempt, marking(11))).toMatchObject({ code: 'INVALID' })
+  expect(await town.call(exams.markAttempt, marking(7.5))).toMatchObject({ mark: 12.5, isPassed: true })
+  expect(await learner.refusal(exams.startAttempt, again())).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('editing a question changes no finished attempt until the organiser regrades it', async () => {
+  const stored = await question()
+  const { params, save } = await start([stored])
+  await save([[0, ['A']]], true)
+  const { id: questionId, organisationId: _id, organisationName: _name, ...content } = stored
+  await town.call(putBankQuestion, { params: { organisationId, questionId }, body: { ...content, key: ['A'] } })
+  expect((await town.call(listQuestionVersions, { params: { organisationId, questionId } })).items.map(({ key }) => key)).toEqual([
+    ['A'],
+    ['B'],
+  ])
+  expect(await town.call(exams.getExam, { params })).toMatchObject({
+    attempts: [{ mark: 0 }],
+    analysis: [{ rightPercent: 0, optionCounts: [1, 0, 0], hasNewKey: true }],
+  })
+  expect(await town.call(exams.regradeQuestion, { params, body: { questionId } })).toEqual({
+    changedCount: 1,
+    newlyPassedCount: 1,
+    newlyFailedCount: 0,
+  })
+  expect(await town.call(exams.getExam, { params })).toMatchObject({
+    attempts: [{ mark: 10 }],
+    analysis: [{ rightPercent: 100, hasNewKey: false }],
+  })
+})
+
+test('a drawn paper takes distinct questions of its topic, prints, and cannot ask for more than the bank has', async () => {
+  for (const stem of ['甲题', '乙题', '丙题']) await question({ stem, topic: '党费' })
+  const drawing = (count: number) => ({ sections: [{ type: 'SINGLE' as const, marks: 5, count, topic: '党费' }] })
+  const { params, attempt } = await start([], drawing(3))
+  expect(attempt.questions.map(({ stem }) => stem).toSorted()).toEqual(['丙题', '乙题', '甲题'])
+  expect(readPdf((await town.ask(getClassPaper, { params, query: { kind: 'EXAM_PAPER' } })).body as Buffer).text).toContain('乙题')
+  await expect(start([], drawing(4))).rejects.toThrow(/INVALID/)
+})

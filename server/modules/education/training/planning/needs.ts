@@ -1,0 +1,46 @@
+/** Reads the computed needs, as counts per unit and as names. */
+import type * as contract from '#contract/education/planning'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { isOnRoster } from '#modules/directory/members'
+import { nameOf, organisationDisplayOrder, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
+import { type Context, invalidCursor, type Node, Scope, sql } from '#platform'
+import { listPlanItems } from './plan.ts'
+
+type Year = ReturnsOf<typeof contract.getTrainingYear>
+type Needs = ReturnsOf<typeof contract.listNeeds>
+
+export async function getTrainingYear(ctx: Context, node: Node, year: string): Promise<Year> {
+  const count = (kind: contract.NeedKind) => sql`${kind}::text, count(*) filter (where n.kind = ${kind})`
+  const [units, finished, running, plan] = await Promise.all([
+    ctx.query(sql<Year['units'][number]>`
+      select o.id as organisation_id, o.short_name as organisation_name,
+        (select jsonb_build_object(${count('NEW_SECRETARY')}, ${count('LEADER_HOURS')}, ${count('MEMBER_HOURS')})
+          from training.need n where n.year = ${year} and n.path >= o.path and n.path < left(o.path, -1) || '0') as counts
+      from organisations.organisation o where o.parent_id = ${node.id} and o.dissolved_on is null and o.kind <> 'GROUP'
+      order by ${organisationDisplayOrder}`),
+    ctx.get(sql<Pick<Year, 'computedAt'>>`
+      select max(finished_at) as computed_at from training.computation where year = ${year} and organisation_id in (${selectOwnAndSuperiorIds(node.path)})`),
+    ctx.find(sql<{ done: number; total: number }>`
+      select done, total from training.computation where year = ${year} and organisation_id = ${node.id} and finished_at is null`),
+    listPlanItems(ctx, node, year),
+  ])
+  return { ...finished, progress: running ?? null, units, plan }
+}
+
+/** The cursor is the number of rows before the page. */
+export async function listNeeds(
+  ctx: Context,
+  node: Node,
+  year: string,
+  { kind, cursor = '0', limit }: QueryOf<typeof contract.listNeeds>,
+): Promise<Needs> {
+  if (!/^\d{1,8}$/.test(cursor)) throw invalidCursor()
+  const rows = await ctx.query(sql<Needs['items'][number]>`
+    select m.id, m.name, ${nameOf(sql`m.organisation_id`)} as organisation_name, n.missing_tenths / 10::float as missing_hours, n.due_on
+    from training.need n join members.member m on m.county = n.county and m.id = n.member_id and ${isOnRoster}
+    where n.year = ${year} and n.kind = ${kind} and ${new Scope(node.path).covers(sql`n.path`)}
+    order by n.path, m.pinyin, m.id limit ${limit + 1} offset ${Number(cursor)}`)
+  const items = rows.slice(0, limit)
+  ctx.audit({ operation: 'training.listNeeds', county: node.county, subjectId: node.id, rows: items.length })
+  return { items, next: rows.length > limit ? String(Number(cursor) + limit) : null }
+}

@@ -1,0 +1,66 @@
+/** Demo data: the province's practice questions, and the exam questions of 金水河镇. */
+import { optionLetters, type QuestionContent, type QuestionType } from '#contract/party-life/quiz'
+import { demoId, findNode } from '#modules/directory/organisations'
+import type { Context } from '#platform'
+import { nationalDefault, rule, ruleInteger } from '#rules'
+import { addQuestions, type NewQuestion } from '../write.ts'
+import { essays, multipleChoices, type NumberFact, numberFacts } from './facts.ts'
+
+type DemoQuestion = NewQuestion & { id: string }
+
+const cite = (ruleId: string): string => `依据：${rule(ruleId, nationalDefault).source}。`
+
+/** Turns a fact into a single-choice, a true-or-false and a fill-in question. `n` varies the place of the right answer. */
+function questionsOf([ruleId, parameter, statement]: NumberFact, n: number): QuestionContent[] {
+  const value = ruleInteger(ruleId, parameter, nationalDefault)
+  const step = value >= 100 ? value / 5 : value >= 24 ? 8 : 1
+  const place = Math.min(n % 4, Math.ceil(value / step) - 1)
+  const options = [0, 1, 2, 3].map((index) => String(parameter === 'quarter' ? index + 1 : value + (index - place) * step))
+  const withValue = (text: string | number) => statement.replace('@', String(text))
+  const shared = { options: [], explanation: `${withValue(value)}${cite(ruleId)}` }
+  // A smaller number, because a larger one would also satisfy "at least".
+  const wrongValue = value > 1 ? value - step : value + step
+  const isTrue = n % 2 === 0
+  return [
+    { ...shared, type: 'SINGLE', stem: withValue('（　）'), options, key: [optionLetters.charAt(options.indexOf(String(value)))] },
+    { ...shared, type: 'TRUE_FALSE', stem: withValue(isTrue ? value : wrongValue), key: [isTrue ? 'A' : 'B'] },
+    {
+      ...shared,
+      type: 'FILL_IN',
+      stem: withValue('____'),
+      key: [value < 10 ? `${value}|${'零一二三四五六七八九'.charAt(value)}` : `${value}`],
+    },
+  ]
+}
+
+function buildQuestions(): DemoQuestion[] {
+  const facts = Object.entries(numberFacts).flatMap(([topic, list]) => list.map((fact) => ({ topic, fact })))
+  const objective = facts.flatMap(({ topic, fact }, n) =>
+    questionsOf(fact, n).map((content, form): NewQuestion => ({ ...content, topic, usage: (n + form) % 4 === 0 ? 'EXAM' : 'PRACTICE' })),
+  )
+  const choices = multipleChoices.flatMap(([ruleId, topic, stem, options, key]) =>
+    (['PRACTICE', 'EXAM'] as const).map((usage): NewQuestion => {
+      const content = { stem, options: options.split(' '), key: key.split(''), explanation: cite(ruleId) }
+      return { ...content, type: 'MULTIPLE', topic, usage }
+    }),
+  )
+  const written = essays.map(([ruleId, topic, stem, answer]): NewQuestion => {
+    return { type: 'ESSAY', stem, options: [], key: [answer], explanation: cite(ruleId), topic, usage: 'EXAM' }
+  })
+  return [...objective, ...choices, ...written].map((question, n) => ({ ...question, id: demoId('question', `${n}`) }))
+}
+
+/** Lists the demo's questions of one usage, for the quizzes and exams of other modules. */
+export const listDemoQuestionIds = (usage: NewQuestion['usage'], { topic, type }: { topic?: string; type?: QuestionType }): string[] =>
+  buildQuestions()
+    .filter((each) => each.usage === usage && each.topic === (topic ?? each.topic) && each.type === (type ?? each.type))
+    .map(({ id }) => id)
+
+export async function seed(ctx: Context): Promise<void> {
+  const owners = { PRACTICE: '530000000000', EXAM: '532530102000' }
+  for (const [usage, questions] of Map.groupBy(buildQuestions(), (question) => question.usage)) {
+    const node = await findNode(ctx, demoId('committee', owners[usage]))
+    if (node === undefined) throw new Error('the organisations of the demo come before its questions')
+    await addQuestions(ctx, node, questions)
+  }
+}

@@ -1,0 +1,72 @@
+/** Reads questions and their versions. */
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/party-life/questionbank'
+import type { QuestionContent } from '#contract/party-life/quiz'
+import { nameOf, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
+import { type Context, invalidCursor, type Node, pageBy, type RawBuilder, sql } from '#platform'
+
+type QuestionList = ReturnsOf<typeof contract.listBankQuestions>
+type Row = Omit<contract.BankQuestion, keyof QuestionContent> & { content: QuestionContent; position: number }
+
+/** One version of a question. */
+export interface QuestionRef {
+  questionId: string
+  version: number
+}
+
+/** SQL: question `q` with its latest revision `r`. */
+export const latestRevisions = sql`questionbank.question q join questionbank.revision r on r.question_id = q.id and r.version = q.version`
+
+/** SQL: is `q` a practice question of the organisation at this path, or of a superior? */
+export const isPracticeFor = (path: string): RawBuilder<boolean> =>
+  sql<boolean>`(q.usage = 'PRACTICE' and q.organisation_id in (${selectOwnAndSuperiorIds(path)}))`
+
+const columns = sql`q.id, q.organisation_id, ${nameOf(sql`q.organisation_id`)} as organisation_name, q.usage, q.topic, q.is_retired,
+  q.version, q.position, r.content`
+const serialize = ({ content, position: _position, ...row }: Row): contract.BankQuestion => ({ ...row, ...content })
+
+export const getQuestion = async (ctx: Context, id: string): Promise<contract.BankQuestion> =>
+  serialize(await ctx.get(sql<Row>`select ${columns} from ${latestRevisions} where q.id = ${id}`))
+
+/** Lists the newest first. A superior's exam questions are left out, because this organiser may have to take that exam. */
+export async function listQuestions(ctx: Context, node: Node, query: QueryOf<typeof contract.listBankQuestions>): Promise<QuestionList> {
+  const { q = '', type = null, usage = null, topic = null, retired, cursor = null, limit } = query
+  if (cursor !== null && !/^\d{1,15}$/.test(cursor)) throw invalidCursor()
+  const isVisible = sql`q.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (q.organisation_id = ${node.id} or q.usage = 'PRACTICE')`
+  const [rows, counts] = await Promise.all([
+    ctx.query(sql<Row>`
+      select ${columns} from ${latestRevisions}
+      where ${isVisible} and q.is_retired = ${retired !== undefined} and position(lower(${q}) in lower(q.stem)) > 0
+        and q.type = coalesce(${type}, q.type) and q.usage = coalesce(${usage}, q.usage) and q.topic = coalesce(${topic}, q.topic)
+        and (${cursor}::bigint is null or q.position < ${cursor}::bigint)
+      order by q.position desc limit ${limit + 1}`),
+    ctx.query(sql<QuestionList['counts'][number]>`
+      select topic, type, usage, count(*)::int as count from questionbank.question q where ${isVisible} and not is_retired
+      group by topic, type, usage order by min(position)`),
+  ])
+  const { items, next } = pageBy(rows, limit, ({ position }) => String(position))
+  return { items: items.map(serialize), next, counts }
+}
+
+export async function listVersions(ctx: Context, node: Node, id: string): Promise<ReturnsOf<typeof contract.listQuestionVersions>> {
+  const rows = await ctx.query(sql<{ content: QuestionContent; version: number; authorName: string; savedAt: string }>`
+    select r.content, r.version, r.author_name, r.saved_at from questionbank.question q join questionbank.revision r on r.question_id = q.id
+    where q.id = ${id} and q.organisation_id = ${node.id} order by r.version desc limit 100`)
+  return { items: rows.map(({ content, ...row }) => ({ ...row, ...content })) }
+}
+
+/** Returns a function that gives the content of each of these versions, keys included. The caller checks access. */
+export async function getRevisions(ctx: Context, refs: readonly QuestionRef[]): Promise<(ref: QuestionRef) => QuestionContent> {
+  const keyOf = ({ questionId, version }: QuestionRef) => `${questionId} ${version}`
+  const wanted = [...new Map(refs.map((ref) => [keyOf(ref), ref])).values()]
+  const rows = await ctx.query(sql<QuestionRef & { content: QuestionContent }>`
+    select question_id, version, content from questionbank.revision
+    join unnest(${wanted.map(({ questionId }) => questionId)}::uuid[], ${wanted.map(({ version }) => version)}::int[]) w(question_id, version)
+      using (question_id, version)`)
+  const contents = new Map(rows.map((row) => [keyOf(row), row.content]))
+  return (ref) => {
+    const content = contents.get(keyOf(ref))
+    if (content === undefined) throw new Error(`question ${keyOf(ref)} was not loaded`)
+    return content
+  }
+}

@@ -1,0 +1,112 @@
+/** Tests progress in courses, assignments, practice, and documents as chapters. */
+import { randomUUID } from 'node:crypto'
+import { buffer } from 'node:stream/consumers'
+import PdfKit from 'pdfkit'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { BodyIn } from '#contract/operation'
+import * as courses from '#contract/party-life/courses'
+import { drawPractice, listPracticeTopics } from '#contract/party-life/questionbank'
+import * as study from '#contract/party-life/study'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { approvePack } from '../../../test/studyPack.ts'
+import { addQuestion } from '../../../test/training.ts'
+
+let testApp: TestApp
+let town: Person
+let member: Person
+let organisationId: string
+const reviewers: Person[] = []
+
+beforeAll(async () => {
+  testApp = await createTestApp()
+  organisationId = testApp.node('甲镇党委').id
+  const [memberId] = await testApp.addMembers('甲村党支部', 3)
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
+  for (const name of ['赵初审', '钱复审', '孙终审']) reviewers.push(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name }))
+})
+afterAll(() => testApp.close())
+
+const article = (text = '第一段。') => ({ id: randomUUID(), kind: 'ARTICLE' as const, title: '读一读', text })
+
+async function publish(body: Partial<BodyIn<typeof study.putPack>>) {
+  const packId = randomUUID()
+  await town.call(study.putPack, { params: { organisationId, packId }, body: { title: '课程', minutes: 45, parts: [article()], ...body } })
+  await approvePack(packId, reviewers)
+  return member.call(study.getPack, { params: { packId } })
+}
+
+const finishing = (packId: string, partId = '', responses = {}) => ({
+  params: { packId, partId },
+  body: { deviceAt: new Date().toISOString(), responses },
+})
+
+test('a course is booked once as online study, after its quiz is passed, and an organiser sees only its completion', async () => {
+  const question = await addQuestion(town, organisationId, { usage: 'PRACTICE' })
+  const { id, parts } = await publish({
+    title: '开好党员大会',
+    parts: [article(), { id: randomUUID(), kind: 'QUIZ', title: '测验', questionIds: [question.id] }],
+  })
+  const params = { organisationId, assignmentId: randomUUID() }
+  await town.call(courses.putAssignment, { params, body: { title: '冬训', audience: 'ALL_MEMBERS', packIds: [id] } })
+  expect((await member.call(courses.getMyStudy, {})).assignments).toMatchObject([{ title: '冬训', courses: [{ packId: id }] }])
+
+  await member.call(courses.finishChapter, finishing(id, parts[0]?.id))
+  expect((await member.ask(courses.finishChapter, finishing(id, parts[1]?.id, { [question.id]: ['A'] }))).status).toBeGreaterThanOrEqual(
+    400,
+  )
+  expect(await town.call(courses.listCompletions, { params, query: {} })).toMatchObject({ learnerCount: 3, completedCount: 0 })
+  const passing = finishing(id, parts[1]?.id, { [question.id]: ['B'] })
+  await Promise.all([member.call(courses.finishChapter, passing), member.call(courses.finishChapter, passing)])
+
+  expect(await member.call(study.getMyLedger, { query: {} })).toMatchObject({
+    online: [{ title: '开好党员大会' }],
+    onlineTenths: 7,
+    learning: { tenths: 0 },
+  })
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const seen = await secretary.call(courses.listCompletions, {
+    params: { ...params, organisationId: testApp.node('甲村党支部').id },
+    query: {},
+  })
+  expect(seen.items.flatMap(({ completedPackIds }) => completedPackIds)).toEqual([id])
+  expect(Object.keys(seen.items[0] ?? {}).toSorted()).toEqual(['completedPackIds', 'memberId', 'name', 'organisationName'])
+})
+
+test('a learning path is offered only to holders of its post', async () => {
+  const { id } = await publish({})
+  const params = { organisationId, assignmentId: randomUUID() }
+  await town.call(courses.putAssignment, { params, body: { title: '新任书记', audience: 'NEW_SECRETARIES', packIds: [id] } })
+  expect((await member.call(courses.getMyStudy, {})).assignments.map(({ title }) => title)).not.toContain('新任书记')
+  expect((await town.call(courses.listAssignableCourses, { params: { organisationId } })).items).toContainEqual({ id, title: '课程' })
+})
+
+test('courses are found by topic and by the text of a chapter', async () => {
+  const { id } = await publish({ topic: '农技', parts: [article('草果要在林下种。')] })
+  for (const query of [{ topic: '农技' }, { q: '草果' }])
+    expect((await member.call(study.listPacks, { query })).items.map((pack) => pack.id)).toEqual([id])
+})
+
+test('exam questions are neither practised nor put into a quiz', async () => {
+  const { id } = await addQuestion(town, organisationId, { topic: '保密' })
+  expect((await member.call(listPracticeTopics, {})).items.map(({ topic }) => topic)).not.toContain('保密')
+  expect((await member.call(drawPractice, { query: { topic: '保密' } })).items).toEqual([])
+  const body = { title: '课程', minutes: 5, parts: [{ id: randomUUID(), kind: 'QUIZ' as const, title: '测验', questionIds: [id] }] }
+  expect(await town.refusal(study.putPack, { params: { organisationId, packId: randomUUID() }, body })).toMatchObject({ code: 'INVALID' })
+})
+
+test('a PDF becomes a picture and a text per page, and a damaged one is refused', async () => {
+  const pdf = new PdfKit().text('First page').addPage().text('Second page')
+  pdf.end()
+  const content = await buffer(pdf)
+  const upload = (body: Buffer) => ({ params: { organisationId, fileId: randomUUID() }, query: { name: '课件.pdf' }, body })
+  const { fileId } = await town.call(courses.putCourseDocument, upload(content))
+  const { id: packId, parts } = await publish({ parts: [{ id: randomUUID(), kind: 'BOOKLET', title: '课件', fileId }] })
+  expect(parts[0]?.attachments).toMatchObject([
+    { mediaType: 'image/webp', text: 'First page' },
+    { mediaType: 'image/webp', text: 'Second page' },
+  ])
+  expect((await member.ask(study.getPartFile, { params: { packId, partId: parts[0]?.attachments[1]?.id ?? '' } })).status).toBe(200)
+  expect(await town.refusal(courses.putCourseDocument, upload(content.subarray(0, 60)))).toMatchObject({ code: 'FILE_NOT_READABLE' })
+  expect(await town.refusal(courses.putCourseDocument, upload(Buffer.from('text')))).toMatchObject({ code: 'FILE_TYPE_REFUSED' })
+})

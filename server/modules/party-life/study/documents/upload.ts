@@ -1,0 +1,68 @@
+/** Stores an uploaded PDF or presentation as a PDF with a picture of each page. */
+import { hash, randomUUID } from 'node:crypto'
+import { Readable } from 'node:stream'
+import type { Part } from '#contract/party-life/study'
+import { type Context, DomainError, insert, type RunInTransaction, type Services, sql, validationError } from '#platform'
+import { renderPages } from './pages.ts'
+import { convertSlidesToPdf, findSlidesFilter } from './slides.ts'
+
+function toPdf(bytes: Buffer): Promise<Buffer> {
+  if (bytes.subarray(0, 1024).includes('%PDF-')) return Promise.resolve(bytes.subarray(bytes.indexOf('%PDF-')))
+  const filter = findSlidesFilter(bytes)
+  if (filter !== undefined) return convertSlidesToPdf(bytes, filter)
+  throw validationError(
+    'FILE_TYPE_REFUSED',
+    'body.file',
+    '仅支持 PDF 和幻灯片（.pptx、.ppt、.odp）。其他文件或设有密码的文件，请另存为 PDF 后上传。',
+    'Only PDF and slides (.pptx, .ppt, .odp) are accepted. Save other or password-protected files as PDF.',
+  )
+}
+
+/** Renders a PDF's pages to the storage. @returns a function that records them in a transaction */
+export async function preparePages({ files }: Services, pdf: Buffer): Promise<(ctx: Context) => Promise<Part['attachments']>> {
+  const pages: { file: Awaited<ReturnType<typeof files.make>>; text: string }[] = []
+  for (const [n, { picture, text }] of (await renderPages(pdf)).entries())
+    pages.push({
+      text,
+      file: await files.make({ id: randomUUID(), name: `${n + 1}.webp`, mediaType: 'image/webp' }, Readable.from([picture])),
+    })
+  return async (ctx) => {
+    for (const { file } of pages) await files.keepMade(ctx, file)
+    return pages.map(({ file: { id, mediaType, bytes, sha256 }, text }) => ({ id, mediaType, bytes, sha256, text }))
+  }
+}
+
+/**
+ * Converts and stores an upload. Idempotent.
+ * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE, QUOTA_FULL, ID_TAKEN
+ */
+export async function putDocument(
+  within: RunInTransaction,
+  services: Services,
+  { fileId, name }: { fileId: string; name: string },
+  content: unknown,
+): Promise<{ fileId: string; pageCount: number }> {
+  const upload = Buffer.isBuffer(content) ? content : Buffer.alloc(0)
+  const source = hash('sha256', upload, 'buffer')
+  const findStored = async (ctx: Context) => {
+    if ((await services.files.find(ctx, fileId, { source, bytes: upload.length })) === undefined) return undefined
+    const stored = await ctx.find(
+      sql<{ pageCount: number }>`select jsonb_array_length(pages) as page_count from study.document where file_id = ${fileId}`,
+    )
+    if (stored === undefined) throw new DomainError('ID_TAKEN')
+    return { fileId, ...stored }
+  }
+  const repeated = await within(findStored)
+  if (repeated !== undefined) return repeated
+  const pdf = await toPdf(upload)
+  const recordPages = await preparePages(services, pdf)
+  const prepared = await services.files.prepare(pdf)
+  return within(async (ctx) => {
+    const stored = await findStored(ctx)
+    if (stored !== undefined) return stored
+    await services.files.put(ctx, fileId, name.replace(/\.\w+$/, '.pdf'), { ...prepared, source })
+    const pages = await recordPages(ctx)
+    await ctx.query(insert('study.document', { fileId, pages }))
+    return { fileId, pageCount: pages.length }
+  })
+}
