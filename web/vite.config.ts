@@ -1,5 +1,5 @@
 /**
- * Builds the three apps, the verification page and the station terminal from shared code. The server serves the output as static files, with no external
+ * Builds the three apps, the verification page, the station terminal and the exhibition from shared code. The server serves the output as static files, with no external
  * resources.
  */
 import { fileURLToPath } from 'node:url'
@@ -115,6 +115,7 @@ const workers = [
   { file: 'verify-sw.js', page: 'verify', address: '/verify', icons: ['icon.svg'] },
   { file: 'console-sw.js', page: 'console', address: '/console', icons: ['icon.svg'] },
   { file: 'tv-sw.js', page: 'tv', address: '/tv', icons: ['icon.svg'] },
+  { file: 'exhibition-sw.js', page: 'exhibition', address: '/exhibition', icons: ['icon.svg'] },
 ] as const
 
 /** Large libraries for streaming, editing and uploading, none of which works without a network. */
@@ -133,7 +134,7 @@ const precacheList: Plugin = {
       for (const each of imported) for (const next of byName.get(each)?.imports ?? []) imported.add(next)
       return [...imported].some((each) => byName.get(each)?.moduleIds.some((id) => onlineOnlyLibraries.test(id)))
     }
-    // The workers of the console and the terminal use the same code as the verification page's.
+    // The workers of the console, the terminal and the kiosk use the same code as the verification page's.
     const sharedWorkerCode = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
     for (const { file, page, address, icons } of workers) {
       const worker = chunks.find(({ fileName }) => fileName === file)
@@ -145,8 +146,8 @@ const precacheList: Plugin = {
         if (chunk === undefined || reached.has(fileName)) return
         reached.add(fileName)
         for (const style of chunk.viteMetadata?.importedCss ?? []) reached.add(style)
-        // The terminal also shows its illustrations without a network.
-        if (page === 'tv') for (const asset of chunk.viteMetadata?.importedAssets ?? []) reached.add(asset)
+        // The terminal and the kiosk also show their illustrations without a network.
+        if (page === 'tv' || page === 'exhibition') for (const asset of chunk.viteMetadata?.importedAssets ?? []) reached.add(asset)
         for (const next of chunk.imports) visit(next)
         for (const next of chunk.dynamicImports) if (!reached.has(next) && !needsNetwork(next)) visit(next)
       }
@@ -159,9 +160,9 @@ const precacheList: Plugin = {
   },
 }
 
-/** Matches the contract files, except those of the media centre and the large ones that the phone's first page never uses. */
+/** Matches the contract files, except those of the media, training and exhibition centres and the large ones that the phone's first page never uses. */
 const firstVisitContract =
-  /[\\/]contract[\\/](?!media[\\/]|[\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
+  /[\\/]contract[\\/](?!media[\\/]|education[\\/](?!timetable)|[\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national|quiz|questionbank))/
 
 /** Bundles the code that the console needs to start and that no other app imports. It would otherwise be seventy small files. */
 const consoleStart: Rolldown.CodeSplittingGroup = {
@@ -170,7 +171,7 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
   name(id, context) {
     const importers = new Set([id])
     for (const importer of importers) {
-      if (/[\\/]web[\\/](mobile|screen|verify|tv)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
+      if (/[\\/]web[\\/](mobile|screen|verify|tv|exhibition)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
       const module = context.getModuleInfo(importer)
       for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
     }
@@ -206,6 +207,7 @@ export default defineConfig({
             screen: resolvePath('screen/index.html'),
             verify: resolvePath('verify/index.html'),
             tv: resolvePath('tv/index.html'),
+            exhibition: resolvePath('exhibition/index.html'),
             sw: resolvePath('mobile/sw.ts'),
             verifySw: resolvePath('shared/sw.ts'),
           },

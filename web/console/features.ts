@@ -15,6 +15,8 @@ import { members } from './directory/members/manifest.ts'
 import { organisations } from './directory/organisations/manifest.ts'
 import { provisions } from './directory/provisions/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
+import { exhibition } from './education/exhibition/manifest.ts'
+import { training } from './education/training/manifest.ts'
 import { library } from './media/library/manifest.ts'
 import { live } from './media/live/manifest.ts'
 import { news } from './media/news/manifest.ts'
@@ -27,6 +29,7 @@ import { duties } from './party-life/duties/manifest.ts'
 import { floating } from './party-life/floating/manifest.ts'
 import { meetings } from './party-life/meetings/manifest.ts'
 import { plans } from './party-life/plans/manifest.ts'
+import { questionbank } from './party-life/questionbank/manifest.ts'
 import { reviews } from './party-life/reviews/manifest.ts'
 import { study } from './party-life/study/manifest.ts'
 import { identity } from './portal/identity/manifest.ts'
@@ -70,6 +73,9 @@ export const features = [
   plans,
   reviews,
   study,
+  questionbank,
+  training,
+  exhibition,
   identity,
   sync,
   partners,

@@ -59,7 +59,7 @@ function collectLinkTemplates(): string[] {
   )
   const written = files.flatMap((path) => [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
   return [...new Set(written.map(([, , address = '']) => address))].filter(
-    (address) => !nonPagePaths.test(address) && !/\.png$/.test(address),
+    (address) => !nonPagePaths.test(address) && !address.endsWith('.png'),
   )
 }
 

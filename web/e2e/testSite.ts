@@ -92,7 +92,7 @@ export async function createTestSite({
   await servePages(app.http, inject('demo').dist)
   await app.startWorker(!ownClock)
   const url = await app.http.listen({ port: 0, host: '127.0.0.1' })
-  const browser = await launchBrowser(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
+  const browser = await launchBrowser(cameras ? ['--use-fake-device-for-media-stream=fps=5', '--use-fake-ui-for-media-stream'] : [], age)
   const contexts: BrowserContext[] = []
   const cspViolations = new Set<string>()
   const open: TestSite['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {

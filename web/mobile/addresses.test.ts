@@ -28,6 +28,7 @@ describe('the service worker serves the mobile app', () => {
     '/feeds/a.ics',
     '/feeds/news/1',
     '/tv',
+    '/exhibition/kiosk/1',
   ])('but not at %s', (path) => {
     expect(isMobileAppPath(path)).toBe(false)
   })

@@ -6,5 +6,8 @@ const filePattern = /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i
  * Import this only from the service worker. Code shared with a page is bundled as a separate chunk, and then the worker fails to start.
  */
 export function isMobileAppPath(pathname: string): boolean {
-  return !/^\/(console|screen|verify|tv|api|assets|feeds|health|help|ready|metrics)(\/|$)/.test(pathname) && !filePattern.test(pathname)
+  return (
+    !/^\/(console|screen|verify|tv|exhibition|api|assets|feeds|health|help|ready|metrics)(\/|$)/.test(pathname) &&
+    !filePattern.test(pathname)
+  )
 }

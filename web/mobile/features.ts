@@ -6,6 +6,8 @@ import { rooms } from './core/rooms/manifest.ts'
 import { agencies } from './directory/agencies/manifest.ts'
 import { members } from './directory/members/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
+import { exhibition } from './education/exhibition/manifest.ts'
+import { training } from './education/training/manifest.ts'
 import { home } from './home/manifest.ts'
 import { library } from './media/library/manifest.ts'
 import { live } from './media/live/manifest.ts'
@@ -51,6 +53,8 @@ export const features: Feature[] = [
   plans,
   reviews,
   study,
+  training,
+  exhibition,
   identity,
   home,
   legal,

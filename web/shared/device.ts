@@ -16,6 +16,9 @@ type LocalKey =
   | 'tour'
   | 'elder'
   | 'study.text'
+  | `study.learner.${string}`
+  | `exam.${string}`
+  | 'kiosk.code'
   | 'playback'
   | 'playback.settings'
   | 'reports'

@@ -1,6 +1,6 @@
 /**
- * A service worker that caches one page and its assets for offline use. The pass verification page, the counter's console and the
- * station terminal each have a copy, and each handles only its own URLs. It never caches `/api`.
+ * A service worker that caches one page and its assets for offline use. The pass verification page, the counter's console, the
+ * station terminal and the exhibition's kiosk each have a copy, and each handles only its own URLs. It never caches `/api`.
  */
 
 /** The URLs to cache, with the page's own first. Injected by the build. */

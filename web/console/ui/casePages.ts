@@ -20,7 +20,7 @@ export const pageKinds: Partial<Record<PageId, readonly string[]>> = {
   handovers: ['handover', 'shift-swap'],
   films: ['film', 'study-pack'],
   classes: ['training-class', 'enrolment', 'training-need'],
-  visits: ['visit', 'branch-visit'],
+  visits: ['visit', 'branch-visit', 'exhibition-hall'],
   whistles: ['whistle'],
   projects: ['project', 'co-building', 'project-say'],
   topics: ['topic', 'topic-say', 'neighbour', 'volunteer-hours'],

@@ -1,12 +1,13 @@
 import { DownloadOutlined, InboxOutlined } from '@ant-design/icons'
-import { Button, Upload } from 'antd'
+import { Button, Input, Upload } from 'antd'
+import { useState } from 'react'
 import { getImportTemplate, importRetentionDays, maxImportBytes, uploadImport } from '#contract/administration/imports'
 import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import type { ImportTarget } from './ImportButton.tsx'
 
 const megabytes = maxImportBytes / 2 ** 20
@@ -14,6 +15,7 @@ const megabytes = maxImportBytes / 2 ** 20
 /** Offers the template and takes the file. */
 export function UploadStep({ kind, organisationId, variant, onUploaded }: ImportTarget & { onUploaded: (importId: string) => void }) {
   const t = useT()
+  const [pasted, setPasted] = useState('')
   const query = { kind, ...(variant === undefined ? {} : { variant }) }
   const template = useFileDownload<true>(() => callForFile(getImportTemplate, { query }))
   const uploading = useAsyncAction(async (file: File) => {
@@ -31,7 +33,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
         <span className="quiet">{t('imports.upload.ownFile')}</span>
       </div>
       <Upload.Dragger
-        accept=".xlsx,.xls,.csv"
+        accept={kind === 'questions' ? '.xlsx,.xls,.csv,.txt,.gift' : '.xlsx,.xls,.csv'}
         showUploadList={false}
         hasControlInside={false}
         disabled={uploading.busy}
@@ -46,6 +48,21 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
         <p className="ant-upload-text">{t(uploading.busy ? 'imports.upload.reading' : 'imports.upload.choose')}</p>
         <p className="quiet">{t('imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
       </Upload.Dragger>
+      {kind === 'questions' && (
+        <>
+          <Field label={t('imports.upload.paste')} hint={t('imports.upload.pasteHint')} wide>
+            <Input.TextArea rows={8} value={pasted} onChange={({ target }) => setPasted(target.value)} />
+          </Field>
+          <div className="buttons">
+            <Button
+              disabled={pasted.trim() === '' || uploading.busy}
+              onClick={() => void uploading.run(new File([pasted], `${t('imports.upload.pastedName')}.txt`)).catch(() => {})}
+            >
+              {t('imports.upload.readPasted')}
+            </Button>
+          </div>
+        </>
+      )}
       <FormError problem={uploading.problem ?? template.problem} />
     </>
   )

@@ -1,40 +1,35 @@
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
-import { Link } from 'wouter'
-import type { Chosen } from '#procedures'
+import { MediaPlayer } from '../../../shared/media/player/Player.tsx'
 import { useT } from '../../../shared/i18n.ts'
-import { pathOf } from '../../ui/navigation.ts'
 import { AssetPicker } from './AssetPicker.tsx'
 
 interface AssetFieldProps {
   organisationId: string
-  value: Chosen | undefined
-  onChange: (value: Chosen | undefined) => void
-  id?: string
-  'aria-describedby'?: string | undefined
+  kind: 'VIDEO' | 'AUDIO'
+  /** The button's text. */
+  label: string
+  assetId: string | null
+  onChange: (assetId: string | null) => void
 }
 
-/** Answers a procedure's `entry` question with an asset, which the user can upload without leaving the form. */
-export function AssetField({ organisationId, value, onChange, ...aria }: AssetFieldProps): ReactElement {
+/** Chooses a recording from the library, and plays the chosen one. */
+export function AssetField({ organisationId, kind, label, assetId, onChange }: AssetFieldProps): ReactElement {
   const t = useT()
-  const [isPicking, setPicking] = useState(false)
+  const [isOpen, setOpen] = useState(false)
   return (
-    <div className="buttons">
-      {value !== undefined && <b>{value.name}</b>}
-      <Button {...aria} onClick={() => setPicking(true)}>
-        {t('mediaLibrary.chooseFile')}
-      </Button>
-      {value !== undefined && (
-        <>
-          <Button onClick={() => onChange(undefined)}>{t('mediaLibrary.clear')}</Button>
-          <Link href={`${pathOf('library', '')}?asset=${value.entryId}`}>{t('mediaLibrary.openInLibrary')}</Link>
-        </>
-      )}
+    <div className="stack">
+      {assetId !== null && <MediaPlayer assetId={assetId} />}
+      <div className="buttons">
+        <Button onClick={() => setOpen(true)}>{label}</Button>
+        {assetId !== null && <Button onClick={() => onChange(null)}>{t('console.clearChoice')}</Button>}
+      </div>
       <AssetPicker
         organisationId={organisationId}
-        open={isPicking}
-        onClose={() => setPicking(false)}
-        onPick={(asset) => onChange({ entryId: asset.id, name: asset.title, organisationId: asset.organisationId })}
+        kind={kind}
+        open={isOpen}
+        onClose={() => setOpen(false)}
+        onPick={({ id }) => onChange(id)}
       />
     </div>
   )

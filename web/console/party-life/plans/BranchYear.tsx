@@ -20,7 +20,7 @@ import {
 import { pathToGathering, useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToday } from '../../ui/field/today.ts'
-import { weeksOf } from '../../ui/field/days.ts'
+import { weeksOf } from '../../../shared/months.ts'
 import { stateTones } from '../meetings/gatherings/rows.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 

@@ -80,6 +80,7 @@ function useColumns(): Column<Row>[] {
       number: true,
       cell: ({ learning }) => `${formatHours(learning.tenths)} / ${formatHours(learning.requiredTenths)}`,
     },
+    { key: 'online', title: t('console.study.online'), number: true, cell: (row) => formatHours(row.onlineTenths) },
     { key: 'missing', title: t('console.study.missing'), cell: ({ learning }) => localize(learning.sentence) },
   ]
 }

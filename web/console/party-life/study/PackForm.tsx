@@ -1,4 +1,4 @@
-/** Form for a study pack: title, summary and parts. A part is an article or a file. Files upload as soon as they are chosen. */
+/** Form for a course: its title, summary and chapters. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -8,8 +8,8 @@ import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
-import { newIdFor } from '../../ui/field/draft.ts'
+import { newIdFor, useDraft } from '../../ui/field/draft.ts'
+import { RowButtons } from '../../ui/field/RowButtons.tsx'
 import { type PartFormValues, PartFields } from './PartFields.tsx'
 
 type Pack = z.output<typeof PackShape>
@@ -24,9 +24,20 @@ interface PackFormProps {
 const toFormValues = (pack: Pack | undefined) => ({
   title: pack?.title ?? '',
   summary: pack?.summary ?? '',
+  topic: pack?.topic ?? '',
   minutes: String(pack?.minutes ?? 60),
   expiresOn: pack?.expiresOn ?? null,
-  parts: pack?.parts.map(({ id, kind, title, text, fileId }): PartFormValues => ({ id, kind, title, text, fileId })) ?? [],
+  parts:
+    pack?.parts.map(({ id, kind, title, text, fileId, document, assetId, questions }): PartFormValues => ({
+      id,
+      kind,
+      title,
+      text,
+      fileId,
+      document,
+      assetId,
+      questions,
+    })) ?? [],
   version: pack?.version,
 })
 
@@ -51,12 +62,20 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
           lines: 2,
           wide: true,
         },
+        topic: { type: 'text', label: t('console.study.topic'), longest: 20 },
         minutes: { type: 'digits', label: t('console.study.minutesField'), hint: t('console.study.minutesHint'), longest: 3 },
         expiresOn: { type: 'day', label: t('console.study.expires'), hint: t('console.study.expiresHint') },
       }}
       action={submitting}
       onSend={({ minutes, ...typed }) =>
-        submitting.run({ params: { organisationId, packId }, body: { ...typed, minutes: Number(minutes) } })
+        submitting.run({
+          params: { organisationId, packId },
+          body: {
+            ...typed,
+            minutes: Number(minutes),
+            parts: typed.parts.map(({ questions, ...part }) => ({ ...part, questionIds: questions?.map(({ id }) => id) })),
+          },
+        })
       }
       readAgain={async () => toFormValues(await call(getPack, { params: { packId } }))}
       onDone={() => onDone(packId)}
@@ -68,11 +87,14 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
       {parts.map((part, index) => (
         <PartFields
           key={part.id}
+          organisationId={organisationId}
+          packId={packId}
           part={part}
           error={(name) => problem?.of(`body.parts.${index}.${name}`)}
           onChange={(change) => setParts((current) => current.map((each) => (each.id === part.id ? { ...each, ...change } : each)))}
-          onRemove={() => setParts((current) => current.filter(({ id }) => id !== part.id))}
-        />
+        >
+          <RowButtons rows={parts} row={part} name={part.title || t(partKinds.words[part.kind])} onRows={(rows) => setParts(() => rows)} />
+        </PartFields>
       ))}
       <div className="buttons">
         {partKinds.map((kind) => (

@@ -14,7 +14,7 @@ import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { workPath } from '../../ui/urls.ts'
-import { PackForm } from './PackForm.tsx'
+import { PackForm } from './LazyPackForm.tsx'
 import { PackStatus } from './PackStatus.tsx'
 
 type Pack = z.output<typeof PackShape>

@@ -1,7 +1,7 @@
 import { LeftOutlined, RightOutlined } from '@ant-design/icons'
 import { useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
-import { monthAfter, weeksOf } from './days.ts'
+import { monthAfter, weeksOf } from '../../../shared/months.ts'
 import { useToday } from './today.ts'
 
 /** Shows a month calendar for picking a date. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { isDay } from '#rules'
-import { dayAfter, monthAfter, parseTypedDay, parseTypedTime, timeAfter, weeksOf } from './days.ts'
+import { dayAfter, monthAfter, weeksOf } from '../../../shared/months.ts'
+import { parseTypedDay, parseTypedTime, timeAfter } from './days.ts'
 
 test.for([
   ['2026-12-05', true],

@@ -7,7 +7,6 @@ const padTwo = (text: string) => text.padStart(2, '0')
  * Adds days to a date.
  * @param day `YYYY-MM-DD`
  */
-export const dayAfter = (day: string, days: number): string => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
 
 /**
  * Parses `2026-12-5`, `2026/12/05`, `20261205`, `12-5`, `1205` or `12月5日` to `2026-12-05`. Returns undefined for an invalid date.
@@ -45,27 +44,4 @@ export function timeAfter(time: string, minutes: number): string {
   const [hour = 0, minute = 0] = time.split(':').map(Number)
   const total = Math.min(Math.max(hour * 60 + minute + minutes, 0), 1439)
   return `${padTwo(String(Math.floor(total / 60)))}:${padTwo(String(total % 60))}`
-}
-
-/**
- * Returns the weeks of a month, Monday first, padded with days of the neighbouring months.
- * @param month `YYYY-MM`
- */
-export function weeksOf(month: string): string[][] {
-  const first = `${month}-01`
-  const weekday = (new Date(first).getUTCDay() + 6) % 7
-  const weeks: string[][] = []
-  for (let day = dayAfter(first, -weekday); weeks.length === 0 || day.slice(0, 7) === month; day = dayAfter(day, 7)) {
-    weeks.push([0, 1, 2, 3, 4, 5, 6].map((step) => dayAfter(day, step)))
-  }
-  return weeks
-}
-
-/**
- * Adds months to a month.
- * @param month `YYYY-MM`
- */
-export function monthAfter(month: string, months: number): string {
-  const [year = 0, number = 1] = month.split('-').map(Number)
-  return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
 }

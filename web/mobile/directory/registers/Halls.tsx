@@ -11,6 +11,8 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
+import { Availability } from '../../education/exhibition/Availability.tsx'
+import '../../../shared/education/exhibition/translations.ts'
 import { Article } from '../../party-life/study/Article.tsx'
 
 type Entry = ReturnsOf<typeof getOpenEntry>
@@ -36,6 +38,7 @@ export function Halls() {
   const request = useOperation(listOpenEntries, { params: { register: 'halls' }, query: { limit: 100 } })
   return (
     <Page title={t('mobile.halls.title')} back="/services">
+      <LinkList rows={[{ href: '/exhibition', name: t('visits.online'), note: t('visits.onlineNote') }]} />
       <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
@@ -71,6 +74,7 @@ export function Hall({ id }: { id: string }) {
         {(hall) => (
           <>
             <Facts rows={factsOf(hall)} />
+            <Availability venue={{ entryId: id, organisationId: hall.organisationId, name: getText(hall, 'name') }} />
             <Link href="/services/visit" className="button wide">
               {t('mobile.halls.book')}
             </Link>
@@ -102,6 +106,7 @@ export function Exhibit({ id }: { id: string }) {
       <QueryBoundary request={request}>
         {(exhibit) => (
           <>
+            <h2>{t('mobile.halls.told')}</h2>
             <Article part={{ title: t('mobile.halls.told'), text: getText(exhibit, 'text') }} />
             <Facts rows={factsOf(exhibit)} />
           </>

@@ -1,10 +1,14 @@
 /** Shows an article with adjustable text size and a read-aloud button. */
 import { useState } from 'react'
+import type { RichDocument } from '#contract/media/document'
 import { saveLocal, loadLocal } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { DocumentView } from '../../../shared/media/document/DocumentView.tsx'
+import type { LoadFile } from '../../../shared/media/document/Picture.tsx'
+import { documentOf } from '../../../shared/party-life/study/articleDocument.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import type { Part } from './store.ts'
+import './study.css'
 import './translations.ts'
 
 const sizes = ['M', 'L', 'XL'] as const
@@ -12,18 +16,21 @@ type Size = (typeof sizes)[number]
 
 const loadTextSize = (): Size => sizes.find((size) => size === loadLocal('study.text')) ?? 'M'
 
-export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
+interface ArticleProps {
+  part: { title: string; text: string; document?: RichDocument | null }
+  /** Needed for an article with pictures. */
+  loadFile?: LoadFile
+}
+
+const noFile: LoadFile = () => Promise.reject(new Error('this article has no files'))
+
+export function Article({ part, loadFile = noFile }: ArticleProps) {
   const t = useT()
   const [size, setSize] = useState(loadTextSize)
-  const paragraphs = part.text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '')
   return (
     <section className="card article" data-size={size} aria-label={part.title}>
-      <h2>{part.title}</h2>
       <div className="acts">
-        <ReadAloud text={paragraphs.map((line) => line.replace(/^## /, '')).join('\n')} />
+        <ReadAloud text={part.text.replaceAll(/^## /gm, '')} />
         <Choice
           label={t('mobile.study.textSize')}
           quiet
@@ -36,11 +43,7 @@ export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
         />
       </div>
       <div className="article-text">
-        {paragraphs.map((line, n) =>
-          // Index keys are safe because paragraphs are never reordered.
-          // oxlint-disable-next-line react/no-array-index-key
-          line.startsWith('## ') ? <h3 key={n}>{line.slice(3)}</h3> : <p key={n}>{line}</p>,
-        )}
+        <DocumentView document={documentOf(part)} loadFile={loadFile} />
       </div>
     </section>
   )

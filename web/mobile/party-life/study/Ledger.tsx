@@ -15,6 +15,8 @@ import { formatShortDay, thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { RuleSheet } from '../../ui/RuleSheet.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
+import { Section } from '../../ui/Section.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { YearChoice } from '../../ui/YearChoice.tsx'
 import { formatStudyHours } from './format.ts'
@@ -78,6 +80,21 @@ export function Ledger() {
                   </li>
                 ))}
               </ul>
+            )}
+            {ledger.online.length > 0 && (
+              <Section title={t('course.online', { hours: formatStudyHours(ledger.onlineTenths) })}>
+                <LinkList
+                  rows={ledger.online.map(({ packId, title, completedOn, minutes, isRequired }) => ({
+                    href: `/study/${packId}`,
+                    name: title,
+                    note: [
+                      formatShortDay(completedOn, language),
+                      t('mobile.study.minutes', { minutes }),
+                      t(isRequired ? 'course.required' : 'course.onlyMine'),
+                    ].join(' · '),
+                  }))}
+                />
+              </Section>
             )}
             <DownloadLedgerButton year={year} />
             <p className="quiet">{t('mobile.study.ledgerNote')}</p>

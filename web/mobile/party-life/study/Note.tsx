@@ -5,7 +5,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { readNote, writeNote } from './store.ts'
 
-export function Note({ packId }: { packId: string }) {
+export function Note({ packId, title }: { packId: string; title: string }) {
   const t = useT()
   const { me } = useSession()
   const [text, setText] = useState<string>()
@@ -26,7 +26,7 @@ export function Note({ packId }: { packId: string }) {
             onChange={(event) => {
               setText(event.target.value)
               setSaved(false)
-              void writeNote(me.accountId, packId, event.target.value).then(() => setSaved(true))
+              void writeNote({ accountId: me.accountId, packId, title, text: event.target.value }).then(() => setSaved(true))
             }}
           />
         )}

@@ -44,10 +44,10 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
     await savePack(me.accountId, await call(getPack, { params: { packId: pack.id } }), true)
     onChange()
   }
-  // Start at once for text-only packs and on Wi-Fi. On metered or unknown connections ask first, except when resuming on an unknown one.
-  const isText = pack.kinds.every((kind) => kind === 'ARTICLE')
+  // Start at once for small packs and on Wi-Fi. On metered or unknown connections ask first, except when resuming on an unknown one.
+  const isSmall = pack.bytes < 200_000
   const agreed = download !== undefined && isUnmetered() === undefined
-  const begin = () => (isText || agreed || isUnmetered() === true ? fetchNow() : setConfirming(true))
+  const begin = () => (isSmall || agreed || isUnmetered() === true ? fetchNow() : setConfirming(true))
 
   const state = download?.state
   return (

@@ -1,100 +1,92 @@
-/** Shows a study pack. Media plays from the device; articles need no download. Opening a pack is not tracked. */
-import { type ReactNode, useEffect, useState } from 'react'
-import { getPack, partKinds } from '#contract/party-life/study'
+/** A course: its download, its chapters with what is finished, the learner's note, and a question to the branch. */
+import type { ReactElement } from 'react'
+import { Link } from 'wouter'
+import { partKinds } from '#contract/party-life/study'
 import { useT } from '../../../shared/i18n.ts'
-import { useOperation } from '../../../shared/query.ts'
-import { useSession } from '../../../shared/session.tsx'
-import { Failed, Loading } from '../../../shared/states.tsx'
+import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Article } from './Article.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { AskQuestionForm } from './AskQuestionForm.tsx'
+import { fetchPack } from './downloads.ts'
+import { useLearnerState } from './learnerState.ts'
 import { Note } from './Note.tsx'
 import { PackCard } from './PackCard.tsx'
-import { Player } from './Player.tsx'
-import { loadPartFile, type Pack, type Part } from './store.ts'
-import { useDownload, useStoredPacks } from './useStoredPacks.ts'
+import type { Pack } from './store.ts'
+import { usePack } from './usePack.ts'
+import { useProgress } from './useProgress.ts'
 import './study.css'
 
-export function PackPage({ packId }: { packId: string }) {
+export function PackPage({ packId }: { packId: string }): ReactElement {
   const t = useT()
-  const { packs, again, drop } = useStoredPacks()
-  const stored = packs?.find(({ pack }) => pack.id === packId)
-  const request = useOperation(getPack, { params: { packId } }, { enabled: packs !== undefined && stored === undefined })
-  const pack = stored?.pack ?? request.data
-  if (pack === undefined) {
-    return (
-      <Page title={t('mobile.study.title')} back="/study">
-        {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
-      </Page>
-    )
-  }
+  const request = usePack(packId)
+  const { stored, again, drop, isOutdated } = request
   return (
-    <Page title={pack.title} back="/study">
-      <PackCard
-        pack={pack}
-        alone
-        kept={stored !== undefined}
-        waits={stored?.waits ?? false}
-        onChange={again}
-        onDrop={() => void drop(pack.id)}
-      />
-      {pack.parts.map((part) =>
-        part.kind === 'ARTICLE' ? (
-          <Article key={part.id} part={part} />
-        ) : (
-          <FilePart key={part.id} pack={pack} part={part} kept={stored !== undefined} />
-        ),
-      )}
-      <Note packId={pack.id} />
-      <AskQuestionForm packId={pack.id} />
+    <Page title={request.data?.title ?? t('mobile.study.title')} back="/study">
+      <QueryBoundary request={request}>
+        {(pack) => (
+          <>
+            <PackCard
+              pack={pack}
+              alone
+              kept={stored !== undefined}
+              waits={stored?.waits ?? false}
+              onChange={again}
+              onDrop={() => void drop(pack.id)}
+            />
+            {isOutdated && stored !== undefined && (
+              <button type="button" className="button outline wide" onClick={() => void fetchPack(stored.accountId, packId).then(again)}>
+                {t('course.update')}
+              </button>
+            )}
+            <Chapters pack={pack} />
+            <Note packId={pack.id} title={pack.title} />
+            <AskQuestionForm packId={pack.id} />
+          </>
+        )}
+      </QueryBoundary>
     </Page>
   )
 }
 
-/** Shows a pack's file once it is downloaded. */
-function FilePart({ pack, part, kept }: { pack: Pack; part: Part; kept: boolean }) {
+function Chapters({ pack: { id, title, parts } }: { pack: Pack }): ReactElement {
   const t = useT()
-  const { me } = useSession()
-  const state = useDownload(pack.id)?.state
-  const [address, setAddress] = useState<string>()
-  const isDownloaded = kept && state === 'KEPT'
-  useEffect(() => {
-    if (!isDownloaded) return undefined
-    let objectUrl: string | undefined
-    let isCancelled = false
-    const show = async () => {
-      const file = await loadPartFile(me.accountId, pack.id, part)
-      if (file === undefined || isCancelled) return
-      objectUrl = URL.createObjectURL(file)
-      setAddress(objectUrl)
-    }
-    void show()
-    return () => {
-      isCancelled = true
-      if (objectUrl !== undefined) URL.revokeObjectURL(objectUrl)
-      setAddress(undefined)
-    }
-  }, [isDownloaded, me.accountId, pack.id, part])
+  const progress = useProgress()
+  const [{ favourites }, update] = useLearnerState()
+  const finished = progress.finishedPartIds(id)
+  const count = parts.filter((part) => finished.has(part.id)).length
+  const others = favourites.filter((each) => each.id !== id)
+  const isFavourite = others.length < favourites.length
   return (
-    <section className="card" aria-label={part.title}>
-      <h2>
-        {t(partKinds.words[part.kind])}：{part.title}
-      </h2>
-      {address === undefined ? <p className="quiet">{t('mobile.study.fetchFirst')}</p> : <MediaViewer part={part} address={address} />}
+    <section className="card titled-card" aria-label={t('course.chapters')}>
+      <header>
+        <h2>{t('course.chapters')}</h2>
+        <button
+          type="button"
+          className="text"
+          aria-pressed={isFavourite}
+          onClick={() => update(() => ({ favourites: isFavourite ? others : [{ id, title }, ...others] }))}
+        >
+          {t(isFavourite ? 'course.isFavourite' : 'course.addFavourite')}
+        </button>
+      </header>
+      <p role="status" className={progress.isCompleted(id) ? 'ok' : 'quiet'}>
+        {progress.isCompleted(id) ? t('course.completed') : t('course.finishedOf', { count, total: parts.length })}
+        {progress.isWaiting(id) && ` ${t('course.waiting')}`}
+      </p>
+      <ol className="rows">
+        {parts.map((part) => (
+          <li key={part.id}>
+            <Link href={`/study/${id}/${part.id}`}>
+              <span>
+                {part.title}
+                <small>{t(partKinds.words[part.kind])}</small>
+              </span>
+              {finished.has(part.id) && <b className="ok">{t('course.finished')}</b>}
+              <Icon name="forward" />
+            </Link>
+          </li>
+        ))}
+      </ol>
     </section>
-  )
-}
-
-function MediaViewer({ part, address }: { part: Part; address: string }): ReactNode {
-  const t = useT()
-  if (part.kind === 'AUDIO') return <Player address={address} title={part.title} />
-  if (part.kind === 'VIDEO')
-    // oxlint-disable-next-line jsx-a11y/media-has-caption -- captions are part of the picture where the publisher has made some
-    return <video src={address} controls playsInline preload="metadata" aria-label={part.title} />
-  if (part.mediaType.startsWith('image/')) return <img className="pack-picture" src={address} alt={part.title} />
-  return (
-    <a className="button outline wide" href={address} target="_blank" rel="noreferrer">
-      {t('mobile.study.openBooklet')}
-    </a>
   )
 }

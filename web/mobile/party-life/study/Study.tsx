@@ -1,102 +1,158 @@
-/** Study page (学习): this year's collective study hours, downloaded packs, and packs available to the user's organisation. */
-import { useEffect } from 'react'
-import { Link, useLocation, useSearch } from 'wouter'
-import { listPacks, partKinds } from '#contract/party-life/study'
-import { useT } from '../../../shared/i18n.ts'
-import { useOperation } from '../../../shared/query.ts'
+/** The 学习 tab: search, 继续学习, required courses, and the courses of each topic. */
+import type { ReactElement } from 'react'
+import { Link, useSearchParams } from 'wouter'
+import type { Assignment } from '#contract/party-life/courses'
+import { listPacks } from '#contract/party-life/study'
+import { formatDate } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
-import { today } from '../../ui/days.ts'
-import { Icon } from '../../ui/Icon.tsx'
-import { Page } from '../../ui/Page.tsx'
-import { PackCard, type PackRow } from './PackCard.tsx'
-import { StudyRow } from './StudyRow.tsx'
-import { useStoredPacks } from './useStoredPacks.ts'
+import { useDebounced } from '../../../shared/useDebounced.ts'
 import { Channels } from '../../ui/feed/Channels.tsx'
 import { Feed } from '../../ui/feed/Feed.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { IconGrid, type IconGridItem } from '../../ui/IconGrid.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
+import { Section } from '../../ui/Section.tsx'
+import { useLearnerState } from './learnerState.ts'
+import { StudyRow } from './StudyRow.tsx'
+import { type Progress, useProgress } from './useProgress.ts'
+import { useCurrentDownloads } from './useStoredPacks.ts'
 import './study.css'
 
-export function Study() {
+const shortcuts = [
+  ['/study/practice', 'practice', 'review'],
+  ['/study/mistakes', 'mistakes', 'guide'],
+  ['/study/how-to', 'howTo', 'study'],
+  ['/training', 'classes', 'people'],
+  ['/study/mine', 'mine', 'heart'],
+  ['/films', 'films', 'computer'],
+  ['/live', 'live', 'camera'],
+  ['/halls', 'halls', 'hall'],
+] as const
+
+export function Study(): ReactElement {
   const t = useT()
   const { me, post } = useSession()
-  const request = useOperation(listPacks, { query: { limit: 200 } })
-  const { packs, again, drop } = useStoredPacks()
-  const offered = request.data?.items
-  useDeleteWithdrawnPacks(request.data, packs, drop)
-  const downloaded = (packs ?? []).filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
-  const [, navigate] = useLocation()
-  const channel = new URLSearchParams(useSearch()).get('channel') ?? ''
-  const available = offered ?? downloaded.map(({ pack }) => pack)
-  const channels = [
-    { value: '', name: t('mobile.study.offered') },
-    ...partKinds
-      .filter((kind) => available.some(({ kinds }) => kinds.includes(kind)))
-      .map((kind) => ({ value: kind, name: t(partKinds.words[kind]) })),
-    { value: 'downloaded', name: t('mobile.study.kept') },
-  ]
-  const items = available
-    .filter(({ kinds }) => channel === '' || kinds.some((kind) => kind === channel))
-    .map(({ id, title, organisationName, publishedAt }) => ({ href: `/study/${id}`, title, source: organisationName, date: publishedAt }))
+  const q = useSearchText()
+  const progress = useProgress()
+  const [{ last }] = useLearnerState()
+  const items = shortcuts.map(([href, name, icon]): IconGridItem => ({ href, icon, name: t(`course.shortcut.${name}`) }))
   return (
-    <Page title={t('mobile.study.title')}>
-      <ul className="rows card">
-        {me.member !== null && <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} />}
-        {(['films', 'live'] as const).map((name) => (
-          <li key={name}>
-            <Link href={`/${name}`}>
-              <span>{t(`mobile.study.${name}`)}</span>
-              <Icon name="forward" />
-            </Link>
-          </li>
-        ))}
-      </ul>
-      <Channels
-        label={t('mobile.study.channels')}
-        value={channel}
-        options={channels}
-        onChange={(next) => navigate(`/study?channel=${next}`, { replace: true })}
-      />
-      {channel === 'downloaded' ? (
-        <section aria-labelledby="kept-packs">
-          <h2 id="kept-packs" className="unseen">
-            {t('mobile.study.kept')}
-          </h2>
-          {packs !== undefined && downloaded.length === 0 && <Empty text={t('mobile.study.noneKept')} />}
-          {downloaded.map(({ pack, waits }) => (
-            <PackCard key={pack.id} pack={pack} kept waits={waits} onChange={again} onDrop={() => void drop(pack.id)} />
+    <Page title={t('mobile.study.title')} banner={<SearchBox label={t('course.search')} />}>
+      {q === '' ? (
+        <>
+          <IconGrid label={t('course.shortcuts')} items={items} />
+          {last !== null && !progress.isCompleted(last.packId) && (
+            <LinkList
+              rows={[
+                {
+                  href: `/study/${last.packId}/${last.partId}`,
+                  name: t('course.continue', { title: last.packTitle }),
+                  note: last.partTitle,
+                },
+              ]}
+            />
+          )}
+          {progress.assignments.map((assignment) => (
+            <RequiredCourses key={assignment.id} assignment={assignment} progress={progress} />
           ))}
-        </section>
+          {me.member !== null && (
+            <ul className="rows card">
+              <StudyRow href="/study/ledger" name={t('mobile.study.ledger')} />
+            </ul>
+          )}
+        </>
       ) : (
-        <section aria-label={t('mobile.study.offered')}>
-          <Feed lead items={items} />
-          {offered === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
-          {offered !== undefined && items.length === 0 && <Empty text={t('mobile.study.noneOffered')} />}
-        </section>
+        <LinkList rows={[{ href: `/study/how-to?q=${encodeURIComponent(q)}`, name: t('course.searchHowTo', { q }) }]} />
       )}
-      {post !== null && (
-        <ul className="rows card">
-          <li>
-            <Link href="/study/questions">
-              <span>{t('mobile.study.questions')}</span>
-              <Icon name="forward" />
-            </Link>
-          </li>
-        </ul>
-      )}
+      <Catalogue q={useDebounced(q)} progress={progress} />
+      {post !== null && <LinkList rows={[{ href: '/study/questions', name: t('mobile.study.questions') }]} />}
       <p className="quiet">{t('mobile.study.private')}</p>
     </Page>
   )
 }
 
-/** Deletes downloaded packs that the server no longer lists, because they expired or were withdrawn. */
-function useDeleteWithdrawnPacks(
-  available: { items: PackRow[]; next: string | null } | undefined,
-  packs: ReturnType<typeof useStoredPacks>['packs'],
-  drop: (packId: string) => Promise<void>,
-): void {
-  useEffect(() => {
-    if (available === undefined || available.next !== null || packs === undefined) return
-    const gone = packs.find(({ pack }) => available.items.every(({ id }) => id !== pack.id))
-    if (gone !== undefined) void drop(gone.pack.id)
-  }, [available, packs, drop])
+function RequiredCourses({
+  assignment: { title, dueOn, courses },
+  progress,
+}: {
+  assignment: Assignment
+  progress: Progress
+}): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <Section title={t('course.assignment', { title })}>
+      {dueOn !== null && <p className="quiet">{t('course.due', { day: formatDate(dueOn, language) })}</p>}
+      <ol className="rows">
+        {courses.map(({ packId, title: name, minutes }) => (
+          <li key={packId}>
+            <Link href={`/study/${packId}`}>
+              <span>
+                {name}
+                <small>{t('mobile.study.minutes', { minutes })}</small>
+              </span>
+              {progress.isCompleted(packId) && <b className="ok">{t('course.finished')}</b>}
+              <Icon name="forward" />
+            </Link>
+          </li>
+        ))}
+      </ol>
+    </Section>
+  )
+}
+
+/** Lists the downloads while the server cannot be reached. */
+function Catalogue({ q, progress }: { q: string; progress: Progress }): ReactElement {
+  const t = useT()
+  const [searchParams, setSearchParams] = useSearchParams()
+  const topic = searchParams.get('topic') ?? ''
+  const all = usePagedOperation(listPacks, { query: { limit: 50 } })
+  const request = usePagedOperation(listPacks, { query: { limit: 50, ...(q !== '' && { q }), ...(topic !== '' && { topic }) } })
+  const downloads = useCurrentDownloads(all.data && !all.hasNextPage ? all.data.items : undefined).map(({ pack }) => pack)
+  const packs = request.data?.items ?? downloads.filter(({ title }) => title.includes(q))
+  const topics = ['', ...(all.data?.pages[0]?.topics ?? [])].map((value) => ({ value, name: value || t('course.allTopics') }))
+  const labelOf = (id: string) => {
+    if (progress.isCompleted(id)) return t('course.completedLabel')
+    return t(
+      progress.assignments.some(({ courses }) => courses.some(({ packId }) => packId === id)) ? 'course.required' : 'course.optional',
+    )
+  }
+  const items = packs.map(({ id, title, organisationName, publishedAt }) => ({
+    href: `/study/${id}`,
+    title,
+    source: organisationName,
+    date: publishedAt,
+    badge: labelOf(id),
+  }))
+  return (
+    <>
+      <Channels
+        label={t('mobile.study.channels')}
+        value={topic}
+        options={topics}
+        onChange={(next) => setSearchParams({ q, topic: next }, { replace: true })}
+      />
+      <section aria-label={t('mobile.study.offered')}>
+        <Feed lead={q === ''} items={items} />
+        {request.data === undefined &&
+          (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+        {request.data !== undefined && items.length === 0 && <Empty text={t('mobile.study.noneOffered')} />}
+      </section>
+      {request.hasNextPage && (
+        <button
+          type="button"
+          className="button outline wide"
+          disabled={request.isFetchingNextPage}
+          onClick={() => void request.fetchNextPage()}
+        >
+          {t('course.more')}
+        </button>
+      )}
+    </>
+  )
 }

@@ -11,7 +11,17 @@ import { getPack, getPartFile } from '#contract/party-life/study'
 import { buildApiUrl, call, callerHeaders, Problem } from '../../../shared/client.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { hasStorageSpace } from './network.ts'
-import { saveChunk, countStoredBytes, deleteChunks, loadPartFile, matchesChecksum, savePack, type Pack, type Part } from './store.ts'
+import {
+  saveChunk,
+  countStoredBytes,
+  deleteChunks,
+  filesOf,
+  loadPartFile,
+  matchesChecksum,
+  savePack,
+  type Pack,
+  type PackFile,
+} from './store.ts'
 
 export interface Download {
   state: 'FETCHING' | 'CUT' | 'PAUSED' | 'FAILED' | 'KEPT'
@@ -39,8 +49,6 @@ function updateDownload(packId: string, change: Partial<Download>): void {
   downloads.set(packId, { ...before, ...change })
   for (const listener of listeners) listener()
 }
-
-const filesOf = (pack: Pack) => pack.parts.filter(({ fileId }) => fileId !== null)
 
 /** Returns the downloaded and total bytes of a pack's files. */
 async function getProgress(accountId: string, pack: Pack): Promise<Pick<Download, 'received' | 'total'>> {
@@ -121,7 +129,7 @@ async function fetchFiles(accountId: string, pack: Pack, signal: AbortSignal): P
 async function fetchFile(
   accountId: string,
   packId: string,
-  part: Part,
+  part: PackFile,
   from: number,
   signal: AbortSignal,
   onProgress: (bytes: number) => void,

@@ -1,13 +1,26 @@
 /**
  * A separate IndexedDB database for downloaded study packs and private notes, keyed by account. Files are stored in chunks, so downloads
- * resume after a lost connection or a restart. The app never reports which packs are stored, opened or read.
+ * resume after a lost connection or a restart. The app never reports which packs are stored or opened.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
 import type { Pack as PackShape } from '#contract/party-life/study'
 
 export type Pack = z.output<typeof PackShape>
-export type Part = Pack['parts'][number]
+/** A chapter's file, or one of its attachments. */
+export type PackFile = Pick<Pack['parts'][number], 'id' | 'bytes' | 'sha256' | 'mediaType'>
+
+export interface StoredNote {
+  accountId: string
+  packId: string
+  text: string
+  /** Of the course. Older notes lack it. */
+  title?: string
+}
+
+/** Lists the files of a download. Of a converted document it takes the pages instead of the PDF. */
+export const filesOf = ({ parts }: Pack): PackFile[] =>
+  parts.flatMap((part): PackFile[] => (part.fileId === null || part.attachments.length > 0 ? part.attachments : [part]))
 
 export interface StoredPack {
   accountId: string
@@ -29,7 +42,7 @@ interface Chunk {
 interface StudySchema extends DBSchema {
   pack: { key: [accountId: string, packId: string]; value: StoredPack & { packId: string } }
   piece: { key: [accountId: string, packId: string, partId: string, from: number]; value: Chunk }
-  note: { key: [accountId: string, packId: string]; value: { accountId: string; packId: string; text: string } }
+  note: { key: [accountId: string, packId: string]; value: StoredNote }
 }
 
 let opened: Promise<IDBPDatabase<StudySchema>> | undefined
@@ -48,8 +61,13 @@ function openDatabase(): Promise<IDBPDatabase<StudySchema>> {
 const accountRange = (accountId: string) => IDBKeyRange.bound([accountId], [accountId, []])
 const chunkRange = (accountId: string, ...of: string[]) => IDBKeyRange.bound([accountId, ...of], [accountId, ...of, []])
 
-export const listStoredPacks = async (accountId: string): Promise<StoredPack[]> =>
-  (await openDatabase()).getAll('pack', accountRange(accountId))
+/** Downloads of an earlier release lack the newer fields of a chapter. */
+const newerFields = { document: null, assetId: null, questions: [], attachments: [], captions: [] }
+
+export async function listStoredPacks(accountId: string): Promise<StoredPack[]> {
+  const rows = await (await openDatabase()).getAll('pack', accountRange(accountId))
+  return rows.map((row) => ({ ...row, pack: { ...row.pack, parts: row.pack.parts.map((part) => ({ ...newerFields, ...part })) } }))
+}
 
 export async function savePack(accountId: string, pack: Pack, waits: boolean): Promise<void> {
   await (await openDatabase()).put('pack', { accountId, packId: pack.id, pack, waits })
@@ -64,12 +82,12 @@ export async function deleteStoredPack(accountId: string, packId: string): Promi
 }
 
 /** Counts the contiguous stored bytes from the start of a part. Deletes chunks of another version. */
-export async function countStoredBytes(accountId: string, packId: string, part: Part): Promise<number> {
+export async function countStoredBytes(accountId: string, packId: string, part: PackFile): Promise<number> {
   const chunks = await listChunks(accountId, packId, part)
   return chunks.reduce((sum, { bytes }) => sum + bytes.size, 0)
 }
 
-async function listChunks(accountId: string, packId: string, { id, sha256 }: Part): Promise<Chunk[]> {
+async function listChunks(accountId: string, packId: string, { id, sha256 }: PackFile): Promise<Chunk[]> {
   const db = await openDatabase()
   const all = await db.getAll('piece', chunkRange(accountId, packId, id))
   if (all.some((chunk) => chunk.sha256 !== sha256)) {
@@ -86,12 +104,12 @@ async function listChunks(accountId: string, packId: string, { id, sha256 }: Par
   return contiguous
 }
 
-export async function saveChunk(accountId: string, packId: string, { id, sha256 }: Part, from: number, bytes: Blob): Promise<void> {
+export async function saveChunk(accountId: string, packId: string, { id, sha256 }: PackFile, from: number, bytes: Blob): Promise<void> {
   await (await openDatabase()).put('piece', { accountId, packId, partId: id, sha256, from, bytes })
 }
 
 /** Assembles the file, or returns undefined if a chunk is missing. */
-export async function loadPartFile(accountId: string, packId: string, part: Part): Promise<Blob | undefined> {
+export async function loadPartFile(accountId: string, packId: string, part: PackFile): Promise<Blob | undefined> {
   const chunks = await listChunks(accountId, packId, part)
   const file = new Blob(
     chunks.map(({ bytes }) => bytes),
@@ -107,14 +125,17 @@ export async function matchesChecksum(file: Blob, sha256: string): Promise<boole
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('') === sha256
 }
 
-export async function deleteChunks(accountId: string, packId: string, part: Part): Promise<void> {
+export async function deleteChunks(accountId: string, packId: string, part: PackFile): Promise<void> {
   await (await openDatabase()).delete('piece', chunkRange(accountId, packId, part.id))
 }
 
 export const readNote = async (accountId: string, packId: string): Promise<string> =>
   (await (await openDatabase()).get('note', [accountId, packId]))?.text ?? ''
 
-export async function writeNote(accountId: string, packId: string, text: string): Promise<void> {
+export const listNotes = async (accountId: string): Promise<StoredNote[]> => (await openDatabase()).getAll('note', accountRange(accountId))
+
+export async function writeNote(note: StoredNote): Promise<void> {
+  const { accountId, packId, text } = note
   if (text.trim() === '') await (await openDatabase()).delete('note', [accountId, packId])
-  else await (await openDatabase()).put('note', { accountId, packId, text })
+  else await (await openDatabase()).put('note', note)
 }

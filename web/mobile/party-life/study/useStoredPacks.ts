@@ -1,6 +1,7 @@
 /** Hooks for stored study packs and their downloads. */
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 import { useSession } from '../../../shared/session.tsx'
+import { today } from '../../ui/days.ts'
 import { type Download, getDownload, fetchPack, clearDownload, loadDownloadState, subscribe } from './downloads.ts'
 import { isUnmetered, onNetworkChange } from './network.ts'
 import { deleteStoredPack, type StoredPack, listStoredPacks } from './store.ts'
@@ -43,4 +44,17 @@ export function useStoredPacks(): { packs: StoredPack[] | undefined; again: () =
     again()
   }
   return { packs, again, drop }
+}
+
+/**
+ * Returns the downloads that have not expired, and deletes those that the server no longer offers.
+ * @param offered every pack that it offers, if that is known
+ */
+export function useCurrentDownloads(offered: readonly { id: string }[] | undefined): StoredPack[] {
+  const { packs = [], drop } = useStoredPacks()
+  const goneId = packs.find(({ pack }) => offered?.every(({ id }) => id !== pack.id))?.pack.id
+  useEffect(() => {
+    if (goneId !== undefined) void drop(goneId)
+  }, [goneId, drop])
+  return packs.filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
 }

@@ -16,7 +16,7 @@ const offlineOperationIds = operations
 const createCommand = (operation: string, body: object = { procedure: ':code' }): PendingCommand => ({
   id: '',
   operation,
-  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId', sessionId: ':sessionId' },
+  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId', sessionId: ':sessionId', packId: ':packId', classId: ':classId' },
   body,
   postId: null,
   seq: 1,
@@ -27,7 +27,10 @@ const createCommand = (operation: string, body: object = { procedure: ':code' })
 describe('a rejected offline command', () => {
   test.each(offlineOperationIds)('%s has a label and links to an existing page', (kind) => {
     expect(zh.sync.act).toHaveProperty(kind.split('.')[1] ?? '')
-    const [page = ''] = getCommandPage(createCommand(kind)).replace('/o/g', '/:organisationId/:gatheringId').split('?')
+    const [page = ''] = getCommandPage(createCommand(kind))
+      .replace('/o/g', '/:organisationId/:gatheringId')
+      .replace(/\/o$/, '/:organisationId')
+      .split('?')
     const paths = features.flatMap(({ pages }) => pages.map(({ path }) => path.replace(/\?$/, '')))
     const isPage = paths.some((path) => (path.endsWith('/*') ? page.startsWith(path.slice(0, -2)) : path === page))
     expect(isPage, page).toBe(true)

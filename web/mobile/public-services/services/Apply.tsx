@@ -81,6 +81,12 @@ interface ApplicationFormProps {
   applied: PreviousApplications
 }
 
+/** Reads the half day that a visitor chose in a hall's calendar. `hall` is its id, its owner's id and its name, with spaces. */
+function parseVisitSlot(search: URLSearchParams): Answers {
+  const [[entryId, organisationId, ...name], day, half] = [(search.get('hall') ?? '').split(' '), search.get('day'), search.get('half')]
+  return entryId && organisationId && day && half ? { hall: { entryId, organisationId, name: name.join(' ') }, day, half } : {}
+}
+
 function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) {
   const t = useT()
   const localize = useLocalize()
@@ -122,7 +128,11 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
     return {
       caseId,
       place: area === undefined ? place : { code: area, name: '' },
-      answers: { ...answers, ...(situations && { situations }) },
+      answers: {
+        ...answers,
+        ...(situations && { situations }),
+        ...(guide.code === 'visit' && parseVisitSlot(new URLSearchParams(search))),
+      },
     }
   })
   const known = from?.known ?? (number === undefined ? prefillFromPublished(about, guide.code) : { number })

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { dayOf, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useToday } from '../../../ui/field/today.ts'
-import { dayAfter, monthAfter, weeksOf } from '../../../ui/field/days.ts'
+import { dayAfter, monthAfter, weeksOf } from '../../../../shared/months.ts'
 import { type GatheringListRow, stateTones } from './rows.ts'
 
 /** Gatherings listed per day. Any others appear as a count. */

@@ -1,5 +1,6 @@
 import type { CameraLabels } from '../../../../shared/code/Camera.tsx'
 import { useT } from '../../../../shared/i18n.ts'
+import '../translations.ts'
 
 /** Returns the camera labels and status messages for QR scanners. */
 export function useCameraLabels(): CameraLabels {

@@ -1,0 +1,145 @@
+/** Lists the online halls, and shows one with its addresses and QR codes. */
+import { Button } from 'antd'
+import { type ReactElement, useState } from 'react'
+import { Link } from 'wouter'
+import { closeHall, exhibitKinds, getHall, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
+import { packReviewStates } from '#contract/party-life/study'
+import { useT } from '../../../shared/i18n.ts'
+import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
+import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { workPath } from '../../ui/urls.ts'
+import { HallForm } from './HallForm.tsx'
+import './curation.css'
+
+export function OnlineHalls({ organisation: { id: organisationId } }: { organisation: Organisation }): ReactElement {
+  const t = useT()
+  const request = usePagedOperation(listHalls, { params: { organisationId }, query: { limit: 100 } })
+  return (
+    <ListPage
+      label={t('curation.list')}
+      request={request}
+      empty={t('curation.empty')}
+      idOf={(row) => row.id}
+      columns={[
+        { key: 'title', title: t('curation.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'exhibits', title: t('curation.exhibits'), number: true, cell: (row) => row.exhibitCount },
+        { key: 'state', title: t('curation.state'), cell: (row) => <HallStatus hall={row} /> },
+      ]}
+      adds={{ words: t('curation.new'), newId: () => newIdFor(`hall.${organisationId}`) }}
+      panes={{
+        hall: (hallId) => ({ title: t('curation.list'), wide: true, body: <HallRecord hallId={hallId} organisationId={organisationId} /> }),
+        new: (hallId, open) => ({
+          title: t('curation.new'),
+          wide: true,
+          body: <HallForm params={{ organisationId, hallId }} onDone={() => open('hall', hallId)} onLeave={() => open()} />,
+        }),
+      }}
+    />
+  )
+}
+
+function HallStatus({ hall: { isOpen, hasDraft, review } }: { hall: HallRow }): ReactElement {
+  const t = useT()
+  if (isOpen && !hasDraft) return <StatusBadge tone="ok">{t('curation.open')}</StatusBadge>
+  const state =
+    review === null || review.state === 'APPROVED' || review.state === 'DROPPED'
+      ? t('curation.draft')
+      : t(packReviewStates.words[review.state])
+  return (
+    <StatusBadge tone={review?.state === 'RETURNED' ? 'late' : 'wait'}>{isOpen ? t('curation.changes', { state }) : state}</StatusBadge>
+  )
+}
+
+function HallRecord({ hallId, organisationId }: { hallId: string; organisationId: string }): ReactElement {
+  const [isEditing, setEditing] = useState(false)
+  const request = useOperation(getHall, { params: { hallId }, query: { draft: 'true' } })
+  const stop = () => setEditing(false)
+  return (
+    <QueryBoundary request={request}>
+      {(hall) =>
+        isEditing ? (
+          <HallForm params={{ organisationId, hallId }} hall={hall} onDone={stop} onLeave={stop} />
+        ) : (
+          <HallDetails hall={hall} isOwn={hall.organisationId === organisationId} onEdit={() => setEditing(true)} />
+        )
+      }
+    </QueryBoundary>
+  )
+}
+
+function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEdit: () => void }): ReactElement {
+  const t = useT()
+  const closing = useAction(closeHall)
+  const [isClosing, setClosing] = useState(false)
+  const { id, review, isOpen } = hall
+  const base = `${location.origin}/exhibition`
+  const close = () =>
+    closing.run({ params: { organisationId: hall.organisationId, hallId: id }, body: {} }).finally(() => setClosing(false))
+  return (
+    <div className="stack hall-record">
+      <h3 className="title">{hall.title}</h3>
+      <p>{hall.summary}</p>
+      <DescriptionList
+        facts={[
+          [t('curation.state'), <HallStatus key="state" hall={hall} />],
+          review?.state === 'RETURNED' && [t('curation.returnReason'), review.returnReason],
+          isOpen && [t('curation.kiosk'), `${base}/kiosk/${id}`],
+        ]}
+      />
+      {isOpen && <small>{t('curation.kioskHint')}</small>}
+      <div className="buttons">
+        {isOwn && (
+          <Button type="primary" onClick={onEdit}>
+            {t('curation.edit')}
+          </Button>
+        )}
+        {hall.hasDraft && (
+          <Button href={`${base}/${id}?draft`} target="_blank">
+            {t('curation.preview')}
+          </Button>
+        )}
+        {isOpen && (
+          <Button href={`${base}/${id}`} target="_blank">
+            {t('curation.visit')}
+          </Button>
+        )}
+        <Button onClick={() => window.print()}>{t('curation.print')}</Button>
+        {isOwn && isOpen && <Button onClick={() => setClosing(true)}>{t('curation.close')}</Button>}
+        {review !== null && (
+          <Link href={`${workPath('education', 'exhibition-hall')}&case=${review.caseId}`}>{t('curation.showReview')}</Link>
+        )}
+      </div>
+      {isClosing && (
+        <ConfirmPanel
+          label={t('curation.close')}
+          submitLabel={t('curation.close')}
+          cancelLabel={t('console.cancel')}
+          busy={closing.busy}
+          onConfirm={() => void close().catch(() => {})}
+          onCancel={() => setClosing(false)}
+        >
+          <p>{t('curation.closeWarning')}</p>
+        </ConfirmPanel>
+      )}
+      <FormError problem={closing.problem} />
+      <ul className="exhibit-codes" aria-label={t('curation.codes')}>
+        {hall.exhibits.map((exhibit) => (
+          <li key={exhibit.id}>
+            <QrCodeImage text={`${base}/${id}/${exhibit.id}`} label={exhibit.title} />
+            <b>{exhibit.title}</b>
+            <small>{t(exhibitKinds.words[exhibit.kind])}</small>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

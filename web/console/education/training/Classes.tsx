@@ -1,0 +1,108 @@
+/** The classes (培训班) as a list or a calendar. `?class=` shows one class instead. */
+import type { ReactElement } from 'react'
+import { Link, useLocation } from 'wouter'
+import { listClasses, type TrainingClass } from '#contract/education/classes'
+import { formatClassDays } from '../../../shared/education/training/lessons.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
+import { usePagedOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { useUrlState } from '../../ui/urls.ts'
+import { ClassPage } from './ClassPage.tsx'
+
+export function Classes(): ReactElement {
+  const organisationId = useSession().post?.organisationId ?? ''
+  const classId = useUrlState().get('class')
+  return classId === undefined ? (
+    <ClassList organisationId={organisationId} />
+  ) : (
+    <ClassPage key={classId} params={{ organisationId, classId }} />
+  )
+}
+
+function ClassList({ organisationId }: { organisationId: string }): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  const [, navigate] = useLocation()
+  const mayOpen = usePermission()('publish:study')
+  const filters = useFilters({
+    view: {
+      type: 'one of',
+      label: t('classes.view'),
+      options: ['list', 'calendar'],
+      nameOf: (view: string) => t(view === 'list' ? 'classes.views.list' : 'classes.views.calendar'),
+      usual: 'list',
+      spread: true,
+    },
+  })
+  const request = usePagedOperation(listClasses, { params: { organisationId }, query: { limit: 100 } })
+  return (
+    <ListPage
+      label={t('classes.list')}
+      filters={filters}
+      request={request}
+      empty={t('classes.empty')}
+      idOf={(row) => row.id}
+      columns={[
+        { key: 'title', title: t('classes.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'days', title: t('classes.days'), cell: (row) => formatClassDays(row, language) },
+        { key: 'owner', title: t('classes.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'hours', title: t('classes.hours'), number: true, hideWhenNarrow: true, cell: (row) => row.hours },
+        { key: 'admitted', title: t('classes.admitted'), number: true, cell: (row) => `${row.admittedCount} / ${row.places}` },
+        { key: 'waiting', title: t('classes.waiting'), number: true, hideWhenNarrow: true, cell: (row) => row.waitingCount },
+        { key: 'graduated', title: t('classes.graduated'), number: true, hideWhenNarrow: true, cell: (row) => row.graduatedCount },
+        {
+          key: 'state',
+          title: t('classes.state'),
+          cell: (row) => <StatusBadge tone={row.state === 'ANNOUNCED' ? 'ok' : 'calm'}>{t(row.stateName)}</StatusBadge>,
+        },
+      ]}
+      adds={mayOpen && { words: t('classes.new') }}
+      panes={{
+        class: () => undefined,
+        new: (_id, open) => ({
+          title: t('classes.new'),
+          body: (
+            <NewCaseForm
+              organisationId={organisationId}
+              procedure="training-class"
+              onOpened={(id) => navigate(`/training?class=${id}`)}
+              onClose={() => open()}
+            />
+          ),
+        }),
+      }}
+    >
+      {filters.chosen.view === 'calendar' && <ClassCalendar classes={request.data?.items ?? []} />}
+    </ListPage>
+  )
+}
+
+function ClassCalendar({ classes }: { classes: readonly TrainingClass[] }): ReactElement {
+  const address = useUrlState()
+  const today = useToday()
+  return (
+    <MonthCalendar
+      month={/^20\d\d-(0[1-9]|1[0-2])$/.exec(address.get('month') ?? '')?.[0] ?? today.slice(0, 7)}
+      onMonth={(month) => address.set({ month })}
+      renderDay={(day) => (
+        <>
+          <b className={day === today ? 'ok' : 'quiet'}>{Number(day.slice(8))}</b>
+          {classes
+            .filter(({ firstDay, lastDay, state }) => state !== 'CALLED_OFF' && firstDay <= day && day <= lastDay)
+            .map(({ id, title }) => (
+              <Link key={id} href={`/training?class=${id}`}>
+                {title}
+              </Link>
+            ))}
+        </>
+      )}
+    />
+  )
+}

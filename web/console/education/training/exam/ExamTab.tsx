@@ -1,0 +1,81 @@
+import { Button } from 'antd'
+import type { ReactElement } from 'react'
+import { admittedStates, type Learner } from '#contract/education/classes'
+import { type AttemptRow, getExam } from '#contract/education/exams'
+import { formatPeriod } from '../../../../shared/education/training/lessons.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { ListPage } from '../../../ui/list/ListPage.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
+import type { ClassTabProps } from '../classProps.ts'
+import { PaperButtons } from '../PaperButtons.tsx'
+import { Analysis } from './Analysis.tsx'
+import { ExamForm } from './ExamForm.tsx'
+import { Marking } from './Marking.tsx'
+
+function Outcome({ attempts }: { attempts: readonly AttemptRow[] }): ReactElement {
+  const t = useT()
+  if (attempts.some(({ hasLateAnswers }) => hasLateAnswers)) return <StatusBadge tone="late">{t('classes.exam.late')}</StatusBadge>
+  if (attempts.some(({ submittedAt, mark }) => submittedAt !== null && mark === null))
+    return <StatusBadge tone="late">{t('classes.exam.toMark')}</StatusBadge>
+  if (attempts.some(({ isPassed }) => isPassed)) return <StatusBadge tone="ok">{t('classes.exam.passed')}</StatusBadge>
+  if (attempts.some(({ submittedAt }) => submittedAt === null)) return <StatusBadge tone="wait">{t('classes.exam.running')}</StatusBadge>
+  return <StatusBadge tone="calm">{t(attempts.length === 0 ? 'classes.exam.notTaken' : 'classes.exam.failed')}</StatusBadge>
+}
+
+/** The exam and its marks, in roster order. */
+export function ExamTab({ params, detail, heading }: ClassTabProps): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  const request = useOperation(getExam, { params })
+  const { exam = null, attempts = [], analysis = [] } = request.data ?? {}
+  const byMember = Map.groupBy(attempts, ({ memberId }) => memberId)
+  const attemptsOf = ({ memberId }: Learner) => byMember.get(memberId) ?? []
+  const learners = exam === null ? [] : detail.learners.filter(({ state }) => admittedStates.includes(state))
+  const bestMark = (learner: Learner) =>
+    attemptsOf(learner)
+      .flatMap(({ mark }) => mark ?? [])
+      .toSorted((a, b) => b - a)[0]
+  return (
+    <ListPage<Learner, 'paper' | 'setup' | 'analysis'>
+      above={heading}
+      label={t('classes.exam.views.marks')}
+      request={{ ...request, data: request.data && { items: learners } }}
+      empty={t(exam === null ? 'classes.exam.none' : 'classes.learners.empty')}
+      idOf={(row) => row.memberId}
+      columns={[
+        { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
+        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'attempts', title: t('classes.exam.attempts'), number: true, hideWhenNarrow: true, cell: (row) => attemptsOf(row).length },
+        { key: 'mark', title: t('classes.exam.mark'), number: true, cell: (row) => bestMark(row) ?? '—' },
+        { key: 'state', title: t('classes.state'), cell: (row) => <Outcome attempts={attemptsOf(row)} /> },
+      ]}
+      renderActions={(open) => (
+        <>
+          <Button type={exam === null ? 'primary' : 'default'} onClick={() => open('setup', 'yes')}>
+            {t(exam === null ? 'classes.exam.new' : 'classes.exam.edit')}
+          </Button>
+          {exam !== null && <Button onClick={() => open('analysis', 'yes')}>{t('classes.exam.views.analysis')}</Button>}
+          {exam !== null && <PaperButtons params={params} kinds={['EXAM_PAPER']} />}
+        </>
+      )}
+      panes={{
+        paper(memberId) {
+          const learner = learners.find((each) => each.memberId === memberId)
+          return learner && { title: learner.name, wide: true, body: <Marking params={params} memberId={memberId} /> }
+        },
+        setup: (_id, open) =>
+          request.data && {
+            title: t(exam === null ? 'classes.exam.new' : 'classes.exam.edit'),
+            wide: true,
+            body: <ExamForm params={params} detail={detail} stored={exam} onClose={() => open()} />,
+          },
+        analysis: () => ({ title: t('classes.exam.views.analysis'), wide: true, body: <Analysis params={params} rows={analysis} /> }),
+      }}
+    >
+      {exam && (
+        <p>{t('classes.exam.summary', { ...exam, period: formatPeriod({ startsAt: exam.opensAt, endsAt: exam.closesAt }, language) })}</p>
+      )}
+    </ListPage>
+  )
+}

@@ -1,0 +1,23 @@
+import type { ReactElement, ReactNode } from 'react'
+import { setLargeText, useLargeText } from '../shared/appearance.ts'
+import { setLanguage, useLanguage, useT } from '../shared/i18n.ts'
+
+/** The page's title, with the switches for text size and language. */
+export function Header({ title, children }: { title: string; children?: ReactNode }): ReactElement {
+  const t = useT()
+  const [isLargeText, language] = [useLargeText(), useLanguage()]
+  return (
+    <header className="hall-header">
+      <nav aria-label={t('halls.menu')}>
+        <span>{children}</span>
+        <button type="button" aria-pressed={isLargeText} onClick={() => setLargeText(!isLargeText)}>
+          {t('halls.largeText')}
+        </button>
+        <button type="button" onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}>
+          {language === 'zh' ? 'English' : '中文'}
+        </button>
+      </nav>
+      <h1>{title}</h1>
+    </header>
+  )
+}

@@ -1,0 +1,26 @@
+/** Arithmetic on days (`YYYY-MM-DD`) and months, for calendars. */
+
+export const dayAfter = (day: string, days: number): string => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
+
+/**
+ * Returns the weeks of a month, Monday first, padded with days of the neighbouring months.
+ * @param month `YYYY-MM`
+ */
+export function weeksOf(month: string): string[][] {
+  const first = `${month}-01`
+  const weekday = (new Date(first).getUTCDay() + 6) % 7
+  const weeks: string[][] = []
+  for (let day = dayAfter(first, -weekday); weeks.length === 0 || day.slice(0, 7) === month; day = dayAfter(day, 7)) {
+    weeks.push([0, 1, 2, 3, 4, 5, 6].map((step) => dayAfter(day, step)))
+  }
+  return weeks
+}
+
+/**
+ * Adds months to a month.
+ * @param month `YYYY-MM`
+ */
+export function monthAfter(month: string, months: number): string {
+  const [year = 0, number = 1] = month.split('-').map(Number)
+  return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
+}
