@@ -4,82 +4,18 @@
  *   --scale <n>   of the first run; 1 is 820 organisations, 14,000 members and 1,400 posts. The second run has ten times as many.
  *   --only <parts>  of county,tenfold,limits
  */
-import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
-import { setTimeout as pause } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { zipSync } from 'fflate'
 import * as imports from '#contract/administration/imports'
-import { type Operation, placeOf, type ReturnsOf } from '#contract/operation'
-import { decidePostBatch } from '#contract/portal/postBatches'
 import { limits } from '#modules/administration/imports'
+import { buildUploadRequest, importWorkbook, secondsSince, send } from './api.ts'
 import { organisationsWorkbook, postsWorkbook, rosterWorkbook, type Sizes, sizesAt } from './importWorkbooks.ts'
-import { type Headers, type Installation, withInstallation } from './installation.ts'
+import { withInstallation } from './installation.ts'
 import type { RunningServer } from './server.ts'
 import { describeMachine, formatNumber, formatTable } from './table.ts'
 
 const targets = { countySeconds: 60, tenfoldRatio: 12, megabytes: 600, refusalSeconds: 2 }
-
-interface Request {
-  params: Record<string, string>
-  query?: Record<string, string>
-  body?: object
-}
-
-function send({ port }: RunningServer, headers: Headers, operation: Operation, { params, query, body }: Request): Promise<Response> {
-  const path = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
-  const type = Buffer.isBuffer(body) ? 'application/octet-stream' : 'application/json'
-  return fetch(`http://127.0.0.1:${port}${path}?${new URLSearchParams(query)}`, {
-    method: operation.method,
-    headers: body === undefined ? headers : { ...headers, 'content-type': type },
-    ...(body === undefined ? {} : { body: Buffer.isBuffer(body) ? new Uint8Array(body) : JSON.stringify(body) }),
-  })
-}
-
-/** @throws Error if the server rejects the call */
-async function call<O extends Operation>(server: RunningServer, headers: Headers, operation: O, request: Request): Promise<ReturnsOf<O>> {
-  const response = await send(server, headers, operation, request)
-  if (!response.ok) throw new Error(`${operation.id}: ${response.status} ${await response.text()}`)
-  return (await response.json()) as ReturnsOf<O>
-}
-
-const buildUploadRequest = ({ topId }: Installation, kind: imports.ImportKind, body: Buffer) => ({
-  params: { organisationId: topId, importId: randomUUID() },
-  query: { kind, name: `${kind}.xlsx` },
-  body,
-})
-
-const secondsSince = (start: number) => (performance.now() - start) / 1000
-
-/**
- * Times an import from the upload to the last stored row, including approval for posts.
- * @returns seconds
- * @throws Error unless every row is added
- */
-async function importWorkbook(installation: Installation, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
-  const { server, importer, approver } = installation
-  const start = performance.now()
-  const { id } = await call(server, importer, imports.uploadImport, buildUploadRequest(installation, kind, file))
-  const params = { importId: id }
-  async function finished(): Promise<imports.ImportDetail> {
-    for (;;) {
-      const detail = await call(server, importer, imports.getImport, { params })
-      if (detail.counts.added === rows && (detail.state === 'READY' || detail.state === 'IMPORTED')) return detail
-      if (!imports.runningImportStates.includes(detail.state)) {
-        const failed = await call(server, importer, imports.listImportRows, { params, query: { filter: 'failed', limit: '1' } })
-        throw new Error(`${kind} is ${detail.state}: ${JSON.stringify([detail.counts, detail.stopReason, failed.items])}`)
-      }
-      await pause(200)
-    }
-  }
-  const proposed = await call(server, importer, imports.getImportMapping, { params })
-  const sheets = proposed.sheets.map(({ used, columns }) => ({ used, fields: columns.map(({ field }) => field) }))
-  await call(server, importer, imports.putImportMapping, { params, body: { sheets, acknowledgeUnused: true } })
-  await call(server, importer, imports.commitImport, { params, body: { version: (await finished()).version } })
-  await finished()
-  if (kind === 'posts') await call(server, approver, decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
-  return secondsSince(start)
-}
 
 function peakMegabytes({ process: { pid } }: RunningServer): number {
   const file = `/proc/${pid}/status`

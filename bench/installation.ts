@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { addOrganisations, pathUnder } from '#modules/directory/organisations'
-import { keyFileOf, readConfig, readKeys, sessionCookie, transact } from '#platform'
+import { type App, keyFileOf, readConfig, readKeys, sessionCookie, transact } from '#platform'
 import { dayOf } from '#rules'
 import { openYigongli } from '../server/open.ts'
 import { type BenchEnvironment, createBenchEnvironment } from './environment.ts'
@@ -15,15 +15,21 @@ export type Headers = Record<string, string>
 export interface Installation {
   server: RunningServer
   topId: string
+  environment: BenchEnvironment
   importer: Headers
   approver: Headers
 }
 
-/** Creates what the set-up wizard creates: the top organisation and its two administrators, signed in. */
-async function setUp({ dataDir, url }: BenchEnvironment): Promise<Omit<Installation, 'server'>> {
-  readKeys(undefined, dataDir)
+/** Opens the app in this process, on the benchmark's database. */
+export function openApp({ dataDir, url }: BenchEnvironment): Promise<App> {
   const environment = { DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFileOf(undefined, dataDir), DATABASE_URL: url, DEMO: '0' }
-  const app = await openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
+  return openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
+}
+
+/** Creates what the set-up wizard creates: the top organisation and its two administrators, signed in. */
+async function setUp(environment: BenchEnvironment): Promise<Omit<Installation, 'server' | 'environment'>> {
+  readKeys(undefined, environment.dataDir)
+  const app = await openApp(environment)
   const { identity } = app.services
   const topId = randomUUID()
   return transact(app.jobsPool, async (ctx) => {
@@ -51,7 +57,7 @@ export async function withInstallation<T>(work: (installation: Installation) => 
   try {
     const people = await setUp(environment)
     const server = await startServer(environment.dataDir, environment.url, { dist })
-    return await work({ ...people, server }).finally(() => server.stop())
+    return await work({ ...people, server, environment }).finally(() => server.stop())
   } finally {
     await environment.close()
   }
