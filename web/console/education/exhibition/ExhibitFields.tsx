@@ -9,7 +9,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { createRowEditor } from '../../../shared/questions.ts'
 import { useFileUrl } from '../../../shared/useFileUrl.ts'
-import { AssetField } from '../../media/library/AssetField.tsx'
+import { RecordingField } from '../../media/library/RecordingField.tsx'
 import { type ChosenQuestion, QuestionPicker } from '../../party-life/questionbank/QuestionPicker.tsx'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
@@ -46,7 +46,7 @@ export function ExhibitFields(props: ExhibitFieldsProps): ReactElement {
       <div className="stack" data-wide="">
         {(kind === 'PICTURE_WALL' || kind === 'TIMELINE' || kind === 'PANORAMA') && <Items {...props} />}
         {kind === 'SCREENING' && (
-          <AssetField
+          <RecordingField
             organisationId={organisationId}
             kind="VIDEO"
             label={t('curation.chooseFilm')}
@@ -70,7 +70,7 @@ export function ExhibitFields(props: ExhibitFieldsProps): ReactElement {
             onChange={(figures) => set({ figures })}
           />
         )}
-        <AssetField
+        <RecordingField
           organisationId={organisationId}
           kind="AUDIO"
           label={t('curation.chooseAudio')}

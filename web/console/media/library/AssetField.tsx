@@ -1,35 +1,40 @@
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
-import { MediaPlayer } from '../../../shared/media/player/Player.tsx'
+import { Link } from 'wouter'
+import type { Chosen } from '#procedures'
 import { useT } from '../../../shared/i18n.ts'
+import { pathOf } from '../../ui/navigation.ts'
 import { AssetPicker } from './AssetPicker.tsx'
 
 interface AssetFieldProps {
   organisationId: string
-  kind: 'VIDEO' | 'AUDIO'
-  /** The button's text. */
-  label: string
-  assetId: string | null
-  onChange: (assetId: string | null) => void
+  value: Chosen | undefined
+  onChange: (value: Chosen | undefined) => void
+  id?: string
+  'aria-describedby'?: string | undefined
 }
 
-/** Chooses a recording from the library, and plays the chosen one. */
-export function AssetField({ organisationId, kind, label, assetId, onChange }: AssetFieldProps): ReactElement {
+/** Answers a procedure's `entry` question with an asset, which the user can upload without leaving the form. */
+export function AssetField({ organisationId, value, onChange, ...aria }: AssetFieldProps): ReactElement {
   const t = useT()
-  const [isOpen, setOpen] = useState(false)
+  const [isPicking, setPicking] = useState(false)
   return (
-    <div className="stack">
-      {assetId !== null && <MediaPlayer assetId={assetId} />}
-      <div className="buttons">
-        <Button onClick={() => setOpen(true)}>{label}</Button>
-        {assetId !== null && <Button onClick={() => onChange(null)}>{t('console.clearChoice')}</Button>}
-      </div>
+    <div className="buttons">
+      {value !== undefined && <b>{value.name}</b>}
+      <Button {...aria} onClick={() => setPicking(true)}>
+        {t('mediaLibrary.chooseFile')}
+      </Button>
+      {value !== undefined && (
+        <>
+          <Button onClick={() => onChange(undefined)}>{t('mediaLibrary.clear')}</Button>
+          <Link href={`${pathOf('library', '')}?asset=${value.entryId}`}>{t('mediaLibrary.openInLibrary')}</Link>
+        </>
+      )}
       <AssetPicker
         organisationId={organisationId}
-        kind={kind}
-        open={isOpen}
-        onClose={() => setOpen(false)}
-        onPick={({ id }) => onChange(id)}
+        open={isPicking}
+        onClose={() => setPicking(false)}
+        onPick={(asset) => onChange({ entryId: asset.id, name: asset.title, organisationId: asset.organisationId })}
       />
     </div>
   )

@@ -9,7 +9,7 @@ import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { documentOf } from '../../../shared/party-life/study/articleDocument.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { AssetField } from '../../media/library/AssetField.tsx'
+import { RecordingField } from '../../media/library/RecordingField.tsx'
 import { RichEditor } from '../../media/news/editor/RichEditor.tsx'
 import '../../media/news/editor/editor.css'
 import '../../media/news/translations.ts'
@@ -124,7 +124,7 @@ function FileField({ organisationId, kind, part, error, onChange }: PartFieldsPr
       </p>
       <FormError problem={uploading.problem} />
       {kind !== 'BOOKLET' && (
-        <AssetField
+        <RecordingField
           organisationId={organisationId}
           kind={kind}
           label={t('console.study.fromLibrary')}

@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const format = questionsFormat('EXAM')
-const parseCells = (cells: Record<string, string>) => format.parse({ cells } as Parameters<typeof format.parse>[0])
+const parseCells = (cells: Record<string, string>) => format.parse({ cells } as Parameters<typeof format.parse>[0], '2026-01-01')
 
 /** Returns each question of a text, or its first problem. */
 function parseText(text: string) {
