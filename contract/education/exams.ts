@@ -58,6 +58,8 @@ export const SavedResponse = z.strictObject({
   index: z.int().min(0).max(maxPaperQuestions),
   value: QuestionResponse,
   editedAt: z.int().min(0),
+  /** For a fill-in question: the blanks that were edited, from 0. The others keep their stored text. */
+  blanks: z.array(z.int().min(0).max(9)).max(10).optional(),
 })
 export type SavedResponse = z.output<typeof SavedResponse>
 

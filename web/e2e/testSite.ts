@@ -106,7 +106,7 @@ export async function createTestSite({
     })
     contexts.push(context)
     // Use a long timeout, because pages load slowly on a shared machine.
-    context.setDefaultTimeout(90_000)
+    context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
     await reportCspViolations(context, (what) => cspViolations.add(what))
     await syncClock(context)
     await waitForBusyButtons(context)

@@ -21,7 +21,7 @@ export function MonthCalendar({ month, onMonth, renderDay }: MonthCalendarProps)
   const weeks = weeksOf(month).filter((week) => week.some((day) => day.startsWith(month)))
   return (
     <div className="month-calendar">
-      <p className="apart">
+      <p>
         <button type="button" className="text" onClick={() => onMonth(monthAfter(month, -1))}>
           {t('shared.previousMonth')}
         </button>

@@ -69,7 +69,9 @@ test('visitors get a hall and its pictures only between its approval and its clo
   expect(await statuses()).toEqual([404, 404])
 })
 
-test('an exhibit without its content is refused by name', async () => {
+test('an exhibit without its content can be saved as a draft, and is refused by name when submitted', async () => {
+  const { hall } = await submit({ exhibits: [{ id: randomUUID(), kind: 'VISITOR_QUIZ', title: '答题' }], submits: false })
+  expect(hall).toMatchObject({ hasDraft: true, review: null })
   await expect(submit({ exhibits: [{ id: randomUUID(), kind: 'PANORAMA', title: '村口全景' }] })).rejects.toThrow(/村口全景/)
 })
 

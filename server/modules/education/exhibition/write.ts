@@ -4,7 +4,7 @@ import type { BodyOf } from '#contract/operation'
 import { cancelReview, type CaseDetail, type StepHooks, submitForReview, toContentReview } from '#modules/core/cases'
 import { holdAssets, releaseAssets } from '#modules/media/library'
 import { checkIdempotency, type Context, domainError, hashOf, type Node, save, type Services, sql } from '#platform'
-import { assetIdsOf, buildContent } from './content.ts'
+import { assertComplete, assetIdsOf, buildContent } from './content.ts'
 import { getHall, selectHalls, type StoredHall } from './read.ts'
 
 const isUnderReview = (hall: StoredHall | undefined): boolean => ['FIRST', 'SECOND', 'FINAL'].includes(hall?.review?.state ?? '')
@@ -25,6 +25,7 @@ export async function putHall(
   if (isUnchanged && !(submits && version === before?.version && !isUnderReview(before))) return getHall(ctx, id, true)
   const published = before?.published?.exhibits ?? []
   const draft = await buildContent(ctx, node, input, [...published, ...(before?.draft.exhibits ?? [])])
+  if (submits || isUnderReview(before)) assertComplete(draft)
   await holdAssets(ctx, id, assetIdsOf([...draft.exhibits, ...published]), 'body.exhibits')
   await ctx.query(save('exhibition.hall', before, { id }, { draft, contentHash }, { organisationId: node.id, createdAt: ctx.now }))
   if (submits || isUnderReview(before))
@@ -55,6 +56,7 @@ export const hallReviewHooks: Partial<StepHooks> = {
   async brings(ctx, detail, step) {
     if (step !== 'correct') return {}
     const { id, draft } = await lockHallOf(ctx, detail)
+    assertComplete(draft)
     return { title: draft.title, hallId: id }
   },
   async moved(ctx, _services, detail) {

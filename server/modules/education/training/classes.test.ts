@@ -132,6 +132,7 @@ test('attendance decides graduation, which books the hours once and lowers the n
     const { items } = await town.call(classes.graduateLearners, { params, body: { memberIds: ids } })
     expect(items.map(({ isDone }) => isDone)).toEqual([true, false, false])
   }
+  expect(await town.refusal(timetable.putLesson, lesson(params, '07:00', '08:00'))).toMatchObject({ code: 'WRONG_STATE' })
   await testApp.catchUp()
   expect(await graduate.call(getMyLedger, { query: {} })).toMatchObject({ classes: [{ title: '党务培训班' }], learning: { tenths: 80 } })
 

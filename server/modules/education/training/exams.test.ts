@@ -74,6 +74,19 @@ test('a second tab continues the same attempt, and an older answer does not repl
   expect(await save([], true)).toMatchObject({ mark: 20 })
 })
 
+test('two tabs that fill different blanks of a question keep both, whichever arrives first', async () => {
+  const { attempt } = await start([await question({ type: 'FILL_IN', stem: '____和____', options: [], key: ['甲', '乙'] })])
+  setClock(inMinutes(1))
+  const save = (value: string[], blank: number, editedAt: number) =>
+    learner.call(exams.saveResponses, {
+      params: { attemptId: attempt.id },
+      body: { responses: [{ index: 0, value, blanks: [blank], editedAt }] },
+    })
+  await save(['甲', ''], 0, 2000)
+  expect((await save(['', '乙'], 1, 1000)).responses[0]?.value).toEqual(['甲', '乙'])
+  expect((await save(['', '丙'], 1, 3000)).responses[0]?.value).toEqual(['甲', '丙'])
+})
+
 test('the server ends an attempt, and answers that arrive later count only if the organiser accepts them', async () => {
   const { params, attempt, save } = await start([await question(), await question()])
   await save([[0, ['B']]])

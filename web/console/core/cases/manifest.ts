@@ -128,7 +128,7 @@ export const cases = defineFeature({
       load: loadCaseList,
     },
     classes: {
-      title: { zh: '培训管理', en: 'Training classes' },
+      title: { zh: '培训管理', en: 'Training requests' },
       keywords: 'peixunguanli pxgl 培训班',
       area: areas.training,
       order: 10,

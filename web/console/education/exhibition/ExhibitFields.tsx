@@ -3,7 +3,7 @@ import { Button, Input } from 'antd'
 import type { ReactElement, ReactNode } from 'react'
 import { type Exhibit, exhibitKinds, getHallFile, publicFigures } from '#contract/education/exhibition'
 import { putFile } from '#contract/portal/files'
-import { call, callForFile } from '../../../shared/client.ts'
+import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
@@ -87,6 +87,14 @@ const pictureTypes = 'image/jpeg,image/png,image/webp'
 /** The pictures that were added in this tab, by file id. The server shows them only once they belong to a hall. */
 const addedPictures = new Map<string, File>()
 
+/** A full turn is twice as wide as it is high. */
+async function isPanorama(file: File): Promise<boolean> {
+  const image = Object.assign(new Image(), { src: URL.createObjectURL(file) })
+  await image.decode().catch(() => {})
+  URL.revokeObjectURL(image.src)
+  return Math.abs(image.width / image.height - 2) < 0.1
+}
+
 function Thumbnail({ hallId, fileId }: { hallId: string; fileId: string }): ReactElement {
   const url = useFileUrl(
     fileId,
@@ -103,6 +111,7 @@ function Items({ hallId, exhibit: { kind, items }, onChange }: ExhibitFieldsProp
   /** With `at`, the picture goes to that item. */
   const uploading = useAsyncAction(async ({ files, at }: { files: File[]; at?: number }) => {
     for (const file of files) {
+      if (kind === 'PANORAMA' && !(await isPanorama(file))) throw new Problem('INVALID', 400, t('curation.panoramaHint'))
       const { id: fileId } = await call(putFile, { params: { fileId: newId() }, query: { name: file.name.slice(-120) }, body: file })
       addedPictures.set(fileId, file)
       onChange((current) => ({

@@ -1,7 +1,7 @@
 import { Button, Radio } from 'antd'
 import type { ReactElement } from 'react'
 import { activeStates, admittedStates, type Learner } from '#contract/education/classes'
-import { getTimetable, type LessonAttendance, lessonAttendances, putRollCall } from '#contract/education/timetable'
+import { checkInLeadMinutes, getTimetable, type LessonAttendance, lessonAttendances, putRollCall } from '#contract/education/timetable'
 import { checkInUrl, findCurrentLesson, formatPeriod } from '../../../shared/education/training/lessons.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
@@ -23,9 +23,14 @@ export function AttendanceTab({ params, detail, heading }: ClassTabProps): React
   const address = useUrlState()
   const request = useOperation(getTimetable, { params }, { refetchInterval: 10_000 })
   const marking = useAction(putRollCall)
+  const now = request.dataUpdatedAt
   const lessons = request.data?.items ?? []
   const lesson =
     lessons.find(({ id }) => id === address.get('lesson')) ??
+    lessons.find(
+      ({ mode, startsAt, endsAt }) =>
+        mode !== 'COURSE' && Date.parse(startsAt) - checkInLeadMinutes * 60_000 < now && now < Date.parse(endsAt),
+    ) ??
     lessons.find(({ attendance }) => attendance.some(({ state }) => state === 'LEAVE_REQUESTED')) ??
     findCurrentLesson(lessons)
   const learners = lesson === undefined ? [] : detail.learners.filter(({ state }) => admittedStates.includes(state))

@@ -1,11 +1,14 @@
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
 import { getVisitCalendar } from '#contract/education/exhibition'
+import { holds } from '#contract/roles'
 import type { Chosen } from '#procedures'
 import { formatMonthDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
 import { useOperation } from '../../../shared/query.ts'
+import { useKnownUser } from '../../../shared/session.tsx'
+import { Choice } from '../../ui/Choice.tsx'
 import { today } from '../../ui/days.ts'
 import '../../../shared/education/exhibition/translations.ts'
 
@@ -16,6 +19,11 @@ export function Availability({ venue }: { venue: Chosen }): ReactElement | null 
   const t = useT()
   const language = useLanguage()
   const [month, setMonth] = useState(today().slice(0, 7))
+  const post = useKnownUser()?.post
+  const [isForBranch, setForBranch] = useState(true)
+  const branchId =
+    post && holds(post.role, 'write:gathering', true) && holds(post.role, 'take:case', true) ? post.organisationId : undefined
+  const form = branchId !== undefined && isForBranch ? `branch-visit/apply?of=${branchId}&` : 'visit/apply?'
   const [chosen, setChosen] = useState<string>()
   const { data } = useOperation(getVisitCalendar, { params: { venueId: venue.entryId }, query: { month } }, { keep: true })
   if (data === undefined) return null
@@ -36,6 +44,18 @@ export function Availability({ venue }: { venue: Chosen }): ReactElement | null 
           </button>
         )}
       />
+      {chosen !== undefined && branchId !== undefined && (
+        <Choice
+          quiet
+          label={t('visits.bookFor')}
+          value={isForBranch ? 'branch' : 'self'}
+          options={[
+            { value: 'branch', name: t('visits.forBranch') },
+            { value: 'self', name: t('visits.forSelf') },
+          ]}
+          onChange={(value) => setForBranch(value === 'branch')}
+        />
+      )}
       {chosen === undefined ? (
         <small>{t('visits.chooseDay')}</small>
       ) : (
@@ -45,7 +65,7 @@ export function Availability({ venue }: { venue: Chosen }): ReactElement | null 
           return count <= 0 ? (
             <p key={half}>{`${label} · ${t('visits.full')}`}</p>
           ) : (
-            <Link key={half} href={`/services/visit/apply?${query}`} className="button outline wide">
+            <Link key={half} href={`/services/${form}${query}`} className="button outline wide">
               {`${label} · ${t('visits.free', { count })}`}
             </Link>
           )

@@ -73,7 +73,7 @@ function Paper({ attempt }: { attempt: Attempt }): ReactElement {
               marks: question.marks,
             })}
             response={snapshot.answers.get(index) ?? []}
-            onChange={isLocked ? undefined : (value) => session.answer(index, value)}
+            onChange={isLocked ? undefined : (value) => session.answer(index, value, question.type === 'FILL_IN')}
           />
           {solution !== null && (
             <Solution

@@ -49,9 +49,12 @@ export class ExamSession {
 
   /** The session talks to the server while it has a subscriber. */
   readonly subscribe = (listener: () => void): (() => void) => {
+    const refresh = () => this.#schedule(0)
     this.#listeners.add(listener)
-    this.#schedule(0)
+    window.addEventListener('focus', refresh)
+    refresh()
     return () => {
+      window.removeEventListener('focus', refresh)
       this.#listeners.delete(listener)
       this.#schedule(0)
     }
@@ -62,11 +65,14 @@ export class ExamSession {
     return Math.max(0, this.#state.remaining - (performance.now() - this.#receivedAt))
   }
 
-  answer(index: number, value: string[]): void {
+  /** @param hasBlanks only the blanks that differ are then saved, so that another tab's text in the others stays */
+  answer(index: number, value: string[], hasBlanks: boolean): void {
+    const [shown = [], edited = []] = [this.#snapshot.answers.get(index), latestOf(this.#readUnsent()).get(index)?.blanks]
+    const blanks = hasBlanks ? value.flatMap((text, n) => (text !== (shown[n] ?? '') || edited.includes(n) ? n : [])) : undefined
     const known = latestOf([...this.#state.responses, ...this.#readUnsent()]).get(index)?.editedAt ?? 0
     // After a reload without a network, the last known time is too early.
     const editedAt = Math.max(known + 1, Math.round(this.#state.elapsed + performance.now() - this.#receivedAt))
-    this.#writeUnsent([...this.#readUnsent(), { index, value, editedAt }])
+    this.#writeUnsent([...this.#readUnsent(), { index, value, editedAt, blanks }])
     this.#publish()
     this.#schedule(saveDelayMilliseconds)
   }

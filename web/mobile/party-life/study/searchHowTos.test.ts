@@ -9,6 +9,7 @@ test('an answer is found by a keyword, by several words and by a whole question'
   expect(find('打工')).toEqual(['FLOW-REG'])
   expect(find('党费 农民')).toEqual(['FEE-FARMER'])
   expect(find('预备党员多久能转正')).toContain('DEV-21')
+  expect(find('交党费')).toContain('FEE-FARMER')
   expect(find('zzz')).toEqual([])
   expect(find('')).toHaveLength(howTos.length)
 })

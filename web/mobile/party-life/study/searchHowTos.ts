@@ -9,7 +9,10 @@ export function searchHowTos(entries: readonly HowTo[], text: string): HowTo[] {
     [question.zh, question.en, answer.zh, answer.en, topic.zh, keywords].join(' ').toLowerCase()
   const words = text.toLowerCase().split(/\s+/)
   const exact = entries.filter((entry) => words.every((word) => textOf(entry).includes(word)))
-  if (exact.length > 0) return exact
+  // Chinese puts words between a verb and its object: 交党费 also finds 交多少党费.
+  const characters = text.match(/\p{Script=Han}/gu) ?? []
+  const split = characters.length > 2 ? entries.filter(({ question }) => new RegExp(characters.join('.{0,3}')).test(question.zh)) : []
+  if (exact.length + split.length > 0) return [...new Set([...exact, ...split])]
   const pairs = Array.from(text.matchAll(/(?=(\p{Script=Han}{2}))/gu), ([, pair = '']) => pair)
   const counts = entries.map((entry) => pairs.filter((pair) => textOf(entry).includes(pair)).length)
   const best = Math.max(1, ...counts)

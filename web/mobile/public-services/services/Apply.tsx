@@ -131,7 +131,7 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
       answers: {
         ...answers,
         ...(situations && { situations }),
-        ...(guide.code === 'visit' && parseVisitSlot(new URLSearchParams(search))),
+        ...(['visit', 'branch-visit'].includes(guide.code) && parseVisitSlot(new URLSearchParams(search))),
       },
     }
   })

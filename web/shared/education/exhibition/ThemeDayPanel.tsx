@@ -16,13 +16,14 @@ const bookedStates = new Set(['BOOKED', 'PASSED', 'VISITED', 'DONE'])
 export function ThemeDayPanel({ caseDetail: { id, state, entries, organisationId } }: CasePanelProps): ReactElement | null {
   const t = useT()
   const { post } = useSession()
-  const isOffered =
-    bookedStates.has(state) && post !== null && post.organisationId === organisationId && holds(post.role, 'write:gathering', true)
+  const isOffered = post !== null && post.organisationId === organisationId && holds(post.role, 'write:gathering', true)
   const params = { organisationId: organisationId ?? '', gatheringId: id }
   const meeting = useOperation(getGathering, { params }, { enabled: isOffered })
   const planning = useAction(putGathering)
   const { hall, day, half } = Object.assign({}, ...entries.map(({ answers }) => answers)) as Answers
   if (!isOffered || meeting.isPending || !isChosen(hall) || typeof day !== 'string') return null
+  const isBooked = bookedStates.has(state)
+  if (!isBooked && (meeting.data === undefined || meeting.data.state === 'CANCELLED')) return null
   const path = location.pathname.startsWith('/console') ? `/console/o/${organisationId}/gatherings` : '/meetings'
   const [start, end] = half === 'MORNING' ? ['09:00', '11:00'] : ['14:30', '16:30']
   const plan = () =>
@@ -53,7 +54,14 @@ export function ThemeDayPanel({ caseDetail: { id, state, entries, organisationId
           )}
         </>
       ) : (
-        <a href={`${path}/${organisationId}/${id}`}>{t('visits.themeDay.open')}</a>
+        <>
+          {!isBooked && (
+            <p className="bad" role="alert">
+              {t('visits.themeDay.stillPlanned')}
+            </p>
+          )}
+          <a href={`${path}/${organisationId}/${id}`}>{t('visits.themeDay.open')}</a>
+        </>
       )}
     </div>
   )

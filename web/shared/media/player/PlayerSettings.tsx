@@ -68,7 +68,7 @@ export function PlayerSettings({ source, isLive, qualities, settings, onChange }
         options={soundNames.map((name, n) => [String(n), name])}
         onChange={(track) => onChange({ audioTrack: Number(track) })}
       />
-      {download !== undefined && !download.url.startsWith('blob:') && (
+      {download !== undefined && download.bytes > 0 && !download.url.startsWith('blob:') && (
         <a href={download.url} download={`${source.title}.${fileExtensionOf(download.mediaType)}`}>
           {t('player.download', { size: formatBytes(download.bytes) })}
         </a>

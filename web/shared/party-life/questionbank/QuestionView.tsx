@@ -99,7 +99,11 @@ export function Solution({ question, isRight = null }: SolutionProps): ReactElem
 export const QuestionList = ({ questions }: { questions: readonly (QuestionContent & { id: string })[] }): ReactElement[] =>
   questions.map((question, n) => (
     <div key={question.id} className="quiz">
-      <QuestionView question={withBlankCount(question)} number={n + 1} response={question.key} />
+      <QuestionView
+        question={withBlankCount(question)}
+        number={n + 1}
+        response={question.type === 'FILL_IN' ? question.key.map((blank) => blank.replace(/\|.*/, '')) : question.key}
+      />
       <Solution question={question} />
     </div>
   ))

@@ -28,7 +28,7 @@ function parseText(text: string) {
 
 const options = { optionA: '甲', optionB: '乙', optionC: '丙', optionD: '丁' }
 
-test.each(['ABD', 'a,b,d', 'Ａ、Ｂ、Ｄ', 'D B A', 'A；B；D。'])('the key %s names three options', (key) => {
+test.each(['ABD', 'a,b,d', 'Ａ、Ｂ、Ｄ', 'D B A', 'A；B；D。', 'ABD（见条例）'])('the key %s names three options', (key) => {
   expect(parseCells({ stem: '题', ...options, key }).value).toMatchObject({ type: 'MULTIPLE', key: ['A', 'B', 'D'] })
 })
 
@@ -63,6 +63,28 @@ B、年
     { type: 'TRUE_FALSE', key: ['B'] },
     { type: 'FILL_IN', key: ['党课', '1|一'] },
   ])
+})
+
+test.each([
+  ['lost numbers', '甲题\nA. 一\nB. 二\n答案：B\n解析：因为。\n乙题\nA. 一\nB. 二\n答案：A'],
+  ['small letters', '第1题 甲题\na) 一\nb) 二\n答案：B\n第2题 乙题\na) 一\nb) 二\n答案：A'],
+  ['the keys at the end', '1. 甲题\nA. 一 B. 二\n2. 乙题\nA. 一 B. 二\n参考答案\n1.B 2.A'],
+])('a text with %s gives the same questions', (_name, text) => {
+  expect(parseText(text)).toMatchObject([
+    { stem: '甲题', options: ['一', '二'], key: ['B'] },
+    { stem: '乙题', options: ['一', '二'], key: ['A'] },
+  ])
+})
+
+test.each([
+  ['1. 题\nA.甲 C.丙\nB.乙 D.丁\n答案：B', '第1行的试题，选项未按'],
+  ['1. 题\nA. 甲\nB. 乙\nD. 丁\n答案：B', '第1行的试题，选项未按'],
+  ['1. 哪个对（A）\nA. 甲\nB. 乙\n答案：B', '两个不同的答案'],
+  ['1. 甲\n答案：对\n解析：因为。\n（2）乙\n答案：错\n3. 丙\n答案：对', '第5行是同一道题的第二个答案'],
+])('a text that could be misread is refused with its line: %#', (text, message) => {
+  expect(() => parseText(text)).toThrow(
+    expect.objectContaining({ sentence: expect.objectContaining({ zh: expect.stringContaining(message) }) }),
+  )
 })
 
 test('Aiken is read with or without blank lines', () => {
@@ -112,7 +134,9 @@ test('a key that names no option fails with its row, a second import adds nothin
     line: 3,
     problems: [{ field: 'key', message: { zh: expect.stringContaining('“E”没有对应的选项') } }],
   })
-  expect((await load(Buffer.from('1. 预备期多长？\nA. 半年\nB. 一年\n答案：B'), '试题.txt')).outcomes).toEqual(['unchanged'])
+  expect(
+    (await load(Buffer.from('1. 预备期多长？\nA. 半年\nB. 一年\n答案：B\n2. 题\nA. 一 B. 二 C. 三 D. 四\n答案：E'), '试题.txt')).outcomes,
+  ).toEqual(['unchanged', 'failed'])
   expect(await stems()).toEqual(['预备期多长？'])
   await undoFile(testApp, person, first.id)
   expect(await stems()).toEqual([])

@@ -61,6 +61,8 @@ function parseTruth(text: string): string | undefined {
 /** Reads `ABD`, `a,b,d` and `Ａ、Ｂ、Ｄ`, or the text of one option. Other text is returned as it is, and then names no option. */
 function parseLetters(text: string, options: readonly string[]): string[] {
   const typed = compact(text)
+    // A remark, as in C（见条例）.
+    .replace(/(?<=^[A-J,、]+)\([^A-J]*\)。?$/i, '')
     .replaceAll(/[,、;|/.。()]/g, '')
     .toUpperCase()
   const areLetters = /^[A-Z]+$/.test(typed)
@@ -156,7 +158,8 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
   const problem = findContentProblem(content, typedKey)
   if (problem !== undefined) return refuse(problem)
   const shownKey = type === 'TRUE_FALSE' ? (key[0] === 'A' ? '对' : '错') : key.join(isChoice(type) ? '' : '；')
-  const display = { ...cells, type: questionTypes.words[type].zh, usage: questionUsages.words[usage].zh, key: shownKey }
+  const shownOptions = Object.fromEntries(options.map((option, n) => [`option${letters[n]}`, option]))
+  const display = { ...cells, ...shownOptions, type: questionTypes.words[type].zh, usage: questionUsages.words[usage].zh, key: shownKey }
   return { value: { ...content, topic, usage }, display, problems: [] }
 }
 

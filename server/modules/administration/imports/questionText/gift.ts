@@ -6,7 +6,22 @@ const escapable = String.raw`~=#{}:\n`
 const hideEscapes = (text: string): string =>
   text.replaceAll(/\\([~=#{}:\\n])/g, (_all, character: string) => String.fromCodePoint(0xfd_d0 + escapable.indexOf(character)))
 
-const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', nbsp: ' ' }
+const entities: Readonly<Record<string, string>> = {
+  lt: '<',
+  gt: '>',
+  amp: '&',
+  quot: '"',
+  nbsp: ' ',
+  ldquo: '“',
+  rdquo: '”',
+  lsquo: '‘',
+  rsquo: '’',
+  mdash: '—',
+  ndash: '–',
+  hellip: '…',
+  middot: '·',
+  times: '×',
+}
 
 function toPlainText(source: string, isHtml: boolean): string {
   const format = /^\s*\[(html|moodle|plain|markdown)\]/.exec(source)
@@ -17,7 +32,9 @@ function toPlainText(source: string, isHtml: boolean): string {
   return text
     .replaceAll(/<br\s*\/?>|<\/p>/gi, '\n')
     .replaceAll(/<[^<>]*>/g, '')
-    .replaceAll(/&(lt|gt|amp|quot|nbsp);/g, (_all, name: string) => entities[name] ?? '')
+    .replaceAll(/&(?:(\w+)|#(\d{2,5}));/g, (all, name: string, code: string | undefined) =>
+      code === undefined ? (entities[name] ?? all) : String.fromCodePoint(Number(code)),
+    )
     .trim()
 }
 
@@ -53,6 +70,7 @@ function readBlock(block: string): Partial<TextQuestion> {
   if (/<img\s/i.test(source)) return { type: '含图片的试题', stem: plain(source.slice(0, open)) }
   const [body = '', feedback = ''] = source.slice(open + 1, close).split('####')
   const after = source.slice(close + 1)
+  if (after.includes('{')) return { type: '一题多组答案（两题之间须空一行）', stem: plain(source) }
   // Text after the answers makes it a missing-word question.
   const stem = plain(source.slice(0, open) + (/[\p{L}\p{N}]/u.test(plain(after)) ? `____${after}` : ''))
   return { stem, explanation: plain(feedback), ...readAnswers(body.trim(), plain) }

@@ -13,6 +13,11 @@ const maxLineLength = 20_000
  * @throws DomainError INVALID if it holds no question
  */
 export function readQuestionText(content: Uint8Array, fileName: string): Workbook | undefined {
+  if (/\.(docx?|wps)$/i.test(fileName))
+    throw fileError(
+      '不能直接读取 Word 文件，请复制其中的试题，粘贴到下方的文本框。',
+      'Word files cannot be read. Copy the questions and paste them below.',
+    )
   if (!/\.(txt|gift)$/i.test(fileName)) return undefined
   const text = decodeText(Buffer.from(content))
   const lines = text.split(/\r\n|[\r\n\v\u2028\u2029]/).map(cleanText)

@@ -84,6 +84,8 @@ export class HeadingMatcher {
 function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | undefined, lower: Row | undefined): boolean {
   if (
     upper === undefined ||
+    // Line 0 is a header that was generated for a text file.
+    upper.line === 0 ||
     lower?.line !== upper.line + 1 ||
     lower.cells.some((text) => /\d{4}/.test(text) && matcher.match(text).length === 0)
   )

@@ -47,7 +47,7 @@ function formatKey({ type, key }: QuestionContent): string {
   return key.join(type === 'MULTIPLE' ? '' : '；').replaceAll('|', '或') || '（略）'
 }
 
-/** Draws one paper. Its key starts on a new page, so that it can be left out when copying. */
+/** Draws one paper. Its key starts on a new sheet, so that it can be left out when copying. */
 async function prepareExam(ctx: Context, own: OwnClass): Promise<Writer> {
   const exam = await findExam(ctx, own.id)
   if (exam === undefined) throw domainError('WRONG_STATE', '本班尚未设置考试。', 'This class has no exam yet.')
@@ -66,6 +66,7 @@ async function prepareExam(ctx: Context, own: OwnClass): Promise<Writer> {
       for (const [index, option] of options.entries()) pdf.paragraph(`${optionLetters[index]}. ${option}`, note)
       pdf.gap(type === 'ESSAY' ? 130 : 6)
     }
+    if (pdf.pages % 2 === 1) pdf.newPage()
     pdf.newPage()
     pdf.title(`${exam.title}参考答案`)
     for (const [n, question] of questions.entries()) pdf.paragraph(`${n + 1}. ${formatKey(question)}`, note, 0)

@@ -1,6 +1,12 @@
 /** A learner takes an exam. All state is in the attempt's row, so a reload, a second tab or a restart changes nothing. */
 import { isDeepStrictEqual } from 'node:util'
-import { type Attempt, type AttemptState, graceSeconds, type saveResponses as saveOperation } from '#contract/education/exams'
+import {
+  type Attempt,
+  type AttemptState,
+  graceSeconds,
+  type SavedResponse,
+  type saveResponses as saveOperation,
+} from '#contract/education/exams'
 import type { BodyOf } from '#contract/operation'
 import { drawPaper } from '#modules/party-life/questionbank'
 import { advisoryLock, type Context, domainError, insert, type Job, sql, validationError } from '#platform'
@@ -54,6 +60,15 @@ export async function startAttempt(ctx: Context, { classId, attemptId: id }: { c
   return getMyAttempt(ctx, id)
 }
 
+/** Completes an edit of some blanks with the stored text of the others. An older edit fills only blanks that are empty. */
+function withStoredBlanks({ responses }: StoredAttempt, { blanks, ...edit }: SavedResponse): SavedResponse {
+  const stored = responses.find(({ index }) => index === edit.index)
+  if (blanks === undefined || stored === undefined) return edit
+  const isNewer = edit.editedAt >= stored.editedAt
+  const value = edit.value.map((text, n) => (blanks.includes(n) && (isNewer || !stored.value[n]) ? text : (stored.value[n] ?? '')))
+  return { index: edit.index, value, editedAt: Math.max(edit.editedAt, stored.editedAt) }
+}
+
 /**
  * Saves answers, and hands the attempt in if asked. Answers that arrive after it has ended are kept apart for the organiser, because only
  * the device knows when they were written.
@@ -64,7 +79,7 @@ export async function saveResponses(ctx: Context, id: string, { responses, hands
   if (responses.some(({ index }) => index >= attempt.questions.length))
     throw validationError('INVALID', 'body.responses', '试卷中没有这道题，请刷新页面。', 'The paper has no such question. Reload the page.')
   const elapsed = toAttemptState(ctx, attempt).elapsed
-  const incoming = responses.map((response) => ({ ...response, editedAt: Math.min(response.editedAt, elapsed) }))
+  const incoming = responses.map((response) => withStoredBlanks(attempt, { ...response, editedAt: Math.min(response.editedAt, elapsed) }))
   const merged = mergeResponses(attempt.responses, incoming)
   if (attempt.submittedAt === null) {
     if (!handsIn && incoming.length === 0) return toAttemptState(ctx, attempt)

@@ -68,6 +68,12 @@ async function assertNoClash(ctx: Context, keys: Keys, own: OwnClass, id: string
   )
 }
 
+/** The hours on a certificate follow from the timetable. @throws DomainError WRONG_STATE */
+async function assertNobodyGraduated(ctx: Context, own: OwnClass): Promise<void> {
+  if (own.state === 'OVER' && (await listLearners(ctx, own.id)).some(({ state }) => state === 'GRADUATED'))
+    throw domainError('WRONG_STATE', '已有学员结业，课表不能再改。', 'Learners have graduated, so the timetable cannot change.')
+}
+
 async function assertValidLesson(ctx: Context, own: OwnClass, { mode, startsAt, endsAt, packId }: LessonInput): Promise<void> {
   const refuse = (field: string, zh: string, en: string) => validationError('INVALID', `body.${field}`, zh, en)
   const hours = (Date.parse(endsAt) - Date.parse(startsAt)) / 3_600_000
@@ -120,6 +126,7 @@ export async function putLesson(ctx: Context, keys: Keys, own: OwnClass, id: str
   const before = await ctx.find(sql<TableRow<'training.lesson'>>`select * from training.lesson where id = ${id}`)
   if (checkIdempotency(before, { classId: own.id }, { contentHash }, version) !== undefined) return read()
   assertNotCancelled(own)
+  await assertNobodyGraduated(ctx, own)
   if (before === undefined && (await listLessons(ctx, own.id)).length >= maxLessons)
     throw domainError('WRONG_STATE', `每班最多排${maxLessons}节课。`, `A class has at most ${maxLessons} lessons.`)
   await assertValidLesson(ctx, own, input)
@@ -147,6 +154,7 @@ export async function putLesson(ctx: Context, keys: Keys, own: OwnClass, id: str
 export async function deleteLesson(ctx: Context, own: OwnClass, id: string): Promise<void> {
   const lesson = (await listLessons(ctx, own.id)).find((each) => each.id === id)
   if (lesson === undefined) return
+  await assertNobodyGraduated(ctx, own)
   if ((await ctx.find(sql`select from training.attendance where lesson_id = ${id} and state = 'ATTENDED' limit 1`)) !== undefined)
     throw domainError(
       'WRONG_STATE',

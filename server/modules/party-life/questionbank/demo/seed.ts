@@ -14,13 +14,13 @@ const cite = (ruleId: string): string => `依据：${rule(ruleId, nationalDefaul
 function questionsOf([ruleId, parameter, statement]: NumberFact, n: number): QuestionContent[] {
   const value = ruleInteger(ruleId, parameter, nationalDefault)
   const step = value >= 100 ? value / 5 : value >= 24 ? 8 : 1
-  const place = Math.min(n % 4, Math.ceil(value / step) - 1)
+  const place = Math.min(n % 3, Math.ceil(value / step) - 1)
   const options = [0, 1, 2, 3].map((index) => String(parameter === 'quarter' ? index + 1 : value + (index - place) * step))
   const withValue = (text: string | number) => statement.replace('@', String(text))
   const shared = { options: [], explanation: `${withValue(value)}${cite(ruleId)}` }
   // A smaller number, because a larger one would also satisfy "at least".
   const wrongValue = value > 1 ? value - step : value + step
-  const isTrue = n % 2 === 0
+  const isTrue = n % 5 < 3
   return [
     { ...shared, type: 'SINGLE', stem: withValue('（　）'), options, key: [optionLetters.charAt(options.indexOf(String(value)))] },
     { ...shared, type: 'TRUE_FALSE', stem: withValue(isTrue ? value : wrongValue), key: [isTrue ? 'A' : 'B'] },
