@@ -231,7 +231,10 @@ export const giveFeedback = operation({
   summary: { zh: '匿名评价培训班（每人一次）', en: 'Evaluate a class anonymously, once' },
   access: { self: true },
   params: idParams('classId'),
-  body: z.strictObject({ ratings: z.record(z.enum(feedbackAspects), Rating), comment: text(500).trim().default('') }),
+  body: z.strictObject({
+    ratings: z.strictObject({ CONTENT: Rating, TEACHING: Rating, ARRANGEMENTS: Rating }),
+    comment: text(500).trim().default(''),
+  }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })

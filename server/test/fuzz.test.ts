@@ -150,7 +150,7 @@ describe('fuzzed input gets a well-formed response from', () => {
           const defect = findResponseDefect(response, operation)
           if (defect !== undefined) throw new Error(defect)
         }),
-        { numRuns: runs, ...seed, endOnFailure: false, interruptAfterTimeLimit: 8000 },
+        { numRuns: runs, ...seed, endOnFailure: false, interruptAfterTimeLimit: 40_000 },
       )
     },
   )
