@@ -240,6 +240,24 @@ describe('personal data', () => {
        insert into dues.entry (county, id, organisation_id, path, organisation_name, kind, on_day, fen, member_id, account_id, by_name, content_hash)
        select county, id, organisation_id, path, '甲村', 'DUES', platform.today(), 20, id, id, '白云芬', '' from members.member`,
     )
+    await owner.query(
+      `with finished as (insert into study.progress select id, id, '{}' from members.member),
+       responded as (insert into training.respondent select id, id from members.member),
+       completed as (insert into study.completion select id, id, '课程', 60, platform.today(), true from members.member),
+       lesson as (
+         insert into training.lesson
+         select id, id, organisation_id, '课', 'IN_ROOM', now(), now() + '1 hour', null, '', null, '', null, '', '' from members.member),
+       attended as (insert into training.attendance select id, id, path, 'ATTENDED', '', now() from members.member),
+       exam as (
+         insert into training.exam select id, organisation_id, '考试', now(), now() + '1 hour', now(), 1, 1, 60, '[]', '' from members.member)
+       insert into training.attempt (id, class_id, member_id, path, number, questions, started_at, ends_at, full_marks)
+       select id, id, id, path, 1, '[]', now(), now(), 100 from members.member`,
+    )
+    // Progress in a course, and having evaluated a class, are visible only to the learner, never by scope.
+    const learnerTables = ['study.progress', 'training.respondent']
+    const [learner] = await queryRows<{ id: string }>('select id from members.member limit 1')
+    for (const table of learnerTables)
+      expect(await countVisibleRows('yigongli_app', table, testApp.node('省委').path, `{${learner?.id}}`)).toBe(1)
     // A reporter's identity is visible only with the report's token, never by scope or account.
     const reporterTable = 'reports.reporter'
     const { rows: tokens } = await owner.query<{ id: string }>(
@@ -267,7 +285,7 @@ describe('personal data', () => {
       ...intranetModules.map(({ name }) => name),
     ]
     for (const table of rowSecuredTables.filter(
-      (each) => each !== reporterTable && each !== ratingTable && !testedElsewhere.includes(each.split('.')[0] ?? ''),
+      (each) => ![reporterTable, ratingTable, ...learnerTables].includes(each) && !testedElsewhere.includes(each.split('.')[0] ?? ''),
     )) {
       // A new table needs no rows here if it has only the generated policies, which the other tables test.
       const ownPolicies = await queryRows(
