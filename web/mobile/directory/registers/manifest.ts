@@ -6,7 +6,7 @@ export const registers: Feature = {
   translations: () => import('./translations.ts'),
   pages: [
     page('/halls', async () => (await chunk()).Halls, { public: true }),
-    page('/halls/:id', async () => (await chunk()).Hall, { public: true }),
+    page('/halls/:id', async () => (await chunk()).Hall, { visitors: true }),
     page('/exhibits/:id', async () => (await chunk()).Exhibit, { public: true }),
   ],
   menu: [

@@ -175,6 +175,15 @@ async function addPlan(
   for (const item of items) await organiser.call(ctx.now, putPlanItem, { year, planItemId: demoId('plan-item', item.title) }, item)
 }
 
+/** Plans two classes at each other committee that has a demo administrator. */
+const addOtherPlans = (ctx: Context): Promise<unknown> =>
+  ctx.query(sql`
+    insert into training.plan_item (id, organisation_id, year, title, need, month, hours, places, quotas)
+    select gen_random_uuid(), node_id, ${dayOf(ctx.now).slice(0, 4)}, title, need, month, hours, places, '[]'
+    from (select distinct node_id from platform.post where role in ('ORG_DEPARTMENT', 'COMMITTEE_ADMIN') and node_id <> ${townId}) committee,
+      (values ('新任党组织书记培训班', 'NEW_SECRETARY', 11, 24, 40), ('党员基本培训示范班', 'MEMBER_HOURS', 12, 16, 120))
+        as item (title, need, month, hours, places)`)
+
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const [town, branch] = await Promise.all([findNode(ctx, townId), findNode(ctx, demoId('branch', '隔界村'))])
   if (town === undefined || branch === undefined) return
@@ -184,6 +193,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     cast.learners.push({ memberId, name, actor: await getDemoActor(ctx, services, branch, 'MEMBER', person) })
   }
   const [finishedOn, runningOn] = [addDays(dayOf(ctx.now), -6), addDays(dayOf(ctx.now), -1)]
+  await addOtherPlans(ctx)
   await addPlan(cast, town, [
     ['村党支部党务工作培训班', await addFinishedClass(cast, finishedOn), finishedOn],
     ['党员基本培训班（冬春班）', await addRunningClass(cast, runningOn), runningOn],
