@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterEach(() => site.closePages())
 afterAll(() => site.close())
 
-/** Names one demo user for each combination of role, level and menu. */
+/** Names one demo user for each combination of role, level and menu. The small run does not tell levels apart. */
 async function listDistinctUsers(): Promise<string[]> {
   const { items } = (await (await fetch(`${site.url}/api${listDemoPeople.path}`)).json()) as ReturnsOf<typeof listDemoPeople>
   const users = new Map<string, string>()
@@ -30,7 +30,7 @@ async function listDistinctUsers(): Promise<string[]> {
     const me = (await (await device.request.get(`${site.url}/api${getMe.path}`, { headers })).json()) as ReturnsOf<typeof getMe>
     const post = me.posts.find(({ role }) => isOffice(role))
     if (post === undefined) continue
-    const key = [post.role, /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
+    const key = [post.role, process.env['SIMULATIONS'] === 'small' || /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
     if (!users.has(key)) users.set(key, name)
   }
   await device.close()

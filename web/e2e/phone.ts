@@ -107,12 +107,14 @@ export class Phone {
     await this.#page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
     await this.go('/carry')
     await this.#page.getByRole('button', { name: '生成离线数据包' }).waitFor()
+    let polls = 0
     const has = async () => {
       if ((await readObjectStore(this.#page, 'shelf')).some(({ key }) => key.includes(gatheringId))) return true
-      await this.go('/sync')
+      // A reload starts a sync, but also aborts one that is running.
+      if (polls++ % 15 === 0) await this.go('/sync')
       return false
     }
-    await expect.poll(has, { timeout: 60_000, interval: 1000 }).toBe(true)
+    await expect.poll(has, { timeout: 120_000, interval: 1000 }).toBe(true)
   }
 
   /** Returns the IDs of commands that the server has not acknowledged. */
