@@ -203,8 +203,14 @@ test('after a truncated response, the command stays pending and is resent automa
     const first = phone.locator('.names button').first()
     await first.waitFor()
     proxy.cutAnswerTo('PUT /api/me/acts/')
-    await first.click()
-    await phone.getByRole('status').getByText('1 人考勤已保存到本机').waitFor()
+    // The page may resend before it shows that the command waits, so the test follows the requests.
+    const isCommand = (request: { url(): string }) => request.url().includes('/api/me/acts/')
+    const [cut, resent] = await Promise.all([
+      phone.waitForEvent('requestfailed', isCommand),
+      phone.waitForEvent('requestfinished', isCommand),
+      first.click(),
+    ])
+    expect(resent.url()).toBe(cut.url())
     await phone
       .getByRole('status')
       .getByText(/已保存 \d/)
