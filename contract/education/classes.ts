@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { organisers } from '../party-life/questionbank.ts'
+import { followers, organisers } from '../party-life/questionbank.ts'
 import { Day, Done, Id, idParams, line, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 
@@ -90,7 +90,6 @@ export type ClassDetail = z.output<typeof ClassDetail>
 const BatchResult = z.object({ items: z.array(z.object({ memberId: Id, isDone: z.boolean(), message: Sentence })) })
 export type BatchResult = z.output<typeof BatchResult>
 
-const followers = { ...organisers, BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
 const followerAccess = { may: 'follow:study', within: 'organisationId', expect: followers } as const
 /** `organisationId` must be the organisation that runs the class. */
 export const organiserAccess = { may: 'publish:study', within: 'organisationId', expect: organisers } as const

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, page, PageQuery, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { organisers } from './questionbank.ts'
+import { followers, organisers } from './questionbank.ts'
 import { QuestionResponse } from './quiz.ts'
 
 export const assignmentAudiences = vocabulary({
@@ -60,8 +60,6 @@ export const finishChapter = operation({
   returns: CourseProgress,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
-
-const followers = { ...organisers, BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
 
 export const listAssignments = operation({
   id: 'study.listAssignments',

@@ -23,6 +23,7 @@ export const BankQuestion = QuizQuestion.extend({
 export type BankQuestion = z.output<typeof BankQuestion>
 
 export const organisers = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
+export const followers = { ...organisers, BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
 const access = { may: 'publish:study', within: 'organisationId', expect: organisers } as const
 
 const QuestionFilter = z.strictObject({

@@ -24,3 +24,7 @@ export function monthAfter(month: string, months: number): string {
   const [year = 0, number = 1] = month.split('-').map(Number)
   return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
 }
+
+/** Reads a month of 2000 to 2099 from an address. @returns the month of `today` for any other text */
+export const parseMonth = (text: string | undefined, today: string): string =>
+  /^20\d\d-(0[1-9]|1[0-2])$/.exec(text ?? '')?.[0] ?? today.slice(0, 7)

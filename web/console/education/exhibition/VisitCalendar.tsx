@@ -4,6 +4,7 @@ import { getVisitCalendar } from '#contract/education/exhibition'
 import '../../../shared/education/exhibition/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
+import { parseMonth } from '../../../shared/months.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
@@ -22,7 +23,7 @@ export function VisitCalendar({ organisation }: { organisation: Organisation }):
   const today = useToday()
   const venues = useVenues(organisation.id)
   const [venueId = ''] = venues?.find(([id]) => id === address.get('venue')) ?? venues?.[0] ?? []
-  const month = /^20\d\d-(0[1-9]|1[0-2])$/.exec(address.get('month') ?? '')?.[0] ?? today.slice(0, 7)
+  const month = parseMonth(address.get('month'), today)
   const request = useOperation(getVisitCalendar, { params: { venueId }, query: { month } }, { enabled: venueId !== '', keep: true })
   if (venues === undefined) return <Loading />
   if (venueId === '') return <Empty text={t('curation.noVenues')} />

@@ -5,6 +5,7 @@ import { listClasses, type TrainingClass } from '#contract/education/classes'
 import { formatClassDays } from '../../../shared/education/training/lessons.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
+import { parseMonth } from '../../../shared/months.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
@@ -89,7 +90,7 @@ function ClassCalendar({ classes }: { classes: readonly TrainingClass[] }): Reac
   const today = useToday()
   return (
     <MonthCalendar
-      month={/^20\d\d-(0[1-9]|1[0-2])$/.exec(address.get('month') ?? '')?.[0] ?? today.slice(0, 7)}
+      month={parseMonth(address.get('month'), today)}
       onMonth={(month) => address.set({ month })}
       renderDay={(day) => (
         <>
