@@ -133,6 +133,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await phone.goto(`${site.url}${page}/record`)
   await phone.getByLabel('会议记录').waitFor()
   await phone.context().setOffline(true)
+  await syncStatusBar(phone).getByText('网络未连接').waitFor()
   await phone.getByLabel('主持人').selectOption({ label: '李阿普' })
   await phone.getByLabel('结束时间', { exact: true }).fill(timeOf(new Date().toISOString()))
 

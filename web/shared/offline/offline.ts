@@ -80,6 +80,9 @@ const loadTimeoutMilliseconds = 1500
 const withTimeout = <T>(fetched: Promise<T>): Promise<T | undefined> =>
   Promise.race([fetched.catch(() => undefined), new Promise<undefined>((resolve) => setTimeout(resolve, loadTimeoutMilliseconds))])
 
+/** `reached` alone is not enough: a response that was under way can arrive after the network has gone. */
+const isAway = (): boolean => !navigator.onLine || !getSyncState().reached
+
 /** Reloads the in-memory state after this tab or another has changed the store. */
 async function reloadState(): Promise<void> {
   if (opened === undefined) return
@@ -226,11 +229,13 @@ async function checkStorage(): Promise<void> {
  * @throws Problem
  */
 async function assertValidCommand(operation: Operation, { params = {}, body }: AnyInput): Promise<void> {
-  // The rules load on the first submit. If they cannot be loaded, the server validates later.
-  const rules = await withTimeout(import('./validate.ts'))
-  const { offsetMs, reached } = getSyncState()
+  // The rules load on the first submit. If they cannot be loaded, the server validates later. Without a network they come from the cache
+  // or fail at once, so a slow phone is given all the time that it needs.
+  const loading = import('./validate.ts')
+  const rules = await (navigator.onLine ? withTimeout(loading) : loading.catch(() => undefined))
+  const { offsetMs } = getSyncState()
   // When online, leave attendance checks to the server, which has newer data.
-  const gathering = reached ? undefined : seenVersions.of(params['gatheringId'] ?? '', undefined)
+  const gathering = isAway() ? seenVersions.of(params['gatheringId'] ?? '', undefined) : undefined
   const violation = rules?.validateCommand(operation, body, { now: new Date(Date.now() + (offsetMs ?? 0)), whole: gathering })
   if (violation === undefined) return
   const message = violation.sentence[currentLanguage()]
@@ -315,7 +320,7 @@ export function startOffline(holds: typeof hasUserInput, covers: (operation: Ope
     },
     waiting: () => countDrafts() + getSyncState().waiting.length + getSyncState().told.filter(isRejectedInput).length,
     forget: deleteOfflineData,
-    isAway: () => !navigator.onLine || !getSyncState().reached,
+    isAway,
     act,
     answer: async (operation, input) => {
       usedCache = true
