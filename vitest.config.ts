@@ -31,7 +31,7 @@ const office = ['server/modules/intranet/cadres/form/office.test.ts', 'server/mo
 
 /** Server tests that read the seeded demo. They run in the browser projects, whose global setup seeds it once. */
 const demoTest = 'server/modules/party-life/meetings/demo.test.ts'
-const demoTests = [demoTest, 'server/demoHistory.test.ts']
+const demoTests = [demoTest, 'server/demoHistory.test.ts', 'server/modules/data/analytics/sourceComparison.test.ts']
 
 /** Long tests of processes, simulations and access. They say little about SQL, so `--integration` skips them. */
 const longTests = [

@@ -78,6 +78,18 @@ export const educations = vocabulary<string>({
   '90': { zh: '其他', en: 'Other' },
 })
 
+/** Education levels, by the first digit of the GB/T 4658 code. */
+export const educationLevels = vocabulary({
+  '1': { zh: '研究生', en: 'Postgraduate' },
+  '2': { zh: '大学本科', en: 'Bachelor' },
+  '3': { zh: '大学专科', en: 'Junior college' },
+  '4': { zh: '中等职业', en: 'Secondary vocational' },
+  '6': { zh: '普通高中', en: 'Senior high school' },
+  '7': { zh: '初中', en: 'Junior high school' },
+  '8': { zh: '小学', en: 'Primary school' },
+  '9': { zh: '其他', en: 'Other' },
+})
+
 /** The other provinces to which a member can transfer. Source: GB/T 2260. */
 export const otherProvinces = vocabulary<string>({
   11: { zh: '北京市', en: 'Beijing' },

@@ -92,6 +92,10 @@ import * as classes from './education/classes.ts'
 import * as timetable from './education/timetable.ts'
 import * as exams from './education/exams.ts'
 import * as planning from './education/planning.ts'
+import * as analytics from './data/analytics.ts'
+import * as sharing from './data/sharing.ts'
+import * as quality from './data/quality.ts'
+import * as reporting from './data/reporting.ts'
 import * as exhibition from './education/exhibition.ts'
 
 /** The contract modules. Each exports operations and the schemas that `openapi.json` names. */
@@ -188,6 +192,10 @@ export const contracts: object[] = [
   exams,
   planning,
   exhibition,
+  analytics,
+  sharing,
+  quality,
+  reporting,
 ]
 
 function isOperation(value: unknown): value is Operation {

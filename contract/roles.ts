@@ -33,6 +33,7 @@ export const roles = {
       'certify:issuer',
       'end:post',
       'set:rule',
+      'share:data',
       'agree:post',
       'agree:change',
       'agree:export',
@@ -184,6 +185,7 @@ export const roles = {
     may: [
       'change:agency',
       'agree:reporter',
+      'share:data',
       'handle:case',
       'read:case',
       'read:governance',

@@ -48,6 +48,9 @@ import { live } from '#modules/media/live'
 import { terminals } from '#modules/media/terminals'
 import { questionbank } from '#modules/party-life/questionbank'
 import { training } from '#modules/education/training'
+import { analytics, registerAnalytics } from '#modules/data/analytics'
+import { quality } from '#modules/data/quality'
+import { reporting } from '#modules/data/reporting'
 import { exhibition } from '#modules/education/exhibition'
 
 export const modules: readonly Module[] = [
@@ -100,6 +103,10 @@ export const modules: readonly Module[] = [
   imports,
   setup,
   status,
+  analytics,
+  quality,
+  reporting,
 ]
 
 registerMeasures(modules)
+registerAnalytics(modules)

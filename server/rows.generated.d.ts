@@ -2446,6 +2446,94 @@ declare module './platform/db/rows.ts' {
       finishedAt: string
       bytes: number
     }
+    'analytics.analysis': {
+      id: string
+      nodeId: string
+      accountId: string
+      authorName: string
+      title: string
+      question: unknown
+      audience: string
+      savedAt: string
+      version: number
+    }
+    'analytics.api_key': {
+      id: string
+      nodeId: string
+      name: string
+      keyHash: Buffer | null
+      validUntil: string
+      createdBy: string
+      lastUsedAt: string | null
+    }
+    'analytics.dataset': {
+      key: string
+      signature: string
+      isReady: boolean
+    }
+    'analytics.partition': {
+      dataset: string
+      county: string
+      file: string | null
+      builtAt: string
+      version: string
+    }
+    'analytics.pin': {
+      analysisId: string
+      target: string
+      ownerId: string
+      pinnedAt: string
+    }
+    'analytics.stale': {
+      id: number
+      dataset: string
+      county: string
+      nodeId: string | null
+      since: string | null
+      changedAt: string | null
+    }
+    'quality.finding': {
+      id: string
+      rule: string
+      organisationId: string
+      path: string
+      recordId: string
+      name: string
+      state: string
+      foundOn: string
+      closedOn: string | null
+      reason: string
+      confirmedBy: string
+    }
+    'reporting.form': {
+      id: string
+      nodeId: string
+      title: string
+      fileName: string
+      workbook: Buffer
+      sourceHash: Buffer
+      sheet: string
+      headerEnd: number
+      level: string
+      columns: unknown
+      savedAt: string
+      version: number
+    }
+    'reporting.reply': {
+      requestId: string
+      nodeId: string
+      figures: unknown
+    }
+    'reporting.request': {
+      id: string
+      formId: string
+      level: string
+      columns: unknown
+      period: unknown
+      dueOn: string
+      contentHash: Buffer
+      createdAt: string
+    }
     'cadres.fact': {
       county: string
       id: string

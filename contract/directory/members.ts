@@ -170,6 +170,8 @@ const branchReaders = {
   RECORDER: ['own', 'child'],
 } as const
 
+const CodeList = z.string().regex(/^\d{1,2}(,\d{1,2}){0,99}$/, '请填写代码，多个用逗号隔开 / must be codes separated by commas')
+
 export const listMembers = operation({
   id: 'members.listMembers',
   method: 'GET',
@@ -183,6 +185,13 @@ export const listMembers = operation({
     stage: z.enum([...stages, 'MEMBER']).optional(),
     membership: z.enum(memberships).optional(),
     mobility: z.enum(mobilities).optional(),
+    /** Lists of codes, separated by commas. These five filters cannot be combined with `asOf`. */
+    gender: CodeList.optional(),
+    ethnicity: CodeList.optional(),
+    /** Education levels: the first digit of the code. */
+    education: CodeList.optional(),
+    bornFrom: Day.optional(),
+    bornUntil: Day.optional(),
     sort: z.enum(['name', 'joinedOn']).default('name'),
     asOf: Day.optional(),
   }),

@@ -238,6 +238,8 @@ export const listGatherings = operation({
     until: Day.optional(),
     /** Held in this month or on this day, regardless of the planned date. */
     heldIn: z.union([Month, Day]).optional(),
+    /** Extends a month in `heldIn` to a range of months that ends with this one. */
+    heldUntil: Month.optional(),
     kind: z.enum(segmentKinds).optional(),
     /** `BEGUN`: started, whether confirmed or not. `ON_RECORD`: confirmed, and valid for the requested kind. */
     state: z.enum([...gatheringStates, 'BEGUN', 'ON_RECORD']).optional(),

@@ -13,7 +13,7 @@ export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } fr
 export { Context, type EventInput, onCommit } from './db/context.ts'
 export { assertNoTransaction, transact, transactWithRetry } from './db/transact.ts'
 export { afterCursor, timestampKey, pageBy, pageOf } from './db/pagination.ts'
-export { openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
+export { compileSql, openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
 export {
   domainError,
   DomainError,
@@ -134,6 +134,7 @@ export { assertState } from './runtime/stateGuard.ts'
 export { chooseHiddenCells, mayShowCount } from './runtime/smallCellSuppression.ts'
 export { type TableDefinition, platformTables } from './db/tables.ts'
 export type { MeasureSource } from './operations/measures.ts'
+export type { ChangedNode, Dimension, FactFilter, Metric, QualityRule, RecordSelection, Subject } from './operations/subjects.ts'
 export { formatNameList, type Task, type TaskSource } from './operations/tasks.ts'
 export { WorkerThread } from './load/workerThread.ts'
 export { rateLimit, isRateLimited, assertWithinRateLimit } from './load/rateLimit.ts'

@@ -21,6 +21,7 @@ import type { Perform, PerformTogether } from './operations/perform.ts'
 import type { Projection } from './events/projections.ts'
 import type { Credentials } from './auth/credentials.ts'
 import type { Secrets } from './runtime/secrets.ts'
+import type { QualityRule, Subject } from './operations/subjects.ts'
 import type { TableDefinition } from './db/tables.ts'
 import type { Task, TaskSource } from './operations/tasks.ts'
 
@@ -93,6 +94,9 @@ export interface Module {
   tasks?: TaskSource
   /** What it counts for the overview; each measure is defined in contract/portal/measures.ts. */
   measures?: readonly MeasureSource[]
+  /** Its facts, dimensions and metrics, for free analysis. */
+  subjects?: readonly Subject[]
+  qualityRules?: readonly QualityRule[]
   jobs?(services: Services): Job[]
   /** Seeds the module's demo data, in module order. Only for an empty database. */
   seed?(ctx: Context, services: Services): Promise<void>

@@ -32,6 +32,7 @@ import { setSeats } from '#modules/directory/organisations'
 import { seedArticle } from '#modules/media/news'
 import { sql } from '#platform'
 import { createTestAdmission } from './admission.ts'
+import { insertTestFigureRequest } from './analytics.ts'
 import { insertTestAssessment } from './assessment.ts'
 import { createTestCase, insertTestReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
@@ -80,6 +81,9 @@ interface Records {
   /** A register entry; `batchId` is a batch of entries. */
   itemId: string
   batchId: string
+  /** A request for figures from the superior, and one by the organisation itself. */
+  requestId: string
+  ownRequestId: string
 }
 
 const postBatchId = randomUUID()
@@ -175,7 +179,14 @@ beforeAll(async () => {
         sql`insert into study.assignment values (${assignmentId}, ${organisationId}, '必修', 'ALL_MEMBERS', '{}', null, false, now())`,
       ),
     )
+    const [requestId, ownRequestId] = [randomUUID(), randomUUID()]
+    await testApp.inside(async (ctx) => {
+      await insertTestFigureRequest(ctx, requestId, testApp.node(name).parentId ?? organisationId)
+      await insertTestFigureRequest(ctx, ownRequestId, organisationId)
+    })
     records.set(name, {
+      requestId,
+      ownRequestId,
       classId,
       assignmentId,
       // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
@@ -227,6 +238,7 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
     rowId: '0',
     ...of,
     ...(operation.id.startsWith('registers.') && of !== undefined ? { entryId: of.itemId } : {}),
+    ...(operation.id === 'reporting.getReplies' && of !== undefined ? { requestId: of.ownRequestId } : {}),
   }
   const names = [...operation.path.matchAll(/:([A-Za-z]+)/g)].map((match) => match[1] ?? '')
   return Object.fromEntries(names.map((name) => [name, fixed[name] ?? randomUUID()]))
@@ -238,6 +250,7 @@ const queries: Record<string, Record<string, string>> = {
   'identity.findPlaces': { q: '云南' },
   'identity.listPostProposals': { batchId: postBatchId },
   'maps.removeBase': { kind: 'TILES' },
+  'reporting.uploadForm': { name: 'a.xlsx' },
   'files.putFile': { name: 'a.png' },
   'study.putCourseDocument': { name: 'a.pdf' },
   'imports.upload': { kind: 'roster', name: 'a.xlsx' },

@@ -27,6 +27,7 @@ const groups = [
   'appraisal',
   'education',
   'administration',
+  'data',
   'intranet',
 ]
 const moduleFolders = files.flatMap((path) => /^(server\/modules\/[^/]+\/[^/]+)\/index\.ts$/.exec(path)?.[1] ?? [])

@@ -8,6 +8,9 @@ import { assessments } from './appraisal/assessments/manifest.ts'
 import { cases } from './core/cases/manifest.ts'
 import { exchange } from './core/exchange/manifest.ts'
 import { rooms } from './core/rooms/manifest.ts'
+import { analytics } from './data/analytics/manifest.ts'
+import { quality } from './data/quality/manifest.ts'
+import { reporting } from './data/reporting/manifest.ts'
 import { agencies } from './directory/agencies/manifest.ts'
 import { holidays } from './directory/holidays/manifest.ts'
 import { maps } from './directory/maps/manifest.ts'
@@ -85,6 +88,9 @@ export const features = [
   stations,
   today,
   overview,
+  analytics,
+  quality,
+  reporting,
 ] as const
 
 declare module './ui/navigation.ts' {

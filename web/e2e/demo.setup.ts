@@ -15,7 +15,7 @@ import { databaseUrl, fileCopyStrategy, runStatement } from '../../server/test/d
 import { findChromium } from './browser.ts'
 
 /** The test files that copy the demo with its history, which takes another minute to seed. */
-const needsHistory = /\/(navigation|demoHistory)\.test\.ts$/
+const needsHistory = /\/(navigation|demoHistory|analytics|sourceComparison)\.test\.ts$/
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const { adminUrl, template: empty } = project.getProvidedContext()

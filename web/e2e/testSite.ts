@@ -105,7 +105,7 @@ export async function createTestSite({
       serviceWorkers: offline ? 'allow' : 'block',
     })
     contexts.push(context)
-    // Use a long timeout, because pages load slowly on a shared machine.
+    // Use a long timeout, because pages load slowly on a shared machine. `WAIT=5000` makes a failing test end sooner.
     context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
     await reportCspViolations(context, (what) => cspViolations.add(what))
     await syncClock(context)

@@ -3,6 +3,7 @@ import { sms } from './administration/sms/manifest.ts'
 import { assessments } from './appraisal/assessments/manifest.ts'
 import { cases } from './core/cases/manifest.ts'
 import { rooms } from './core/rooms/manifest.ts'
+import { reporting } from './data/reporting/manifest.ts'
 import { agencies } from './directory/agencies/manifest.ts'
 import { members } from './directory/members/manifest.ts'
 import { registers } from './directory/registers/manifest.ts'
@@ -55,6 +56,7 @@ export const features: Feature[] = [
   study,
   training,
   exhibition,
+  reporting,
   identity,
   home,
   legal,

@@ -13,6 +13,8 @@ const NoticeScreen = lazy(async () => ({ default: (await import('./station/Notic
 
 const DeskBoard = lazy(async () => ({ default: (await import('./desk/DeskBoard.tsx')).DeskBoard }))
 
+const AnalysesBoard = lazy(async () => ({ default: (await import('./analyses/AnalysesBoard.tsx')).AnalysesBoard }))
+
 const canViewScreen = ({ role }: Post) => holds(role, 'read:governance')
 
 export function Screen() {
@@ -43,6 +45,9 @@ function Pages() {
             <GovernancePage post={post} organisationId={post.organisationId} />
           </Route>
         </Switch>
+      </Route>
+      <Route path="/analyses">
+        <AnalysesBoard post={post} />
       </Route>
       {holds(post.role, 'run:assessment', true) && (
         <Route path="/desk">

@@ -138,6 +138,9 @@ function toArrayLiteral(value: unknown): unknown {
   return `{${elements.join(',')}}`
 }
 
+/** Returns a statement's text, with `$1`, `$2`, …, and its parameters. For a database other than PostgreSQL. */
+export const compileSql = (query: RawBuilder<unknown>): { sql: string; parameters: readonly unknown[] } => query.compile(compiler)
+
 /** Runs a query on a connection and returns its rows. */
 export async function runQuery<Row>(client: pg.ClientBase, query: RawBuilder<Row>): Promise<Row[]> {
   const { sql: text, parameters } = query.compile(compiler)

@@ -8,6 +8,8 @@ import { tasks } from './tasks.ts'
 
 export { definitions } from './kinds/index.ts'
 export { checkFile, type FileCheck } from './spreadsheet/check.ts'
-export { limitExceeded, limits } from './spreadsheet/workbook.ts'
+export { readWorkbook } from './spreadsheet/read.ts'
+export { listZipEntries } from './spreadsheet/zip.ts'
+export { columnName, fileError, limitExceeded, limits, type Sheet } from './spreadsheet/workbook.ts'
 
 export const imports: Module = { name: 'imports', tables, handlers: routes, jobs, tasks, seed }

@@ -16,12 +16,14 @@ const matchesSearch = ({ id, q = '' }: ChoiceSearch, key: RawBuilder<unknown>, t
   id === undefined ? sql`position(${q.toLowerCase()} in lower(${text})) > 0` : sql`${key} = ${id}`
 
 /**
- * SQL: true if organisation `o` leads a village, community or township. It must be the highest one in that area, and not belong to a
+ * SQL: true if organisation `o` leads a village, community or township, or did until it was dissolved. It must be the highest one in that area, and not belong to a
  * company or school.
  */
-export const leadsLocalArea = sql`o.dissolved_on is null and o.area_code not like '%000000'
+export const leadsOrLedLocalArea = sql`o.area_code not like '%000000'
   and (o.sector in ('RURAL', 'COMMUNITY') or (o.sector = 'GOV' and o.kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')))
   and not exists (select from organisations.organisation p where p.id = o.parent_id and p.area_code = o.area_code)`
+
+export const leadsLocalArea = sql`o.dissolved_on is null and ${leadsOrLedLocalArea}`
 
 export const isLocalLeader = async (ctx: Context, { id }: Node): Promise<boolean> =>
   (await ctx.find(sql`select from organisations.organisation o where o.id = ${id} and ${leadsLocalArea}`)) !== undefined

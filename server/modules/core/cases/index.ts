@@ -40,14 +40,17 @@ export {
   isCountedFor,
   isDepartment,
   caseKindSql,
+  kindsOfSystem,
   monthStartSql,
   isDepartmentOfProcedure,
 } from './measures.ts'
+export { isAddressed, listAddressees } from './reporting/requests.ts'
+export { submissionLinkHook } from './reporting/dueSubmissions.ts'
 export { listPublicCaseIds } from './publicCases.ts'
 export { applicantReader, asMember, answersMentionName } from './workflow/parties.ts'
 export { type StepHooks, caseStepsHook } from './workflow/stepHooks.ts'
 export { type ChoiceProvider, choicesHook } from './choiceProviders.ts'
-export { leadsLocalArea } from './community.ts'
+export { leadsLocalArea, leadsOrLedLocalArea } from './community.ts'
 export { listOpenCasesOfCaller, assertBelowCaseLimit } from './accountLimits.ts'
 export { getProcedureGuide } from './guide.ts'
 export { eraseCase } from './storage/erase.ts'

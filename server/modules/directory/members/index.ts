@@ -9,6 +9,8 @@ import { routes } from './routes.ts'
 import { missingSecretaryProjection } from './secretaries.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
+import { membersSubject } from './subject.ts'
+import { qualityRules } from './quality.ts'
 
 export { type DemoSite, featuredCommitteeIds, listDemoSites } from './demo/branches.ts'
 export { fakeIdentityNumber } from './demo/people.ts'
@@ -52,11 +54,14 @@ export { isOnRoster, type RosterMember, rosterOf, talliesOf } from './roster.ts'
 export { holdsMembers, updateOwnMemberPhone, assertIdentityNumberFree, saveMember as writeMember } from './write.ts'
 export { getIntroductionDetails, transferIn } from './letter.ts'
 export { withBranchScope, assertNoPendingDecision, transferGuardHook, transferMembersToBranch, transferOut } from './transfer.ts'
+export { branchesOfMembers, memberColumns, memberDimensions } from './subject.ts'
 
 export const members: Module = {
   name: 'members',
   tables,
   handlers: routes,
+  subjects: [membersSubject],
+  qualityRules,
   hooks: [
     memberCountsHook.implement(memberCounts),
     memberNamesHook.implement(namesOf),

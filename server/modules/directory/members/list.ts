@@ -1,8 +1,9 @@
 /** Lists the members of an organisation and its descendants, today or on a past day. */
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
-import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
 import { serializeMemberRow, rowColumns, type MemberListDbRow } from './rows.ts'
+import { educationLevelSql } from './subject.ts'
 import { isVoterSql } from './tallies.ts'
 
 type Query = QueryOf<typeof listMembers>
@@ -72,6 +73,22 @@ function sortKey(sort: Query['sort'], typed: string): RawBuilder<unknown> {
   return typed === '' || isPinyinQuery(typed) ? sql`m.pinyin` : sql`m.plain`
 }
 
+/** SQL: the conditions on sex, ethnicity, education and birth date. @throws DomainError INVALID if combined with `asOf` */
+function personalFilters({ gender, ethnicity, education, bornFrom, bornUntil, asOf }: Query): RawBuilder<unknown>[] {
+  const isAmong = (column: RawBuilder<unknown>, codes: string | undefined) =>
+    codes === undefined ? [] : [sql`${column} = any(${codes.split(',')}::text[])`]
+  const filters = [
+    ...isAmong(sql`m.gender`, gender),
+    ...isAmong(sql`m.ethnicity`, ethnicity),
+    ...isAmong(educationLevelSql, education),
+    ...(bornFrom === undefined ? [] : [sql`m.born_on >= ${bornFrom}`]),
+    ...(bornUntil === undefined ? [] : [sql`m.born_on <= ${bornUntil}`]),
+  ]
+  if (asOf !== undefined && filters.length > 0)
+    throw validationError('INVALID', 'query.asOf', '历史名册不能按性别、民族、学历或出生日期筛选，请去掉日期。', 'A past roster cannot be filtered by personal details. Remove the date.')
+  return filters
+}
+
 /** Lists the members of a subtree with keyset pagination. Without filters, the totals come from the tallies. */
 export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
@@ -83,6 +100,7 @@ export async function queryMembers(ctx: Context, node: Node, query: Query) {
     ...(stage === undefined ? [] : [sql`m.stage = any(${stage === 'MEMBER' ? ['FULL', 'PROBATIONARY'] : [stage]}::text[])`]),
     ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
     ...(mobility === undefined ? [] : [sql`m.mobility = ${mobility}`]),
+    ...personalFilters(query),
   ]
   // For other nodes, the best query plan depends on the size of the scope.
   if (asOf === undefined && (node.parentId === null || isCounty(node))) ctx.keepPlans()

@@ -5,6 +5,7 @@ import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { seedHistory } from './demo/history.ts'
+import { organisationsSubject } from './subject.ts'
 
 export { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
 export { withGeographicCounty } from './area.ts'
@@ -58,11 +59,13 @@ export {
   type CommitteeTerm,
   termYears,
 } from './terms.ts'
+export { sectorDimension } from './subject.ts'
 
 export const organisations: Module = {
   name: 'organisations',
   tables,
   handlers: routes,
+  subjects: [organisationsSubject],
   measures,
   seed,
   seedHistory,

@@ -11,11 +11,13 @@ import { seed } from './demo/seed.ts'
 import { admissionHooks } from './steps.ts'
 import { tables } from './tables.ts'
 import { seedHistory } from './demo/history.ts'
+import { admissionSubject } from './subject.ts'
 
 export const admission: Module = {
   name: 'admission',
   tables,
   handlers: routes,
+  subjects: [admissionSubject],
   projections: [admissionProjection, createMovePathsProjection('admission', ['admission.way'])],
   tasks: listAdmissionTasks,
   hooks: [caseStepsHook.implement('admission', admissionHooks)],

@@ -8,6 +8,7 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { listDuesTasks } from './tasks.ts'
 import { seedHistory } from './demo/history.ts'
+import { duesSubject } from './subject.ts'
 
 export { paidUntil, recordLetterDues } from './accounts.ts'
 
@@ -15,6 +16,7 @@ export const dues: Module = {
   name: 'dues',
   tables,
   handlers: routes,
+  subjects: [duesSubject],
   projections: [ledgerProjection],
   tasks: listDuesTasks,
   hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],

@@ -1,6 +1,6 @@
 /** Turns the totals per cell into the tables shown on the page, in the PDF and in Excel. */
 import type { z } from 'zod'
-import { ethnicities } from '#contract/codes'
+import { educationLevels, ethnicities } from '#contract/codes'
 import { genders, memberChanges, stages } from '#contract/directory/members'
 import { organisationKinds } from '#contract/directory/organisations'
 import type { Statistics } from '#contract/membership/statistics'
@@ -12,18 +12,6 @@ export type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 /** Totals by cell key. A missing key means zero. */
 export type CellTotals = Record<string, number>
 type Cell = readonly [cell: string, words: LocalizedText]
-
-/** Education levels by the first digit of the GB/T 4658 code. */
-const educationCells: readonly Cell[] = [
-  ['education.1', { zh: '研究生', en: 'Postgraduate' }],
-  ['education.2', { zh: '大学本科', en: 'Bachelor' }],
-  ['education.3', { zh: '大学专科', en: 'Junior college' }],
-  ['education.4', { zh: '中等职业', en: 'Secondary vocational' }],
-  ['education.6', { zh: '普通高中', en: 'Senior high school' }],
-  ['education.7', { zh: '初中', en: 'Junior high school' }],
-  ['education.8', { zh: '小学', en: 'Primary school' }],
-  ['education.9', { zh: '其他', en: 'Other' }],
-]
 
 const cellsOf = <Value extends string>(what: string, { words }: Vocabulary<Value>, values: readonly Value[]): Cell[] =>
   values.map((value) => [`${what}.${value}`, words[value]])
@@ -85,7 +73,7 @@ export function buildFigures(sums: CellTotals, year: number, county: string): Fi
         'Age',
         ageBands(year, county).map(({ from, words }) => [`age.${from}`, words]),
       ),
-      table('学历', 'Education', educationCells),
+      table('学历', 'Education', cellsOf('education', educationLevels, educationLevels)),
       table('申请入党', 'Membership applications', cellsOf('stage', stages, ['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'])),
       table('党组织', 'Organisations', nonZero(cellsOf('kind', organisationKinds, organisationKinds))),
     ],

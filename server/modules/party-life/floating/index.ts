@@ -9,6 +9,7 @@ import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { listFloatingTasks } from './pendingSteps.ts'
 import { seedHistory } from './demo/history.ts'
+import { floatingSubject, qualityRules } from './subject.ts'
 
 export { isRegisteredOut, findOwnRegistration, getRegistrationAt as findRegistration, registrationGuard } from './parties.ts'
 export { verifyPartnerFile, signFile } from './exchange.ts'
@@ -22,6 +23,8 @@ export const floating: Module = {
   name: 'floating',
   tables,
   handlers: routes,
+  subjects: [floatingSubject],
+  qualityRules,
   // The meetings module is in a lower layer and cannot import this one, so it receives a provider.
   hooks: [floatingPeopleHook.implement(floatingPeopleProvider)],
   projections: [registrationsProjection, participationsProjection],

@@ -15,6 +15,7 @@ import { seedHistory } from './demo/photos.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { gatheringRoomKind, listVideoTasks } from './video.ts'
+import { meetingsSubject } from './subject.ts'
 
 export {
   type GatheringSummary,
@@ -46,6 +47,7 @@ export const meetings: Module = {
   name: 'meetings',
   tables,
   handlers: routes,
+  subjects: [meetingsSubject],
   hooks: [openWorkHook.implement('meetings', getOpenMeetingWork), roomKindsHook.implement('gathering', gatheringRoomKind)],
   tasks: listVideoTasks,
   measures,

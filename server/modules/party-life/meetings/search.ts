@@ -21,7 +21,7 @@ import {
 } from './read.ts'
 
 type Query = QueryOf<typeof listGatherings>
-type Filter = Pick<Query, 'reach' | 'kind' | 'state' | 'heldIn' | 'q'>
+type Filter = Pick<Query, 'reach' | 'kind' | 'state' | 'heldIn' | 'heldUntil' | 'q'>
 type SearchRow = ListRow & { there: number; key: string }
 
 const statesOf = (filter: NonNullable<Query['state']>): readonly string[] =>
@@ -30,11 +30,11 @@ const statesOf = (filter: NonNullable<Query['state']>): readonly string[] =>
 /** SQL condition: segment `s` has the requested kind. For state ON_RECORD it must also be valid. */
 const isOfKind = ({ kind, state }: Filter) => sql<boolean>`s.kind = ${kind} ${state === 'ON_RECORD' ? sql`and s.valid` : sql``}`
 
-/** SQL condition: the gathering was held in this month or on this day. */
-const heldIn = (period: string) =>
+/** SQL condition: the gathering was held on this day, or from this month to `lastMonth`. */
+const heldIn = (period: string, lastMonth = period) =>
   period.length === 10
     ? sql<boolean>`g.held_on = ${period}`
-    : sql<boolean>`g.held_on between ${`${period}-01`} and ${addDays(addMonths(`${period}-01`, 1), -1)}`
+    : sql<boolean>`g.held_on between ${`${period}-01`} and ${addDays(addMonths(`${lastMonth}-01`, 1), -1)}`
 
 /** Rows to scan in time order before using a filter index. Also the largest number of matches worth fetching and sorting. */
 const scanLimit = 5000
@@ -50,7 +50,7 @@ async function buildConditions(ctx: Context, node: Node, query: Filter) {
   const otherFilters = [
     ...(await memberAccessConditions(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
-    ...(query.heldIn === undefined ? [] : [heldIn(query.heldIn)]),
+    ...(query.heldIn === undefined ? [] : [heldIn(query.heldIn, query.heldUntil)]),
     ...(query.q === '' ? [] : [contains(sql`g.title`, query.q)]),
   ]
   const ofKind =

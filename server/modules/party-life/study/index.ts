@@ -10,6 +10,7 @@ import { routes } from './routes.ts'
 import { seedHistory } from './demo/history.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
+import { educationSubject } from './subject.ts'
 
 export { calculateBranchLedgers, homeOf, myLedger, yearOf } from './ledger.ts'
 export { getPackTitles } from './packs.ts'
@@ -21,6 +22,7 @@ export const study: Module = {
   name: 'study',
   tables,
   handlers: routes,
+  subjects: [educationSubject],
   hooks: [caseStepsHook.implement('study-pack', packReviewHooks), holderAccessHook.implement('study', mayReadPacks)],
   tasks: assignmentTasks,
   projections: [studyCreditsProjection],

@@ -5,6 +5,7 @@ import type * as contract from '#contract/party-life/courses'
 import { passesQuiz, quizPassPercent } from '#contract/party-life/quiz'
 import { type Context, domainError, insert, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
+import { homeOf } from './ledger.ts'
 import { listOwnAssignments } from './assignments.ts'
 import { getPackOfferedOn } from './packs.ts'
 
@@ -51,6 +52,10 @@ export async function finishChapter(
     await ctx.query(
       sql`${insert('study.completion', { memberId, packId, title, minutes, completedOn, isRequired })} on conflict do nothing`,
     )
+    // An optional course is private, so it leaves no event.
+    const home = homeOf(ctx)
+    if (isRequired && home !== undefined)
+      ctx.emit({ type: 'study.credits.earned', county: home.county, nodeId: home.id, path: home.path, subjectId: packId })
   }
   return ctx.get(sql<Progress>`${selectProgress(ctx)} and pack_id = ${packId}`)
 }

@@ -19,7 +19,7 @@ export interface AttendedClass {
   training: true
 }
 
-const attendedEnrolments = { procedure: 'enrolment', states: ['ATTENDED', 'CERTIFIED', 'GRADUATED'] }
+export const attendedEnrolments = { procedure: 'enrolment', states: ['ATTENDED', 'CERTIFIED', 'GRADUATED'] }
 
 /**
  * Lists the classes that these members attended in a year, latest first.

@@ -6,8 +6,10 @@ import { routes } from './routes.ts'
 import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
+export { findAreaLedBy } from './areas.ts'
 export { countsOf } from './counts.ts'
 export { type Drift, findDrift } from './reconcile.ts'
+export { placesOf } from './places.ts'
 export { registerMeasures } from './records.ts'
 
 export const overview: Module = {

@@ -8,11 +8,13 @@ import { badReviewHooks } from './order.ts'
 import { routes } from './routes.ts'
 import { savingsCounters } from './savings.ts'
 import { tables } from './tables.ts'
+import { servicesSubject } from './subject.ts'
 
 export const ratings: Module = {
   name: 'ratings',
   tables,
   handlers: routes,
+  subjects: [servicesSubject],
   projections: [ratingLinksProjection],
   measures: [ratingCounters, savingsCounters],
   hooks: [caseStepsHook.implement('bad-review', badReviewHooks)],

@@ -14,7 +14,7 @@ import { type StatisticsQuery, casesClosedSince, loadCounters, type AgencyNode, 
 type SavingsTotals = ReturnsOf<typeof countSavings>
 type Saving = ReturnsOf<typeof listSavings>['items'][number]
 
-const ruleId = 'SAVING-TRIP'
+export const ruleId = 'SAVING-TRIP'
 
 /** Defines the counters `savings.cases.<version>` and `savings.trips.<version>`. */
 export const savingsCounters: MeasureSource = {
@@ -33,7 +33,7 @@ export const savingsCounters: MeasureSource = {
 /**
  * Returns the trip cost of a rule version in 分. @throws Error for an unknown version, which is a bug because versions are never deleted
  */
-function costOf(version: string): Saving['cost'] {
+export function costOf(version: string): Saving['cost'] {
   const wording = findRuleVersion(ruleId, version)
   if (wording === undefined) throw new Error(`${ruleId} has no version ${version}`)
   const fen = (name: string) => Math.round((wording.params[name] as { yuan: number }).yuan * 100)

@@ -14,6 +14,7 @@ import { complaintHooks, reportHooks } from './steps.ts'
 import { tables } from './tables.ts'
 import { listRevealTasks } from './revealReporter.ts'
 import { whistleHooks } from './whistle.ts'
+import { reportsSubject } from './subject.ts'
 
 export { getRoutingRules } from './routingRules.ts'
 export { claimReportFiles, fileReport, type ReportSubmission } from './submit.ts'
@@ -31,6 +32,7 @@ export const reports: Module = {
   name: 'reports',
   tables,
   handlers: routes,
+  subjects: [reportsSubject],
   projections: [agencyClosureProjection],
   tasks: listRevealTasks,
   measures,

@@ -31,7 +31,8 @@ const joinMeasures = (names: readonly ReportMeasure[], isOverdue = isFlaggedLate
 
 const isStation = sql`g.kind in ('STATION', 'SERVICE_CENTRE')`
 
-const reportsByStation = (among: RawBuilder<unknown> | undefined) => sql`
+/** SQL: reports `r` with the station or centre `g` at which they count. */
+export const reportsByStation = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
   agencies.agency g join reports.report r on r.area_code = g.area_code and ${isStation}
     and ${among === undefined ? sql`true` : sql`(g.county, g.id) in (${among})`}`
 

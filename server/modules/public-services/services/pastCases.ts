@@ -131,6 +131,7 @@ export async function putPastCases(
     if (saved.length === 0) throw new DomainError('ID_TAKEN')
     await importClosedCases(ctx, services, office, sheetId, added)
     ctx.audit({ operation: 'services.putPastCases', county: office.county, subjectId: sheetId, rows: added.length })
+    emitChange(ctx, office, sheetId)
   }
   return results.map(({ faults, closed }) => {
     if (closed === undefined) return { verdict: 'wrong', faults }
@@ -138,6 +139,10 @@ export async function putPastCases(
     return { verdict: known.get(closed) === 'same' ? 'same' : 'added', faults }
   })
 }
+
+/** Imported cases have no events of their own, so one event stands for each batch. */
+const emitChange = (ctx: Context, { id, county, path }: Node, sheetId: string): void =>
+  ctx.emit({ type: 'services.pastCases.changed', county, nodeId: id, path, subjectId: sheetId })
 
 /** Builds the case for a valid row, with three entries: received, closed, and imported today. */
 export function buildClosedCase(
@@ -174,7 +179,10 @@ const undoBatchSize = 2000
 export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, limit = undoBatchSize): Promise<number> {
   await advisoryLock(ctx, `past cases ${office.id}`)
   const deleted = await deleteImportedCases(ctx, office, sheetId, limit)
-  if (deleted > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: deleted })
+  if (deleted > 0) {
+    ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: deleted })
+    emitChange(ctx, office, sheetId)
+  }
   const isThisSheet = sql`id = ${sheetId} and node_id = ${office.id}`
   const sheet = await ctx.find(
     sql<{ cases: number }>`update services.past_sheet set cases = cases - ${deleted} where ${isThisSheet} returning cases`,

@@ -46,7 +46,9 @@ export function CasesPage() {
   // An agency takes applications from residents. A party organisation opens its own cases.
   const isAgency = !usePermission()('read:organisation')
   const below = isAgency || q !== undefined ? undefined : 'yes'
-  const request = usePagedOperation(listCases, { params: { organisationId }, query: { view, system, area, q, below, limit: 50 } })
+  // A figure in the data centre links to the cases of one lower office, month or procedure.
+  const [at = organisationId, month, procedure] = ['at', 'month', 'procedure'].map((name) => (isCounted ? address.get(name) : undefined))
+  const request = usePagedOperation(listCases, { params: { organisationId: at }, query: { view, system, area, q, below, month, procedure, limit: 50 } })
   const rows = request.data?.items ?? []
   const open = address.get('case')
   const opening = address.get('new') !== undefined
@@ -88,6 +90,7 @@ export function CasesPage() {
               {t(addLabelKey)}
             </Button>
           </div>
+          {month !== undefined && <p className="note">{t('console.cases.fromFigure', { month })}</p>}
           {view === 'waiting' && <BulkSteps organisationId={organisationId} rows={rows} />}
           <QueryBoundary request={{ ...request, data: request.data }}>
             {() =>

@@ -1,5 +1,7 @@
 import { Button } from 'antd'
-import { listMembers, mobilities, stages } from '#contract/directory/members'
+import { educationLevels, ethnicities } from '#contract/codes'
+import { genders, listMembers, memberships, mobilities, stages } from '#contract/directory/members'
+import type { Words } from '#contract/vocabulary'
 import { pageTitle } from '../../ui/navigation.ts'
 import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
@@ -11,6 +13,7 @@ import { usePermission } from '../../ui/permissions.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useUrlState } from '../../ui/urls.ts'
 import { useMemberColumns } from './columns.tsx'
 import { MemberLookup } from './MemberLookup.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
@@ -29,13 +32,20 @@ function MemberList({ organisation }: { organisation: Organisation }) {
   const may = usePermission()
   const { me } = useSession()
   const columns = useMemberColumns(organisation)
+  const address = useUrlState()
+  function given(name: 'gender' | 'ethnicity' | 'education' | 'bornFrom' | 'bornUntil' | 'membership', labels: Partial<Record<string, Words>> = {}) {
+    const label = t(`console.members.given.${name}`)
+    const values = (address.get(name) ?? '').split(',').map((code) => t(labels[code] ?? { zh: code, en: code }))
+    return { type: 'given', label, words: `${label} ${values.slice(0, 3).join('、')}${values.length > 3 ? '…' : ''}` } as const
+  }
   const filters = useFilters({
     q: { type: 'text', label: t('console.members.search') },
     stage: {
       type: 'one of',
       label: t('console.members.stage'),
       none: t('console.members.anyStage'),
-      options: stages,
+      options: [...stages, 'MEMBER'],
+      nameOf: (each) => t(each === 'MEMBER' ? 'console.members.fullAndProbationary' : stages.words[each as (typeof stages)[number]]),
     },
     mobility: {
       type: 'one of',
@@ -43,6 +53,13 @@ function MemberList({ organisation }: { organisation: Organisation }) {
       none: t('console.members.anyMobility'),
       options: mobilities,
     },
+    // A figure in the data centre links to its members with these.
+    gender: given('gender', genders.words),
+    ethnicity: given('ethnicity', ethnicities.words),
+    education: given('education', educationLevels.words),
+    bornFrom: given('bornFrom'),
+    bornUntil: given('bornUntil'),
+    membership: given('membership', memberships.words),
     sort: {
       type: 'one of',
       label: t('console.members.sort'),
@@ -51,7 +68,7 @@ function MemberList({ organisation }: { organisation: Organisation }) {
       nameOf: (each) => t(dynamicKey(`console.members.sortBy.${each}`)),
     },
   })
-  const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
+  const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, membership: memberships.find((each) => each === filters.chosen.membership), limit: 100 } })
   const first = request.data?.pages[0]
   const canEdit = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
   return (

@@ -3,7 +3,7 @@
  * excused.
  */
 import { findPlaces, audiencePathOf } from '#modules/directory/agencies'
-import { type Context, type Node, type Services, sql, type Task } from '#platform'
+import { type Context, defineSingleHook, type Node, type Services, sql, type Task } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, dayOf, countDaysInclusive } from '#rules'
 import { loadListedAnswers } from '../list.ts'
@@ -21,6 +21,9 @@ interface ActiveRequest {
   /** The date of this unit's latest submission. */
   reportedOn: string | null
 }
+
+/** Returns the page on which a request is answered, if it is not the general submission form. */
+export const submissionLinkHook = defineSingleHook<(ctx: Context, requestId: string, unitId: string) => Promise<string | undefined>>('cases.submissionLink')
 
 /** The maximum number of active requests checked per unit. */
 const maxRequests = 200
@@ -81,7 +84,7 @@ export async function listDueSubmissions(
           title: { zh: `${words.zh}：${rest}`, en: `${words.en}: ${rest}` },
           note: { zh: note, en: note },
           act: words,
-          href: `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
+          href: (await ctx.hooks.find(submissionLinkHook)?.(ctx, requestId, id)) ?? `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
           postId,
           since,
           due,

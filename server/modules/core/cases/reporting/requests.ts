@@ -37,14 +37,14 @@ function levelConditions(requester: Requester): Partial<Record<string, RawBuilde
 
 const parseUnitNames = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
 
-/** SQL: selects `id`, `name` and `path` of the units that must report. A request without a level addresses the direct children. */
+/** SQL: selects `id`, `name`, `path` and `area_code` of the units that must report. A request without a level addresses the direct children. */
 function addressees(requester: Requester, answers: Answers): RawBuilder<unknown> {
   const [table, name, ended] = isAgency(requester)
     ? [sql`agencies.agency`, sql`o.name`, sql`o.closed_on`]
     : [sql`organisations.organisation`, sql`o.short_name`, sql`o.dissolved_on`]
   const names = parseUnitNames(answers)
   return sql`
-    select o.id, ${name} as name, o.path from ${table} o
+    select o.id, ${name} as name, o.path, o.area_code from ${table} o
     where ${new Scope(audiencePathOf(requester.path)).covers(sql`o.path`)} and o.id <> ${requester.id} and ${ended} is null
       and ${levelConditions(requester)[String(answers['level'])] ?? sql`o.parent_id = ${requester.id}`}
       and ${names.length === 0 ? sql`true` : sql`${name} ^@ any(${names}::text[])`}`
@@ -52,6 +52,10 @@ function addressees(requester: Requester, answers: Answers): RawBuilder<unknown>
 
 export const isAddressed = async (ctx: Context, requester: Requester, answers: Answers, unitId: string): Promise<boolean> =>
   (await ctx.find(sql`select from (${addressees(requester, answers)}) a where a.id = ${unitId}`)) !== undefined
+
+/** Lists the units that must report, by area. */
+export const listAddressees = (ctx: Context, requester: Requester, answers: Answers): Promise<{ id: string; name: string }[]> =>
+  ctx.query(sql`select id, name from (${addressees(requester, answers)}) a order by area_code, path`)
 
 const monthsApart: Partial<Record<string, number>> = { MONTH: 1, QUARTER: 3, YEAR: 12 }
 

@@ -22,7 +22,10 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
   const may = usePermission()
   const [, navigate] = useLocation()
   useRememberFilters(pathTo(organisation.id, 'gatherings'))
-  const isListView = useUrlState().get('view') === 'list'
+  const address = useUrlState()
+  const isListView = address.get('view') === 'list'
+  const heldUntil = address.get('heldUntil')
+  const heldWords = `${t('console.gatherings.heldIn')} ${[...new Set([address.get('heldIn'), heldUntil])].filter(Boolean).join(' ~ ')}`
   const filters = useFilters({
     view: {
       type: 'one of',
@@ -44,17 +47,19 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
       type: 'one of',
       label: t('console.gatherings.state'),
       none: t('console.gatherings.anyState'),
-      options: gatheringStates,
+      options: [...gatheringStates, ...(isListView ? (['ON_RECORD'] as const) : [])],
+      nameOf: (each) => t(each === 'ON_RECORD' ? 'console.gatherings.onRecord' : gatheringStates.words[each as (typeof gatheringStates)[number]]),
     },
     ...(isListView && {
       from: { type: 'day', label: t('console.from') },
       until: { type: 'day', label: t('console.until') },
+      heldIn: { type: 'given', label: t('console.gatherings.heldIn'), words: heldWords, clears: ['heldUntil'] },
     }),
   })
   const { view: _view, ...chosen } = filters.chosen
   const request = usePagedOperation(
     listGatherings,
-    { params: { organisationId: organisation.id }, query: { ...chosen, limit: 100 } },
+    { params: { organisationId: organisation.id }, query: { ...chosen, heldUntil, limit: 100 } },
     { enabled: isListView },
   )
   const columns = useGatheringColumns(organisation.children > 0)
@@ -74,7 +79,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
           onOpen={(row) => navigate(pathToGathering(organisation.id, row))}
         />
       ) : (
-        <Calendar organisation={organisation} filter={chosen} onPlan={mayPlan ? plan : undefined} />
+        <Calendar organisation={organisation} filter={{ ...chosen, state: gatheringStates.find((each) => each === chosen.state) }} onPlan={mayPlan ? plan : undefined} />
       )}
     </div>
   )

@@ -1,0 +1,90 @@
+/** Formats the figures of an answer in the same way on pages and in exports. */
+import type { Words } from '../vocabulary.ts'
+import type { Answer, Comparison, DimensionValue, Figure, MetricInfo, MonthRange } from './question.ts'
+
+type Language = keyof Words
+
+export const figureLabels = {
+  noData: { zh: '暂无数据', en: 'No data' },
+  total: { zh: '合计', en: 'Total' },
+  periodEnd: { zh: '期末', en: 'End of period' },
+  hiddenNote: {
+    zh: '* 涉及人数少于 5 人，或可据此推算出此类数据，不予显示。',
+    en: '* Hidden: it describes fewer than five people, or such a figure could be derived from it.',
+  },
+} as const
+
+/** Stands for a hidden figure. */
+export const hiddenMark = '*'
+
+const decimals: Record<MetricInfo['format'], number> = { count: 0, decimal: 1, money: 2, percent: 1 }
+
+const formatDecimal = (value: number, digits: number) =>
+  value.toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits })
+
+/** Formats a value without its unit, except that a share gets its per cent sign. */
+export const formatValue = (value: number, format: MetricInfo['format']): string =>
+  format === 'percent' ? `${formatDecimal(value * 100, 1)}%` : formatDecimal(value, decimals[format])
+
+export const formatFigure = ({ value, isHidden }: Figure, { format }: MetricInfo, language: Language): string =>
+  isHidden ? hiddenMark : value === null ? figureLabels.noData[language] : formatValue(value, format)
+
+/** Returns the unit to show after a value; empty for a share. */
+export const unitOf = ({ unit, format }: MetricInfo, language: Language): string => (format === 'percent' ? '' : unit[language])
+
+/** Returns a metric's name with its unit, such as 党员数（名）. */
+export function headingOf(metric: MetricInfo, language: Language): string {
+  const [label, unit] = [metric.label[language], unitOf(metric, language)]
+  return unit === '' ? label : language === 'zh' ? `${label}（${unit}）` : `${label} (${unit})`
+}
+
+/** Returns the change as a share of the earlier figure, or for a rate as a difference. Null if there is nothing to compare with. */
+export function changeOf(figure: Figure, comparison: Comparison, { format }: MetricInfo): number | null {
+  const [value, base = null] = [figure.value, figure[comparison]]
+  if (value === null || base === null) return null
+  if (format === 'percent') return value - base
+  return base === 0 ? null : (value - base) / base
+}
+
+/** Formats a change from `changeOf`, such as +3.2% or −1.0个百分点. */
+export function formatChange(change: number | null, { format }: MetricInfo, language: Language): string {
+  if (change === null) return figureLabels.noData[language]
+  const size = formatDecimal(Math.abs(change) * 100, 1)
+  const sign = size === '0.0' ? '' : change > 0 ? '+' : '−'
+  return `${sign}${size}${format === 'percent' ? { zh: '个百分点', en: ' pt' }[language] : '%'}`
+}
+
+export const formatMonth = (month: string, language: Language): string =>
+  language === 'zh' ? `${month.slice(0, 4)}年${Number(month.slice(5))}月` : month
+
+/** Formats a range of months. A stock is counted at the end of its last month. */
+export function formatPeriod({ from, until }: MonthRange, language: Language): string {
+  const [first, last] = [formatMonth(from, language), formatMonth(until, language)]
+  if (from === until) return last
+  if (language === 'en') return `${first} to ${last}`
+  return from.slice(0, 4) === until.slice(0, 4) ? `${first.slice(0, -1)}至${last.slice(5)}` : `${first}至${last}`
+}
+
+/** Says which time an answer covers. */
+export function describePeriod({ period, isStock, isPartial, dimensions }: Answer, language: Language): string {
+  const isMoment = isStock && !dimensions.some(({ values }) => values[0]?.period !== undefined)
+  if (!isMoment) return formatPeriod(period, language) + (isPartial ? { zh: '（本月未结束）', en: ' (month not over)' }[language] : '')
+  const month = formatMonth(period.until, language)
+  return (isPartial ? { zh: '截至目前', en: 'As of today' } : { zh: `截至${month}底`, en: `At the end of ${month}` })[language]
+}
+
+/** Returns a value's name, with its superior where units of several superiors are listed. */
+export const nameOf = ({ label, parent }: DimensionValue, language: Language): string =>
+  parent === undefined ? label[language] : `${label[language]}（${parent}）`
+
+/** Returns the name of a dimension's total. Over time, a stock has no sum; its total is the last value. */
+export const totalLabelOf = ({ isStock }: Answer, { values }: Answer['dimensions'][number]): Words =>
+  isStock && values[0]?.period !== undefined ? figureLabels.periodEnd : figureLabels.total
+
+/** Returns a function that finds the figures for a combination of keys. Missing keys mean the total. */
+export function createFigureLookup({ rows, dimensions }: Answer): (...keys: (string | null)[]) => Figure[] {
+  const byKeys = new Map(rows.map(({ keys, figures }) => [JSON.stringify(keys), figures]))
+  return (...keys) => byKeys.get(JSON.stringify(dimensions.map((_, n) => keys[n] ?? null))) ?? []
+}
+
+export const hasHiddenFigures = ({ rows }: Answer): boolean => rows.some(({ figures }) => figures.some(({ isHidden }) => isHidden))

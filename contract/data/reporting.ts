@@ -1,0 +1,208 @@
+/** Reports that fill themselves (智能报表): the monthly briefing, an office's own Excel forms, and requests for the columns that remain. */
+import { z } from 'zod'
+import { acting } from '../core/cases.ts'
+import { operation } from '../operation.ts'
+import { Day, Done, Id, idParams, line, Month, Moment, Sentence, text, Version } from '../schemas.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { analystAccess as access, questionErrors } from './analytics.ts'
+import { Filter, Key, MonthRange, questionLimits, unitDimensions } from './question.ts'
+
+export const formLimits = { bytes: 1024 * 1024, unpackedBytes: 10 * 1024 * 1024, columns: 60, rows: 2000, perUnit: 100 } as const
+
+export const getBriefing = operation({
+  id: 'reporting.getBriefing',
+  method: 'GET',
+  path: '/reporting/briefings/:month',
+  summary: { zh: '下载月度数据简报（Word）', en: 'Download the monthly briefing as .docx' },
+  access,
+  params: z.strictObject({ month: Month }),
+  returns: z.unknown(),
+  fails: questionErrors,
+})
+
+export const columnKinds = vocabulary({
+  UNIT: { zh: '单位名称', en: 'Unit name' },
+  SERIAL: { zh: '序号', en: 'Serial number' },
+  METRIC: { zh: '平台指标（自动填写）', en: 'Metric (filled automatically)' },
+  ASKED: { zh: '下级填报（数字）', en: 'Number asked from the units' },
+  KEPT: { zh: '保持原样（含公式）', en: 'Left as it is (formulas too)' },
+})
+
+export const FormColumn = z.strictObject({
+  heading: text(200),
+  kind: z.enum(columnKinds),
+  /** Required for the kind `METRIC`. */
+  binding: z.strictObject({ subject: Key, metric: Key, filters: z.array(Filter).max(questionLimits.filters) }).nullable(),
+})
+export type FormColumn = z.output<typeof FormColumn>
+
+export const ReportForm = z.object({
+  id: Id,
+  title: z.string(),
+  fileName: z.string(),
+  /** The units that get a row. */
+  level: z.enum(unitDimensions),
+  /** In the order of the sheet, from column A. */
+  columns: z.array(FormColumn),
+  savedAt: Moment,
+  version: Version,
+})
+export type ReportForm = z.output<typeof ReportForm>
+
+const formPath = '/reporting/forms/:formId'
+const formParams = idParams('formId')
+
+export const listForms = operation({
+  id: 'reporting.listForms',
+  method: 'GET',
+  path: '/reporting/forms',
+  summary: { zh: '查询本单位的报表模板', en: 'List the unit’s report forms' },
+  access,
+  returns: z.object({ items: z.array(ReportForm) }),
+})
+
+export const uploadForm = operation({
+  id: 'reporting.uploadForm',
+  method: 'PUT',
+  path: `${formPath}/file`,
+  summary: { zh: '上传报表模板（.xlsx、.xls 或 CSV），自动匹配指标', en: 'Upload a form (.xlsx, .xls or CSV) and match its headings to metrics' },
+  access,
+  params: formParams,
+  query: z.strictObject({ name: line(200) }),
+  bodyType: 'bytes',
+  bodyLimit: formLimits.bytes,
+  returns: ReportForm,
+  fails: ['TOO_LARGE', 'ID_TAKEN', 'QUOTA_FULL'],
+})
+
+export const putForm = operation({
+  id: 'reporting.putForm',
+  method: 'PUT',
+  path: formPath,
+  summary: { zh: '设置报表各列对应的指标', en: 'Bind the columns of a form' },
+  access,
+  params: formParams,
+  body: z.strictObject({ title: line(60), level: z.enum(unitDimensions), columns: z.array(FormColumn).max(formLimits.columns), version: Version }),
+  returns: ReportForm,
+  fails: ['NOT_FOUND', 'STALE_VERSION', 'KIND_NOT_APPLICABLE'],
+})
+
+export const deleteForm = operation({
+  id: 'reporting.deleteForm',
+  method: 'DELETE',
+  path: formPath,
+  summary: { zh: '删除报表模板', en: 'Delete a report form' },
+  access,
+  params: formParams,
+  returns: Done,
+  fails: ['WRONG_STATE'],
+})
+
+export const fillForm = operation({
+  id: 'reporting.fillForm',
+  method: 'POST',
+  path: `${formPath}/workbooks`,
+  summary: { zh: '生成已填好的报表（Excel）', en: 'Fill a form for every unit' },
+  access,
+  params: formParams,
+  /** With a request, its period, columns and replies are used. */
+  body: z.union([z.strictObject({ period: MonthRange }), z.strictObject({ requestId: Id })]),
+  returns: z.unknown(),
+  fails: ['NOT_FOUND', ...questionErrors],
+})
+
+/** A number with at most two decimals. */
+const Amount = z.number().min(0).max(1e12).multipleOf(0.01, '最多两位小数 / at most two decimals')
+
+export const FigureRequest = z.object({
+  /** Also the id of its `info-request` case, which is approved and stopped like any other. */
+  id: Id,
+  formId: Id,
+  title: z.string(),
+  requesterName: z.string(),
+  period: MonthRange,
+  dueOn: Day,
+  state: Sentence,
+  /** It was approved and has not ended. */
+  acceptsReplies: z.boolean(),
+  /** The headings that the units fill in, and those that the platform fills. */
+  asked: z.array(z.string()),
+  computed: z.array(z.string()),
+})
+export type FigureRequest = z.output<typeof FigureRequest>
+
+const requestPath = '/reporting/requests/:requestId'
+const requestParams = idParams('requestId')
+
+export const listRequests = operation({
+  id: 'reporting.listRequests',
+  method: 'GET',
+  path: '/reporting/requests',
+  summary: { zh: '查询本单位下发的填报任务', en: 'List the unit’s requests for figures' },
+  access,
+  returns: z.object({ items: z.array(FigureRequest) }),
+})
+
+export const putRequest = operation({
+  id: 'reporting.putRequest',
+  method: 'PUT',
+  path: requestPath,
+  summary: { zh: '就平台没有的数据向下级发起填报', en: 'Ask the units for the columns that the platform cannot compute' },
+  access,
+  params: requestParams,
+  body: z.strictObject({ formId: Id, period: MonthRange, dueOn: Day, purpose: line(500), minutes: z.int().min(1).max(10_000) }),
+  returns: FigureRequest,
+  fails: ['NOT_FOUND', 'ID_TAKEN', 'WRONG_STATE'],
+})
+
+export const getReplies = operation({
+  id: 'reporting.getReplies',
+  method: 'GET',
+  path: `${requestPath}/replies`,
+  summary: { zh: '查询填报进度和汇总结果', en: 'Get the replies to a request, with their totals' },
+  access,
+  params: requestParams,
+  /** `values` follow `asked`, and are null for a unit that has not replied. `totals` is null without any reply. */
+  returns: z.object({
+    request: FigureRequest,
+    items: z.array(z.object({ id: Id, name: z.string(), values: z.array(z.number()).nullable() })),
+    totals: z.array(z.number()).nullable(),
+  }),
+  fails: ['NOT_FOUND'],
+})
+
+const replyPath = '/organisations/:organisationId/figure-requests/:requestId'
+const replyParams = idParams('organisationId', 'requestId')
+
+export const getOwnReply = operation({
+  id: 'reporting.getOwnReply',
+  method: 'GET',
+  path: replyPath,
+  summary: { zh: '查询本单位的填报任务', en: 'Get a request to a unit, with its reply' },
+  access: acting,
+  params: replyParams,
+  returns: z.object({ request: FigureRequest, values: z.array(z.number()).nullable() }),
+  fails: ['NOT_FOUND'],
+})
+
+export const putOwnReply = operation({
+  id: 'reporting.putOwnReply',
+  method: 'PUT',
+  path: replyPath,
+  summary: { zh: '填报或更正数据', en: 'Submit or correct the unit’s figures' },
+  access: acting,
+  params: replyParams,
+  body: z.strictObject({ values: z.array(Amount).min(1).max(formLimits.columns) }),
+  returns: Done,
+  fails: ['NOT_FOUND', 'WRONG_STATE'],
+})
+
+export const apiTag = { name: 'reporting', description: '月度简报、智能报表 / Briefings and forms that fill themselves' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'reporting.getBriefing': { zh: '下载月度简报', en: 'Download briefing' },
+  'reporting.fillForm': { zh: '生成报表', en: 'Fill report form' },
+  'reporting.form.saved': { zh: '保存报表模板', en: 'Save report form' },
+  'reporting.form.deleted': { zh: '删除报表模板', en: 'Delete report form' },
+}

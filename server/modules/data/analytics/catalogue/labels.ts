@@ -1,0 +1,73 @@
+/** What the schema does not say: the Chinese name of each table, and the kind of office that owns its content. */
+import type { LocalizedText } from '#platform'
+
+const owners = {
+  party: { zh: '组织部门', en: 'Organisation department' },
+  education: { zh: '党员教育中心', en: 'Member education centre' },
+  services: { zh: '政务服务管理部门', en: 'Public services administration' },
+  governance: { zh: '城市管理和基层治理部门', en: 'Local governance office' },
+  operator: { zh: '平台运维单位', en: 'Platform operator' },
+}
+
+/** For each database schema: its owner, its name, and its tables as `table=名称`. A table that is not listed is named after its schema. */
+const schemas: Record<string, [owner: keyof typeof owners, name: string, tables: string]> = {
+  areas: ['operator', '行政区划', 'area=行政区划'],
+  organisations: ['party', '党组织', 'organisation=党组织 affiliation=党组织隶属关系 change=党组织设置与调整 exception=规则例外 go_live=上线日期 term=班子届次'],
+  agencies: ['services', '办事机构', 'agency=办事机构 charge=机构职责 served_bounds=服务区域范围'],
+  provisions: ['party', '制度规则', 'provision=本级规则 confirmation=规则确认记录'],
+  holidays: ['operator', '节假日', 'schedule=节假日安排'],
+  persons: ['operator', '自然人', 'person=自然人'],
+  registers: ['services', '基础台账', 'entry=基础台账'],
+  maps: ['governance', '地图', 'base=底图设置 boundary=区域边界'],
+  members: ['party', '党员', 'member=党员基本信息 affiliation=党员组织关系 change=党员变动记录 rest=表决权暂停记录 tally=支部党员人数'],
+  exchange: ['operator', '内外网交换', 'held=待处理交换数据 incoming=已接收交换数据 journal=交换日志 link=交换通道 notice=交换公示 notice_shown=交换公示发布记录 outgoing=待发送交换数据 package=交换数据包 roster_due=待同步名册'],
+  cases: ['services', '办件', 'case=办件 calendar=工作日历版本 concerned=办件当事人 entry=办理记录 lease=窗口离线号段 packed=已归档办理记录 slip=受理回执 turn=办理环节'],
+  certificates: ['services', '证照', 'edition=证照版本'],
+  services: ['services', '服务事项', 'version=服务事项版本 catalogue_confirmation=事项目录确认记录 past_sheet=历史办件导入批次'],
+  reports: ['governance', '随手拍', 'report=随手拍事件 book=派单规则 reporter=反映人信息 token=事件查询码'],
+  partners: ['governance', '对接系统', 'partner=对接系统 delivery=消息推送记录 order=热线工单'],
+  stations: ['services', '服务站点', 'day=站点每日排队 ticket=排队号'],
+  rooms: ['operator', '视频会议', 'room=视频会议室 invitation=入会邀请 message=会议消息 picture=会议截图 recording=会议录制 ring=呼叫记录 seat=参会席位 span=入会时段'],
+  library: ['education', '媒资库', 'asset=媒体资源 audio_track=配音音轨 caption=字幕 comment=审片意见 film=教育片 hold=资源引用 rendition=转码文件'],
+  news: ['education', '资讯', 'article=资讯稿件 channel=资讯栏目 favourite=资讯收藏 placement=栏目编排 publication=已发布资讯 revision=稿件版本 submission=向上级投稿'],
+  live: ['education', '直播', 'broadcast=直播 segment=直播分片'],
+  terminals: ['education', '播放终端', 'terminal=播放终端 film=终端影片 pairing=终端配对 play=播放记录 slot=节目单'],
+  meetings: ['party', '组织生活', 'gathering=会议和活动 segment=会议类型 attendance=参会记录 amendment=会议记录更正 contribution=远程参学发言 exemption=免于参加登记 signature=会议记录签名'],
+  questionbank: ['education', '题库', 'question=试题 revision=试题版本'],
+  study: ['education', '学习', 'pack=课程 assignment=学习任务 collective=集体学习计划 completion=课程完成记录 document=课件 learned=集体学习学时 progress=个人学习进度 question=学习提问'],
+  reviews: ['party', '民主评议', 'review=民主评议 amendment=评议结果更正 box=评议投票 keeper=监票人 oath=重温誓词记录 person=党员评议结果 talk=谈心谈话 voter=评议投票人'],
+  duties: ['party', '组织生活督办', 'duty=应办事项 outlook=应办事项复核日期'],
+  floating: ['party', '流动党员', 'registration=外出登记 entry=流动党员办理记录 pass=电子活动证 copy=活动证副本 door_check=活动证核验记录 host_place=报到地点 issuer_key=活动证签发密钥 letter_count=介绍信编号 open_gathering=开放活动 opinion=流入地鉴定意见 participation=流动期间活动记录'],
+  plans: ['party', '年度计划', 'kit=学习资料包 market_days=赶集日 series=定期活动安排'],
+  papers: ['party', '文书', 'feed=日历订阅 yearbook=年度档案'],
+  statistics: ['party', '党内统计', 'closed=已锁定年度 count=年度统计结果 national=全国系统名册 person=年末党员名单'],
+  dues: ['party', '党费', 'entry=党费收支明细 assessment=党费核定 book=党费账户 letter=转接党费信息 order=网上交费订单 publication=党费公示'],
+  admission: ['party', '发展党员', 'way=发展党员档案 book=入党志愿书 quota=发展党员计划'],
+  transfers: ['party', '组织关系转接', 'transfer=组织关系转接'],
+  assessments: ['party', '年终考核', 'assessment=考核方案 acceptance=考核结果确认 appeal=考核申诉 appraisal=述职评议 comment=专家点评 conflict=专家回避 draw=考核抽签 edition=指标体系版本 expert=考核专家 finding=考核问题 mending=考核整改 note=考核说明 opening=佐证材料查阅记录 pad=专家笔记 plan=考核日程 result=考核结果 score=考核评分 seat=考核组成员 secretary=书记述职 session=考核场次 step=考核流程记录 vacancy=考核组缺额 voter=评议投票人'],
+  sync: ['operator', '离线同步', 'act=离线操作回执 change=同步变更 conflict=同步冲突 package=离线数据包 revision=同步版本'],
+  overview: ['operator', '总览', 'own=单位计数 rollup=逐级汇总计数 place=汇总关系 drift=汇总校正记录 happening=实时动态 happening_at=实时动态索引'],
+  ratings: ['services', '好差评', 'rating=好差评'],
+  identity: ['operator', '账号与岗位', 'post_batch=岗位授权批次 post_proposal=岗位授权申请 demo_history=演示数据进度 demo_person=演示账号'],
+  training: ['education', '培训', 'class=培训班设置 attempt=考试答卷 attendance=培训签到 computation=培训需求计算进度 exam=考试 feedback=培训评价 lesson=课表 need=培训需求 plan_item=培训计划 respondent=已评价学员'],
+  exhibition: ['education', '展厅', 'hall=网上展厅 booking=参观预约 kiosk_step=触摸屏控制'],
+  sms: ['operator', '短信', 'message=短信记录 link=短信链接 setting=短信设置'],
+  activation: ['operator', '账号激活', 'code=激活码 reset=密码重置'],
+  imports: ['operator', '数据导入', 'import=导入任务 chunk=导入数据 source=导入文件'],
+  setup: ['operator', '初始化', 'installation=平台初始化信息'],
+  status: ['operator', '系统状态', 'backup=备份记录'],
+  analytics: ['party', '大数据中心', 'analysis=已保存的分析 pin=看板和大屏固定项 api_key=数据共享密钥 dataset=分析数据集 partition=分析数据文件 stale=待刷新数据'],
+  quality: ['party', '数据质量', 'finding=数据质量问题'],
+  reporting: ['party', '智能报表', 'form=报表模板 request=填报任务 reply=填报数据'],
+  platform: ['operator', '平台基础', 'account=账号 post=岗位 session=登录会话 audit=审计日志 event=业务事件 agreement=双人复核 attempt=频率限制 blob=文件内容 file=文件 job_failure=任务失败记录 notification=消息通知 notification_choice=通知设置 one_time_code=短信验证码 outgoing=待发短信 projection=数据同步进度 push_subscription=推送订阅 rekeyed=密钥轮换进度 text_message=短信通知 trusted_key=受信任的公钥 withdrawal=公钥撤销记录 witness_end=审计存证位置'],
+}
+
+/** @param table such as `members.member` */
+export function tableLabel(table: string): LocalizedText {
+  const [schema = '', name = ''] = table.split('.')
+  const [, group = schema, tables = ''] = schemas[schema] ?? []
+  const listed = tables.split(' ').find((entry) => entry.startsWith(`${name}=`))
+  return { zh: listed?.split('=')[1] ?? `${group}：${name}`, en: `${schema}: ${name.replaceAll('_', ' ')}` }
+}
+
+export const ownerOf = (table: string): LocalizedText => owners[schemas[table.split('.')[0] ?? '']?.[0] ?? 'operator']

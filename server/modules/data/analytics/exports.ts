@@ -1,0 +1,107 @@
+/** An answer as an Excel workbook or a CSV file. Both have one row per combination of values, so that they can be sorted and pivoted. */
+import { stringify } from 'csv-stringify/sync'
+import exceljs from 'exceljs'
+import { changeOf, describePeriod, figureLabels, hasHiddenFigures, headingOf, hiddenMark, nameOf, totalLabelOf } from '#contract/data/figures'
+import { type Answer, comparisons, type Figure, type MetricInfo } from '#contract/data/question'
+import { assertNoTransaction, type LocalizedText } from '#platform'
+
+type Language = keyof LocalizedText
+type Cell = string | number
+
+export const excelFormats: Record<MetricInfo['format'], string> = { count: '#,##0', decimal: '#,##0.0', money: '#,##0.00', percent: '0.0%' }
+
+/** Returns a figure as a spreadsheet cell: a number, or the text that says why there is none. */
+export const toCell = ({ value, isHidden }: Figure, language: Language): Cell => (isHidden ? hiddenMark : (value ?? figureLabels.noData[language]))
+
+interface Column {
+  heading: string
+  /** The Excel number format. */
+  format: string
+  cell(row: Answer['rows'][number]): Cell
+}
+
+function columnsOf(answer: Answer, language: Language): Column[] {
+  const keyColumns = answer.dimensions.map((dimension, n): Column => {
+    const names = new Map(dimension.values.map((value) => [value.key, nameOf(value, language)]))
+    return { heading: dimension.label[language], format: '@', cell: ({ keys }) => names.get(keys[n] ?? '\0') ?? totalLabelOf(answer, dimension)[language] }
+  })
+  const figureColumns = answer.metrics.flatMap((metric, n): Column[] => {
+    const figureOf = ({ figures }: Answer['rows'][number]) => figures[n] ?? { value: null }
+    const format = excelFormats[metric.format]
+    const compared = answer.compare.flatMap((comparison): Column[] => {
+      const base = { lastYear: { zh: '上年同期', en: 'a year earlier' }, previous: { zh: '上期', en: 'previous period' } }[comparison][language]
+      const points = metric.format === 'percent' ? { zh: '（百分点）', en: ' (points)' }[language] : ''
+      const change = (figure: Figure) => {
+        const value = changeOf(figure, comparison, metric)
+        return toCell({ ...figure, value: value !== null && points !== '' ? value * 100 : value }, language)
+      }
+      return [
+        { heading: `${metric.label[language]} ${base}`, format, cell: (row) => toCell({ value: figureOf(row)[comparison] ?? null }, language) },
+        {
+          heading: `${metric.label[language]} ${comparisons.words[comparison][language]}${points}`,
+          format: points === '' ? '+0.0%;-0.0%;0.0%' : '+0.0;-0.0;0.0',
+          cell: (row) => change(figureOf(row)),
+        },
+      ]
+    })
+    return [{ heading: headingOf(metric, language), format, cell: (row) => toCell(figureOf(row), language) }, ...compared]
+  })
+  return [...keyColumns, ...figureColumns]
+}
+
+const formatMoment = (moment: string) => new Date(Date.parse(moment) + 8 * 3_600_000).toISOString().slice(0, 16).replace('T', ' ')
+
+/** Says what was counted, how and when. */
+export function describeAnswer(answer: Answer, language: Language): string[] {
+  const line = (zh: string, en: string, value: string) => (language === 'zh' ? `${zh}：${value}` : `${en}: ${value}`)
+  return [
+    line('统计范围', 'Scope', answer.trail.at(-1)?.name ?? ''),
+    line('统计时间', 'Period', describePeriod(answer, language)),
+    ...answer.conditions.map((condition) => condition[language]),
+    ...answer.metrics.map(({ label, definition }) => line(label.zh, label.en, definition[language])),
+    line('数据截至', 'Data as of', formatMoment(answer.asOf)),
+    ...(hasHiddenFigures(answer) ? [figureLabels.hiddenNote[language]] : []),
+  ]
+}
+
+/** Adds a sheet with one line of text in each row. */
+export function addNotesSheet(book: exceljs.Workbook, name: string, lines: readonly string[]): void {
+  const sheet = book.addWorksheet(name)
+  sheet.columns = [{ width: 110, style: { numFmt: '@', alignment: { wrapText: true, vertical: 'top' } } }]
+  for (const line of lines) sheet.addRow([line])
+}
+
+/** Names are written as text cells, so that none can become a formula. */
+export async function writeWorkbook(answer: Answer, title: string, language: Language): Promise<Buffer> {
+  assertNoTransaction('a workbook')
+  const book = new exceljs.Workbook()
+  const columns = columnsOf(answer, language)
+  const sheet = book.addWorksheet({ zh: '数据', en: 'Data' }[language], {
+    views: [{ state: 'frozen', ySplit: 1 }],
+    pageSetup: { paperSize: 9, fitToPage: true, fitToWidth: 1, fitToHeight: 0, printTitlesRow: '1:1' },
+  })
+  sheet.columns = columns.map(({ heading, format }) => ({
+    header: heading,
+    width: format === '@' ? 26 : 20,
+    style: { numFmt: format, alignment: { horizontal: format === '@' ? 'left' : 'right', wrapText: true } },
+  }))
+  sheet.getRow(1).font = { bold: true }
+  for (const row of answer.rows) {
+    const added = sheet.addRow(columns.map((column) => column.cell(row)))
+    if (row.keys.includes(null)) added.font = { bold: true }
+  }
+  addNotesSheet(book, { zh: '说明', en: 'Notes' }[language], [title, ...describeAnswer(answer, language)])
+  return Buffer.from(await book.xlsx.writeBuffer())
+}
+
+/** Writes UTF-8 with a byte order mark, which Excel needs for Chinese. A share is a number from 0 to 1. */
+export function writeCsv(answer: Answer, language: Language): Buffer {
+  const columns = columnsOf(answer, language)
+  const period = describePeriod(answer, language)
+  const rows = answer.rows.map((row) => [...columns.map((column) => column.cell(row)), period])
+  const headings = [...columns.map(({ heading }) => heading), { zh: '统计时间', en: 'Period' }[language]]
+  // Only text is escaped: the library's own option would also turn negative numbers into text.
+  const string = (text: string) => (/^[=+\-@\t\r＝＋－＠]/.test(text) ? `'${text}` : text)
+  const number = (value: number) => String(Number(value.toFixed(4)))
+  return Buffer.from(stringify([headings, ...rows], { bom: true, record_delimiter: 'windows', cast: { string, number } }))
+}

@@ -1,0 +1,32 @@
+/** The big-data centre 大数据中心: answers questions from the facts that the modules declare, and shares the answers. */
+import { audiences, pinTargets } from '#contract/data/analytics'
+import type { Module } from '#platform'
+import { seedHistory } from './demo/history.ts'
+import { routes } from './routes.ts'
+import { changesProjection } from './store/changes.ts'
+import { jobs } from './store/refresh.ts'
+
+export { addNotesSheet, describeAnswer, excelFormats, toCell } from './exports.ts'
+export { createInterpreter } from './interpret/interpret.ts'
+export { resolvePeriod, toMonthNumber, toMonthText } from './months.ts'
+export { answerQuestion, type Asker, assertSubjectsReady } from './query/answer.ts'
+export { getSubject, planQuestion } from './query/plan.ts'
+export { isOfType, qualityEventTypes, qualityRules, registerAnalytics } from './registry.ts'
+export { exportLimit } from './routes.ts'
+export { listSubjectsFor, resolveScope } from './scope.ts'
+
+export const analytics: Module = {
+  name: 'analytics',
+  tables: [
+    { table: 'analytics.dataset', placement: 'local', open: 'no persons' },
+    { table: 'analytics.partition', placement: 'local', open: 'no persons' },
+    { table: 'analytics.stale', placement: 'local', open: 'no persons' },
+    { table: 'analytics.analysis', placement: 'local', values: { audience: audiences }, open: 'no persons except the author; read by lower units and the public' },
+    { table: 'analytics.pin', placement: 'local', values: { target: pinTargets }, open: 'no persons' },
+    { table: 'analytics.api_key', placement: 'local', open: 'no persons except the issuing officer; read before authentication' },
+  ],
+  handlers: routes,
+  projections: [changesProjection],
+  jobs,
+  seedHistory,
+}

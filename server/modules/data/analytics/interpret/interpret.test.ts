@@ -1,0 +1,81 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { interpretText } from '#contract/data/analytics'
+import { setClock } from '#platform'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { seedOffices } from '../../../../test/offices.ts'
+
+const tree = [
+  { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
+  { name: '红河州委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '532500' },
+  { name: '昭通市委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '530600' },
+  { name: '金平县委', kind: 'LOCAL_COMMITTEE', above: '红河州委', county: '532530' },
+  { name: '金水河镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county: '532530', areaCode: '532530102000' },
+] as const
+let testApp: TestApp
+let province: Person
+
+beforeAll(async () => {
+  setClock(new Date('2026-08-20T10:00:00+08:00'))
+  testApp = await createTestApp(tree)
+  await seedOffices(testApp)
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+})
+afterAll(() => testApp.close())
+
+const read = (text: string, person = province) => person.call(interpretText, { body: { text } })
+
+test('a sentence fills the question, and each part is explained', async () => {
+  const { question, understood, ignored } = await read('红河州今年各县主题党日次数')
+  expect(question).toMatchObject({ subject: 'meetings', metrics: ['themeDays'], dimensions: ['county'], period: 'THIS_YEAR', unitId: testApp.node('红河州委').id })
+  expect(understood.map(({ text, meaning }) => `${text} ${meaning.zh}`)).toEqual([
+    '红河州 范围：红河州委',
+    '今年 时间：今年',
+    '各县 分组：县（市、区）',
+    '主题党日次数 指标：主题党日次数',
+  ])
+  expect(ignored).toEqual([])
+})
+
+const months = (from: string, until = from) => ({ period: { from, until } })
+
+test.each<[string, object]>([
+  ['members under 35 by township, compared with last year', { metrics: ['members'], filters: [{ dimension: 'age', max: 34 }], dimensions: ['township'], compare: ['lastYear'], period: 'THIS_YEAR' }],
+  ['各乡镇３５岁以下党员，与去年相比', { subject: 'members', filters: [{ dimension: 'age', max: 35 }], dimensions: ['township'], compare: ['lastYear'] }],
+  ['30岁以上40岁以下的女党员有多少？', { metrics: ['women'], filters: [{ dimension: 'age', min: 30, max: 40 }] }],
+  ['彝族和哈尼族党员按学历', { filters: [{ dimension: 'ethnicity', values: ['07', '16'] }], dimensions: ['education'] }],
+  ['去年发展党员', { subject: 'admission', period: 'LAST_YEAR' }],
+  ['2025年3月党费', { subject: 'dues', ...months('2025-03') }],
+  ['去年第四季度参会率', { metrics: ['attendanceRate'], ...months('2025-10', '2025-12') }],
+  ['一到六月办结件数环比', { subject: 'services', metrics: ['closed'], compare: ['previous'], ...months('2026-01', '2026-06') }],
+  ['下半年随手拍', { subject: 'reports', ...months('2026-07', '2026-08') }],
+  ['近三年历年党支部数', { subject: 'organisations', dimensions: ['year'], ...months('2024-01', '2026-08') }],
+  ['流动党员流向', { subject: 'floating', dimensions: ['destination'] }],
+  ['三会一课趋势', { metrics: ['requiredMeetings'], dimensions: ['month'], period: 'LAST_12_MONTHS', display: 'LINE' }],
+])('%s is understood whole', async (text, expected) => {
+  expect(await read(text)).toMatchObject({ question: expected, ignored: [] })
+})
+
+test.each<[string, string[]]>([
+  ['困难党员数', ['困难']],
+  ['不是汉族的党员', ['不是']],
+  ['13月党费', ['13月']],
+  ['2030年党员数', ['2030年']],
+  ['红河州和昭通市党员数', ['昭通市']],
+  ['今年和去年的党费', ['去年']],
+  ['各县各乡镇党员数', ['各乡镇']],
+])('in %s, the words %j are reported as not applied', async (text, ignored) => {
+  expect((await read(text)).ignored).toEqual(ignored)
+})
+
+test('of nested units the lowest is meant, and a name may lack its ending', async () => {
+  expect((await read('红河金平县金水河镇党员数')).question?.unitId).toBe(testApp.node('金水河镇党委').id)
+  expect((await read('金平党员数')).question?.unitId).toBe(testApp.node('金平县委').id)
+})
+
+test('a unit outside the scope is not recognised', async () => {
+  expect(await read('昭通市党员数', await testApp.signIn('ORG_DEPARTMENT', '金平县委'))).toMatchObject({ ignored: ['昭通市'] })
+})
+
+test('a text without a metric gives no question', async () => {
+  expect(await read('今天天气怎么样')).toMatchObject({ question: null })
+})

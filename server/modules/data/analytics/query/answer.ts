@@ -1,0 +1,194 @@
+/** Answers a question: resolves it in PostgreSQL, aggregates in DuckDB, then names the results. */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type Answer, type Comparison, type DimensionValue, type Figure, type Question, questionLimits } from '#contract/data/question'
+import { type Context, domainError, type LocalizedText, type Node, type RunInTransaction, sql } from '#platform'
+import { dayOf } from '#rules'
+import { lastDayOf, toMonthNumber, toMonthRange, toMonthText } from '../months.ts'
+import { type AnalysisScope, resolveScope } from '../scope.ts'
+import { places, toDataset } from '../store/datasets.ts'
+import { TimeLimitError, withDuckDb } from '../store/duckdb.ts'
+import { factsFolder, findPartitionFiles, type PartitionFiles, readFreshness, requestBuild } from '../store/partitions.ts'
+import { listUnitValues } from '../units.ts'
+import { type AggregateRow, aggregateSql, createScopeSql } from './buildSql.ts'
+import { createFigureReader, keysOf } from './figures.ts'
+import { Grid } from './grid.ts'
+import { type BaseMetric, describeMetric, listBaseMetrics, type Plan, planQuestion } from './plan.ts'
+
+/** Who asks, and where the files are. */
+export interface Asker {
+  within: RunInTransaction
+  dataDir: string
+  /** The top of the scope: the node of the caller's post, or of a publisher. */
+  node: Node
+  /** The figures go to people other than the caller, so small groups are always hidden. */
+  isPublic?: boolean
+  /** Default: `questionLimits.seconds`. */
+  timeLimitMilliseconds?: number
+}
+
+interface Prepared {
+  plan: Plan
+  scope: AnalysisScope
+  baseMetrics: Map<string, BaseMetric>
+  hidesSmallGroups: boolean
+  placeFiles: PartitionFiles
+  factFiles: PartitionFiles
+  asOf: string
+}
+
+async function prepare(ctx: Context, { dataDir, node, isPublic = false }: Asker, question: Question): Promise<Prepared> {
+  const plan = await planQuestion(ctx, question, node.county)
+  const { subject } = plan
+  const scope = await resolveScope(ctx, node, subject, question.unitId)
+  // Read before the files, so that it never claims more than they hold.
+  const asOf = (await readFreshness(ctx)).get(subject.key)
+  const [placeFiles, factFiles] = [await findPartitionFiles(ctx, dataDir, places), await findPartitionFiles(ctx, dataDir, toDataset(subject))]
+  if (asOf === undefined || placeFiles === undefined || factFiles === undefined) throw await requestBuild(ctx, dataDir, [places, toDataset(subject)])
+  const hidesSmallGroups = subject.countsPeople === true && (isPublic || !(await subject.records.mayRead(ctx)))
+  return { plan, scope, baseMetrics: listBaseMetrics(plan, hidesSmallGroups), hidesSmallGroups, placeFiles, factFiles, asOf }
+}
+
+/** Returns how many months earlier a compared period lies. In a series, each value is compared with the one before it. */
+function shiftOf(comparison: Comparison, { dimensions, months }: Plan): number {
+  if (comparison === 'lastYear') return 12
+  return dimensions.find((each) => each.kind === 'time')?.size ?? months.until - months.from + 1
+}
+
+const tooManyCells = () =>
+  domainError(
+    'TOO_MANY_CELLS',
+    `结果超过 ${questionLimits.cells} 个数据，请减少维度或指标、添加筛选条件，或先选择一个下级单位。`,
+    `The answer has more than ${questionLimits.cells} figures. Use fewer dimensions or metrics, add a filter, or choose a lower unit.`,
+  )
+
+interface Aggregates {
+  /** The rows of the period, then of each compared period. */
+  periods: AggregateRow[][]
+  /** The units that stood in the scope during the period. */
+  unitIds: string[]
+}
+
+/** @throws DomainError TOO_MANY_CELLS */
+function aggregate({ plan, scope, baseMetrics, placeFiles, factFiles }: Prepared, shifts: readonly number[], milliseconds: number): Promise<Aggregates> {
+  return withDuckDb(async (run) => {
+    if (placeFiles.size === 0) return { periods: shifts.map(() => []), unitIds: [] }
+    await run(createScopeSql([...placeFiles.values()], scope.focus.id, plan))
+    const counties = await run(sql<{ county: string }>`select distinct county from scope`)
+    const units = await run(sql<{ id: string }>`
+      select distinct unit::varchar as id from scope where unit is not null and since <= ${plan.months.until} and until > ${plan.months.from}`)
+    const files = counties.flatMap(({ county }) => factFiles.get(county) ?? [])
+    const limit = Math.floor(questionLimits.cells / plan.metricKeys.length) + 1
+    const periods: AggregateRow[][] = []
+    for (const shift of shifts) {
+      const rows = files.length === 0 ? [] : await run(aggregateSql(files, plan, { metrics: [...baseMetrics.values()], shift, limit }))
+      if (rows.length === limit) throw tooManyCells()
+      periods.push(rows)
+    }
+    return { periods, unitIds: units.map(({ id }) => id) }
+  }, milliseconds)
+}
+
+/** Lists each dimension's values: all units, times and age bands, and the other values that occur. */
+async function listValues(ctx: Context, { plan, scope }: Prepared, { periods, unitIds }: Aggregates): Promise<DimensionValue[][]> {
+  const keys = periods.flat().map((row) => keysOf(row, plan))
+  const lists: DimensionValue[][] = []
+  for (const [n, dimension] of plan.dimensions.entries()) {
+    const withFacts = new Set(keys.flatMap((each) => each[n] ?? []))
+    const known =
+      dimension.kind === 'unit'
+        ? await listUnitValues(ctx, {
+            ...scope,
+            dimension: dimension.key,
+            withFacts,
+            candidates: unitIds,
+            firstDay: `${toMonthText(plan.months.from)}-01`,
+            lastDay: lastDayOf(plan.months.until),
+          })
+        : dimension.values.filter(({ key }) => dimension.kind !== 'column' || withFacts.has(key))
+    const named = new Set(known.map(({ key }) => key))
+    const unnamed = [...withFacts].filter((key) => !named.has(key))
+    lists.push([...known, ...unnamed.toSorted().map((key) => ({ key, label: { zh: key, en: key } }))])
+  }
+  return lists
+}
+
+function titleOf({ subject, metricKeys, dimensions }: Plan): LocalizedText {
+  const [first = ''] = metricKeys
+  const what = metricKeys.length === 1 ? describeMetric(subject, first).label : subject.label
+  if (dimensions.length === 0) return what
+  const names = (language: keyof LocalizedText) => dimensions.map(({ label }) => label[language].replace(/（.*/, ''))
+  return { zh: `${what.zh}（按${names('zh').join('、')}）`, en: `${what.en} by ${names('en').join(', ').toLowerCase()}` }
+}
+
+function buildRows(prepared: Prepared, compare: readonly Comparison[], grid: Grid, { periods }: Aggregates): Answer['rows'] {
+  const { plan } = prepared
+  const [read, ...earlier] = periods.map((rows) => createFigureReader({ ...prepared, grid }, rows))
+  const flowTime = plan.subject.isStock ? -1 : plan.dimensions.findIndex(({ kind }) => kind === 'time')
+  return Array.from({ length: grid.size }, (_, index) => {
+    const keys = grid.keysAt(index)
+    const figures = plan.metricKeys.map((key) => {
+      const figure: Figure = read?.(key, index) ?? { value: null }
+      // The total of a series has no period just before it: the shifted one overlaps it.
+      for (const [n, comparison] of compare.entries())
+        figure[comparison] = comparison === 'previous' && keys[flowTime] === null ? null : (earlier[n]?.(key, index).value ?? null)
+      return figure
+    })
+    return { keys, figures }
+  })
+}
+
+/** Returns the name of the Parquet file that an error of DuckDB is about. */
+const findUnreadableFile = (error: unknown) => /[a-z]+-\d{6}-[\da-f-]{36}\.parquet/.exec(error instanceof Error ? error.message : '')?.[0]
+
+/**
+ * Answers a question in the asker's scope.
+ * @throws DomainError INVALID, KIND_NOT_APPLICABLE, ANALYTICS_NOT_READY, TOO_MANY_CELLS, QUERY_TOO_SLOW
+ */
+export async function answerQuestion(asker: Asker, question: Question, attemptsLeft = 2): Promise<Answer> {
+  const { within, dataDir, timeLimitMilliseconds = questionLimits.seconds * 1000 } = asker
+  const prepared = await within((ctx) => prepare(ctx, asker, question))
+  const { plan, scope, asOf } = prepared
+  const compare = [...new Set(question.compare)]
+  let aggregates: Aggregates
+  try {
+    aggregates = await aggregate(prepared, [0, ...compare.map((each) => shiftOf(each, plan))], timeLimitMilliseconds)
+  } catch (error) {
+    if (error instanceof TimeLimitError)
+      throw domainError(
+        'QUERY_TOO_SLOW',
+        `查询超过 ${questionLimits.seconds} 秒，已取消。请缩短时间范围、减少维度，或先选择一个下级单位。`,
+        `The query took more than ${questionLimits.seconds} seconds and was cancelled. Shorten the period, use fewer dimensions, or choose a lower unit.`,
+      )
+    const file = findUnreadableFile(error)
+    if (file === undefined) throw error
+    // A refresh has just replaced the file. If it is still the current one, it is lost or damaged.
+    if (attemptsLeft > 1) return answerQuestion(asker, question, attemptsLeft - 1)
+    await rm(join(factsFolder(dataDir), file), { force: true })
+    throw await within((ctx) => requestBuild(ctx, dataDir, [places, toDataset(plan.subject)]))
+  }
+  const { values, today } = await within(async (ctx) => ({ values: await listValues(ctx, prepared, aggregates), today: dayOf(ctx.now) }))
+  const grid = new Grid(values.map((list) => list.map(({ key }) => key)))
+  if (grid.size * plan.metricKeys.length > questionLimits.cells) throw tooManyCells()
+  return {
+    title: titleOf(plan),
+    trail: scope.trail.map(({ id, name }) => ({ id, name })),
+    isScopeReplaced: scope.isReplaced,
+    period: toMonthRange(plan.months),
+    isStock: plan.subject.isStock === true,
+    isPartial: plan.months.until === toMonthNumber(today),
+    conditions: plan.conditions,
+    compare,
+    dimensions: plan.dimensions.map(({ key, label }, n) => ({ key, label, values: values[n] ?? [] })),
+    metrics: plan.metricKeys.map((key) => describeMetric(plan.subject, key)),
+    rows: buildRows(prepared, compare, grid, aggregates),
+    isEmpty: aggregates.periods.every((rows) => rows.length === 0),
+    asOf,
+  }
+}
+
+/** Makes sure that all these subjects are built, so that a report does not wait for them one by one. @throws DomainError ANALYTICS_NOT_READY */
+export async function assertSubjectsReady(ctx: Context, dataDir: string, needed: readonly Plan['subject'][]): Promise<void> {
+  const datasets = [places, ...needed.map(toDataset)]
+  for (const dataset of datasets) if ((await findPartitionFiles(ctx, dataDir, dataset)) === undefined) throw await requestBuild(ctx, dataDir, datasets)
+}

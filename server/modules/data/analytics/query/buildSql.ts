@@ -1,0 +1,101 @@
+/** The only place that turns a question into DuckDB's SQL. Every statement joins the facts to the table `scope`. */
+import { type FactFilter, type RawBuilder, sql } from '#platform'
+import { type Months, toMonthNumber } from '../months.ts'
+import { readParquet } from '../store/duckdb.ts'
+import { otherUnitsKey } from '../units.ts'
+import type { BaseMetric, Plan, PlannedDimension } from './plan.ts'
+
+const number = (value: number) => sql.lit(value)
+
+/**
+ * Creates the table `scope`: each node that stood at or below `focusId`, with the months in which it did and the unit that it counts for.
+ * A node has one row for any month, so a unit that was moved or merged is counted once.
+ */
+export function createScopeSql(placeFiles: readonly string[], focusId: string, { dimensions }: Plan): RawBuilder<unknown> {
+  const level = dimensions.find(({ kind }) => kind === 'unit')?.key
+  const levelPosition = sql`list_position(levels, ${level?.toUpperCase() ?? ''})`
+  const unit =
+    level === undefined
+      ? sql`null`
+      : level === 'unit'
+        ? sql`ancestors[least(position + 1, len(ancestors))]`
+        : // A level above the counted unit is shown as that unit, because only its part is known.
+          sql`case when ${levelPosition} is not null then ancestors[greatest(position, ${levelPosition})] end`
+  return sql`
+    create temp table scope as select node, county, month as since, until, (${unit})::uuid as unit
+    from (select *, list_position(ancestors, ${focusId}::uuid) as position from ${readParquet(placeFiles)}) where position is not null`
+}
+
+/** The age in completed years at the end of the month in which the fact is counted. */
+const age = sql`((f.month - f.born) // 12)`
+
+function conditionOf({ dimension, values = [], min = 0, max = 999 }: FactFilter): RawBuilder<unknown> {
+  return dimension === 'age'
+    ? sql`greatest(0, ${age}) between ${number(min)} and ${number(max)}`
+    : sql`f.${sql.id(dimension)} in (${sql.join(values.map((value) => sql.val(value)))})`
+}
+
+function expressionOf(dimension: PlannedDimension, shift: number): RawBuilder<unknown> {
+  if (dimension.kind === 'unit') return sql`s.unit`
+  if (dimension.kind === 'time') return sql`(f.month + ${number(shift)}) // ${number(dimension.size)} * ${number(dimension.size)}`
+  if (dimension.kind === 'column') return sql`f.${sql.id(dimension.key)}`
+  const bands = dimension.values.toReversed().map(({ min = 0 }) => sql`when ${age} >= ${number(min)} then ${number(min)}`)
+  return sql`case ${sql.join(bands, sql` `)} else 0 end`
+}
+
+/** A stock's facts, repeated for each month at whose end they are counted. Equal facts are summed first, which keeps the join small. */
+function stockFacts(files: readonly string[], plan: Plan, metrics: readonly BaseMetric[], shift: number): RawBuilder<unknown> {
+  const time = plan.dimensions.find((each) => each.kind === 'time')
+  const ends = (time?.values.map(({ period }) => toMonthNumber(period?.until ?? '')) ?? [plan.months.until]).map((month) => month - shift)
+  const [first, last] = [number(Math.min(...ends)), number(Math.max(...ends))]
+  const filters = [...plan.filters, ...metrics.flatMap(({ where }) => where ?? [])]
+  const grouped = plan.dimensions.flatMap(({ kind, key }) => (kind === 'age' || kind === 'column' ? [key] : []))
+  const columns = new Set([...grouped, ...filters.map(({ dimension }) => dimension)].map((key) => (key === 'age' ? 'born' : key)))
+  const sums = new Set(metrics.flatMap((metric) => ('sum' in metric ? [metric.sum] : [])))
+  const keyColumns = sql.join(['node', ...columns].map((name) => sql.id(name)))
+  const sumColumns = sql.join([...sums].map((name) => sql`sum(${sql.id(name)}) as ${sql.id(name)}`))
+  const holding = sql`${readParquet(files)} where month <= ${last} and until > ${first}`
+  if (ends.length === 1) return sql`select * replace (${last} as month) from ${holding}`
+  return sql`
+    select f.* exclude (since, until), m.month from (
+      select ${keyColumns}, greatest(month, ${first}) as since, least(until, ${last} + 1) as until, ${sumColumns} from ${holding} group by all) f
+    join (select unnest([${sql.join(ends.map(number))}]) as month) m on m.month >= f.since and m.month < f.until`
+}
+
+/** One row of `aggregateSql`: `k0`, `k1`, … are the dimensions' keys, null for a total, and `v0`, `v1`, … the metrics. */
+export type AggregateRow = Record<string, string | number | null>
+
+/**
+ * Aggregates the facts of a period for every combination of dimensions and totals. A total is computed from the facts, so that a distinct
+ * count is right.
+ * @param shift counts the period this many months earlier, under the time keys of the unshifted one
+ * @param limit the most rows to return
+ */
+export function aggregateSql(
+  files: readonly string[],
+  plan: Plan,
+  { metrics, shift, limit }: { metrics: readonly BaseMetric[]; shift: number; limit: number },
+): RawBuilder<AggregateRow> {
+  const { from, until }: Months = { from: plan.months.from - shift, until: plan.months.until - shift }
+  const facts = plan.subject.isStock
+    ? stockFacts(files, plan, metrics, shift)
+    : sql`from ${readParquet(files)} where month between ${number(from)} and ${number(until)}`
+  const keys = plan.dimensions.map((_, n) => sql.id(`d${n}`))
+  const distinctColumns = new Set(metrics.flatMap((metric) => ('distinct' in metric ? [metric.distinct] : [])))
+  const groups = [...plan.dimensions.map((each, n) => sql`${expressionOf(each, shift)} as ${keys[n]}`), ...[...distinctColumns].map((name) => sql`f.${sql.id(name)}`)]
+  const parts = metrics.map((metric, n) => {
+    const value = 'sum' in metric ? sql`sum(f.${sql.id(metric.sum)})` : sql`count(*)`
+    return sql`${value} ${metric.where ? sql`filter (where ${conditionOf(metric.where)})` : sql``} as ${sql.id(`p${n}`)}`
+  })
+  const values = metrics.map((metric, n) => {
+    const part = sql.id(`p${n}`)
+    const total = 'sum' in metric ? sql`sum(${part})` : sql`count(distinct case when ${part} > 0 then ${sql.id(metric.distinct)} end)`
+    return sql`coalesce(${total}, 0)::double as ${sql.id(`v${n}`)}`
+  })
+  const labelled = keys.map((key, n) => sql`case when grouping(${key}) = 0 then coalesce(${key}::varchar, ${sql.lit(otherUnitsKey)}) end as ${sql.id(`k${n}`)}`)
+  return sql<AggregateRow>`
+    select ${sql.join([...labelled, ...values])} from (
+      select ${sql.join([...groups, ...parts])} from (${facts}) f join scope s on s.node = f.node and f.month >= s.since and f.month < s.until
+      where ${sql.join([sql`true`, ...plan.filters.map(conditionOf)], sql` and `)} group by all having count(*) > 0)
+    ${keys.length === 0 ? sql`` : sql`group by cube (${sql.join(keys)})`} having count(*) > 0 limit ${number(limit)}`
+}

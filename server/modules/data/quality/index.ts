@@ -1,0 +1,20 @@
+/** Data quality 数据质量: runs the modules' rules, and gives the findings to the unit that can fix them. */
+import * as contract from '#contract/data/quality'
+import { done, handle, handleAuditedRead, type Module } from '#platform'
+import { checkAllJob, checksProjection } from './check.ts'
+import { seedHistory } from './demo/history.ts'
+import { confirmRecord, listFindings, listQualityTasks, summarize } from './findings.ts'
+
+export const quality: Module = {
+  name: 'quality',
+  tables: [{ table: 'quality.finding', placement: 'local', values: { state: contract.findingStates } }],
+  handlers: (services) => [
+    handle(contract.getQualitySummary, async (ctx, { node }) => ({ items: await summarize(ctx, node) })),
+    handleAuditedRead(contract.listFindings, services, (ctx, { node, query }) => listFindings(ctx, node, query)),
+    handle(contract.confirmRecord, (ctx, { node, params, body }) => done(confirmRecord(ctx, node, params.findingId, body.reason))),
+  ],
+  projections: [checksProjection],
+  tasks: listQualityTasks,
+  jobs: () => [checkAllJob],
+  seedHistory,
+}

@@ -1,0 +1,76 @@
+/** The monthly briefing (月度数据简报) as .docx. Its charts are Word's own, so they can be edited. */
+import { changeOf, describePeriod, figureLabels, formatChange, formatFigure, formatMonth, hasHiddenFigures, headingOf, nameOf, unitOf } from '#contract/data/figures'
+import { type Answer, comparisons, Question } from '#contract/data/question'
+import { answerQuestion, type Asker, assertSubjectsReady, listSubjectsFor, resolvePeriod, toMonthNumber, toMonthText } from '#modules/data/analytics'
+import type { LocalizedText, Subject } from '#platform'
+import { dayOf } from '#rules'
+import { type Block, writeDocument } from './wordDocument.ts'
+
+type Language = keyof LocalizedText
+
+/** A longer table belongs in a workbook. */
+const maxTableRows = 40
+
+function describeFigures(answer: Answer, language: Language): string {
+  const isChinese = language === 'zh'
+  const parts = answer.metrics.map((metric, n) => {
+    const figure = answer.rows[0]?.figures[n] ?? { value: null }
+    const value = [formatFigure(figure, metric, language), figure.value === null ? '' : unitOf(metric, language)].join(isChinese ? '' : ' ').trim()
+    const changes = answer.compare.flatMap((comparison) => {
+      const change = changeOf(figure, comparison, metric)
+      return change === null ? [] : [`${comparisons.words[comparison][language]} ${formatChange(change, metric, language)}`]
+    })
+    if (isChinese) return `${metric.label.zh}${value}${changes.length === 0 ? '' : `（${changes.join('，').replaceAll(' ', '')}）`}`
+    return `${metric.label.en} ${value}${changes.length === 0 ? '' : ` (${changes.join(', ').toLowerCase()})`}`
+  })
+  return isChinese ? `${describePeriod(answer, 'zh')}，${parts.join('；')}。` : `${describePeriod(answer, 'en')}: ${parts.join('; ')}.`
+}
+
+function toTable({ dimensions: [units], metrics, rows }: Answer, language: Language): Block[] {
+  if (units === undefined || units.values.length < 2 || units.values.length > maxTableRows) return []
+  const names = [...units.values.map((value) => nameOf(value, language)), figureLabels.total[language]]
+  const body = rows.map(({ figures }, n) => [names[n] ?? '', ...metrics.map((metric, m) => formatFigure(figures[m] ?? { value: null }, metric, language))])
+  return [{ table: [[units.label[language], ...metrics.map((metric) => headingOf(metric, language))], ...body] }]
+}
+
+async function writeSection(asker: Asker, subject: Subject, month: string, language: Language): Promise<Block[]> {
+  const { metrics } = subject.dashboard
+  const ask = (more: object) => answerQuestion(asker, Question.parse({ subject: subject.key, metrics, period: { from: month, until: month }, ...more }))
+  const trend = await ask({ metrics: metrics.slice(0, 1), dimensions: ['month'], period: { from: toMonthText(toMonthNumber(month) - 11), until: month } })
+  if (trend.isEmpty) return [{ paragraph: figureLabels.noData[language] }]
+  const [totals, byUnit] = [await ask({ compare: ['lastYear', 'previous'] }), await ask({ dimensions: ['unit'] })]
+  const months = trend.dimensions[0]?.values ?? []
+  const chart = {
+    title: trend.metrics.map((metric) => headingOf(metric, language)).join(),
+    type: subject.isStock ? ('line' as const) : ('column' as const),
+    categories: months.map(({ key }) => key),
+    values: months.map((_, n) => trend.rows[n]?.figures[0]?.value ?? null),
+  }
+  const notes = [totals, byUnit].some(hasHiddenFigures) ? [{ note: figureLabels.hiddenNote[language] }] : []
+  return [{ paragraph: describeFigures(totals, language) }, { chart }, ...(byUnit.isEmpty ? [] : toTable(byUnit, language)), ...notes]
+}
+
+/**
+ * Writes the briefing of the asker's unit: for each subject its key figures, a year's trend and a table of the units below.
+ * @throws DomainError INVALID for a future month, and as `answerQuestion` does
+ */
+export async function writeBriefing(asker: Asker, month: string, language: Language): Promise<{ title: string; content: Buffer }> {
+  const { subjects, today } = await asker.within(async (ctx) => {
+    resolvePeriod({ from: month, until: month }, dayOf(ctx.now), 'params.month')
+    const available = await listSubjectsFor(ctx, asker.node)
+    await assertSubjectsReady(ctx, asker.dataDir, available)
+    return { subjects: available, today: dayOf(ctx.now) }
+  })
+  const title = { zh: `${asker.node.name}${formatMonth(month, 'zh')}数据简报`, en: `${asker.node.name}: briefing for ${month}` }[language]
+  const source = {
+    zh: `数据由平台根据业务记录自动汇总，生成日期 ${today}。各单位按行政区划排列，不作排名。`,
+    en: `Computed from the platform’s records on ${today}. Units are in administrative order and are not ranked.`,
+  }
+  const blocks: Block[] = [{ note: source[language] }]
+  for (const [n, subject] of subjects.entries())
+    blocks.push(
+      { heading: language === 'zh' ? `${'一二三四五六七八九十'[n] ?? n + 1}、${subject.label.zh}` : `${n + 1}. ${subject.label.en}` },
+      ...(await writeSection(asker, subject, month, language)),
+    )
+  return { title, content: await writeDocument(title, blocks) }
+}

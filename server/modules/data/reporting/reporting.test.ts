@@ -1,0 +1,160 @@
+import { randomUUID } from 'node:crypto'
+import exceljs from 'exceljs'
+import { strFromU8, unzipSync } from 'fflate'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as contract from '#contract/data/reporting'
+import { listMyTasks } from '#contract/portal/tasks'
+import { setClock, sql } from '#platform'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { withFacts } from '../../../test/analytics.ts'
+import { registerMembers } from '../../../test/membership.ts'
+import { deskOf, seedOffices } from '../../../test/offices.ts'
+import { smallTree } from '../../../test/tree.ts'
+
+const areas: Record<string, string> = { 甲镇党委: '532530102000', 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
+const period = { from: '2026-01', until: '2026-05' }
+let testApp: TestApp
+let township: Person
+let secretaries: Person[]
+
+beforeAll(async () => {
+  setClock(new Date('2026-05-20T10:00:00+08:00'))
+  testApp = await createTestApp(smallTree.map((each) => ({ ...each, ...(each.name in areas && { areaCode: areas[each.name] ?? '' }) })))
+  await seedOffices(testApp)
+  township = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  secretaries = [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')]
+  await registerMembers(township, testApp.node('甲村党支部'), 5, { branchSince: '2020-01-01' })
+  await registerMembers(township, testApp.node('甲村党支部'), 2, { branchSince: '2026-05-01', gender: '2' })
+  await registerMembers(township, testApp.node('乙村党支部'), 3, { branchSince: '2020-01-01' })
+})
+afterAll(() => testApp.close())
+
+async function drawForm(rows: unknown[][], merges: string[] = []): Promise<Buffer> {
+  const book = new exceljs.Workbook()
+  const sheet = book.addWorksheet('表一')
+  sheet.addRows(rows)
+  for (const range of merges) sheet.mergeCells(range)
+  sheet.getCell('A1').font = { size: 18 }
+  return Buffer.from(await book.xlsx.writeBuffer())
+}
+const upload = (body: Buffer, name = '表.xlsx') => township.call(contract.uploadForm, { params: { formId: randomUUID() }, query: { name }, body })
+const bindingsOf = ({ columns }: contract.ReportForm) => columns.map(({ kind, binding }) => (binding === null ? kind : `${binding.metric}${binding.filters.length > 0 ? JSON.stringify(binding.filters) : ''}`))
+
+async function fill(formId: string, body: { period: typeof period } | { requestId: string } = { period }) {
+  const bytes = await withFacts<Buffer>(testApp.app, () => township.ask(contract.fillForm, { params: { formId }, body }))
+  const [sheet, notes] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets as [exceljs.Worksheet, exceljs.Worksheet]
+  const read = (of: exceljs.Worksheet) =>
+    Array.from({ length: of.rowCount }, (_, row) =>
+      Array.from({ length: of.columnCount }, (_cell, column) => of.getCell(row + 1, column + 1)).map((cell) => (cell.master === cell ? (cell.formula ? `=${cell.formula}` : cell.text) : '~')).join('|'),
+    )
+  return { sheet, rows: read(sheet), notes: read(notes) }
+}
+
+describe('an office’s own form', () => {
+  test('is bound by its headings and filled for every unit, keeping its title, merged cells, formulas and footer', async () => {
+    const form = await upload(
+      await drawForm(
+        [
+          ['党员情况统计表'],
+          ['填报单位：', '', '', '填报日期：'],
+          ['序号', '村（社区）', '党员', '', '', '困难党员数', '备注'],
+          ['', '', '总 数', '其中女党员（人）', '60岁以下'],
+          ['', '', '', '', '', '', { formula: 'D5/C5' }],
+          ['合计', '', '', '', '', '', { formula: 'SUM(G5:G5)' }],
+          ['填表人：'],
+        ],
+        ['A1:G1', 'A3:A4', 'B3:B4', 'C3:E3', 'F3:F4', 'G3:G4', 'A6:B6', 'A7:C7'],
+      ),
+    )
+    expect(form).toMatchObject({ title: '党员情况统计表', level: 'village' })
+    expect(bindingsOf(form)).toEqual(['SERIAL', 'UNIT', 'members', 'women', 'members[{"max":60,"dimension":"age"}]', 'ASKED', 'KEPT'])
+    const { sheet, rows, notes } = await fill(form.id)
+    expect(rows.slice(4)).toEqual(['1|甲村党支部|7|2|7||=D5/C5', '2|乙村党支部|3|0|3||=D6/C6', '合计|~|10|2|10||=SUM(G5:G6)', '填表人：|~|~||||'])
+    expect([sheet.getCell('A1').font.size, sheet.getCell('C5').value]).toEqual([18, 7])
+    expect(notes).toContain('统计范围：甲镇党委')
+  })
+
+  test('keeps its own order of units, matches them by their area’s name, and names those that it cannot match', async () => {
+    const { name } = await testApp.inside((ctx) => ctx.get(sql<{ name: string }>`select short_name as name from areas.area where code = '532530102202'`))
+    const form = await upload(await drawForm([['单位', '党员数'], [name], ['不存在村']]))
+    const { rows, notes } = await fill(form.id)
+    expect(rows).toEqual(['单位|党员数', `${name}|3`, '不存在村|', '甲村党支部|7', '合计|10'])
+    expect(notes[0]).toContain('不存在村')
+  })
+
+  test('may be a CSV file in GBK, and may mix party and service figures', async () => {
+    // 单位,党员数,办结
+    const form = await upload(Buffer.from('b5a5cebb2cb5b3d4b1cafd2cb0ecbde10d0a', 'hex'), '月报.csv')
+    expect([form.title, ...bindingsOf(form)]).toEqual(['月报', 'UNIT', 'members', 'closed'])
+    expect((await fill(form.id)).rows).toEqual(['单位|党员数|办结', '甲村党支部|7|0', '乙村党支部|3|0', '合计|10|0'])
+  })
+
+  test.each(['去年党员数', '困难党员数', '党员和党支部'])('does not guess a metric for the heading %s', async (heading) => {
+    expect(bindingsOf(await upload(await drawForm([['单位', heading]])))).toEqual(['UNIT', 'ASKED'])
+  })
+
+  test.each([
+    ['an empty file', Buffer.alloc(0)],
+    ['a damaged file', Buffer.from('PK\u0003\u0004 cut short')],
+    ['a file without headings', Buffer.from('只有一句话')],
+    ['a file with too many columns', Buffer.from(Array.from({ length: 61 }, (_, n) => `列${n}`).join())],
+  ])('is refused if it is %s', async (_what, body) => {
+    expect((await township.refusal(contract.uploadForm, { params: { formId: randomUUID() }, query: { name: 'a.xlsx' }, body })).status).toBe(400)
+  })
+
+  test('needs one column of names and a known metric, and belongs to its office', async () => {
+    const { id: formId, title, level, columns, version } = await upload(await drawForm([['单位', '党员数']]))
+    const detailFor = async (changed: typeof columns) => (await township.refusal(contract.putForm, { params: { formId }, body: { title, level, version, columns: changed } })).detail
+    expect(await detailFor(columns.with(0, { heading: '单位', kind: 'KEPT', binding: null }))).toContain('单位名称')
+    expect(await detailFor(columns.with(1, { heading: '数', kind: 'METRIC', binding: { subject: 'members', metric: 'none', filters: [] } }))).toContain('B 列')
+    expect((await secretaries[0]?.refusal(contract.fillForm, { params: { formId }, body: { period } }))?.status).toBe(404)
+  })
+})
+
+describe('a request for figures', () => {
+  const request = (formId: string) => ({ params: { requestId: randomUUID() }, body: { formId, period, dueOn: '2026-05-27', purpose: '半年总结', minutes: 5 } })
+
+  test('is refused for what the platform can compute', async () => {
+    const { id: formId, title, level, columns, version } = await upload(await drawForm([['单位', '党员数']]))
+    expect((await township.refusal(contract.putRequest, request(formId))).detail).toContain('无需下级填报')
+    await township.call(contract.putForm, { params: { formId }, body: { title, level, version, columns: columns.with(1, { heading: '党员数', kind: 'ASKED', binding: null }) } })
+    expect((await township.refusal(contract.putRequest, request(formId))).detail).toContain('“党员数”平台已有数据')
+  })
+
+  test('is approved, asks each unit only for the missing columns, and adds up the replies', async () => {
+    const { id: formId } = await upload(await drawForm([['单位', '党员数', '走访户数', '慰问金']]))
+    const input = request(formId)
+    const { requestId } = input.params
+    expect((await township.refusal(contract.putRequest, { ...input, body: { ...input.body, dueOn: '2026-05-01' } })).fields[0]?.path).toBe('body.dueOn')
+    expect(await township.call(contract.putRequest, input)).toMatchObject({ state: { zh: '待审核' }, asked: ['走访户数', '慰问金'], computed: ['党员数'] })
+    await township.call(contract.putRequest, input)
+    const [first, second] = secretaries as [Person, Person]
+    const reply = (branch: string, values: number[]) => ({ params: { organisationId: testApp.node(branch).id, requestId }, body: { values } })
+    const taskLinks = async () => (await first.call(listMyTasks)).items.flatMap(({ kind, href }) => (kind === 'cases.owed' ? [href] : []))
+    expect([await taskLinks(), (await first.refusal(contract.putOwnReply, reply('甲村党支部', [1, 1]))).code]).toEqual([[], 'WRONG_STATE'])
+
+    await deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), testApp.node('甲镇党委').id).take(requestId, 'agree')
+    expect(await taskLinks()).toEqual([`/figure-requests/${testApp.node('甲村党支部').id}/${requestId}`])
+    expect((await first.refusal(contract.putOwnReply, reply('甲村党支部', [1]))).fields[0]?.path).toBe('body.values')
+    await first.call(contract.putOwnReply, reply('甲村党支部', [99, 0.1]))
+    await first.call(contract.putOwnReply, reply('甲村党支部', [12, 0.1]))
+    expect(await taskLinks()).toEqual([])
+    expect((await fill(formId, { requestId })).rows.slice(1)).toEqual(['甲村党支部|7|12|0.1', '乙村党支部|3|未报|未报', '合计|10|12|0.1'])
+    await second.call(contract.putOwnReply, reply('乙村党支部', [8, 0.2]))
+    expect((await township.call(contract.getReplies, { params: { requestId } })).totals).toEqual([20, 0.3])
+
+    const outsider = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
+    expect((await outsider.refusal(contract.putOwnReply, reply('丙村党支部', [1, 1]))).status).toBe(404)
+    expect((await township.refusal(contract.deleteForm, { params: { formId } })).code).toBe('WRONG_STATE')
+  })
+})
+
+test('the briefing is a Word file with the month’s figures, their changes and a chart', async () => {
+  const parts = unzipSync(await withFacts<Buffer>(testApp.app, () => township.ask(contract.getBriefing, { params: { month: '2026-05' } })))
+  const text = strFromU8(parts['word/document.xml'] ?? new Uint8Array()).replaceAll(/<[^>]+>/g, '')
+  expect(text).toContain('甲镇党委2026年5月数据简报')
+  expect(text).toContain('党员数10名（同比+25.0%，环比+25.0%）')
+  expect(text).toContain('六、党费暂无数据')
+  expect(Object.keys(parts).filter((name) => /^word\/charts\/chart\d+\.xml$/.test(name))).toHaveLength(2)
+  expect((await township.refusal(contract.getBriefing, { params: { month: '2026-06' } })).fields[0]?.path).toBe('params.month')
+})

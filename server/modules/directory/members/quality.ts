@@ -1,0 +1,78 @@
+/** Data quality rules for member records. They find what validation must let through, because it is rare but possible. */
+import { type QualityRule, type RawBuilder, sql } from '#platform'
+import { isOnRoster } from './roster.ts'
+
+/** Builds a rule from a condition on member `m`, who is on a roster now. */
+const memberRule = (rule: Pick<QualityRule, 'key' | 'kind' | 'label' | 'remedy'>, isFaulty: RawBuilder<unknown>): QualityRule => ({
+  ...rule,
+  listens: ['members.member.'],
+  findings: (nodes) => sql`
+    select m.organisation_id as node_id, m.id as record_id, m.name from members.member m
+    where (m.county, m.organisation_id) in (${nodes}) and ${isOnRoster} and ${isFaulty}`,
+  link: (nodeId, memberId) => `/o/${nodeId}/members?member=${nodeId}~${memberId}`,
+})
+
+const hasTwin = (same: RawBuilder<unknown>) => sql`
+  exists (select from members.member t where ${same} and (t.county, t.id) <> (m.county, m.id) and t.left_on is null and t.membership = 'NORMAL')`
+
+export const qualityRules: readonly QualityRule[] = [
+  memberRule(
+    {
+      key: 'members.noContact',
+      kind: 'MISSING',
+      label: { zh: '党员缺少联系电话', en: 'Member without a telephone number' },
+      remedy: { zh: '请补填手机号或固定电话，可填家属号码。', en: 'Enter a mobile or landline number. A relative’s number will do.' },
+    },
+    sql`m.phone_masked = '' and m.landline = ''`,
+  ),
+  memberRule(
+    {
+      key: 'members.noAddress',
+      kind: 'MISSING',
+      label: { zh: '党员缺少家庭住址', en: 'Member without a home address' },
+      remedy: { zh: '请补填家庭住址。', en: 'Enter the home address.' },
+    },
+    sql`m.address = ''`,
+  ),
+  memberRule(
+    {
+      key: 'members.joinedAsMinor',
+      kind: 'CONTRADICTORY',
+      label: { zh: '入党时未满18周岁', en: 'Joined before the age of 18' },
+      remedy: { zh: '请对照档案核对出生日期和入党日期。', en: 'Check the dates of birth and joining against the file.' },
+    },
+    // Source: 党章 1. Month-only dates are stored as the first of the month, so months are compared.
+    sql`date_trunc('month', m.joined_on) < date_trunc('month', m.born_on + interval '18 years')`,
+  ),
+  memberRule(
+    {
+      key: 'members.sameNameAndBirthday',
+      kind: 'DUPLICATE',
+      label: { zh: '本县有姓名和出生日期相同的党员', en: 'Same name and birthday as another member in the county' },
+      remedy: {
+        zh: '请核对身份证号。重复登记的，更正减少其中一条；确为两人的，选择“核实无误”。',
+        en: 'Check the identity number. Remove a double entry, or confirm that they are two people.',
+      },
+    },
+    hasTwin(sql`t.plain = m.plain and t.born_on = m.born_on and t.county = m.county`),
+  ),
+  memberRule(
+    {
+      key: 'members.longProbation',
+      kind: 'STALE',
+      label: { zh: '预备期超过两年仍未转正', en: 'On probation for more than two years' },
+      remedy: { zh: '请登记转正日期，或登记取消预备党员资格。', en: 'Record the date of full membership, or the end of the probation.' },
+    },
+    // Source: 党章 7. Probation lasts a year and can be extended by at most another.
+    sql`m.stage = 'PROBATIONARY' and m.joined_on < platform.today() - interval '2 years'`,
+  ),
+  memberRule(
+    {
+      key: 'members.overHundred',
+      kind: 'STALE',
+      label: { zh: '在册党员年龄超过100周岁', en: 'Member older than 100' },
+      remedy: { zh: '请核对出生日期；已去世的，请办理党员信息变更。', en: 'Check the date of birth, or record the death.' },
+    },
+    sql`m.born_on <= platform.today() - interval '101 years'`,
+  ),
+]

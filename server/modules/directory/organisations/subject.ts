@@ -1,0 +1,62 @@
+/** The analysis subject 党组织. */
+import { organisationKinds, sectors } from '#contract/directory/organisations'
+import { type Dimension, sql, type Subject } from '#platform'
+import { branchKinds } from './hierarchyQueries.ts'
+
+/** The sector of the organisation that holds a record. */
+export const sectorDimension: Dimension = { label: { zh: '所属领域', en: 'Sector' }, aliases: ['领域', '行业'], values: sectors.words }
+
+const unit = { zh: '个', en: '' }
+const { GROUP: _group, ...countedKinds } = organisationKinds.words
+
+export const organisationsSubject: Subject = {
+  key: 'organisations',
+  label: { zh: '党组织', en: 'Organisations' },
+  sources: ['organisations.organisation'],
+  isStock: true,
+  listens: ['organisations.organisation.'],
+  changedNodes: async (_ctx, events) =>
+    events.flatMap(({ nodeId, data }) => [nodeId, data['newId']].flatMap((id) => (typeof id === 'string' ? [{ nodeId: id }] : []))),
+  facts: (nodes) => sql`
+    select o.id as node_id, o.established_on as day, o.dissolved_on as until_day, o.kind, o.sector, 1 as n
+    from organisations.organisation o where (o.county, o.id) in (${nodes}) and o.kind <> 'GROUP'`,
+  dimensions: {
+    kind: { label: { zh: '组织类别', en: 'Type' }, aliases: ['类别', '类型'], values: countedKinds },
+    sector: sectorDimension,
+  },
+  metrics: {
+    organisations: {
+      label: { zh: '党组织数', en: 'Organisations' },
+      aliases: ['党组织'],
+      unit,
+      definition: { zh: '期末已成立且未撤销的党组织，不含党小组。', en: 'Organisations that exist at the end of the period, without groups.' },
+      sum: 'n',
+    },
+    branches: {
+      label: { zh: '党支部数', en: 'Branches' },
+      aliases: ['党支部', '支部'],
+      unit,
+      definition: { zh: '期末的党支部、联合党支部和临时党支部。', en: 'Branches at the end of the period, joint and temporary ones included.' },
+      sum: 'n',
+      where: { dimension: 'kind', values: branchKinds },
+    },
+    generalBranches: {
+      label: { zh: '党总支数', en: 'General branches' },
+      aliases: ['党总支'],
+      unit,
+      definition: { zh: '期末的党的总支部委员会。', en: 'General branches at the end of the period.' },
+      sum: 'n',
+      where: { dimension: 'kind', values: ['GENERAL_BRANCH'] },
+    },
+    committees: {
+      label: { zh: '基层党委数', en: 'Grassroots committees' },
+      aliases: ['基层党委'],
+      unit,
+      definition: { zh: '期末的党的基层委员会，不含地方党委。', en: 'Grassroots committees at the end of the period, without local ones.' },
+      sum: 'n',
+      where: { dimension: 'kind', values: ['GRASSROOTS_COMMITTEE'] },
+    },
+  },
+  dashboard: { metrics: ['organisations', 'branches', 'generalBranches', 'committees'], charts: [{ dimension: 'kind' }, { dimension: 'sector' }] },
+  records: { mayRead: () => true, link: ({ nodeId }) => ({ path: `/o/${nodeId}`, applies: ['unit'] }) },
+}

@@ -1,0 +1,43 @@
+/** Builds questions, and derives one question from another. */
+import { type Answer, type Question, timeDimensions, unitDimensions } from '#contract/data/question'
+
+export const isUnitDimension = (key: string | undefined): boolean => unitDimensions.some((each) => each === key)
+export const isTimeDimension = (key: string | undefined): boolean => timeDimensions.some((each) => each === key)
+
+/** Fills in the defaults of the contract. */
+export const createQuestion = (parts: Pick<Question, 'subject' | 'metrics'> & Partial<Question>): Question => ({
+  dimensions: [],
+  filters: [],
+  period: 'THIS_YEAR',
+  compare: [],
+  display: 'TABLE',
+  ...parts,
+})
+
+/** One figure of an answer: its key in each dimension (null for the total) and the index of its metric. */
+export interface CellAddress {
+  keys: readonly (string | null)[]
+  metric: number
+}
+
+/** Returns the question whose only figure is this cell, or undefined if no unit stands for it, as for “other units”. */
+export function narrowQuestion(question: Question, answer: Answer, { keys, metric }: CellAddress): Question | undefined {
+  const narrowed = { ...question, metrics: [answer.metrics[metric]?.key ?? ''], dimensions: [], filters: [...question.filters], compare: [] }
+  for (const [n, { key: dimension, values }] of answer.dimensions.entries()) {
+    const value = values.find(({ key }) => key === keys[n])
+    if (value === undefined) continue
+    const { key, canOpen, period, min, max } = value
+    if (isUnitDimension(dimension) && !canOpen && values.length > 1) return undefined
+    if (isUnitDimension(dimension)) narrowed.unitId = key
+    else if (period !== undefined) narrowed.period = period
+    else narrowed.filters.push(dimension === 'age' ? { dimension, min, max } : { dimension, values: [key] })
+  }
+  return narrowed
+}
+
+/** Moves a question to a unit. A fixed level, such as counties, becomes the units directly below it. */
+export const drillInto = (question: Question, unitId: string): Question => ({
+  ...question,
+  unitId,
+  dimensions: question.dimensions.map((key) => (isUnitDimension(key) ? 'unit' : key)),
+})
