@@ -72,7 +72,7 @@ export const exportAnswer = operation({
 })
 
 export const Interpretation = z.object({
-  /** Null if no metric or subject was recognised. */
+  /** Null if no metric was recognised, or if an unknown word such as 不 or 率 would change the meaning. */
   question: Question.nullable(),
   understood: z.array(z.object({ text: z.string(), meaning: Sentence })),
   /** The parts of the text that had no effect. */
@@ -104,7 +104,7 @@ export const locateRecords = operation({
 })
 
 /** Each includes the audiences before it. */
-export const audiences = vocabulary({
+export const analysisAudiences = vocabulary({
   PRIVATE: { zh: '仅自己', en: 'Only me' },
   SUBORDINATES: { zh: '本单位及下级单位', en: 'This unit and those below' },
   API: { zh: '本单位、下级单位及持密钥的系统', en: 'Also systems with an API key' },
@@ -119,7 +119,7 @@ export const Analysis = z.object({
   id: Id,
   title: z.string(),
   question: Question,
-  audience: z.enum(audiences),
+  audience: z.enum(analysisAudiences),
   unitName: z.string(),
   authorName: z.string(),
   /** Where the caller has pinned it. */
@@ -150,7 +150,12 @@ export const putAnalysis = operation({
   access: analystAccess,
   params: idParams('analysisId'),
   /** The audiences `API` and `PUBLIC` need the permission `share:data`. */
-  body: z.strictObject({ title: line(60), question: Question, audience: z.enum(audiences).default('PRIVATE'), version: Version.optional() }),
+  body: z.strictObject({
+    title: line(60),
+    question: Question,
+    audience: z.enum(analysisAudiences).default('PRIVATE'),
+    version: Version.optional(),
+  }),
   returns: Analysis,
   fails: ['NOT_FOUND', 'ID_TAKEN', 'STALE_VERSION', 'QUOTA_FULL', 'KIND_NOT_APPLICABLE'],
 })
@@ -192,7 +197,9 @@ export const CatalogueTable = z.object({
   /** The comment in the database schema, in English. */
   description: z.string(),
   subjects: z.array(z.object({ key: Key, label: Sentence })),
-  columns: z.array(z.object({ name: z.string(), type: z.string(), isRequired: z.boolean(), isEncrypted: z.boolean(), description: z.string() })),
+  columns: z.array(
+    z.object({ name: z.string(), type: z.string(), isRequired: z.boolean(), isEncrypted: z.boolean(), description: z.string() }),
+  ),
 })
 export type CatalogueTable = z.output<typeof CatalogueTable>
 

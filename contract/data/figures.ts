@@ -88,3 +88,8 @@ export function createFigureLookup({ rows, dimensions }: Answer): (...keys: (str
 }
 
 export const hasHiddenFigures = ({ rows }: Answer): boolean => rows.some(({ figures }) => figures.some(({ isHidden }) => isHidden))
+
+export const yearEarlier: Record<'zh' | 'en', string> = { zh: '上年同期', en: 'A year earlier' }
+
+/** Shortens a month's or quarter's Chinese name for a chart's axis. The first one of a year keeps the year. */
+export const withoutYear = (name: string): string => name.replace(/^\d{4}年(?!1月|第1|$)/, '')

@@ -29,7 +29,9 @@ export const getQualitySummary = operation({
   access: reading,
   params,
   returns: z.object({
-    items: z.array(z.object({ key: z.string(), kind: z.enum(ruleKinds), label: Sentence, remedy: Sentence, open: z.int(), fixed: z.int() })),
+    items: z.array(
+      z.object({ key: z.string(), kind: z.enum(ruleKinds), label: Sentence, remedy: Sentence, open: z.int(), fixed: z.int() }),
+    ),
   }),
 })
 

@@ -65,7 +65,10 @@ export const uploadForm = operation({
   id: 'reporting.uploadForm',
   method: 'PUT',
   path: `${formPath}/file`,
-  summary: { zh: '上传报表模板（.xlsx、.xls 或 CSV），自动匹配指标', en: 'Upload a form (.xlsx, .xls or CSV) and match its headings to metrics' },
+  summary: {
+    zh: '上传报表模板（.xlsx、.xls 或 CSV），自动匹配指标',
+    en: 'Upload a form (.xlsx, .xls or CSV) and match its headings to metrics',
+  },
   access,
   params: formParams,
   query: z.strictObject({ name: line(200) }),
@@ -82,7 +85,12 @@ export const putForm = operation({
   summary: { zh: '设置报表各列对应的指标', en: 'Bind the columns of a form' },
   access,
   params: formParams,
-  body: z.strictObject({ title: line(60), level: z.enum(unitDimensions), columns: z.array(FormColumn).max(formLimits.columns), version: Version }),
+  body: z.strictObject({
+    title: line(60),
+    level: z.enum(unitDimensions),
+    columns: z.array(FormColumn).max(formLimits.columns),
+    version: Version,
+  }),
   returns: ReportForm,
   fails: ['NOT_FOUND', 'STALE_VERSION', 'KIND_NOT_APPLICABLE'],
 })
@@ -162,11 +170,11 @@ export const getReplies = operation({
   summary: { zh: '查询填报进度和汇总结果', en: 'Get the replies to a request, with their totals' },
   access,
   params: requestParams,
-  /** `values` follow `asked`, and are null for a unit that has not replied. `totals` is null without any reply. */
+  /** `values` follow `asked`, and are null for a unit that has not replied. `totals` is null without any reply, and a rate has none. */
   returns: z.object({
     request: FigureRequest,
     items: z.array(z.object({ id: Id, name: z.string(), values: z.array(z.number()).nullable() })),
-    totals: z.array(z.number()).nullable(),
+    totals: z.array(z.number().nullable()).nullable(),
   }),
   fails: ['NOT_FOUND'],
 })

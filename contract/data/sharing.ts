@@ -7,7 +7,14 @@ import { Answer, Period } from './question.ts'
 
 const access = { may: 'share:data', within: 'post', expect: { ORG_DEPARTMENT: ['own'], AGENCY_HEAD: ['own'] } } as const
 
-export const ApiKey = z.object({ id: Id, name: z.string(), validUntil: Day, isRevoked: z.boolean(), createdBy: z.string(), lastUsedAt: Moment.nullable() })
+export const ApiKey = z.object({
+  id: Id,
+  name: z.string(),
+  validUntil: Day,
+  isRevoked: z.boolean(),
+  createdBy: z.string(),
+  lastUsedAt: Moment.nullable(),
+})
 export type ApiKey = z.output<typeof ApiKey>
 
 export const listApiKeys = operation({

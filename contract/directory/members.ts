@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, line, page, PageQuery, text, Version } from '../schemas.ts'
+import { Day, Id, idParams, Month, line, page, PageQuery, text, Version } from '../schemas.ts'
 
 /** Source: GB/T 2261.1. */
 export const genders = vocabulary({
@@ -185,13 +185,16 @@ export const listMembers = operation({
     stage: z.enum([...stages, 'MEMBER']).optional(),
     membership: z.enum(memberships).optional(),
     mobility: z.enum(mobilities).optional(),
-    /** Lists of codes, separated by commas. These five filters cannot be combined with `asOf`. */
+    /** Lists of codes, separated by commas. These filters cannot be combined with `asOf`. */
     gender: CodeList.optional(),
     ethnicity: CodeList.optional(),
     /** Education levels: the first digit of the code. */
     education: CodeList.optional(),
     bornFrom: Day.optional(),
     bornUntil: Day.optional(),
+    /** The first and last month of joining. */
+    joinedFrom: Month.optional(),
+    joinedUntil: Month.optional(),
     sort: z.enum(['name', 'joinedOn']).default('name'),
     asOf: Day.optional(),
   }),

@@ -33,14 +33,28 @@ export const ask = (app: App, person: Person, question: QuestionInput, isPublic 
   withFacts(app, () => person.ask(answerQuestion, { body: { question, isPublic } }))
 
 /** Returns the first metric's figures by the Chinese names of their keys, such as `甲县委 女`. A total is 合计, and a hidden figure `*`. */
-export function figuresByName({ dimensions, rows }: Answer, part: 'value' | 'lastYear' | 'previous' = 'value'): Record<string, number | string | null> {
+export function figuresByName(
+  { dimensions, rows }: Answer,
+  part: 'value' | 'lastYear' | 'previous' = 'value',
+): Record<string, number | string | null> {
   const nameOf = (key: string | null, n: number) => dimensions[n]?.values.find((value) => value.key === key)?.label.zh ?? '合计'
-  return Object.fromEntries(rows.map(({ keys, figures: [figure] }) => [keys.map(nameOf).join(' '), figure?.isHidden ? '*' : (figure?.[part] ?? null)]))
+  return Object.fromEntries(
+    rows.map(({ keys, figures: [figure] }) => [keys.map(nameOf).join(' '), figure?.isHidden ? '*' : (figure?.[part] ?? null)]),
+  )
 }
 
 /** Changes an organisation by document. @param on the effective day */
-export const changeOrganisation = (admin: Person, organisationId: string, on: string, change: BodyIn<typeof putChange>['change']): Promise<unknown> =>
-  admin.call(putChange, { params: { organisationId, changeId: randomUUID() }, body: { documentNo: '组发〔2026〕1号', decidedOn: on, effectiveOn: on, change } })
+export const changeOrganisation = (
+  admin: Person,
+  organisationId: string,
+  on: string,
+  change: BodyIn<typeof putChange>['change'],
+  changeId: string = randomUUID(),
+): Promise<unknown> =>
+  admin.call(putChange, {
+    params: { organisationId, changeId },
+    body: { documentNo: '组发〔2026〕1号', decidedOn: on, effectiveOn: on, change },
+  })
 
 /** Inserts a request to the units below a node, without its case. */
 export async function insertTestFigureRequest(ctx: Context, id: string, nodeId: string): Promise<void> {

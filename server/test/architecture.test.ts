@@ -187,11 +187,12 @@ describe('the import graph', () => {
 })
 
 /** Packages that are CPU-heavy or wait for the network. */
-const slowPackages = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'yazl', 'web-push']
+const slowPackages = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'docx', 'yazl', 'web-push']
 
 test('every server file that uses a slow package or fetch calls assertNoTransaction', () => {
   const importing = imports.filter(
-    ({ from, to, specifier }) => from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && slowPackages.includes(specifier),
+    ({ from, to, specifier, kind }) =>
+      from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && kind !== 'type' && slowPackages.includes(specifier),
   )
   const fetching = filesBelow(projectRoot, 'server').filter(
     (path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(projectRoot, path), 'utf8')),

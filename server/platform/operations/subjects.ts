@@ -14,7 +14,7 @@ interface Named {
 export interface Dimension extends Named {
   /** Labels by value, in display order. Not needed for `age`. */
   values?: Readonly<Record<string, LocalizedText>> | ((ctx: Context) => Promise<Readonly<Record<string, LocalizedText>>>)
-  /** Other names of values, such as an abbreviation. */
+  /** Other names of values, such as an abbreviation. Several values can share one. */
   valueAliases?: Readonly<Record<string, readonly string[]>>
 }
 
@@ -85,7 +85,10 @@ export interface Subject extends Named {
    * @param nodes a relation (county, id) of nodes in one county
    * @param options.since the first day needed. Earlier rows may be left out, except from a stock
    */
-  facts(nodes: RawBuilder<unknown>, options: { ctx: Context; county: string; since: string }): RawBuilder<unknown> | Promise<RawBuilder<unknown>>
+  facts(
+    nodes: RawBuilder<unknown>,
+    options: { ctx: Context; county: string; since: string },
+  ): RawBuilder<unknown> | Promise<RawBuilder<unknown>>
   dimensions: Readonly<Record<string, Dimension>>
   /** The first is the default. */
   metrics: Readonly<Record<string, Metric>>

@@ -19,11 +19,18 @@ const refetchMilliseconds = 10_000
 
 export function AnalysesBoard({ post }: { post: Post }): ReactElement {
   const t = useT()
-  const { data, error, dataUpdatedAt } = useOperation(listAnalyses, { query: { pinnedTo: 'SCREEN' } }, { refetchInterval: refetchMilliseconds })
+  const { data, error, dataUpdatedAt } = useOperation(
+    listAnalyses,
+    { query: { pinnedTo: 'SCREEN' } },
+    { refetchInterval: refetchMilliseconds },
+  )
   const placeholder = data ? <Empty text={t('charts.noPins')} /> : error ? <Failed problem={error} /> : <Loading />
   return (
     <div className="board">
-      <ScreenHeader trail={[{ id: post.organisationId, name: post.organisationName }]} freshness={data ? { at: dataUpdatedAt, lagMilliseconds: 0, broken: error !== null } : null}>
+      <ScreenHeader
+        trail={[{ id: post.organisationId, name: post.organisationName }]}
+        freshness={data ? { at: dataUpdatedAt, lagMilliseconds: 0, broken: error !== null } : null}
+      >
         <BoardSwitcher post={post} organisationId={post.organisationId} shown="analyses" />
       </ScreenHeader>
       {data?.items.length ? (
@@ -53,7 +60,11 @@ function AnalysisPanel({ analysis: { title, question } }: { analysis: Analysis }
         <>
           <AnswerChart answer={answer} display={question.display} />
           <p className="answer-note">
-            {[answer.trail.at(-1)?.name, describePeriod(answer, language), t('screen.boards.updated', { time: formatTime(answer.asOf, language) })].join('　')}
+            {[
+              answer.trail.at(-1)?.name,
+              describePeriod(answer, language),
+              t('screen.boards.updated', { time: formatTime(answer.asOf, language) }),
+            ].join('　')}
             {hasHiddenFigures(answer) && ` ${t(figureLabels.hiddenNote)}`}
           </p>
         </>

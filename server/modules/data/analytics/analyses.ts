@@ -1,5 +1,10 @@
 /** Saved questions, their audience, and where they are pinned. */
-import type { Analysis, listAnalyses as listOperation, pinAnalysis as pinOperation, putAnalysis as putOperation } from '#contract/data/analytics'
+import type {
+  Analysis,
+  listAnalyses as listOperation,
+  pinAnalysis as pinOperation,
+  putAnalysis as putOperation,
+} from '#contract/data/analytics'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import { audiencePathOf, placeName } from '#modules/directory/agencies'
@@ -45,7 +50,12 @@ export async function putAnalysis(ctx: Context, id: string, { version, ...conten
   const { node, role } = ctx.post
   const isPublished = content.audience === 'API' || content.audience === 'PUBLIC'
   if (isPublished && !holds(role, 'share:data'))
-    throw validationError('INVALID', 'body.audience', '对外共享和开放须由组织部管理员或机构负责人办理。', 'Only an organisation department or the head of an agency can publish data.')
+    throw validationError(
+      'INVALID',
+      'body.audience',
+      '对外共享和开放须由组织部管理员或机构负责人办理。',
+      'Only an organisation department or the head of an agency can publish data.',
+    )
   const { subject } = await planQuestion(ctx, content.question, node.county)
   await resolveScope(ctx, node, subject, undefined)
   const before = await ctx.find(sql<typeof content & { canEdit: boolean; version: number }>`
@@ -53,8 +63,20 @@ export async function putAnalysis(ctx: Context, id: string, { version, ...conten
   if (checkIdempotency(before, { canEdit: true }, content, version) === undefined) {
     const { count } = await ctx.get(sql<{ count: number }>`select count(*)::int from analytics.analysis a where ${isAuthor(ctx)}`)
     if (before === undefined && count >= maxPerAuthor)
-      throw domainError('QUOTA_FULL', `最多保存 ${maxPerAuthor} 个分析，请先删除不再使用的。`, `You can save ${maxPerAuthor} analyses. Delete one first.`)
-    await ctx.query(save('analytics.analysis', before, { id }, { ...content, accountId: ctx.account.id, authorName: ctx.account.name, savedAt: ctx.now }, { nodeId: node.id }))
+      throw domainError(
+        'QUOTA_FULL',
+        `最多保存 ${maxPerAuthor} 个分析，请先删除不再使用的。`,
+        `You can save ${maxPerAuthor} analyses. Delete one first.`,
+      )
+    await ctx.query(
+      save(
+        'analytics.analysis',
+        before,
+        { id },
+        { ...content, accountId: ctx.account.id, authorName: ctx.account.name, savedAt: ctx.now },
+        { nodeId: node.id },
+      ),
+    )
     if (content.audience === 'PRIVATE') await ctx.query(sql`delete from analytics.pin where analysis_id = ${id} and target = 'SCREEN'`)
     ctx.happened(isPublished ? 'analytics.analysis.published' : 'analytics.analysis.saved', node, id, { person: null })
   }
@@ -74,11 +96,20 @@ export async function deleteAnalysis(ctx: Context, id: string): Promise<void> {
 export async function pinAnalysis(ctx: Context, id: string, { target, isPinned }: BodyOf<typeof pinOperation>): Promise<void> {
   const { audience, pins } = await ctx.get(selectAnalyses(ctx, sql`a.id = ${id}`))
   const ownerId = target === 'SCREEN' ? ctx.post.node.id : ctx.post.id
-  if (!isPinned) return void (await ctx.query(sql`delete from analytics.pin where analysis_id = ${id} and target = ${target} and owner_id = ${ownerId}`))
+  if (!isPinned)
+    return void (await ctx.query(sql`delete from analytics.pin where analysis_id = ${id} and target = ${target} and owner_id = ${ownerId}`))
   if (pins.includes(target)) return
   if (target === 'SCREEN' && audience === 'PRIVATE')
-    throw domainError('WRONG_STATE', '大屏由本单位共用，请先把共享范围改为“本单位及下级单位”。', 'The unit shares its screen. Share the analysis with the unit first.')
+    throw domainError(
+      'WRONG_STATE',
+      '大屏由本单位共用，请先把共享范围改为“本单位及下级单位”。',
+      'The unit shares its screen. Share the analysis with the unit first.',
+    )
   if ((await listAnalyses(ctx, { pinnedTo: target })).length >= maxPins[target])
-    throw domainError('QUOTA_FULL', `最多固定 ${maxPins[target]} 个分析，请先取消其他的。`, `You can pin ${maxPins[target]} analyses here. Unpin one first.`)
+    throw domainError(
+      'QUOTA_FULL',
+      `最多固定 ${maxPins[target]} 个分析，请先取消其他的。`,
+      `You can pin ${maxPins[target]} analyses here. Unpin one first.`,
+    )
   await ctx.query(sql`insert into analytics.pin values (${id}, ${target}, ${ownerId}, ${ctx.now}) on conflict do nothing`)
 }

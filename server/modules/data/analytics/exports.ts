@@ -1,7 +1,16 @@
 /** An answer as an Excel workbook or a CSV file. Both have one row per combination of values, so that they can be sorted and pivoted. */
 import { stringify } from 'csv-stringify/sync'
 import exceljs from 'exceljs'
-import { changeOf, describePeriod, figureLabels, hasHiddenFigures, headingOf, hiddenMark, nameOf, totalLabelOf } from '#contract/data/figures'
+import {
+  changeOf,
+  describePeriod,
+  figureLabels,
+  hasHiddenFigures,
+  headingOf,
+  hiddenMark,
+  nameOf,
+  totalLabelOf,
+} from '#contract/data/figures'
 import { type Answer, comparisons, type Figure, type MetricInfo } from '#contract/data/question'
 import { assertNoTransaction, type LocalizedText } from '#platform'
 
@@ -11,7 +20,8 @@ type Cell = string | number
 export const excelFormats: Record<MetricInfo['format'], string> = { count: '#,##0', decimal: '#,##0.0', money: '#,##0.00', percent: '0.0%' }
 
 /** Returns a figure as a spreadsheet cell: a number, or the text that says why there is none. */
-export const toCell = ({ value, isHidden }: Figure, language: Language): Cell => (isHidden ? hiddenMark : (value ?? figureLabels.noData[language]))
+export const toCell = ({ value, isHidden }: Figure, language: Language): Cell =>
+  isHidden ? hiddenMark : (value ?? figureLabels.noData[language])
 
 interface Column {
   heading: string
@@ -23,20 +33,30 @@ interface Column {
 function columnsOf(answer: Answer, language: Language): Column[] {
   const keyColumns = answer.dimensions.map((dimension, n): Column => {
     const names = new Map(dimension.values.map((value) => [value.key, nameOf(value, language)]))
-    return { heading: dimension.label[language], format: '@', cell: ({ keys }) => names.get(keys[n] ?? '\0') ?? totalLabelOf(answer, dimension)[language] }
+    return {
+      heading: dimension.label[language],
+      format: '@',
+      cell: ({ keys }) => names.get(keys[n] ?? '\0') ?? totalLabelOf(answer, dimension)[language],
+    }
   })
   const figureColumns = answer.metrics.flatMap((metric, n): Column[] => {
     const figureOf = ({ figures }: Answer['rows'][number]) => figures[n] ?? { value: null }
     const format = excelFormats[metric.format]
     const compared = answer.compare.flatMap((comparison): Column[] => {
-      const base = { lastYear: { zh: '上年同期', en: 'a year earlier' }, previous: { zh: '上期', en: 'previous period' } }[comparison][language]
+      const base = { lastYear: { zh: '上年同期', en: 'a year earlier' }, previous: { zh: '上期', en: 'previous period' } }[comparison][
+        language
+      ]
       const points = metric.format === 'percent' ? { zh: '（百分点）', en: ' (points)' }[language] : ''
       const change = (figure: Figure) => {
         const value = changeOf(figure, comparison, metric)
         return toCell({ ...figure, value: value !== null && points !== '' ? value * 100 : value }, language)
       }
       return [
-        { heading: `${metric.label[language]} ${base}`, format, cell: (row) => toCell({ value: figureOf(row)[comparison] ?? null }, language) },
+        {
+          heading: `${metric.label[language]} ${base}`,
+          format,
+          cell: (row) => toCell({ value: figureOf(row)[comparison] ?? null }, language),
+        },
         {
           heading: `${metric.label[language]} ${comparisons.words[comparison][language]}${points}`,
           format: points === '' ? '+0.0%;-0.0%;0.0%' : '+0.0;-0.0;0.0',

@@ -1,5 +1,5 @@
 /** The big-data centre 大数据中心: answers questions from the facts that the modules declare, and shares the answers. */
-import { audiences, pinTargets } from '#contract/data/analytics'
+import { analysisAudiences, pinTargets } from '#contract/data/analytics'
 import type { Module } from '#platform'
 import { seedHistory } from './demo/history.ts'
 import { routes } from './routes.ts'
@@ -21,7 +21,12 @@ export const analytics: Module = {
     { table: 'analytics.dataset', placement: 'local', open: 'no persons' },
     { table: 'analytics.partition', placement: 'local', open: 'no persons' },
     { table: 'analytics.stale', placement: 'local', open: 'no persons' },
-    { table: 'analytics.analysis', placement: 'local', values: { audience: audiences }, open: 'no persons except the author; read by lower units and the public' },
+    {
+      table: 'analytics.analysis',
+      placement: 'local',
+      values: { audience: analysisAudiences },
+      open: 'no persons except the author; read by lower units and the public',
+    },
     { table: 'analytics.pin', placement: 'local', values: { target: pinTargets }, open: 'no persons' },
     { table: 'analytics.api_key', placement: 'local', open: 'no persons except the issuing officer; read before authentication' },
   ],

@@ -51,7 +51,16 @@ export async function getModel(ctx: Context, node: Node): Promise<Model> {
       dashboard: describeDashboard(subject),
     })
   const level = (await findRoot(ctx, node, isAgency(node)))?.level?.toLowerCase()
-  const below = level === undefined ? [] : unitDimensions.slice(1 + Math.max(0, unitDimensions.findIndex((each) => each === level)))
+  const below =
+    level === undefined
+      ? []
+      : unitDimensions.slice(
+          1 +
+            Math.max(
+              0,
+              unitDimensions.findIndex((each) => each === level),
+            ),
+        )
   return { subjects: described, levels: ['unit', ...below] }
 }
 
@@ -60,7 +69,10 @@ function combineFilters(filters: readonly FactFilter[], month: number): Pick<Rec
   const values: Record<string, readonly string[]> = {}
   for (const { dimension, values: allowed } of filters)
     if (allowed !== undefined) values[dimension] = allowed.filter((value) => values[dimension]?.includes(value) ?? true)
-  const [min, max] = [Math.max(0, ...filters.map((each) => each.min ?? 0)), Math.min(Infinity, ...filters.map((each) => each.max ?? Infinity))]
+  const [min, max] = [
+    Math.max(0, ...filters.map((each) => each.min ?? 0)),
+    Math.min(Infinity, ...filters.map((each) => each.max ?? Infinity)),
+  ]
   return {
     values,
     born: {
@@ -79,7 +91,11 @@ export async function findRecordList(ctx: Context, node: Node, question: Questio
   const metricKey = 'ratio' in chosen ? chosen.ratio[0] : (metricKeys[0] ?? '')
   const metric = getMetric(subject, metricKey)
   const allFilters = [...filters, ...('ratio' in metric || metric.where === undefined ? [] : [metric.where])]
-  const { path, query = {}, applies } = subject.records.link({
+  const {
+    path,
+    query = {},
+    applies,
+  } = subject.records.link({
     nodeId: focus.id,
     areaCode: focus.areaCode,
     metric: metricKey,

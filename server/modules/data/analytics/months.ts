@@ -51,7 +51,8 @@ export function resolvePeriod(period: Period, today: string, path = 'body.questi
   const [from, until] = [toMonthNumber(period.from), toMonthNumber(period.until)]
   const refuse = (zh: string, en: string) => validationError('INVALID', path, zh, en)
   if (from > until) throw refuse('起始月份不能晚于截止月份。', 'The first month cannot be after the last.')
-  if (from > now) throw refuse('所选时间尚未到来，请选择本月或更早的月份。', 'This period has not begun. Choose this month or an earlier one.')
+  if (from > now)
+    throw refuse('所选时间尚未到来，请选择本月或更早的月份。', 'This period has not begun. Choose this month or an earlier one.')
   const years = questionLimits.months / 12
   if (Math.min(until, now) - from >= questionLimits.months)
     throw refuse(`统计时间最长 ${years} 年，请缩短后重试。`, `A period can be ${years} years at most. Shorten it.`)

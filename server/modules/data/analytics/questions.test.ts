@@ -92,8 +92,12 @@ describe('the facts', () => {
   })
 
   test('hold no names, identity numbers or free text', async () => {
-    const textColumns = listDatasets().flatMap(({ key, columns }) => Object.keys(columns).flatMap((name) => (columns[name] === 'varchar' ? [[key, name] as const] : [])))
-    const undeclared = textColumns.filter(([key, name]) => subjects.find((each) => each.key === key)?.dimensions[name]?.values === undefined)
+    const textColumns = listDatasets().flatMap(({ key, columns }) =>
+      Object.keys(columns).flatMap((name) => (columns[name] === 'varchar' ? [[key, name] as const] : [])),
+    )
+    const undeclared = textColumns.filter(
+      ([key, name]) => subjects.find((each) => each.key === key)?.dimensions[name]?.values === undefined,
+    )
     expect(undeclared).toEqual([['places', 'county']])
     const files = (await readdir(folder())).filter((name) => name.startsWith('members')).map((name) => join(folder(), name))
     const [row] = await withDuckDb((run) => run(sql<object>`from ${readParquet(files)}`))
@@ -107,12 +111,14 @@ describe('the facts', () => {
   })
 
   test('are rebuilt when a file is damaged', async () => {
-    for (const name of await readdir(folder())) if (name.startsWith('members-532530')) await writeFile(join(folder(), name), 'not parquet, just text')
+    for (const name of await readdir(folder()))
+      if (name.startsWith('members-532530')) await writeFile(join(folder(), name), 'not parquet, just text')
     expect(await figures(province, members())).toEqual({ '': 18 })
   })
 
   test('are read again within a week, which repairs a change that had no event', async () => {
-    const setEthnicity = (from: string, to: string) => testApp.inside((ctx) => ctx.query(sql`update members.member set ethnicity = ${to} where name = '更正人' and ethnicity = ${from}`))
+    const setEthnicity = (from: string, to: string) =>
+      testApp.inside((ctx) => ctx.query(sql`update members.member set ethnicity = ${to} where name = '更正人' and ethnicity = ${from}`))
     await setEthnicity('01', '07')
     expect(await figures(province, members({ metrics: ['minorities'] }))).toEqual({ '': 0 })
     setClock(new Date('2026-05-27T10:00:00+08:00'))
@@ -144,11 +150,23 @@ describe('an answer', () => {
   })
 
   test('computes the total of a distinct count from the facts', async () => {
-    expect(await figures(county, meetings({ metrics: ['activeOrganisations'], dimensions: ['quarter'] }))).toEqual({ '2026年第1季度': 1, '2026年第2季度': 2, 合计: 2 })
+    expect(await figures(county, meetings({ metrics: ['activeOrganisations'], dimensions: ['quarter'] }))).toEqual({
+      '2026年第1季度': 1,
+      '2026年第2季度': 2,
+      合计: 2,
+    })
   })
 
   test('counts a stock at the end of each month, with the age of that month', async () => {
-    const answer = await ask(county, members({ metrics: ['young'], dimensions: ['month'], period: { from: '2026-04', until: '2026-05' }, compare: ['lastYear', 'previous'] }))
+    const answer = await ask(
+      county,
+      members({
+        metrics: ['young'],
+        dimensions: ['month'],
+        period: { from: '2026-04', until: '2026-05' },
+        compare: ['lastYear', 'previous'],
+      }),
+    )
     expect(figuresByName(answer)).toEqual({ '2026年4月': 2, '2026年5月': 0, 合计: 0 })
     expect(figuresByName(answer, 'lastYear')).toEqual({ '2026年4月': 2, '2026年5月': 2, 合计: 2 })
     expect(figuresByName(answer, 'previous')).toEqual({ '2026年4月': 2, '2026年5月': 2, 合计: 2 })
@@ -160,7 +178,10 @@ describe('an answer', () => {
   })
 
   test('says when nothing matches', async () => {
-    expect(await ask(county, meetings({ metrics: ['attendanceRate'], period: 'LAST_YEAR' }))).toMatchObject({ isEmpty: true, rows: [{ figures: [{ value: null }] }] })
+    expect(await ask(county, meetings({ metrics: ['attendanceRate'], period: 'LAST_YEAR' }))).toMatchObject({
+      isEmpty: true,
+      rows: [{ figures: [{ value: null }] }],
+    })
   })
 
   test('lists units in administrative order, and those without records too', async () => {
@@ -186,7 +207,9 @@ describe('an answer', () => {
     const { person } = await deskAt(testApp, '段永平', '532530000000', undefined, 'AGENCY_HEAD')
     expect((await person.call(getModel)).subjects.map(({ key }) => key)).toEqual(['services', 'reports'])
     expect((await person.refusal(answerOperation, { body: { question: members() } })).code).toBe('KIND_NOT_APPLICABLE')
-    expect((await ask(county, { subject: 'services', metrics: ['opened'], unitId: testApp.node('甲镇党委').id })).trail.map(({ name }) => name)).toEqual(['金平县', '金水河镇'])
+    expect(
+      (await ask(county, { subject: 'services', metrics: ['opened'], unitId: testApp.node('甲镇党委').id })).trail.map(({ name }) => name),
+    ).toEqual(['金平县', '金水河镇'])
   })
 
   test('hides small groups from the public, and a figure that would give one away', async () => {
@@ -200,7 +223,9 @@ describe('an answer', () => {
   test('leads to its records only for a viewer who may read them', async () => {
     const question = { subject: 'dues', metrics: ['paid'] }
     expect(await county.call(locateRecords, { body: { question } })).toEqual({ href: null, ignored: [] })
-    const { href, ignored } = await county.call(locateRecords, { body: { question: members({ metrics: ['young'], filters: [{ dimension: 'sector', values: ['RURAL'] }] }) } })
+    const { href, ignored } = await county.call(locateRecords, {
+      body: { question: members({ metrics: ['young'], filters: [{ dimension: 'sector', values: ['RURAL'] }] }) },
+    })
     expect(href).toBe(`/o/${testApp.node('甲县委').id}/members?stage=MEMBER&membership=NORMAL&bornFrom=1990-06-01`)
     expect(ignored.map(({ zh }) => zh)).toEqual(['所属领域'])
   })
@@ -224,7 +249,12 @@ describe('a question is refused', () => {
 
   test('with advice past the limit of cells', async () => {
     const { person } = await deskAt(testApp, '省政府办', '530000000000', undefined, 'AGENCY_HEAD')
-    const question = { subject: 'services', metrics: ['opened', 'closed', 'trips'], dimensions: ['village', 'month'], period: { from: '2016-06', until: '2026-05' } }
+    const question = {
+      subject: 'services',
+      metrics: ['opened', 'closed', 'trips'],
+      dimensions: ['village', 'month'],
+      period: { from: '2016-06', until: '2026-05' },
+    }
     await ask(person, { ...question, dimensions: [] })
     const { code, detail } = await person.refusal(answerOperation, { body: { question } })
     expect([code, detail]).toEqual(['TOO_MANY_CELLS', expect.stringContaining('请减少维度')])
@@ -233,14 +263,28 @@ describe('a question is refused', () => {
   test('and cancelled past the limit of time', async () => {
     const endless = withDuckDb((run) => run(sql`select count(*) from range(100000000000) where hash(range) = 0`), 50)
     await expect(endless).rejects.toThrow('cancelled')
-    const asker = { within: testApp.inside.bind(testApp), dataDir: testApp.dataDir, node: testApp.node('省委'), isPublic: true, timeLimitMilliseconds: 0 }
+    const asker = {
+      within: testApp.inside.bind(testApp),
+      dataDir: testApp.dataDir,
+      node: testApp.node('省委'),
+      isPublic: true,
+      timeLimitMilliseconds: 0,
+    }
     await expect(answerQuestion(asker, Question.parse(members()))).rejects.toMatchObject({ code: 'QUERY_TOO_SLOW' })
   })
 })
 
 test('a name that begins with = stays text in Excel, and no data is not 0 %', async () => {
-  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-21', { kind: 'RENAME', name: '=1+1村党支部', shortName: '=1+1村党支部' })
-  const question = meetings({ metrics: ['themeDays', 'attendanceRate'], dimensions: ['village'], period: { from: '2026-03', until: '2026-03' } })
+  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-21', {
+    kind: 'RENAME',
+    name: '=1+1村党支部',
+    shortName: '=1+1村党支部',
+  })
+  const question = meetings({
+    metrics: ['themeDays', 'attendanceRate'],
+    dimensions: ['village'],
+    period: { from: '2026-03', until: '2026-03' },
+  })
   expect(await readSheetCells(await withFacts(testApp.app, () => county.ask(exportAnswer, { body: { question } })))).toEqual([
     ['村（社区）', '主题党日次数（次）', '参会率'],
     ['甲村党支部', '1', '0.75'],
@@ -250,8 +294,15 @@ test('a name that begins with = stays text in Excel, and no data is not 0 %', as
 })
 
 test('a merged branch is counted once: under its own name before, and in the other branch after', async () => {
-  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-22', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
-  expect(await figures(county, members({ dimensions: ['village'], period: 'LAST_MONTH' }))).toEqual({ 甲村党支部: 8, '=1+1村党支部': 4, 合计: 12 })
+  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-22', {
+    kind: 'MERGE',
+    into: testApp.node('甲村党支部').id,
+  })
+  expect(await figures(county, members({ dimensions: ['village'], period: 'LAST_MONTH' }))).toEqual({
+    甲村党支部: 8,
+    '=1+1村党支部': 4,
+    合计: 12,
+  })
   expect(await figures(county, members({ dimensions: ['village'] }))).toEqual({ 甲村党支部: 13, '=1+1村党支部': 0, 合计: 13 })
 })
 

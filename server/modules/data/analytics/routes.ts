@@ -16,14 +16,20 @@ export const exportLimit = { atOnce: 1, mostWaiting: 20 }
 
 export const routes = ({ dataDir }: Services): RouteHandler[] => [
   handle(contract.getModel, (ctx, { node }) => getModel(ctx, node)),
-  handleInSteps(contract.answerQuestion, ({ node, body: { question, isPublic } }, within) => answerQuestion({ within, dataDir, node, isPublic }, question), queryLimit),
+  handleInSteps(
+    contract.answerQuestion,
+    ({ node, body: { question, isPublic } }, within) => answerQuestion({ within, dataDir, node, isPublic }, question),
+    queryLimit,
+  ),
   handleInSteps(
     contract.exportAnswer,
     async ({ node, body, answer: response, caller: { language } }, within) => {
       const answer = await answerQuestion({ within, dataDir, node }, body.question)
       const title = body.title ?? answer.title[language]
       response.bytes(await writeWorkbook(answer, title, language), excel, fileName([title], 'xlsx'))
-      await within(async (ctx) => ctx.audit({ operation: contract.exportAnswer.id, county: node.county, subjectId: node.id, rows: answer.rows.length }))
+      await within(async (ctx) =>
+        ctx.audit({ operation: contract.exportAnswer.id, county: node.county, subjectId: node.id, rows: answer.rows.length }),
+      )
     },
     exportLimit,
   ),

@@ -3,7 +3,15 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Analysis, deleteAnalysis, listAnalyses, pinAnalysis, putAnalysis } from '#contract/data/analytics'
 import type { Answer } from '#contract/data/question'
-import { getOpenDataset, getSharedDataset, listApiKeys, listOpenDatasets, listSharedDatasets, putApiKey, revokeApiKey } from '#contract/data/sharing'
+import {
+  getOpenDataset,
+  getSharedDataset,
+  listApiKeys,
+  listOpenDatasets,
+  listSharedDatasets,
+  putApiKey,
+  revokeApiKey,
+} from '#contract/data/sharing'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { ask, changeOrganisation, figuresByName, withFacts } from '../../../test/analytics.ts'
@@ -30,7 +38,8 @@ afterAll(() => testApp.close())
 const byUnit = { subject: 'members', metrics: ['members'], dimensions: ['unit'] }
 const save = (person: Person, title: string, audience: Analysis['audience'], question: typeof byUnit & { unitId?: string } = byUnit) =>
   person.call(putAnalysis, { params: { analysisId: randomUUID() }, body: { title, audience, question } })
-const titles = async (person: Person, pinnedTo?: 'DASHBOARD' | 'SCREEN') => (await person.call(listAnalyses, { query: { pinnedTo } })).items.map(({ title }) => title)
+const titles = async (person: Person, pinnedTo?: 'DASHBOARD' | 'SCREEN') =>
+  (await person.call(listAnalyses, { query: { pinnedTo } })).items.map(({ title }) => title)
 const whoSees = async (title: string) => {
   const names: string[] = []
   for (const [name, person] of Object.entries(people)) if ((await titles(person)).includes(title)) names.push(name)
@@ -77,14 +86,25 @@ test('a township cannot publish', async () => {
 
 test('an API key reads its unit’s published analyses with small groups hidden, until it expires or is revoked', async () => {
   const villages = { ...byUnit, unitId: testApp.node('甲镇党委').id }
-  const [published, internal, foreign] = [await save(people.county, '接口', 'API', villages), await save(people.county, '内部', 'SUBORDINATES'), await save(people.otherCounty, '外县', 'API')]
-  const create = async (keyId: string, validUntil: string) => (await people.county.call(putApiKey, { params: { keyId }, body: { name: '共享平台', validUntil } })).key
+  const [published, internal, foreign] = [
+    await save(people.county, '接口', 'API', villages),
+    await save(people.county, '内部', 'SUBORDINATES'),
+    await save(people.otherCounty, '外县', 'API'),
+  ]
+  const create = async (keyId: string, validUntil: string) =>
+    (await people.county.call(putApiKey, { params: { keyId }, body: { name: '共享平台', validUntil } })).key
   const keyId = randomUUID()
   const [secret, shortLived] = [await create(keyId, '2027-01-01'), await create(randomUUID(), '2026-05-20')]
   const read = (analysisId: string, key = secret) => testApp.stranger.ask(getSharedDataset, { params: { analysisId }, secret: key })
   expect((await testApp.stranger.call(listSharedDatasets, { secret })).items.map(({ title }) => title)).toEqual(['接口'])
-  expect(figuresByName(await withFacts<Answer>(testApp.app, () => read(published.id)))).toEqual({ 甲村党支部: '*', 乙村党支部: '*', 合计: 10 })
-  expect([(await read(internal.id)).status, (await read(foreign.id)).status, (await read(published.id, 'wrong')).status]).toEqual([404, 404, 403])
+  expect(figuresByName(await withFacts<Answer>(testApp.app, () => read(published.id)))).toEqual({
+    甲村党支部: '*',
+    乙村党支部: '*',
+    合计: 10,
+  })
+  expect([(await read(internal.id)).status, (await read(foreign.id)).status, (await read(published.id, 'wrong')).status]).toEqual([
+    404, 404, 403,
+  ])
   expect((await testApp.stranger.ask(getOpenDataset, { params: { analysisId: published.id } })).status).toBe(404)
   expect(JSON.stringify(await people.county.call(listApiKeys))).not.toContain(secret)
   setClock(new Date('2026-05-21T00:01:00+08:00'))
@@ -96,9 +116,15 @@ test('an API key reads its unit’s published analyses with small groups hidden,
 })
 
 test('open data is a CSV that Excel reads, in which a name cannot become a formula', async () => {
-  await changeOrganisation(await people.county.elsewhere(testApp.app), testApp.node('甲镇党委').id, '2026-05-20', { kind: 'RENAME', name: '=甲镇党委', shortName: '=甲镇党委' })
+  await changeOrganisation(await people.county.elsewhere(testApp.app), testApp.node('甲镇党委').id, '2026-05-20', {
+    kind: 'RENAME',
+    name: '=甲镇党委',
+    shortName: '=甲镇党委',
+  })
   const { id: analysisId } = await save(people.county, '党员数', 'PUBLIC')
-  expect((await testApp.stranger.call(listOpenDatasets)).items).toEqual([{ id: analysisId, title: '党员数', publisher: '甲县委', period: 'THIS_YEAR' }])
+  expect((await testApp.stranger.call(listOpenDatasets)).items).toEqual([
+    { id: analysisId, title: '党员数', publisher: '甲县委', period: 'THIS_YEAR' },
+  ])
   const csv = await withFacts<Buffer>(testApp.app, () => testApp.stranger.ask(getOpenDataset, { params: { analysisId } }))
   expect(csv.toString()).toBe("\uFEFF下级单位,党员数（名）,统计时间\r\n'=甲镇党委,10,截至目前\r\n合计,10,截至目前\r\n")
 })

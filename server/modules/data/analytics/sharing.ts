@@ -21,9 +21,19 @@ export const listApiKeys = (ctx: Context, node: Node): Promise<ApiKey[]> =>
 export async function putApiKey(ctx: Context, node: Node, id: string, { name, validUntil }: BodyOf<typeof putOperation>): Promise<string> {
   const today = dayOf(ctx.now)
   if (validUntil < today || validUntil > addYears(today, maxYears))
-    throw validationError('INVALID', 'body.validUntil', `有效期应在今天至 ${maxYears} 年之内。`, `Choose a day from today to ${maxYears} years ahead.`)
+    throw validationError(
+      'INVALID',
+      'body.validUntil',
+      `有效期应在今天至 ${maxYears} 年之内。`,
+      `Choose a day from today to ${maxYears} years ahead.`,
+    )
   const active = (await listApiKeys(ctx, node)).filter((each) => !each.isRevoked && each.validUntil >= today && each.id !== id)
-  if (active.length >= maxKeys) throw domainError('QUOTA_FULL', `最多同时使用 ${maxKeys} 个密钥，请先停用其他的。`, `A unit can have ${maxKeys} keys. Revoke one first.`)
+  if (active.length >= maxKeys)
+    throw domainError(
+      'QUOTA_FULL',
+      `最多同时使用 ${maxKeys} 个密钥，请先停用其他的。`,
+      `A unit can have ${maxKeys} keys. Revoke one first.`,
+    )
   const key = randomBytes(32).toString('base64url')
   const saved = await ctx.find(sql`
     insert into analytics.api_key as k values (${id}, ${node.id}, ${name}, ${hashOfSecret(key)}, ${validUntil}, ${ctx.account.name})
@@ -35,7 +45,9 @@ export async function putApiKey(ctx: Context, node: Node, id: string, { name, va
 }
 
 export async function revokeApiKey(ctx: Context, node: Node, id: string): Promise<void> {
-  const revoked = await ctx.find(sql`update analytics.api_key set key_hash = null where id = ${id} and node_id = ${node.id} and key_hash is not null returning 1`)
+  const revoked = await ctx.find(
+    sql`update analytics.api_key set key_hash = null where id = ${id} and node_id = ${node.id} and key_hash is not null returning 1`,
+  )
   if (revoked !== undefined) ctx.happened('analytics.apiKey.revoked', node, id, { person: null })
 }
 
@@ -57,7 +69,10 @@ export async function authenticateKey(ctx: Context): Promise<{ keyId: string; re
   if (key === undefined)
     throw new DomainError('KEY_REFUSED', {
       status: 403,
-      sentence: { zh: '密钥无效、已过期或已停用，请联系数据提供单位。', en: 'The key is wrong, expired or revoked. Ask the unit that issued it.' },
+      sentence: {
+        zh: '密钥无效、已过期或已停用，请联系数据提供单位。',
+        en: 'The key is wrong, expired or revoked. Ask the unit that issued it.',
+      },
     })
   return { keyId: key.id, readable: sql`a.node_id = ${key.nodeId} and a.audience in ('API', 'PUBLIC')` }
 }
@@ -68,7 +83,11 @@ export const listPublished = (ctx: Context, which: RawBuilder<unknown>): Promise
     where ${which} and ${hasPublisher} order by a.saved_at desc, a.id limit 1000`)
 
 /** @throws DomainError NOT_FOUND */
-export async function getPublished(ctx: Context, which: RawBuilder<unknown>, id: string): Promise<{ title: string; question: Question; node: Node }> {
+export async function getPublished(
+  ctx: Context,
+  which: RawBuilder<unknown>,
+  id: string,
+): Promise<{ title: string; question: Question; node: Node }> {
   const { nodeId, ...analysis } = await ctx.get(sql<{ title: string; question: Question; nodeId: string }>`
     select title, question, node_id from analytics.analysis a where id = ${id} and ${which} and ${hasPublisher}`)
   const [node] = await findPlaces(ctx, [nodeId])

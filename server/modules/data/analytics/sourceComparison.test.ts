@@ -14,6 +14,7 @@ import { type App, type Node, type RawBuilder, sql, transact } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { openYigongli } from '../../../open.ts'
 import { ask, changeOrganisation, type QuestionInput, refreshFacts } from '../../../test/analytics.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { copyDemo, type DemoCopy } from '../../../test/demoCopy.ts'
 import { type Person, signInAs } from '../../../test/person.ts'
 
@@ -23,7 +24,12 @@ let province: Person
 /** Officers at each level of the party's tree and of the agencies'. */
 const viewers: Record<'party' | 'agency', { person: Person; node: Node }[]> = { party: [], agency: [] }
 
-const query = <Row>(statement: RawBuilder<Row>) => transact(app.jobsPool, (ctx) => ctx.query(statement))
+/** The planner misjudges the expected figures' joins, and would loop for minutes. */
+const query = <Row>(statement: RawBuilder<Row>) =>
+  transact(app.jobsPool, async (ctx) => {
+    await ctx.query(sql`set local enable_nestloop = off`)
+    return ctx.query(statement)
+  })
 const today = dayOf(new Date())
 const monthBefore = (months: number) => addMonths(`${today.slice(0, 7)}-01`, -months).slice(0, 7)
 const [provinceId, countyId] = [demoId('committee', '530000000000'), demoId('committee', '532530000000')]
@@ -31,14 +37,21 @@ const [provinceId, countyId] = [demoId('committee', '530000000000'), demoId('com
 async function addViewer(tree: keyof typeof viewers, id: string): Promise<Person> {
   const [node] = await transact(app.jobsPool, (ctx) => findPlaces(ctx, [id]))
   if (node === undefined) throw new Error(`no unit ${id}`)
-  const role = tree === 'agency' ? 'AGENCY_HEAD' : node.kind === 'LOCAL_COMMITTEE' ? 'ORG_DEPARTMENT' : node.kind.endsWith('BRANCH') ? 'BRANCH_SECRETARY' : 'COMMITTEE_ADMIN'
+  const role =
+    tree === 'agency'
+      ? 'AGENCY_HEAD'
+      : node.kind === 'LOCAL_COMMITTEE'
+        ? 'ORG_DEPARTMENT'
+        : node.kind.endsWith('BRANCH')
+          ? 'BRANCH_SECRETARY'
+          : 'COMMITTEE_ADMIN'
   const person = await signInAs(app, { role, node })
   viewers[tree].push({ person, node })
   return person
 }
 
 /** Moves one branch to another township three months ago, and merges two others. The facts are built before, so they follow incrementally. */
-async function restructure(admin: Person): Promise<void> {
+async function restructure(admin: Person, approver: Person): Promise<void> {
   const branches = await query(sql<{ id: string; parentId: string }>`
     select id, parent_id from organisations.organisation o where county = '532530' and kind = 'BRANCH' and sector = 'RURAL' and children = 0
       and exists (select from meetings.gathering g where g.organisation_id = o.id)
@@ -48,8 +61,11 @@ async function restructure(admin: Person): Promise<void> {
   const elsewhere = branches.find(({ parentId }) => parentId !== moved?.parentId)
   const [kept, merged] = [...Map.groupBy(branches.slice(1), ({ parentId }) => parentId).values()].find(({ length }) => length > 1) ?? []
   if (!moved || !elsewhere || !kept || !merged) throw new Error('the demo has too few branches')
-  await changeOrganisation(admin, moved.id, `${monthBefore(3)}-15`, { kind: 'MOVE', newParentId: elsewhere.parentId })
-  await changeOrganisation(admin, merged.id, today, { kind: 'MERGE', into: kept.id })
+  const [moveId, mergeId] = [crypto.randomUUID(), crypto.randomUUID()]
+  await withApproval(approver, () =>
+    changeOrganisation(admin, moved.id, `${monthBefore(3)}-15`, { kind: 'MOVE', newParentId: elsewhere.parentId }, moveId),
+  )
+  await withApproval(approver, () => changeOrganisation(admin, merged.id, today, { kind: 'MERGE', into: kept.id }, mergeId))
   for (const id of new Set([moved.parentId, elsewhere.parentId, kept.parentId])) await addViewer('party', id)
 }
 
@@ -59,11 +75,12 @@ beforeAll(async () => {
   province = await addViewer('party', provinceId)
   const county = await addViewer('party', countyId)
   for (const id of [demoId('committee', '532500000000'), demoId('branch', '隔界村'), demoId('highways')]) await addViewer('party', id)
-  for (const area of ['530000000000', '532500000000', '532530000000', '532301000000', '532301102000']) await addViewer('agency', agencyId(area))
+  for (const area of ['530000000000', '532500000000', '532530000000', '532301000000', '532301102000'])
+    await addViewer('agency', agencyId(area))
   for (const { key, metrics } of (await province.call(getModel)).subjects)
     await province.ask(answerQuestion, { body: { question: { subject: key, metrics: [metrics[0]?.key ?? ''] } } })
   await refreshFacts(app)
-  await restructure(county)
+  await restructure(await county.elsewhere(app), await province.elsewhere(app))
   await refreshFacts(app)
 }, 900_000)
 afterAll(async () => {
@@ -80,8 +97,9 @@ interface Oracle {
   metrics: Record<string, string>
 }
 
-const person = `m.gender, m.ethnicity, case when m.education ~ '^[1-46-8]' then left(m.education, 1) else '9' end as education, m.born_on`
-const themed = (kind: string) => `(select count(*) from meetings.segment s where s.gathering_id = g.id and s.county = g.county and s.valid and s.kind in (${kind}))`
+const personColumns = `m.gender, m.ethnicity, case when m.education ~ '^[1-46-8]' then left(m.education, 1) else '9' end as education, m.born_on`
+const themed = (kind: string) =>
+  `(select count(*) from meetings.segment s where s.gathering_id = g.id and s.county = g.county and s.valid and s.kind in (${kind}))`
 
 const oracles: Record<string, Oracle> = {
   organisations: {
@@ -95,9 +113,9 @@ const oracles: Record<string, Oracle> = {
   members: {
     tree: 'party',
     isStock: true,
-    records: `select a.organisation_id as node, e.day, ${person}, case when m.full_member_on <= e.day then 'FULL' else 'PROBATIONARY' end as stage
-      from ends e join members.affiliation a on daterange(a.valid_from, a.valid_to) @> e.day
-      join members.member m on m.id = a.member_id and m.county = a.county and m.joined_on <= e.day`,
+    records: `select a.organisation_id as node, e.day, ${personColumns}, case when m.full_member_on <= e.day then 'FULL' else 'PROBATIONARY' end as stage
+      from ends e join members.affiliation a on a.valid_from <= e.day and coalesce(a.valid_to, '9999-01-01') > e.day
+      join members.demographics m on m.id = a.member_id and m.county = a.county and m.joined_on <= e.day`,
     dimensions: ['gender', 'ethnicity', 'education', 'stage', 'age'],
     metrics: {
       members: 'count(*)',
@@ -122,15 +140,15 @@ const oracles: Record<string, Oracle> = {
   },
   admission: {
     tree: 'party',
-    records: `select c.organisation_id as node, on_day as day, ${person} from members.change c join members.member m on m.id = c.member_id and m.county = c.county where kind = 'ADMITTED'`,
+    records: `select c.organisation_id as node, on_day as day, ${personColumns} from members.change c join members.demographics m on m.id = c.member_id and m.county = c.county where kind = 'ADMITTED'`,
     dimensions: ['gender', 'education', 'age'],
     metrics: { admitted: 'count(*)', admittedYoung: 'count(*) filter (where years <= 35)' },
   },
   floating: {
     tree: 'party',
     isStock: true,
-    records: `select f.organisation_id as node, e.day, f.reason, f.host_id, ${person} from ends e join floating.registration f on f.out_on <= e.day
-      join members.member m on m.id = f.member_id and m.county = f.county where f.state not in ('RETURNED', 'CLOSED')`,
+    records: `select f.organisation_id as node, e.day, f.reason, f.host_id, ${personColumns} from ends e join floating.registration f on f.out_on <= e.day
+      join members.demographics m on m.id = f.member_id and m.county = f.county where f.state not in ('RETURNED', 'CLOSED')`,
     dimensions: ['reason', 'gender', 'age'],
     metrics: { floating: 'count(*)', hostedShare: 'avg((host_id is not null)::int)' },
   },
@@ -144,7 +162,7 @@ const oracles: Record<string, Oracle> = {
     tree: 'party',
     records: `select organisation_id as node, held_on as day, member_id, minutes from study.learned`,
     dimensions: [],
-    metrics: { attendances: 'count(*)', learners: 'count(distinct member_id)', hours: 'sum(minutes) / 45.0' },
+    metrics: { attendances: 'count(*)', learners: 'count(distinct member_id)', hours: 'sum(minutes) / 60.0' },
   },
   services: {
     tree: 'agency',
@@ -152,7 +170,11 @@ const oracles: Record<string, Oracle> = {
       from cases.case cross join lateral (values (opened_on, false), (closed_on, true)) d(day, is_closing)
       where procedure ~ '^(service\\.|life|disability-subsidy$|senior-card$|mandate$|home-visit$|service-complaint$)'`,
     dimensions: [],
-    metrics: { opened: 'count(*) filter (where not is_closing)', closed: 'count(*) filter (where is_closing)', averageDays: 'avg(days) filter (where is_closing)' },
+    metrics: {
+      opened: 'count(*) filter (where not is_closing)',
+      closed: 'count(*) filter (where is_closing)',
+      averageDays: 'avg(days) filter (where is_closing)',
+    },
   },
   reports: {
     tree: 'agency',
@@ -180,7 +202,10 @@ interface Sample {
 }
 
 /** Returns the expected figures by their keys, joined with `|`; a total is `*`. */
-async function computeExpected({ subject, metric, dimensions, filters, from, until }: Sample, viewerId: string): Promise<Map<string, number | null>> {
+async function computeExpected(
+  { subject, metric, dimensions, filters, from, until }: Sample,
+  viewerId: string,
+): Promise<Map<string, number | null>> {
   const { tree, isStock, records, metrics } = oracles[subject] as Oracle
   const expressions: Record<string, string> = {
     month: `to_char(day, 'YYYY-MM')`,
@@ -224,57 +249,85 @@ function listDifferences(answer: Answer, expected: ReadonlyMap<string, number | 
   return [...differences, ...[...unseen].map((key) => `${key} is missing`)]
 }
 
-test.each(Object.keys(oracles))('random questions about %s, in random scopes, agree with SQL on the source tables', { timeout: 900_000 }, async (subject) => {
-  const oracle = oracles[subject] as Oracle
-  const declared = (await province.call(getModel)).subjects.find(({ key }) => key === subject)
-  const filterOf = (dimension: string): fc.Arbitrary<Filter> =>
-    dimension === 'age'
-      ? fc.tuple(fc.integer({ min: 18, max: 60 }), fc.integer({ min: 0, max: 30 })).map(([min, span]) => ({ dimension, min, max: min + span }))
-      : fc
-          .subarray(declared?.dimensions.find(({ key }) => key === dimension)?.values.slice(0, 12).map(({ key }) => key) ?? [], { minLength: 1 })
-          .map((values) => ({ dimension, values }))
-  const samples = fc.record({
-    viewer: fc.nat(viewers[oracle.tree].length - 1),
-    metric: fc.constantFrom(...Object.keys(oracle.metrics)),
-    dimensions: fc.shuffledSubarray(['unit', 'month', ...oracle.dimensions], { maxLength: 2 }),
-    filters: oracle.dimensions.length === 0 ? fc.constant<Filter[]>([]) : fc.array(fc.oneof(...oracle.dimensions.map(filterOf)), { maxLength: 1 }),
-    end: fc.nat(8),
-    span: fc.nat(6),
-  })
-  let compared = 0
-  await fc.assert(
-    fc.asyncProperty(samples, async ({ viewer, end, span, ...chosen }) => {
-      const { person: officer, node } = viewers[oracle.tree][viewer] as (typeof viewers.party)[number]
-      const sample = { ...chosen, subject, from: monthBefore(end + span), until: monthBefore(end) }
-      // The SQL above knows only collective study.
-      const filters = subject === 'education' ? [{ dimension: 'form', values: ['COLLECTIVE'] }] : sample.filters
-      const question = { subject, metrics: [sample.metric], dimensions: sample.dimensions, filters, period: { from: sample.from, until: sample.until } }
-      const answer = await officer.call(answerQuestion, { body: { question } })
-      expect(listDifferences(answer, await computeExpected(sample, node.id), sample)).toEqual([])
-      compared += answer.rows.filter(({ figures }) => figures[0]?.value).length
-    }),
-    { numRuns: Number(process.env['RUNS'] ?? 10), endOnFailure: true, examples: [[{ viewer: 0, metric: Object.keys(oracle.metrics)[0] ?? '', dimensions: ['unit'], filters: [], end: 0, span: 6 }]] },
-  )
-  expect(compared, 'figures other than zero were compared').toBeGreaterThan(1)
-})
+test.each(Object.keys(oracles))(
+  'random questions about %s, in random scopes, agree with SQL on the source tables',
+  { timeout: 900_000 },
+  async (subject) => {
+    const oracle = oracles[subject] as Oracle
+    const declared = (await province.call(getModel)).subjects.find(({ key }) => key === subject)
+    const filterOf = (dimension: string): fc.Arbitrary<Filter> =>
+      dimension === 'age'
+        ? fc
+            .tuple(fc.integer({ min: 18, max: 60 }), fc.integer({ min: 0, max: 30 }))
+            .map(([min, span]) => ({ dimension, min, max: min + span }))
+        : fc
+            .subarray(
+              declared?.dimensions
+                .find(({ key }) => key === dimension)
+                ?.values.slice(0, 12)
+                .map(({ key }) => key) ?? [],
+              { minLength: 1 },
+            )
+            .map((values) => ({ dimension, values }))
+    const samples = fc.record({
+      viewer: fc.nat(viewers[oracle.tree].length - 1),
+      metric: fc.constantFrom(...Object.keys(oracle.metrics)),
+      dimensions: fc.shuffledSubarray(['unit', 'month', ...oracle.dimensions], { maxLength: 2 }),
+      filters:
+        oracle.dimensions.length === 0
+          ? fc.constant<Filter[]>([])
+          : fc.array(fc.oneof(...oracle.dimensions.map(filterOf)), { maxLength: 1 }),
+      end: fc.nat(8),
+      span: fc.nat(6),
+    })
+    let compared = 0
+    await fc.assert(
+      fc.asyncProperty(samples, async ({ viewer, end, span, ...chosen }) => {
+        const { person: officer, node } = viewers[oracle.tree][viewer] as (typeof viewers.party)[number]
+        const sample = { ...chosen, subject, from: monthBefore(end + span), until: monthBefore(end) }
+        // The SQL above knows only collective study.
+        const filters = subject === 'education' ? [{ dimension: 'form', values: ['COLLECTIVE'] }] : sample.filters
+        const question = {
+          subject,
+          metrics: [sample.metric],
+          dimensions: sample.dimensions,
+          filters,
+          period: { from: sample.from, until: sample.until },
+        }
+        const answer = await officer.call(answerQuestion, { body: { question } })
+        expect(listDifferences(answer, await computeExpected(sample, node.id), sample)).toEqual([])
+        compared += answer.rows.filter(({ figures }) => figures[0]?.value).length
+      }),
+      {
+        numRuns: Number(process.env['RUNS'] ?? 10),
+        endOnFailure: true,
+        examples: [[{ viewer: 0, metric: Object.keys(oracle.metrics)[0] ?? '', dimensions: ['unit'], filters: [], end: 0, span: 6 }]],
+      },
+    )
+    expect(compared, 'figures other than zero were compared').toBeGreaterThan(1)
+  },
+)
 
-const totalsOf = async (person: Person, question: QuestionInput) => (await ask(app, person, question)).rows.at(-1)?.figures.map(({ value }) => value)
+const totalsOf = async (person: Person, question: QuestionInput) =>
+  (await ask(app, person, question)).rows.at(-1)?.figures.map(({ value }) => value)
 
 test.each([0, 2, 4])('the figures of %i months ago agree with the screen, also around a moved branch', async (back) => {
   const month = monthBefore(back)
   const period = { from: month, until: month }
   for (const { person, node } of viewers.party) {
     const { measures } = await person.call(getOverview, { params: { organisationId: node.id }, query: { month } })
-    expect(await totalsOf(person, { subject: 'meetings', metrics: ['meetings', 'themeDays', 'expected', 'present'], period }), node.name).toEqual([
-      measures.gatherings,
-      measures['held.THEME_DAY'],
-      measures.expected,
-      measures.present,
-    ])
+    expect(
+      await totalsOf(person, { subject: 'meetings', metrics: ['meetings', 'themeDays', 'expected', 'present'], period }),
+      node.name,
+    ).toEqual([measures.gatherings, measures['held.THEME_DAY'], measures.expected, measures.present])
     if (back > 0) continue
-    expect(await totalsOf(person, { subject: 'members', metrics: ['members', 'probationary'] })).toEqual([measures.members, measures.members - measures.fullMembers])
+    expect(await totalsOf(person, { subject: 'members', metrics: ['members', 'probationary'] })).toEqual([
+      measures.members,
+      measures.members - measures.fullMembers,
+    ])
     expect(await totalsOf(person, { subject: 'organisations', metrics: ['branches'] })).toEqual([measures.branches])
-    if (measures.floating !== null) expect(await totalsOf(person, { subject: 'floating', metrics: ['floating'] })).toEqual([measures.floating])
+    if (measures.floating !== null)
+      expect(await totalsOf(person, { subject: 'floating', metrics: ['floating'] })).toEqual([measures.floating])
   }
 })
 
@@ -284,8 +337,14 @@ test('cases, reports and savings agree with the screen and the savings page', as
     const { systems, reports } = await person.call(getGovernance, { params })
     const { opened, closed } = systems.find(({ code }) => code === 'services')?.figures ?? {}
     const { all } = await person.call(countSavings, { params, query: {} })
-    expect(await totalsOf(person, { subject: 'services', metrics: ['opened', 'closed', 'trips', 'saved'], period: 'THIS_MONTH' })).toEqual([opened, closed, all.trips, all.fen / 100])
-    if (Number(reports?.received) >= 5) expect(await totalsOf(person, { subject: 'reports', metrics: ['received'], period: 'THIS_MONTH' })).toEqual([reports?.received])
+    expect(await totalsOf(person, { subject: 'services', metrics: ['opened', 'closed', 'trips', 'saved'], period: 'THIS_MONTH' })).toEqual([
+      opened,
+      closed,
+      all.trips,
+      all.fen / 100,
+    ])
+    if (Number(reports?.received) >= 5)
+      expect(await totalsOf(person, { subject: 'reports', metrics: ['received'], period: 'THIS_MONTH' })).toEqual([reports?.received])
   }
 })
 
@@ -295,8 +354,16 @@ test('last year’s members agree with 党内统计 by sex, age and education', 
   const cells = new Map(figures?.tables.flatMap(({ rows }) => rows.map(({ cell, count }) => [cell, count] as const)))
   expect(cells.get('members')).toBeGreaterThan(100)
   for (const dimension of ['gender', 'age', 'education']) {
-    const { rows } = await ask(app, province, { subject: 'members', metrics: ['members'], dimensions: [dimension], period: 'LAST_YEAR', unitId: countyId })
-    expect(rows.map(({ figures: [figure] }) => figure?.value)).toEqual(rows.map(({ keys: [key] }) => cells.get(key === null ? 'members' : `${dimension}.${key}`)))
+    const { rows } = await ask(app, province, {
+      subject: 'members',
+      metrics: ['members'],
+      dimensions: [dimension],
+      period: 'LAST_YEAR',
+      unitId: countyId,
+    })
+    expect(rows.map(({ figures: [figure] }) => figure?.value)).toEqual(
+      rows.map(({ keys: [key] }) => cells.get(key === null ? 'members' : `${dimension}.${key}`)),
+    )
   }
 })
 
@@ -307,11 +374,24 @@ test('the list behind a figure has as many rows as the figure says', async () =>
     const { view: _view, ...filters } = Object.fromEntries(new URL(href ?? '', 'http://localhost').searchParams)
     return { params: { organisationId: question.unitId ?? '' }, query: { ...filters, limit: 200 } }
   }
-  const young: QuestionInput = { subject: 'members', metrics: ['women'], filters: [{ dimension: 'age', min: 28, max: 35 }, { dimension: 'education', values: ['2', '3'] }], unitId: countyId }
+  const young: QuestionInput = {
+    subject: 'members',
+    metrics: ['women'],
+    filters: [
+      { dimension: 'age', min: 28, max: 35 },
+      { dimension: 'education', values: ['2', '3'] },
+    ],
+    unitId: countyId,
+  }
   const { total } = await province.call(listMembers, await linkOf(young))
   expect(total).toBeGreaterThan(0)
   expect(await totalsOf(province, young)).toEqual([total])
-  const themeDays: QuestionInput = { subject: 'meetings', metrics: ['themeDays'], period: 'LAST_12_MONTHS', unitId: demoId('branch', '隔界村') }
+  const themeDays: QuestionInput = {
+    subject: 'meetings',
+    metrics: ['themeDays'],
+    period: 'LAST_12_MONTHS',
+    unitId: demoId('branch', '隔界村'),
+  }
   const { items } = await province.call(listGatherings, await linkOf(themeDays))
   expect(items.length).toBeGreaterThan(1)
   expect(await totalsOf(province, themeDays)).toEqual([items.length])

@@ -27,7 +27,9 @@ export interface Unit {
 
 /** Lists the units `u` that match, highest first. */
 export const queryUnits = (ctx: Context, which: RawBuilder<unknown>): Promise<Unit[]> =>
-  ctx.query(sql<Unit>`select id, short_name as name, path, area_code, is_agency, level from (${selectUnits}) u where ${which} order by length(path)`)
+  ctx.query(
+    sql<Unit>`select id, short_name as name, path, area_code, is_agency, level from (${selectUnits}) u where ${which} order by length(path)`,
+  )
 
 /** Returns the paths of a node and of its ancestors. */
 export const pathsDownTo = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))

@@ -21,7 +21,11 @@ export async function summarize(ctx: Context, node: Node): Promise<ReturnsOf<typ
 }
 
 /** Lists findings by organisation. */
-export async function listFindings(ctx: Context, node: Node, { state, rule, q, cursor, limit }: QueryOf<typeof listOperation>): Promise<ReturnsOf<typeof listOperation>> {
+export async function listFindings(
+  ctx: Context,
+  node: Node,
+  { state, rule, q, cursor, limit }: QueryOf<typeof listOperation>,
+): Promise<ReturnsOf<typeof listOperation>> {
   const [afterPath, afterId] = cursor?.split('~') ?? []
   if (cursor !== undefined && !(/^[0-9a-z/]+$/.test(afterPath ?? '') && isId(afterId))) throw invalidCursor()
   const rows = await ctx.query(sql<Omit<QualityFinding, 'href'> & { path: string; recordId: string }>`
@@ -31,13 +35,22 @@ export async function listFindings(ctx: Context, node: Node, { state, rule, q, c
       ${cursor === undefined ? sql`` : sql`and (path, id) > (${afterPath}, ${afterId}::uuid)`}
     order by path, id limit ${limit + 1}`)
   const { items, next } = pageBy(rows, limit, ({ path, id }) => `${path}~${id}`)
-  const linkOf = (key: string, nodeId: string, recordId: string) => qualityRules.find((each) => each.key === key)?.link(nodeId, recordId) ?? ''
-  return { items: items.map(({ path: _path, recordId, ...row }) => ({ ...row, href: linkOf(row.rule, row.organisationId, recordId) })), next }
+  const linkOf = (key: string, nodeId: string, recordId: string) =>
+    qualityRules.find((each) => each.key === key)?.link(nodeId, recordId) ?? ''
+  return {
+    items: items.map(({ path: _path, recordId, ...row }) => ({ ...row, href: linkOf(row.rule, row.organisationId, recordId) })),
+    next,
+  }
 }
 
 /** Closes a finding whose record is right as it is. A null reason opens it again. @throws DomainError NOT_FOUND, WRONG_STATE */
 export async function confirmRecord(ctx: Context, node: Node, id: string, reason: string | null): Promise<void> {
-  const { state, recordId } = await ctx.get(sql<{ state: string; recordId: string }>`select state, record_id from quality.finding f where id = ${id} and ${isBelow(node)} for update`)
+  const { state, recordId } = await ctx.get(
+    sql<{
+      state: string
+      recordId: string
+    }>`select state, record_id from quality.finding f where id = ${id} and ${isBelow(node)} for update`,
+  )
   if (state === 'FIXED') throw domainError('WRONG_STATE', '该问题已整改，无需核实。', 'This finding is already fixed.')
   const isConfirmed = reason !== null
   await ctx.query(sql`

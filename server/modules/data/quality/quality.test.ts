@@ -33,7 +33,8 @@ async function findings(state: 'OPEN' | 'FIXED' | 'CONFIRMED' = 'OPEN') {
   return (await township.call(listFindings, { params: { organisationId: testApp.node('甲镇党委').id }, query: { state } })).items
 }
 const open = async () => (await findings()).map(({ rule, name }) => `${rule} ${name}`).toSorted()
-const tasksOf = async (person: Person) => (await person.call(listMyTasks)).items.flatMap(({ kind, title }) => (kind === 'quality.findings' ? [title.zh] : []))
+const tasksOf = async (person: Person) =>
+  (await person.call(listMyTasks)).items.flatMap(({ kind, title }) => (kind === 'quality.findings' ? [title.zh] : []))
 
 test('a complete record has no finding', async () => {
   await register('甲村党支部', { name: '完整人' })
@@ -41,11 +42,14 @@ test('a complete record has no finding', async () => {
 })
 
 test('a branch’s findings are one task, which ends when the records are corrected', async () => {
-  const fixes = [await register('甲村党支部', { name: '缺项人', landline: '' }), await register('甲村党支部', { name: '早入党', joinedOn: '1996-07-01' })]
+  const fixes = [
+    await register('甲村党支部', { name: '缺项人', landline: '' }),
+    await register('甲村党支部', { name: '早入党', joinedOn: '1996-07-01' }),
+  ]
   expect(await open()).toEqual(['members.joinedAsMinor 早入党', 'members.noContact 缺项人'])
   expect([await tasksOf(secretary), await tasksOf(township)]).toEqual([['核实整改 2 条数据问题'], []])
   await fixes[0]?.({ landline: '0873-5221000' })
-  await fixes[1]?.({ joinedOn: '1999-07-01' })
+  await fixes[1]?.({ joinedOn: '1999-07-01', reason: '录入有误' })
   expect([await open(), await tasksOf(secretary)]).toEqual([[], []])
   expect((await findings('FIXED')).map(({ name, closedOn }) => [name, closedOn])).toEqual([
     ['', '2026-05-20'],
@@ -82,5 +86,9 @@ test('time alone makes a record stale, and a confirmed record is not reported ag
 test('another branch sees none of the findings, and reading them is audited', async () => {
   const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   expect((await neighbour.call(listFindings, { params: { organisationId: testApp.node('乙村党支部').id }, query: {} })).items).toEqual([])
-  expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = 'quality.listFindings' and account_id = ${neighbour.accountId}`))).toHaveLength(1)
+  expect(
+    await testApp.inside((ctx) =>
+      ctx.query(sql`select from platform.audit where operation = 'quality.listFindings' and account_id = ${neighbour.accountId}`),
+    ),
+  ).toHaveLength(1)
 })

@@ -1,7 +1,26 @@
 /** The monthly briefing (月度数据简报) as .docx. Its charts are Word's own, so they can be edited. */
-import { changeOf, describePeriod, figureLabels, formatChange, formatFigure, formatMonth, hasHiddenFigures, headingOf, nameOf, unitOf } from '#contract/data/figures'
+import {
+  changeOf,
+  describePeriod,
+  figureLabels,
+  formatChange,
+  formatFigure,
+  formatMonth,
+  hasHiddenFigures,
+  headingOf,
+  nameOf,
+  unitOf,
+} from '#contract/data/figures'
 import { type Answer, comparisons, Question } from '#contract/data/question'
-import { answerQuestion, type Asker, assertSubjectsReady, listSubjectsFor, resolvePeriod, toMonthNumber, toMonthText } from '#modules/data/analytics'
+import {
+  answerQuestion,
+  type Asker,
+  assertSubjectsReady,
+  listSubjectsFor,
+  resolvePeriod,
+  toMonthNumber,
+  toMonthText,
+} from '#modules/data/analytics'
 import type { LocalizedText, Subject } from '#platform'
 import { dayOf } from '#rules'
 import { type Block, writeDocument } from './wordDocument.ts'
@@ -15,7 +34,9 @@ function describeFigures(answer: Answer, language: Language): string {
   const isChinese = language === 'zh'
   const parts = answer.metrics.map((metric, n) => {
     const figure = answer.rows[0]?.figures[n] ?? { value: null }
-    const value = [formatFigure(figure, metric, language), figure.value === null ? '' : unitOf(metric, language)].join(isChinese ? '' : ' ').trim()
+    const value = [formatFigure(figure, metric, language), figure.value === null ? '' : unitOf(metric, language)]
+      .join(isChinese ? '' : ' ')
+      .trim()
     const changes = answer.compare.flatMap((comparison) => {
       const change = changeOf(figure, comparison, metric)
       return change === null ? [] : [`${comparisons.words[comparison][language]} ${formatChange(change, metric, language)}`]
@@ -29,14 +50,22 @@ function describeFigures(answer: Answer, language: Language): string {
 function toTable({ dimensions: [units], metrics, rows }: Answer, language: Language): Block[] {
   if (units === undefined || units.values.length < 2 || units.values.length > maxTableRows) return []
   const names = [...units.values.map((value) => nameOf(value, language)), figureLabels.total[language]]
-  const body = rows.map(({ figures }, n) => [names[n] ?? '', ...metrics.map((metric, m) => formatFigure(figures[m] ?? { value: null }, metric, language))])
+  const body = rows.map(({ figures }, n) => [
+    names[n] ?? '',
+    ...metrics.map((metric, m) => formatFigure(figures[m] ?? { value: null }, metric, language)),
+  ])
   return [{ table: [[units.label[language], ...metrics.map((metric) => headingOf(metric, language))], ...body] }]
 }
 
 async function writeSection(asker: Asker, subject: Subject, month: string, language: Language): Promise<Block[]> {
   const { metrics } = subject.dashboard
-  const ask = (more: object) => answerQuestion(asker, Question.parse({ subject: subject.key, metrics, period: { from: month, until: month }, ...more }))
-  const trend = await ask({ metrics: metrics.slice(0, 1), dimensions: ['month'], period: { from: toMonthText(toMonthNumber(month) - 11), until: month } })
+  const ask = (more: object) =>
+    answerQuestion(asker, Question.parse({ subject: subject.key, metrics, period: { from: month, until: month }, ...more }))
+  const trend = await ask({
+    metrics: metrics.slice(0, 1),
+    dimensions: ['month'],
+    period: { from: toMonthText(toMonthNumber(month) - 11), until: month },
+  })
   if (trend.isEmpty) return [{ paragraph: figureLabels.noData[language] }]
   const [totals, byUnit] = [await ask({ compare: ['lastYear', 'previous'] }), await ask({ dimensions: ['unit'] })]
   const months = trend.dimensions[0]?.values ?? []

@@ -3,6 +3,7 @@ import type exceljs from 'exceljs'
 import type { FormColumn } from '#contract/data/reporting'
 import { addNotesSheet } from '#modules/data/analytics'
 import type { FormTable, TableRow } from './formTable.ts'
+import { insertRows, rewriteFormulas } from './insertRows.ts'
 import { isAnnotation, loadWorkbook } from './readForm.ts'
 
 export interface Template {
@@ -30,40 +31,12 @@ function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: numbe
     const name = texts[unitColumn] ?? ''
     if (isAnnotation(texts.find((text) => text !== '') ?? '')) break
     if (texts.slice(0, unitColumn + 1).some(isTotal)) body.total ??= line
+    else if (texts.slice(0, unitColumn + 1).some((text) => /^(示?例|样例|小计)/.test(plain(text)))) continue
     else if (name !== '') body.named.set(line, name)
     // Empty rows below a total at the bottom are only a gap before the notes.
     else if (body.total === undefined || body.total === headerEnd + 1) body.blank.push(line)
   }
   return body
-}
-
-/** Changes the row numbers of a formula's references. `isRangeEnd` is true for the second half of A1:A9. */
-const mapRows = (formula: string, map: (line: number, isFixed: boolean, isRangeEnd: boolean) => number) =>
-  formula.replaceAll(/"[^"]*"|(:?)(?<![\w!])(\$?[A-Z]{1,2})(\$?)(\d+)(?![\w(])/g, (all, colon: string, column: string | undefined, fixed: string, line: string) =>
-    column === undefined ? all : `${colon}${column}${fixed}${map(Number(line), fixed !== '', colon !== '')}`,
-  )
-
-/** Inserts rows after `last`, styled like the row `model`. ExcelJS moves neither merged cells nor references by itself. */
-function insertRows(sheet: exceljs.Worksheet, last: number, count: number, model: number | undefined): void {
-  const moved = sheet.model.merges.filter((range) => Number(/\d+/.exec(range)?.[0]) > last)
-  const formulas: [exceljs.Cell, string][] = []
-  sheet.eachRow((row) => row.eachCell((cell) => void (cell.formula && cell.master === cell && formulas.push([cell, cell.formula]))))
-  for (const [cell, formula] of formulas)
-    cell.value = { formula: mapRows(formula, (line, _fixed, isRangeEnd) => (line > last || (isRangeEnd && line === last && Number(cell.row) !== last) ? line + count : line)) }
-  // Unmerging clears the styles of all but the first cell.
-  const styles = new Map<string, Partial<exceljs.Style>>()
-  for (let line = last + 1; line <= sheet.rowCount; line += 1) sheet.getRow(line).eachCell({ includeEmpty: true }, (cell) => styles.set(cell.address, cell.style))
-  for (const range of moved) sheet.unMergeCells(range)
-  for (const [address, style] of styles) sheet.getCell(address).style = style
-  if (last < sheet.rowCount) sheet.spliceRows(last + 1, 0, ...Array.from({ length: count }, () => []))
-  for (const range of moved) sheet.mergeCellsWithoutStyle(range.replaceAll(/\d+/g, (line) => String(Number(line) + count)))
-  if (model === undefined) return
-  for (let line = last + 1; line <= last + count; line += 1)
-    sheet.getRow(model).eachCell({ includeEmpty: true }, ({ style, formula }, column) => {
-      const cell = sheet.getCell(line, column)
-      cell.style = style
-      if (formula) cell.value = { formula: mapRows(formula, (each, isFixed) => (each === model && !isFixed ? line : each)) }
-    })
 }
 
 /** Finds the row of each unit that the form names. A name that fits no unit or several is left alone. */
@@ -104,26 +77,32 @@ export async function fillWorkbook(template: Template, columns: readonly FormCol
 
   const slots = [...named.keys(), ...blank]
   const last = slots.length > 0 ? Math.max(...slots) : template.headerEnd
-  const added = Math.max(0, unlisted.length + (total === undefined ? 1 : 0) - blank.length)
-  if (added > 0) insertRows(sheet, last, added, slots.length > 0 ? last : undefined)
+  // A total that the form lacks goes below every unit, so the last row is new unless an empty one is left there.
+  const spare = blank.slice(unlisted.length).filter((line) => line > Math.max(0, ...named.keys()))
+  const added = Math.max(0, unlisted.length - blank.length) + (total === undefined && spare.length === 0 ? 1 : 0)
+  if (added > 0) insertRows(sheet, last, added, slots.length > 0)
   const free = [...blank, ...Array.from({ length: added }, (_, n) => last + 1 + n)]
   for (const [n, row] of unlisted.entries()) {
     lines.set(row, free[n] ?? 0)
     sheet.getCell(free[n] ?? 0, unitColumn + 1).value = row.name
   }
-  const totalLine = total === undefined ? (free[unlisted.length] ?? 0) : total > last ? total + added : total
+  const totalLine = total === undefined ? (spare[0] ?? last + added) : total > last ? total + added : total
   if (total === undefined) sheet.getCell(totalLine, unitColumn + 1).value = '合计'
 
   for (const [row, line] of lines) writeCells(sheet, line, row.cells, table)
   writeCells(sheet, totalLine, table.totals, table)
   const numbered = [...new Set([...named.keys(), ...lines.values()])].toSorted((a, b) => a - b)
+  if (serialColumn >= 0)
+    for (const line of free) if (!sheet.getCell(line, serialColumn + 1).isMerged) sheet.getCell(line, serialColumn + 1).value = null
   if (serialColumn >= 0) for (const [n, line] of numbered.entries()) sheet.getCell(line, serialColumn + 1).value = n + 1
 
   // The stored results of formulas are those of the empty form.
-  sheet.eachRow((row) => row.eachCell((cell) => void (cell.formula && cell.master === cell && (cell.value = { formula: cell.formula }))))
+  rewriteFormulas(book, (formula) => formula)
   book.calcProperties.fullCalcOnLoad = true
   const warning = unknownNames.length === 0 ? [] : [`以下名称在平台中未找到或不唯一，未予填写：${unknownNames.join('、')}`]
-  const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find((name) => book.getWorksheet(name) === undefined)
+  const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find(
+    (name) => book.getWorksheet(name) === undefined,
+  )
   addNotesSheet(book, notesName ?? '', [...warning, ...table.notes])
   return Buffer.from(await book.xlsx.writeBuffer())
 }

@@ -27,7 +27,7 @@ export interface TableSource {
   columns: readonly FormColumn[]
   period: MonthRange
   /** The figures of the asked columns by unit id, null where a reply is missing, and their totals. */
-  replies?: { items: readonly { id: string; name: string; values: number[] | null }[]; totals: number[] | null }
+  replies?: { items: readonly { id: string; name: string; values: number[] | null }[]; totals: (number | null)[] | null }
 }
 
 const notReplied = '未报'
@@ -52,9 +52,11 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
 
   const units = keyUnits(await ask(baseSubject, baseMetric))
   const cells = new Map<string, TableRow['cells']>()
-  const setCell = (key: string, column: number, cell: string | number) => cells.set(key, (cells.get(key) ?? new Map<number, string | number>()).set(column, cell))
+  const setCell = (key: string, column: number, cell: string | number) =>
+    cells.set(key, (cells.get(key) ?? new Map<number, string | number>()).set(column, cell))
   // The office's own records, and those of no listed unit, get a row only if there are any.
   const listed = new Set([...units.keys()].filter((key) => (key !== 'own' && key !== '') || units.size === 1))
+  const emptyCells: TableRow['cells'] = new Map()
   const table: FormTable = { rows: [], totals: new Map(), formats: new Map(), notes: [] }
   for (const [column, { binding }] of columns.entries()) {
     if (binding === null) continue
@@ -69,6 +71,7 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
     }
     table.totals.set(column, figures.get(null) ?? 0)
     table.formats.set(column, excelFormats[answer.metrics[0]?.format ?? 'count'])
+    emptyCells.set(column, answer.metrics[0]?.isAdditive ? 0 : figureLabels.noData.zh)
     table.notes.push(...describeAnswer(answer, 'zh'))
   }
 
@@ -81,20 +84,27 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
     for (const [n, column] of askedColumns.entries()) setCell(key, column, values?.[n] ?? notReplied)
   }
   if (replies !== undefined) {
-    for (const [n, column] of askedColumns.entries()) table.totals.set(column, replies.totals?.[n] ?? notReplied)
-    table.notes.push(`下级填报：应报 ${replies.items.length} 个单位，已报 ${replies.items.filter(({ values }) => values !== null).length} 个，合计只含已报单位。`)
+    for (const [n, column] of askedColumns.entries())
+      table.totals.set(column, replies.totals === null ? notReplied : (replies.totals[n] ?? '—'))
+    table.notes.push(
+      `下级填报：应报 ${replies.items.length} 个单位，已报 ${replies.items.filter(({ values }) => values !== null).length} 个，合计只含已报单位。`,
+    )
   }
 
   const codes = [...units.values()].flatMap(({ areaCode }) => areaCode ?? [])
   const areas = await asker.within((ctx) =>
-    ctx.query(sql<{ code: string; names: string[] }>`select code, array[name, short_name] as names from areas.area where code = any(${codes}::text[])`),
+    ctx.query(
+      sql<{
+        code: string
+        names: string[]
+      }>`select code, array[name, short_name] as names from areas.area where code = any(${codes}::text[])`,
+    ),
   )
   const areaNames = new Map(areas.map(({ code, names }) => [code, names]))
   for (const [key, { label, parent, areaCode = '' }] of units) {
     if (!listed.has(key)) continue
-    const own = cells.get(key) ?? new Map<number, string | number>()
     // A unit that the other tree does not have, such as a company's committee, has no cases.
-    for (const column of table.formats.keys()) if (!own.has(column)) own.set(column, figureLabels.noData.zh)
+    const own = new Map([...emptyCells, ...(cells.get(key) ?? [])])
     const name = parent === undefined ? label.zh : `${label.zh}（${parent}）`
     table.rows.push({ name, aliases: [name, label.zh, ...(areaNames.get(areaCode) ?? [])], cells: own })
   }

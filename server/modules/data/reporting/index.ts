@@ -10,7 +10,12 @@ export const reporting: Module = {
   name: 'reporting',
   tables: [
     { table: 'reporting.form', placement: 'local', values: { level: unitDimensions }, open: 'no persons' },
-    { table: 'reporting.request', placement: 'local', values: { level: unitDimensions }, open: 'no persons; read by the requester and the units' },
+    {
+      table: 'reporting.request',
+      placement: 'local',
+      values: { level: unitDimensions },
+      open: 'no persons; read by the requester and the units',
+    },
     { table: 'reporting.reply', placement: 'local', open: 'no persons' },
   ],
   handlers: routes,

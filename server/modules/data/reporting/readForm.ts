@@ -16,6 +16,8 @@ export interface ParsedForm {
   headerEnd: number
   /** For each column, its headings from top to bottom. */
   headings: string[][]
+  /** The columns that have a formula for each unit, from 0. */
+  formulaColumns: number[]
 }
 
 const cellAt = ({ rows }: Sheet, line: number, column: number) => rows.find((row) => row.line === line)?.cells[column] ?? ''
@@ -40,6 +42,13 @@ function findHeader(sheet: Sheet): { first: number; last: number } | undefined {
   return { first, last }
 }
 
+/** Skips the rows below the headings that only number the columns (甲 乙 1 2) or give their units. @returns the last such row */
+function skipColumnLabels(sheet: Sheet, last: number): number {
+  const filled = sheet.rows.find(({ line }) => line === last + 1)?.cells.filter((text) => text !== '') ?? []
+  const isLabel = (text: string) => /^\(.{1,6}\)$|^(\d{1,2}|[甲乙丙丁A-Z]|栏\s*次|人|名|个|次|件|户|万?元|%)$/.test(text.normalize('NFKC'))
+  return filled.length > 1 && filled.every(isLabel) ? skipColumnLabels(sheet, last + 1) : last
+}
+
 function readHeadings(sheet: Sheet, first: number, last: number): string[][] {
   const rows = sheet.rows.filter(({ line }) => line >= first && line <= last)
   return Array.from({ length: Math.max(...rows.map(({ cells }) => cells.length)) }, (_, column) => {
@@ -57,8 +66,10 @@ function readHeadings(sheet: Sheet, first: number, last: number): string[][] {
 async function toPlainWorkbook({ rows, merges }: Sheet, name: string): Promise<Buffer> {
   const book = new exceljs.Workbook()
   const sheet = book.addWorksheet(name)
-  for (const { line, cells } of rows) for (const [column, text] of cells.entries()) if (text !== '') sheet.getCell(line, column + 1).value = text
-  for (const { top, left, bottom, right } of merges) if (!sheet.getCell(top, left + 1).isMerged) sheet.mergeCells(top, left + 1, bottom, right + 1)
+  for (const { line, cells } of rows)
+    for (const [column, text] of cells.entries()) if (text !== '') sheet.getCell(line, column + 1).value = text
+  for (const { top, left, bottom, right } of merges)
+    if (!sheet.getCell(top, left + 1).isMerged) sheet.mergeCells(top, left + 1, bottom, right + 1)
   for (let column = 1; column <= sheet.columnCount; column += 1) sheet.getColumn(column).width = 18
   return Buffer.from(await book.xlsx.writeBuffer())
 }
@@ -74,15 +85,15 @@ const tooLarge = () =>
     `A form can have ${formLimits.columns} columns and ${formLimits.rows} rows. Delete extra rows, columns and pictures, and upload the blank form.`,
   )
 
-/** Checks that the sheet can be loaded with its styles and written again. */
-async function canKeep(bytes: Buffer, name: string): Promise<boolean> {
+/** Loads a sheet with its styles. Returns undefined if it could not be written again. */
+async function loadToKeep(bytes: Buffer, name: string): Promise<exceljs.Worksheet | undefined> {
   try {
     const book = await loadWorkbook(bytes)
     await book.xlsx.writeBuffer()
     const sheet = book.getWorksheet(name)
-    return sheet !== undefined && sheet.rowCount <= formLimits.rows
+    return sheet !== undefined && sheet.rowCount <= formLimits.rows ? sheet : undefined
   } catch {
-    return false
+    return undefined
   }
 }
 
@@ -97,12 +108,20 @@ export async function readForm(bytes: Buffer, fileName: string): Promise<ParsedF
     const lastLine = Math.max(sheet.rows.at(-1)?.line ?? 0, ...sheet.merges.map(({ bottom }) => bottom))
     if (headings.length > formLimits.columns || lastLine > formLimits.rows) throw tooLarge()
     const above = sheet.rows.filter(({ line }) => line < header.first).flatMap(({ cells }) => cells)
-    const isKept = isXlsx && (await canKeep(bytes, sheet.name))
-    const name = isKept ? sheet.name : '报表'
-    const workbook = isKept ? bytes : await toPlainWorkbook(sheet, name)
-    return { workbook, sheet: name, title: above.find((text) => text !== '' && !isAnnotation(text)), headerEnd: header.last, headings }
+    const kept = isXlsx ? await loadToKeep(bytes, sheet.name) : undefined
+    const name = kept?.name ?? '报表'
+    const workbook = kept ? bytes : await toPlainWorkbook(sheet, name)
+    const headerEnd = skipColumnLabels(sheet, header.last)
+    // A total's formula refers to other rows; a unit's only to its own.
+    const hasOwnFormula = (column: number) =>
+      [headerEnd + 1, headerEnd + 2].some((line) => new RegExp(`[A-Z]${line}\\b`).test(kept?.getCell(line, column + 1).formula ?? ''))
+    const formulaColumns = [...headings.keys()].filter(hasOwnFormula)
+    return { workbook, sheet: name, title: above.find((text) => text !== '' && !isAnnotation(text)), headerEnd, headings, formulaColumns }
   }
-  throw fileError('没有找到表头。请把各列名称写在同一行，至少两列，每个单位占一行。', 'No headings were found. Put at least two column headings in one row, with one row for each unit.')
+  throw fileError(
+    '没有找到表头。请把各列名称写在同一行，至少两列，每个单位占一行。',
+    'No headings were found. Put at least two column headings in one row, with one row for each unit.',
+  )
 }
 
 const levelPatterns: [UnitDimension, RegExp][] = [
@@ -113,31 +132,59 @@ const levelPatterns: [UnitDimension, RegExp][] = [
   ['unit', /^(填报)?(单位|地区|党组织|党?支部|党委|党\(工\)委)(名称)?$|^名称$|^(unit|name)/i],
 ]
 
+const withoutFillers = (heading: string) => heading.replaceAll(/其中|[(（](人|名|个|次|场|件|元|人次|%|％)[)）]/g, ' ')
+const namesPeriod = ({ understood }: Interpretation) => understood.some(({ meaning }) => meaning.en.startsWith('Period'))
+
 /** Returns the metric that a heading names. Every word must be known, because 困难党员数 is not the number of members. */
 export function bindingFor(heading: string, interpret: (text: string) => Interpretation): FormColumn['binding'] {
-  const { question, ignored, understood } = interpret(heading.replaceAll(/其中|[(（](人|名|个|次|场|件|元|人次|%|％)[)）]/g, ' '))
+  const reading = interpret(withoutFillers(heading))
+  const { question, ignored } = reading
   if (question === null || ignored.length > 0 || question.dimensions.length > 0 || question.compare.length > 0) return null
   // A heading such as 去年党员数 is about another time than the report.
-  if (question.period !== 'THIS_YEAR' || understood.some(({ meaning }) => meaning.en.startsWith('Period'))) return null
+  if (namesPeriod(reading)) return null
   const [metric = '', ...others] = question.metrics
   return others.length > 0 ? null : { subject: question.subject, metric, filters: question.filters }
 }
 
-/** Proposes each column's kind, and the level of the rows. A heading under a group is read with the group's heading first. */
-export function proposeColumns(headings: readonly string[][], interpret: (text: string) => Interpretation): { columns: FormColumn[]; level: UnitDimension } {
+/** Proposes each column's kind, and the level of the rows. A heading under a group is read with the group's heading first. @throws DomainError INVALID */
+export function proposeColumns(
+  { headings, formulaColumns }: ParsedForm,
+  interpret: (text: string) => Interpretation,
+): { columns: FormColumn[]; level: UnitDimension } {
   const levelOf = (parts: readonly string[]) => levelPatterns.find(([, pattern]) => pattern.test(parts.join('').normalize('NFKC')))?.[0]
   const isSerial = (parts: readonly string[]) => /^(序号|编号|no\.?)$/i.test(parts.join(''))
-  const named = headings.findLastIndex((parts, column) => column < 4 && levelOf(parts) !== undefined)
+  const named = headings.findLastIndex(
+    (parts, column) => column < 4 && levelOf(parts) !== undefined && parts.join() !== headings[column - 1]?.join(),
+  )
   const unitColumn = named >= 0 ? named : headings.findIndex((parts) => parts.length > 0 && !isSerial(parts))
+  const unitHeading = headings[unitColumn]?.join('') ?? ''
+  if (named < 0 && (/指标|项目|内容/.test(unitHeading) || bindingFor(unitHeading, interpret) !== null))
+    throw fileError(
+      '没有找到“单位”列。请让每个单位占一行、每个指标占一列，并把单位名称放在左侧。',
+      'No column of units was found. Give each unit a row and each figure a column, with the units’ names on the left.',
+    )
+  /** A group that names a time or a condition changes what its columns mean. */
+  const isPlainGroup = (group: string) => {
+    const reading = interpret(withoutFillers(group))
+    return reading.ignored.length === 0 && reading.understood.every(({ meaning }) => /^(Metric|Subject)/.test(meaning.en))
+  }
   const columns = headings.map((parts, column): FormColumn => {
     const heading = parts.join(' / ').slice(0, 200)
     if (column === unitColumn) return { heading, kind: 'UNIT', binding: null }
+    if (formulaColumns.includes(column)) return { heading, kind: 'KEPT', binding: null }
     if (isSerial(parts)) return { heading, kind: 'SERIAL', binding: null }
-    // 党员 / 预备党员 names two metrics, of which the lower is meant. It is used only if the group is known too.
-    const isGroupKnown = parts.slice(0, -1).every((group) => interpret(group.replaceAll('其中', '')).ignored.length === 0)
+    // 党员 / 预备党员 names two metrics, of which the lower is meant.
+    const isGroupKnown = parts.slice(0, -1).every(isPlainGroup)
     const binding = bindingFor(parts.join(' '), interpret) ?? (isGroupKnown ? bindingFor(parts.at(-1) ?? '', interpret) : null)
     if (binding !== null) return { heading, kind: 'METRIC', binding }
-    return { heading, kind: heading === '' || column < unitColumn || /备注|说明|签|联系|负责人|remark|note/i.test(heading) ? 'KEPT' : 'ASKED', binding: null }
+    return {
+      heading,
+      kind:
+        heading === '' || column < unitColumn || parts.join('') === unitHeading || /备注|说明|签|联系|负责人|remark|note/i.test(heading)
+          ? 'KEPT'
+          : 'ASKED',
+      binding: null,
+    }
   })
   return { columns, level: levelOf(headings[unitColumn] ?? []) ?? 'unit' }
 }

@@ -37,15 +37,21 @@ async function drawForm(rows: unknown[][], merges: string[] = []): Promise<Buffe
   sheet.getCell('A1').font = { size: 18 }
   return Buffer.from(await book.xlsx.writeBuffer())
 }
-const upload = (body: Buffer, name = '表.xlsx') => township.call(contract.uploadForm, { params: { formId: randomUUID() }, query: { name }, body })
-const bindingsOf = ({ columns }: contract.ReportForm) => columns.map(({ kind, binding }) => (binding === null ? kind : `${binding.metric}${binding.filters.length > 0 ? JSON.stringify(binding.filters) : ''}`))
+const upload = (body: Buffer, name = '表.xlsx') =>
+  township.call(contract.uploadForm, { params: { formId: randomUUID() }, query: { name }, body })
+const bindingsOf = ({ columns }: contract.ReportForm) =>
+  columns.map(({ kind, binding }) =>
+    binding === null ? kind : `${binding.metric}${binding.filters.length > 0 ? JSON.stringify(binding.filters) : ''}`,
+  )
 
 async function fill(formId: string, body: { period: typeof period } | { requestId: string } = { period }) {
   const bytes = await withFacts<Buffer>(testApp.app, () => township.ask(contract.fillForm, { params: { formId }, body }))
   const [sheet, notes] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets as [exceljs.Worksheet, exceljs.Worksheet]
   const read = (of: exceljs.Worksheet) =>
     Array.from({ length: of.rowCount }, (_, row) =>
-      Array.from({ length: of.columnCount }, (_cell, column) => of.getCell(row + 1, column + 1)).map((cell) => (cell.master === cell ? (cell.formula ? `=${cell.formula}` : cell.text) : '~')).join('|'),
+      Array.from({ length: of.columnCount }, (_cell, column) => of.getCell(row + 1, column + 1))
+        .map((cell) => (cell.master === cell ? (cell.formula ? `=${cell.formula}` : cell.text) : '~'))
+        .join('|'),
     )
   return { sheet, rows: read(sheet), notes: read(notes) }
 }
@@ -69,13 +75,20 @@ describe('an office’s own form', () => {
     expect(form).toMatchObject({ title: '党员情况统计表', level: 'village' })
     expect(bindingsOf(form)).toEqual(['SERIAL', 'UNIT', 'members', 'women', 'members[{"max":60,"dimension":"age"}]', 'ASKED', 'KEPT'])
     const { sheet, rows, notes } = await fill(form.id)
-    expect(rows.slice(4)).toEqual(['1|甲村党支部|7|2|7||=D5/C5', '2|乙村党支部|3|0|3||=D6/C6', '合计|~|10|2|10||=SUM(G5:G6)', '填表人：|~|~||||'])
+    expect(rows.slice(4)).toEqual([
+      '1|甲村党支部|7|2|7||=D5/C5',
+      '2|乙村党支部|3|0|3||=D6/C6',
+      '合计|~|10|2|10||=SUM(G5:G6)',
+      '填表人：|~|~||||',
+    ])
     expect([sheet.getCell('A1').font.size, sheet.getCell('C5').value]).toEqual([18, 7])
     expect(notes).toContain('统计范围：甲镇党委')
   })
 
   test('keeps its own order of units, matches them by their area’s name, and names those that it cannot match', async () => {
-    const { name } = await testApp.inside((ctx) => ctx.get(sql<{ name: string }>`select short_name as name from areas.area where code = '532530102202'`))
+    const { name } = await testApp.inside((ctx) =>
+      ctx.get(sql<{ name: string }>`select short_name as name from areas.area where code = '532530102202'`),
+    )
     const form = await upload(await drawForm([['单位', '党员数'], [name], ['不存在村']]))
     const { rows, notes } = await fill(form.id)
     expect(rows).toEqual(['单位|党员数', `${name}|3`, '不存在村|', '甲村党支部|7', '合计|10'])
@@ -89,6 +102,52 @@ describe('an office’s own form', () => {
     expect((await fill(form.id)).rows).toEqual(['单位|党员数|办结', '甲村党支部|7|0', '乙村党支部|3|0', '合计|10|0'])
   })
 
+  test('leaves column numbers and an example alone, and puts the total last', async () => {
+    const { id } = await upload(
+      await drawForm([
+        ['序号', '单位', '党员数'],
+        ['甲', '乙', '1'],
+        ['例', 'XX村', '100'],
+        ['', '乙村党支部'],
+        [''],
+        [''],
+        ['', '甲村党支部'],
+      ]),
+    )
+    expect((await fill(id)).rows.slice(1)).toEqual(['甲|乙|1', '例|XX村|100', '1|乙村党支部|3', '||', '||', '2|甲村党支部|7', '|合计|10'])
+  })
+
+  test('grows its merged cells, print area, conditional formats and the references of other sheets with the added rows', async () => {
+    const book = new exceljs.Workbook()
+    const sheet = book.addWorksheet('表1', { pageSetup: { printArea: 'A1:D3' } })
+    sheet.addRows([['单位', '', '党员数', '两倍'], ['', '', '', { formula: 'C2*2' }], ['合计']])
+    for (const range of ['A1:B1', 'A2:B2']) sheet.mergeCells(range)
+    sheet.addConditionalFormatting({
+      ref: 'C2:C2',
+      rules: [{ type: 'cellIs', operator: 'greaterThan', formulae: [5], priority: 1, style: {} }],
+    })
+    book.addWorksheet('汇总').addRow([{ formula: '表1!C3+C3' }])
+    const form = await upload(Buffer.from(await book.xlsx.writeBuffer()))
+    expect(bindingsOf(form).slice(2)).toEqual(['members', 'KEPT'])
+    const filled = await fill(form.id)
+    expect(filled.rows.slice(1, 3)).toEqual(['甲村党支部|~|7|=C2*2', '乙村党支部|~|3|=C3*2'])
+    expect([filled.sheet.pageSetup.printArea, filled.notes]).toEqual(['A1:D4', ['=表1!C4+C3']])
+    expect(JSON.stringify(filled.sheet.model)).toContain('"ref":"C2:C3"')
+  })
+
+  test('does not bind a column under another year', async () => {
+    const form = await upload(
+      await drawForm(
+        [
+          ['单位', '2025年', ''],
+          ['', '党员总数', '党支部数'],
+        ],
+        ['A1:A2', 'B1:C1'],
+      ),
+    )
+    expect(bindingsOf(form)).toEqual(['UNIT', 'ASKED', 'ASKED'])
+  })
+
   test.each(['去年党员数', '困难党员数', '党员和党支部'])('does not guess a metric for the heading %s', async (heading) => {
     expect(bindingsOf(await upload(await drawForm([['单位', heading]])))).toEqual(['UNIT', 'ASKED'])
   })
@@ -97,51 +156,77 @@ describe('an office’s own form', () => {
     ['an empty file', Buffer.alloc(0)],
     ['a damaged file', Buffer.from('PK\u0003\u0004 cut short')],
     ['a file without headings', Buffer.from('只有一句话')],
+    ['a file without a column of units', Buffer.from('党员数,党支部数')],
+    ['a file with the units across the top', Buffer.from('指标,甲村,乙村')],
     ['a file with too many columns', Buffer.from(Array.from({ length: 61 }, (_, n) => `列${n}`).join())],
   ])('is refused if it is %s', async (_what, body) => {
-    expect((await township.refusal(contract.uploadForm, { params: { formId: randomUUID() }, query: { name: 'a.xlsx' }, body })).status).toBe(400)
+    expect(
+      (await township.refusal(contract.uploadForm, { params: { formId: randomUUID() }, query: { name: 'a.xlsx' }, body })).status,
+    ).toBe(400)
   })
 
   test('needs one column of names and a known metric, and belongs to its office', async () => {
     const { id: formId, title, level, columns, version } = await upload(await drawForm([['单位', '党员数']]))
-    const detailFor = async (changed: typeof columns) => (await township.refusal(contract.putForm, { params: { formId }, body: { title, level, version, columns: changed } })).detail
+    const detailFor = async (changed: typeof columns) =>
+      (await township.refusal(contract.putForm, { params: { formId }, body: { title, level, version, columns: changed } })).detail
     expect(await detailFor(columns.with(0, { heading: '单位', kind: 'KEPT', binding: null }))).toContain('单位名称')
-    expect(await detailFor(columns.with(1, { heading: '数', kind: 'METRIC', binding: { subject: 'members', metric: 'none', filters: [] } }))).toContain('B 列')
+    expect(
+      await detailFor(columns.with(1, { heading: '数', kind: 'METRIC', binding: { subject: 'members', metric: 'none', filters: [] } })),
+    ).toContain('B 列')
     expect((await secretaries[0]?.refusal(contract.fillForm, { params: { formId }, body: { period } }))?.status).toBe(404)
   })
 })
 
 describe('a request for figures', () => {
-  const request = (formId: string) => ({ params: { requestId: randomUUID() }, body: { formId, period, dueOn: '2026-05-27', purpose: '半年总结', minutes: 5 } })
+  const request = (formId: string) => ({
+    params: { requestId: randomUUID() },
+    body: { formId, period, dueOn: '2026-05-27', purpose: '半年总结', minutes: 5 },
+  })
 
   test('is refused for what the platform can compute', async () => {
     const { id: formId, title, level, columns, version } = await upload(await drawForm([['单位', '党员数']]))
     expect((await township.refusal(contract.putRequest, request(formId))).detail).toContain('无需下级填报')
-    await township.call(contract.putForm, { params: { formId }, body: { title, level, version, columns: columns.with(1, { heading: '党员数', kind: 'ASKED', binding: null }) } })
+    await township.call(contract.putForm, {
+      params: { formId },
+      body: { title, level, version, columns: columns.with(1, { heading: '党员数', kind: 'ASKED', binding: null }) },
+    })
     expect((await township.refusal(contract.putRequest, request(formId))).detail).toContain('“党员数”平台已有数据')
   })
 
   test('is approved, asks each unit only for the missing columns, and adds up the replies', async () => {
-    const { id: formId } = await upload(await drawForm([['单位', '党员数', '走访户数', '慰问金']]))
+    const { id: formId } = await upload(await drawForm([['单位', '党员数', '走访户数', '慰问金', '覆盖率']]))
     const input = request(formId)
     const { requestId } = input.params
-    expect((await township.refusal(contract.putRequest, { ...input, body: { ...input.body, dueOn: '2026-05-01' } })).fields[0]?.path).toBe('body.dueOn')
-    expect(await township.call(contract.putRequest, input)).toMatchObject({ state: { zh: '待审核' }, asked: ['走访户数', '慰问金'], computed: ['党员数'] })
+    expect((await township.refusal(contract.putRequest, { ...input, body: { ...input.body, dueOn: '2026-05-01' } })).fields[0]?.path).toBe(
+      'body.dueOn',
+    )
+    expect(await township.call(contract.putRequest, input)).toMatchObject({
+      state: { zh: '待审核' },
+      asked: ['走访户数', '慰问金', '覆盖率'],
+      computed: ['党员数'],
+    })
     await township.call(contract.putRequest, input)
     const [first, second] = secretaries as [Person, Person]
-    const reply = (branch: string, values: number[]) => ({ params: { organisationId: testApp.node(branch).id, requestId }, body: { values } })
+    const reply = (branch: string, values: number[]) => ({
+      params: { organisationId: testApp.node(branch).id, requestId },
+      body: { values },
+    })
     const taskLinks = async () => (await first.call(listMyTasks)).items.flatMap(({ kind, href }) => (kind === 'cases.owed' ? [href] : []))
     expect([await taskLinks(), (await first.refusal(contract.putOwnReply, reply('甲村党支部', [1, 1]))).code]).toEqual([[], 'WRONG_STATE'])
 
     await deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), testApp.node('甲镇党委').id).take(requestId, 'agree')
     expect(await taskLinks()).toEqual([`/figure-requests/${testApp.node('甲村党支部').id}/${requestId}`])
     expect((await first.refusal(contract.putOwnReply, reply('甲村党支部', [1]))).fields[0]?.path).toBe('body.values')
-    await first.call(contract.putOwnReply, reply('甲村党支部', [99, 0.1]))
-    await first.call(contract.putOwnReply, reply('甲村党支部', [12, 0.1]))
+    await first.call(contract.putOwnReply, reply('甲村党支部', [99, 0.1, 80]))
+    await first.call(contract.putOwnReply, reply('甲村党支部', [12, 0.1, 80]))
     expect(await taskLinks()).toEqual([])
-    expect((await fill(formId, { requestId })).rows.slice(1)).toEqual(['甲村党支部|7|12|0.1', '乙村党支部|3|未报|未报', '合计|10|12|0.1'])
-    await second.call(contract.putOwnReply, reply('乙村党支部', [8, 0.2]))
-    expect((await township.call(contract.getReplies, { params: { requestId } })).totals).toEqual([20, 0.3])
+    expect((await fill(formId, { requestId })).rows.slice(1)).toEqual([
+      '甲村党支部|7|12|0.1|80',
+      '乙村党支部|3|未报|未报|未报',
+      '合计|10|12|0.1|—',
+    ])
+    await second.call(contract.putOwnReply, reply('乙村党支部', [8, 0.2, 90]))
+    expect((await township.call(contract.getReplies, { params: { requestId } })).totals).toEqual([20, 0.3, null])
 
     const outsider = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
     expect((await outsider.refusal(contract.putOwnReply, reply('丙村党支部', [1, 1]))).status).toBe(404)

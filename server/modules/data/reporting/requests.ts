@@ -12,7 +12,19 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { isAddressed, listAddressees } from '#modules/core/cases'
 import { createInterpreter, resolvePeriod } from '#modules/data/analytics'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { checkIdempotency, type Context, domainError, DomainError, hashOf, insert, type Node, type RawBuilder, type Services, sql, validationError } from '#platform'
+import {
+  checkIdempotency,
+  type Context,
+  domainError,
+  DomainError,
+  hashOf,
+  insert,
+  type Node,
+  type RawBuilder,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { addDays, dayOf } from '#rules'
 import { getForm } from './forms.ts'
@@ -40,7 +52,8 @@ const selectRequests = (which: RawBuilder<unknown>) => sql<StoredRequest>`
     (select k.state from cases.case k where k.id = r.id) as state
   from reporting.request r join reporting.form f on f.id = r.form_id where ${which} order by r.created_at desc, r.id limit 200`
 
-const headingsOf = (columns: readonly FormColumn[], kind: FormColumn['kind']) => columns.flatMap((each) => (each.kind === kind ? [each.heading] : []))
+const headingsOf = (columns: readonly FormColumn[], kind: FormColumn['kind']) =>
+  columns.flatMap((each) => (each.kind === kind ? [each.heading] : []))
 
 /** The answers of an `info-request` that choose the units. */
 const addressOf = (level: UnitDimension) => ({ level: level === 'unit' ? 'DIRECT' : level.toUpperCase() })
@@ -54,13 +67,20 @@ function serialize({ id, formId, title, requesterName, period, dueOn, state, col
   return { id, formId, title, requesterName, period, dueOn, state: words, acceptsReplies: state === 'ASKED', asked, computed }
 }
 
-export const listRequests = async (ctx: Context, node: Node): Promise<FigureRequest[]> => (await ctx.query(selectRequests(sql`f.node_id = ${node.id}`))).map(serialize)
+export const listRequests = async (ctx: Context, node: Node): Promise<FigureRequest[]> =>
+  (await ctx.query(selectRequests(sql`f.node_id = ${node.id}`))).map(serialize)
 
 /** @throws DomainError NOT_FOUND */
-export const getOwnRequest = (ctx: Context, node: Node, id: string): Promise<StoredRequest> => ctx.get(selectRequests(sql`f.node_id = ${node.id} and r.id = ${id}`))
+export const getOwnRequest = (ctx: Context, node: Node, id: string): Promise<StoredRequest> =>
+  ctx.get(selectRequests(sql`f.node_id = ${node.id} and r.id = ${id}`))
 
 /** Opens a case for the caller at `node`. Errors in its answers are reported under the fields that they came from. */
-async function openCaseAt(ctx: Context, services: Services, node: Node, input: { caseId: string; procedure: string; answers: object }): Promise<void> {
+async function openCaseAt(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  input: { caseId: string; procedure: string; answers: object },
+): Promise<void> {
   const { caseId, procedure, answers } = input
   const fieldOf: Record<string, string> = { firstOn: 'dueOn', until: 'dueOn', why: 'purpose', minutes: 'minutes' }
   try {
@@ -76,16 +96,28 @@ async function openCaseAt(ctx: Context, services: Services, node: Node, input: {
 }
 
 /** @throws DomainError NOT_FOUND, INVALID, ID_TAKEN; WRONG_STATE if there is nothing to ask, or a column can be computed */
-export async function putRequest(ctx: Context, services: Services, node: Node, id: string, input: BodyOf<typeof putOperation>): Promise<FigureRequest> {
+export async function putRequest(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  id: string,
+  input: BodyOf<typeof putOperation>,
+): Promise<FigureRequest> {
   const { formId, period, dueOn, purpose, minutes } = input
   const { level, columns } = await getForm(ctx, node, formId)
   const contentHash = hashOf(input)
-  const before = await ctx.find(sql<{ formId: string; contentHash: Buffer }>`select form_id, content_hash from reporting.request where id = ${id}`)
+  const before = await ctx.find(
+    sql<{ formId: string; contentHash: Buffer }>`select form_id, content_hash from reporting.request where id = ${id}`,
+  )
   if (checkIdempotency(before, { formId }, { contentHash }) !== undefined) return serialize(await getOwnRequest(ctx, node, id))
   resolvePeriod(period, dayOf(ctx.now), 'body.period')
   const asked = headingsOf(columns, 'ASKED')
   if (asked.length === 0)
-    throw domainError('WRONG_STATE', '该报表各列均可由平台自动填写，无需下级填报。请直接生成报表。', 'The platform can fill every column, so nothing needs to be asked. Fill the form instead.')
+    throw domainError(
+      'WRONG_STATE',
+      '该报表各列均可由平台自动填写，无需下级填报。请直接生成报表。',
+      'The platform can fill every column, so nothing needs to be asked. Fill the form instead.',
+    )
   const interpret = await createInterpreter(ctx, node)
   const known = asked.filter((heading) => bindingFor(heading, interpret) !== null)
   if (known.length > 0)
@@ -108,6 +140,9 @@ export async function putRequest(ctx: Context, services: Services, node: Node, i
   return serialize(await getOwnRequest(ctx, node, id))
 }
 
+/** Rates and averages cannot be added up. */
+const isRate = (heading: string) => /率|占比|比例|比重|平均|[人户月日]均|[%％]|\b(rate|share|average)\b/i.test(heading)
+
 /** Lists every addressed unit with its figures, and units that replied before they were dissolved or moved. */
 export async function getReplies(ctx: Context, node: Node, request: StoredRequest): Promise<ReturnsOf<typeof repliesOperation>> {
   const replies = await ctx.query(sql<{ id: string; name: string; values: number[] }>`
@@ -119,7 +154,12 @@ export async function getReplies(ctx: Context, node: Node, request: StoredReques
   ])
   // Hundredths are added as integers, so that the sum has no rounding error.
   const sumOf = (column: number) => replies.reduce((sum, { values }) => sum + Math.round((values[column] ?? 0) * 100), 0) / 100
-  return { request: serialize(request), items: [...items.values()], totals: replies[0]?.values.map((_, column) => sumOf(column)) ?? null }
+  return {
+    request: serialize(request),
+    items: [...items.values()],
+    totals:
+      replies.length === 0 ? null : headingsOf(request.columns, 'ASKED').map((heading, column) => (isRate(heading) ? null : sumOf(column))),
+  }
 }
 
 /** @throws DomainError NOT_FOUND unless the request is addressed to this unit */
@@ -131,7 +171,11 @@ async function getAddressedRequest(ctx: Context, unit: Node, id: string): Promis
 }
 
 const findFigures = async (ctx: Context, unit: Node, id: string) =>
-  (await ctx.find(sql<{ values: number[] }>`select to_json(figures) as values from reporting.reply where request_id = ${id} and node_id = ${unit.id}`))?.values ?? null
+  (
+    await ctx.find(
+      sql<{ values: number[] }>`select to_json(figures) as values from reporting.reply where request_id = ${id} and node_id = ${unit.id}`,
+    )
+  )?.values ?? null
 
 export const getReply = async (ctx: Context, unit: Node, id: string): Promise<{ request: FigureRequest; values: number[] | null }> => ({
   request: serialize(await getAddressedRequest(ctx, unit, id)),
@@ -143,8 +187,10 @@ export async function putReply(ctx: Context, services: Services, unit: Node, id:
   const request = await getAddressedRequest(ctx, unit, id)
   if ((await findFigures(ctx, unit, id))?.join() === values.join()) return
   const { asked, acceptsReplies } = serialize(request)
-  if (!acceptsReplies) throw domainError('WRONG_STATE', '该任务尚未下发或已停报，无需填报。', 'This request has not been issued, or has ended.')
-  if (values.length !== asked.length) throw validationError('INVALID', 'body.values', `请填写全部 ${asked.length} 项。`, `Enter all ${asked.length} figures.`)
+  if (!acceptsReplies)
+    throw domainError('WRONG_STATE', '该任务尚未下发或已停报，无需填报。', 'This request has not been issued, or has ended.')
+  if (values.length !== asked.length)
+    throw validationError('INVALID', 'body.values', `请填写全部 ${asked.length} 项。`, `Enter all ${asked.length} figures.`)
   const answers = {
     request: { entryId: id, name: describeRequest(request.period, asked), organisationId: request.nodeId },
     text: cut(asked.map((heading, n) => `${heading}：${values[n]}`).join('；'), 500),

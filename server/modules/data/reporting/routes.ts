@@ -29,7 +29,10 @@ async function loadForFilling(ctx: Context, node: Node, formId: string, body: Bo
 
 export function routes(services: Services): RouteHandler[] {
   const { dataDir } = services
-  const audit = (operation: string, { county, id }: Node) => async (ctx: Context) => ctx.audit({ operation, county, subjectId: id, rows: 1 })
+  const audit =
+    (operation: string, { county, id }: Node) =>
+    async (ctx: Context) =>
+      ctx.audit({ operation, county, subjectId: id, rows: 1 })
   return [
     handleInSteps(
       contract.getBriefing,

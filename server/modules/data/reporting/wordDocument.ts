@@ -19,7 +19,10 @@ const fontOf = (eastAsia: string) => ({ ascii: 'Times New Roman', hAnsi: 'Times 
 /** The library is large, so it is loaded on first use. */
 export async function writeDocument(title: string, blocks: readonly Block[]): Promise<Buffer> {
   assertNoTransaction('a Word document')
-  const [{ Document, Footer, Packer, PageNumber, Paragraph, Table, TableCell, TableRow, TextRun }, { ChartRun }] = await Promise.all([import('docx'), import('docx/charts')])
+  const [{ Document, Footer, Packer, PageNumber, Paragraph, Table, TableCell, TableRow, TextRun }, { ChartRun }] = await Promise.all([
+    import('docx'),
+    import('docx/charts'),
+  ])
 
   function toTable(rows: string[][]) {
     const count = rows[0]?.length ?? 1
@@ -29,26 +32,43 @@ export async function writeDocument(title: string, blocks: readonly Block[]): Pr
         width: { size: columnWidths[column] ?? 0, type: 'dxa' },
         verticalAlign: 'center',
         margins: { left: 80, right: 80 },
-        children: [new Paragraph({ alignment: isHead ? 'center' : column === 0 ? 'left' : 'right', children: [new TextRun({ text, size: 21, bold: isHead })] })],
+        children: [
+          new Paragraph({
+            alignment: isHead ? 'center' : column === 0 ? 'left' : 'right',
+            children: [new TextRun({ text, size: 21, bold: isHead })],
+          }),
+        ],
       })
     return new Table({
       columnWidths,
       width: { size: textWidth, type: 'dxa' },
-      rows: rows.map((cells, n) => new TableRow({ tableHeader: n === 0, cantSplit: true, children: cells.map((text, column) => toCell(text, column, n === 0)) })),
+      rows: rows.map(
+        (cells, n) =>
+          new TableRow({ tableHeader: n === 0, cantSplit: true, children: cells.map((text, column) => toCell(text, column, n === 0)) }),
+      ),
     })
   }
 
   function toElement(block: Block) {
     if ('heading' in block) return new Paragraph({ text: block.heading, heading: 'Heading1', keepNext: true })
-    if ('paragraph' in block) return new Paragraph({ text: block.paragraph, indent: { firstLine: 560 }, spacing: { line: 480, lineRule: 'exact' } })
+    if ('paragraph' in block)
+      return new Paragraph({ text: block.paragraph, indent: { firstLine: 560 }, spacing: { line: 480, lineRule: 'exact' } })
     if ('note' in block) return new Paragraph({ children: [new TextRun({ text: block.note, size: 21 })], spacing: { before: 80 } })
     if ('table' in block) return toTable(block.table)
     const { values, ...chart } = block.chart
-    const run = new ChartRun({ ...chart, legend: false, transformation: { width: 580, height: 230 }, series: [{ name: chart.title, values, color: 'C8161D' }] })
+    const run = new ChartRun({
+      ...chart,
+      legend: false,
+      transformation: { width: 580, height: 230 },
+      series: [{ name: chart.title, values, color: 'C8161D' }],
+    })
     return new Paragraph({ alignment: 'center', spacing: { before: 120, after: 120 }, children: [run] })
   }
 
-  const pageNumber = new Paragraph({ alignment: 'center', children: [new TextRun({ children: ['— ', PageNumber.CURRENT, ' —'], size: 21 })] })
+  const pageNumber = new Paragraph({
+    alignment: 'center',
+    children: [new TextRun({ children: ['— ', PageNumber.CURRENT, ' —'], size: 21 })],
+  })
   return Packer.toBuffer(
     new Document({
       title,
@@ -60,7 +80,10 @@ export async function writeDocument(title: string, blocks: readonly Block[]): Pr
         },
       },
       sections: [
-        { footers: { default: new Footer({ children: [pageNumber] }) }, children: [new Paragraph({ text: title, heading: 'Title' }), ...blocks.map(toElement)] },
+        {
+          footers: { default: new Footer({ children: [pageNumber] }) },
+          children: [new Paragraph({ text: title, heading: 'Title' }), ...blocks.map(toElement)],
+        },
       ],
     }),
   )

@@ -73,8 +73,17 @@ function sortKey(sort: Query['sort'], typed: string): RawBuilder<unknown> {
   return typed === '' || isPinyinQuery(typed) ? sql`m.pinyin` : sql`m.plain`
 }
 
-/** SQL: the conditions on sex, ethnicity, education and birth date. @throws DomainError INVALID if combined with `asOf` */
-function personalFilters({ gender, ethnicity, education, bornFrom, bornUntil, asOf }: Query): RawBuilder<unknown>[] {
+/** SQL: the conditions on sex, ethnicity, education and dates. @throws DomainError INVALID if combined with `asOf` */
+function personalFilters({
+  gender,
+  ethnicity,
+  education,
+  bornFrom,
+  bornUntil,
+  joinedFrom,
+  joinedUntil,
+  asOf,
+}: Query): RawBuilder<unknown>[] {
   const isAmong = (column: RawBuilder<unknown>, codes: string | undefined) =>
     codes === undefined ? [] : [sql`${column} = any(${codes.split(',')}::text[])`]
   const filters = [
@@ -83,9 +92,16 @@ function personalFilters({ gender, ethnicity, education, bornFrom, bornUntil, as
     ...isAmong(educationLevelSql, education),
     ...(bornFrom === undefined ? [] : [sql`m.born_on >= ${bornFrom}`]),
     ...(bornUntil === undefined ? [] : [sql`m.born_on <= ${bornUntil}`]),
+    ...(joinedFrom === undefined ? [] : [sql`m.joined_on >= ${`${joinedFrom}-01`}`]),
+    ...(joinedUntil === undefined ? [] : [sql`m.joined_on < ${`${joinedUntil}-01`}::date + interval '1 month'`]),
   ]
   if (asOf !== undefined && filters.length > 0)
-    throw validationError('INVALID', 'query.asOf', '历史名册不能按性别、民族、学历或出生日期筛选，请去掉日期。', 'A past roster cannot be filtered by personal details. Remove the date.')
+    throw validationError(
+      'INVALID',
+      'query.asOf',
+      '历史名册不能按性别、民族、学历等筛选，请去掉名册日期。',
+      'A past roster cannot be filtered by personal details. Remove the date.',
+    )
   return filters
 }
 

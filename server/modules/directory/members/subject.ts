@@ -28,7 +28,7 @@ export const memberDimensions: Record<string, Dimension> = {
     label: { zh: '学历', en: 'Education' },
     aliases: ['文化程度', '学历结构'],
     values: educationLevels.words,
-    valueAliases: { 1: ['硕士', '博士'], 2: ['本科'], 3: ['大专', '专科'], 4: ['中专'], 6: ['高中'] },
+    valueAliases: { 1: ['本科以上', '本科及以上'], 2: ['本科', '本科以上', '本科及以上'], 3: ['大专', '专科'], 4: ['中专'], 6: ['高中'] },
   },
   sector: sectorDimension,
 }
@@ -65,7 +65,7 @@ export const membersSubject: Subject = {
   changedNodes: branchesOfMembers,
   facts: (nodes) => sql`
     select a.organisation_id as node_id, s.day, s.until_day, s.stage, ${memberColumns}, 1 as n
-    from members.affiliation a join members.member m on m.county = a.county and m.id = a.member_id
+    from members.affiliation a join members.demographics m on m.county = a.county and m.id = a.member_id
     join organisations.organisation o on o.id = a.organisation_id
     cross join lateral (select ${memberSince} as since offset 0) j
     cross join lateral (values ('PROBATIONARY', j.since, least(a.valid_to, m.full_member_on)), ('FULL', greatest(j.since, m.full_member_on), a.valid_to)) s(stage, day, until_day)
@@ -88,6 +88,14 @@ export const membersSubject: Subject = {
       },
       sum: 'n',
     },
+    full: {
+      label: { zh: '正式党员数', en: 'Full members' },
+      aliases: ['正式党员'],
+      unit,
+      definition: { zh: '期末已转正的党员。', en: 'Full members at the end of the period.' },
+      sum: 'n',
+      where: { dimension: 'stage', values: ['FULL'] },
+    },
     probationary: {
       label: { zh: '预备党员数', en: 'Probationary members' },
       aliases: ['预备党员'],
@@ -106,7 +114,7 @@ export const membersSubject: Subject = {
     },
     minorities: {
       label: { zh: '少数民族党员数', en: 'Ethnic minority members' },
-      aliases: ['少数民族党员', '少数民族'],
+      aliases: ['少数民族党员', '少数民族', '非汉族党员'],
       unit,
       definition: { zh: '期末党员中汉族以外的党员。', en: 'Members at the end of the period who are not Han.' },
       sum: 'n',
@@ -122,9 +130,21 @@ export const membersSubject: Subject = {
     },
     graduates: {
       label: { zh: '大专及以上学历党员数', en: 'Members with college education' },
-      aliases: ['大专以上学历', '大专及以上学历', '大专以上', '大专及以上'],
+      aliases: [
+        '大专及以上学历党员',
+        '大专以上学历党员',
+        '大专以上党员',
+        '大专及以上党员',
+        '大专以上学历',
+        '大专及以上学历',
+        '大专以上',
+        '大专及以上',
+      ],
       unit,
-      definition: { zh: '期末党员中，现有学历为大学专科及以上的。', en: 'Members at the end of the period whose education today is junior college or higher.' },
+      definition: {
+        zh: '期末党员中，现有学历为大学专科及以上的。',
+        en: 'Members at the end of the period whose education today is junior college or higher.',
+      },
       sum: 'n',
       where: { dimension: 'education', values: ['1', '2', '3'] },
     },

@@ -29,14 +29,20 @@ export const organisationsSubject: Subject = {
       label: { zh: '党组织数', en: 'Organisations' },
       aliases: ['党组织'],
       unit,
-      definition: { zh: '期末已成立且未撤销的党组织，不含党小组。', en: 'Organisations that exist at the end of the period, without groups.' },
+      definition: {
+        zh: '期末已成立且未撤销的党组织，不含党小组。',
+        en: 'Organisations that exist at the end of the period, without groups.',
+      },
       sum: 'n',
     },
     branches: {
       label: { zh: '党支部数', en: 'Branches' },
       aliases: ['党支部', '支部'],
       unit,
-      definition: { zh: '期末的党支部、联合党支部和临时党支部。', en: 'Branches at the end of the period, joint and temporary ones included.' },
+      definition: {
+        zh: '期末的党支部、联合党支部和临时党支部。',
+        en: 'Branches at the end of the period, joint and temporary ones included.',
+      },
       sum: 'n',
       where: { dimension: 'kind', values: branchKinds },
     },
@@ -57,6 +63,9 @@ export const organisationsSubject: Subject = {
       where: { dimension: 'kind', values: ['GRASSROOTS_COMMITTEE'] },
     },
   },
-  dashboard: { metrics: ['organisations', 'branches', 'generalBranches', 'committees'], charts: [{ dimension: 'kind' }, { dimension: 'sector' }] },
+  dashboard: {
+    metrics: ['organisations', 'branches', 'generalBranches', 'committees'],
+    charts: [{ dimension: 'kind' }, { dimension: 'sector' }],
+  },
   records: { mayRead: () => true, link: ({ nodeId }) => ({ path: `/o/${nodeId}`, applies: ['unit'] }) },
 }

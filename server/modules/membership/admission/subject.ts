@@ -24,14 +24,17 @@ export const admissionSubject: Subject = {
       where (county, organisation_id) in (${nodes}) and kind in ('ADMITTED', 'MADE_FULL', 'DISQUALIFIED')
       union all select w.county, w.organisation_id, w.member_id, k.opened_on, 'APPLIED'
       from admission.way w join cases.case k on k.county = w.county and k.id = w.id where (w.county, w.organisation_id) in (${nodes})) c
-    join members.member m on m.county = c.county and m.id = c.member_id join organisations.organisation o on o.id = c.organisation_id`,
+    join members.demographics m on m.county = c.county and m.id = c.member_id join organisations.organisation o on o.id = c.organisation_id`,
   dimensions: memberDimensions,
   metrics: {
     admitted: {
       label: { zh: '新发展党员数', en: 'New members' },
-      aliases: ['发展党员', '发展党员数', '新发展党员', '新党员', '入党', 'admissions', 'admitted'],
+      aliases: ['发展党员', '发展党员数', '新发展党员', '新党员', '入党人数', 'admissions', 'admitted'],
       unit,
-      definition: { zh: '期内接收的预备党员，按支部大会通过之日统计。年龄按当月计算。', en: 'People admitted in the period, by the day of the branch’s vote. Age is as of that month.' },
+      definition: {
+        zh: '期内接收的预备党员，按支部大会通过之日统计。年龄按当月计算。',
+        en: 'People admitted in the period, by the day of the branch’s vote. Age is as of that month.',
+      },
       sum: 'admitted',
     },
     applied: {
@@ -45,7 +48,10 @@ export const admissionSubject: Subject = {
       label: { zh: '转正党员数', en: 'Made full members' },
       aliases: ['转正', '转正党员', '预备党员转正'],
       unit,
-      definition: { zh: '期内在平台办理转正的预备党员。', en: 'Probationary members whose full membership was recorded for a day in the period.' },
+      definition: {
+        zh: '期内在平台办理转正的预备党员。',
+        en: 'Probationary members whose full membership was recorded for a day in the period.',
+      },
       sum: 'made_full',
     },
     disqualified: {
@@ -76,6 +82,20 @@ export const admissionSubject: Subject = {
   },
   records: {
     mayRead: (ctx) => holds(ctx.post.role, 'read:member'),
-    link: ({ nodeId }) => ({ path: `/o/${nodeId}/admissions`, applies: ['unit'] }),
+    // The roster has those who joined in the period and are still members here, so it can differ from the figure.
+    link: ({ nodeId, metric, from, until, values: { gender, ethnicity, education } }) =>
+      metric.startsWith('admitted')
+        ? {
+            path: `/o/${nodeId}/members`,
+            query: {
+              joinedFrom: from,
+              joinedUntil: until,
+              gender: gender?.join(),
+              ethnicity: ethnicity?.join(),
+              education: education?.join(),
+            },
+            applies: ['unit', 'period', 'gender', 'ethnicity', 'education'],
+          }
+        : { path: `/o/${nodeId}/admissions`, applies: ['unit'] },
   },
 }

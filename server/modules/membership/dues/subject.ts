@@ -42,7 +42,7 @@ export const duesSubject: Subject = {
     },
     payers: {
       label: { zh: '交费党员数', en: 'Members who paid' },
-      aliases: ['交费人数', '交纳党费人数'],
+      aliases: ['交费人数', '交党费人数', '缴费人数', '缴纳党费人数', '交纳党费人数'],
       unit: { zh: '名', en: '' },
       definition: { zh: '期内有交纳记录的党员，每人只计一次。', en: 'Members with a payment in the period, each counted once.' },
       distinct: 'person',

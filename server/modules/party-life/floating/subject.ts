@@ -10,6 +10,10 @@ import { isAbsenceOver } from './rows.ts'
 const unknown = { UNKNOWN: { zh: '未登记', en: 'Not registered' } }
 const unit = { zh: '名', en: '' }
 
+const provinceShortNames = Object.fromEntries(
+  Object.entries(otherProvinces.words).map(([code, { zh }]) => [`to${code}`, [zh.replace(/(省|市|(壮族|回族|维吾尔)?自治区)$/, '')]]),
+)
+
 /** The prefectures of the own province, then the other provinces. */
 async function listDestinations(ctx: Context): Promise<Record<string, LocalizedText>> {
   const prefectures = await ctx.query(sql<{ code: string; name: string }>`
@@ -49,10 +53,15 @@ export const floatingSubject: Subject = {
         union all select m.county, m.id, m.organisation_id, a.valid_from, 'UNKNOWN', null, 0, null
         from members.member m join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
         where (m.county, m.organisation_id) in (${nodes}) and ${isUnregistered}) f
-      join members.member m on m.county = f.county and m.id = f.member_id join organisations.organisation o on o.id = f.organisation_id`
+      join members.demographics m on m.county = f.county and m.id = f.member_id join organisations.organisation o on o.id = f.organisation_id`
   },
   dimensions: {
-    destination: { label: { zh: '流入地', en: 'Destination' }, aliases: ['流向', '去向', '流动去向'], values: listDestinations },
+    destination: {
+      label: { zh: '流入地', en: 'Destination' },
+      aliases: ['流向', '去向', '流动去向'],
+      values: listDestinations,
+      valueAliases: provinceShortNames,
+    },
     distance: {
       label: { zh: '流动范围', en: 'Distance' },
       values: {
@@ -69,7 +78,7 @@ export const floatingSubject: Subject = {
   metrics: {
     floating: {
       label: { zh: '流出党员数', en: 'Members away' },
-      aliases: ['流动党员', '流动党员数', '流出党员', '外出党员', 'floating members'],
+      aliases: ['流动党员', '流动党员数', '流出党员', '外出党员', '流出', '外出', '党员', 'floating members'],
       unit,
       definition: {
         zh: '期末外出未返回的党员，按流出地党组织统计，含名册标记外出但未登记的。',
@@ -80,7 +89,10 @@ export const floatingSubject: Subject = {
     otherProvince: {
       label: { zh: '跨省流动党员数', en: 'In another province' },
       unit,
-      definition: { zh: '期末流出党员中，流入地在外省的。', en: 'Members away at the end of the period whose destination is another province.' },
+      definition: {
+        zh: '期末流出党员中，流入地在外省的。',
+        en: 'Members away at the end of the period whose destination is another province.',
+      },
       sum: 'n',
       where: { dimension: 'distance', values: ['PROVINCE'] },
     },
@@ -88,7 +100,10 @@ export const floatingSubject: Subject = {
       label: { zh: '已报到党员数', en: 'Reported to a host' },
       aliases: ['已报到'],
       unit,
-      definition: { zh: '期末流出党员中，目前由流入地党组织管理的。', en: 'Members away at the end of the period who have a host organisation today.' },
+      definition: {
+        zh: '期末流出党员中，目前由流入地党组织管理的。',
+        en: 'Members away at the end of the period who have a host organisation today.',
+      },
       sum: 'hosted',
     },
     hostedShare: {
@@ -121,7 +136,10 @@ export const qualityRules: readonly QualityRule[] = [
     key: 'floating.unregistered',
     kind: 'CONTRADICTORY',
     label: { zh: '名册标记为外出，但没有外出登记', en: 'Marked as away without a registration' },
-    remedy: { zh: '仍在外地的，请办理外出登记；已返回的，请更正名册。', en: 'Register the absence, or correct the roster if the member is back.' },
+    remedy: {
+      zh: '仍在外地的，请办理外出登记；已返回的，请更正名册。',
+      en: 'Register the absence, or correct the roster if the member is back.',
+    },
     listens,
     findings: (nodes) => sql`
       select m.organisation_id as node_id, m.id as record_id, m.name from members.member m where (m.county, m.organisation_id) in (${nodes}) and ${isUnregistered}`,

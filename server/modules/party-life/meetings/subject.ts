@@ -58,7 +58,10 @@ export const meetingsSubject: Subject = {
       label: { zh: '组织生活场次', en: 'Meetings' },
       aliases: ['组织生活', '会议', '会议场次'],
       unit: { zh: '场', en: '' },
-      definition: { zh: '期内召开且已确认的会议和活动。合并召开的计为一场。', en: 'Confirmed meetings held in the period. A combined meeting counts once.' },
+      definition: {
+        zh: '期内召开且已确认的会议和活动。合并召开的计为一场。',
+        en: 'Confirmed meetings held in the period. A combined meeting counts once.',
+      },
       sum: 'n',
     },
     requiredMeetings: {
@@ -83,7 +86,10 @@ export const meetingsSubject: Subject = {
       label: { zh: '实到人次', en: 'Attendance' },
       aliases: ['实到', '实到人数', '参会人次', '参加人次'],
       unit: personTimes,
-      definition: { zh: '期内已确认会议和活动的实到人次，含线上参会。', en: 'Attendance at the confirmed meetings of the period, online included.' },
+      definition: {
+        zh: '期内已确认会议和活动的实到人次，含线上参会。',
+        en: 'Attendance at the confirmed meetings of the period, online included.',
+      },
       sum: 'present',
     },
     attendanceRate: {
@@ -97,7 +103,10 @@ export const meetingsSubject: Subject = {
     activeOrganisations: {
       label: { zh: '开展活动的党组织数', en: 'Organisations that met' },
       unit: { zh: '个', en: '' },
-      definition: { zh: '期内至少有一场已确认会议或活动的党组织，每个只计一次。', en: 'Organisations with a confirmed meeting in the period, each counted once.' },
+      definition: {
+        zh: '期内至少有一场已确认会议或活动的党组织，每个只计一次。',
+        en: 'Organisations with a confirmed meeting in the period, each counted once.',
+      },
       distinct: 'node',
     },
   },

@@ -57,7 +57,8 @@ export const studyCreditsProjection: Projection = {
     for (const [county, inCounty] of Map.groupBy(touched, (event) => event.county)) {
       await recomputeCredits(ctx, county, [...new Set(inCounty.map(({ subjectId }) => subjectId))])
     }
-    for (const { county, nodeId, path, subjectId } of touched) ctx.emit({ type: 'study.credits.recomputed', county, nodeId, path, subjectId })
+    for (const { county, nodeId, path, subjectId } of touched)
+      ctx.emit({ type: 'study.credits.recomputed', county, nodeId, path, subjectId })
   },
   async reset(ctx) {
     await ctx.query(sql`delete from study.learned`)

@@ -14,10 +14,10 @@ const unit = { zh: '件', en: '' }
 
 async function listItemNames(ctx: Context): Promise<Record<string, LocalizedText>> {
   const items = [...(await listLatestItems(ctx)).values()].map(({ code, name }) => [procedureCodeOf(code), name] as const)
-  return Object.fromEntries([...items, ...kinds.flatMap((kind) => (findProcedure(kind) ? [[kind, findProcedure(kind)?.words]] : []))]) as Record<
-    string,
-    LocalizedText
-  >
+  return Object.fromEntries([
+    ...items,
+    ...kinds.flatMap((kind) => (findProcedure(kind) ? [[kind, findProcedure(kind)?.words]] : [])),
+  ]) as Record<string, LocalizedText>
 }
 
 /** The cost of one trip in 分, for each period of the rule in this county. */
@@ -41,7 +41,10 @@ export const servicesSubject: Subject = {
       ctx,
       cases.map(({ subjectId }) => subjectId),
     )
-    return [...imports.map(({ nodeId }) => ({ nodeId })), ...receivers.map(({ organisationId, since }) => ({ nodeId: organisationId, since }))]
+    return [
+      ...imports.map(({ nodeId }) => ({ nodeId })),
+      ...receivers.map(({ organisationId, since }) => ({ nodeId: organisationId, since })),
+    ]
   },
   async facts(nodes, { ctx, county, since }) {
     const items = [...(await listLatestItems(ctx)).values()]
@@ -87,7 +90,10 @@ export const servicesSubject: Subject = {
       label: { zh: '办结件数', en: 'Cases closed' },
       aliases: ['办结', '办结量', '办结数'],
       unit,
-      definition: { zh: '期内办结的群众办件，含不予办理和已撤回的。', en: 'Residents’ cases closed in the period, rejected and withdrawn ones included.' },
+      definition: {
+        zh: '期内办结的群众办件，含不予办理和已撤回的。',
+        en: 'Residents’ cases closed in the period, rejected and withdrawn ones included.',
+      },
       sum: 'closed',
     },
     averageDays: {
@@ -114,14 +120,20 @@ export const servicesSubject: Subject = {
       label: { zh: '少跑次数', en: 'Trips saved' },
       aliases: ['少跑路'],
       unit: { zh: '次', en: '' },
-      definition: { zh: '期内办成的办件比原办理方式少跑的次数。', en: 'Trips that the cases completed in the period saved against the former way.' },
+      definition: {
+        zh: '期内办成的办件比原办理方式少跑的次数。',
+        en: 'Trips that the cases completed in the period saved against the former way.',
+      },
       sum: 'trips',
       people: 'closed',
     },
     days: {
       label: { zh: '办理总天数', en: 'Total days to close' },
       unit: { zh: '天', en: 'days' },
-      definition: { zh: '期内办结件从受理到办结的自然日之和，当日办结计 0 天。', en: 'Calendar days from opening to closing, summed over the cases closed in the period.' },
+      definition: {
+        zh: '期内办结件从受理到办结的自然日之和，当日办结计 0 天。',
+        en: 'Calendar days from opening to closing, summed over the cases closed in the period.',
+      },
       sum: 'days',
       people: 'closed',
     },

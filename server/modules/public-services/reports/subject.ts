@@ -33,7 +33,8 @@ export const reportsSubject: Subject = {
   ofAgencies: true,
   countsPeople: true,
   listens: ['cases.'],
-  changedNodes: async (ctx, events) => (await countedAt(ctx, events)).map(({ organisationId, since }) => ({ nodeId: organisationId, since })),
+  changedNodes: async (ctx, events) =>
+    (await countedAt(ctx, events)).map(({ organisationId, since }) => ({ nodeId: organisationId, since })),
   facts: (nodes, { since }) => sql`
     select g.id as node_id, (r.made_at at time zone 'Asia/Shanghai')::date as day, r.category, r.source, 1 as n,
       ${sql.join(Object.entries(conditions).map(([name, holds]) => sql`((${holds}) is true)::int as ${sql.id(name)}`))}
@@ -44,7 +45,11 @@ export const reportsSubject: Subject = {
       aliases: ['类别', '类型'],
       values: Object.fromEntries(categories.map(({ code, words }) => [code, words])),
     },
-    source: { label: { zh: '来源', en: 'Source' }, aliases: ['渠道'], values: { ...sources.words, PHONE: { zh: '手机端', en: 'Mobile app' } } },
+    source: {
+      label: { zh: '来源', en: 'Source' },
+      aliases: ['渠道'],
+      values: { ...sources.words, PHONE: { zh: '手机端', en: 'Mobile app' } },
+    },
   },
   metrics: {
     received: count(
@@ -54,7 +59,13 @@ export const reportsSubject: Subject = {
       'Reports received in the period, including duplicate, withdrawn and rejected ones.',
       ['随手拍', '群众诉求', 'reports'],
     ),
-    closed: count('closed', { zh: '已结案数', en: 'Reports closed' }, '期内接收的事件中，目前已结案的。', 'Reports of the period that are closed today.', ['结案']),
+    closed: count(
+      'closed',
+      { zh: '已结案数', en: 'Reports closed' },
+      '期内接收的事件中，目前已结案的。',
+      'Reports of the period that are closed today.',
+      ['结案'],
+    ),
     repeated: count(
       'repeated',
       { zh: '重复反映数', en: 'Recurring reports' },
@@ -62,15 +73,56 @@ export const reportsSubject: Subject = {
       'Reports of the period about an issue recently resolved at the same place.',
       ['重复反映'],
     ),
-    judged: count('judged', { zh: '反映人已确认数', en: 'Outcomes confirmed' }, '反映人已确认是否解决的事件。', 'Reports whose reporter said whether the issue is solved.'),
-    solved: count('solved', { zh: '已解决数', en: 'Reports solved' }, '反映人确认已解决的事件。', 'Reports that the reporter confirmed as solved.'),
-    rated: count('rated', { zh: '已评价数', en: 'Reports rated' }, '反映人已评价或确认未解决的事件。', 'Reports that were rated or confirmed as unsolved.'),
-    satisfied: count('satisfied', { zh: '满意数', en: 'Reporters satisfied' }, '已解决且评价为满意或基本满意的事件。', 'Solved reports rated good or fair.'),
-    closedRate: rate(['closed', 'received'], { zh: '结案率', en: 'Closure rate' }, '已结案数除以接收数。', 'Reports closed divided by reports received.'),
-    solvedRate: rate(['solved', 'judged'], { zh: '解决率', en: 'Resolution rate' }, '已解决数除以反映人已确认数。', 'Reports solved divided by outcomes confirmed.'),
-    satisfiedRate: rate(['satisfied', 'rated'], { zh: '满意率', en: 'Satisfaction rate' }, '满意数除以已评价数。', 'Reporters satisfied divided by reports rated.'),
+    judged: count(
+      'judged',
+      { zh: '反映人已确认数', en: 'Outcomes confirmed' },
+      '反映人已确认是否解决的事件。',
+      'Reports whose reporter said whether the issue is solved.',
+    ),
+    solved: count(
+      'solved',
+      { zh: '已解决数', en: 'Reports solved' },
+      '反映人确认已解决的事件。',
+      'Reports that the reporter confirmed as solved.',
+    ),
+    rated: count(
+      'rated',
+      { zh: '已评价数', en: 'Reports rated' },
+      '反映人已评价或确认未解决的事件。',
+      'Reports that were rated or confirmed as unsolved.',
+    ),
+    satisfied: count(
+      'satisfied',
+      { zh: '满意数', en: 'Reporters satisfied' },
+      '已解决且评价为满意或基本满意的事件。',
+      'Solved reports rated good or fair.',
+    ),
+    closedRate: {
+      aliases: ['办结率'],
+      ...rate(
+        ['closed', 'received'],
+        { zh: '结案率', en: 'Closure rate' },
+        '已结案数除以接收数。',
+        'Reports closed divided by reports received.',
+      ),
+    },
+    solvedRate: rate(
+      ['solved', 'judged'],
+      { zh: '解决率', en: 'Resolution rate' },
+      '已解决数除以反映人已确认数。',
+      'Reports solved divided by outcomes confirmed.',
+    ),
+    satisfiedRate: rate(
+      ['satisfied', 'rated'],
+      { zh: '满意率', en: 'Satisfaction rate' },
+      '满意数除以已评价数。',
+      'Reporters satisfied divided by reports rated.',
+    ),
   },
-  dashboard: { metrics: ['received', 'closedRate', 'solvedRate', 'satisfiedRate'], charts: [{ dimension: 'category' }, { dimension: 'source' }] },
+  dashboard: {
+    metrics: ['received', 'closedRate', 'solvedRate', 'satisfiedRate'],
+    charts: [{ dimension: 'category' }, { dimension: 'source' }],
+  },
   records: {
     // Above county level, offices see only figures.
     mayRead: async (ctx) => isAgency(ctx.post.node) && !ctx.post.node.county.endsWith('00') && (await isCentre(ctx, ctx.post.node)),

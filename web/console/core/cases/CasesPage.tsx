@@ -48,7 +48,10 @@ export function CasesPage() {
   const below = isAgency || q !== undefined ? undefined : 'yes'
   // A figure in the data centre links to the cases of one lower office, month or procedure.
   const [at = organisationId, month, procedure] = ['at', 'month', 'procedure'].map((name) => (isCounted ? address.get(name) : undefined))
-  const request = usePagedOperation(listCases, { params: { organisationId: at }, query: { view, system, area, q, below, month, procedure, limit: 50 } })
+  const request = usePagedOperation(listCases, {
+    params: { organisationId: at },
+    query: { view, system, area, q, below, month, procedure, limit: 50 },
+  })
   const rows = request.data?.items ?? []
   const open = address.get('case')
   const opening = address.get('new') !== undefined

@@ -40,7 +40,7 @@ function Workspace({ model }: { model: Model }): ReactElement {
   const isUnanswerable = text === undefined ? linked !== undefined && parsed === undefined : !reading.data?.question
   const show = (next: Question, analysisId = savedId) => navigate(analysisPath(next, analysisId))
   return (
-    <div className="page overview analysis">
+    <div className="page overview">
       <AskBox text={text} busy={reading.isLoading} onAsk={(ask) => navigate(`/analysis?${new URLSearchParams({ ask }).toString()}`)} />
       {text !== undefined && reading.data && <InterpretationView interpretation={reading.data} />}
       <FormError problem={reading.error} />
@@ -74,12 +74,22 @@ function Result({ question: edited, saved, onQuestion }: ResultProps): ReactElem
       <AnswerBoundary request={request}>
         {(answer) => {
           const title = saved?.title ?? t(answer.title)
-          const options = displays.map((value) => ({ value, label: t(displays.words[value]), disabled: value !== 'TABLE' && chartKindOf(answer, value) !== value }))
+          const options = displays.map((value) => ({
+            value,
+            label: t(displays.words[value]),
+            disabled: value !== 'TABLE' && chartKindOf(answer, value) !== value,
+          }))
           return (
             <section className="stack" aria-label={t('analytics.result')}>
               <header>
                 <h2>{title}</h2>
-                <AnswerActions question={question} answer={answer} title={title} saved={saved} onSaved={(analysis) => onQuestion(analysis.question, analysis.id)} />
+                <AnswerActions
+                  question={question}
+                  answer={answer}
+                  title={title}
+                  saved={saved}
+                  onSaved={(analysis) => onQuestion(analysis.question, analysis.id)}
+                />
               </header>
               <div className="answer-about">
                 <ScopeTrail answer={answer} onOpenUnit={(unitId) => change({ unitId })} />
@@ -90,9 +100,17 @@ function Result({ question: edited, saved, onQuestion }: ResultProps): ReactElem
               </div>
               {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: answer.trail[0]?.name })}</p>}
               <div className="toolbar">
-                <Segmented aria-label={t('analytics.display')} value={question.display} options={options} onChange={(display) => change({ display })} />
+                <Segmented
+                  aria-label={t('analytics.display')}
+                  value={question.display}
+                  options={options}
+                  onChange={(display) => change({ display })}
+                />
                 {question.dimensions.length > 1 && (
-                  <Button icon={<SwapOutlined aria-hidden />} onClick={() => change({ dimensions: [...question.dimensions.slice(1), ...question.dimensions.slice(0, 1)] })}>
+                  <Button
+                    icon={<SwapOutlined aria-hidden />}
+                    onClick={() => change({ dimensions: [...question.dimensions.slice(1), ...question.dimensions.slice(0, 1)] })}
+                  >
                     {t('analytics.swap')}
                   </Button>
                 )}

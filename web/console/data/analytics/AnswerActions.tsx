@@ -5,6 +5,7 @@ import { type Analysis, exportAnswer } from '#contract/data/analytics'
 import { describePeriod, figureLabels, hasHiddenFigures } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { callForFile } from '../../../shared/client.ts'
+import { listChartNotes } from '../../../shared/data/analytics/AnswerChart.tsx'
 import { toChartData } from '../../../shared/data/analytics/chartData.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
@@ -31,10 +32,16 @@ export function AnswerActions({ question, answer, title, saved, onSaved }: Answe
   const [showsLink, setShowsLink] = useState(false)
   const download = useFileDownload(async (format: 'xlsx' | 'png') => {
     if (format === 'xlsx') return callForFile(exportAnswer, { body: { question, title: title.slice(0, 60) } })
-    const notes = [answer.trail.at(-1)?.name, describePeriod(answer, language), ...answer.conditions.map((each) => t(each))]
+    const chart = toChartData(answer, question.display, language)
+    const notes = [
+      answer.trail.at(-1)?.name,
+      describePeriod(answer, language),
+      ...answer.conditions.map((each) => t(each)),
+      ...listChartNotes(chart),
+    ]
     const subtitle = [...notes, ...(hasHiddenFigures(answer) ? [t(figureLabels.hiddenNote)] : [])].join('　')
     const { renderPng } = await import('../../../shared/data/analytics/drawChart.ts')
-    return new File([await renderPng(toChartData(answer, question.display, language), title, subtitle, language)], `${title}.png`, { type: 'image/png' })
+    return new File([await renderPng(chart, title, subtitle, language)], `${title}.png`, { type: 'image/png' })
   })
   // The clipboard needs HTTPS and the user's permission. Without them the link is shown.
   const copyLink = () =>
@@ -61,7 +68,15 @@ export function AnswerActions({ question, answer, title, saved, onSaved }: Answe
         </Button>
       </span>
       <FormError problem={download.problem} />
-      {showsLink && <input className="shown-link" readOnly aria-label={t('analytics.copyLink')} value={link} onFocus={({ target }) => target.select()} />}
+      {showsLink && (
+        <input
+          className="shown-link"
+          readOnly
+          aria-label={t('analytics.copyLink')}
+          value={link}
+          onFocus={({ target }) => target.select()}
+        />
+      )}
       {savingId !== undefined && (
         <Modal open title={t('analytics.save')} footer={null} onCancel={close}>
           <SaveForm

@@ -57,13 +57,21 @@ export function AnswerCard({ title, question, analysisId, onOpenUnit }: AnswerCa
   )
   return (
     <Card className="overview-panel answer-card" title={<h2>{title}</h2>} extra={extra}>
-      <AnswerBoundary request={request}>{(answer) => <AnswerView question={question} answer={answer} onOpenUnit={onOpenUnit} />}</AnswerBoundary>
+      <AnswerBoundary request={request}>
+        {(answer) => <AnswerView question={question} answer={answer} onOpenUnit={onOpenUnit} />}
+      </AnswerBoundary>
     </Card>
   )
 }
 
 /** The units from the viewer's own down to the counted one. */
-export function ScopeTrail({ answer: { trail }, onOpenUnit }: { answer: Answer; onOpenUnit: (unitId: string | undefined) => void }): ReactElement {
+export function ScopeTrail({
+  answer: { trail },
+  onOpenUnit,
+}: {
+  answer: Answer
+  onOpenUnit: (unitId: string | undefined) => void
+}): ReactElement {
   const t = useT()
   const items = trail.map(({ id, name }, n) => ({
     key: id,

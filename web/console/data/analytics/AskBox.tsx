@@ -1,11 +1,19 @@
-import { Input, Tag } from 'antd'
+import { Alert, Input, Tag } from 'antd'
 import type { ReactElement } from 'react'
 import type { Interpretation } from '#contract/data/analytics'
 import { useT } from '../../../shared/i18n.ts'
 import { usePermission } from '../../ui/permissions.ts'
 
 /** A search box for a question in words. */
-export function AskBox({ text, busy = false, onAsk }: { text?: string | undefined; busy?: boolean; onAsk: (text: string) => void }): ReactElement {
+export function AskBox({
+  text,
+  busy = false,
+  onAsk,
+}: {
+  text?: string | undefined
+  busy?: boolean
+  onAsk: (text: string) => void
+}): ReactElement {
   const t = useT()
   const isParty = usePermission()('read:organisation')
   return (
@@ -25,7 +33,11 @@ export function AskBox({ text, busy = false, onAsk }: { text?: string | undefine
 }
 
 /** Shows which parts of the text were understood, and which had no effect. */
-export function InterpretationView({ interpretation: { question, understood, ignored } }: { interpretation: Interpretation }): ReactElement {
+export function InterpretationView({
+  interpretation: { question, understood, ignored },
+}: {
+  interpretation: Interpretation
+}): ReactElement {
   const t = useT()
   return (
     <div className="interpretation" role="status">
@@ -39,7 +51,13 @@ export function InterpretationView({ interpretation: { question, understood, ign
           ))}
         </p>
       )}
-      {ignored.length > 0 && <p className="note">{t(question === null ? 'analytics.ask.unknown' : 'analytics.ask.ignored', { text: ignored.join('、') })}</p>}
+      {ignored.length > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          title={t(question === null ? 'analytics.ask.unknown' : 'analytics.ask.ignored', { text: ignored.join('、') })}
+        />
+      )}
     </div>
   )
 }

@@ -15,7 +15,14 @@ const tones = { SENSITIVE: 'late', PERSONAL: 'wait', INTERNAL: 'calm' } as const
 export function CataloguePage(): ReactElement {
   const t = useT()
   const request = useOperation(listCatalogue, {}, { staleTime: Infinity })
-  const filters = useFilters({ sensitivity: { type: 'one of', label: t('analytics.catalogue.sensitivity'), none: t('analytics.catalogue.anySensitivity'), options: sensitivities } })
+  const filters = useFilters({
+    sensitivity: {
+      type: 'one of',
+      label: t('analytics.catalogue.sensitivity'),
+      none: t('analytics.catalogue.anySensitivity'),
+      options: sensitivities,
+    },
+  })
   const items = request.data?.items.filter(({ sensitivity }) => (filters.chosen.sensitivity ?? sensitivity) === sensitivity)
   return (
     <ListPage
@@ -28,7 +35,11 @@ export function CataloguePage(): ReactElement {
         { key: 'name', title: t('analytics.catalogue.name'), cell: ({ label }) => <b>{t(label)}</b> },
         { key: 'table', title: t('analytics.catalogue.tables'), hideWhenNarrow: true, cell: ({ table }) => table },
         { key: 'owner', title: t('analytics.catalogue.owner'), cell: ({ owner }) => t(owner) },
-        { key: 'sensitivity', title: t('analytics.catalogue.sensitivity'), cell: ({ sensitivity }) => <StatusBadge tone={tones[sensitivity]}>{t(sensitivities.words[sensitivity])}</StatusBadge> },
+        {
+          key: 'sensitivity',
+          title: t('analytics.catalogue.sensitivity'),
+          cell: ({ sensitivity }) => <StatusBadge tone={tones[sensitivity]}>{t(sensitivities.words[sensitivity])}</StatusBadge>,
+        },
         { key: 'columns', title: t('analytics.catalogue.columns'), number: true, cell: ({ columns }) => columns.length },
       ]}
       panes={{
@@ -66,8 +77,16 @@ function TablePane({ table: { table, owner, sensitivity, description, subjects, 
         idOf={({ name }) => name}
         columns={[
           { key: 'name', title: t('analytics.catalogue.columns'), cell: ({ name }) => name },
-          { key: 'type', title: t('analytics.catalogue.type'), cell: ({ type, isEncrypted }) => (isEncrypted ? t('analytics.catalogue.encrypted') : type) },
-          { key: 'required', title: t('analytics.catalogue.required'), cell: ({ isRequired }) => t(isRequired ? 'console.yes' : 'console.no') },
+          {
+            key: 'type',
+            title: t('analytics.catalogue.type'),
+            cell: ({ type, isEncrypted }) => (isEncrypted ? t('analytics.catalogue.encrypted') : type),
+          },
+          {
+            key: 'required',
+            title: t('analytics.catalogue.required'),
+            cell: ({ isRequired }) => t(isRequired ? 'console.yes' : 'console.no'),
+          },
           { key: 'description', title: t('analytics.catalogue.description'), cell: (column) => column.description },
         ]}
       />

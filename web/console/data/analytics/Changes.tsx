@@ -4,7 +4,15 @@ import { type Comparison, comparisons, type Figure, type MetricInfo } from '#con
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 
 /** The changes of a figure against earlier periods. They have no colour, because more is not always better. */
-export function Changes({ figure, metric, compare }: { figure: Figure; metric: MetricInfo; compare: readonly Comparison[] }): ReactElement | null {
+export function Changes({
+  figure,
+  metric,
+  compare,
+}: {
+  figure: Figure
+  metric: MetricInfo
+  compare: readonly Comparison[]
+}): ReactElement | null {
   const t = useT()
   const language = useLanguage()
   if (compare.length === 0) return null

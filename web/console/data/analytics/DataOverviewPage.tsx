@@ -45,7 +45,11 @@ function Overview({ model: { subjects } }: { model: Model }): ReactElement {
       )}
       <div className="overview-columns">
         {featured?.dashboard.charts.slice(0, 2).map(({ title, dimensions, metrics }) => (
-          <AnswerCard key={title.zh} title={t(title)} question={createQuestion({ subject: featured.key, dimensions, metrics, display: 'BAR' })} />
+          <AnswerCard
+            key={title.zh}
+            title={t(title)}
+            question={createQuestion({ subject: featured.key, dimensions, metrics, display: 'BAR' })}
+          />
         ))}
         {isParty && <QualityPanel />}
         <CataloguePanel subjects={subjects} />
@@ -56,7 +60,9 @@ function Overview({ model: { subjects } }: { model: Model }): ReactElement {
 
 /** A line through the monthly values, without axes. Hidden months are left out. */
 function Sparkline({ answer }: { answer: Answer }): ReactElement {
-  const values = answer.rows.slice(0, -1).flatMap(({ figures: [figure] }, month) => (typeof figure?.value === 'number' ? [{ month, value: figure.value }] : []))
+  const values = answer.rows
+    .slice(0, -1)
+    .flatMap(({ figures: [figure] }, month) => (typeof figure?.value === 'number' ? [{ month, value: figure.value }] : []))
   const [least, most] = [Math.min(...values.map(({ value }) => value)), Math.max(...values.map(({ value }) => value))]
   const points = values.map(({ month, value }) => `${month * 10},${most === least ? 14 : 26 - (24 * (value - least)) / (most - least)}`)
   return (
@@ -68,7 +74,13 @@ function Sparkline({ answer }: { answer: Answer }): ReactElement {
 
 function SubjectTile({ subject: { key, label, isStock, dashboard } }: { subject: SubjectInfo }): ReactElement {
   const t = useT()
-  const question = createQuestion({ subject: key, metrics: dashboard.metrics.slice(0, 1), dimensions: ['month'], period: 'LAST_12_MONTHS', compare: ['lastYear'] })
+  const question = createQuestion({
+    subject: key,
+    metrics: dashboard.metrics.slice(0, 1),
+    dimensions: ['month'],
+    period: 'LAST_12_MONTHS',
+    compare: ['lastYear'],
+  })
   const request = useAnswer(question)
   const { data: answer } = request
   if (answer === undefined)

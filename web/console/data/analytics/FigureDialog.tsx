@@ -29,7 +29,9 @@ export function FigureDialog({ question, answer, cell, onClose }: FigureDialogPr
   const [metric, figure] = [answer.metrics[cell.metric], createFigureLookup(answer)(...cell.keys)[cell.metric]]
   if (metric === undefined || figure === undefined) return null
   const narrowed = narrowQuestion(question, answer, cell)
-  const groups = answer.dimensions.flatMap(({ label, values }, n) => values.flatMap((value) => (value.key === cell.keys[n] ? [[t(label), nameOf(value, language)] as const] : [])))
+  const groups = answer.dimensions.flatMap(({ label, values }, n) =>
+    values.flatMap((value) => (value.key === cell.keys[n] ? [[t(label), nameOf(value, language)] as const] : [])),
+  )
   return (
     <Modal open title={t(metric.label)} onCancel={onClose} footer={<Button onClick={onClose}>{t('analytics.close')}</Button>}>
       <div className="stack">
@@ -64,7 +66,9 @@ function RecordsLink({ question }: { question: Question }): ReactElement | null 
   return (
     <p>
       <Link href={data.href}>{t('analytics.records.open')}</Link>
-      {data.ignored.length > 0 && <span className="quiet">　{t('analytics.records.ignored', { names: data.ignored.map((each) => t(each)).join('、') })}</span>}
+      {data.ignored.length > 0 && (
+        <span className="quiet">　{t('analytics.records.ignored', { names: data.ignored.map((each) => t(each)).join('、') })}</span>
+      )}
     </p>
   )
 }

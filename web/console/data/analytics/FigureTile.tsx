@@ -27,12 +27,15 @@ export function FigureTile({ question, answer, metric: index, children }: Figure
       <button type="button" onClick={() => setOpen(true)}>
         <span className="quiet">{t(metric.label)}</span>
         <span className="figure-value">
-          <b data-none={figure.value === null ? '' : undefined}>{formatFigure(figure, metric, language)}</b> {figure.value !== null && unitOf(metric, language)}
+          <b data-none={figure.value === null ? '' : undefined}>{formatFigure(figure, metric, language)}</b>{' '}
+          {figure.value !== null && unitOf(metric, language)}
         </span>
       </button>
       <Changes figure={figure} metric={metric} compare={answer.compare} />
       {children}
-      {isOpen && <FigureDialog question={question} answer={answer} cell={{ keys: total.keys, metric: index }} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <FigureDialog question={question} answer={answer} cell={{ keys: total.keys, metric: index }} onClose={() => setOpen(false)} />
+      )}
     </Card>
   )
 }

@@ -9,7 +9,8 @@ import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 
 /** Drops the filters that have no value yet. */
-export const completeFilters = (filters: readonly Filter[]): Filter[] => filters.filter(({ values, min, max }) => (values ?? min ?? max) !== undefined)
+export const completeFilters = (filters: readonly Filter[]): Filter[] =>
+  filters.filter(({ values, min, max }) => (values ?? min ?? max) !== undefined)
 
 interface FiltersFieldProps {
   subject: SubjectInfo
@@ -25,7 +26,8 @@ export function FiltersField({ subject: { dimensions }, filters, onFilters }: Fi
   return (
     <div className="filters-field">
       {filters.map((filter) => {
-        const { label = { zh: filter.dimension, en: filter.dimension }, values = [] } = dimensions.find(({ key }) => key === filter.dimension) ?? {}
+        const { label = { zh: filter.dimension, en: filter.dimension }, values = [] } =
+          dimensions.find(({ key }) => key === filter.dimension) ?? {}
         const ageField = (end: 'min' | 'max') => (
           <NumberField
             aria-label={t(`analytics.age.${end}`)}
@@ -55,7 +57,13 @@ export function FiltersField({ subject: { dimensions }, filters, onFilters }: Fi
                 onChange={(chosen: string[]) => rows.set(filter, { values: chosen.length === 0 ? undefined : chosen })}
               />
             )}
-            <Button type="text" size="small" icon={<CloseOutlined aria-hidden />} aria-label={t('console.removeNamed', { name: t(label) })} onClick={() => rows.remove(filter)} />
+            <Button
+              type="text"
+              size="small"
+              icon={<CloseOutlined aria-hidden />}
+              aria-label={t('console.removeNamed', { name: t(label) })}
+              onClick={() => rows.remove(filter)}
+            />
           </div>
         )
       })}

@@ -17,7 +17,12 @@ export function MetricLibraryPage(): ReactElement {
   const request = useOperation(getModel, {})
   const subjects = request.data?.subjects ?? []
   const filters = useFilters({
-    subject: { type: 'one of', label: t('analytics.subject'), none: t('analytics.anySubject'), ...optionsFrom(subjects.map(({ key, label }) => [key, t(label)])) },
+    subject: {
+      type: 'one of',
+      label: t('analytics.subject'),
+      none: t('analytics.anySubject'),
+      ...optionsFrom(subjects.map(({ key, label }) => [key, t(label)])),
+    },
   })
   const items = subjects
     .filter(({ key }) => (filters.values['subject'] ?? key) === key)
@@ -51,7 +56,9 @@ export function MetricLibraryPage(): ReactElement {
                   [t('analytics.key'), id],
                 ]}
               />
-              <Link href={analysisPath(createQuestion({ subject: subject.key, metrics: [metric.key], dimensions: ['unit'] }))}>{t('analytics.showFigures')}</Link>
+              <Link href={analysisPath(createQuestion({ subject: subject.key, metrics: [metric.key], dimensions: ['unit'] }))}>
+                {t('analytics.showFigures')}
+              </Link>
             </div>
           )
           return { title: t(metric.label), body }

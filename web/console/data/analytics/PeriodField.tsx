@@ -11,17 +11,39 @@ export function MonthSelect({ label, month, onMonth }: { label: string; month: s
   const language = useLanguage()
   const now = useToday().slice(0, 7)
   const months = [...new Set([...Array.from({ length: questionLimits.months }, (_, n) => monthAfter(now, -n)), month])]
-  return <NativeSelect aria-label={label} value={month} options={months} nameOf={(each) => formatMonth(each, language)} onChoose={(each = month) => onMonth(each)} />
+  return (
+    <NativeSelect
+      aria-label={label}
+      value={month}
+      options={months}
+      nameOf={(each) => formatMonth(each, language)}
+      onChoose={(each = month) => onMonth(each)}
+    />
+  )
 }
 
 /** Chooses a first and a last month, and keeps them in order. */
-export function MonthRangeField({ range: { from, until }, onRange }: { range: MonthRange; onRange: (range: MonthRange) => void }): ReactElement {
+export function MonthRangeField({
+  range: { from, until },
+  onRange,
+}: {
+  range: MonthRange
+  onRange: (range: MonthRange) => void
+}): ReactElement {
   const t = useT()
   return (
     <span className="period-field">
-      <MonthSelect label={t('analytics.from')} month={from} onMonth={(month) => onRange({ from: month, until: month > until ? month : until })} />
+      <MonthSelect
+        label={t('analytics.from')}
+        month={from}
+        onMonth={(month) => onRange({ from: month, until: month > until ? month : until })}
+      />
       –
-      <MonthSelect label={t('analytics.until')} month={until} onMonth={(month) => onRange({ from: month < from ? month : from, until: month })} />
+      <MonthSelect
+        label={t('analytics.until')}
+        month={until}
+        onMonth={(month) => onRange({ from: month < from ? month : from, until: month })}
+      />
     </span>
   )
 }

@@ -29,7 +29,10 @@ export function PivotTable({ answer, onOpenFigure, onOpenUnit }: PivotTableProps
   const down = across === undefined ? dimensions : dimensions.slice(0, -1)
   // A row is a value, or a subtotal of everything to its right.
   const rows = answer.rows
-    .filter(({ keys }) => (across === undefined || keys.at(-1) === null) && keys.slice(1, down.length).every((key, n) => key === null || keys[n] !== null))
+    .filter(
+      ({ keys }) =>
+        (across === undefined || keys.at(-1) === null) && keys.slice(1, down.length).every((key, n) => key === null || keys[n] !== null),
+    )
     .map(({ keys }) => ({ keys: keys.slice(0, down.length) }))
 
   const nameColumns: TableColumnsType<{ keys: Keys }> = down.map((dimension, n) => {
@@ -60,7 +63,12 @@ export function PivotTable({ answer, onOpenFigure, onOpenUnit }: PivotTableProps
         const figure = lookUp(...keys)[n] ?? { value: null }
         return (
           <>
-            <button type="button" className="answer-figure" data-none={figure.value === null ? '' : undefined} onClick={() => onOpenFigure({ keys, metric: n })}>
+            <button
+              type="button"
+              className="answer-figure"
+              data-none={figure.value === null ? '' : undefined}
+              onClick={() => onOpenFigure({ keys, metric: n })}
+            >
               {formatFigure(figure, metric, language)}
             </button>
             <Changes figure={figure} metric={metric} compare={compare} />
@@ -68,7 +76,10 @@ export function PivotTable({ answer, onOpenFigure, onOpenUnit }: PivotTableProps
         )
       },
     }))
-  const groups = across && [...across.values.map((value) => [value.key, nameOf(value, language)] as const), [null, t(totalLabelOf(answer, across))] as const]
+  const groups = across && [
+    ...across.values.map((value) => [value.key, nameOf(value, language)] as const),
+    [null, t(totalLabelOf(answer, across))] as const,
+  ]
   const [only] = metrics.length === 1 ? metrics : []
   const valueColumns =
     groups === undefined

@@ -14,7 +14,8 @@ import { FiltersField } from './FiltersField.tsx'
 import { PeriodField } from './PeriodField.tsx'
 
 /** The first question about a subject: its main metric for each unit. */
-export const defaultQuestion = ({ key, metrics }: SubjectInfo): Question => createQuestion({ subject: key, metrics: metrics.slice(0, 1).map((each) => each.key), dimensions: ['unit'] })
+export const defaultQuestion = ({ key, metrics }: SubjectInfo): Question =>
+  createQuestion({ subject: key, metrics: metrics.slice(0, 1).map((each) => each.key), dimensions: ['unit'] })
 
 /** A new level of units or unit of time replaces the one before. Past the limit, the last dimension is replaced. */
 function chooseDimensions(before: readonly string[], chosen: readonly string[]): string[] {
@@ -50,7 +51,11 @@ export function QuestionBuilder({ model, question, onQuestion }: QuestionBuilder
   return (
     <form className="question-builder" aria-label={t('analytics.builder')} onSubmit={(event) => event.preventDefault()}>
       <Field label={t('analytics.subject')}>
-        <NativeSelect value={subject.key} {...optionsFrom(model.subjects.map(({ key, label }) => [key, t(label)]))} onChoose={chooseSubject} />
+        <NativeSelect
+          value={subject.key}
+          {...optionsFrom(model.subjects.map(({ key, label }) => [key, t(label)]))}
+          onChoose={chooseSubject}
+        />
       </Field>
       <CheckboxChips
         label={t('analytics.metrics')}

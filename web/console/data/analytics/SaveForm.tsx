@@ -1,6 +1,6 @@
 /** Saves an analysis with its audience and pins. */
 import type { ReactElement } from 'react'
-import { type Analysis, audiences, pinAnalysis, pinTargets, putAnalysis } from '#contract/data/analytics'
+import { type Analysis, analysisAudiences, pinAnalysis, pinTargets, putAnalysis } from '#contract/data/analytics'
 import type { Question } from '#contract/data/question'
 import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -24,13 +24,22 @@ export function SaveForm({ analysisId, saved, title, question, onSaved, onLeave 
   const t = useT()
   const mayPublish = usePermission()('share:data')
   const { audience = 'PRIVATE', pins = [] } = saved ?? {}
-  const draft = useDraft(`analysis.${analysisId}`, { title: saved?.title ?? title.slice(0, 60), audience, DASHBOARD: pins.includes('DASHBOARD'), SCREEN: pins.includes('SCREEN') })
+  const draft = useDraft(`analysis.${analysisId}`, {
+    title: saved?.title ?? title.slice(0, 60),
+    audience,
+    DASHBOARD: pins.includes('DASHBOARD'),
+    SCREEN: pins.includes('SCREEN'),
+  })
   const saving = useAsyncAction(async (values: typeof draft.value) => {
     const params = { analysisId }
-    const analysis = await call(putAnalysis, { params, body: { title: values.title, audience: values.audience, question, version: saved?.version } })
-    for (const target of pinTargets) await call(pinAnalysis, { params, body: { target, isPinned: values[target] && (target === 'DASHBOARD' || values.audience !== 'PRIVATE') } })
+    const analysis = await call(putAnalysis, {
+      params,
+      body: { title: values.title, audience: values.audience, question, version: saved?.version },
+    })
+    for (const target of pinTargets) await call(pinAnalysis, { params, body: { target, isPinned: values[target] } })
     return analysis
   })
+  const needsSharing = draft.value.SCREEN && draft.value.audience === 'PRIVATE'
   const isPublished = draft.value.audience === 'API' || draft.value.audience === 'PUBLIC'
   return (
     <Form
@@ -43,12 +52,13 @@ export function SaveForm({ analysisId, saved, title, question, onSaved, onLeave 
           label: t('analytics.audience'),
           hint: t(isPublished ? 'analytics.publishedHint' : 'analytics.sharedHint'),
           wide: true,
-          ...optionsFrom(audiences.slice(0, mayPublish ? undefined : 2).map((each) => [each, t(audiences.words[each])])),
+          ...optionsFrom(analysisAudiences.slice(0, mayPublish ? undefined : 2).map((each) => [each, t(analysisAudiences.words[each])])),
         },
         DASHBOARD: { type: 'yes/no', label: t('analytics.pinTo', { target: t(pinTargets.words.DASHBOARD) }), wide: true },
-        SCREEN: { type: 'yes/no', label: t('analytics.pinTo', { target: t(pinTargets.words.SCREEN) }), wide: true, ...(draft.value.audience === 'PRIVATE' && { hint: t('analytics.screenHint') }) },
+        SCREEN: { type: 'yes/no', label: t('analytics.pinTo', { target: t(pinTargets.words.SCREEN) }), wide: true },
       }}
-      ready={!(draft.value.SCREEN && draft.value.audience === 'PRIVATE')}
+      ready={!needsSharing}
+      follows={[needsSharing && t('analytics.screenHint')]}
       sure={draft.value.audience === 'PUBLIC' && audience !== 'PUBLIC' && t('analytics.publishWarning')}
       action={saving}
       submitLabel={t('analytics.save')}

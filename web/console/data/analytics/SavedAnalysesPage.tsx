@@ -2,7 +2,15 @@
 import { Button, Checkbox } from 'antd'
 import type { ReactElement } from 'react'
 import { Link, useLocation } from 'wouter'
-import { type Analysis, audiences, deleteAnalysis, listAnalyses, pinAnalysis, pinTargets, putAnalysis } from '#contract/data/analytics'
+import {
+  type Analysis,
+  analysisAudiences,
+  deleteAnalysis,
+  listAnalyses,
+  pinAnalysis,
+  pinTargets,
+  putAnalysis,
+} from '#contract/data/analytics'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -31,9 +39,14 @@ export function SavedAnalysesPage(): ReactElement {
       idOf={({ id }) => id}
       columns={[
         { key: 'title', title: t('analytics.title'), cell: ({ title }) => <b>{title}</b> },
-        { key: 'audience', title: t('analytics.audience'), cell: ({ audience }) => t(audiences.words[audience]) },
+        { key: 'audience', title: t('analytics.audience'), cell: ({ audience }) => t(analysisAudiences.words[audience]) },
         { key: 'pins', title: t('analytics.pins'), cell: ({ pins }) => pins.map((each) => t(pinTargets.words[each])).join('、') },
-        { key: 'unit', title: t('analytics.author'), hideWhenNarrow: true, cell: ({ unitName, authorName }) => `${unitName} ${authorName}` },
+        {
+          key: 'unit',
+          title: t('analytics.author'),
+          hideWhenNarrow: true,
+          cell: ({ unitName, authorName }) => `${unitName} ${authorName}`,
+        },
         { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => formatTimestamp(savedAt) },
       ]}
       renderActions={() => (
@@ -44,7 +57,12 @@ export function SavedAnalysesPage(): ReactElement {
       panes={{
         id(id) {
           const analysis = request.data?.items.find((each) => each.id === id)
-          return analysis && { title: analysis.title, body: <AnalysisPane analysis={analysis} onDelete={() => void remove(analysis).catch(() => {})} /> }
+          return (
+            analysis && {
+              title: analysis.title,
+              body: <AnalysisPane analysis={analysis} onDelete={() => void remove(analysis).catch(() => {})} />,
+            }
+          )
         },
       }}
     >
@@ -53,7 +71,13 @@ export function SavedAnalysesPage(): ReactElement {
   )
 }
 
-function AnalysisPane({ analysis: { id, question, audience, unitName, authorName, pins, canEdit }, onDelete }: { analysis: Analysis; onDelete: () => void }): ReactElement {
+function AnalysisPane({
+  analysis: { id, question, audience, unitName, authorName, pins, canEdit },
+  onDelete,
+}: {
+  analysis: Analysis
+  onDelete: () => void
+}): ReactElement {
   const t = useT()
   const pinning = useAction(pinAnalysis)
   return (
@@ -61,7 +85,7 @@ function AnalysisPane({ analysis: { id, question, audience, unitName, authorName
       <Link href={analysisPath(question, id)}>{t('analytics.open')}</Link>
       <DescriptionList
         facts={[
-          [t('analytics.audience'), t(audiences.words[audience])],
+          [t('analytics.audience'), t(analysisAudiences.words[audience])],
           [t('analytics.author'), `${unitName} ${authorName}`],
         ]}
       />
@@ -69,7 +93,9 @@ function AnalysisPane({ analysis: { id, question, audience, unitName, authorName
         <Checkbox
           key={target}
           checked={pins.includes(target)}
-          onChange={(event) => void pinning.run({ params: { analysisId: id }, body: { target, isPinned: event.target.checked } }).catch(() => {})}
+          onChange={(event) =>
+            void pinning.run({ params: { analysisId: id }, body: { target, isPinned: event.target.checked } }).catch(() => {})
+          }
         >
           {t('analytics.pinTo', { target: t(pinTargets.words[target]) })}
         </Checkbox>

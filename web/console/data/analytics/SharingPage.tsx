@@ -2,7 +2,7 @@
 import { Button, Typography } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
-import { audiences, listAnalyses } from '#contract/data/analytics'
+import { analysisAudiences, listAnalyses } from '#contract/data/analytics'
 import { type ApiKey, getOpenDataset, getSharedDataset, listApiKeys, putApiKey, revokeApiKey } from '#contract/data/sharing'
 import { buildApiUrl } from '../../../shared/client.ts'
 import { formatDate, formatTimestamp } from '../../../shared/dates.ts'
@@ -36,9 +36,18 @@ export function SharingPage(): ReactElement {
       idOf={({ id }) => id}
       columns={[
         { key: 'name', title: t('analytics.keys.name'), cell: ({ name }) => <b>{name}</b> },
-        { key: 'state', title: t('analytics.keys.state'), cell: (key) => <StatusBadge tone={stateOf(key) === 'active' ? 'ok' : 'calm'}>{t(`analytics.keys.${stateOf(key)}`)}</StatusBadge> },
+        {
+          key: 'state',
+          title: t('analytics.keys.state'),
+          cell: (key) => <StatusBadge tone={stateOf(key) === 'active' ? 'ok' : 'calm'}>{t(`analytics.keys.${stateOf(key)}`)}</StatusBadge>,
+        },
         { key: 'until', title: t('analytics.keys.validUntil'), cell: ({ validUntil }) => formatDate(validUntil, language) },
-        { key: 'used', title: t('analytics.keys.lastUsed'), hideWhenNarrow: true, cell: ({ lastUsedAt }) => (lastUsedAt === null ? '—' : formatTimestamp(lastUsedAt)) },
+        {
+          key: 'used',
+          title: t('analytics.keys.lastUsed'),
+          hideWhenNarrow: true,
+          cell: ({ lastUsedAt }) => (lastUsedAt === null ? '—' : formatTimestamp(lastUsedAt)),
+        },
       ]}
       adds={{ words: t('analytics.keys.new'), newId: () => newIdFor('apiKey') }}
       panes={{
@@ -67,8 +76,12 @@ function PublishedDatasets(): ReactElement {
         empty={t('analytics.published.empty')}
         idOf={({ id }) => id}
         columns={[
-          { key: 'title', title: t('analytics.title'), cell: ({ id, title, question }) => <Link href={analysisPath(question, id)}>{title}</Link> },
-          { key: 'audience', title: t('analytics.audience'), cell: ({ audience }) => t(audiences.words[audience]) },
+          {
+            key: 'title',
+            title: t('analytics.title'),
+            cell: ({ id, title, question }) => <Link href={analysisPath(question, id)}>{title}</Link>,
+          },
+          { key: 'audience', title: t('analytics.audience'), cell: ({ audience }) => t(analysisAudiences.words[audience]) },
           {
             key: 'address',
             title: t('analytics.published.address'),
@@ -103,7 +116,10 @@ function NewKey({ keyId, onLeave }: { keyId: string; onLeave: () => void }): Rea
     <Form
       label={t('analytics.keys.new')}
       draft={draft}
-      fields={{ name: { type: 'text', label: t('analytics.keys.name'), longest: 60, wide: true }, validUntil: { type: 'day', label: t('analytics.keys.validUntil'), needed: true } }}
+      fields={{
+        name: { type: 'text', label: t('analytics.keys.name'), longest: 60, wide: true },
+        validUntil: { type: 'day', label: t('analytics.keys.validUntil'), needed: true },
+      }}
       action={creating}
       submitLabel={t('analytics.keys.create')}
       onSend={(body) => creating.run({ params: { keyId }, body })}

@@ -69,14 +69,28 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
             <div className="overview-columns">
               <AnswerCard
                 title={t('analytics.trendOf', { name })}
-                question={ask({ metrics: main, dimensions: ['month'], period: 'LAST_12_MONTHS', compare: ['lastYear'], display: isStock ? 'LINE' : 'BAR' })}
+                question={ask({
+                  metrics: main,
+                  dimensions: ['month'],
+                  period: 'LAST_12_MONTHS',
+                  compare: ['lastYear'],
+                  display: isStock ? 'LINE' : 'BAR',
+                })}
               />
-              <AnswerCard title={t('analytics.mapOf', { name })} question={ask({ metrics: main, dimensions: ['unit'], display: 'MAP' })} onOpenUnit={openUnit} />
+              <AnswerCard
+                title={t('analytics.mapOf', { name })}
+                question={ask({ metrics: main, dimensions: ['unit'], display: 'MAP' })}
+                onOpenUnit={openUnit}
+              />
               {dashboard.charts.map(({ title, dimensions, metrics }) => (
                 <AnswerCard key={title.zh} title={t(title)} question={ask({ dimensions, metrics, display: 'BAR' })} />
               ))}
             </div>
-            <AnswerCard title={t('analytics.byUnit')} question={ask({ dimensions: ['unit'], compare: ['lastYear', 'previous'] })} onOpenUnit={openUnit} />
+            <AnswerCard
+              title={t('analytics.byUnit')}
+              question={ask({ dimensions: ['unit'], compare: ['lastYear', 'previous'] })}
+              onOpenUnit={openUnit}
+            />
           </>
         )}
       </AnswerBoundary>

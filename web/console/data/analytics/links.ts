@@ -24,7 +24,9 @@ export function parseQuestion(text: string | undefined, { subjects }: Model): Qu
     const { subject, metrics, dimensions, filters, period, compare, display } = question
     const isSound =
       subjects.some(({ key }) => key === subject) &&
-      [metrics, dimensions, ...filters.map(({ dimension, values = [] }) => values.concat(dimension))].every((list) => list.every((each) => typeof each === 'string')) &&
+      [metrics, dimensions, ...filters.map(({ dimension, values = [] }) => values.concat(dimension))].every((list) =>
+        list.every((each) => typeof each === 'string'),
+      ) &&
       compare.every((each) => comparisons.includes(each)) &&
       displays.includes(display) &&
       parsePeriod(periodText(period)) !== undefined

@@ -25,16 +25,29 @@ export function QualityPage({ organisation: { id: organisationId } }: { organisa
   const filters = useFilters({
     q: { type: 'text', label: t('quality.search') },
     state: { type: 'one of', label: t('quality.state'), options: findingStates, usual: 'OPEN', spread: true, clears: ['id'] },
-    rule: { type: 'one of', label: t('quality.rule'), none: t('quality.anyRule'), ...optionsFrom(rules.map(({ key, label }) => [key, t(label)])) },
+    rule: {
+      type: 'one of',
+      label: t('quality.rule'),
+      none: t('quality.anyRule'),
+      ...optionsFrom(rules.map(({ key, label }) => [key, t(label)])),
+    },
   })
-  const request = usePagedOperation(listFindings, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } }, { staleTime: 0 })
+  const request = usePagedOperation(
+    listFindings,
+    { params: { organisationId }, query: { ...filters.chosen, limit: 100 } },
+    { staleTime: 0 },
+  )
   const ruleOf = (finding: QualityFinding) => rules.find(({ key }) => key === finding.rule)
   const textOf = (finding: QualityFinding, part: 'label' | 'remedy') => t(ruleOf(finding)?.[part] ?? { zh: '', en: '' })
   const summary = (
     <ul className="quality-rules" aria-label={t('quality.rules')}>
       {rules.map(({ key, kind, label, open, fixed }) => (
         <li key={key}>
-          <button type="button" aria-pressed={filters.values['rule'] === key} onClick={() => filters.address.set({ rule: filters.values['rule'] === key ? undefined : key })}>
+          <button
+            type="button"
+            aria-pressed={filters.values['rule'] === key}
+            onClick={() => filters.address.set({ rule: filters.values['rule'] === key ? undefined : key })}
+          >
             <b data-open={open > 0 ? '' : undefined}>{open}</b>
             <span>{t(label)}</span>
             <small>{t('quality.ruleNote', { kind: t(ruleKinds.words[kind]), fixed })}</small>
@@ -60,7 +73,12 @@ export function QualityPage({ organisation: { id: organisationId } }: { organisa
       panes={{
         id(id, open) {
           const finding = request.data?.items.find((each) => each.id === id)
-          return finding && { title: textOf(finding, 'label'), body: <FindingPane finding={finding} remedy={textOf(finding, 'remedy')} onDone={() => open()} /> }
+          return (
+            finding && {
+              title: textOf(finding, 'label'),
+              body: <FindingPane finding={finding} remedy={textOf(finding, 'remedy')} onDone={() => open()} />,
+            }
+          )
         },
       }}
     />

@@ -14,20 +14,36 @@ import { completeFilters, FiltersField } from '../analytics/FiltersField.tsx'
 import { WithModel } from '../analytics/WithModel.tsx'
 
 /** Returns a column's letters, up to ZZ. @param index from 0 */
-const columnName = (index: number): string => (index < 26 ? '' : String.fromCodePoint(64 + Math.floor(index / 26))) + String.fromCodePoint(65 + (index % 26))
+const columnName = (index: number): string =>
+  (index < 26 ? '' : String.fromCodePoint(64 + Math.floor(index / 26))) + String.fromCodePoint(65 + (index % 26))
 
-export function BindingsForm({ form: { id: formId, title, level, columns, version }, onDone }: { form: ReportForm; onDone: () => void }): ReactElement {
+export function BindingsForm({
+  form: { id: formId, title, level, columns, version },
+  onDone,
+}: {
+  form: ReportForm
+  onDone: () => void
+}): ReactElement {
   const t = useT()
   const draft = useDraft(`reportForm.${formId}`, { title, level, columns })
   const saving = useAction(putForm)
-  const complete = ({ binding, ...column }: FormColumn) => ({ ...column, binding: binding && { ...binding, filters: completeFilters(binding.filters) } })
+  const complete = ({ binding, ...column }: FormColumn) => ({
+    ...column,
+    binding: binding && { ...binding, filters: completeFilters(binding.filters) },
+  })
   const editor = (
     <div>
       <WithModel>
         {(model) => (
           <ol className="form-columns">
             {draft.value.columns.map((column, n) => (
-              <ColumnField key={columnName(n)} name={columnName(n)} column={column} model={model} onColumn={(next) => draft.change({ columns: draft.value.columns.with(n, next) })} />
+              <ColumnField
+                key={columnName(n)}
+                name={columnName(n)}
+                column={column}
+                model={model}
+                onColumn={(next) => draft.change({ columns: draft.value.columns.with(n, next) })}
+              />
             ))}
           </ol>
         )}
@@ -63,16 +79,31 @@ function ColumnField({ name, column, model: { subjects }, onColumn }: ColumnFiel
   const t = useT()
   const { heading, kind, binding } = column
   const subject = subjects.find(({ key }) => key === binding?.subject)
-  const metrics = subjects.flatMap((each) => each.metrics.map(({ key, label }) => [`${each.key}.${key}`, `${t(each.label)}：${t(label)}`] as const))
+  const metrics = subjects.flatMap((each) =>
+    each.metrics.map(({ key, label }) => [`${each.key}.${key}`, `${t(each.label)}：${t(label)}`] as const),
+  )
   function chooseMetric(chosen: string | undefined): void {
     const [key = '', metric = ''] = chosen?.split('.') ?? []
-    onColumn({ ...column, binding: chosen === undefined ? null : { subject: key, metric, filters: key === binding?.subject ? binding.filters : [] } })
+    onColumn({
+      ...column,
+      binding: chosen === undefined ? null : { subject: key, metric, filters: key === binding?.subject ? binding.filters : [] },
+    })
   }
   return (
     <li>
       <b>{name}</b>
-      <Input aria-label={t('reporting.headingOf', { name })} value={heading} maxLength={200} onChange={({ target }) => onColumn({ ...column, heading: target.value })} />
-      <NativeSelect aria-label={t('reporting.kindOf', { name })} value={kind} options={columnKinds} onChoose={(next = kind) => onColumn({ ...column, kind: next })} />
+      <Input
+        aria-label={t('reporting.headingOf', { name })}
+        value={heading}
+        maxLength={200}
+        onChange={({ target }) => onColumn({ ...column, heading: target.value })}
+      />
+      <NativeSelect
+        aria-label={t('reporting.kindOf', { name })}
+        value={kind}
+        options={columnKinds}
+        onChoose={(next = kind) => onColumn({ ...column, kind: next })}
+      />
       {kind === 'METRIC' && (
         <div className="form-binding">
           <NativeSelect
@@ -82,7 +113,13 @@ function ColumnField({ name, column, model: { subjects }, onColumn }: ColumnFiel
             {...optionsFrom(metrics)}
             onChoose={chooseMetric}
           />
-          {binding && subject && <FiltersField subject={subject} filters={binding.filters} onFilters={(filters) => onColumn({ ...column, binding: { ...binding, filters } })} />}
+          {binding && subject && (
+            <FiltersField
+              subject={subject}
+              filters={binding.filters}
+              onFilters={(filters) => onColumn({ ...column, binding: { ...binding, filters } })}
+            />
+          )}
         </div>
       )}
     </li>

@@ -44,7 +44,9 @@ export function FormPane({ form: { id: formId, fileName, columns }, onBind }: { 
       </div>
       <div className="buttons">
         <Button onClick={onBind}>{t('reporting.bind')}</Button>
-        {headings('ASKED') !== '' && <Button onClick={() => setRequestId(newIdFor(`figureRequest.${formId}`))}>{t('reporting.request.new')}</Button>}
+        {headings('ASKED') !== '' && (
+          <Button onClick={() => setRequestId(newIdFor(`figureRequest.${formId}`))}>{t('reporting.request.new')}</Button>
+        )}
         <Button danger onClick={() => setDeleting(true)}>
           {t('reporting.delete')}
         </Button>
@@ -62,7 +64,15 @@ export function FormPane({ form: { id: formId, fileName, columns }, onBind }: { 
         </ConfirmPanel>
       )}
       <FormError problem={download.problem ?? deleting.problem} />
-      {requestId !== undefined && <RequestForm requestId={requestId} formId={formId} period={period} asked={headings('ASKED')} onDone={() => setRequestId(undefined)} />}
+      {requestId !== undefined && (
+        <RequestForm
+          requestId={requestId}
+          formId={formId}
+          period={period}
+          asked={headings('ASKED')}
+          onDone={() => setRequestId(undefined)}
+        />
+      )}
       {requests.map((request, n) => (
         <RequestProgress key={request.id} request={request} isOpenAtFirst={n === 0} />
       ))}

@@ -33,7 +33,9 @@ export function RequestProgress({ request, isOpenAtFirst }: { request: FigureReq
           {({ items, totals }) => (
             <div className="stack">
               <div className="buttons">
-                <span>{t('reporting.request.progress', { all: items.length, replied: items.filter(({ values }) => values !== null).length })}</span>
+                <span>
+                  {t('reporting.request.progress', { all: items.length, replied: items.filter(({ values }) => values !== null).length })}
+                </span>
                 <Button loading={download.taking !== undefined} onClick={() => download.take(requestId)}>
                   {t('reporting.request.download')}
                 </Button>
@@ -52,7 +54,8 @@ export function RequestProgress({ request, isOpenAtFirst }: { request: FigureReq
                     key: String(n),
                     title: heading,
                     number: true,
-                    cell: ({ values }: { values: number[] | null }) => values?.[n] ?? t('reporting.request.missing'),
+                    cell: ({ values }: { values: (number | null)[] | null }) =>
+                      values === null ? t('reporting.request.missing') : (values[n] ?? '—'),
                   })),
                 ]}
               />

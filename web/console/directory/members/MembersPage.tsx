@@ -33,7 +33,10 @@ function MemberList({ organisation }: { organisation: Organisation }) {
   const { me } = useSession()
   const columns = useMemberColumns(organisation)
   const address = useUrlState()
-  function given(name: 'gender' | 'ethnicity' | 'education' | 'bornFrom' | 'bornUntil' | 'membership', labels: Partial<Record<string, Words>> = {}) {
+  function given(
+    name: 'gender' | 'ethnicity' | 'education' | 'bornFrom' | 'bornUntil' | 'joinedFrom' | 'joinedUntil' | 'membership',
+    labels: Partial<Record<string, Words>> = {},
+  ) {
     const label = t(`console.members.given.${name}`)
     const values = (address.get(name) ?? '').split(',').map((code) => t(labels[code] ?? { zh: code, en: code }))
     return { type: 'given', label, words: `${label} ${values.slice(0, 3).join('、')}${values.length > 3 ? '…' : ''}` } as const
@@ -59,6 +62,8 @@ function MemberList({ organisation }: { organisation: Organisation }) {
     education: given('education', educationLevels.words),
     bornFrom: given('bornFrom'),
     bornUntil: given('bornUntil'),
+    joinedFrom: given('joinedFrom'),
+    joinedUntil: given('joinedUntil'),
     membership: given('membership', memberships.words),
     sort: {
       type: 'one of',
@@ -68,7 +73,10 @@ function MemberList({ organisation }: { organisation: Organisation }) {
       nameOf: (each) => t(dynamicKey(`console.members.sortBy.${each}`)),
     },
   })
-  const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, membership: memberships.find((each) => each === filters.chosen.membership), limit: 100 } })
+  const request = usePagedOperation(listMembers, {
+    params: { organisationId: organisation.id },
+    query: { ...filters.chosen, membership: memberships.find((each) => each === filters.chosen.membership), limit: 100 },
+  })
   const first = request.data?.pages[0]
   const canEdit = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
   return (

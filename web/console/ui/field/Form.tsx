@@ -167,7 +167,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
         </fieldset>
       ))}
       {children}
-      {follows.length > 0 && (
+      {follows.some(Boolean) && (
         <section className="inset" aria-label={t('console.follows')}>
           <h3>{t('console.follows')}</h3>
           <ul className="effects points">{follows.map((sentence) => sentence !== false && <li key={sentence}>{sentence}</li>)}</ul>

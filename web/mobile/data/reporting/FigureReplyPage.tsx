@@ -16,7 +16,11 @@ type Params = Record<'organisationId' | 'requestId', string>
 
 /** Reads a number as typed on a Chinese keyboard. Returns undefined unless it has at most two decimals and is not negative. */
 function parseAmount(typed: string): number | undefined {
-  const text = typed.normalize('NFKC').trim().replaceAll(/,(?=\d{3}(\D|$))/g, '').replace('\u3002', '.')
+  const text = typed
+    .normalize('NFKC')
+    .trim()
+    .replaceAll(/,(?=\d{3}(\D|$))/g, '')
+    .replace('\u3002', '.')
   return /^\d{1,12}(\.\d{1,2})?$/.test(text) ? Number(text) : undefined
 }
 
@@ -35,7 +39,9 @@ function ReplyForm({ params, reply: { request, values } }: { params: Params; rep
   const t = useT()
   const language = useLanguage()
   const { title, requesterName, period, dueOn, asked, computed, acceptsReplies } = request
-  const form = useFormValues<Record<string, string>>(() => Object.fromEntries(asked.map((_, n) => [`figure${n}`, String(values?.[n] ?? '')])))
+  const form = useFormValues<Record<string, string>>(() =>
+    Object.fromEntries(asked.map((_, n) => [`figure${n}`, String(values?.[n] ?? '')])),
+  )
   const [wasSubmitted, setSubmitted] = useState(false)
   const saving = useAction(putOwnReply)
   const amounts = asked.map((_, n) => parseAmount(form.value[`figure${n}`] ?? ''))

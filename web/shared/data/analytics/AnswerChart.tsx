@@ -2,7 +2,7 @@ import { type ReactElement, useEffect, useEffectEvent, useState } from 'react'
 import { figureLabels } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { useColours } from '../../appearance.ts'
-import { useLanguage, useT } from '../../i18n.ts'
+import { translate, useLanguage, useT } from '../../i18n.ts'
 import { type ChartData, toChartData } from './chartData.ts'
 import './translations.ts'
 
@@ -12,6 +12,12 @@ const describe = ({ categories, series }: ChartData): string =>
     .slice(0, 40)
     .map(({ name }, n) => `${name}: ${series.map((each) => `${each.name} ${each.texts[n]}`).join(', ')}`)
     .join('; ')
+
+/** Says what a chart leaves out of its answer. */
+export const listChartNotes = ({ omitted, summed }: ChartData): string[] => [
+  ...(omitted > 0 ? [translate('charts.omitted', { count: omitted })] : []),
+  ...(summed.length > 0 ? [translate('charts.summed', { names: summed.join('、') })] : []),
+]
 
 interface AnswerChartProps {
   answer: Answer
@@ -46,12 +52,18 @@ export function AnswerChart({ answer, display, onOpenUnit }: AnswerChartProps): 
       dispose?.()
     }
   }, [target, content, colours, language, isClickable])
+  const notes = listChartNotes(data)
   const hasValues = !answer.isEmpty && data.series.some(({ values }) => values.some((value) => value !== null))
-  if (!hasValues) return <p className="answer-none">{t(answer.rows.some(({ figures }) => figures[0]?.isHidden) ? figureLabels.hiddenNote : figureLabels.noData)}</p>
+  if (!hasValues)
+    return (
+      <p className="answer-none">
+        {t(answer.rows.some(({ figures }) => figures[0]?.isHidden) ? figureLabels.hiddenNote : figureLabels.noData)}
+      </p>
+    )
   return (
     <>
       <div className="chart answer-chart" data-kind={data.kind} role="img" aria-label={describe(data)} ref={setTarget} />
-      {data.omitted > 0 && <p className="answer-note">{t('charts.omitted', { count: data.omitted })}</p>}
+      {notes.length > 0 && <p className="answer-note">{notes.join('　')}</p>}
     </>
   )
 }

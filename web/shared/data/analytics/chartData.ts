@@ -1,5 +1,5 @@
 /** Reduces an answer to the categories and series of a chart. */
-import { createFigureLookup, formatFigure, headingOf, nameOf } from '#contract/data/figures'
+import { createFigureLookup, formatFigure, headingOf, nameOf, yearEarlier } from '#contract/data/figures'
 import { type Answer, type Figure, type MetricInfo, type Question } from '#contract/data/question'
 import type { Language } from '../../i18n.ts'
 import { isTimeDimension, isUnitDimension } from './questions.ts'
@@ -19,6 +19,8 @@ export interface ChartData {
   series: Series[]
   /** The number of values that the chart leaves out. */
   omitted: number
+  /** The names of the dimensions that the chart does not tell apart. */
+  summed: string[]
 }
 
 const maxSeries = 8
@@ -34,28 +36,53 @@ export function chartKindOf({ dimensions: [first], metrics }: Answer, display: Q
 
 function toSeries(name: string, metric: MetricInfo, figures: readonly (Figure | undefined)[], language: Language): Series {
   const known = figures.map((figure) => figure ?? { value: null })
-  return { name, format: metric.format, values: known.map(({ value }) => value), texts: known.map((each) => formatFigure(each, metric, language)) }
+  return {
+    name,
+    format: metric.format,
+    values: known.map(({ value }) => value),
+    texts: known.map((each) => formatFigure(each, metric, language)),
+  }
 }
 
 /** The first dimension gives the categories. The series are the second dimension's values, or else the metrics and last year's figures. */
 export function toChartData(answer: Answer, display: Question['display'], language: Language): ChartData {
   const { dimensions, metrics, compare } = answer
   const [[first, second], [metric], kind, lookUp] = [dimensions, metrics, chartKindOf(answer, display), createFigureLookup(answer)]
-  if (metric === undefined) return { kind, categories: [], series: [], omitted: 0 }
+  if (metric === undefined) return { kind, categories: [], series: [], omitted: 0, summed: [] }
   if (first === undefined) {
     const alike = metrics.flatMap((each, n) => (each.format === metric.format ? [{ name: each.label[language], figure: lookUp()[n] }] : []))
-    const series = toSeries(answer.title[language], metric, alike.map(({ figure }) => figure), language)
-    return { kind, categories: alike.map(({ name }) => ({ name })), series: [series], omitted: metrics.length - alike.length }
+    const series = toSeries(
+      answer.title[language],
+      metric,
+      alike.map(({ figure }) => figure),
+      language,
+    )
+    return { kind, categories: alike.map(({ name }) => ({ name })), series: [series], omitted: metrics.length - alike.length, summed: [] }
   }
   const largest = <T extends { key: string }>(values: readonly T[], count: number, figuresOf: (key: string) => Figure[]) =>
-    values.length <= count ? values : values.toSorted((a, b) => (figuresOf(b.key)[0]?.value ?? 0) - (figuresOf(a.key)[0]?.value ?? 0)).slice(0, count)
+    values.length <= count
+      ? values
+      : values.toSorted((a, b) => (figuresOf(b.key)[0]?.value ?? 0) - (figuresOf(a.key)[0]?.value ?? 0)).slice(0, count)
   const isOrdered = isUnitDimension(first.key) || isTimeDimension(first.key) || first.key === 'age'
   const shown = isOrdered ? first.values : largest(first.values, maxCategories[kind], lookUp)
   const isSingle = kind === 'PIE' || kind === 'MAP'
-  const groups = second === undefined || isSingle ? [] : isUnitDimension(second.key) ? second.values.slice(0, maxSeries) : largest(second.values, maxSeries + 4, (key) => lookUp(null, key))
-  const byMetric = (isSingle ? [metric] : metrics).map((each, n) => toSeries(headingOf(each, language), each, shown.map(({ key }) => lookUp(key)[n]), language))
+  const groups =
+    second === undefined || isSingle
+      ? []
+      : isUnitDimension(second.key)
+        ? second.values.slice(0, maxSeries)
+        : largest(second.values, maxSeries + 4, (key) => lookUp(null, key))
+  const byMetric = (isSingle ? [metric] : metrics).map((each, n) =>
+    toSeries(
+      headingOf(each, language),
+      each,
+      shown.map(({ key }) => lookUp(key)[n]),
+      language,
+    ),
+  )
   const lastYear = shown.map(({ key }) => ({ value: lookUp(key)[0]?.lastYear ?? null }))
-  const earlier = compare.includes('lastYear') && metrics.length === 1 && !isSingle ? [toSeries({ zh: '上年同期', en: 'A year earlier' }[language], metric, lastYear, language)] : []
+  const earlier =
+    compare.includes('lastYear') && metrics.length === 1 && !isSingle ? [toSeries(yearEarlier[language], metric, lastYear, language)] : []
   return {
     kind,
     categories: shown.map((value) => ({
@@ -66,7 +93,15 @@ export function toChartData(answer: Answer, display: Question['display'], langua
     series:
       groups.length === 0
         ? [...byMetric, ...earlier]
-        : groups.map((group) => toSeries(nameOf(group, language), metric, shown.map(({ key }) => lookUp(key, group.key)[0]), language)),
+        : groups.map((group) =>
+            toSeries(
+              nameOf(group, language),
+              metric,
+              shown.map(({ key }) => lookUp(key, group.key)[0]),
+              language,
+            ),
+          ),
     omitted: first.values.length - shown.length + (groups.length === 0 ? 0 : (second?.values.length ?? 0) - groups.length),
+    summed: dimensions.slice(groups.length === 0 ? 1 : 2).map(({ label }) => label[language]),
   }
 }

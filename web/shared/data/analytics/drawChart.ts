@@ -3,12 +3,24 @@ import { BarChart, LineChart, PieChart } from 'echarts/charts'
 import { GraphicComponent, GridComponent, LegendComponent, TitleComponent, TooltipComponent } from 'echarts/components'
 import { type EChartsCoreOption, init, use } from 'echarts/core'
 import { CanvasRenderer, SVGRenderer } from 'echarts/renderers'
+import { withoutYear } from '#contract/data/figures'
 import type { Language } from '../../i18n.ts'
 import { type Colours, light } from '../../tokens.ts'
 import type { ChartData, Series } from './chartData.ts'
 import { type Box, tileMapElements } from './tileMapOptions.ts'
 
-use([BarChart, LineChart, PieChart, GraphicComponent, GridComponent, LegendComponent, TitleComponent, TooltipComponent, CanvasRenderer, SVGRenderer])
+use([
+  BarChart,
+  LineChart,
+  PieChart,
+  GraphicComponent,
+  GridComponent,
+  LegendComponent,
+  TitleComponent,
+  TooltipComponent,
+  CanvasRenderer,
+  SVGRenderer,
+])
 
 export interface ChartStyle {
   colours: Colours
@@ -23,20 +35,29 @@ const palette = ['#e0a030', '#3f86e0', '#3aa874', '#9272d8', '#e2794a', '#36aebb
 /** ECharts reads braces in a text as markup. */
 const plain = (text: string) => text.replaceAll('{', '(').replaceAll('}', ')')
 
-function axisOptions({ kind, categories, series }: ChartData, { top, width }: Box, { colours, language, fontSize }: ChartStyle, textStyle: object): object {
+function axisOptions(
+  { kind, categories, series }: ChartData,
+  { top, width }: Box,
+  { colours, language, fontSize }: ChartStyle,
+  textStyle: object,
+): object {
   const isRate = ({ format }: Series) => format === 'percent'
   const valueAxis = (isShare: boolean, n: number) => ({
     type: 'value',
     splitNumber: 4,
     ...(series.every(({ format }) => format === 'count') && { minInterval: 1 }),
     splitLine: { show: n === 0, lineStyle: { color: colours.line, type: 'dashed' } },
-    axisLabel: { ...textStyle, formatter: (value: number) => value.toLocaleString(language, isShare ? { style: 'percent' } : { notation: 'compact' }) },
+    axisLabel: {
+      ...textStyle,
+      formatter: (value: number) => value.toLocaleString(language, isShare ? { style: 'percent' } : { notation: 'compact' }),
+    },
   })
   const axes = [...new Set(series.map(isRate))]
   const names = categories.map(({ name }) => plain(name))
   const isTime = names.every((name) => /^\d{4}/.test(name))
   // Long names are read more easily beside their bars than slanted below them.
-  const isCrowded = !isTime && Math.max(...names.map(({ length }) => length)) * fontSize * (language === 'zh' ? 1.1 : 0.6) * names.length > width * 0.85
+  const isCrowded =
+    !isTime && Math.max(...names.map(({ length }) => length)) * fontSize * (language === 'zh' ? 1.1 : 0.6) * names.length > width * 0.85
   const isSideways = kind === 'BAR' && isCrowded && names.length * series.length <= 13 && axes.length === 1
   const categoryAxis = {
     type: 'category',
@@ -45,7 +66,9 @@ function axisOptions({ kind, categories, series }: ChartData, { top, width }: Bo
     axisLine: { lineStyle: { color: colours.line } },
     axisLabel: {
       ...textStyle,
-      ...(isTime ? { formatter: (name: string, n: number) => (n === 0 ? name : name.replace(/^\d{4}年(?!1月|第1|$)/, '')), hideOverlap: true } : { width: 9 * fontSize, overflow: 'truncate' }),
+      ...(isTime
+        ? { formatter: (name: string, n: number) => (n === 0 ? name : withoutYear(name)), hideOverlap: true }
+        : { width: 9 * fontSize, overflow: 'truncate' }),
       ...(!isTime && names.length <= 30 && { interval: 0 }),
       ...(isCrowded && !isSideways && { rotate: 40 }),
     },
@@ -61,18 +84,41 @@ function axisOptions({ kind, categories, series }: ChartData, { top, width }: Bo
       yAxisIndex: axes.indexOf(isRate(each)),
       tooltip: { valueFormatter: (_value: unknown, index: number) => each.texts[index] },
       ...(kind === 'LINE'
-        ? { type: 'line', symbol: ['circle', 'diamond', 'triangle', 'rect'][n % 4], symbolSize: 7, lineStyle: { width: 2.5, type: n % 2 === 0 ? 'solid' : 'dashed' } }
+        ? {
+            type: 'line',
+            symbol: ['circle', 'diamond', 'triangle', 'rect'][n % 4],
+            symbolSize: 7,
+            lineStyle: { width: 2.5, type: n % 2 === 0 ? 'solid' : 'dashed' },
+          }
         : { type: 'bar', barMaxWidth: 2 * fontSize, itemStyle: { borderRadius: 2 } }),
-      label: { ...textStyle, show: hasLabels, position: isSideways ? 'right' : 'top', formatter: ({ dataIndex }: { dataIndex: number }) => each.texts[dataIndex] },
+      label: {
+        ...textStyle,
+        show: hasLabels,
+        position: isSideways ? 'right' : 'top',
+        formatter: ({ dataIndex }: { dataIndex: number }) => each.texts[dataIndex],
+      },
       labelLayout: { hideOverlap: true },
     })),
   }
 }
 
 function pieOptions({ categories, series: [first] }: ChartData, { top }: Box, textStyle: object): object {
-  const data = categories.flatMap(({ name }, index) => (first?.values[index] ? [{ name: plain(name), value: first.values[index], text: first.texts[index] }] : []))
+  const data = categories.flatMap(({ name }, index) =>
+    first?.values[index] ? [{ name: plain(name), value: first.values[index], text: first.texts[index] }] : [],
+  )
   const describe = (slice: { data: (typeof data)[number] }) => `${slice.data.name} ${slice.data.text}`
-  return { series: [{ type: 'pie', top, radius: ['40%', '68%'], data, label: { ...textStyle, formatter: describe }, tooltip: { formatter: describe } }] }
+  return {
+    series: [
+      {
+        type: 'pie',
+        top,
+        radius: ['36%', '60%'],
+        data,
+        label: { ...textStyle, overflow: 'none', formatter: describe },
+        tooltip: { formatter: describe },
+      },
+    ],
+  }
 }
 
 function buildOptions(data: ChartData, box: Box, style: ChartStyle, onOpen?: (unitId: string) => void): EChartsCoreOption {
@@ -85,7 +131,11 @@ function buildOptions(data: ChartData, box: Box, style: ChartStyle, onOpen?: (un
     legend: { show: hasAxes, type: 'scroll', top: box.top, right: 0, textStyle, itemHeight: 0.8 * fontSize, selectedMode: false },
     // The content security policy forbids the inline styles of an HTML tooltip.
     tooltip: { trigger: hasAxes ? 'axis' : 'item', renderMode: 'richText', confine: true, backgroundColor: colours.surface, textStyle },
-    ...(hasAxes ? axisOptions(data, box, style, textStyle) : data.kind === 'PIE' ? pieOptions(data, box, textStyle) : { graphic: tileMapElements(data, box, style, onOpen) }),
+    ...(hasAxes
+      ? axisOptions(data, box, style, textStyle)
+      : data.kind === 'PIE'
+        ? pieOptions(data, box, textStyle)
+        : { graphic: tileMapElements(data, box, style, onOpen) }),
   }
 }
 
@@ -94,7 +144,13 @@ function buildOptions(data: ChartData, box: Box, style: ChartStyle, onOpen?: (un
  * @param onOpen called when a unit is clicked
  * @returns a cleanup function
  */
-export function drawChart(element: HTMLElement, data: ChartData, colours: Colours, language: Language, onOpen?: (unitId: string) => void): () => void {
+export function drawChart(
+  element: HTMLElement,
+  data: ChartData,
+  colours: Colours,
+  language: Language,
+  onOpen?: (unitId: string) => void,
+): () => void {
   const chart = init(element, null, { renderer: 'svg' })
   chart.on('click', 'series', ({ name }) => {
     const unitId = data.categories.find((category) => plain(category.name) === name)?.unitId
@@ -116,12 +172,18 @@ export function drawChart(element: HTMLElement, data: ChartData, colours: Colour
 /** Renders a chart with its title on white, 2400 pixels wide. */
 export async function renderPng(data: ChartData, title: string, subtitle: string, language: Language): Promise<Blob> {
   const [width, height, margin, heading] = [1140, 640, 30, 72]
-  const style = { colours: light, language, fontSize: 15, fontFamily: getComputedStyle(document.body).fontFamily }
+  const style = { colours: light, language, fontSize: 15, fontFamily: getComputedStyle(document.body).getPropertyValue('font-family') }
   const chart = init(document.createElement('div'), null, { renderer: 'canvas', width, height, devicePixelRatio: 2 })
   const { fontFamily } = style
   chart.setOption({
     ...buildOptions(data, { top: heading, width, height: height - heading }, style),
-    title: { text: plain(title), subtext: plain(subtitle), top: 0, textStyle: { color: light.ink, fontSize: 24, fontFamily }, subtextStyle: { color: light.ink2, fontSize: 14, fontFamily } },
+    title: {
+      text: plain(title),
+      subtext: plain(subtitle),
+      top: 0,
+      textStyle: { color: light.ink, fontSize: 24, fontFamily },
+      subtextStyle: { color: light.ink2, fontSize: 14, fontFamily },
+    },
   })
   const canvas = Object.assign(document.createElement('canvas'), { width: 2 * (width + 2 * margin), height: 2 * (height + 2 * margin) })
   const context = canvas.getContext('2d')
@@ -131,5 +193,7 @@ export async function renderPng(data: ChartData, title: string, subtitle: string
     context.drawImage(chart.renderToCanvas({ pixelRatio: 2 }), 2 * margin, 2 * margin)
   }
   chart.dispose()
-  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob === null ? reject(new Error('the picture is empty')) : resolve(blob))))
+  return new Promise((resolve, reject) =>
+    canvas.toBlob((blob) => (blob === null ? reject(new Error('the picture is empty')) : resolve(blob))),
+  )
 }

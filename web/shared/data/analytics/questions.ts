@@ -22,7 +22,13 @@ export interface CellAddress {
 
 /** Returns the question whose only figure is this cell, or undefined if no unit stands for it, as for “other units”. */
 export function narrowQuestion(question: Question, answer: Answer, { keys, metric }: CellAddress): Question | undefined {
-  const narrowed = { ...question, metrics: [answer.metrics[metric]?.key ?? ''], dimensions: [], filters: [...question.filters], compare: [] }
+  const narrowed = {
+    ...question,
+    metrics: [answer.metrics[metric]?.key ?? ''],
+    dimensions: [],
+    filters: [...question.filters],
+    compare: [],
+  }
   for (const [n, { key: dimension, values }] of answer.dimensions.entries()) {
     const value = values.find(({ key }) => key === keys[n])
     if (value === undefined) continue

@@ -23,7 +23,8 @@ interface ActiveRequest {
 }
 
 /** Returns the page on which a request is answered, if it is not the general submission form. */
-export const submissionLinkHook = defineSingleHook<(ctx: Context, requestId: string, unitId: string) => Promise<string | undefined>>('cases.submissionLink')
+export const submissionLinkHook =
+  defineSingleHook<(ctx: Context, requestId: string, unitId: string) => Promise<string | undefined>>('cases.submissionLink')
 
 /** The maximum number of active requests checked per unit. */
 const maxRequests = 200
@@ -84,7 +85,9 @@ export async function listDueSubmissions(
           title: { zh: `${words.zh}：${rest}`, en: `${words.en}: ${rest}` },
           note: { zh: note, en: note },
           act: words,
-          href: (await ctx.hooks.find(submissionLinkHook)?.(ctx, requestId, id)) ?? `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
+          href:
+            (await ctx.hooks.find(submissionLinkHook)?.(ctx, requestId, id)) ??
+            `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
           postId,
           since,
           due,

@@ -18,7 +18,10 @@ export async function listCatalogue(ctx: Context): Promise<CatalogueTable[]> {
     join (pg_class c join pg_namespace n on n.oid = c.relnamespace) on n.nspname || '.' || c.relname = t.name order by t.position`)
   return rows.map((row) => {
     const { open, sealed = [] } = definitions.find(({ table }) => table === row.table) ?? {}
-    const columns = row.columns.map((each) => ({ ...each, isEncrypted: each.isEncrypted || sealed.some(({ column }) => column === each.name) }))
+    const columns = row.columns.map((each) => ({
+      ...each,
+      isEncrypted: each.isEncrypted || sealed.some(({ column }) => column === each.name),
+    }))
     // A table without a stated reason to be open is under row-level security.
     const isPersonal = open === undefined || columns.some(({ name }) => personalColumn.test(name))
     return {

@@ -26,7 +26,13 @@ const read = (text: string, person = province) => person.call(interpretText, { b
 
 test('a sentence fills the question, and each part is explained', async () => {
   const { question, understood, ignored } = await read('红河州今年各县主题党日次数')
-  expect(question).toMatchObject({ subject: 'meetings', metrics: ['themeDays'], dimensions: ['county'], period: 'THIS_YEAR', unitId: testApp.node('红河州委').id })
+  expect(question).toMatchObject({
+    subject: 'meetings',
+    metrics: ['themeDays'],
+    dimensions: ['county'],
+    period: 'THIS_YEAR',
+    unitId: testApp.node('红河州委').id,
+  })
   expect(understood.map(({ text, meaning }) => `${text} ${meaning.zh}`)).toEqual([
     '红河州 范围：红河州委',
     '今年 时间：今年',
@@ -39,8 +45,20 @@ test('a sentence fills the question, and each part is explained', async () => {
 const months = (from: string, until = from) => ({ period: { from, until } })
 
 test.each<[string, object]>([
-  ['members under 35 by township, compared with last year', { metrics: ['members'], filters: [{ dimension: 'age', max: 34 }], dimensions: ['township'], compare: ['lastYear'], period: 'THIS_YEAR' }],
-  ['各乡镇３５岁以下党员，与去年相比', { subject: 'members', filters: [{ dimension: 'age', max: 35 }], dimensions: ['township'], compare: ['lastYear'] }],
+  [
+    'members under 35 by township, compared with last year',
+    {
+      metrics: ['members'],
+      filters: [{ dimension: 'age', max: 34 }],
+      dimensions: ['township'],
+      compare: ['lastYear'],
+      period: 'THIS_YEAR',
+    },
+  ],
+  [
+    '各乡镇３５岁以下党员，与去年相比',
+    { subject: 'members', filters: [{ dimension: 'age', max: 35 }], dimensions: ['township'], compare: ['lastYear'] },
+  ],
   ['30岁以上40岁以下的女党员有多少？', { metrics: ['women'], filters: [{ dimension: 'age', min: 30, max: 40 }] }],
   ['彝族和哈尼族党员按学历', { filters: [{ dimension: 'ethnicity', values: ['07', '16'] }], dimensions: ['education'] }],
   ['去年发展党员', { subject: 'admission', period: 'LAST_YEAR' }],
@@ -49,6 +67,12 @@ test.each<[string, object]>([
   ['一到六月办结件数环比', { subject: 'services', metrics: ['closed'], compare: ['previous'], ...months('2026-01', '2026-06') }],
   ['下半年随手拍', { subject: 'reports', ...months('2026-07', '2026-08') }],
   ['近三年历年党支部数', { subject: 'organisations', dimensions: ['year'], ...months('2024-01', '2026-08') }],
+  ['少数民族预备党员', { metrics: ['probationary'], filters: [{ dimension: 'ethnicity' }] }],
+  ['大专以上的女党员', { metrics: ['women'], filters: [{ dimension: 'education', values: ['1', '2', '3'] }] }],
+  ['女党员、预备党员和正式党员', { metrics: ['women', 'probationary', 'full'], filters: [] }],
+  ['本科以上党员数', { filters: [{ dimension: 'education', values: ['1', '2'] }] }],
+  ['流出到广东的党员', { metrics: ['floating'], filters: [{ dimension: 'destination', values: ['to44'] }] }],
+  ['随手拍办结率', { metrics: ['closedRate'] }],
   ['流动党员流向', { subject: 'floating', dimensions: ['destination'] }],
   ['三会一课趋势', { metrics: ['requiredMeetings'], dimensions: ['month'], period: 'LAST_12_MONTHS', display: 'LINE' }],
 ])('%s is understood whole', async (text, expected) => {
@@ -57,7 +81,7 @@ test.each<[string, object]>([
 
 test.each<[string, string[]]>([
   ['困难党员数', ['困难']],
-  ['不是汉族的党员', ['不是']],
+  ['主题党日参会率', ['主题党日']],
   ['13月党费', ['13月']],
   ['2030年党员数', ['2030年']],
   ['红河州和昭通市党员数', ['昭通市']],
@@ -76,6 +100,9 @@ test('a unit outside the scope is not recognised', async () => {
   expect(await read('昭通市党员数', await testApp.signIn('ORG_DEPARTMENT', '金平县委'))).toMatchObject({ ignored: ['昭通市'] })
 })
 
-test('a text without a metric gives no question', async () => {
-  expect(await read('今天天气怎么样')).toMatchObject({ question: null })
-})
+test.each(['今天天气怎么样', '不是汉族的党员', '除红河州外各州市党员数', '未缴党费人数', '党费收缴率', '彝族党员占比', '入党积极分子人数'])(
+  '%s gives no question, rather than a wrong one',
+  async (text) => {
+    expect(await read(text)).toMatchObject({ question: null })
+  },
+)

@@ -39,7 +39,11 @@ async function findMentions(ctx: Context, viewer: Node, text: string): Promise<M
  */
 function unitTerms(text: string, found: readonly Mention[]): Term[] {
   const longerNames = (name: string) => found.flatMap((other) => (other.name !== name && other.name.includes(name) ? [other.name] : []))
-  const mentions = found.filter(({ name }) => longerNames(name).reduce((rest, longer) => rest.replaceAll(longer, ''), text).includes(name))
+  const mentions = found.filter(({ name }) =>
+    longerNames(name)
+      .reduce((rest, longer) => rest.replaceAll(longer, ''), text)
+      .includes(name),
+  )
   const isAbove = (a: Mention, b: Mention) => a.name !== b.name && a.id !== b.id && b.path.startsWith(a.path)
   const chosen = [...Map.groupBy(mentions, ({ name }) => name).values()].flatMap((namesakes) => {
     const support = (mention: Mention) => mentions.filter((other) => isAbove(other, mention)).length
@@ -55,11 +59,18 @@ function unitTerms(text: string, found: readonly Mention[]): Term[] {
 }
 
 /** Returns a function that interprets texts without names of units, such as column headings. */
-export async function createInterpreter(ctx: Context, viewer: Node, moreTerms: readonly Term[] = []): Promise<(text: string) => Interpretation> {
+export async function createInterpreter(
+  ctx: Context,
+  viewer: Node,
+  moreTerms: readonly Term[] = [],
+): Promise<(text: string) => Interpretation> {
   const common = commonTerms(toMonthNumber(dayOf(ctx.now)))
   const candidates: Parameters<typeof matchText>[1][number][] = []
   for (const subject of await listSubjectsFor(ctx, viewer))
-    candidates.push({ subject, terms: [...moreTerms, ...subjectTerms(subject, await describeDimensions(ctx, subject, viewer.county)), ...common] })
+    candidates.push({
+      subject,
+      terms: [...moreTerms, ...subjectTerms(subject, await describeDimensions(ctx, subject, viewer.county)), ...common],
+    })
   return (text) => matchText(text, candidates)
 }
 

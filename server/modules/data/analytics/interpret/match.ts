@@ -2,13 +2,19 @@
 import type { Interpretation } from '#contract/data/analytics'
 import { type Question, questionLimits, timeDimensions, unitDimensions } from '#contract/data/question'
 import type { Subject } from '#platform'
-import { type Match, normalize, type Term } from './terms.ts'
+import { type Match, meaningOf, normalize, type Term } from './terms.ts'
 
 interface Token {
   text: string
+  /** It follows the token before it without a space or punctuation. */
+  isAttached?: boolean
   /** Undefined for text that matches nothing. */
   match: Match | undefined
 }
+
+const separator = /[\s\p{P}]/u
+/** Without such a word, the rest of the text would mean something else, so it gets no answer at all. */
+const changesMeaning = /非|除|不|未|没|无|以上|以下|率|占比|比例|^(not|non|without|except|excluding|rate|share)$/
 
 const isLetter = (character = '') => /[a-z]/.test(character)
 const isDigit = (character = '') => /\d/.test(character)
@@ -39,18 +45,18 @@ function tokenize(text: string, terms: readonly Term[]): Token[] {
     if (unknown !== '') tokens.push({ text: unknown, match: undefined })
     unknown = ''
   }
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const found = findLongest(text, at, terms)
     // A one-character filler inside an unknown word belongs to that word.
     const isInsideWord = unknown !== '' && found?.text.length === 1 && found.match?.meaning === undefined && found.text !== '的'
     const [piece = ''] = /^(?:[a-z]+|\d+|.)/su.exec(text.slice(at)) ?? []
     if (found !== undefined && !isInsideWord) {
       endUnknown()
-      tokens.push(found)
+      tokens.push({ ...found, isAttached: !separator.test(text[at - 1] ?? ' ') })
       at += found.text.length
       continue
     }
-    if (/[\s\p{P}]/u.test(piece)) endUnknown()
+    if (separator.test(piece)) endUnknown()
     else unknown += piece
     at += piece.length
   }
@@ -58,7 +64,8 @@ function tokenize(text: string, terms: readonly Term[]): Token[] {
   return tokens
 }
 
-const sharesKind = (a: string, b: string) => [unitDimensions, timeDimensions].some((kind: readonly string[]) => kind.includes(a) && kind.includes(b))
+const sharesKind = (a: string, b: string) =>
+  [unitDimensions, timeDimensions].some((kind: readonly string[]) => kind.includes(a) && kind.includes(b))
 
 /** Applies a match to the question. @returns false if it conflicts with an earlier one, or exceeds a limit */
 function apply(question: Partial<Question> & Pick<Question, 'metrics' | 'dimensions' | 'filters' | 'compare'>, match: Match): boolean {
@@ -68,14 +75,20 @@ function apply(question: Partial<Question> & Pick<Question, 'metrics' | 'dimensi
     question.metrics.push(metric)
   }
   if (dimension !== undefined && !question.dimensions.includes(dimension)) {
-    if (question.dimensions.length === questionLimits.dimensions || question.dimensions.some((each) => sharesKind(each, dimension))) return false
+    if (question.dimensions.length === questionLimits.dimensions || question.dimensions.some((each) => sharesKind(each, dimension)))
+      return false
     question.dimensions.push(dimension)
   }
   if (filter !== undefined) {
     const same = question.filters.find((each) => each.dimension === filter.dimension)
     if (same === undefined) question.filters.push({ ...filter })
     else if (same.values !== undefined) same.values = [...new Set([...same.values, ...(filter.values ?? [])])]
-    else if ((same.min ?? filter.min) === undefined || (same.max ?? filter.max) === undefined || (same.min ?? filter.min ?? 0) > (same.max ?? filter.max ?? 0)) return false
+    else if (
+      (same.min ?? filter.min) === undefined ||
+      (same.max ?? filter.max) === undefined ||
+      (same.min ?? filter.min ?? 0) > (same.max ?? filter.max ?? 0)
+    )
+      return false
     else if ((same.min !== undefined && filter.min !== undefined) || (same.max !== undefined && filter.max !== undefined)) return false
     else Object.assign(same, filter)
   }
@@ -83,6 +96,25 @@ function apply(question: Partial<Question> & Pick<Question, 'metrics' | 'dimensi
   if (comparison !== undefined && !question.compare.includes(comparison)) question.compare.push(comparison)
   Object.assign(question, period && { period }, unitId && { unitId })
   return true
+}
+
+/**
+ * Reads a metric directly before another as its qualifier: 少数民族女党员 is one group, not two figures. It becomes a filter if it is one,
+ * is dropped if it only names the subject, and is not understood otherwise, as in 主题党日参会率.
+ */
+function resolveQualifiers(subject: Subject, tokens: readonly Token[]): Token[] {
+  return tokens.map((token, n) => {
+    const [next, afterNext] = [tokens[n + 1], tokens[n + 2]]
+    const head = next?.text === '的' ? afterNext : next
+    const [key = '', headKey] = [token.match?.metric, head?.isAttached ? head.match?.metric : undefined]
+    const metric = subject.metrics[key]
+    if (metric === undefined || headKey === undefined) return token
+    if (key === headKey || key === Object.keys(subject.metrics)[0]) return { ...token, match: {} }
+    if ('ratio' in metric || metric.where === undefined) return { ...token, match: undefined }
+    const { values, ...range } = metric.where
+    const meaning = meaningOf('筛选', 'Filter', { zh: token.text, en: token.text })
+    return { ...token, match: { filter: { ...range, ...(values && { values: [...values] }) }, meaning } }
+  })
 }
 
 function buildInterpretation(subject: Subject, tokens: readonly Token[]): Interpretation {
@@ -108,11 +140,12 @@ function buildInterpretation(subject: Subject, tokens: readonly Token[]): Interp
  */
 export function matchText(text: string, candidates: readonly { subject: Subject; terms: readonly Term[] }[]): Interpretation {
   const readings = candidates.map(({ subject, terms }) => {
-    const tokens = tokenize(normalize(text), terms)
+    const tokens = resolveQualifiers(subject, tokenize(normalize(text), terms))
     const reading = buildInterpretation(subject, tokens)
     // Among equally complete readings, one long name beats several short ones.
     const score = (reading.question === null ? -1e6 : 0) - 100 * reading.ignored.join('').length - tokens.length
     return { reading, score }
   })
-  return readings.toSorted((a, b) => b.score - a.score)[0]?.reading ?? { question: null, understood: [], ignored: [text] }
+  const best = readings.toSorted((a, b) => b.score - a.score)[0]?.reading ?? { question: null, understood: [], ignored: [text] }
+  return best.ignored.some((part) => changesMeaning.test(part)) ? { ...best, question: null } : best
 }

@@ -1,7 +1,16 @@
 /** The words and patterns that a typed question is matched against, apart from the names of units. */
 import type { SubjectInfo } from '#contract/data/analytics'
 import { formatPeriod } from '#contract/data/figures'
-import { type Comparison, comparisons, type Filter, type Period, type Question, relativePeriods, timeDimensions, unitDimensions } from '#contract/data/question'
+import {
+  type Comparison,
+  comparisons,
+  type Filter,
+  type Period,
+  type Question,
+  relativePeriods,
+  timeDimensions,
+  unitDimensions,
+} from '#contract/data/question'
 import type { LocalizedText, Subject } from '#platform'
 import { toMonthRange } from '../months.ts'
 import { describeAges } from '../query/plan.ts'
@@ -30,11 +39,14 @@ export const normalize = (text: string): string => text.normalize('NFKC').toLowe
 
 export const phrases = (texts: readonly string[], match: Match): Term[] => texts.map((text) => ({ phrase: normalize(text), match }))
 
-export const meaningOf = (zh: string, en: string, value: LocalizedText): LocalizedText => ({ zh: `${zh}：${value.zh}`, en: `${en}: ${value.en}` })
+export const meaningOf = (zh: string, en: string, value: LocalizedText): LocalizedText => ({
+  zh: `${zh}：${value.zh}`,
+  en: `${en}: ${value.en}`,
+})
 
 const fillers = phrases(
   `的 和 与 及 以及 在 是 有 共 共有 了 请 问 查 查询 查看 看看 统计 分析 情况 数据 多少 几 名 个 人 次 场 件 元 数 数量 次数 场次 人数 总数 总量 金额 合计 总计 一共 分别 分布
-    开展 召开 开 全省 全州 全市 全县 全镇 全乡 全村 本级 本单位 我们 吗 呢 活动 the a an of in for and with how many much what is are were was show me number count total
+    到 开展 召开 开 全省 全州 全市 全县 全镇 全乡 全村 本级 本单位 我们 吗 呢 活动 the a an of in for and with how many much what is are were was show me number count total
     aged held all our there`.split(/\s+/),
   {},
 )
@@ -50,7 +62,19 @@ const periodPhrases: Record<(typeof relativePeriods)[number], string[]> = {
 }
 
 const comparisonPhrases: Record<Comparison, string[]> = {
-  lastYear: ['比去年', '较去年', '较上年', '比上年', '去年同期', '上年同期', '比去年同期', 'compared with last year', 'compared to last year', 'vs last year', 'yoy'],
+  lastYear: [
+    '比去年',
+    '较去年',
+    '较上年',
+    '比上年',
+    '去年同期',
+    '上年同期',
+    '比去年同期',
+    'compared with last year',
+    'compared to last year',
+    'vs last year',
+    'yoy',
+  ],
   previous: ['比上月', '较上月', '比上个月', 'compared with last month', 'compared to last month', 'month on month'],
 }
 
@@ -67,7 +91,11 @@ const commonDimensionNames: Record<string, string[]> = {
 
 const grouping = (dimension: string, label: LocalizedText): Match => ({ dimension, meaning: meaningOf('分组', 'Group by', label) })
 const withPrefixes = (names: readonly string[]) =>
-  names.flatMap((name) => (/^[a-z]/i.test(name) ? ['by ', 'per ', 'each ', 'for each '] : ['各', '各个', '按', '分', '每', '每个', '逐']).map((prefix) => prefix + name))
+  names.flatMap((name) =>
+    (/^[a-z]/i.test(name) ? ['by ', 'per ', 'each ', 'for each '] : ['各', '各个', '按', '分', '每', '每个', '逐']).map(
+      (prefix) => prefix + name,
+    ),
+  )
 
 const numeral = '(\\d{1,2}|[一二两三四五六七八九十]{1,3})'
 function toNumber(text = ''): number {
@@ -81,14 +109,19 @@ function toNumber(text = ''): number {
 function periodPatterns(now: number): Term[] {
   const thisYear = Math.floor(now / 12)
   const year = '(?:(20\\d\\d)年?|(今年|去年|前年))'
-  const yearOf = (digits?: string, word?: string) => (digits === undefined ? thisYear - Math.max(0, ['今年', '去年', '前年'].indexOf(word ?? '')) : Number(digits))
+  const yearOf = (digits?: string, word?: string) =>
+    digits === undefined ? thisYear - Math.max(0, ['今年', '去年', '前年'].indexOf(word ?? '')) : Number(digits)
   function range(from: number, until: number): Match | undefined {
     if (from > until || from > now) return undefined
     const period = toMonthRange({ from, until: Math.min(until, now) })
     return { period, meaning: meaningOf('时间', 'Period', { zh: formatPeriod(period, 'zh'), en: formatPeriod(period, 'en') }) }
   }
-  const inYear = (of: number, first: number, last = first) => (first < 1 || last > 12 ? undefined : range(of * 12 + first - 1, of * 12 + last - 1))
-  const pattern = (source: string, read: (groups: (string | undefined)[]) => Match | undefined): Term => ({ pattern: new RegExp(source, 'y'), read })
+  const inYear = (of: number, first: number, last = first) =>
+    first < 1 || last > 12 ? undefined : range(of * 12 + first - 1, of * 12 + last - 1)
+  const pattern = (source: string, read: (groups: (string | undefined)[]) => Match | undefined): Term => ({
+    pattern: new RegExp(source, 'y'),
+    read,
+  })
   return [
     pattern('(20\\d\\d)(?:年度?(?:底|末|全年)?)?', ([digits]) => inYear(Number(digits), 1, 12)),
     pattern('前年', () => inYear(thisYear - 2, 1, 12)),
@@ -98,7 +131,9 @@ function periodPatterns(now: number): Term[] {
     pattern(`${year}?${numeral}(?:月?份?(?:至|到|-|~)${numeral})?月份?(?:底|末)?`, ([digits, word, first, last = first]) =>
       inYear(yearOf(digits, word), toNumber(first), toNumber(last)),
     ),
-    pattern(`${year}?第?([1-4一二三四])季度`, ([digits, word, quarter]) => inYear(yearOf(digits, word), toNumber(quarter) * 3 - 2, toNumber(quarter) * 3)),
+    pattern(`${year}?第?([1-4一二三四])季度`, ([digits, word, quarter]) =>
+      inYear(yearOf(digits, word), toNumber(quarter) * 3 - 2, toNumber(quarter) * 3),
+    ),
     pattern(`${year}?([上下])半年`, ([digits, word, half]) => inYear(yearOf(digits, word), half === '上' ? 1 : 7, half === '上' ? 6 : 12)),
     pattern(`(?:最?近|过去|last )${numeral} ?(?:个月|months)`, ([count]) => range(now - toNumber(count) + 1, now)),
     pattern(`(?:最?近|过去|last )${numeral} ?(?:年|years)`, ([count]) => range((thisYear - toNumber(count) + 1) * 12, now)),
@@ -123,7 +158,9 @@ function agePatterns(label: LocalizedText): Term[] {
     read([first, second]) {
       const range = toRange(toNumber(first), toNumber(second))
       const { min = 0, max = 150 } = range
-      return min > max || max > 150 ? undefined : { filter: { dimension: 'age', ...range }, meaning: meaningOf(label.zh, label.en, describeAges(range)) }
+      return min > max || max > 150
+        ? undefined
+        : { filter: { dimension: 'age', ...range }, meaning: meaningOf(label.zh, label.en, describeAges(range)) }
     },
   }))
 }
@@ -131,7 +168,10 @@ function agePatterns(label: LocalizedText): Term[] {
 /** The terms that mean the same for every subject. @param now the current month's number */
 export function commonTerms(now: number): Term[] {
   const labels: Record<string, LocalizedText> = { ...unitDimensions.words, ...timeDimensions.words }
-  const compared = (comparison: Comparison): Match => ({ comparison, meaning: meaningOf('对比', 'Comparison', comparisons.words[comparison]) })
+  const compared = (comparison: Comparison): Match => ({
+    comparison,
+    meaning: meaningOf('对比', 'Comparison', comparisons.words[comparison]),
+  })
   return [
     ...fillers,
     ...relativePeriods.flatMap((period) => {
@@ -139,11 +179,13 @@ export function commonTerms(now: number): Term[] {
       return phrases([label.zh, label.en, ...periodPhrases[period]], { period, meaning: meaningOf('时间', 'Period', label) })
     }),
     ...periodPatterns(now),
-    ...comparisons.flatMap((each) => phrases([comparisons.words[each].zh, comparisons.words[each].en, ...comparisonPhrases[each]], compared(each))),
+    ...comparisons.flatMap((each) =>
+      phrases([comparisons.words[each].zh, comparisons.words[each].en, ...comparisonPhrases[each]], compared(each)),
+    ),
     { pattern: /[与和跟同](?:去年|上年)(?:同期)?(?:相比|对比|比较|比)/y, read: () => compared('lastYear') },
     { pattern: /[与和跟同]上个?月(?:相比|对比|比较|比)/y, read: () => compared('previous') },
     ...Object.entries(labels).flatMap(([key, label]) => phrases(withPrefixes(commonDimensionNames[key] ?? []), grouping(key, label))),
-    ...phrases(['趋势', '走势', '变化趋势', 'trend', 'monthly'], grouping('month', timeDimensions.words.month)),
+    ...phrases(['趋势', '走势', '变化', '变化趋势', 'trend', 'monthly'], grouping('month', timeDimensions.words.month)),
     ...phrases(['历年', 'yearly'], grouping('year', timeDimensions.words.year)),
   ]
 }
@@ -153,23 +195,34 @@ const isDistinctive = (name: string) => !/^(其他|未知|未说明|未登记|�
 
 /** The terms of one subject. Earlier terms win over later ones of the same length. */
 export function subjectTerms(subject: Subject, dimensions: SubjectInfo['dimensions']): Term[] {
-  const namesOf = ({ label, aliases = [] }: { label: LocalizedText; aliases?: readonly string[] | undefined }) => [label.zh, label.en, ...aliases]
+  const namesOf = ({ label, aliases = [] }: { label: LocalizedText; aliases?: readonly string[] | undefined }) => [
+    label.zh,
+    label.en,
+    ...aliases,
+  ]
   return [
-    ...Object.entries(subject.metrics).flatMap(([key, metric]) => phrases(namesOf(metric), { metric: key, meaning: meaningOf('指标', 'Metric', metric.label) })),
+    ...Object.entries(subject.metrics).flatMap(([key, metric]) =>
+      phrases(namesOf(metric), { metric: key, meaning: meaningOf('指标', 'Metric', metric.label) }),
+    ),
     ...phrases(namesOf(subject), { subject: true, meaning: meaningOf('主题', 'Subject', subject.label) }),
     ...dimensions.flatMap(({ key, label, values }) => {
       const { aliases, valueAliases = {} } = subject.dimensions[key] ?? {}
       const names = namesOf({ label, aliases })
       const grouped = phrases([...names, ...withPrefixes(names), ...names.map((name) => `${name}结构`)], grouping(key, label))
       if (key === 'age') return [...grouped, ...agePatterns(label)]
+      // One name can stand for several values, as 本科以上 does.
+      const named = values.flatMap((value) =>
+        [...new Set(namesOf({ ...value, aliases: valueAliases[value.key] }))].filter(isDistinctive).map((name) => ({ ...value, name })),
+      )
       return [
         ...grouped,
-        ...values.flatMap((value) =>
-          phrases(namesOf({ ...value, aliases: valueAliases[value.key] }).filter(isDistinctive), {
-            filter: { dimension: key, values: [value.key] },
-            meaning: meaningOf(label.zh, label.en, value.label),
-          }),
-        ),
+        ...[...Map.groupBy(named, ({ name }) => name)].flatMap(([name, same]) => {
+          const labels = { zh: same.map((each) => each.label.zh).join('、'), en: same.map((each) => each.label.en).join(', ') }
+          return phrases([name], {
+            filter: { dimension: key, values: same.map((each) => each.key) },
+            meaning: meaningOf(label.zh, label.en, labels),
+          })
+        }),
       ]
     }),
   ]

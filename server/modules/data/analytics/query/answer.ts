@@ -43,8 +43,12 @@ async function prepare(ctx: Context, { dataDir, node, isPublic = false }: Asker,
   const scope = await resolveScope(ctx, node, subject, question.unitId)
   // Read before the files, so that it never claims more than they hold.
   const asOf = (await readFreshness(ctx)).get(subject.key)
-  const [placeFiles, factFiles] = [await findPartitionFiles(ctx, dataDir, places), await findPartitionFiles(ctx, dataDir, toDataset(subject))]
-  if (asOf === undefined || placeFiles === undefined || factFiles === undefined) throw await requestBuild(ctx, dataDir, [places, toDataset(subject)])
+  const [placeFiles, factFiles] = [
+    await findPartitionFiles(ctx, dataDir, places),
+    await findPartitionFiles(ctx, dataDir, toDataset(subject)),
+  ]
+  if (asOf === undefined || placeFiles === undefined || factFiles === undefined)
+    throw await requestBuild(ctx, dataDir, [places, toDataset(subject)])
   const hidesSmallGroups = subject.countsPeople === true && (isPublic || !(await subject.records.mayRead(ctx)))
   return { plan, scope, baseMetrics: listBaseMetrics(plan, hidesSmallGroups), hidesSmallGroups, placeFiles, factFiles, asOf }
 }
@@ -70,7 +74,11 @@ interface Aggregates {
 }
 
 /** @throws DomainError TOO_MANY_CELLS */
-function aggregate({ plan, scope, baseMetrics, placeFiles, factFiles }: Prepared, shifts: readonly number[], milliseconds: number): Promise<Aggregates> {
+function aggregate(
+  { plan, scope, baseMetrics, placeFiles, factFiles }: Prepared,
+  shifts: readonly number[],
+  milliseconds: number,
+): Promise<Aggregates> {
   return withDuckDb(async (run) => {
     if (placeFiles.size === 0) return { periods: shifts.map(() => []), unitIds: [] }
     await run(createScopeSql([...placeFiles.values()], scope.focus.id, plan))
@@ -190,5 +198,6 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
 /** Makes sure that all these subjects are built, so that a report does not wait for them one by one. @throws DomainError ANALYTICS_NOT_READY */
 export async function assertSubjectsReady(ctx: Context, dataDir: string, needed: readonly Plan['subject'][]): Promise<void> {
   const datasets = [places, ...needed.map(toDataset)]
-  for (const dataset of datasets) if ((await findPartitionFiles(ctx, dataDir, dataset)) === undefined) throw await requestBuild(ctx, dataDir, datasets)
+  for (const dataset of datasets)
+    if ((await findPartitionFiles(ctx, dataDir, dataset)) === undefined) throw await requestBuild(ctx, dataDir, datasets)
 }

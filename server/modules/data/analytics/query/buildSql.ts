@@ -82,7 +82,10 @@ export function aggregateSql(
     : sql`from ${readParquet(files)} where month between ${number(from)} and ${number(until)}`
   const keys = plan.dimensions.map((_, n) => sql.id(`d${n}`))
   const distinctColumns = new Set(metrics.flatMap((metric) => ('distinct' in metric ? [metric.distinct] : [])))
-  const groups = [...plan.dimensions.map((each, n) => sql`${expressionOf(each, shift)} as ${keys[n]}`), ...[...distinctColumns].map((name) => sql`f.${sql.id(name)}`)]
+  const groups = [
+    ...plan.dimensions.map((each, n) => sql`${expressionOf(each, shift)} as ${keys[n]}`),
+    ...[...distinctColumns].map((name) => sql`f.${sql.id(name)}`),
+  ]
   const parts = metrics.map((metric, n) => {
     const value = 'sum' in metric ? sql`sum(f.${sql.id(metric.sum)})` : sql`count(*)`
     return sql`${value} ${metric.where ? sql`filter (where ${conditionOf(metric.where)})` : sql``} as ${sql.id(`p${n}`)}`
@@ -92,7 +95,9 @@ export function aggregateSql(
     const total = 'sum' in metric ? sql`sum(${part})` : sql`count(distinct case when ${part} > 0 then ${sql.id(metric.distinct)} end)`
     return sql`coalesce(${total}, 0)::double as ${sql.id(`v${n}`)}`
   })
-  const labelled = keys.map((key, n) => sql`case when grouping(${key}) = 0 then coalesce(${key}::varchar, ${sql.lit(otherUnitsKey)}) end as ${sql.id(`k${n}`)}`)
+  const labelled = keys.map(
+    (key, n) => sql`case when grouping(${key}) = 0 then coalesce(${key}::varchar, ${sql.lit(otherUnitsKey)}) end as ${sql.id(`k${n}`)}`,
+  )
   return sql<AggregateRow>`
     select ${sql.join([...labelled, ...values])} from (
       select ${sql.join([...groups, ...parts])} from (${facts}) f join scope s on s.node = f.node and f.month >= s.since and f.month < s.until

@@ -43,7 +43,10 @@ function findComplement(line: readonly number[], people: ArrayLike<number>, hidd
     : hiddenParts.length === 0 || (hiddenParts.length > 1 && mayShowCount(hiddenParts.reduce((sum, index) => sum + countOf(index), 0)))
   if (isSafe) return undefined
   const shown = parts.filter((index) => !hidden.has(index) && countOf(index) > 0)
-  const smallest = shown.reduce<number | undefined>((best, index) => (best === undefined || countOf(index) < countOf(best) ? index : best), undefined)
+  const smallest = shown.reduce<number | undefined>(
+    (best, index) => (best === undefined || countOf(index) < countOf(best) ? index : best),
+    undefined,
+  )
   return smallest ?? (hidden.has(total) ? undefined : total)
 }
 
@@ -53,11 +56,14 @@ function findComplement(line: readonly number[], people: ArrayLike<number>, hidd
  * @param lines the lines whose cells add up to their last
  */
 export function chooseHiddenFigures(people: ArrayLike<number>, lines: readonly (readonly number[])[]): Set<number> {
-  const hidden = new Set(Array.from(people, (count, index) => (count > 0 && !mayShowCount(count) ? index : -1)).filter((index) => index >= 0))
-  for (let before = 0; hidden.size > before; ) {
+  const hidden = new Set(
+    Array.from(people, (count, index) => (count > 0 && !mayShowCount(count) ? index : -1)).filter((index) => index >= 0),
+  )
+  for (let before = 0; hidden.size > before;) {
     before = hidden.size
     for (const line of lines)
-      for (let next = findComplement(line, people, hidden); next !== undefined; next = findComplement(line, people, hidden)) hidden.add(next)
+      for (let next = findComplement(line, people, hidden); next !== undefined; next = findComplement(line, people, hidden))
+        hidden.add(next)
   }
   return hidden
 }

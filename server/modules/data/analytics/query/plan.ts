@@ -41,7 +41,11 @@ export function getSubject(key: string): Subject {
 export function getMetric(subject: Subject, key: string): Metric {
   const metric = own(subject.metrics, key)
   if (metric === undefined)
-    throw invalid('metrics', `“${subject.label.zh}”没有指标“${key}”，请重新选择。`, `“${subject.label.en}” has no metric “${key}”. Choose another.`)
+    throw invalid(
+      'metrics',
+      `“${subject.label.zh}”没有指标“${key}”，请重新选择。`,
+      `“${subject.label.en}” has no metric “${key}”. Choose another.`,
+    )
   return metric
 }
 
@@ -52,7 +56,13 @@ export function describeMetric(subject: Subject, key: string): MetricInfo {
 }
 
 /** Lists the values of one of a subject's own dimensions. Age bands are those of the annual statistics in this county and year. */
-export async function listDimensionValues(ctx: Context, subject: Subject, key: string, year: number, county: string): Promise<DimensionValue[]> {
+export async function listDimensionValues(
+  ctx: Context,
+  subject: Subject,
+  key: string,
+  year: number,
+  county: string,
+): Promise<DimensionValue[]> {
   if (key === 'age')
     return ageBands(year, county).map(({ from, words }, n, bands) => {
       const next = bands[n + 1]?.from
@@ -104,7 +114,8 @@ function describeFilter(filter: FactFilter, label: LocalizedText, known: readonl
   if (values === undefined || hasRange) throw invalid('filters', `请选择“${label.zh}”的筛选值。`, `Choose the values of “${label.en}”.`)
   const labels = values.map((value) => {
     const found = known.find(({ key }) => key === value)
-    if (found === undefined) throw invalid('filters', `“${label.zh}”中没有“${value}”，请重新选择。`, `“${label.en}” has no value “${value}”.`)
+    if (found === undefined)
+      throw invalid('filters', `“${label.zh}”中没有“${value}”，请重新选择。`, `“${label.en}” has no value “${value}”.`)
     return found.label
   })
   return sentence(labels.map(({ zh }) => zh).join('、'), labels.map(({ en }) => en).join(', '))
@@ -123,7 +134,11 @@ export async function planQuestion(ctx: Context, question: Question, county: str
   async function getOwnDimension(key: string, field: string) {
     const label = own(subject.dimensions, key)?.label
     if (label === undefined)
-      throw invalid(field, `“${subject.label.zh}”没有维度“${key}”，请重新选择。`, `“${subject.label.en}” has no dimension “${key}”. Choose another.`)
+      throw invalid(
+        field,
+        `“${subject.label.zh}”没有维度“${key}”，请重新选择。`,
+        `“${subject.label.en}” has no dimension “${key}”. Choose another.`,
+      )
     return { label, values: await listDimensionValues(ctx, subject, key, Math.floor(months.until / 12), county) }
   }
   const dimensions: PlannedDimension[] = []

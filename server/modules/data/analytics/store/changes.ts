@@ -22,14 +22,18 @@ async function markCounties(ctx: Context, keys: readonly string[], counties: rea
 
 /** Marks every file that was built before this moment for a full rebuild. It is not counted as lag. */
 export async function markForRebuild(ctx: Context, builtBefore: Date | 'infinity' = 'infinity'): Promise<void> {
-  await ctx.query(sql`insert into analytics.stale (dataset, county) select dataset, county from analytics.partition where built_at < ${builtBefore}::timestamptz`)
+  await ctx.query(
+    sql`insert into analytics.stale (dataset, county) select dataset, county from analytics.partition where built_at < ${builtBefore}::timestamptz`,
+  )
 }
 
 /** Lists the counties whose part of the tree the events have changed. */
 async function listRestructuredCounties(ctx: Context, events: readonly Event[]): Promise<string[]> {
   const counties = events.flatMap(({ county, data: { oldCounty } }) => (typeof oldCounty === 'string' ? [county, oldCounty] : [county]))
   for (const { path } of events.filter(({ type }) => type.endsWith('.moved'))) {
-    const below = await ctx.query(sql<{ county: string }>`select distinct county from organisations.organisation where ${new Scope(path).covers(sql`path`)}`)
+    const below = await ctx.query(
+      sql<{ county: string }>`select distinct county from organisations.organisation where ${new Scope(path).covers(sql`path`)}`,
+    )
     counties.push(...below.map(({ county }) => county))
   }
   return counties

@@ -52,7 +52,8 @@ export function toDataset(subject: Subject): Dataset {
   for (const key of Object.keys(subject.dimensions))
     if (key === 'age') keyColumns['born'] = ['int', monthNumberSql(sql`f.born`)]
     else keyColumns[key] = ['varchar', sql`f.${sql.id(key)}::text`]
-  if (metrics.some((metric) => 'distinct' in metric && metric.distinct === 'person')) keyColumns['person'] = ['bigint', idHashSql(sql`f.person`)]
+  if (metrics.some((metric) => 'distinct' in metric && metric.distinct === 'person'))
+    keyColumns['person'] = ['bigint', idHashSql(sql`f.person`)]
   const sums = [...new Set(metrics.flatMap((metric) => ('sum' in metric ? [metric.sum] : [])))]
   const keys = Object.entries(keyColumns)
   return {

@@ -69,5 +69,7 @@ export async function readFreshness(ctx: Context): Promise<Map<string, string>> 
       select d.key, (select min(s.changed_at) from analytics.stale s where s.dataset in (d.key, 'places')) as oldest from analytics.dataset d where d.is_ready`),
   ])
   const processedUntil = ctx.now.getTime() - lag * 1000
-  return new Map(rows.map(({ key, oldest }) => [key, new Date(Math.min(processedUntil, oldest === null ? Infinity : Date.parse(oldest))).toISOString()]))
+  return new Map(
+    rows.map(({ key, oldest }) => [key, new Date(Math.min(processedUntil, oldest === null ? Infinity : Date.parse(oldest))).toISOString()]),
+  )
 }

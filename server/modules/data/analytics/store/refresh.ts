@@ -68,15 +68,20 @@ async function listWork(ctx: Context, dataDir: string): Promise<{ active: Datase
 }
 
 /** All files of a run become current together, so that a member who moves between two counties is not counted in both. */
-async function refresh(within: RunInTransaction, { dataDir, log }: Services): Promise<void | 'again'> {
+async function refresh(within: RunInTransaction, services: Services): Promise<void | 'again'> {
+  const { dataDir, log } = services
   const folder = factsFolder(dataDir)
   const { active, work } = await within((ctx) => listWork(ctx, dataDir))
   if (active.length === 0) return undefined
   const deadline = performance.now() + runMilliseconds
   const written = new Map<Pending, string | null>()
   let failures = 0
+  let previous: Pending | undefined
   for (const pending of work) {
-    if (written.size > 0 && performance.now() > deadline) break
+    // A first build is committed as soon as it is complete, because a user is waiting for it.
+    const isNextBuild = previous?.version === null && previous.dataset !== pending.dataset
+    if (written.size > 0 && (isNextBuild || performance.now() > deadline)) break
+    previous = pending
     try {
       written.set(pending, await writePartition(within, folder, pending.dataset, pending))
     } catch (error) {
@@ -97,12 +102,17 @@ async function refresh(within: RunInTransaction, { dataDir, log }: Services): Pr
     return files
   })
   for (const file of unused) if (file !== null) await rm(join(folder, file), { force: true })
-  return written.size + failures < work.length ? 'again' : undefined
+  const rest = work.slice(written.size + failures)
+  if (rest.length === 0) return undefined
+  // The queue rests between batches, which suits only routine rebuilds.
+  return rest.some(({ isUrgent, version }) => isUrgent || version === null) && failures === 0 ? refresh(within, services) : 'again'
 }
 
 /** Deletes the files that a crash or a restore has left behind. Newer ones may belong to a running refresh. */
 async function deleteUnusedFiles(within: RunInTransaction, folder: string): Promise<void> {
-  const used = new Set((await within((ctx) => ctx.query(sql<{ file: string }>`select file from analytics.partition`))).map(({ file }) => file))
+  const used = new Set(
+    (await within((ctx) => ctx.query(sql<{ file: string }>`select file from analytics.partition`))).map(({ file }) => file),
+  )
   for (const name of await readdir(folder).catch(() => [])) {
     const modified = used.has(name) ? undefined : (await stat(join(folder, name)).catch(() => undefined))?.mtimeMs
     if (modified !== undefined && modified < Date.now() - hourMilliseconds) await rm(join(folder, name), { force: true })

@@ -21,7 +21,12 @@ const firstDay = '1900-01-01'
  * Appends the rows of these nodes to a file of JSON lines, in short transactions.
  * @returns whether there were any, and the nodes' keys
  */
-async function appendRows(within: RunInTransaction, dataset: Dataset, source: { county: string; ids: readonly string[]; since: string }, path: string) {
+async function appendRows(
+  within: RunInTransaction,
+  dataset: Dataset,
+  source: { county: string; ids: readonly string[]; since: string },
+  path: string,
+) {
   const { county, ids, since } = source
   const result = { hasRows: false, keys: [] as string[] }
   for (let from = 0; from < ids.length; from += dataset.batchSize) {
@@ -62,7 +67,12 @@ export async function writeParquet(folder: string, dataset: Dataset, county: str
 }
 
 /** @returns the name of the new file, or null if the county has no rows. The old file is left in place. */
-export async function writePartition(within: RunInTransaction, folder: string, dataset: Dataset, change: PartitionChange): Promise<string | null> {
+export async function writePartition(
+  within: RunInTransaction,
+  folder: string,
+  dataset: Dataset,
+  change: PartitionChange,
+): Promise<string | null> {
   await mkdir(folder, { recursive: true, mode: 0o700 })
   const staging = join(folder, `${randomUUID()}.jsonl`)
   try {

@@ -10,6 +10,8 @@ export async function seedHistory(ctx: Context): Promise<void> {
       select distinct on (m.organisation_id) m.id from members.member m join platform.post p on p.node_id = m.organisation_id and p.role = 'BRANCH_SECRETARY'
       where m.membership = 'NORMAL' and m.left_on is null order by m.organisation_id, m.born_on)`)
   await ctx.query(sql`update members.member set joined_on = born_on + 17 * 365 where ${share(701)} and born_on < '1965-01-01'`)
-  await ctx.query(sql`update floating.registration set expected_back_on = out_on + 30 where uuid_hash(id) % 40 = 0 and out_on < platform.today() - 150`)
+  await ctx.query(
+    sql`update floating.registration set expected_back_on = out_on + 30 where uuid_hash(id) % 40 = 0 and out_on < platform.today() - 150`,
+  )
   await checkOrganisations(ctx, sql`true`)
 }

@@ -2,15 +2,27 @@
 import exceljs from 'exceljs'
 import { putRequest } from '#contract/data/reporting'
 import { demoId, findNodes, getDemoActor } from '#modules/directory/organisations'
-import { type Context, hashOf, type Services, sql } from '#platform'
+import { assertNoTransaction, type Context, hashOf, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createForm } from '../forms.ts'
 import { readForm } from '../readForm.ts'
 
 const title = '基层党建工作情况统计表'
-const headings = ['序号', '单位', '党支部数', '党员总数', '其中女党员', '35岁以下党员', '主题党日次数', '参会率', '走访困难群众户数', '备注']
+const headings = [
+  '序号',
+  '单位',
+  '党支部数',
+  '党员总数',
+  '其中女党员',
+  '35岁以下党员',
+  '主题党日次数',
+  '参会率',
+  '走访困难群众户数',
+  '备注',
+]
 
 async function drawForm(): Promise<Buffer> {
+  assertNoTransaction('a workbook')
   const book = new exceljs.Workbook()
   const sheet = book.addWorksheet('统计表', { pageSetup: { orientation: 'landscape', fitToPage: true, fitToHeight: 0 } })
   sheet.columns = headings.map((_, n) => ({ width: n === 1 ? 28 : 13 }))
@@ -35,13 +47,18 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     select distinct on (p.node_id) p.node_id, p.role from identity.demo_person d join platform.account a on a.name = d.name join platform.post p on p.account_id = a.id
     where p.role in ('ORG_DEPARTMENT', 'COMMITTEE_ADMIN') order by p.node_id, p.role`)
   const today = dayOf(ctx.now)
-  for (const node of await findNodes(ctx, posts.map(({ nodeId }) => nodeId))) {
+  for (const node of await findNodes(
+    ctx,
+    posts.map(({ nodeId }) => nodeId),
+  )) {
     const actor = await getDemoActor(ctx, services, node, posts.find(({ nodeId }) => nodeId === node.id)?.role ?? 'COMMITTEE_ADMIN')
     const formId = demoId('report form', node.id)
     await actor.run(addDays(today, -9), (past) => createForm(past, node, formId, { name, sourceHash: hashOf(formId) }, parsed))
     if (node.parentId !== null) continue
     const period = { from: `${today.slice(0, 4)}-01`, until: today.slice(0, 7) }
     const request = { formId, period, dueOn: addDays(today, 14), purpose: '用于年度基层党建工作总结。', minutes: 10 }
-    await actor.run(ctx.now, (now) => services.perform(now, putRequest, now.caller, { params: { requestId: demoId('figure request') }, body: request }))
+    await actor.run(ctx.now, (now) =>
+      services.perform(now, putRequest, now.caller, { params: { requestId: demoId('figure request') }, body: request }),
+    )
   }
 }

@@ -48,7 +48,8 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
       label: t('console.gatherings.state'),
       none: t('console.gatherings.anyState'),
       options: [...gatheringStates, ...(isListView ? (['ON_RECORD'] as const) : [])],
-      nameOf: (each) => t(each === 'ON_RECORD' ? 'console.gatherings.onRecord' : gatheringStates.words[each as (typeof gatheringStates)[number]]),
+      nameOf: (each) =>
+        t(each === 'ON_RECORD' ? 'console.gatherings.onRecord' : gatheringStates.words[each as (typeof gatheringStates)[number]]),
     },
     ...(isListView && {
       from: { type: 'day', label: t('console.from') },
@@ -79,7 +80,11 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
           onOpen={(row) => navigate(pathToGathering(organisation.id, row))}
         />
       ) : (
-        <Calendar organisation={organisation} filter={{ ...chosen, state: gatheringStates.find((each) => each === chosen.state) }} onPlan={mayPlan ? plan : undefined} />
+        <Calendar
+          organisation={organisation}
+          filter={{ ...chosen, state: gatheringStates.find((each) => each === chosen.state) }}
+          onPlan={mayPlan ? plan : undefined}
+        />
       )}
     </div>
   )
