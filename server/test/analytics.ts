@@ -6,6 +6,7 @@ import type { Answer, Question } from '#contract/data/question'
 import { putChange } from '#contract/directory/organisations'
 import type { BodyIn } from '#contract/operation'
 import { type App, catchUp, type Context, sql } from '#platform'
+import { withApproval } from './approvals.ts'
 import { runJobToEnd } from './passTime.ts'
 import type { Person, Problem } from './person.ts'
 
@@ -43,18 +44,21 @@ export function figuresByName(
   )
 }
 
-/** Changes an organisation by document. @param on the effective day */
-export const changeOrganisation = (
-  admin: Person,
+/** Changes an organisation by document, with approval. @param on the effective day */
+export async function changeOrganisation(
+  app: App,
+  { admin, approver }: { admin: Person; approver: Person },
   organisationId: string,
   on: string,
   change: BodyIn<typeof putChange>['change'],
-  changeId: string = randomUUID(),
-): Promise<unknown> =>
-  admin.call(putChange, {
-    params: { organisationId, changeId },
+): Promise<void> {
+  const input = {
+    params: { organisationId, changeId: randomUUID() },
     body: { documentNo: '组发〔2026〕1号', decidedOn: on, effectiveOn: on, change },
-  })
+  }
+  const signedIn = await admin.elsewhere(app)
+  await withApproval(await approver.elsewhere(app), () => signedIn.call(putChange, input))
+}
 
 /** Inserts a request to the units below a node, without its case. */
 export async function insertTestFigureRequest(ctx: Context, id: string, nodeId: string): Promise<void> {

@@ -275,7 +275,7 @@ describe('a question is refused', () => {
 })
 
 test('a name that begins with = stays text in Excel, and no data is not 0 %', async () => {
-  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-21', {
+  await changeOrganisation(testApp.app, { admin: county, approver: province }, testApp.node('乙村党支部').id, '2026-05-21', {
     kind: 'RENAME',
     name: '=1+1村党支部',
     shortName: '=1+1村党支部',
@@ -294,7 +294,7 @@ test('a name that begins with = stays text in Excel, and no data is not 0 %', as
 })
 
 test('a merged branch is counted once: under its own name before, and in the other branch after', async () => {
-  await changeOrganisation(await county.elsewhere(testApp.app), testApp.node('乙村党支部').id, '2026-05-22', {
+  await changeOrganisation(testApp.app, { admin: county, approver: province }, testApp.node('乙村党支部').id, '2026-05-22', {
     kind: 'MERGE',
     into: testApp.node('甲村党支部').id,
   })

@@ -116,7 +116,7 @@ test('an API key reads its unit’s published analyses with small groups hidden,
 })
 
 test('open data is a CSV that Excel reads, in which a name cannot become a formula', async () => {
-  await changeOrganisation(await people.county.elsewhere(testApp.app), testApp.node('甲镇党委').id, '2026-05-20', {
+  await changeOrganisation(testApp.app, { admin: people.county, approver: people.province }, testApp.node('甲镇党委').id, '2026-05-20', {
     kind: 'RENAME',
     name: '=甲镇党委',
     shortName: '=甲镇党委',

@@ -14,7 +14,6 @@ import { type App, type Node, type RawBuilder, sql, transact } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { openYigongli } from '../../../open.ts'
 import { ask, changeOrganisation, type QuestionInput, refreshFacts } from '../../../test/analytics.ts'
-import { withApproval } from '../../../test/approvals.ts'
 import { copyDemo, type DemoCopy } from '../../../test/demoCopy.ts'
 import { type Person, signInAs } from '../../../test/person.ts'
 
@@ -51,7 +50,7 @@ async function addViewer(tree: keyof typeof viewers, id: string): Promise<Person
 }
 
 /** Moves one branch to another township three months ago, and merges two others. The facts are built before, so they follow incrementally. */
-async function restructure(admin: Person, approver: Person): Promise<void> {
+async function restructure(officers: { admin: Person; approver: Person }): Promise<void> {
   const branches = await query(sql<{ id: string; parentId: string }>`
     select id, parent_id from organisations.organisation o where county = '532530' and kind = 'BRANCH' and sector = 'RURAL' and children = 0
       and exists (select from meetings.gathering g where g.organisation_id = o.id)
@@ -61,11 +60,8 @@ async function restructure(admin: Person, approver: Person): Promise<void> {
   const elsewhere = branches.find(({ parentId }) => parentId !== moved?.parentId)
   const [kept, merged] = [...Map.groupBy(branches.slice(1), ({ parentId }) => parentId).values()].find(({ length }) => length > 1) ?? []
   if (!moved || !elsewhere || !kept || !merged) throw new Error('the demo has too few branches')
-  const [moveId, mergeId] = [crypto.randomUUID(), crypto.randomUUID()]
-  await withApproval(approver, () =>
-    changeOrganisation(admin, moved.id, `${monthBefore(3)}-15`, { kind: 'MOVE', newParentId: elsewhere.parentId }, moveId),
-  )
-  await withApproval(approver, () => changeOrganisation(admin, merged.id, today, { kind: 'MERGE', into: kept.id }, mergeId))
+  await changeOrganisation(app, officers, moved.id, `${monthBefore(3)}-15`, { kind: 'MOVE', newParentId: elsewhere.parentId })
+  await changeOrganisation(app, officers, merged.id, today, { kind: 'MERGE', into: kept.id })
   for (const id of new Set([moved.parentId, elsewhere.parentId, kept.parentId])) await addViewer('party', id)
 }
 
@@ -80,7 +76,7 @@ beforeAll(async () => {
   for (const { key, metrics } of (await province.call(getModel)).subjects)
     await province.ask(answerQuestion, { body: { question: { subject: key, metrics: [metrics[0]?.key ?? ''] } } })
   await refreshFacts(app)
-  await restructure(await county.elsewhere(app), await province.elsewhere(app))
+  await restructure({ admin: county, approver: province })
   await refreshFacts(app)
 }, 900_000)
 afterAll(async () => {

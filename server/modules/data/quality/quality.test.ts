@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { confirmRecord, getQualitySummary, listFindings } from '#contract/data/quality'
 import { putMember } from '#contract/directory/members'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
@@ -49,7 +50,10 @@ test('a branch’s findings are one task, which ends when the records are correc
   expect(await open()).toEqual(['members.joinedAsMinor 早入党', 'members.noContact 缺项人'])
   expect([await tasksOf(secretary), await tasksOf(township)]).toEqual([['核实整改 2 条数据问题'], []])
   await fixes[0]?.({ landline: '0873-5221000' })
-  await fixes[1]?.({ joinedOn: '1999-07-01', reason: '录入有误' })
+  const approver = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  await expect(fixes[1]?.({ joinedOn: '1999-07-01', reason: '录入有误' })).rejects.toThrow('AGREEMENT_NEEDED')
+  for (const { id } of (await approver.call(listAgreements)).others)
+    await approver.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })
   expect([await open(), await tasksOf(secretary)]).toEqual([[], []])
   expect((await findings('FIXED')).map(({ name, closedOn }) => [name, closedOn])).toEqual([
     ['', '2026-05-20'],

@@ -47,7 +47,7 @@ export function routes(services: Services): RouteHandler[] {
     handleInSteps(
       contract.uploadForm,
       async ({ node, params, query: { name }, body }, within) => {
-        const bytes = body as unknown as Buffer
+        const bytes = (body as unknown as Buffer | undefined) ?? Buffer.alloc(0)
         const parsed = await readForm(bytes, name)
         return within((ctx) => createForm(ctx, node, params.formId, { name, sourceHash: hash('sha256', bytes, 'buffer') }, parsed))
       },

@@ -78,7 +78,7 @@ export const floatingSubject: Subject = {
   metrics: {
     floating: {
       label: { zh: '流出党员数', en: 'Members away' },
-      aliases: ['流动党员', '流动党员数', '流出党员', '外出党员', '流出', '外出', '党员', 'floating members'],
+      aliases: ['流动党员', '流动党员数', '流出党员', '外出党员', '流出', '外出', 'floating members'],
       unit,
       definition: {
         zh: '期末外出未返回的党员，按流出地党组织统计，含名册标记外出但未登记的。',

@@ -225,5 +225,7 @@ export function subjectTerms(subject: Subject, dimensions: SubjectInfo['dimensio
         }),
       ]
     }),
+    // The party’s subjects about people are all about members, so the word alone must not select one.
+    ...phrases(subject.countsPeople && !subject.ofAgencies ? ['党员'] : [], {}),
   ]
 }

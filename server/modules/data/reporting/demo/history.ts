@@ -1,27 +1,23 @@
-/** Demo history: a quarterly form for each committee, and a request that is waiting for approval. */
+/** Demo history: a form for each committee and government office, and a request that is waiting for approval. */
 import exceljs from 'exceljs'
 import { putRequest } from '#contract/data/reporting'
-import { demoId, findNodes, getDemoActor } from '#modules/directory/organisations'
+import type { Role } from '#contract/roles'
+import { findPlaces } from '#modules/directory/agencies'
+import { demoId, getDemoActor } from '#modules/directory/organisations'
 import { assertNoTransaction, type Context, hashOf, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createForm } from '../forms.ts'
 import { readForm } from '../readForm.ts'
 
-const title = '基层党建工作情况统计表'
-const headings = [
-  '序号',
-  '单位',
-  '党支部数',
-  '党员总数',
-  '其中女党员',
-  '35岁以下党员',
-  '主题党日次数',
-  '参会率',
-  '走访困难群众户数',
-  '备注',
-]
+const forms = {
+  party: {
+    title: '基层党建工作情况统计表',
+    headings: '序号 单位 党支部数 党员总数 其中女党员 35岁以下党员 主题党日次数 参会率 走访困难群众户数 备注'.split(' '),
+  },
+  agency: { title: '便民服务工作情况统计表', headings: '序号 单位 受理件数 办结件数 平均办理天数 少跑次数 政策宣传场次 备注'.split(' ') },
+}
 
-async function drawForm(): Promise<Buffer> {
+async function drawForm({ title, headings }: typeof forms.party): Promise<Buffer> {
   assertNoTransaction('a workbook')
   const book = new exceljs.Workbook()
   const sheet = book.addWorksheet('统计表', { pageSetup: { orientation: 'landscape', fitToPage: true, fitToHeight: 0 } })
@@ -41,20 +37,25 @@ async function drawForm(): Promise<Buffer> {
 }
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
-  const name = `${title}.xlsx`
-  const parsed = await readForm(await drawForm(), name)
-  const posts = await ctx.query(sql<{ nodeId: string; role: 'ORG_DEPARTMENT' | 'COMMITTEE_ADMIN' }>`
+  const prepare = async (form: typeof forms.party) => ({
+    name: `${form.title}.xlsx`,
+    parsed: await readForm(await drawForm(form), 'form.xlsx'),
+  })
+  const [party, agency] = [await prepare(forms.party), await prepare(forms.agency)]
+  const posts = await ctx.query(sql<{ nodeId: string; role: Role }>`
     select distinct on (p.node_id) p.node_id, p.role from identity.demo_person d join platform.account a on a.name = d.name join platform.post p on p.account_id = a.id
-    where p.role in ('ORG_DEPARTMENT', 'COMMITTEE_ADMIN') order by p.node_id, p.role`)
+    where p.role in ('ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'AGENCY_HEAD') order by p.node_id, p.role`)
   const today = dayOf(ctx.now)
-  for (const node of await findNodes(
+  for (const node of await findPlaces(
     ctx,
     posts.map(({ nodeId }) => nodeId),
   )) {
-    const actor = await getDemoActor(ctx, services, node, posts.find(({ nodeId }) => nodeId === node.id)?.role ?? 'COMMITTEE_ADMIN')
+    const role = posts.find(({ nodeId }) => nodeId === node.id)?.role ?? 'COMMITTEE_ADMIN'
+    const { name, parsed } = role === 'AGENCY_HEAD' ? agency : party
+    const actor = await getDemoActor(ctx, services, node, role)
     const formId = demoId('report form', node.id)
     await actor.run(addDays(today, -9), (past) => createForm(past, node, formId, { name, sourceHash: hashOf(formId) }, parsed))
-    if (node.parentId !== null) continue
+    if (node.parentId !== null || role === 'AGENCY_HEAD') continue
     const period = { from: `${today.slice(0, 4)}-01`, until: today.slice(0, 7) }
     const request = { formId, period, dueOn: addDays(today, 14), purpose: '用于年度基层党建工作总结。', minutes: 10 }
     await actor.run(ctx.now, (now) =>
