@@ -116,6 +116,7 @@ test('a subject’s dashboard drills from the province to a village', async () =
   await page.getByRole('navigation', { name: '统计范围' }).locator('b', { hasText: '隔界村党支部' }).waitFor()
   expect(new URL(page.url()).searchParams.get('subject')).toBe('meetings')
   await page.goBack()
+  await page.goBack()
   await page.getByRole('link', { name: '便民服务' }).last().click()
   await page
     .getByRole('navigation', { name: '统计范围' })
