@@ -80,7 +80,7 @@ function Result({ question: edited, saved, onQuestion }: ResultProps): ReactElem
             disabled: value !== 'TABLE' && chartKindOf(answer, value) !== value,
           }))
           return (
-            <section className="stack" aria-label={t('analytics.result')}>
+            <section className="unframed" aria-label={t('analytics.result')}>
               <header>
                 <h2>{title}</h2>
                 <AnswerActions

@@ -37,10 +37,12 @@ function Overview({ model: { subjects } }: { model: Model }): ReactElement {
         ))}
       </div>
       {pinned.length > 0 && (
-        <section className="overview-columns" aria-label={t('analytics.myDashboard')}>
-          {pinned.map(({ id, title, question }) => (
-            <AnswerCard key={id} title={title} question={question} analysisId={id} />
-          ))}
+        <section className="unframed" aria-label={t('analytics.myDashboard')}>
+          <div className="overview-columns">
+            {pinned.map(({ id, title, question }) => (
+              <AnswerCard key={id} title={title} question={question} analysisId={id} />
+            ))}
+          </div>
         </section>
       )}
       <div className="overview-columns">
@@ -93,7 +95,7 @@ function SubjectTile({ subject: { key, label, isStock, dashboard } }: { subject:
   return (
     <FigureTile question={question} answer={answer} metric={0}>
       <Sparkline answer={answer} />
-      <p className="apart">
+      <p className="tile-footer">
         <span className="quiet">{t(isStock ? 'analytics.now' : 'analytics.lastTwelve')}</span>
         <Link href={`/subjects?subject=${key}`}>{t(label)}</Link>
       </p>
