@@ -10,8 +10,21 @@ import { Question } from '#contract/data/question'
 import { answerQuestion, assertSubjectsReady, getSubject } from '#modules/data/analytics'
 import { agencies } from '#modules/directory/agencies'
 import { findNodes } from '#modules/directory/organisations'
-import { type App, catchUp, type Context, type Node, type RawBuilder, readKeys, sql, transact } from '#platform'
+import {
+  type App,
+  catchUp,
+  type Context,
+  createHookRegistry,
+  type Node,
+  openPool,
+  type RawBuilder,
+  readKeys,
+  sql,
+  transact,
+  withHooks,
+} from '#platform'
 import { categories } from '#procedures/services'
+import { modules } from '../server/modules.ts'
 import { runJobToEnd } from '../server/test/passTime.ts'
 import { createBenchEnvironment } from './environment.ts'
 import { openApp } from './installation.ts'
@@ -39,6 +52,17 @@ async function time(work: () => Promise<unknown>): Promise<number> {
 }
 const percentile = (values: readonly number[], share: number) => values.toSorted((a, b) => a - b)[Math.ceil(values.length * share) - 1] ?? 0
 const medianOfThree = async (work: () => Promise<unknown>) => percentile([await time(work), await time(work), await time(work)], 0.5)
+
+/** The tables were analysed while empty, so the planner would choose nested loops. */
+async function seedAgencies(): Promise<void> {
+  const pool = withHooks(openPool(url, 'owner', 1, 600_000), createHookRegistry(modules))
+  await transact(pool, async (ctx) => {
+    await ctx.query(sql`set local enable_nestloop = off`)
+    await agencies.seed?.(ctx, {} as never)
+    await ctx.query(sql`analyze`)
+  })
+  await pool.end()
+}
 
 async function measureBuild(): Promise<Row> {
   await within((ctx) => assertSubjectsReady(ctx, dataDir, Object.keys(fullSize).map(getSubject))).catch(() => {})
@@ -155,6 +179,8 @@ async function measureMix(levels: Record<string, Node[]>): Promise<Row[]> {
 
 /** One member of each county changes; the job runs once a minute. */
 async function measureRefresh(): Promise<Row> {
+  const listFiles = async () => (await query(sql<{ file: string }>`select file from analytics.partition`)).map(({ file }) => file)
+  const before = new Set(await listFiles())
   await within(async (ctx) => {
     const changed = await ctx.query(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
       select distinct on (county) county, organisation_id as node_id, path, id as subject_id from members.member`)
@@ -167,14 +193,20 @@ async function measureRefresh(): Promise<Row> {
     )
     await runJobToEnd(app, 'analytics.refresh')
   })
-  return ['oldest change after one in every county: a minute’s wait and the refresh', `${(60 + milliseconds / 1000).toFixed(0)} s`, '300 s']
+  const replaced = (await listFiles()).filter((file) => !before.has(file)).length
+  if (replaced === 0) throw new Error('the refresh replaced no file')
+  return [
+    `age of a change in each of ${replaced} counties: a minute’s wait and the refresh`,
+    `${(60 + milliseconds / 1000).toFixed(0)} s`,
+    '300 s',
+  ]
 }
 
 try {
   readKeys(undefined, dataDir)
   await buildProvince(url, stored)
+  await seedAgencies()
   app = await openApp(environment)
-  await within(async (ctx) => agencies.seed?.(ctx, app.services))
   const committees = (which: RawBuilder<unknown>, limit: number) =>
     within(async (ctx) => {
       const found = await ctx.query(
