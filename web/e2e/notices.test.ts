@@ -58,7 +58,8 @@ function collectLinkTemplates(): string[] {
     (path) => !path.endsWith('.test.ts') && !excludedFiles.includes(path) && !isIntranetFile(path),
   )
   const written = files.flatMap((path) => [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
-  return [...new Set(written.map(([, , address = '']) => address))].filter(
+  // Links from a figure or a quality finding to its records are relative to the console.
+  return [...new Set(written.map(([, , address = '']) => address.replace(/^\/o\//, '/console/o/')))].filter(
     (address) => !nonPagePaths.test(address) && !address.endsWith('.png'),
   )
 }
