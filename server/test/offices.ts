@@ -45,7 +45,7 @@ export function deskOf(person: Person, organisationId: string): Desk {
     organisationId,
     waiting: async () =>
       (await person.call(listMyTasks)).items.flatMap(({ kind, title }) =>
-        ['cases.follow', 'statistics.lock'].includes(kind) ? [] : [title.zh],
+        ['cases.follow', 'statistics.lock', 'quality.findings'].includes(kind) ? [] : [title.zh],
       ),
     async open(procedure, answers, areaCode) {
       const params = { organisationId, caseId: randomUUID() }
