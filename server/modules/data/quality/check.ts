@@ -41,6 +41,10 @@ export const checksProjection: Projection = {
   listens: qualityEventTypes,
   async apply(ctx, events) {
     for (const event of events) await updatePathsAfterMove(ctx, event, ['quality.finding'])
+    if (events.some(({ type }) => type === 'organisations.organisation.removed'))
+      await ctx.query(
+        sql`delete from quality.finding f where not exists (select from organisations.organisation o where o.id = f.organisation_id)`,
+      )
     for (const rule of qualityRules) {
       const changes = events.filter((event) => isOfType(event, [...rule.listens, 'organisations.organisation.removed']))
       const nodeIds = [...affectedOrganisationIds(changes)]

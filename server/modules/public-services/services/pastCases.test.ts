@@ -110,7 +110,8 @@ test('a dry run reports each bad row with its column and a remedy, and saves not
 })
 
 test('interrupted, concurrent and corrected imports create each case exactly once', { timeout }, async () => {
-  const events = await countRows('platform.event')
+  const otherEvents = `platform.event where type <> 'services.pastCases.changed'`
+  const events = await countRows(otherEvents)
   const begun = sheet.slice(0, 100)
   const both = await Promise.all([1, 2].map(() => importRows(desks.head, begun, { batchId: firstBatchId })))
   const { added = 0, same } = countVerdicts(both.flat())
@@ -127,8 +128,8 @@ test('interrupted, concurrent and corrected imports create each case exactly onc
   const other = await importRows(desks.head, rowsOf([{ ...validRow(0), name: '别人' }]))
   expect(other[0]?.faults[0]?.says.zh).toContain('内容不一致')
   expect([await countRows('cases.case'), await countRows('cases.packed'), await countRows('cases.entry')]).toEqual([size, size, 0])
-  // No new events means no messages, rating links or counter updates.
-  expect(await countRows('platform.event')).toBe(events)
+  // Only the analytics facts are told, so there are no messages, rating links or counter updates.
+  expect(await countRows(otherEvents)).toBe(events)
 })
 
 test('an imported case is found by former number, name, identity number and area, and shows its source', async () => {
