@@ -30,7 +30,8 @@ afterAll(() => testApp.close())
 
 const reviewParams = <More extends object>(more: More) => ({ organisationId: testApp.node(branch).id, year, ...more })
 const fetchReview = () => secretary.call(reviews.getReview, { params: reviewParams({}) })
-const tasksOf = async (person: Person) => (await person.call(listMyTasks)).items.map(({ kind }) => kind.replace('reviews.', ''))
+const tasksOf = async (person: Person) =>
+  (await person.call(listMyTasks)).items.flatMap(({ kind }) => (kind === 'quality.findings' ? [] : [kind.replace('reviews.', '')]))
 const countNotifications = async (person: Person, kind: string) =>
   (await person.call(listNotifications)).items.filter((one) => one.kind === kind).length
 const votes = (qualified: number) => ({ EXCELLENT: 0, QUALIFIED: qualified, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
