@@ -1,7 +1,7 @@
 /** Months as integers (year × 12 + month − 1), as the facts store them, and the periods of questions. */
 import { type MonthRange, type Period, questionLimits } from '#contract/data/question'
 import { type RawBuilder, sql, validationError } from '#platform'
-import { addDays } from '#rules'
+import { endOfMonth } from '#rules'
 
 /** The end of a fact that still holds. */
 export const openEnd = 999_999
@@ -20,7 +20,7 @@ export const toMonthText = (month: number): string =>
 
 export const toMonthRange = ({ from, until }: Months): MonthRange => ({ from: toMonthText(from), until: toMonthText(until) })
 
-export const lastDayOf = (month: number): string => addDays(`${toMonthText(month + 1)}-01`, -1)
+export const lastDayOf = (month: number): string => endOfMonth(`${toMonthText(month)}-01`)
 
 /** PostgreSQL: the month number of a date. */
 export const monthNumberSql = (day: RawBuilder<unknown>): RawBuilder<number> =>

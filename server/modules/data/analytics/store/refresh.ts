@@ -10,7 +10,7 @@ import { type PartitionChange, writePartition } from './writePartition.ts'
 
 /** After this long a run commits what it has, so that a rebuild does not hold back recent changes. */
 const runMilliseconds = 20_000
-/** Every file is read anew from the records this often, which also repairs changes that were made without an event. */
+/** Days between full rebuilds of a file. A rebuild also picks up changes that emitted no event. */
 const rebuildDays = 7
 const hourMilliseconds = 3_600_000
 
