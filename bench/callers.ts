@@ -46,14 +46,16 @@ export async function addCallers(
     return await transact(pool, async (ctx) => {
       await ctx.query(sql`create schema if not exists bench`)
       const { there } = await ctx.get(sql<{ there: boolean }>`select to_regclass('bench.caller') is not null as there`)
+      const secrets = readSecrets(undefined, dataDir)
       if (!there) {
-        const secrets = readSecrets(undefined, dataDir)
         await chooseBranches(ctx, members)
         await assignTokens(ctx, secrets, 'bench.caller', 'member_id')
         await addSessions(ctx)
         await addLeaders(ctx, secrets)
         await addNotifications(ctx)
       }
+      // Generated accounts have a placeholder for a phone number, but the server starts only if it can decrypt one.
+      await ctx.query(sql`update platform.account set phone_sealed = ${secrets.seal('13800000000')} where phone_sealed = '\\x00'`)
       const first = await openGatherings(ctx, rounds)
       const rows = await ctx.query(sql<{ row: string[] }>`
         select array[organisation_id::text, branch, member_id::text, c.token, county, replace(path, '/', '~'), l.token, l.account_id::text,
