@@ -33,6 +33,7 @@ async function start(): Promise<void> {
     await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`))
   }
   if (config.role !== 'web') await app.startWorker()
+  if (config.role === 'worker' && config.workerMetricsPort !== undefined) await app.serveMetrics(config.host, config.workerMetricsPort)
   if (config.role === 'worker') return log('后台进程已启动 / the worker is running')
   if (!app.services.demo && config.publicUrl === undefined)
     log('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')

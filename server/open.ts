@@ -5,6 +5,9 @@ import {
   migrate,
   migrationFolders,
   addDocs,
+  assertSessionPooling,
+  loginUrl,
+  UnsupportedPoolerError,
   type Config,
   type App,
   type AppOptions,
@@ -39,6 +42,14 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] 
   return zone === 'intranet' ? noopSmsGateway : createSmsGateway
 }
 
+/** A standby that is down only causes a warning, because the primary takes its reads. */
+async function checkStandby(url: string): Promise<void> {
+  await assertSessionPooling(loginUrl(url, 'app'), 'STANDBY_DATABASE_URL').catch((error: Error) => {
+    if (error instanceof UnsupportedPoolerError) throw error
+    console.error(`! 备库暂不可用，请检查 STANDBY_DATABASE_URL / the standby is unavailable; check STANDBY_DATABASE_URL: ${error.message}`)
+  })
+}
+
 /**
  * Migrates the database and creates the app, without listening yet.
  * @param witness returns the endpoint of a locally started audit witness; defaults to the configured one
@@ -47,8 +58,13 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] 
 export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
   assertRestoreFinished(config.dataDir)
   const { modules, operations } = await loadZone(config.zone)
+  // Checked first, because a shared session would keep the migration lock.
+  if (config.databaseUrl !== undefined) await assertSessionPooling(url)
   await assertZone(url, config.zone)
   await migrate(url, migrationFolders(modules))
+  // A pooler can have a mode for each login, and these two may not exist before the migration.
+  if (config.databaseUrl !== undefined) for (const role of ['app', 'jobs'] as const) await assertSessionPooling(loginUrl(url, role))
+  if (config.standbyUrl !== undefined) await checkStandby(config.standbyUrl)
   const demo = await isDemo(url, config)
   const sms = gatewayOf(config, demo)
   const secrets = readSecrets(config.keyFile, config.dataDir)
@@ -57,6 +73,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
   const app = await createApp({
     zone: config.zone,
     url,
+    standbyUrl: config.standbyUrl,
     dataDir: config.dataDir,
     memoryDir: config.memoryDir,
     secrets,

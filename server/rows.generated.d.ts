@@ -67,6 +67,13 @@ declare module './platform/db/rows.ts' {
       storedAt: string
       keySealed: Buffer | null
     }
+    'platform.daily_quota': {
+      accountId: string
+      kind: string
+      day: string
+      used: number
+      requests: unknown
+    }
     'platform.event': {
       county: string
       id: string

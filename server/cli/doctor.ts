@@ -1,6 +1,16 @@
 /** `npm run doctor`: checks the settings, disk, database, keys and external witness, and changes no data. Exit code 1 if a check fails. */
 import { access, constants, statfs } from 'node:fs/promises'
-import { checkDatabase, type Config, hasTable, keyFileOf, migrationFolders, readConfig, readSecrets, Witness } from '#platform'
+import {
+  assertSessionPooling,
+  checkDatabase,
+  type Config,
+  hasTable,
+  keyFileOf,
+  migrationFolders,
+  readConfig,
+  readSecrets,
+  Witness,
+} from '#platform'
 import { assertRestoreFinished } from '../backup/restoreMarker.ts'
 import { assertFilesPresent } from '../checkFiles.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
@@ -45,6 +55,7 @@ async function checkInstallation(config: Config): Promise<void> {
   await withConnection(url, async (client) => {
     if (!(await hasTable(client, 'platform.account')))
       throw new Error('数据库是空的，请运行 / the database is empty; run npm run setup / npm run restore')
+    await assertSessionPooling(url)
     const pending = await check('版本、角色和策略 / version, roles and policies', async () => {
       if ((await findZone(client)) !== undefined) await assertZone(url, config.zone)
       return checkDatabase(client, url, folders)

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import {
+  assertSessionPooling,
   type Config,
   createHookRegistry,
   createKeyFile,
@@ -63,6 +64,7 @@ export async function withInstallation(work: (installation: Installation) => Pro
   const database = await useDatabase(config)
   const pool = withHooks(openPool(database.url, 'owner', 1), createHookRegistry(modules))
   try {
+    await assertSessionPooling(database.url)
     await assertZone(database.url, config.zone)
     await migrate(database.url, migrationFolders(modules))
     await isDemo(database.url, config)

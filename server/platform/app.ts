@@ -1,14 +1,15 @@
 /** Composition root: creates and closes the app's pools, services, modules, routes, projections and jobs. */
-import { createHash, timingSafeEqual } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { FastifyInstance } from 'fastify'
+import fastify, { type FastifyInstance } from 'fastify'
 import type { DestinationStream, Logger } from 'pino'
 import type { Operation } from '#contract/operation'
 import { Video, type VideoSettings } from '#video'
 import { AuditMonitor } from './audit/status.ts'
-import { transact } from './db/transact.ts'
+import { CacheInvalidation } from './auth/cacheInvalidation.ts'
+import { StandbyReader } from './db/standby.ts'
+import { addHealthRoutes } from './http/healthRoutes.ts'
 import { openPool, type Pool, sql, withHooks } from './db/database.ts'
 import { Files } from './files/files.ts'
 import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
@@ -28,7 +29,7 @@ import { Channels } from './notifications/channels.ts'
 import { Origin } from './runtime/origin.ts'
 import { SmsOutbox } from './notifications/smsOutbox.ts'
 import { createPerformer } from './operations/perform.ts'
-import { projectionLag, type Projection, runProjections } from './events/projections.ts'
+import { type Projection, runProjections } from './events/projections.ts'
 import { Credentials } from './auth/credentials.ts'
 import { keyRotationJob } from './events/keyRotation.ts'
 import { LowPriorityScheduler } from './load/lowPriority.ts'
@@ -45,8 +46,13 @@ export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'orig
 /** The contact address given to push services while PUBLIC_URL is not set. */
 const placeholderAddress = 'https://yigongli.invalid'
 
+/** Short, because the primary can take the read. */
+const standbyConnectMilliseconds = 500
+
 export interface AppOptions {
   url: string
+  /** The owner's URL of a read-only standby, for heavy reads. */
+  standbyUrl?: string | undefined
   dataDir: string
   /** An in-memory folder for data that must never be written to disk. */
   memoryDir: string
@@ -101,6 +107,8 @@ export interface App {
   log: Logger
   /** Starts projections and jobs in this process. @param onTime false: jobs run only when they are added */
   startWorker(onTime?: boolean): Promise<void>
+  /** Serves only `/health`, `/ready` and `/metrics`, for a worker process. */
+  serveMetrics(host: string, port: number): Promise<void>
   close(): Promise<void>
 }
 
@@ -130,6 +138,19 @@ export async function createApp(options: AppOptions): Promise<App> {
   const identity = new Identity(options.secrets, hierarchy)
   const sessions = new Sessions(pool, identity)
   const metrics = new Metrics(pool)
+  const openStandby = (primary: Pool, role: 'app' | 'jobs', statementTimeout?: number) =>
+    new StandbyReader(
+      primary,
+      options.standbyUrl === undefined
+        ? undefined
+        : withHooks(openPool(options.standbyUrl, role, primary.size, statementTimeout, standbyConnectMilliseconds), hooks),
+      (server) => metrics.heavyRead(server),
+    )
+  const [webStandby, jobsStandby] = [openStandby(pool, 'app'), openStandby(jobsPool, 'jobs', 300_000)]
+  const caches = new CacheInvalidation(openPubSub(options.url, 'cache'), (accountId) => {
+    sessions.forget(accountId)
+    if (accountId === undefined) hierarchy.forget()
+  })
   const { perform, performTogether } = createPerformer(hierarchy, () => handlers, options.checkAnswers ?? false)
   const origin = (): string => new Origin(http, options.publicUrl).toString()
   const { secrets, smsUrl } = options
@@ -177,10 +198,8 @@ export async function createApp(options: AppOptions): Promise<App> {
     exchangeFolders: options.exchangeFolders ?? {},
     dataDir: options.dataDir,
     pool,
-    forget: (accountId) => {
-      sessions.forget(accountId)
-      if (accountId === undefined) hierarchy.forget()
-    },
+    standby: jobsStandby,
+    forget: (accountId) => caches.invalidate(accountId),
   }
   channels.chat = modules.flatMap((m) => m.chatGateway?.(services) ?? [])[0]
   const ownHandlers = modules.flatMap((m) => m.handlers?.(services) ?? [])
@@ -190,6 +209,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     {
       pool,
       strangersPool: anonymousPool,
+      standby: webStandby,
       sessions,
       hierarchy,
       secrets: options.secrets,
@@ -204,12 +224,14 @@ export async function createApp(options: AppOptions): Promise<App> {
     handlers,
   )
   const jobs = [...platformJobs(options, services), smsOutbox.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
-  addHealthRoutes(http, pool, metrics, projections, options.metricsToken)
+  const health = { pool, metrics, projections, metricsToken: options.metricsToken }
+  addHealthRoutes(http, health)
   const appOrigin = new Origin(http, options.publicUrl)
   http.addHook('onListen', async () => video.serve(http.server, (from, host) => appOrigin.includes(from, host)))
   const running: { stop(): Promise<void> }[] = []
   const stopCallbacks = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
   http.addHook('onListen', async () => void stopCallbacks.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
+  await caches.start()
   return {
     http,
     app: http,
@@ -225,6 +247,12 @@ export async function createApp(options: AppOptions): Promise<App> {
       // Stopped last, so that it uploads the final audit rows of projections and jobs.
       if (witness !== undefined) running.push(runWitnessWorker(jobsPool, witness, log, metrics))
     },
+    async serveMetrics(host, port) {
+      const server = fastify({ forceCloseConnections: true })
+      addHealthRoutes(server, health)
+      await server.listen({ host, port })
+      running.push({ stop: () => server.close() })
+    },
     async close() {
       stopWatchingKeys()
       // Stopped first, so that modules still receive the events of participants leaving.
@@ -232,7 +260,15 @@ export async function createApp(options: AppOptions): Promise<App> {
       for (const stop of stopCallbacks) stop()
       await http.close()
       for (const part of running) await part.stop()
-      await Promise.all([pool.end(), anonymousPool.end(), jobsPool.end(), pubsub.close()])
+      await Promise.all([
+        pool.end(),
+        anonymousPool.end(),
+        jobsPool.end(),
+        pubsub.close(),
+        caches.close(),
+        webStandby.close(),
+        jobsStandby.close(),
+      ])
     },
   }
 }
@@ -255,38 +291,10 @@ function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests 
       cron: '30 19 * * *',
       async work(ctx) {
         await ctx.query(sql`delete from platform.attempt where window_start < platform.now() - interval '1 day'`)
+        await ctx.query(sql`delete from platform.daily_quota where day < platform.today()`)
         await ctx.query(sql`delete from platform.one_time_code where expires_at < platform.now() - interval '1 day'`)
         await ctx.query(sql`delete from platform.job_failure where failed_at < platform.now() - interval '7 days'`)
       },
     },
   ]
-}
-
-/**
- * `/health`: the process responds. `/ready`: the database responds. `/metrics`: operator metrics, including projection lag. They need the
- * token because they reveal how busy the installation is.
- */
-function addHealthRoutes(
-  http: FastifyInstance,
-  pool: Pool,
-  metrics: Metrics,
-  projections: readonly Projection[],
-  token: string | undefined,
-): void {
-  http.get('/health', () => ({ alive: true }))
-  http.get('/ready', async (_request, reply) => {
-    try {
-      await transact(pool, (ctx) => ctx.query(sql`select 1`), { reads: true })
-      return { ready: true }
-    } catch {
-      return reply.status(503).send({ ready: false })
-    }
-  })
-  http.get('/metrics', async (request, reply) => {
-    const { authorization = '' } = request.headers
-    const digest = (text: string) => createHash('sha256').update(text).digest()
-    if (token === undefined || !timingSafeEqual(digest(authorization), digest(`Bearer ${token}`))) return reply.callNotFound()
-    for (const { name } of projections) metrics.lag(name, await projectionLag(pool, name))
-    return reply.type(metrics.registry.contentType).send(await metrics.scrape())
-  })
 }

@@ -170,7 +170,7 @@ export { unreadEventsSql as unreadOf } from './events/projections.ts'
 /** @deprecated Use `FileDescription`. */
 export type { FileDescription as MadeFile } from './files/files.ts'
 /** @deprecated Use `consumeDailyQuota`. */
-export { consumeDailyQuota as isWithinDay } from './operations/readQuota.ts'
+export { consumeLocalDailyQuota as isWithinDay } from './operations/localQuota.ts'
 /** @deprecated Use `ErrorFormatter`. */
 export type { ErrorFormatter as Refusal } from './operations/handle.ts'
 /** @deprecated Use `stepProjection`. */

@@ -47,6 +47,7 @@ export {
   type RouteHandler,
   handleInBatches,
   handleInSteps,
+  preferStandby,
   handleStream,
   handleWithSecret,
   type ErrorFormatter,
@@ -148,3 +149,5 @@ export { Witness, type WitnessEndpoint, WitnessError } from './audit/witnessClie
 export type { Grant, OpenRoom, VideoEngine, VideoEvent } from '#video'
 export { uploadAudit } from './audit/upload.ts'
 export * from './deprecated.ts'
+export { assertSessionPooling, UnsupportedPoolerError } from './db/poolerCheck.ts'
+export { loginUrl } from './db/roles.ts'

@@ -19,6 +19,7 @@ import type { Metrics } from './load/metrics.ts'
 import type { SmsOutbox } from './notifications/smsOutbox.ts'
 import type { DigestGateway } from './notifications/notify.ts'
 import type { Pool } from './db/database.ts'
+import type { StandbyReader } from './db/standby.ts'
 import type { Perform, PerformTogether } from './operations/perform.ts'
 import type { Projection } from './events/projections.ts'
 import type { Credentials } from './auth/credentials.ts'
@@ -75,7 +76,9 @@ export interface Services {
   exchangeFolders: Config['exchangeFolders']
   /** The web pool, for subscribers that read outside a request. */
   pool: Pool
-  /** Invalidates caches: one account after its posts or sessions change, or all sessions and nodes. Call it through `ctx.after`. */
+  /** For heavy reads of jobs, on the standby if one is configured. Bypasses row-level security; handlers use `preferStandby` instead. */
+  standby: Pick<StandbyReader, 'read'>
+  /** Invalidates the caches of all processes: one account after its posts or sessions change, or all sessions and nodes. Call it through `ctx.after`. */
   forget: (accountId?: string) => void
 }
 

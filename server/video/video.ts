@@ -22,7 +22,7 @@ export interface VideoSettings extends MediaSettings {
 export interface VideoPubSub {
   say(text: string): Promise<void>
   /** Resolves once subscribed. Calling it again restores a lost connection. */
-  listen(onMessage: (text: string) => void): Promise<void>
+  listen(onMessage: (text: string) => void): Promise<unknown>
 }
 
 export interface VideoOptions {

@@ -78,16 +78,20 @@ export function openPool(url: string, role: DatabaseRole, size: number, statemen
     pipeline: true,
     connectionTimeoutMillis: connectTimeout,
     idleTimeoutMillis: 60_000,
-    // No JIT, as on the embedded server, on which everything was measured.
-    options: `-c jit=off -c statement_timeout=${statementTimeout} -c timezone=Asia/Shanghai -c idle_in_transaction_session_timeout=60000`,
+    // Finds a dead server or proxy while a connection is idle or waits for an answer.
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 10_000,
     application_name: `yigongli-${role}`,
+    // Not sent as start-up options, which PgBouncer refuses or drops. No JIT, as on the embedded server, on which everything was measured.
+    onConnect: async (client: pg.ClientBase) => {
+      client.on('error', () => {})
+      await client.query(`set jit = off; set statement_timeout = ${statementTimeout}; set timezone = 'Asia/Shanghai';
+        set idle_in_transaction_session_timeout = 60000`)
+    },
   })
   // A connection that dies, idle or in use, is replaced by the pool and its queries fail; without listeners Node would stop the process.
   pool.on('error', () => {})
-  pool.on('connect', (client) => {
-    client.on('error', () => {})
-    camelCaseColumns(client)
-  })
+  pool.on('connect', camelCaseColumns)
   return {
     size,
     connect: () => connect(pool),
@@ -165,11 +169,13 @@ export const isOverload = (error: unknown): boolean => ['55P03', '40P01', '40001
 /** Is this a statement timeout? The cause may be high load or too large a query. */
 export const isStatementTimeout = (error: unknown): boolean => sqlState(error) === '57014'
 
+const socketErrors = ['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH', 'EAI_AGAIN']
+
 /** Is the database temporarily unavailable? SQLSTATE class 08, 57P or 53, a read-only server, or a broken socket. */
 export function isDatabaseUnavailable(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const code = sqlState(error)
-  if (/^(08|57P|53)/.test(code) || ['25006', '25P03', 'ECONNREFUSED', 'ECONNRESET', 'EPIPE'].includes(code)) return true
+  if (/^(08|57P|53)/.test(code) || ['25006', '25P03', ...socketErrors].includes(code)) return true
   if ((error as { syscall?: unknown }).syscall === 'connect') return true
   return /Connection terminated|timeout exceeded when trying to connect|Client has encountered a connection error|Client was closed|Cannot use a pool/.test(
     error.message,

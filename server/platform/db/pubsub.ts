@@ -1,9 +1,19 @@
 /** Publish/subscribe between the app's processes over PostgreSQL LISTEN/NOTIFY. Only a listening process holds a connection. */
 import type pg from 'pg'
-import type { VideoPubSub } from '#video'
 import { openPool } from './database.ts'
 
-export function openPubSub(url: string, channel: 'video'): VideoPubSub & { close(): Promise<void> } {
+export interface PubSub {
+  /** @param text under 8,000 bytes */
+  say(text: string): Promise<void>
+  /**
+   * Starts listening, unless already connected. Call it again to reconnect; messages sent in between are lost.
+   * @returns whether this call made a new connection
+   */
+  listen(onMessage: (text: string) => void): Promise<boolean>
+  close(): Promise<void>
+}
+
+export function openPubSub(url: string, channel: 'video' | 'cache'): PubSub {
   // A separate pool, because the publisher may be holding the last connection of its own pool.
   const pool = openPool(url, 'app', 2)
   let listening: Promise<() => void> | undefined
@@ -31,11 +41,13 @@ export function openPubSub(url: string, channel: 'video'): VideoPubSub & { close
       await client.query('select pg_notify($1, $2)', [channel, text]).finally(() => client.release())
     },
     async listen(onMessage) {
+      const isNew = listening === undefined
       listening ??= startListening(onMessage)
       await listening.catch((error: unknown) => {
         listening = undefined
         throw error
       })
+      return isNew
     },
     async close() {
       const end = await listening?.catch(() => undefined)

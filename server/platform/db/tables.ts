@@ -55,6 +55,7 @@ export const platformTables: TableDefinition[] = [
     open: 'encrypted; also written for unregistered numbers, deleted when sent or expired',
     sealed: [{ column: 'sealed' }],
   },
+  { table: 'platform.daily_quota', placement: 'distributed', by: 'account_id', open: 'counts only' },
   { table: 'platform.attempt', placement: 'local', open: 'no persons' },
   {
     table: 'platform.agreement',

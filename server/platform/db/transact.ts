@@ -19,7 +19,7 @@ export function assertNoTransaction(activity: string): void {
   if (inTransaction.getStore() === true) throw new Error(`${activity} inside a transaction: do it before or after`)
 }
 
-interface TransactOptions {
+export interface TransactOptions {
   caller?: Caller
   /** Own-record ids that row-level security shows in addition to the scope. Default: the caller's. A batch lists all its callers'. */
   selves?: readonly string[]

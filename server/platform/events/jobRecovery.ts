@@ -11,7 +11,8 @@ const lockClass = 74_001
 /** Checks in a row that must find no lock. After a lost connection, a live worker takes its locks again within two checks. */
 const missesBeforeRelease = 5
 /** PostgreSQL ends the session of a machine that has been unreachable for 25 s. */
-const sessionOptions = '-c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3 -c tcp_user_timeout=25000'
+const keepAliveSql =
+  'set tcp_keepalives_idle = 10; set tcp_keepalives_interval = 5; set tcp_keepalives_count = 3; set tcp_user_timeout = 25000'
 
 const lockSql = `select pg_advisory_lock_shared(${lockClass}, (id & 2147483647)::int) from unnest($1::bigint[]) id`
 const unlockSql = `select pg_advisory_unlock_shared(${lockClass}, ($1::bigint & 2147483647)::int)`
@@ -63,10 +64,10 @@ export class JobRecovery {
     const rest = () => pause(checkMilliseconds, true, { signal }).catch(() => false)
     do {
       const timeouts = { connectionTimeoutMillis: 10_000, query_timeout: 20_000 }
-      const client = new pg.Client({ connectionString: this.#url, options: sessionOptions, pipeline: true, ...timeouts })
+      const client = new pg.Client({ connectionString: this.#url, pipeline: true, ...timeouts })
       this.#client = client.on('error', () => {})
       try {
-        await Promise.all([client.connect(), client.query(lockSql, [[...this.#running]])])
+        await Promise.all([client.connect(), client.query(keepAliveSql), client.query(lockSql, [[...this.#running]])])
         let misses = new Map<string, number>()
         while (await rest()) misses = await this.#releaseOrphans(client, misses)
       } catch (error) {

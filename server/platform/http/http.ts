@@ -18,6 +18,8 @@ import { clockAhead } from '../runtime/clock.ts'
 import type { Context, Pause } from '../db/context.ts'
 import { transact, transactWithRetry } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
+import type { StandbyReader } from '../db/standby.ts'
+import { drainServer } from './drain.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { Call, RouteHandler, ConcurrencyLimit, RunInTransaction } from '../operations/handle.ts'
 import type { CachedHierarchy } from '../db/hierarchy.ts'
@@ -72,6 +74,8 @@ export interface HttpDependencies {
   pool: Pool
   /** A separate pool for public operations, so that signed-in users never wait behind anonymous traffic. */
   strangersPool: Pool
+  /** For handlers marked with `preferStandby`. */
+  standby: StandbyReader
   sessions: Sessions
   secrets: Secrets
   hierarchy: CachedHierarchy
@@ -94,6 +98,10 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
     bodyLimit: defaultBodyLimit,
     routerOptions: { maxParamLength: 200 },
     forceCloseConnections: true,
+    // Requests that arrive during shutdown are still served (drain.ts).
+    return503OnClosing: false,
+    // Also limits the `preClose` hook.
+    pluginTimeout: 30_000,
     requestTimeout: requestTimeoutMilliseconds,
     trustProxy: [...deps.proxies],
     clientErrorHandler: sendErrorToSocket,
@@ -124,6 +132,7 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
       strangers: new FairQueue(deps.strangersPool.size, maxInFlight.strangers[0], maxConnectionsPerClient),
     },
   }
+  app.addHook('preClose', () => drainServer(app.server, () => Object.values(routeDeps.inWork).reduce((sum, { used }) => sum + used, 0)))
   const byId = new Map(handlers.map((h) => [h.operation.id, h]))
   if (byId.size !== handlers.length) throw new Error('two handlers for one operation')
   for (const operation of operations) {
@@ -294,7 +303,8 @@ function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
       const until = Date.now() + queueTimeoutMilliseconds
       return deps.turns[trafficClass].run(clientKeyOf(call), async () => {
         if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
-        return transactWithRetry(pool, work, { caller: call.caller, pause, ...options })
+        const callOptions = { caller: call.caller, pause, ...options }
+        return handler.prefersStandby === true ? deps.standby.read(work, callOptions) : transactWithRetry(pool, work, callOptions)
       })
     }
   const run =

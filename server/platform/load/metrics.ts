@@ -35,12 +35,24 @@ export class Metrics {
     labelNames: ['outcome'],
     registers: [this.registry],
   })
+  readonly #internalErrors = new Counter({
+    name: 'yigongli_internal_errors_total',
+    help: 'Responses with status 500. Each is a bug, unlike a 503',
+    registers: [this.registry],
+  })
+  readonly #heavyReads = new Counter({
+    name: 'yigongli_heavy_reads_total',
+    help: 'Reads that may use the standby, by the server that ran them; counted only if a standby is configured',
+    labelNames: ['server'],
+    registers: [this.registry],
+  })
   readonly #collectors = new Set<() => Promise<void>>()
 
   constructor(pool: Pool) {
     collectDefaultMetrics({ register: this.registry })
     // An alert on the rate misses the first increase of a series that did not exist before.
     for (const outcome of ['accepted', 'retry', 'refused', 'broken', 'unknown']) this.#sms.inc({ outcome }, 0)
+    for (const server of ['standby', 'primary']) this.#heavyReads.inc({ server }, 0)
     new Gauge({
       name: 'yigongli_database_connections',
       help: 'Connections of the web pool',
@@ -75,6 +87,11 @@ export class Metrics {
 
   request(operation: string, status: number, seconds: number): void {
     this.#requests.observe({ operation, status: `${Math.floor(status / 100)}xx` }, seconds)
+    if (status === 500) this.#internalErrors.inc()
+  }
+
+  heavyRead(server: 'standby' | 'primary'): void {
+    this.#heavyReads.inc({ server })
   }
 
   lag(projection: string, seconds: number): void {

@@ -74,7 +74,10 @@ export type ErrorFormatter = (
   path: string,
 ) => { status: number; mediaType: string; text: string }
 
-export type RouteHandler = HandlerVariant & { refusal?: ErrorFormatter }
+export type RouteHandler = HandlerVariant & { refusal?: ErrorFormatter; prefersStandby?: true }
+
+/** Lets a heavy read run on the standby, if one is configured. Its transactions are read-only, and must not audit. */
+export const preferStandby = (handler: RouteHandler): RouteHandler => ({ ...handler, prefersStandby: true })
 
 type HandlerVariant =
   | { kind: 'one'; operation: Operation; work: (ctx: Context, call: Call<Operation>) => Promise<unknown>; limit?: ConcurrencyLimit }

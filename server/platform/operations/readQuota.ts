@@ -5,6 +5,7 @@
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { isOffice } from '#contract/roles'
 import type { Context } from '../db/context.ts'
+import { sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 import { type Call, handle, type RouteHandler } from './handle.ts'
 import { hashOf } from '../runtime/hash.ts'
@@ -21,35 +22,31 @@ const quotaExceededError = () =>
     },
   })
 
-const [hourMilliseconds, dayMilliseconds] = [3_600_000, 86_400_000]
-/** The day in Asia/Shanghai, as a number. */
-let today = 0
-/** Today's usage per account. Counted in this process, so that reads need no extra query. */
-let usageByAccount = new Map<string, { sum: number; whats: Set<string> }>()
-
 /**
- * Counts these rows against the account's daily quota (Asia/Shanghai); false if they do not fit. Repeating a request is free.
+ * Counts these rows against the account's daily quota (Asia/Shanghai); false if they do not fit. Repeating a request is free. The
+ * count is in the database, so it holds across processes and restarts, and is undone by a rollback.
  * @param kind the quota's name
  * @param request identifies the request
  * @param limit rows per day
  */
-export function consumeDailyQuota(ctx: Context, kind: string, request: unknown, rows: number, limit: number): boolean {
-  const now = Math.floor((ctx.now.getTime() + 8 * hourMilliseconds) / dayMilliseconds)
-  if (now !== today) [today, usageByAccount] = [now, new Map()]
-  const key = `${kind} ${ctx.account.id}`
-  const usage = usageByAccount.get(key) ?? { sum: 0, whats: new Set() }
-  const requestHash = hashOf(request).toString('base64url')
-  if (rows === 0 || usage.whats.has(requestHash)) return true
-  if (usage.sum + rows > limit) return false
-  usage.sum += rows
-  usage.whats.add(requestHash)
-  usageByAccount.set(key, usage)
-  return true
+export async function consumeDailyQuota(ctx: Context, kind: string, request: unknown, rows: number, limit: number): Promise<boolean> {
+  if (rows === 0) return true
+  if (rows > limit) return false
+  const requestHash = String(hashOf([ctx.account.id, request]).readBigInt64BE())
+  const counted = await ctx.find(sql`
+    insert into platform.daily_quota as q (account_id, kind, day, used, requests)
+    values (${ctx.account.id}, ${kind}, (${ctx.now}::timestamptz at time zone 'Asia/Shanghai')::date, ${rows}, array[${requestHash}::bigint])
+    on conflict (account_id, kind, day) do update set
+      used = q.used + case when q.requests @> excluded.requests then 0 else excluded.used end,
+      requests = case when q.requests @> excluded.requests then q.requests else q.requests || excluded.requests end
+    where q.requests @> excluded.requests or q.used + excluded.used <= ${limit}
+    returning true`)
+  return counted !== undefined
 }
 
 /** @throws DomainError TOO_MANY_ATTEMPTS, which is audited */
-function enforceReadQuota(ctx: Context, { id }: Operation, { node, params, query }: Call<Operation>, people: number): void {
-  if (consumeDailyQuota(ctx, 'read', [id, params, query], people, maxPeoplePerDay)) return
+async function enforceReadQuota(ctx: Context, { id }: Operation, { node, params, query }: Call<Operation>, people: number): Promise<void> {
+  if (await consumeDailyQuota(ctx, 'read', [id, params, query], people, maxPeoplePerDay)) return
   ctx.writeDespiteRollback((again) => again.audit({ operation: id, county: node.county, subjectId: node.id, rows: 0 }))
   throw quotaExceededError()
 }
@@ -70,7 +67,7 @@ export function handleAuditedRead<O extends Operation>(
     const people = isOffice(ctx.post.role) ? countPeople(response, ctx, call) : undefined
     if (people === undefined) return response
     ctx.audit({ operation: operation.id, county: call.node.county, subjectId: call.node.id, rows: people })
-    if (!demo) enforceReadQuota(ctx, operation, call, people)
+    if (!demo) await enforceReadQuota(ctx, operation, call, people)
     return response
   })
 }

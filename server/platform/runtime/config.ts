@@ -11,6 +11,8 @@ const FixedPort = z
   .refine((text) => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65535, 'must be a number from 1 to 65535')
   .transform(Number)
 
+const DatabaseUrl = z.string().regex(/^postgres(ql)?:\/\//, 'must begin with postgres://')
+
 const Environment = z.object({
   ZONE: z.enum(['extranet', 'intranet'], 'must be extranet or intranet').default('extranet'),
   PORT: z
@@ -21,10 +23,8 @@ const Environment = z.object({
     .optional(),
   HOST: z.string().min(1).default('127.0.0.1'),
   MEMORY_DIR: z.string().min(1).optional(),
-  DATABASE_URL: z
-    .string()
-    .regex(/^postgres(ql)?:\/\//, 'must begin with postgres://')
-    .optional(),
+  DATABASE_URL: DatabaseUrl.optional(),
+  STANDBY_DATABASE_URL: DatabaseUrl.optional(),
   ROLE: z.enum(['web', 'worker', 'all']).default('all'),
   DEMO: z.enum(['0', '1']).optional(),
   PUBLIC_URL: z
@@ -41,6 +41,7 @@ const Environment = z.object({
     )
     .default([]),
   METRICS_TOKEN: z.string().min(16, 'must have at least 16 characters').optional(),
+  WORKER_METRICS_PORT: FixedPort.optional(),
   SMS_URL: z.url().optional(),
   WEBHOOK_ORIGINS: z
     .string()
@@ -101,6 +102,8 @@ export interface Config {
   memoryDir: string
   /** Undefined: PostgreSQL is started under `dataDir`. */
   databaseUrl: string | undefined
+  /** A read-only standby of the same database, for heavy reads. */
+  standbyUrl: string | undefined
   role: 'web' | 'worker' | 'all'
   /** Whether `DEMO` turns the demo on or off. The database's content takes precedence (server/demo.ts). */
   demo: boolean | undefined
@@ -111,6 +114,8 @@ export interface Config {
   proxies: readonly string[]
   /** Bearer token for `/metrics`; undefined disables the endpoint. */
   metricsToken: string | undefined
+  /** Where a process with `ROLE=worker` serves its health and metrics; undefined: nowhere. */
+  workerMetricsPort: number | undefined
   /** The operator's own SMS gateway; used while no provider is set on the console. */
   smsUrl: string | undefined
   /** Scheme, host and port of each server that webhooks may go to. */
@@ -175,6 +180,8 @@ export function readConfig(environment: Record<string, string | undefined>): Con
         `HOST=${e.HOST} opens the platform to other machines: name the address people use with PUBLIC_URL, for example http://192.168.1.5:${e.PORT}`,
     )
   }
+  if (e.STANDBY_DATABASE_URL !== undefined && e.DATABASE_URL === undefined)
+    throw new Error('STANDBY_DATABASE_URL 须与 DATABASE_URL 一起设置 / STANDBY_DATABASE_URL needs DATABASE_URL')
   if (production && e.CLOCK !== undefined)
     throw new Error('NODE_ENV=production 不能用 CLOCK / production shows the real time: remove CLOCK')
   if ((e.WITNESS_URL === undefined) !== (e.WITNESS_KEY === undefined)) {
@@ -194,12 +201,14 @@ export function readConfig(environment: Record<string, string | undefined>): Con
     dataDir: dataDirOf(variables),
     memoryDir: e.MEMORY_DIR ?? (existsSync('/dev/shm') ? '/dev/shm' : tmpdir()),
     databaseUrl: e.DATABASE_URL,
+    standbyUrl: e.STANDBY_DATABASE_URL,
     role: e.ROLE,
     demo: e.DEMO === undefined ? undefined : e.DEMO === '1',
     keyFile,
     publicUrl: e.PUBLIC_URL,
     proxies: e.TRUSTED_PROXIES,
     metricsToken: e.METRICS_TOKEN,
+    workerMetricsPort: e.WORKER_METRICS_PORT,
     smsUrl: e.SMS_URL,
     webhookOrigins: e.WEBHOOK_ORIGINS,
     witness: e.WITNESS_URL === undefined || e.WITNESS_KEY === undefined ? undefined : { url: e.WITNESS_URL, publicKey: e.WITNESS_KEY },

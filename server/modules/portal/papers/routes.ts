@@ -59,7 +59,7 @@ export async function requireApprovalForLargeExport(
   services: Services,
   { operation, node, name, rows, query }: ExportRequest,
 ): Promise<void> {
-  if (consumeDailyQuota(ctx, 'export', [operation.id, node.id, query], rows, maxRowsWithoutApproval)) return
+  if (await consumeDailyQuota(ctx, 'export', [operation.id, node.id, query], rows, maxRowsWithoutApproval)) return
   await requireApproval(ctx, services, {
     operation,
     needs: 'agree:export',

@@ -1,7 +1,7 @@
 import { findCaseByReceipt } from '#modules/core/cases'
 import * as contract from '#contract/public-services/ratings'
 import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
-import { type Context, handle, type RouteHandler, handleWithSecret, type Services, sql } from '#platform'
+import { type Context, handle, preferStandby, type RouteHandler, handleWithSecret, type Services, sql } from '#platform'
 import { getRatingStatistics } from './statistics.ts'
 import { hashOfSecret, saveRating, getRatingView } from './rate.ts'
 import { getSavingsTotals, listMonthlySavings, calculateCaseSavings } from './savings.ts'
@@ -51,8 +51,8 @@ export const routes = (services: Services): RouteHandler[] => [
       return getRatingView(caseCtx, services, caseId, device.id)
     }),
   ),
-  handle(contract.countRatings, (ctx, { node, query }) => getRatingStatistics(ctx, node, query)),
-  handle(countSavings, (ctx, { node, query }) => getSavingsTotals(ctx, node, query)),
+  preferStandby(handle(contract.countRatings, (ctx, { node, query }) => getRatingStatistics(ctx, node, query))),
+  preferStandby(handle(countSavings, (ctx, { node, query }) => getSavingsTotals(ctx, node, query))),
   handle(listSavings, (ctx, { node, query }) => listMonthlySavings(ctx, node, query)),
   handle(listMySavings, (ctx, { params: { caseId } }) =>
     withOwnCase(ctx, caseId, async (caseCtx) => ({
