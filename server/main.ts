@@ -26,7 +26,7 @@ async function start(): Promise<void> {
   const app = await openYigongli(config, url, startLocalWitness(config))
   cleanups.push(() => app.close())
   // Only a warning: if the files are lost for good, the other data must stay usable.
-  await assertFilesPresent(url, config.dataDir).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
+  await assertFilesPresent(url, config.dataDir, config.s3).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
   const { modules } = await loadZone(config.zone)
   if (app.services.demo) {
     log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')

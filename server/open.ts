@@ -20,6 +20,7 @@ import {
 } from '#platform'
 import { createSmsGateway } from '#modules/administration/sms'
 import { assertRestoreFinished } from './backup/restoreMarker.ts'
+import { checkBucketAtStart } from './checkFiles.ts'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
 import { loadZone } from './zoneModules.ts'
@@ -57,6 +58,7 @@ async function checkStandby(url: string): Promise<void> {
  */
 export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
   assertRestoreFinished(config.dataDir)
+  await checkBucketAtStart(config.s3)
   const { modules, operations } = await loadZone(config.zone)
   // Checked first, because a shared session would keep the migration lock.
   if (config.databaseUrl !== undefined) await assertSessionPooling(url)
@@ -75,6 +77,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     url,
     standbyUrl: config.standbyUrl,
     dataDir: config.dataDir,
+    s3: config.s3,
     memoryDir: config.memoryDir,
     secrets,
     keyFile: keyFileOf(config.keyFile, config.dataDir),

@@ -148,6 +148,11 @@ declare module './platform/db/rows.ts' {
       tries: number
       nextTryAt: string
     }
+    'platform.pending_key': {
+      key: string
+      dueAt: string
+      removingSince: string | null
+    }
     'platform.post': {
       id: string
       accountId: string
@@ -972,6 +977,13 @@ declare module './platform/db/rows.ts' {
       bandwidth: number
       width: number | null
       height: number | null
+    }
+    'library.upload_part': {
+      assetId: string
+      endOffset: number
+      startOffset: number
+      storageKey: string
+      storedAt: string
     }
     'news.article': {
       id: string

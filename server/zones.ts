@@ -15,8 +15,8 @@ import { useDatabase } from './postgres.ts'
 type Zone = (typeof zones)[number]
 const otherOf = { extranet: 'intranet', intranet: 'extranet' } as const
 
-/** Settings that would give both the same database, keys or address. */
-const perZoneVariables = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST']
+/** Settings that would give both the same database, keys, bucket or address. */
+const perZoneVariables = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST', 'S3_BUCKET']
 
 /** Returns each zone's data folder. */
 export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({

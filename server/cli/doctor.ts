@@ -1,4 +1,4 @@
-/** `npm run doctor`: checks the settings, disk, database, keys and external witness, and changes no data. Exit code 1 if a check fails. */
+/** `npm run doctor`: checks the settings, disk, bucket, database, keys and external witness, and changes no data. Exit code 1 if a check fails. */
 import { access, constants, statfs } from 'node:fs/promises'
 import {
   assertSessionPooling,
@@ -12,7 +12,7 @@ import {
   Witness,
 } from '#platform'
 import { assertRestoreFinished } from '../backup/restoreMarker.ts'
-import { assertFilesPresent } from '../checkFiles.ts'
+import { assertBucketWritable, assertFilesPresent } from '../checkFiles.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
 import { describeFailure } from '../describeFailure.ts'
@@ -66,7 +66,7 @@ async function checkInstallation(config: Config): Promise<void> {
         `  下次启动将执行 ${pending} 个迁移，届时才检查角色和策略，请先备份 / the next start applies ${pending} migrations, and only then checks roles and policies; back up first`,
       )
     await check('密钥 / keys', () => assertKeysMatch(url, readSecrets(keyFile, config.dataDir), keyFile))
-    await check('上传文件 / uploads', () => assertFilesPresent(url, config.dataDir))
+    await check('上传文件 / uploads', () => assertFilesPresent(url, config.dataDir, config.s3))
   }).finally(() => database.stop())
 }
 
@@ -84,6 +84,8 @@ const settings = await check('配置 / settings', () => readConfig(process.env))
 if (settings !== undefined) {
   printWarnings(settings)
   await check('数据目录和磁盘 / data folder and disk', () => assertDataFolder(settings.dataDir))
+  const { s3 } = settings
+  if (s3 !== undefined) await check('对象存储 / object store', () => assertBucketWritable(s3))
   await check('数据库连接 / database connection', () => checkInstallation(settings))
   if (settings.witness !== undefined) await check('审计见证 / witness', () => new Witness(() => settings.witness).end())
 }

@@ -11,6 +11,7 @@ import { CacheInvalidation } from './auth/cacheInvalidation.ts'
 import { StandbyReader } from './db/standby.ts'
 import { addHealthRoutes } from './http/healthRoutes.ts'
 import { openPool, type Pool, sql, withHooks } from './db/database.ts'
+import { openBucket } from './files/bucket.ts'
 import { Files } from './files/files.ts'
 import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
 import { createHookRegistry } from './hooks/registry.ts'
@@ -20,6 +21,7 @@ import { Identity } from './auth/identity.ts'
 import { openPubSub } from './db/pubsub.ts'
 import { type Job, runJobs } from './events/jobs.ts'
 import { collectTasks } from './operations/tasks.ts'
+import type { S3Settings } from './runtime/config.ts'
 import { createLogger } from './runtime/log.ts'
 import { Metrics } from './load/metrics.ts'
 import type { MigrationFolder } from './db/migrate.ts'
@@ -54,6 +56,8 @@ export interface AppOptions {
   /** The owner's URL of a read-only standby, for heavy reads. */
   standbyUrl?: string | undefined
   dataDir: string
+  /** Default: files are stored under `dataDir`. */
+  s3?: S3Settings | undefined
   /** An in-memory folder for data that must never be written to disk. */
   memoryDir: string
   secrets: Secrets
@@ -164,6 +168,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom: pubsub })
   const projections = modules.flatMap((m) => m.projections ?? [])
   const channels = new Channels(secrets, sms, options.publicUrl ?? placeholderAddress)
+  const bucket = options.s3 === undefined ? undefined : await openBucket(options.s3)
   const services: Services = {
     zone: options.zone ?? 'extranet',
     operations: options.operations,
@@ -173,7 +178,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     perform,
     performTogether,
     secrets: options.secrets,
-    files: new Files(join(options.dataDir, 'files'), options.secrets),
+    files: new Files(join(options.dataDir, 'files'), options.secrets, jobsPool, bucket),
     video,
     metrics,
     hierarchy,
@@ -260,6 +265,7 @@ export async function createApp(options: AppOptions): Promise<App> {
       for (const stop of stopCallbacks) stop()
       await http.close()
       for (const part of running) await part.stop()
+      bucket?.close()
       await Promise.all([
         pool.end(),
         anonymousPool.end(),

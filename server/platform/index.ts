@@ -8,7 +8,7 @@ export type { AuditFinding } from './audit/findings.ts'
 export { type OutboundRequest, type OutboundResponse, parseResponse, sendRequest, TransportError } from './http/outbound.ts'
 export { findEndpointProblem } from './http/outboundAddress.ts'
 export { addDocs } from './http/apiDocs.ts'
-export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config } from './runtime/config.ts'
+export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config, type S3Settings } from './runtime/config.ts'
 export { clockAhead, dateAhead, setClock } from './runtime/clock.ts'
 export { contains } from './db/textSearch.ts'
 export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } from './db/caller.ts'
@@ -37,7 +37,10 @@ export {
   anonymousOwner,
 } from './files/files.ts'
 export { renderPdfPages } from './files/pdfPages.ts'
-export { encryptedFolder, fileSubfolders, storedFilePath } from './files/layout.ts'
+export { openBucket } from './files/bucket.ts'
+export { encryptedFolder, fileSubfolders, storedFileKey, storedFilePath } from './files/layout.ts'
+export { discardKeys, keepKeys } from './files/pendingKeys.ts'
+export { isMissingContent, isStorageUnavailable, missingContentError } from './files/storage.ts'
 export {
   type Call,
   type Channel,

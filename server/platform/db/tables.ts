@@ -83,5 +83,6 @@ export const platformTables: TableDefinition[] = [
   { table: 'platform.trusted_key', placement: 'local', open: 'public keys only; read to verify signatures before authentication' },
   { table: 'platform.withdrawal', placement: 'local', open: 'names the user who revoked a key; read with the key' },
   { table: 'platform.blob', placement: 'local', open: 'no persons', sealed: [{ column: 'key_sealed' }] },
+  { table: 'platform.pending_key', placement: 'local', open: 'no persons' },
   { table: 'platform.file', placement: 'local', open: 'read by account, or through the record that holds it' },
 ]

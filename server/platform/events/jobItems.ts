@@ -4,6 +4,7 @@ import type { Logger } from 'pino'
 import { cut } from '#contract/characters'
 import type { Context } from '../db/context.ts'
 import { isDatabaseUnavailable, isOverload, type RawBuilder, sql } from '../db/database.ts'
+import { isStorageUnavailable } from '../files/storage.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import { summarizeError } from '../runtime/log.ts'
 
@@ -22,7 +23,7 @@ interface Item {
 }
 
 /** Such an error is not the item's fault, so the queue retries the whole job. */
-const isTransient = (error: unknown): boolean => isDatabaseUnavailable(error) || isOverload(error)
+const isTransient = (error: unknown): boolean => isDatabaseUnavailable(error) || isOverload(error) || isStorageUnavailable(error)
 
 /** Calls `work`, which opens its own transactions, for each item. @returns the items that failed */
 export async function forEachItem<T extends Item>(within: RunInTransaction, items: readonly T[], work: (item: T) => unknown): Promise<T[]> {

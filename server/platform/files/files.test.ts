@@ -1,6 +1,6 @@
 /** Files: type sniffing, removal of location and device metadata, and deduplication. */
 import { createHash, randomUUID } from 'node:crypto'
-import { mkdir, readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -26,6 +26,8 @@ const upload = (bytes: Buffer, name = 'a.jpg', fileId: string = randomUUID(), by
 const download = async (fileId: string, by = person): Promise<Buffer> => (await by.ask(getFile, { params: { fileId } })).body as Buffer
 const picture = (width = 40, height = 20) => sharp({ create: { width, height, channels: 3, background: '#c33' } })
 const idOf = (response: { body: unknown }) => (response.body as { id: string }).id
+
+const ageReservations = () => testApp.inside((ctx) => ctx.query(sql`update platform.pending_key set due_at = due_at - interval '25 hours'`))
 
 /** A photo with location, author and device metadata. */
 const photo = () =>
@@ -250,8 +252,7 @@ describe('encryption of anonymous uploads', () => {
     await writeFile(plainPath, content)
     const plain = await openFile(id)
     const sweepNextDay = async () => {
-      const yesterday = new Date(Date.now() - 25 * 3_600_000)
-      for (const { path } of [plain, await openFile(id)]) await utimes(path, yesterday, yesterday)
+      await ageReservations()
       await files.sweep((work) => testApp.inside(work))
     }
     await sweepNextDay()
@@ -290,17 +291,14 @@ test('the sweep deletes unreferenced files after a day and keeps referenced ones
   const { sha256 } = await files.prepare(refused)
   const orphanPath = join(testApp.dataDir, 'files', sha256.slice(0, 2), sha256)
   const sweep = () => files.sweep((work) => testApp.inside(work))
-  // The file system stamps files with the real time, also when the test's clock is shifted.
-  for (const folderEntry of await readdir(join(testApp.dataDir, 'files'), { recursive: true }))
-    await utimes(join(testApp.dataDir, 'files', folderEntry), new Date(), new Date())
   await sweep()
   expect((await stat(orphanPath)).size).toBeGreaterThan(0)
-  const yesterday = new Date(Date.now() - 25 * 3_600_000)
-  for (const old of [path, orphanPath]) await utimes(old, yesterday, yesterday)
+  await ageReservations()
   // Uploading the same bytes again resets the file's age.
   await files.prepare(refused)
-  expect(await sweep()).toBe(0)
-  await utimes(orphanPath, yesterday, yesterday)
+  await sweep()
+  expect((await stat(orphanPath)).size).toBeGreaterThan(0)
+  await ageReservations()
   expect(await sweep()).toBe(1)
   await expect(stat(orphanPath)).rejects.toThrow('ENOENT')
   expect((await stat(path)).size).toBeGreaterThan(0)

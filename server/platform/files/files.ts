@@ -1,20 +1,26 @@
 /** Content-addressed file storage. Anonymous uploads are encrypted, because any of them can become part of a complaint. */
 import { createHash } from 'node:crypto'
-import { posix } from 'node:path'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import type { Context } from '../db/context.ts'
-import { assertNoTransaction } from '../db/transact.ts'
-import { type RawBuilder, sql } from '../db/database.ts'
+import { assertNoTransaction, transact } from '../db/transact.ts'
+import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 import { forEachItem } from '../events/jobItems.ts'
 import { domainError, DomainError, validationError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
-import type { FileOnDisk } from '../operations/ranges.ts'
+import { type FileOnDisk, readStoredFile } from '../operations/ranges.ts'
 import type { Secrets } from '../runtime/secrets.ts'
+import { withDiskFallback } from './bucket.ts'
+import { registerOrphansOnce } from './diskScan.ts'
+import { DiskStorage } from './diskStorage.ts'
 import { encryptFile } from './encryption.ts'
 import { encryptedFolder, fileSubfolders, plainFolder, storedFileKey } from './layout.ts'
+import { discardKeys, removeDueKey, reserveKey, takeDueKeys } from './pendingKeys.ts'
+import type { S3Storage } from './s3Storage.ts'
 import { sanitizeFile } from './sanitize.ts'
-import { DiskStorage, type Storage } from './storage.ts'
+import { type Content, isStorageUnavailable, missingContentError, type Storage } from './storage.ts'
 
 /** Owner of anonymous uploads. They have their own folder and quota, so they cannot use up other users' space. */
 export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
@@ -44,27 +50,7 @@ const anonymousFileTypeError = () =>
     sentence: { zh: '仅支持上传照片和录音。', en: 'Only photos and voice recordings can be uploaded.' },
   })
 
-const dayMilliseconds = 86_400_000
-
-/** Which of these file names have a row in `platform.blob`? An encrypted copy replaces the one in `plainFolder`. */
-async function findReferenced(ctx: Context, names: readonly string[], subfolder: string): Promise<Set<string>> {
-  const hashes = names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map((name) => Buffer.from(name, 'hex'))
-  const rows = await ctx.query(sql<{ name: string }>`
-    select encode(sha256, 'hex') as name from platform.blob
-    where sha256 = any(${hashes}::bytea[]) ${subfolder === plainFolder ? sql`and key_sealed is null` : sql``}`)
-  return new Set(rows.map(({ name }) => name))
-}
-
-/** Deletes a file older than a day. It is renamed before the age check, so a concurrent upload of the same bytes writes a new copy. */
-async function removeIfOld(storage: Storage, key: string): Promise<boolean> {
-  const renamed = `${key}.swept`
-  if (!(await storage.move(key, renamed))) return false
-  const isOld = Date.now() - ((await storage.stat(renamed))?.modifiedAt.getTime() ?? 0) > dayMilliseconds
-  await (isOld ? storage.remove(renamed) : storage.move(renamed, key))
-  return isOld
-}
-
-/** An upload that is validated and on disk, but not yet in the database. */
+/** An upload that is validated and stored, but not yet in the database. */
 export interface PreparedFile {
   mediaType: string
   bytes: number
@@ -75,20 +61,28 @@ export interface PreparedFile {
 }
 
 export class Files {
-  /** Holds the content. A module may keep unfinished uploads there, under a prefix of its own. */
+  /** Holds the content. A module may keep other content there, under a prefix of its own. */
   readonly storage: Storage
+  /** The local folder. With a bucket, it holds only temporary files and those that are not moved yet. */
+  readonly disk: DiskStorage
+  /** Undefined if files are stored on disk. */
+  readonly bucket: S3Storage | undefined
   readonly #secrets: Secrets
+  readonly #within: RunInTransaction
 
-  /** @param storage a storage, or the path of a folder on disk */
-  constructor(storage: Storage | string, secrets: Secrets) {
-    this.storage = typeof storage === 'string' ? new DiskStorage(storage) : storage
+  /** @param pool for reserving keys, which commits before the caller's transaction */
+  constructor(folder: string, secrets: Secrets, pool: Pool, bucket?: S3Storage) {
+    this.disk = new DiskStorage(folder)
+    this.bucket = bucket
+    this.storage = bucket === undefined ? this.disk : withDiskFallback(bucket, this.disk)
     this.#secrets = secrets
+    this.#within = (work) => transact(pool, work)
   }
 
   /**
-   * Validates an upload and writes it to disk, outside any transaction.
+   * Validates an upload and stores it, outside any transaction.
    * @param accountId the future owner; only `anonymousOwner` makes a difference
-   * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
+   * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE, BUSY
    */
   async prepare(upload: Buffer, accountId = systemOwner): Promise<PreparedFile> {
     const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner)
@@ -96,7 +90,7 @@ export class Files {
     const sha256 = createHash('sha256').update(content).digest('hex')
     const prepared = { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
     if (isAnonymousOwner(accountId)) return { ...prepared, key: await this.#storeEncrypted(sha256, content) }
-    await this.#store(storedFileKey(sha256), content)
+    await this.#storeBuffer(storedFileKey(sha256), content)
     return prepared
   }
 
@@ -145,10 +139,10 @@ export class Files {
     return { id, name, mediaType, bytes, sha256 }
   }
 
-  /** Streams a generated file of any type to disk, without holding it in memory. Call it outside any transaction. */
+  /** Stores a generated file of any type, without holding it in memory. Call it outside any transaction. @throws DomainError BUSY */
   async make(file: FileDescription, content: Readable): Promise<StoredFile> {
     assertNoTransaction('a file')
-    const [key, hash] = [`making-${file.id}`, createHash('sha256')]
+    const hash = createHash('sha256')
     let bytes = 0
     // The stream can fail before it is read. Reading then reports the error.
     content.on('error', () => {})
@@ -160,16 +154,42 @@ export class Files {
         yield chunk
       }
     }
-    await this.storage.write(key, count())
-    const sha256 = hash.digest('hex')
-    await this.adopt(key, sha256)
-    return { ...file, bytes, sha256 }
+    // The key is the checksum, which is known only at the end.
+    return this.disk.withTemporaryFile(count(), async (path) => {
+      const sha256 = hash.digest('hex')
+      const key = storedFileKey(sha256)
+      await this.#reserve(key)
+      // Written even if it exists, so that generating a file again repairs a damaged one.
+      await this.storage.writeFile(key, path)
+      return { ...file, bytes, sha256 }
+    })
   }
 
-  /** Moves content that is already in the storage to its permanent place. Does nothing if it was moved before. */
-  async adopt(key: string, sha256: string): Promise<void> {
-    await this.storage.touch(key)
-    await this.storage.move(key, storedFileKey(sha256))
+  /**
+   * Writes a module's own content. The sweep deletes it after a day, unless a transaction calls `keepKeys`.
+   * @param key must never have been used before
+   * @throws DomainError BUSY
+   */
+  async writeReserved(key: string, content: Content): Promise<void> {
+    await this.#reserve(key)
+    await this.storage.write(key, content)
+  }
+
+  /** Frees the space of a module's own keys at once, after `discardKeys` has committed. If the store is down, the sweep does it. */
+  async removeDiscarded(keys: readonly string[]): Promise<void> {
+    try {
+      for (const key of keys) await removeDueKey(this.#within, this.storage, key)
+    } catch (error) {
+      if (!isStorageUnavailable(error)) throw error
+    }
+  }
+
+  /** Returns a path from which a program such as FFmpeg can read an unencrypted file. From a bucket, it is downloaded into `folder`. */
+  async toLocalPath(file: FileOnDisk, folder: string, signal: AbortSignal): Promise<string> {
+    if (this.bucket === undefined) return file.path
+    const path = join(folder, file.sha256)
+    await writeFile(path, readStoredFile(file), { mode: 0o600, signal })
+    return path
   }
 
   /** Records a generated file, replacing any with the same id. It counts against no user's quota. */
@@ -195,15 +215,9 @@ export class Files {
   /** @throws DomainError NOT_FOUND, also when the file is missing or cut short on disk */
   async #find(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
     const { storageKey, ...file } = await this.#locate(ctx, condition)
-    const stored = await this.storage.stat(storageKey)
-    if (stored !== undefined && stored.bytes >= file.bytes)
-      return { ...file, path: this.storage.locate(storageKey), read: (first, last) => this.storage.read(storageKey, first, last) }
-    throw new DomainError('NOT_FOUND', {
-      sentence: {
-        zh: '服务器上的文件缺失或已损坏，请联系系统管理员从备份恢复。',
-        en: 'The file is missing or damaged on the server. Ask the system administrator to restore it from a backup.',
-      },
-    })
+    // A bucket is not asked while the transaction is open. Reading reports a missing object.
+    if (this.bucket === undefined && ((await this.disk.stat(storageKey))?.bytes ?? -1) < file.bytes) throw missingContentError()
+    return { ...file, path: this.disk.locate(storageKey), read: (first, last) => this.storage.read(storageKey, first, last) }
   }
 
   async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<Omit<FileOnDisk, 'path'> & { storageKey: string }> {
@@ -218,52 +232,66 @@ export class Files {
   }
 
   /**
-   * Deletes unreferenced files older than a day, left by rejected uploads or crashed processes. Also encrypts the anonymous uploads of
-   * earlier releases.
+   * Deletes the content of deleted files, and what rejected uploads or crashed processes left more than a day ago. Also encrypts the
+   * anonymous uploads of earlier releases.
    * @returns the number of deleted files
    */
   async sweep(within: RunInTransaction): Promise<number> {
+    await registerOrphansOnce(within, this.disk)
     let deleted = 0
-    for (const subfolder of fileSubfolders)
-      for (const part of await this.storage.list(subfolder)) {
-        const prefix = posix.join(subfolder, part)
-        if (part.startsWith('making-') && (await removeIfOld(this.storage, prefix))) deleted += 1
-        if (!/^[0-9a-f]{2}$/.test(part)) continue
-        const names = await this.storage.list(prefix)
-        const referenced = await within((ctx) => findReferenced(ctx, names, subfolder))
-        const unused = names.filter((name) => !referenced.has(name)).map((id) => ({ id }))
-        await forEachItem(within, unused, async ({ id }) => {
-          if (await removeIfOld(this.storage, posix.join(prefix, id))) deleted += 1
-        })
-        const unencrypted = subfolder === plainFolder ? [...referenced].map((id) => ({ id })) : []
-        await forEachItem(within, unencrypted, ({ id }) => this.#encryptExisting(within, id))
-      }
+    for (let after: string | undefined = ''; after !== undefined;) {
+      const cursor: string = after
+      const { unused, next } = await within((ctx) => takeDueKeys(ctx, cursor))
+      const items = unused.map((id) => ({ id }))
+      await forEachItem(within, items, async ({ id }) => {
+        if (await removeDueKey(within, this.storage, id)) deleted += 1
+      })
+      after = next
+    }
+    const unencrypted = await within((ctx) =>
+      ctx.query(sql<{ id: string }>`
+        select distinct encode(sha256, 'hex') as id from platform.file f join platform.blob b using (sha256)
+        where f.account_id in (${anonymousOwner}, ${claimedFileOwner}) and b.key_sealed is null`),
+    )
+    await forEachItem(within, unencrypted, ({ id }) => this.#encryptExisting(within, id))
     return deleted
   }
 
   /** Encrypts a plain file. The plain copy stays for another day, because a running backup or download may still need it. */
   async #encryptExisting(within: RunInTransaction, sha256: string): Promise<void> {
     const plain = storedFileKey(sha256, plainFolder)
+    if ((await this.storage.stat(plain)) === undefined) return
     const key = await this.#storeEncrypted(sha256, await buffer(this.storage.read(plain)))
-    await this.storage.touch(plain)
     await within((ctx) => this.#saveKey(ctx, sha256, key))
   }
 
   /** Writes the encrypted copy of an anonymous upload. @returns its key */
   async #storeEncrypted(sha256: string, content: Buffer): Promise<Buffer> {
     const { key, encrypted } = encryptFile(content)
-    await this.#store(storedFileKey(sha256, encryptedFolder), encrypted)
+    await this.#storeBuffer(storedFileKey(sha256, encryptedFolder), encrypted)
     return key
   }
 
+  /** Records the key of an encrypted copy. The plain copy that an earlier release may have stored is then due in a day. */
   async #saveKey(ctx: Context, sha256: string, key: Buffer): Promise<void> {
     await ctx.query(sql`
-      update platform.blob set key_sealed = ${this.#secrets.seal(key.toString('base64'))} where sha256 = decode(${sha256}, 'hex') and key_sealed is null`)
+      with saved as (
+        update platform.blob set key_sealed = ${this.#secrets.seal(key.toString('base64'))}
+        where sha256 = decode(${sha256}, 'hex') and key_sealed is null returning sha256)
+      insert into platform.pending_key (key, due_at)
+      select ${storedFileKey(sha256, plainFolder)}, platform.now() + interval '1 day' from saved
+      where exists (select from platform.file f where f.sha256 = saved.sha256)
+      on conflict (key) do update set due_at = excluded.due_at`)
   }
 
-  /** An existing file is only touched, so that `sweep` keeps it. */
-  async #store(key: string, content: Buffer): Promise<void> {
-    if (!(await this.storage.touch(key))) await this.storage.write(key, [content])
+  #reserve(key: string): Promise<void> {
+    return this.#within((ctx) => reserveKey(ctx, key))
+  }
+
+  /** Existing content is only reserved, so that `sweep` keeps it. A copy that is still on one machine's disk does not count for a bucket. */
+  async #storeBuffer(key: string, content: Buffer): Promise<void> {
+    await this.#reserve(key)
+    if ((await (this.bucket ?? this.disk).stat(key))?.bytes !== content.length) await this.storage.write(key, [content])
   }
 }
 
@@ -296,7 +324,11 @@ export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]):
 /** Deletes file rows; the nightly sweep removes content that no other file shares. @param condition SQL condition on `platform.file` */
 export async function deleteFiles(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
   const deleted = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${condition} returning sha256`)
-  await ctx.query(sql`
+  const unused = await ctx.query(sql<{ sha256: string }>`
     delete from platform.blob b where b.sha256 = any(${deleted.map(({ sha256 }) => sha256)}::bytea[])
-      and not exists (select from platform.file f where f.sha256 = b.sha256)`)
+      and not exists (select from platform.file f where f.sha256 = b.sha256) returning encode(sha256, 'hex') as sha256`)
+  await discardKeys(
+    ctx,
+    unused.flatMap(({ sha256 }) => fileSubfolders.map((subfolder) => storedFileKey(sha256, subfolder))),
+  )
 }

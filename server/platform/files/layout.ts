@@ -1,4 +1,4 @@
-/** Where stored files lie on disk. */
+/** The keys of stored files, which are the same on disk and in a bucket. */
 import { join, posix } from 'node:path'
 
 /** Subfolders for anonymous uploads. Only earlier releases wrote to the plain one. */
@@ -8,6 +8,13 @@ export const fileSubfolders = ['', plainFolder, encryptedFolder]
 
 /** The key of a file in the storage. @param sha256 the content's checksum in hex */
 export const storedFileKey = (sha256: string, subfolder = ''): string => posix.join(subfolder, sha256.slice(0, 2), sha256)
+
+/** The reverse of `storedFileKey`. @returns undefined for any other key */
+export function parseFileKey(key: string): { key: string; sha256: string; subfolder: string } | undefined {
+  const sha256 = posix.basename(key)
+  const subfolder = /^[0-9a-f]{64}$/.test(sha256) ? fileSubfolders.find((each) => storedFileKey(sha256, each) === key) : undefined
+  return subfolder === undefined ? undefined : { key, sha256, subfolder }
+}
 
 /** @param sha256 the content's checksum in hex */
 export const storedFilePath = (folder: string, sha256: string, subfolder: string): string => join(folder, storedFileKey(sha256, subfolder))

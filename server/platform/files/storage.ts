@@ -1,123 +1,46 @@
-/** The interface through which all stored files are read and written, and its implementation on a local or mounted disk. */
-import { randomUUID } from 'node:crypto'
-import { constants, createReadStream } from 'node:fs'
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, utimes } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+/** The interface through which all stored content is read and written. */
 import type { Readable } from 'node:stream'
+import { DomainError } from '../runtime/errors.ts'
 
-type Content = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
+export type Content = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 
-/** A key is a relative path with `/` as separator. Keys are made by the server, never taken from users. */
+/**
+ * A key is a relative path with `/` as separator. Keys are made by the server, never taken from users. There is no listing: the database
+ * knows every key. While a remote store is down or slow, every method and stream fails with `storageUnavailableError`.
+ */
 export interface Storage {
   /** Stores content atomically and durably, replacing any under the same key. */
   write(key: string, content: Content): Promise<void>
-  /** Writes from byte `offset` on. If `content` fails, the bytes received so far are kept. */
-  writeAt(key: string, offset: number, content: Content): Promise<void>
-  /** Streams the bytes `first` to `last`, inclusive. Default: all. */
+  /** Like `write`, from a file made by `DiskStorage.withTemporaryFile`. It may take the file away. */
+  writeFile(key: string, path: string): Promise<void>
+  /** Streams the bytes `first` to `last`, inclusive; default: all. If the key does not exist, the stream fails (`isMissingContent`). */
   read(key: string, first?: number, last?: number): Readable
   /** @returns undefined if the key does not exist */
-  stat(key: string): Promise<{ bytes: number; modifiedAt: Date } | undefined>
-  /** Sets the modification time to now. @returns false if the key does not exist */
-  touch(key: string): Promise<boolean>
-  /** @returns false if `from` does not exist */
-  move(from: string, to: string): Promise<boolean>
+  stat(key: string): Promise<{ bytes: number } | undefined>
   /** Does nothing if the key does not exist. */
   remove(key: string): Promise<void>
-  /** The names directly below a prefix. */
-  list(prefix: string): Promise<string[]>
-  /** A path or address from which a program such as FFmpeg can read the content. */
-  locate(key: string): string
-  /** The space left, in bytes. */
+  /** The space left, in bytes; Infinity if the store does not say. */
   freeBytes(): Promise<number>
 }
 
-/** Other users of the operating system must not read uploads. */
-const [folderMode, fileMode] = [0o700, 0o600]
-/** Larger than Node's default, which makes video segments noticeably cheaper to serve. */
-const readChunkBytes = 256 * 1024
+export const missingContentError = (): DomainError =>
+  new DomainError('NOT_FOUND', {
+    sentence: {
+      zh: '服务器上的文件缺失或已损坏，请联系系统管理员从备份恢复。',
+      en: 'The file is missing or damaged on the server. Ask the system administrator to restore it from a backup.',
+    },
+  })
 
-/** Resolves to undefined if the path does not exist, and passes other errors on. */
-const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
-  work.catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' || error.code === 'ENOTDIR' ? undefined : Promise.reject(error)))
+/** Whether a stream of `Storage.read` failed because its key does not exist. */
+export const isMissingContent = (error: unknown): boolean => ['ENOENT', 'NOT_FOUND'].includes(String((error as { code?: unknown }).code))
 
-async function writeAndClose(handle: FileHandle, offset: number, content: Content): Promise<void> {
-  try {
-    for await (const chunk of content)
-      for (let done = 0; done < chunk.length;) {
-        const { bytesWritten } = await handle.write(chunk, done, chunk.length - done, offset)
-        done += bytesWritten
-        offset += bytesWritten
-      }
-  } finally {
-    await handle.sync().finally(() => handle.close())
-  }
+const unavailableMessage = {
+  zh: '文件存储暂时不可用，请稍后重试，已保存的文件不受影响。',
+  en: 'File storage is temporarily unavailable. Try again shortly; saved files are not affected.',
 }
 
-export class DiskStorage implements Storage {
-  readonly #folder: string
+/** BUSY, which is sent as 503 with Retry-After. @param cause goes to the log */
+export const storageUnavailableError = (cause: unknown): DomainError =>
+  Object.assign(new DomainError('BUSY', { retryAfter: 2, sentence: unavailableMessage }), { cause })
 
-  constructor(folder: string) {
-    this.#folder = folder
-  }
-
-  locate(key: string): string {
-    return join(this.#folder, key)
-  }
-
-  async #createParent(key: string): Promise<string> {
-    await mkdir(dirname(this.locate(key)), { recursive: true, mode: folderMode })
-    return this.locate(key)
-  }
-
-  async write(key: string, content: Content): Promise<void> {
-    const temporary = `${key}.${randomUUID()}`
-    try {
-      await this.writeAt(temporary, 0, content)
-      await this.move(temporary, key)
-    } catch (error) {
-      await this.remove(temporary)
-      throw error
-    }
-  }
-
-  async writeAt(key: string, offset: number, content: Content): Promise<void> {
-    await writeAndClose(await open(await this.#createParent(key), constants.O_WRONLY | constants.O_CREAT, fileMode), offset, content)
-  }
-
-  read(key: string, first = 0, last = Infinity): Readable {
-    return createReadStream(this.locate(key), { start: first, end: last, highWaterMark: readChunkBytes })
-  }
-
-  async stat(key: string): Promise<{ bytes: number; modifiedAt: Date } | undefined> {
-    const found = await unlessMissing(stat(this.locate(key)))
-    return found && { bytes: found.size, modifiedAt: found.mtime }
-  }
-
-  async touch(key: string): Promise<boolean> {
-    return (await unlessMissing(utimes(this.locate(key), new Date(), new Date()).then(() => true))) ?? false
-  }
-
-  async move(from: string, to: string): Promise<boolean> {
-    const target = await this.#createParent(to)
-    if ((await unlessMissing(rename(this.locate(from), target).then(() => true))) === undefined) return false
-    // The rename is durable only after the folder is synced, which not every system supports.
-    const folder = await open(dirname(target), 'r')
-    await folder.sync().catch(() => {})
-    await folder.close()
-    return true
-  }
-
-  async remove(key: string): Promise<void> {
-    await unlessMissing(rm(this.locate(key)))
-  }
-
-  async list(prefix: string): Promise<string[]> {
-    return (await unlessMissing(readdir(this.locate(prefix)))) ?? []
-  }
-
-  async freeBytes(): Promise<number> {
-    await mkdir(this.#folder, { recursive: true, mode: folderMode })
-    const { bavail, bsize } = await statfs(this.#folder)
-    return bavail * bsize
-  }
-}
+export const isStorageUnavailable = (error: unknown): boolean => error instanceof DomainError && error.sentence === unavailableMessage

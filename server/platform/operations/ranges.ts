@@ -8,8 +8,9 @@ import { buffer } from 'node:stream/consumers'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { decryptFile } from '../files/encryption.ts'
 
-/** An immutable, content-addressed file on disk. */
+/** An immutable, content-addressed file. Read it with `readStoredFile`. */
 export interface FileOnDisk {
+  /** Exists only if files are stored on disk. Programs get a path from `Files.toLocalPath`. */
   path: string
   bytes: number
   mediaType: string
@@ -56,5 +57,13 @@ export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, fil
   if (range === 'none') return void reply.status(416).header('content-range', `bytes */${bytes}`).send()
   const { first, last } = range === 'whole' ? { first: 0, last: bytes - 1 } : range
   if (range !== 'whole') reply.status(206).header('content-range', `bytes ${first}-${last}/${bytes}`)
-  reply.header('content-length', last - first + 1).send(readStoredFile(file, first, last))
+  // A stream that fails before its first byte becomes an error response, which must not describe the file.
+  const content = readStoredFile(file, first, last).once('error', () => {
+    if (reply.raw.headersSent) return
+    for (const name of ['accept-ranges', 'cache-control', 'content-disposition', 'content-length', 'content-range', 'etag']) {
+      reply.removeHeader(name)
+      reply.raw.removeHeader(name)
+    }
+  })
+  reply.header('content-length', last - first + 1).send(content)
 }

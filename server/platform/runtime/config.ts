@@ -79,6 +79,30 @@ const Environment = z.object({
   RTMP_PORT: FixedPort.optional(),
   EXCHANGE_IN: z.string().min(1).optional(),
   EXCHANGE_OUT: z.string().min(1).optional(),
+  S3_ENDPOINT: z
+    .url({ protocol: /^https?$/, abort: true, error: 'must be an address such as https://s3.example:8333' })
+    .refine((url) => new URL(url).href === `${new URL(url).origin}/`, 'must be scheme, host and port only; name the bucket in S3_BUCKET')
+    .transform((url) => new URL(url).origin)
+    .optional(),
+  S3_BUCKET: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, 'must be a bucket name of 3 to 63 lower-case letters, digits, dots and hyphens')
+    .optional(),
+  S3_REGION: z
+    .string()
+    .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/i, 'must be a region such as us-east-1 or cn-hangzhou')
+    .optional(),
+  S3_ACCESS_KEY_ID: z
+    .string()
+    .regex(/^[!-~]+$/, 'must be ASCII without spaces')
+    .optional(),
+  S3_SECRET_ACCESS_KEY: z.string().optional(),
+  S3_PATH_STYLE: z.enum(['0', '1'], 'must be 0 or 1').optional(),
+  S3_PREFIX: z
+    .string()
+    .regex(/^[\w-]+(\/[\w-]+)*\/?$/, 'must be a folder name such as yigongli/extranet')
+    .transform((prefix) => prefix.replace(/\/?$/, '/'))
+    .optional(),
   WEB_DIST: z.string().min(1).optional(),
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).default('info'),
   // A misspelled value must not disable the production safeguards.
@@ -92,12 +116,39 @@ const Environment = z.object({
     .optional(),
 })
 
+export interface S3Settings {
+  /** Scheme, host and port, without the bucket. */
+  endpoint: string
+  bucket: string
+  region: string
+  accessKeyId: string
+  secretAccessKey: string
+  /** Whether the bucket is named in the path, and not in the host name. */
+  isPathStyle: boolean
+  /** Put before every key. Empty, or ends with `/`. */
+  prefix: string
+}
+
+/** @returns undefined if no S3 variable is set @throws Error if only some are */
+function readS3Settings(
+  e: Partial<Pick<z.output<typeof Environment>, keyof z.output<typeof Environment> & `S3_${string}`>>,
+): S3Settings | undefined {
+  const required = ['S3_ENDPOINT', 'S3_BUCKET', 'S3_REGION', 'S3_ACCESS_KEY_ID', 'S3_SECRET_ACCESS_KEY'] as const
+  const missing = required.filter((name) => e[name] === undefined)
+  if (missing.length === required.length && e.S3_PATH_STYLE === undefined && e.S3_PREFIX === undefined) return undefined
+  if (missing.length > 0) throw new Error(`使用对象存储还须设置 / to store files in S3, also set: ${missing.join(', ')}`)
+  const [endpoint = '', bucket = '', region = '', accessKeyId = '', secretAccessKey = ''] = required.map((name) => e[name])
+  return { endpoint, bucket, region, accessKeyId, secretAccessKey, isPathStyle: e.S3_PATH_STYLE === '1', prefix: e.S3_PREFIX ?? '' }
+}
+
 export interface Config {
   /** Which of the two networks this is. */
   zone: 'extranet' | 'intranet'
   port: number
   host: string
   dataDir: string
+  /** The bucket for all files. Undefined: they are stored under `dataDir`. */
+  s3: S3Settings | undefined
   /** An in-memory folder for data that must never be written to disk; the temporary folder on systems that have none. */
   memoryDir: string
   /** Undefined: PostgreSQL is started under `dataDir`. */
@@ -199,6 +250,7 @@ export function readConfig(environment: Record<string, string | undefined>): Con
     port: e.PORT,
     host: e.HOST,
     dataDir: dataDirOf(variables),
+    s3: readS3Settings(e),
     memoryDir: e.MEMORY_DIR ?? (existsSync('/dev/shm') ? '/dev/shm' : tmpdir()),
     databaseUrl: e.DATABASE_URL,
     standbyUrl: e.STANDBY_DATABASE_URL,

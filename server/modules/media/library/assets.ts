@@ -12,7 +12,6 @@ import {
   type Node,
   pageOf,
   Scope,
-  type Services,
   sql,
   timestampKey,
   update,
@@ -21,13 +20,11 @@ import {
 import { type AssetRecord, getAssetForUpdate, isLockedSql } from './access.ts'
 import { mediaFileUrl, type Viewer } from './playback.ts'
 import { hasFfmpeg } from './transcoding/ffmpeg.ts'
+import { deleteUploadParts, getUploadedBytes } from './uploadParts.ts'
 
 type Asset = ReturnsOf<typeof contract.getAsset>
 type AssetRow = ReturnsOf<typeof contract.listAssets>['items'][number]
 type Stored<T> = Omit<T, 'posterUrl'> & { hasPoster: boolean }
-
-/** Where an upload lies in the storage until it is complete and its hash is known. */
-export const uploadKey = (assetId: string): string => `uploads/${assetId}`
 
 const rowColumns = sql`a.id, a.organisation_id, ${placeName(sql`a.organisation_id`)} as organisation_name, a.title, a.file_name, a.kind, a.state,
   a.bytes, a.percent, a.failure, a.duration_seconds, a.licence_ends_on, ${isLockedSql} as is_locked, a.poster_file_id is not null as has_poster, a.created_at`
@@ -54,7 +51,7 @@ export async function listAssets(
 }
 
 /** Gets an asset at or below `node`. @throws DomainError NOT_FOUND */
-export async function getAsset(ctx: Context, { files }: Services, node: Node, id: string, viewer: Viewer): Promise<Asset> {
+export async function getAsset(ctx: Context, node: Node, id: string, viewer: Viewer): Promise<Asset> {
   const row = await ctx.get(sql<Stored<Omit<Asset, 'uploadUrl' | 'uploadedBytes'>>>`
     select ${rowColumns}, a.original_seconds,
       (select encode(sha256, 'hex') from platform.file where id = a.original_file_id) as sha256,
@@ -65,7 +62,7 @@ export async function getAsset(ctx: Context, { files }: Services, node: Node, id
       coalesce((select json_agg(json_build_object('language', t.language, 'audioAssetId', s.id, 'title', s.title) order by t.language)
         from library.audio_track t join library.asset s on s.id = t.audio_asset_id where t.asset_id = a.id), '[]') as audio_tracks
     from library.asset a where a.id = ${id} and ${new Scope(node.path).covers(sql`a.path`)}`)
-  const uploadedBytes = row.state === 'UPLOADING' ? ((await files.storage.stat(uploadKey(id)))?.bytes ?? 0) : row.bytes
+  const uploadedBytes = row.state === 'UPLOADING' ? await getUploadedBytes(ctx, id) : row.bytes
   return { ...serialize(row, viewer), uploadUrl: `/api/organisations/${node.id}/media/${id}/upload`, uploadedBytes }
 }
 
@@ -94,11 +91,12 @@ export async function deleteOutputs(ctx: Context, { id, originalFileId, download
   await ctx.query(update('library.asset', { id }, { downloadFileId: null, posterFileId: null }))
 }
 
-/** A running job notices the missing row and stops. The nightly sweeps remove the bytes. */
+/** A running job notices the missing row and stops. The nightly sweep removes the bytes. */
 export async function deleteAsset(ctx: Context, node: Node, id: string): Promise<void> {
   const asset = await getUnlockedAsset(ctx, node, id)
   await deleteOutputs(ctx, asset)
   await deleteFiles(ctx, sql`id = ${asset.originalFileId}`)
+  await deleteUploadParts(ctx, [id])
   await ctx.query(sql`delete from library.asset where id = ${id}`)
   ctx.happened('library.asset.deleted', node, id)
 }

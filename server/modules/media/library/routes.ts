@@ -17,11 +17,11 @@ export function routes(services: Services): RouteHandler[] {
     handle<Operation>(operation, async (ctx, call) => {
       const { assetId = '' } = call.params
       await work(ctx, call, assetId)
-      return getAsset(ctx, services, call.node, assetId, call)
+      return getAsset(ctx, call.node, assetId, call)
     })
   return [
     handle(contract.listAssets, (ctx, call) => listAssets(ctx, call.node, call.query, call)),
-    handle(contract.getAsset, (ctx, call) => getAsset(ctx, services, call.node, call.params.assetId, call)),
+    handle(contract.getAsset, (ctx, call) => getAsset(ctx, call.node, call.params.assetId, call)),
     change(contract.putAsset, (ctx, { node, body }, id) => putAsset(ctx, services, node, id, body)),
     change(contract.updateAsset, (ctx, { node, body }, id) => updateAsset(ctx, node, id, body)),
     change(contract.cancelTranscoding, (ctx, { node }, id) => cancelTranscoding(ctx, node, id)),
@@ -35,7 +35,7 @@ export function routes(services: Services): RouteHandler[] {
     change(contract.deleteAudioTrack, (ctx, { node, params }) => deleteTrack(ctx, node, 'library.audio_track', params)),
     handle(contract.deleteAsset, (ctx, { node, params }) => done(deleteAsset(ctx, node, params.assetId))),
     handle(contract.getUploadOffset, async (ctx, { node, params, answer }) => {
-      const { offset, length } = await getUploadProgress(ctx, services, node, params.assetId)
+      const { offset, length } = await getUploadProgress(ctx, node, params.assetId)
       answer.headers({ ...tusVersion, 'upload-offset': offset, 'upload-length': length })
       answer.noContent()
     }),

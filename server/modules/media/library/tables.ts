@@ -5,6 +5,7 @@ const open = 'no persons; visitors read published rows, and access.ts decides wh
 
 export const tables: TableDefinition[] = [
   { table: 'library.asset', placement: 'local', open, values: { state: assetStates, kind: assetKinds } },
+  { table: 'library.upload_part', placement: 'local', open: 'ids only' },
   { table: 'library.rendition', placement: 'local', open },
   { table: 'library.caption', placement: 'local', open },
   { table: 'library.audio_track', placement: 'local', open },

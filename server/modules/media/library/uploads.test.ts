@@ -1,6 +1,6 @@
 /** Uploads, and what works without FFmpeg. */
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
-import { readFile, utimes } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { request } from 'node:http'
 import { Upload } from 'tus-js-client'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
@@ -11,7 +11,6 @@ import { sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { patchUpload, uploadAsset } from '../../../test/media.ts'
 import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
-import { uploadKey } from './assets.ts'
 
 const village = '甲村党支部'
 const film = await readFile(new URL('demo/films/flood.mp4', import.meta.url))
@@ -79,12 +78,17 @@ test('an upload is deleted after a week without progress, and a slow one is kept
   ])
   for (const { uploadUrl } of [slow, abandoned]) await patchUpload(testApp, editor, uploadUrl, 0, Buffer.alloc(3))
   const [{ storage }, longAgo] = [testApp.app.services.files, new Date(Date.now() - 8 * 86_400_000)]
-  await utimes(storage.locate(uploadKey(abandoned.id)), longAgo, longAgo)
+  const { storageKey } = await testApp.inside((ctx) =>
+    ctx.get(sql<{ storageKey: string }>`
+      update library.upload_part set stored_at = ${longAgo} where asset_id = ${abandoned.id} returning storage_key`),
+  )
+  const legacyKey = `uploads/${randomUUID()}`
+  await storage.write(legacyKey, [Buffer.alloc(3)])
   await testApp.inside((ctx) => ctx.query(sql`update library.asset set created_at = ${longAgo} where id in (${slow.id}, ${abandoned.id})`))
   await runJobToEnd(testApp.app, 'library.sweepUploads')
   expect(await getOffset(slow.uploadUrl)).toBe(3)
   expect((await editor.refusal(contract.getAsset, { params: paramsOf(abandoned.id) })).status).toBe(404)
-  expect(await storage.stat(uploadKey(abandoned.id))).toBeUndefined()
+  expect([await storage.stat(storageKey), await storage.stat(legacyKey)]).toEqual([undefined, undefined])
 })
 
 test('without FFmpeg an H.264 MP4 plays as it is, and the list says what is missing', async () => {

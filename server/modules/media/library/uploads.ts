@@ -6,10 +6,10 @@ import type { BodyOf } from '#contract/operation'
 import {
   checkIdempotency,
   type Context,
+  discardKeys,
   domainError,
   DomainError,
   insert,
-  isId,
   type Job,
   type Node,
   type RunInTransaction,
@@ -20,7 +20,8 @@ import {
   validationError,
 } from '#platform'
 import type { AssetRecord } from './access.ts'
-import { queueTranscoding, uploadKey } from './assets.ts'
+import { queueTranscoding } from './assets.ts'
+import { addUploadPart, deleteUploadParts, getUploadedBytes, splitIntoParts } from './uploadParts.ts'
 
 const gibibyte = 1024 ** 3
 /** Total size of one organisation's originals. Organisation departments run the media centres, and have no limit. */
@@ -63,16 +64,11 @@ export async function putAsset(
  * Reads an upload's progress, and queues the transcoding once it is complete. That also covers a server that stopped after the last byte.
  * @throws DomainError NOT_FOUND
  */
-export async function getUploadProgress(
-  ctx: Context,
-  { files }: Services,
-  node: Node,
-  id: string,
-): Promise<{ offset: number; length: number }> {
+export async function getUploadProgress(ctx: Context, node: Node, id: string): Promise<{ offset: number; length: number }> {
   const { state, bytes } = await ctx.get(sql<Pick<AssetRecord, 'state' | 'bytes'>>`
     select state, bytes from library.asset where id = ${id} and ${new Scope(node.path).covers(sql`path`)} for update`)
   if (state !== 'UPLOADING') return { offset: bytes, length: bytes }
-  const offset = (await files.storage.stat(uploadKey(id)))?.bytes ?? 0
+  const offset = await getUploadedBytes(ctx, id)
   if (offset === bytes) await queueTranscoding(ctx, id)
   return { offset, length: bytes }
 }
@@ -94,10 +90,9 @@ async function* limitTo(content: Readable, bytes: number): AsyncGenerator<Buffer
 }
 
 /**
- * Appends a request's body to an upload. It needs no lock: the request of a broken connection that is still being read writes the same
- * bytes to the same positions as its retry.
+ * Appends a request's body to an upload.
  * @returns the new offset
- * @throws DomainError NOT_FOUND, INVALID, WRONG_OFFSET, TOO_LARGE
+ * @throws DomainError NOT_FOUND, INVALID, WRONG_OFFSET, TOO_LARGE, BUSY
  */
 export async function appendUpload(
   within: RunInTransaction,
@@ -114,13 +109,23 @@ export async function appendUpload(
       '请在Upload-Offset中填写已上传的字节数。',
       'Send the uploaded bytes in Upload-Offset.',
     )
-  const { offset, length } = await within((ctx) => getUploadProgress(ctx, services, node, id))
+  const { offset, length } = await within((ctx) => getUploadProgress(ctx, node, id))
   if (Number(header) !== offset)
     throw domainError('WRONG_OFFSET', `服务器已收到${offset}字节，请从该位置续传。`, `The server has ${offset} bytes. Resume from there.`)
   if (Number(body.headers['content-length'] ?? 0) > length - offset) throw tooLongError()
   if (offset === length) return offset
-  await services.files.storage.writeAt(uploadKey(id), offset, limitTo(body.content, length - offset))
-  return (await within((ctx) => getUploadProgress(ctx, services, node, id))).offset
+  let startOffset = offset
+  const chunks = limitTo(body.content, length - offset)
+  try {
+    for await (const part of splitIntoParts(chunks)) {
+      await addUploadPart(within, services, { assetId: id, startOffset }, part)
+      startOffset += part.length
+    }
+  } finally {
+    // Releases the body after a failure. Not awaited, because a read may be waiting for a silent client.
+    void chunks.return(undefined)
+  }
+  return (await within((ctx) => getUploadProgress(ctx, node, id))).offset
 }
 
 /** Adds a file that the server made, such as a live recording, and queues its transcoding. Does nothing if the id exists. */
@@ -147,20 +152,27 @@ export async function importAsset(
   })
 }
 
-/** Deletes abandoned uploads, and the unfinished uploads of deleted assets. */
-export const sweepUploadsJob = ({ files: { storage } }: Services): Job => ({
+/** Deletes abandoned uploads. */
+export const sweepUploadsJob = ({ files }: Services): Job => ({
   name: 'library.sweepUploads',
   cron: '40 19 * * *',
   async steps(within) {
-    const names = (await storage.list(uploadKey(''))).filter(isId)
-    const uploads = await Promise.all(names.map(async (id) => ({ id, changedAt: (await storage.stat(uploadKey(id)))?.modifiedAt })))
-    const active = uploads.filter(({ changedAt }) => Date.now() - Number(changedAt) < abandonedAfterDays * 86_400_000).map(({ id }) => id)
-    const kept = await within(async (ctx) => {
-      await ctx.query(sql`
-        delete from library.asset where state = 'UPLOADING' and id <> all(${active}::uuid[])
-          and created_at < platform.now() - make_interval(days => ${abandonedAfterDays})`)
-      return ctx.query(sql<{ id: string }>`select id from library.asset where id = any(${names}::uuid[])`)
+    // Earlier versions kept each unfinished upload as one file in this folder.
+    const legacyKeys = (await files.disk.list('uploads')).map((name) => `uploads/${name}`)
+    const discarded = await within(async (ctx) => {
+      const since = sql`platform.now() - make_interval(days => ${abandonedAfterDays})`
+      const abandoned = await ctx.query(sql<{ id: string }>`
+        select id from library.asset a where state = 'UPLOADING' and created_at < ${since}
+          and not exists (select from library.upload_part where asset_id = a.id and stored_at >= ${since}) for update`)
+      const ids = abandoned.map(({ id }) => id)
+      const partKeys = await deleteUploadParts(ctx, ids)
+      await ctx.query(sql`delete from library.asset where id = any(${ids}::uuid[])`)
+      const unused = await ctx.query(sql<{ key: string }>`
+        select unnest(${legacyKeys}::text[]) as key except select storage_key from library.upload_part`)
+      const unusedKeys = unused.map(({ key }) => key)
+      await discardKeys(ctx, unusedKeys)
+      return [...partKeys, ...unusedKeys]
     })
-    for (const id of names) if (!kept.some((row) => row.id === id)) await storage.remove(uploadKey(id))
+    await files.removeDiscarded(discarded)
   },
 })

@@ -54,7 +54,10 @@ async function deleteSegments(within: RunInTransaction, services: Services): Pro
       where b.replay_asset_id is not null and b.last_segment_at < platform.now() - interval '5 minutes'`),
   )
   await forEachItem(within, imported, async ({ id }) => {
-    for (const segment of await within((ctx) => listSegments(ctx, id))) await removeSegmentFiles(services, segment)
+    const segments = await within((ctx) => listSegments(ctx, id))
+    // A process that died while it stored the next segment left files without a row.
+    for (const segment of [...segments, { broadcastId: id, sequence: (segments.at(-1)?.sequence ?? -1) + 1 }])
+      await removeSegmentFiles(services, segment)
     await within((ctx) => ctx.query(sql`delete from live.segment where broadcast_id = ${id}`))
   })
 }

@@ -245,5 +245,5 @@ test.skipIf(!hasFfmpeg())('a forgotten broadcast shows the stand-by picture, end
   setClock(inMinutes(180))
   await runJobToEnd(testApp.app, 'live.cleanUp')
   expect((await view(unstarted)).state).toBe('CANCELLED')
-  expect(await testApp.app.services.files.storage.list('live')).toEqual([])
+  expect(await testApp.app.services.files.disk.list('live')).toEqual([])
 })

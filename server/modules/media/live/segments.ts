@@ -1,6 +1,6 @@
 /** Stored segments, and the HLS playlists that are built from their rows. Any web process can serve them, also after a restart. */
 import { buffer } from 'node:stream/consumers'
-import { type Context, DomainError, insert, type RunInTransaction, type Services, sql, type TableRow } from '#platform'
+import { type Context, DomainError, insert, isMissingContent, type RunInTransaction, type Services, sql, type TableRow } from '#platform'
 import { broadcastsWithOrganisation, isViewer } from './audience.ts'
 import { qualities, type Quality, qualityNames, segmentSeconds } from './encoder.ts'
 
@@ -18,8 +18,10 @@ export const listLatestSegments = async (ctx: Context, broadcastId: string, coun
     await ctx.query(sql<Segment>`select * from live.segment where broadcast_id = ${broadcastId} order by sequence desc limit ${count}`)
   ).toReversed()
 
-export const removeSegmentFiles = ({ files }: Services, { broadcastId, sequence }: Segment): Promise<unknown> =>
-  Promise.all(qualityNames.map((quality) => files.storage.remove(segmentKey(broadcastId, quality, sequence))))
+export const removeSegmentFiles = (
+  { files }: Services,
+  { broadcastId, sequence }: Pick<Segment, 'broadcastId' | 'sequence'>,
+): Promise<unknown> => Promise.all(qualityNames.map((quality) => files.storage.remove(segmentKey(broadcastId, quality, sequence))))
 
 /** Stores a segment. The first one puts the broadcast on air. @throws DomainError WRONG_STATE once the broadcast is over */
 export async function addSegment(
@@ -90,6 +92,7 @@ export async function readSegment(within: RunInTransaction, { files }: Services,
   await within((ctx) => getWatchable(ctx, id))
   const [quality, sequence] = name.split(/[-.]/)
   const key = segmentKey(id, quality as Quality, Number(sequence))
-  if ((await files.storage.stat(key)) === undefined) throw new DomainError('NOT_FOUND')
-  return buffer(files.storage.read(key))
+  return buffer(files.storage.read(key)).catch((error: unknown) =>
+    Promise.reject(isMissingContent(error) ? new DomainError('NOT_FOUND') : error),
+  )
 }

@@ -1,14 +1,18 @@
 /** The transcoding job. It keeps no state of its own, so after a crash the queue simply runs it again. */
-import { createHash, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { createReadStream, existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import {
   type Context,
   DomainError,
   insert,
+  isMissingContent,
+  isStorageUnavailable,
   type Job,
+  missingContentError,
   readStoredFile,
   type RunInTransaction,
   type Services,
@@ -17,7 +21,8 @@ import {
   update,
 } from '#platform'
 import type { AssetRecord } from '../access.ts'
-import { deleteOutputs, uploadKey } from '../assets.ts'
+import { deleteOutputs } from '../assets.ts'
+import { deleteUploadParts, readUploadParts } from '../uploadParts.ts'
 import { refusal } from './failures.ts'
 import { hasFfmpeg } from './ffmpeg.ts'
 import { type RenditionOutput, transcode } from './ladder.ts'
@@ -42,22 +47,24 @@ export async function stopTranscodingOnClose(services: Services): Promise<() => 
   return () => shutdown.abort()
 }
 
-/** Turns a complete upload into a stored file. The row comes first, so that a crash before the move loses nothing. @returns the file's id */
-async function storeOriginal(within: RunInTransaction, { files }: Services, asset: AssetRecord, signal: AbortSignal): Promise<string> {
-  const key = uploadKey(asset.id)
-  const id = asset.originalFileId ?? randomUUID()
-  if ((await files.storage.stat(key)) === undefined) return id
-  const hash = createHash('sha256')
-  for await (const chunk of files.storage.read(key)) {
-    signal.throwIfAborted()
-    hash.update(chunk as Buffer)
-  }
-  const sha256 = hash.digest('hex')
-  await within(async (ctx) => {
-    await ctx.get(sql`update library.asset set original_file_id = ${id} where id = ${asset.id} returning id`)
-    await files.keepMade(ctx, { id, name: asset.fileName, mediaType: 'application/octet-stream', bytes: asset.bytes, sha256 })
+/** Joins the parts of a complete upload into a stored file. @returns the file's id */
+async function storeOriginal(within: RunInTransaction, services: Services, asset: AssetRecord, signal: AbortSignal): Promise<string> {
+  if (asset.originalFileId !== null) return asset.originalFileId
+  const { files } = services
+  const original = await files
+    .make(
+      { id: randomUUID(), name: asset.fileName, mediaType: 'application/octet-stream' },
+      Readable.from(readUploadParts(within, services, asset.id), { signal }),
+    )
+    .catch((error: unknown) => Promise.reject(isMissingContent(error) ? missingContentError() : error))
+  const { id, partKeys } = await within(async (ctx) => {
+    // Another run may have been faster.
+    const saved = await ctx.get(sql<{ id: string }>`
+      update library.asset set original_file_id = coalesce(original_file_id, ${original.id}) where id = ${asset.id} returning original_file_id as id`)
+    if (saved.id === original.id) await files.keepMade(ctx, original)
+    return { ...saved, partKeys: await deleteUploadParts(ctx, [asset.id]) }
   })
-  await files.adopt(key, sha256)
+  await files.removeDiscarded(partKeys)
   return id
 }
 
@@ -82,16 +89,17 @@ async function processAsset(
   const originalId = await storeOriginal(within, services, asset, options.signal)
   const original = await within((ctx) => files.openHeld(ctx, originalId))
   assertPlausibleHead(await buffer(readStoredFile(original, 0, 65_535)), original.bytes)
+  const path = await files.toLocalPath(original, options.folder, options.signal)
   const trim = asset.trimStart === null || asset.trimEnd === null ? null : { start: asset.trimStart, end: asset.trimEnd }
   if (!hasFfmpeg()) {
     if (trim !== null) throw refusal('needsFfmpeg')
-    const { seconds, mediaType } = await probePlayable(original.path)
+    const { seconds, mediaType } = await probePlayable(path)
     const download = { id: randomUUID(), name: asset.fileName, mediaType, bytes: original.bytes, sha256: original.sha256 }
     const kind = mediaType.startsWith('video') ? 'VIDEO' : 'AUDIO'
     const columns = { kind, durationSeconds: seconds, originalSeconds: seconds, downloadFileId: download.id, posterFileId: null }
     return { columns, files: [download], renditions: [] }
   }
-  const source = await probe(original.path, options.signal)
+  const source = await probe(path, options.signal)
   const { renditions, seconds } = await transcode(source, trim, options)
   const stored: StoredFile[] = []
   const store = async (name: string, mediaType: string): Promise<string> => {
@@ -149,6 +157,11 @@ export const transcodeJob = (services: Services): Job => ({
       })
     } catch (error) {
       if (outdated.signal.aborted) return
+      if (isStorageUnavailable(error)) {
+        // The file is not at fault, so this start does not count. The queue runs the job again.
+        await within((ctx) => ctx.query(sql`update library.asset set state = 'QUEUED', starts = starts - 1 where ${isCurrent}`))
+        throw error
+      }
       const failure = (error as NodeJS.ErrnoException).code === 'ENOSPC' ? refusal('diskFull') : error
       if (!(failure instanceof DomainError)) throw error
       await within((ctx) =>

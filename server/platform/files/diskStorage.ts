@@ -1,0 +1,99 @@
+/** Storage on a local or mounted disk. */
+import { randomUUID } from 'node:crypto'
+import { createReadStream } from 'node:fs'
+import { mkdir, open, readdir, rename, rm, stat, statfs, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import type { Readable } from 'node:stream'
+import type { Content, Storage } from './storage.ts'
+
+/** Other users of the operating system must not read uploads. */
+const [folderMode, fileMode] = [0o700, 0o600]
+/** Larger than Node's default, which makes video segments noticeably cheaper to serve. */
+const readChunkBytes = 256 * 1024
+const temporaryFolder = 'tmp'
+const dayMilliseconds = 86_400_000
+
+/** Resolves to undefined if the path does not exist, and passes other errors on. */
+const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
+  work.catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' || error.code === 'ENOTDIR' ? undefined : Promise.reject(error)))
+
+export class DiskStorage implements Storage {
+  readonly #folder: string
+  #cleanedAt = 0
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  /** The path of a key on disk. */
+  locate(key: string): string {
+    return join(this.#folder, key)
+  }
+
+  async #createParent(key: string): Promise<string> {
+    await mkdir(dirname(this.locate(key)), { recursive: true, mode: folderMode })
+    return this.locate(key)
+  }
+
+  /** Writes content to a temporary file, and deletes that after `use`. */
+  async withTemporaryFile<T>(content: Content, use: (path: string) => Promise<T>): Promise<T> {
+    await this.#deleteOldTemporaryFiles()
+    const path = await this.#createParent(`${temporaryFolder}/${randomUUID()}`)
+    try {
+      await writeFile(path, content, { mode: fileMode })
+      return await use(path)
+    } finally {
+      await rm(path, { force: true })
+    }
+  }
+
+  /** Once a day, deletes what a killed process left. It is not a job, because a web process may have a disk of its own. */
+  async #deleteOldTemporaryFiles(): Promise<void> {
+    const yesterday = Date.now() - dayMilliseconds
+    if (this.#cleanedAt > yesterday) return
+    this.#cleanedAt = Date.now()
+    for (const name of await this.list(temporaryFolder)) {
+      const key = `${temporaryFolder}/${name}`
+      if (Number((await this.stat(key))?.modifiedAt) < yesterday) await this.remove(key)
+    }
+  }
+
+  write(key: string, content: Content): Promise<void> {
+    return this.withTemporaryFile(content, (path) => this.writeFile(key, path))
+  }
+
+  async writeFile(key: string, path: string): Promise<void> {
+    const file = await open(path, 'r+')
+    await file.sync().finally(() => file.close())
+    const target = await this.#createParent(key)
+    await rename(path, target)
+    // The rename is durable only after the folder is synced, which not every system supports.
+    const folder = await open(dirname(target), 'r')
+    await folder.sync().catch(() => {})
+    await folder.close()
+  }
+
+  read(key: string, first = 0, last = Infinity): Readable {
+    return createReadStream(this.locate(key), { start: first, end: last, highWaterMark: readChunkBytes })
+  }
+
+  async stat(key: string): Promise<{ bytes: number; modifiedAt: Date } | undefined> {
+    const found = await unlessMissing(stat(this.locate(key)))
+    return found && { bytes: found.size, modifiedAt: found.mtime }
+  }
+
+  async remove(key: string): Promise<void> {
+    await unlessMissing(rm(this.locate(key)))
+  }
+
+  /** The names directly below a prefix. */
+  async list(prefix: string): Promise<string[]> {
+    return (await unlessMissing(readdir(this.locate(prefix)))) ?? []
+  }
+
+  async freeBytes(): Promise<number> {
+    await mkdir(this.#folder, { recursive: true, mode: folderMode })
+    const { bavail, bsize } = await statfs(this.#folder)
+    return bavail * bsize
+  }
+}

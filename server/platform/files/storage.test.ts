@@ -1,0 +1,84 @@
+/** The contract of `Storage`, on disk and on a real S3 server. */
+import { randomBytes } from 'node:crypto'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { buffer, text } from 'node:stream/consumers'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { hasObjectStore, type ObjectStore, startObjectStore } from '../../test/objectStore.ts'
+import { openBucket } from './bucket.ts'
+import { DiskStorage } from './diskStorage.ts'
+import { isMissingContent, type Storage } from './storage.ts'
+
+let disk: DiskStorage
+let store: ObjectStore
+
+beforeAll(async () => {
+  disk = new DiskStorage(await mkdtemp(join(tmpdir(), 'yigongli-storage-')))
+  if (hasObjectStore) store = await startObjectStore()
+})
+afterAll(async () => {
+  await rm(disk.locate(''), { recursive: true })
+  if (hasObjectStore) await store.stop()
+})
+
+function testContract(open: () => Storage | Promise<Storage>): void {
+  let storage: Storage
+  beforeAll(async () => void (storage = await open()))
+
+  test('content is read whole or by range, and a second write replaces it', async () => {
+    await storage.write('a/b', [Buffer.from('old')])
+    await storage.write('a/b', [Buffer.from('01234'), Buffer.from('56789')])
+    const ranges = [[], [2, 4], [7], [8, 99], [0, 0], [10]]
+    const read = await Promise.all(ranges.map(([first, last]) => text(storage.read('a/b', first, last))))
+    expect(read).toEqual(['0123456789', '234', '789', '89', '0', ''])
+    expect(await storage.stat('a/b')).toMatchObject({ bytes: 10 })
+  })
+
+  test('empty content and a file of several parts are stored', async () => {
+    await storage.write('empty', [])
+    expect([(await storage.stat('empty'))?.bytes, await text(storage.read('empty'))]).toEqual([0, ''])
+    const large = randomBytes(17 * 1024 ** 2)
+    await disk.withTemporaryFile([large], (path) => storage.writeFile('large', path))
+    expect(large.equals(await buffer(storage.read('large')))).toBe(true)
+    expect(await disk.list('tmp')).toEqual([])
+  })
+
+  test.each([10, 9 * 1024 ** 2])('a source that fails after %i bytes leaves the old content, and its error is passed on', async (bytes) => {
+    await storage.write('kept', [Buffer.from('old')])
+    async function* fail(): AsyncGenerator<Buffer> {
+      yield Buffer.alloc(bytes)
+      throw new Error('source failed')
+    }
+    await expect(storage.write('kept', fail())).rejects.toThrow('source failed')
+    expect(await text(storage.read('kept'))).toBe('old')
+  })
+
+  test('a removed key is missing, and can be removed again', async () => {
+    await storage.write('gone', [Buffer.from('x')])
+    await storage.remove('gone')
+    await storage.remove('gone')
+    expect(await storage.stat('gone')).toBeUndefined()
+    await expect(text(storage.read('gone'))).rejects.toSatisfy(isMissingContent)
+  })
+}
+
+describe('on disk', () => testContract(() => disk))
+
+describe.skipIf(!hasObjectStore)('in S3', () => {
+  testContract(() => openBucket({ ...store.settings, prefix: 'zone/' }))
+
+  test('every key is below the prefix', async () => {
+    await (await openBucket({ ...store.settings, prefix: 'other/' })).write('a', [Buffer.from('x')])
+    expect(await store.list('other')).toEqual(['other/a'])
+  })
+
+  test.each([
+    [{ bucket: 'absent' }, 'Check S3_BUCKET.'],
+    [{ accessKeyId: 'wrong' }, 'Check S3_ACCESS_KEY_ID.'],
+    [{ secretAccessKey: 'wrong' }, 'Check S3_SECRET_ACCESS_KEY'],
+  ])('the settings check names the variable for %o', async (change, message) => {
+    expect(await (await openBucket(store.settings)).check()).toBe(true)
+    await expect((await openBucket({ ...store.settings, ...change })).check()).rejects.toThrow(message)
+  })
+})
