@@ -39,11 +39,12 @@ const fullSize = { members: 2_300_000, meetings: 5_000_000, services: 32_000_000
 
 const environment = await createBenchEnvironment()
 const { dataDir, url } = environment
+const location = { dataDir, files: { bucket: undefined } }
 let app: App
 const within = <T>(work: (ctx: Context) => Promise<T>) => transact(app.jobsPool, work)
 const query = <Result>(statement: RawBuilder<Result>) => within((ctx) => ctx.query(statement))
 /** The asker has no post, so small groups are hidden, which is the slower case. */
-const ask = (node: Node, question: QuestionInput) => answerQuestion({ within, dataDir, node, isPublic: true }, Question.parse(question))
+const ask = (node: Node, question: QuestionInput) => answerQuestion({ within, ...location, node, isPublic: true }, Question.parse(question))
 
 async function time(work: () => Promise<unknown>): Promise<number> {
   const startedAt = performance.now()
@@ -65,7 +66,7 @@ async function seedAgencies(): Promise<void> {
 }
 
 async function measureBuild(): Promise<Row> {
-  await within((ctx) => assertSubjectsReady(ctx, dataDir, Object.keys(fullSize).map(getSubject))).catch(() => {})
+  await within((ctx) => assertSubjectsReady(ctx, location, Object.keys(fullSize).map(getSubject))).catch(() => {})
   const milliseconds = await time(() => runJobToEnd(app, 'analytics.refresh'))
   return [
     `first build from ${formatNumber(stored.members)} members and ${formatNumber(stored.gatherings)} meetings`,

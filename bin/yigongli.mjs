@@ -11,6 +11,7 @@ const commands = new Map([
   ['backup', ['server/cli/backup', 'FOLDER [--keep-days N]', '备份，须设置 BACKUP_PASSPHRASE / back up; needs BACKUP_PASSPHRASE']],
   ['restore', ['server/cli/restore', 'BACKUP [--check] [--keep-sessions]', '恢复到空的数据目录 / restore into an empty data folder']],
   ['doctor', ['server/cli/doctor', '', '检查配置、磁盘、数据库和密钥 / check settings, disk, database and keys']],
+  ['files:move', ['server/cli/move-files', '[--delete]', '将磁盘上的文件迁入对象存储 / move the files on disk to the S3 bucket']],
   ['reset', ['server/cli/reset', '[--zones]', '删除演示数据 / delete the demo']],
   ['password', ['server/cli/password', 'PHONE', '重设账号密码 / give an account a new password']],
   ['first', ['server/cli/first', 'OPTIONS', '通过命令行初始化（内网）/ set up without the wizard, as on the intranet']],

@@ -212,6 +212,17 @@ declare module './platform/db/rows.ts' {
       validFrom: string
       validUntil: string | null
     }
+    'platform.video_room': {
+      id: string
+      recorded: string[]
+      muted: string[]
+      outSince: unknown
+    }
+    'platform.video_stay': {
+      id: string
+      note: unknown
+      seenAt: string
+    }
     'platform.withdrawal': {
       purpose: string
       kid: string

@@ -12,6 +12,7 @@ export const statusChecks = vocabulary({
   undeliveredSms: { zh: '未送达短信', en: 'Undelivered text messages' },
   undeliveredWebhooks: { zh: '未送达对接消息', en: 'Undelivered webhooks' },
   diskFree: { zh: '磁盘可用空间', en: 'Free disk space' },
+  objectStoreDown: { zh: '对象存储故障', en: 'Object store faults' },
   backupAge: { zh: '距上次备份', en: 'Time since the last backup' },
 })
 

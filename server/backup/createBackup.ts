@@ -1,4 +1,4 @@
-/** Backs up the database, files, local witness and keys, while the platform runs or is stopped. It never migrates. */
+/** Backs up the database, files, local witness and keys, while the platform runs or is stopped. It never migrates or reads a bucket. */
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename, rm, truncate } from 'node:fs/promises'
 import { basename, join, sep } from 'node:path'
@@ -59,7 +59,7 @@ async function createParentFolder(parent: string, dataDir: string): Promise<void
 }
 
 /** Keys and files are read after the snapshot begins, because each is on disk before a row refers to it. */
-async function copySnapshot(client: pg.Client, { dataDir, keyFile }: Config, folder: string, progress: Progress) {
+async function copySnapshot(client: pg.Client, { dataDir, keyFile, s3 }: Config, folder: string, progress: Progress) {
   // The witness runs ahead of the snapshot. The copy of its journal ends where it was beforehand, or at a later checkpoint in the snapshot.
   const journalBefore = statSync(join(dataDir, journalPath), { throwIfNoEntry: false })?.size ?? 0
   await beginSnapshot(client)
@@ -79,10 +79,10 @@ async function copySnapshot(client: pg.Client, { dataDir, keyFile }: Config, fol
     }
     progress('文件 / files', index + 1, paths.length)
   }
-  const missingFiles = await listMissingFiles(client, files)
+  const missingFiles = s3 === undefined ? await listMissingFiles(client, files) : []
   const dump = await dumpDatabase(client, folder, progress)
   await client.query('commit')
-  return { ...dump, files, missingFiles, keys }
+  return { ...dump, files, missingFiles, keys, ...(s3 !== undefined && { bucket: `${s3.bucket}/${s3.prefix}` }) }
 }
 
 /** Uploads without an intact copy. A file is named after its checksum; an encrypted one can only be checked by its length. */

@@ -22,6 +22,8 @@ const Manifest = z.object({
   files: z.array(StoredFile),
   /** Hashes of uploads that the database refers to, but that were not on disk. */
   missingFiles: z.array(z.string()),
+  /** `BUCKET/PREFIX`, if files were stored in S3. Its objects are not part of the backup. */
+  bucket: z.string().optional(),
 })
 export type Manifest = z.output<typeof Manifest>
 

@@ -22,6 +22,7 @@ import {
   Witness,
 } from '#platform'
 import { Entry, entryBytes, mostRows } from '#witness'
+import { checkBucketAtStart } from '../checkFiles.ts'
 import { useDatabase, withConnection } from '../postgres.ts'
 import { startWitness } from '../witness.ts'
 import { loadZone } from '../zoneModules.ts'
@@ -62,6 +63,12 @@ export async function restoreBackup(
   const config = readConfig({ ...environment, KEY_FILE: keyFile })
   if (config.zone !== manifest.zone)
     throw new Error(`该备份属于另一网络区域，请设置 / this backup is of the other zone; set ZONE=${manifest.zone}`)
+  if (manifest.bucket !== undefined && config.s3 === undefined)
+    throw new Error(
+      `该备份的文件在存储桶 ${manifest.bucket} 中，请将 S3_ENDPOINT 等变量指向它；演练请使用其副本。\n` +
+        `The files of this backup are in the bucket ${manifest.bucket}. Set the S3 variables to it, or to a copy of it for a rehearsal.`,
+    )
+  await checkBucketAtStart(config.s3)
   if ((await listDataFiles(dataDir)).length > 0) {
     assertRestoreFinished(dataDir)
     throw notEmptyError('DATA_DIR')

@@ -23,8 +23,13 @@ export function warn(message: string): void {
   process.exitCode = 2
 }
 
-export function printContents({ takenAt, tables, files, missingFiles }: Manifest): void {
+export function printContents({ takenAt, tables, files, missingFiles, bucket }: Manifest): void {
   console.log(`  ${takenAt}: ${tables.reduce((sum, { rows }) => sum + rows, 0)} 行 / rows, ${files.length} 个文件 / files`)
+  if (bucket !== undefined)
+    console.log(
+      `  存储桶 ${bucket} 中的文件不在本备份内，请启用版本控制和复制。\n` +
+        `  The files in the bucket ${bucket} are not in this backup. Protect them with versioning and replication (docs/storage.md).`,
+    )
   if (missingFiles.length === 0) return
   warn(
     `备份时 DATA_DIR/files 缺少或损坏 ${missingFiles.length} 个文件，见 manifest.json 的 missingFiles。请检查 DATA_DIR，或从更早的备份复制。\n` +

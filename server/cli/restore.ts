@@ -18,6 +18,11 @@ try {
     const { manifest, keyFile, pending, audit } = await restoreBackup(process.env, folder, printProgress, { keepSessions })
     printContents(manifest)
     console.log(`  密钥文件 / key file: ${keyFile}`)
+    if (manifest.bucket !== undefined)
+      console.log(
+        '  请运行 npm run files:move，列出存储桶缺少的文件。演练不得使用正式存储桶，否则后台进程会删除其中的文件。\n' +
+          '  Run npm run files:move to list files that the bucket lacks. A rehearsal must not use the live bucket: its worker would delete files there.',
+      )
     if (pending > 0)
       console.log('  这是较早版本的数据，用本版本启动时会升级 / the data is of an earlier release; starting this one upgrades it')
     if (audit === undefined)

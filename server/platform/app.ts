@@ -11,6 +11,7 @@ import { CacheInvalidation } from './auth/cacheInvalidation.ts'
 import { StandbyReader } from './db/standby.ts'
 import { addHealthRoutes } from './http/healthRoutes.ts'
 import { openPool, type Pool, sql, withHooks } from './db/database.ts'
+import { createSharedVideoState } from './db/videoState.ts'
 import { openBucket } from './files/bucket.ts'
 import { Files } from './files/files.ts'
 import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
@@ -165,7 +166,8 @@ export async function createApp(options: AppOptions): Promise<App> {
   const audit = witness === undefined ? undefined : new AuditMonitor(jobsPool, witness, options.secrets, log)
   const pubsub = openPubSub(options.url, 'video')
   const sign = (text: string) => options.secrets.passing('video', text)
-  const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom: pubsub })
+  const shared = options.s3 === undefined ? undefined : createSharedVideoState(jobsPool)
+  const video = new Video({ folder: join(options.dataDir, 'video'), shared, sign, log, settings: options.video, intercom: pubsub })
   const projections = modules.flatMap((m) => m.projections ?? [])
   const channels = new Channels(secrets, sms, options.publicUrl ?? placeholderAddress)
   const bucket = options.s3 === undefined ? undefined : await openBucket(options.s3)

@@ -28,6 +28,7 @@ export {
 } from './runtime/errors.ts'
 export {
   deleteFiles,
+  Files,
   claimAnonymousFiles,
   exemptFromQuota,
   type FileDescription,
@@ -39,6 +40,7 @@ export {
 export { renderPdfPages } from './files/pdfPages.ts'
 export { openBucket } from './files/bucket.ts'
 export { encryptedFolder, fileSubfolders, storedFileKey, storedFilePath } from './files/layout.ts'
+export { moveToBucket } from './files/moveToBucket.ts'
 export { discardKeys, keepKeys } from './files/pendingKeys.ts'
 export { isMissingContent, isStorageUnavailable, missingContentError } from './files/storage.ts'
 export {

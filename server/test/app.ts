@@ -79,7 +79,7 @@ export interface TestApp {
   /** Daily digests that the app sent. */
   digests: { accountId: string; titles: string[] }[]
   /** Starts a second app on the same database, like another machine with its own `memoryDir`. Close it before the test app. */
-  openBeside(memoryDir: string): Promise<App>
+  openBeside(memoryDir: string, overrides?: Partial<AppOptions>): Promise<App>
   close(): Promise<void>
 }
 
@@ -99,7 +99,7 @@ export async function createTestApp(
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
   const messages: TestApp['messages'] = []
   const digests: TestApp['digests'] = []
-  const openBeside = (memoryDir: string) =>
+  const openBeside = (memoryDir: string, overrides: Partial<AppOptions> = {}) =>
     createApp({
       url: database.url,
       dataDir,
@@ -117,6 +117,7 @@ export async function createTestApp(
       logLevel: 'error',
       poolSize: 6,
       ...options,
+      ...overrides,
     })
   const app = await openBeside(dataDir)
   const inside = <T>(work: (ctx: Context) => Promise<T>) => transact(app.jobsPool, work)

@@ -80,6 +80,8 @@ export class PendingEvents {
   /** @param written for a recording: resolves when its tape is complete */
   end(note: PendingNote, end: NonNullable<PendingNote['end']>, written?: Promise<void>): void {
     const { id, room, person, since } = note
+    // The stay may have begun on another machine.
+    if (this.#mine.size === 0) mkdirSync(this.#folder, { recursive: true, mode: 0o700 })
     this.#mine.add(id)
     this.#inTurn('stay', () => this.#write({ ...note, end }))
     const noted = this.#last.stay

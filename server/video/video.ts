@@ -11,7 +11,7 @@ import { type Admitted, serveVideoSocket } from './socket.ts'
 import type { MediaSettings } from './media/protocol.ts'
 import { MediaProcess } from './mediaProcess.ts'
 import { RoomStore } from './roomStore.ts'
-import { PendingEvents, touchMilliseconds } from './pendingEvents.ts'
+import { PendingEvents, type PendingNote, touchMilliseconds } from './pendingEvents.ts'
 import { type ClientSocket, Room } from './room.ts'
 
 export interface VideoSettings extends MediaSettings {
@@ -25,9 +25,20 @@ export interface VideoPubSub {
   listen(onMessage: (text: string) => void): Promise<unknown>
 }
 
+/** Replaces the shared folder for what other machines must see: the rooms, and who is in them. Recordings stay in the local folder. */
+export interface SharedVideoState extends Pick<RoomStore, keyof RoomStore> {
+  /** Records that these stays are still running. */
+  confirmStays(notes: readonly PendingNote[]): Promise<void>
+  removeStay(id: string): Promise<void>
+  listStays(): Promise<PendingNote[]>
+  /** Removes the stays that no process confirms any more. `seenAt` is in epoch milliseconds. */
+  takeLostStays(): Promise<{ note: PendingNote; seenAt: number }[]>
+}
+
 export interface VideoOptions {
-  /** Shared by all processes of the app. */
+  /** Shared by all processes of the app, unless `shared` is given. */
   folder: string
+  shared?: SharedVideoState | undefined
   sign: Sign
   log: Logger
   settings?: VideoSettings | undefined
@@ -48,7 +59,7 @@ const maxUnauthenticatedSockets = 1000
 export class Video implements VideoEngine {
   readonly #options: VideoOptions
   readonly #me = randomUUID()
-  readonly #book: RoomStore
+  readonly #book: Pick<RoomStore, keyof RoomStore>
   readonly #owed: PendingEvents
   readonly #media: MediaProcess
   /** The rooms that this process serves. */
@@ -65,8 +76,10 @@ export class Video implements VideoEngine {
   constructor(options: VideoOptions) {
     const { relay: _relay, ...settings } = options.settings ?? {}
     this.#options = options
-    this.#book = new RoomStore(join(options.folder, 'rooms'))
+    this.#book = options.shared ?? new RoomStore(join(options.folder, 'rooms'))
     this.#owed = new PendingEvents(join(options.folder, 'owed'), options.log)
+    const { shared } = options
+    if (shared !== undefined) this.listen(async (event) => (event.type === 'left' ? shared.removeStay(event.id) : undefined))
     this.#media = new MediaProcess(settings, options.log, () => this.#rooms.forEach((room) => room.drop()))
   }
 
@@ -85,7 +98,7 @@ export class Video implements VideoEngine {
   }
 
   async list(): Promise<OpenRoom[]> {
-    const [rooms, stays] = await Promise.all([this.#book.rooms(), this.#owed.stays()])
+    const [rooms, stays] = await Promise.all([this.#book.rooms(), this.#options.shared?.listStays() ?? this.#owed.stays()])
     return Promise.all(
       rooms.map(async (room) => ({
         room,
@@ -212,11 +225,21 @@ export class Video implements VideoEngine {
   async keep(): Promise<void> {
     for (const [grantKey, issuedAt] of this.#spent) if (Date.now() > issuedAt + 2 * grantTtlMs) this.#spent.delete(grantKey)
     await this.#owed.keep()
+    await this.#shareStays()
     for (const [id, room] of this.#rooms) {
       if (room.isEmpty) this.#rooms.delete(id)
       else await this.#take({ room: id })
     }
     if (this.#rooms.size > 0 && !this.#hasStopped) await this.#options.intercom?.listen(this.#overhear)
+  }
+
+  /** Publishes this machine's stays, and ends those of a machine that has died. */
+  async #shareStays(): Promise<void> {
+    const { shared } = this.#options
+    if (shared === undefined || this.#hasStopped) return
+    const running = await this.#owed.stays()
+    if (running.length > 0) await shared.confirmStays(running)
+    for (const { note, seenAt } of await shared.takeLostStays()) this.#owed.end(note, { at: seenAt, why: 'lost' })
   }
 
   /** Stops this engine. Rooms stay open, and clients reconnect when a process serves them again. */

@@ -84,5 +84,7 @@ export const platformTables: TableDefinition[] = [
   { table: 'platform.withdrawal', placement: 'local', open: 'names the user who revoked a key; read with the key' },
   { table: 'platform.blob', placement: 'local', open: 'no persons', sealed: [{ column: 'key_sealed' }] },
   { table: 'platform.pending_key', placement: 'local', open: 'no persons' },
+  { table: 'platform.video_room', placement: 'local' },
+  { table: 'platform.video_stay', placement: 'local' },
   { table: 'platform.file', placement: 'local', open: 'read by account, or through the record that holds it' },
 ]

@@ -1,13 +1,13 @@
 /** Files: type sniffing, removal of location and device metadata, and deduplication. */
 import { createHash, randomUUID } from 'node:crypto'
-import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import sharp from 'sharp'
 import { getFile, putFile } from '#contract/portal/files'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { sql, anonymousOwner } from '#platform'
+import { sql, anonymousOwner, deleteFiles } from '#platform'
 import { readStoredFile } from '../operations/ranges.ts'
 import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/audio.ts'
 
@@ -302,4 +302,53 @@ test('the sweep deletes unreferenced files after a day and keeps referenced ones
   expect(await sweep()).toBe(1)
   await expect(stat(orphanPath)).rejects.toThrow('ENOENT')
   expect((await stat(path)).size).toBeGreaterThan(0)
+})
+
+describe('the sweep', () => {
+  const sweep = () => testApp.app.services.files.sweep(testApp.inside)
+
+  test('scans the disk once for the orphans of earlier releases', async () => {
+    const { disk } = testApp.app.services.files
+    const stored = await upload(await picture(71, 72).png().toBuffer())
+    const { sha256 } = stored.body as { sha256: string }
+    const [referenced, fresh, later] = [`${sha256.slice(0, 2)}/${sha256}`, `bb/${'b'.repeat(64)}`, `cc/${'c'.repeat(64)}`]
+    const orphans = [`aa/${'a'.repeat(64)}`, `strangers/aa/${'a'.repeat(64)}.swept`, 'making-1']
+    const makeOld = (key: string) => utimes(disk.locate(key), new Date(Date.now() - 25 * 3_600_000), new Date(Date.now() - 25 * 3_600_000))
+    for (const key of [...orphans, fresh]) await disk.write(key, [Buffer.from('x')])
+    for (const key of [...orphans, referenced]) await makeOld(key)
+    await utimes(disk.locate(fresh), new Date(), new Date())
+    await testApp.inside((ctx) => ctx.query(sql`delete from platform.pending_key`))
+    await rm(join(testApp.dataDir, 'files-scanned'), { force: true })
+    expect(await sweep()).toBe(orphans.length)
+    expect([await disk.stat(referenced), await disk.stat(fresh)]).not.toContain(undefined)
+    await disk.write(later, [Buffer.from('x')])
+    await makeOld(later)
+    await ageReservations()
+    expect(await sweep()).toBe(1)
+    expect([await disk.stat(fresh), (await disk.stat(later))?.bytes]).toEqual([undefined, 1])
+  })
+
+  test('and an upload of the same content never lose that content, whichever comes first', async () => {
+    const { files } = testApp.app.services
+    const content = await picture(73, 74).png().toBuffer()
+    // The upload runs before each transaction of the sweep in turn.
+    const statuses = new Set<number>()
+    for (let step = 1, isReached = true; isReached; step += 1) {
+      const fileId = randomUUID()
+      await files.prepare(content)
+      await ageReservations()
+      let transactions = 0
+      let status: number | undefined
+      await files.sweep(async (work) => {
+        if ((transactions += 1) === step) ({ status } = await upload(content, 'a.png', fileId))
+        return testApp.inside(work)
+      })
+      isReached = status !== undefined
+      if (status !== undefined) statuses.add(status)
+      if (status !== 200) await upload(content, 'a.png', fileId)
+      expect((await person.ask(getFile, { params: { fileId } })).status, `step ${step}`).toBe(200)
+      await testApp.inside((ctx) => deleteFiles(ctx, sql`id = ${fileId}`))
+    }
+    expect(statuses).toEqual(new Set([200, 503]))
+  })
 })

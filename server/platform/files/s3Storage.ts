@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs'
 import { Readable } from 'node:stream'
 import { DeleteObjectCommand, GetObjectCommand, HeadObjectCommand, S3Client, type S3ServiceException } from '@aws-sdk/client-s3'
 import { Upload } from '@aws-sdk/lib-storage'
+import { clockAhead } from '../runtime/clock.ts'
 import type { S3Settings } from '../runtime/config.ts'
 import { type Content, missingContentError, type Storage, storageUnavailableError } from './storage.ts'
 
@@ -37,6 +38,8 @@ function createClient({ endpoint, region, accessKeyId, secretAccessKey, isPathSt
     responseChecksumValidation: 'WHEN_REQUIRED',
     expectContinueHeader: false,
     maxAttempts: 2,
+    // Signatures need the real time, also under a test clock.
+    systemClockOffset: -clockAhead(),
     // Each running download holds a socket, so the default of 50 would let slow clients block all others.
     requestHandler: { httpAgent: { maxSockets: Infinity }, httpsAgent: { maxSockets: Infinity } },
   })

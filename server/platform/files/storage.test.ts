@@ -1,11 +1,15 @@
 /** The contract of `Storage`, on disk and on a real S3 server. */
-import { randomBytes } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
+import { createServer, type IncomingHttpHeaders } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer, text } from 'node:stream/consumers'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { hasObjectStore, type ObjectStore, startObjectStore } from '../../test/objectStore.ts'
+import { readConfig } from '../runtime/config.ts'
 import { openBucket } from './bucket.ts'
 import { DiskStorage } from './diskStorage.ts'
 import { isMissingContent, type Storage } from './storage.ts'
@@ -81,4 +85,44 @@ describe.skipIf(!hasObjectStore)('in S3', () => {
     expect(await (await openBucket(store.settings)).check()).toBe(true)
     await expect((await openBucket({ ...store.settings, ...change })).check()).rejects.toThrow(message)
   })
+})
+
+const variables = {
+  S3_ENDPOINT: 'http://127.0.0.1:8333/',
+  S3_BUCKET: 'files',
+  S3_REGION: 'r',
+  S3_ACCESS_KEY_ID: 'a',
+  S3_SECRET_ACCESS_KEY: 's',
+}
+
+test.each([
+  [{ S3_REGION: '', S3_BUCKET: '' }, 'also set: S3_BUCKET, S3_REGION'],
+  [{ S3_ENDPOINT: 'http://127.0.0.1:8333/files' }, 'S3_ENDPOINT: must be scheme, host and port only'],
+  [{ S3_BUCKET: 's3://files' }, 'S3_BUCKET: must be'],
+  [{ S3_PATH_STYLE: 'true' }, 'S3_PATH_STYLE: must be 0 or 1'],
+  [{ S3_PREFIX: '/a' }, 'S3_PREFIX: must be'],
+])('the settings %o are refused', (change, message) => {
+  expect(() => readConfig({ ...variables, ...change })).toThrow(message)
+})
+
+test('a store that rejects checksum headers and ignores ranges works, and an unreachable one is not a settings error', async () => {
+  const requests: { url?: string | undefined; headers: IncomingHttpHeaders }[] = []
+  const server = createServer((request, response) => {
+    requests.push(request)
+    request.resume().on('end', () => response.end(request.method === 'GET' ? '0123456789' : ''))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const S3_ENDPOINT = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const { s3 } = readConfig({ ...variables, S3_ENDPOINT, S3_PATH_STYLE: '1', S3_PREFIX: 'zone' })
+  if (s3 === undefined) throw new Error('the settings were not read')
+  const bucket = await openBucket(s3)
+  await bucket.write('a', [Buffer.from('abc')])
+  expect(await text(bucket.read('a', 7, 99))).toBe('789')
+  expect(requests[0]?.url).toMatch(/^\/files\/zone\/a\b/)
+  expect(requests[0]?.headers['x-amz-content-sha256']).toBe(createHash('sha256').update('abc').digest('hex'))
+  expect(requests.flatMap(({ headers }) => Object.keys(headers)).filter((name) => /checksum|trailer|encoding/.test(name))).toEqual([])
+  server.closeAllConnections()
+  server.on('connection', (socket) => socket.destroy())
+  expect(await bucket.check()).toBe(false)
 })

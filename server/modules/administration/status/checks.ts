@@ -1,5 +1,6 @@
 /** Measures the installation, and compares each value with its limit. The limits are listed in docs/manual/status.md. */
 import { statfs } from 'node:fs/promises'
+import { setTimeout } from 'node:timers/promises'
 import type { JobFailure, StatusCheck } from '#contract/administration/status'
 import { type Context, projectionStatus, type Services, sql } from '#platform'
 
@@ -39,6 +40,13 @@ export async function runChecks(ctx: Context, { dataDir, projectionNames, zone }
   const { sms, webhooks } = await ctx.get(sql<{ sms: number; webhooks: number }>`
     select status.undelivered_sms() as sms, count(*) as webhooks from partners.delivery where state <> 'DELIVERED' and failure is not null`)
   return [...checks, atMost(0, 'undeliveredSms', sms, 'count'), atMost(0, 'undeliveredWebhooks', webhooks, 'count')]
+}
+
+/** 1 if the bucket refuses a request or takes more than 3 seconds; no check without a bucket. Call it outside any transaction. */
+export async function checkObjectStore({ files: { bucket } }: Services): Promise<StatusCheck[]> {
+  if (bucket === undefined) return []
+  const isUp = await Promise.race([bucket.check().catch(() => false), setTimeout(3000, false, { ref: false })])
+  return [atMost(0, 'objectStoreDown', isUp ? 0 : 1, 'count')]
 }
 
 /** The 100 most frequent failures. */

@@ -1,8 +1,8 @@
 /** System status 系统状态: the same checks as a page, as metrics and as a task. */
 import { getSystemStatus, type StatusCheck, statusChecks } from '#contract/administration/status'
 import { assertTopOrganisation, isTopAdministrator } from '#modules/directory/organisations'
-import { handle, type Module, type Services, type TaskSource, transact } from '#platform'
-import { listFailures, runChecks, runUrgentChecks } from './checks.ts'
+import { handleInSteps, type Module, type Services, type TaskSource, transact } from '#platform'
+import { checkObjectStore, listFailures, runChecks, runUrgentChecks } from './checks.ts'
 
 const metricNames: Record<StatusCheck['key'], string> = {
   failedJobs: 'yigongli_failed_jobs',
@@ -11,12 +11,14 @@ const metricNames: Record<StatusCheck['key'], string> = {
   undeliveredSms: 'yigongli_undelivered_sms',
   undeliveredWebhooks: 'yigongli_undelivered_webhooks',
   diskFree: 'yigongli_disk_free_bytes',
+  objectStoreDown: 'yigongli_object_store_down',
   backupAge: 'yigongli_backup_age_seconds',
 }
 
 /** An unknown value is reported as the worst one, so that an alert fires. */
 async function updateMetrics(services: Services): Promise<void> {
-  for (const { key, value } of await transact(services.pool, (ctx) => runChecks(ctx, services), { reads: true }))
+  const checks = await transact(services.pool, (ctx) => runChecks(ctx, services), { reads: true })
+  for (const { key, value } of [...checks, ...(await checkObjectStore(services))])
     services.metrics.setGauge(metricNames[key], statusChecks.words[key].en, value ?? (key === 'diskFree' ? 0 : Infinity))
 }
 
@@ -47,9 +49,13 @@ export const status: Module = {
   name: 'status',
   tables: [{ table: 'status.backup', placement: 'local', open: 'no persons' }],
   handlers: (services) => [
-    handle(getSystemStatus, async (ctx, { node }) => {
+    handleInSteps(getSystemStatus, async ({ node }, within) => {
       assertTopOrganisation(node)
-      return { checks: await runChecks(ctx, services), failures: await listFailures(ctx) }
+      const { checks, failures } = await within(async (ctx) => ({
+        checks: await runChecks(ctx, services),
+        failures: await listFailures(ctx),
+      }))
+      return { checks: [...checks, ...(await checkObjectStore(services))], failures }
     }),
   ],
   whileOpen: async (services) => services.metrics.onScrape(() => updateMetrics(services)),

@@ -59,10 +59,10 @@ export class AnswerCache {
 
   /** @returns the milliseconds until it is due again */
   async #load(entry: Entry): Promise<number> {
-    const { pool, dataDir, log } = this.#services
+    const { pool, dataDir, files, log } = this.#services
     const within: RunInTransaction = (work) => transact(pool, work)
     try {
-      entry.answer = await answerQuestion({ within, dataDir, node: entry.node, isPublic: true }, entry.question)
+      entry.answer = await answerQuestion({ within, dataDir, files, node: entry.node, isPublic: true }, entry.question)
       return freshMilliseconds
     } catch (error) {
       if (error instanceof DomainError && error.code === notReadyCode) return retryMilliseconds

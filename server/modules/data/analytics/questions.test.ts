@@ -266,6 +266,7 @@ describe('a question is refused', () => {
     const asker = {
       within: testApp.inside.bind(testApp),
       dataDir: testApp.dataDir,
+      files: testApp.app.services.files,
       node: testApp.node('省委'),
       isPublic: true,
       timeLimitMilliseconds: 0,

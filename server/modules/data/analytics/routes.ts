@@ -14,17 +14,17 @@ import { authenticateKey, getPublished, isOpenData, listApiKeys, listPublished, 
 const queryLimit = { atOnce: 2, mostWaiting: 200 }
 export const exportLimit = { atOnce: 1, mostWaiting: 20 }
 
-export const routes = ({ dataDir }: Services): RouteHandler[] => [
+export const routes = ({ dataDir, files }: Services): RouteHandler[] => [
   handle(contract.getModel, (ctx, { node }) => getModel(ctx, node)),
   handleInSteps(
     contract.answerQuestion,
-    ({ node, body: { question, isPublic } }, within) => answerQuestion({ within, dataDir, node, isPublic }, question),
+    ({ node, body: { question, isPublic } }, within) => answerQuestion({ within, dataDir, files, node, isPublic }, question),
     queryLimit,
   ),
   handleInSteps(
     contract.exportAnswer,
     async ({ node, body, answer: response, caller: { language } }, within) => {
-      const answer = await answerQuestion({ within, dataDir, node }, body.question)
+      const answer = await answerQuestion({ within, dataDir, files, node }, body.question)
       const title = body.title ?? answer.title[language]
       response.bytes(await writeWorkbook(answer, title, language), excel, fileName([title], 'xlsx'))
       await within(async (ctx) =>
@@ -54,7 +54,7 @@ export const routes = ({ dataDir }: Services): RouteHandler[] => [
         ctx.audit({ operation: sharing.getSharedDataset.id, county: published.node.county, subjectId: keyId, rows: 1 })
         return published
       })
-      return { ...(await answerQuestion({ within, dataDir, node, isPublic: true }, question)), title: { zh: title, en: title } }
+      return { ...(await answerQuestion({ within, dataDir, files, node, isPublic: true }, question)), title: { zh: title, en: title } }
     },
     exportLimit,
   ),
@@ -63,7 +63,7 @@ export const routes = ({ dataDir }: Services): RouteHandler[] => [
     sharing.getOpenDataset,
     async ({ params, answer: response, caller: { language } }, within) => {
       const { title, question, node } = await within((ctx) => getPublished(ctx, isOpenData, params.analysisId))
-      const answer = await answerQuestion({ within, dataDir, node, isPublic: true }, question)
+      const answer = await answerQuestion({ within, dataDir, files, node, isPublic: true }, question)
       response.bytes(writeCsv(answer, language), 'text/csv; charset=utf-8', fileName([title], 'csv'))
     },
     exportLimit,

@@ -87,7 +87,7 @@ export async function writeBriefing(asker: Asker, month: string, language: Langu
   const { subjects, today } = await asker.within(async (ctx) => {
     resolvePeriod({ from: month, until: month }, dayOf(ctx.now), 'params.month')
     const available = await listSubjectsFor(ctx, asker.node)
-    await assertSubjectsReady(ctx, asker.dataDir, available)
+    await assertSubjectsReady(ctx, asker, available)
     return { subjects: available, today: dayOf(ctx.now) }
   })
   const title = { zh: `${asker.node.name}${formatMonth(month, 'zh')}数据简报`, en: `${asker.node.name}: briefing for ${month}` }[language]

@@ -48,7 +48,7 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
     answerQuestion(asker, Question.parse({ subject, metrics: [metric], dimensions: [level], filters, period }))
   const [baseSubject, baseMetric] = isAgency(asker.node) ? (['services', 'opened'] as const) : (['organisations', 'organisations'] as const)
   const needed = new Set([baseSubject, ...columns.flatMap(({ binding }) => binding?.subject ?? [])])
-  await asker.within((ctx) => assertSubjectsReady(ctx, asker.dataDir, [...needed].map(getSubject)))
+  await asker.within((ctx) => assertSubjectsReady(ctx, asker, [...needed].map(getSubject)))
 
   const units = keyUnits(await ask(baseSubject, baseMetric))
   const cells = new Map<string, TableRow['cells']>()

@@ -28,7 +28,7 @@ async function loadForFilling(ctx: Context, node: Node, formId: string, body: Bo
 }
 
 export function routes(services: Services): RouteHandler[] {
-  const { dataDir } = services
+  const { dataDir, files } = services
   const audit =
     (operation: string, { county, id }: Node) =>
     async (ctx: Context) =>
@@ -37,7 +37,7 @@ export function routes(services: Services): RouteHandler[] {
     handleInSteps(
       contract.getBriefing,
       async ({ node, params, answer, caller }, within) => {
-        const { title, content } = await writeBriefing({ within, dataDir, node }, params.month, caller.language)
+        const { title, content } = await writeBriefing({ within, dataDir, files, node }, params.month, caller.language)
         await within(audit(contract.getBriefing.id, node))
         answer.bytes(content, wordMediaType, fileName([title], 'docx'))
       },
@@ -59,7 +59,7 @@ export function routes(services: Services): RouteHandler[] {
       contract.fillForm,
       async ({ node, params, body, answer }, within) => {
         const { title, template, source } = await within((ctx) => loadForFilling(ctx, node, params.formId, body))
-        const content = await fillWorkbook(template, source.columns, await computeTable({ within, dataDir, node }, source))
+        const content = await fillWorkbook(template, source.columns, await computeTable({ within, dataDir, files, node }, source))
         await within(audit(contract.fillForm.id, node))
         answer.bytes(content, excel, fileName([title, formatPeriod(source.period, 'zh')], 'xlsx'))
       },

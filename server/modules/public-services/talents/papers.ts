@@ -104,10 +104,12 @@ export const sendPaperJob = (services: Services): Job => ({
     }
     const paper = await within(findPaperUnderReview)
     if (paper === undefined) return
-    const rendering = await within((ctx) => services.files.openHeld(ctx, paper.fileId)).then(renderPaper, (error: unknown) => {
-      if (error instanceof DomainError && error.code === 'NOT_FOUND') return unreadable
-      throw error
-    })
+    const rendering = await within((ctx) => services.files.openHeld(ctx, paper.fileId))
+      .then(renderPaper)
+      .catch((error: unknown) => {
+        if (error instanceof DomainError && error.code === 'NOT_FOUND') return unreadable
+        throw error
+      })
     await within(async (ctx) => {
       // The applicant may have withdrawn during the rendering.
       if ((await findPaperUnderReview(ctx)) === undefined) return

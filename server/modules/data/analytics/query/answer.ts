@@ -2,13 +2,14 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Answer, type Comparison, type DimensionValue, type Figure, type Question, questionLimits } from '#contract/data/question'
-import { type Context, domainError, type LocalizedText, type Node, type RunInTransaction, sql } from '#platform'
+import { type Context, domainError, isStorageUnavailable, type LocalizedText, type Node, type RunInTransaction, sql } from '#platform'
 import { dayOf } from '#rules'
 import { lastDayOf, toMonthNumber, toMonthRange, toMonthText } from '../months.ts'
 import { type AnalysisScope, resolveScope } from '../scope.ts'
 import { places, toDataset } from '../store/datasets.ts'
 import { TimeLimitError, withDuckDb } from '../store/duckdb.ts'
-import { factsFolder, findPartitionFiles, type PartitionFiles, readFreshness, requestBuild } from '../store/partitions.ts'
+import { cacheFactFiles, type FactLocation, factsFolder } from '../store/factFiles.ts'
+import { discardDatasetOf, findPartitionFiles, type PartitionFiles, readFreshness, requestBuild } from '../store/partitions.ts'
 import { listUnitValues } from '../units.ts'
 import { type AggregateRow, aggregateSql, createScopeSql } from './buildSql.ts'
 import { createFigureReader, keysOf } from './figures.ts'
@@ -16,9 +17,8 @@ import { Grid } from './grid.ts'
 import { type BaseMetric, describeMetric, listBaseMetrics, type Plan, planQuestion } from './plan.ts'
 
 /** Who asks, and where the files are. */
-export interface Asker {
+export interface Asker extends FactLocation {
   within: RunInTransaction
-  dataDir: string
   /** The top of the scope: the node of the caller's post, or of a publisher. */
   node: Node
   /** The figures go to people other than the caller, so small groups are always hidden. */
@@ -37,7 +37,8 @@ interface Prepared {
   asOf: string
 }
 
-async function prepare(ctx: Context, { dataDir, node, isPublic = false }: Asker, question: Question): Promise<Prepared> {
+async function prepare(ctx: Context, asker: Asker, question: Question): Promise<Prepared> {
+  const { dataDir, node, isPublic = false } = asker
   const plan = await planQuestion(ctx, question, node.county)
   const { subject } = plan
   const scope = await resolveScope(ctx, node, subject, question.unitId)
@@ -48,7 +49,7 @@ async function prepare(ctx: Context, { dataDir, node, isPublic = false }: Asker,
     await findPartitionFiles(ctx, dataDir, toDataset(subject)),
   ]
   if (asOf === undefined || placeFiles === undefined || factFiles === undefined)
-    throw await requestBuild(ctx, dataDir, [places, toDataset(subject)])
+    throw await requestBuild(ctx, asker, [places, toDataset(subject)])
   const hidesSmallGroups = subject.countsPeople === true && (isPublic || !(await subject.records.mayRead(ctx)))
   return { plan, scope, baseMetrics: listBaseMetrics(plan, hidesSmallGroups), hidesSmallGroups, placeFiles, factFiles, asOf }
 }
@@ -74,11 +75,13 @@ interface Aggregates {
 }
 
 /** @throws DomainError TOO_MANY_CELLS */
-function aggregate(
+async function aggregate(
+  location: FactLocation,
   { plan, scope, baseMetrics, placeFiles, factFiles }: Prepared,
   shifts: readonly number[],
   milliseconds: number,
 ): Promise<Aggregates> {
+  await cacheFactFiles(location, [...placeFiles.values()])
   return withDuckDb(async (run) => {
     if (placeFiles.size === 0) return { periods: shifts.map(() => []), unitIds: [] }
     await run(createScopeSql([...placeFiles.values()], scope.focus.id, plan))
@@ -86,6 +89,7 @@ function aggregate(
     const units = await run(sql<{ id: string }>`
       select distinct unit::varchar as id from scope where unit is not null and since <= ${plan.months.until} and until > ${plan.months.from}`)
     const files = counties.flatMap(({ county }) => factFiles.get(county) ?? [])
+    await cacheFactFiles(location, files)
     const limit = Math.floor(questionLimits.cells / plan.metricKeys.length) + 1
     const periods: AggregateRow[][] = []
     for (const shift of shifts) {
@@ -151,7 +155,7 @@ const findUnreadableFile = (error: unknown) => /[a-z]+-\d{6}-[\da-f-]{36}\.parqu
 
 /**
  * Answers a question in the asker's scope.
- * @throws DomainError INVALID, KIND_NOT_APPLICABLE, ANALYTICS_NOT_READY, TOO_MANY_CELLS, QUERY_TOO_SLOW
+ * @throws DomainError INVALID, KIND_NOT_APPLICABLE, ANALYTICS_NOT_READY, TOO_MANY_CELLS, QUERY_TOO_SLOW, BUSY
  */
 export async function answerQuestion(asker: Asker, question: Question, attemptsLeft = 2): Promise<Answer> {
   const { within, dataDir, timeLimitMilliseconds = questionLimits.seconds * 1000 } = asker
@@ -160,8 +164,9 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
   const compare = [...new Set(question.compare)]
   let aggregates: Aggregates
   try {
-    aggregates = await aggregate(prepared, [0, ...compare.map((each) => shiftOf(each, plan))], timeLimitMilliseconds)
+    aggregates = await aggregate(asker, prepared, [0, ...compare.map((each) => shiftOf(each, plan))], timeLimitMilliseconds)
   } catch (error) {
+    if (error instanceof TimeLimitError && isStorageUnavailable(error.cause)) throw error.cause
     if (error instanceof TimeLimitError)
       throw domainError(
         'QUERY_TOO_SLOW',
@@ -170,10 +175,14 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
       )
     const file = findUnreadableFile(error)
     if (file === undefined) throw error
+    const isCached = asker.files.bucket !== undefined
+    if (isCached || attemptsLeft <= 1) await rm(join(factsFolder(dataDir), file), { force: true })
     // A refresh has just replaced the file. If it is still the current one, it is lost or damaged.
     if (attemptsLeft > 1) return answerQuestion(asker, question, attemptsLeft - 1)
-    await rm(join(factsFolder(dataDir), file), { force: true })
-    throw await within((ctx) => requestBuild(ctx, dataDir, [places, toDataset(plan.subject)]))
+    throw await within(async (ctx) => {
+      if (isCached) await discardDatasetOf(ctx, asker, file)
+      return requestBuild(ctx, asker, [places, toDataset(plan.subject)])
+    })
   }
   const { values, today } = await within(async (ctx) => ({ values: await listValues(ctx, prepared, aggregates), today: dayOf(ctx.now) }))
   const grid = new Grid(values.map((list) => list.map(({ key }) => key)))
@@ -196,8 +205,8 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
 }
 
 /** Makes sure that all these subjects are built, so that a report does not wait for them one by one. @throws DomainError ANALYTICS_NOT_READY */
-export async function assertSubjectsReady(ctx: Context, dataDir: string, needed: readonly Plan['subject'][]): Promise<void> {
+export async function assertSubjectsReady(ctx: Context, location: FactLocation, needed: readonly Plan['subject'][]): Promise<void> {
   const datasets = [places, ...needed.map(toDataset)]
   for (const dataset of datasets)
-    if ((await findPartitionFiles(ctx, dataDir, dataset)) === undefined) throw await requestBuild(ctx, dataDir, datasets)
+    if ((await findPartitionFiles(ctx, location.dataDir, dataset)) === undefined) throw await requestBuild(ctx, location, datasets)
 }

@@ -4,11 +4,10 @@ import { join } from 'node:path'
 import { notReadyCode } from '#contract/data/analytics'
 import { addJob, type Context, DomainError, projectionStatus, sql } from '#platform'
 import { type Dataset, signatureOf } from './datasets.ts'
+import { discardFactFiles, type FactLocation, factsFolder } from './factFiles.ts'
 
 export const refreshJobName = 'analytics.refresh'
 export const changesProjectionName = 'analytics.changes'
-
-export const factsFolder = (dataDir: string): string => join(dataDir, 'analytics')
 
 /** File paths by county. */
 export type PartitionFiles = Map<string, string>
@@ -17,14 +16,23 @@ export type PartitionFiles = Map<string, string>
  * Starts to keep these datasets up to date, and discards files that are lost or have other columns.
  * @returns the keys of the datasets that are not ready
  */
-export async function activateDatasets(ctx: Context, dataDir: string, datasets: readonly Dataset[]): Promise<string[]> {
+export async function activateDatasets(ctx: Context, location: FactLocation, datasets: readonly Dataset[]): Promise<string[]> {
   const unready: string[] = []
   for (const dataset of datasets) {
     const { key } = dataset
-    await ctx.query(sql`delete from analytics.dataset where key = ${key} and signature <> ${signatureOf(dataset)}`)
+    const outdated = await ctx.query(sql<{ file: string | null }>`
+      with deleted as (delete from analytics.dataset where key = ${key} and signature <> ${signatureOf(dataset)} returning key)
+      select file from analytics.partition where dataset in (select key from deleted)`)
+    await discardFactFiles(
+      ctx,
+      location,
+      outdated.map(({ file }) => file),
+    )
     await ctx.query(sql`insert into analytics.dataset (key, signature) values (${key}, ${signatureOf(dataset)}) on conflict do nothing`)
     const files = await ctx.query(sql<{ file: string }>`select file from analytics.partition where dataset = ${key} and file is not null`)
-    const lost = files.map(({ file }) => file).filter((file) => !existsSync(join(factsFolder(dataDir), file)))
+    // A bucket is not asked here. A question that misses a file calls `discardDatasetOf`.
+    const isLost = (file: string) => location.files.bucket === undefined && !existsSync(join(factsFolder(location.dataDir), file))
+    const lost = files.map(({ file }) => file).filter(isLost)
     // A file that a refresh has just replaced is no longer named here, and so deletes nothing.
     await ctx.query(sql`
       with lost as (delete from analytics.partition where dataset = ${key} and file = any(${lost}::text[]) returning 1)
@@ -34,9 +42,25 @@ export async function activateDatasets(ctx: Context, dataDir: string, datasets: 
   return unready
 }
 
+/**
+ * Discards all files of a dataset, if `file` is a current one. A bucket rarely loses one file: they are missing after a restore or the
+ * move from disk.
+ */
+export async function discardDatasetOf(ctx: Context, location: FactLocation, file: string): Promise<void> {
+  const discarded = await ctx.query(sql<{ file: string | null }>`
+    with unready as (
+      update analytics.dataset set is_ready = false where key in (select dataset from analytics.partition where file = ${file}) returning key)
+    delete from analytics.partition where dataset in (select key from unready) returning file`)
+  await discardFactFiles(
+    ctx,
+    location,
+    discarded.map((row) => row.file),
+  )
+}
+
 /** Queues the build of datasets that are not ready, and returns the error that tells the user so. It keeps these writes when thrown. */
-export async function requestBuild(ctx: Context, dataDir: string, datasets: readonly Dataset[]): Promise<DomainError> {
-  await activateDatasets(ctx, dataDir, datasets)
+export async function requestBuild(ctx: Context, location: FactLocation, datasets: readonly Dataset[]): Promise<DomainError> {
+  await activateDatasets(ctx, location, datasets)
   await addJob(ctx, refreshJobName, {}, { key: refreshJobName })
   const { built, counties } = await ctx.get(sql<{ built: number; counties: number }>`
     select (select count(*)::int from analytics.partition where dataset = any(${datasets.map(({ key }) => key)}::text[])) as built,

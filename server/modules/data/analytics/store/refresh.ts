@@ -2,10 +2,11 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Context, type Job, type RunInTransaction, type Services, sql } from '#platform'
+import { type Context, isStorageUnavailable, type Job, keepKeys, type RunInTransaction, type Services, sql } from '#platform'
 import { markForRebuild } from './changes.ts'
 import { type Dataset, listDatasets } from './datasets.ts'
-import { activateDatasets, factsFolder, refreshJobName } from './partitions.ts'
+import { cacheFactFiles, discardFactFiles, factKeys, factsFolder, trimCache, uploadFactFile } from './factFiles.ts'
+import { activateDatasets, refreshJobName } from './partitions.ts'
 import { type PartitionChange, writePartition } from './writePartition.ts'
 
 /** After this long a run commits what it has, so that a rebuild does not hold back recent changes. */
@@ -57,10 +58,10 @@ async function commitPartition(ctx: Context, pending: Pending, file: string | nu
 }
 
 /** Lists the work of all datasets in use, changes before rebuilds. */
-async function listWork(ctx: Context, dataDir: string): Promise<{ active: Dataset[]; work: Pending[] }> {
+async function listWork(ctx: Context, services: Services): Promise<{ active: Dataset[]; work: Pending[] }> {
   const keys = (await ctx.query(sql<{ key: string }>`select key from analytics.dataset`)).map(({ key }) => key)
   const active = listDatasets().filter(({ key }) => keys.includes(key))
-  await activateDatasets(ctx, dataDir, active)
+  await activateDatasets(ctx, services, active)
   const work: Pending[] = []
   for (const dataset of active) work.push(...(await listPending(ctx, dataset)))
   const rank = ({ isUrgent, version }: Pending) => (isUrgent ? 0 : version === null ? 1 : 2)
@@ -71,7 +72,7 @@ async function listWork(ctx: Context, dataDir: string): Promise<{ active: Datase
 async function refresh(within: RunInTransaction, services: Services): Promise<void | 'again'> {
   const { dataDir, log } = services
   const folder = factsFolder(dataDir)
-  const { active, work } = await within((ctx) => listWork(ctx, dataDir))
+  const { active, work } = await within((ctx) => listWork(ctx, services))
   if (active.length === 0) return undefined
   const deadline = performance.now() + runMilliseconds
   const written = new Map<Pending, string | null>()
@@ -83,8 +84,12 @@ async function refresh(within: RunInTransaction, services: Services): Promise<vo
     if (written.size > 0 && (isNextBuild || performance.now() > deadline)) break
     previous = pending
     try {
-      written.set(pending, await writePartition(within, folder, pending.dataset, pending))
+      if (pending.nodes !== undefined && pending.file !== null) await cacheFactFiles(services, [join(folder, pending.file)])
+      const file = await writePartition(within, folder, pending.dataset, pending)
+      await uploadFactFile(services, file)
+      written.set(pending, file)
     } catch (error) {
+      if (isStorageUnavailable(error)) throw error
       // One county must not hold back the others. Its file may be damaged, so the next run reads it in full.
       failures += 1
       log.error({ job: refreshJobName, dataset: pending.dataset.key, county: pending.county, error }, 'cannot refresh facts')
@@ -95,6 +100,8 @@ async function refresh(within: RunInTransaction, services: Services): Promise<vo
   const unused = await within(async (ctx) => {
     const files: (string | null)[] = []
     for (const [pending, file] of written) files.push(await commitPartition(ctx, pending, file))
+    await keepKeys(ctx, factKeys(services, [...written.values()]))
+    await discardFactFiles(ctx, services, files)
     for (const { key, nodes } of active)
       await ctx.query(sql`
         update analytics.dataset set is_ready = true where key = ${key} and not is_ready
@@ -102,13 +109,18 @@ async function refresh(within: RunInTransaction, services: Services): Promise<vo
     return files
   })
   for (const file of unused) if (file !== null) await rm(join(folder, file), { force: true })
+  await services.files.removeDiscarded(factKeys(services, unused))
+  if (services.files.bucket !== undefined && written.size > 0) await trimCache(folder)
   const rest = work.slice(written.size + failures)
   if (rest.length === 0) return undefined
   // The queue rests between batches, which suits only routine rebuilds.
   return rest.some(({ isUrgent, version }) => isUrgent || version === null) && failures === 0 ? refresh(within, services) : 'again'
 }
 
-/** Deletes the files that a crash or a restore has left behind. Newer ones may belong to a running refresh. */
+/**
+ * Deletes the local files that a crash or a restore has left behind. Newer ones may belong to a running refresh. The folder has about one
+ * file per dataset and county, however old the installation is.
+ */
 async function deleteUnusedFiles(within: RunInTransaction, folder: string): Promise<void> {
   const used = new Set(
     (await within((ctx) => ctx.query(sql<{ file: string }>`select file from analytics.partition`))).map(({ file }) => file),
