@@ -16,9 +16,15 @@ function decodeCursor(cursor: string, sort: Query['sort']): [key: string, id: st
   throw invalidCursor()
 }
 
+/** SQL: the text is at least `from` and below `to`, in code point order. */
+const isInRange = (column: RawBuilder<unknown>, from: string, to: string) =>
+  sql`(${column} collate "C" >= ${from} and ${column} collate "C" < ${to})`
+
+/** Returns a text that sorts after all texts with this prefix. */
+const endOf = (prefix: string) => `${prefix}\u{10ffff}`
+
 /** SQL: a prefix match. Uses a range instead of `like`, because under row-level security only leakproof operators can use an index. */
-const hasPrefix = (column: RawBuilder<unknown>, typed: string) =>
-  sql`(${column} collate "C" >= ${typed} and ${column} collate "C" < ${`${typed}\u{10ffff}`})`
+const hasPrefix = (column: RawBuilder<unknown>, typed: string) => isInRange(column, typed, endOf(typed))
 
 /**
  * SQL: the subtree's members as relation `m`. With `asOf`, the members on that day, each with the organisation of that day.
@@ -55,8 +61,8 @@ export const normalizeMemberName = (typed: string): string => typed.replaceAll(s
 const isPinyinQuery = (typed: string): boolean => /^[a-z]/i.test(typed)
 
 /**
- * SQL: conditions that match the search text as a prefix of the name, pinyin or initials. They are mutually exclusive and each has its own
- * index. Empty for an empty search.
+ * SQL: conditions that match the search text as a prefix of the name, pinyin or initials. They are mutually exclusive and each reads one
+ * range of an index. Empty for an empty search.
  */
 function searchConditions(typed: string): RawBuilder<unknown>[] {
   if (typed === '') return []
@@ -64,7 +70,11 @@ function searchConditions(typed: string): RawBuilder<unknown>[] {
   if (!isPinyinQuery(typed)) return [name]
   const letters = typed.toLowerCase()
   const [byPinyin, initials] = [hasPrefix(sql`m.pinyin`, letters), hasPrefix(sql`m.initials`, letters)]
-  return [byPinyin, sql`${initials} and not ${byPinyin}`, sql`${name} and not ${byPinyin} and not ${initials}`]
+  // Pinyin and initials start with the same letter, so the other matches of the initials sort under that letter, before or after `byPinyin`.
+  const first = letters.slice(0, 1)
+  const otherPinyin =
+    letters === first ? [] : [isInRange(sql`m.pinyin`, first, letters), isInRange(sql`m.pinyin`, endOf(letters), endOf(first))]
+  return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${initials}`), sql`${name} and not ${byPinyin} and not ${initials}`]
 }
 
 /** SQL: the sort key. A search by Chinese characters sorts by the name itself, to match its index. */

@@ -279,6 +279,24 @@ describe('searching', () => {
     }
   })
 
+  test('matches of the initials and of the pinyin are each listed once, in pinyin order', async () => {
+    const names = ['沙海', '施红', '司华', '孙辉']
+    for (const name of [...names, '孙明']) await register(memberInput({ name }))
+    const found = async (q: string) => {
+      const { items, total } = await secretary.call(listMembers, {
+        params: { organisationId: testApp.node('甲村党支部').id },
+        query: { q },
+      })
+      expect(total).toBe(items.length)
+      return items.map(({ name }) => name)
+    }
+    expect(await found('sh')).toEqual(names)
+    expect(await found('sm')).toEqual(['孙明'])
+    expect(await found('S')).toEqual([...names, '孙明'])
+    await register(memberInput({ name: '桑虎' }))
+    expect(await found('sh')).toEqual(['桑虎', ...names])
+  })
+
   // For example, the surname 曾 is read "zeng", not "ceng".
   test('uses surname readings for pinyin and ignores dots in names', async () => {
     for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(memberInput({ name }))
