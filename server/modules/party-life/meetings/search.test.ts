@@ -4,9 +4,10 @@ import { countGatheringsByDay, listGatherings } from '#contract/party-life/meeti
 import type { QueryIn } from '#contract/operation'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
+import { candidatesInWeek } from './titleSearch.ts'
 
 let testApp: TestApp
-/** A branch user and a county user run each query, because a wide scope uses a different strategy to filter by kind. */
+/** A branch user and a county user run each query, because a wide scope uses different strategies to filter by kind and by title. */
 let people: [person: Person, at: string][]
 
 /** Gatherings to insert. Each group is spread evenly over its date range. */
@@ -115,6 +116,33 @@ test('order "soonest" returns the earliest gathering, and state BEGUN excludes p
     expect(await fetchPages(one, { from: '2026-02-01', order: 'soonest', limit: 1 }, 2)).toEqual([first])
     expect(await fetchPages(one, { state: 'BEGUN' }, 2)).toEqual([begun])
   }
+})
+
+test('a title search spans weeks in both orders and in the calendar, at every level', async () => {
+  const expected = await referenceIds(`title like '%补课%'`)
+  const inMay = await referenceIds(`title like '%补课%' and planned_start >= '2025-05-01' and planned_start < '2025-06-01'`)
+  for (const at of ['省委', '甲县委', '甲镇党委', '甲村党支部']) {
+    const person = await testApp.signIn(at === '甲村党支部' ? 'BRANCH_SECRETARY' : 'COMMITTEE_ADMIN', at, {})
+    expect(await fetchPages([person, at], { q: '补课', limit: 15 }, 4), at).toEqual(expected)
+    expect(await fetchPages([person, at], { q: '补', order: 'soonest', limit: 15 }, 1), at).toEqual(expected.toReversed().slice(0, 15))
+    const { days } = await person.call(countGatheringsByDay, {
+      params: { organisationId: testApp.node(at).id },
+      query: { month: '2025-05', q: '补课' },
+    })
+    expect(
+      days.filter(({ day }) => day.startsWith('2025-05')).map(({ count }) => count),
+      at,
+    ).toEqual(inMay.map(() => 1))
+    expect(await fetchPages([person, at], { q: '别处', limit: 1 }, 1), at).toHaveLength(at === '省委' ? 1 : 0)
+  }
+})
+
+test('the expression that the title search uses has an index', async () => {
+  const week = sql`(select timestamptz '2025-03-10' as start) w`
+  const plan = await testApp.inside((ctx) =>
+    ctx.query(sql`explain select from ${week} cross join lateral ${candidatesInWeek(testApp.node('甲县委'), '前年')}`),
+  )
+  expect(JSON.stringify(plan)).toContain('Bitmap Index Scan on gathering_search')
 })
 
 test('the calendar counts every day of a month with thousands of gatherings, within scope and filter', async () => {

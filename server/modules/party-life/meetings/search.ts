@@ -1,12 +1,13 @@
 /**
  * Searches a scope's gatherings by state, kind and title, newest first. To stay fast at five million rows, it picks a strategy:
+ * - Words in the title, down to a township's scope: go back week by week through the title index.
  * - Many recent matches: scan in time order. For a kind in a wide scope, scan that kind's segments.
  * - Few matches: fetch them all through the filter's index, then sort.
  * - Many matches, but only old ones: search backwards month by month.
  */
 import type { countGatheringsByDay, listGatherings } from '#contract/party-life/meetings'
 import type { QueryOf } from '#contract/operation'
-import { afterCursor, contains, type Context, timestampKey, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
+import { afterCursor, type Context, timestampKey, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import {
   startedStates,
@@ -19,6 +20,7 @@ import {
   confirmedStates,
   presentCount,
 } from './read.ts'
+import { candidatesInWeek, titleContains, usesTitleIndex, weeksWithGatherings } from './titleSearch.ts'
 
 type Query = QueryOf<typeof listGatherings>
 type Filter = Pick<Query, 'reach' | 'kind' | 'state' | 'heldIn' | 'heldUntil' | 'q'>
@@ -40,8 +42,12 @@ const heldIn = (period: string, lastMonth = period) =>
 const scanLimit = 5000
 
 const newestFirst = sql`order by g.planned_start desc, g.id desc`
+const soonestFirst = sql`order by g.planned_start, g.id`
 
-/** SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. */
+/** With less memory a large index bitmap becomes lossy, and PostgreSQL rechecks every row of each page. */
+const keepBitmapsExact = (ctx: Context) => ctx.query(sql`set local work_mem = '32MB'`)
+
+/** SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. `byTitle` says whether to use the title index. */
 async function buildConditions(ctx: Context, node: Node, query: Filter) {
   // A group's gatherings have the group's path but the branch's organisation id. Seat holders see only their committee's own gatherings.
   const own = (query.reach === 'own' || isMemberOrGuest(ctx)) && node.kind !== 'GROUP'
@@ -51,44 +57,48 @@ async function buildConditions(ctx: Context, node: Node, query: Filter) {
     ...(await memberAccessConditions(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
     ...(query.heldIn === undefined ? [] : [heldIn(query.heldIn, query.heldUntil)]),
-    ...(query.q === '' ? [] : [contains(sql`g.title`, query.q)]),
+    ...(query.q === '' ? [] : [titleContains(query.q)]),
   ]
   const ofKind =
     query.kind === undefined
       ? []
       : [sql<boolean>`exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and ${isOfKind(query)})`]
-  return { inScope, otherFilters, filters: [...otherFilters, ...ofKind] }
+  return { inScope, otherFilters, filters: [...otherFilters, ...ofKind], byTitle: query.q !== '' && !own && usesTitleIndex(node) }
 }
 
 /** Counts the gatherings that `list` returns for each day of a calendar page. */
 export async function countByDay(ctx: Context, node: Node, { month, ...filter }: QueryOf<typeof countGatheringsByDay>) {
   const first = `${month ?? dayOf(ctx.now).slice(0, 7)}-01`
   const inRange = plannedWithin({ from: addDays(first, -6), until: addDays(addMonths(first, 1), 5) })
-  const { inScope, filters } = await buildConditions(ctx, node, { ...filter, reach: 'below' })
+  const { inScope, filters, byTitle } = await buildConditions(ctx, node, { ...filter, reach: 'below' })
+  if (byTitle) await keepBitmapsExact(ctx)
+  const from = byTitle
+    ? sql`${weeksWithGatherings(inRange, 'soonest')} cross join lateral ${candidatesInWeek(node, filter.q)}`
+    : sql`meetings.gathering g`
   return ctx.query(sql<{ day: string; count: number }>`
     select (g.planned_start at time zone 'Asia/Shanghai')::date as day, count(*)::int as count
-    from ${gatheringsWhere([inScope, ...inRange, ...filters])} group by 1 order by 1`)
+    from ${from} where ${sql.join([inScope, ...inRange, ...filters], sql` and `)} group by 1 order by 1`)
 }
 
 /** Gatherings of this node and below, newest first, paged by (start, id). */
 export async function list(ctx: Context, node: Node, query: Query) {
-  const { inScope, otherFilters, filters } = await buildConditions(ctx, node, query)
-  const scopeConditions = [inScope, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
+  const { inScope, otherFilters, filters, byTitle } = await buildConditions(ctx, node, query)
+  const period = [...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
+  const scopeConditions = [inScope, ...period]
   if (query.order === 'soonest') {
-    const first = await queryGatherings(
-      ctx,
-      gatheringsWhere([...scopeConditions, ...filters]),
-      query.limit,
-      sql`order by g.planned_start, g.id`,
-    )
+    const first = byTitle
+      ? await searchByWeek(ctx, node, query, period, [inScope, ...filters], query.limit)
+      : await queryGatherings(ctx, gatheringsWhere([...scopeConditions, ...filters]), query.limit, soonestFirst)
     return { items: await withOrganisationNames(ctx, pageOf(first, query.limit).items), next: null }
   }
   const limit = query.limit + 1
   const rows =
     (await scanByKind(ctx, node, query, [inScope, ...otherFilters], limit)) ??
-    (filters.length === 0
-      ? await queryGatherings(ctx, gatheringsWhere(scopeConditions), limit)
-      : await search(ctx, query, scopeConditions, filters, limit))
+    (byTitle
+      ? await searchByWeek(ctx, node, query, period, [inScope, ...filters], limit)
+      : filters.length === 0
+        ? await queryGatherings(ctx, gatheringsWhere(scopeConditions), limit)
+        : await search(ctx, query, scopeConditions, filters, limit))
   const { items, next } = pageOf(rows, query.limit)
   return { items: await withOrganisationNames(ctx, items), next }
 }
@@ -145,6 +155,22 @@ async function scanByKind(ctx: Context, node: Node, query: Query, conditions: Co
   return count < scanLimit ? rows : undefined
 }
 
+/** Sorts each week's title matches, and stops at the week that fills the page. A lateral join keeps the order of the weeks. */
+async function searchByWeek(ctx: Context, node: Node, query: Query, period: Conditions, conditions: Conditions, limit: number) {
+  // One week of the province can have 100,000 theme days. For such a common word, the newest rows fill the page sooner.
+  if (node.parentId === null && query.order === 'newest') {
+    const amongNewest = await scanNewest(ctx, period, conditions, limit)
+    if (amongNewest.length >= limit) return amongNewest
+  }
+  await keepBitmapsExact(ctx)
+  const order = query.order === 'soonest' ? soonestFirst : newestFirst
+  const page = sql`(
+    select g.* from ${weeksWithGatherings(period, query.order)} cross join lateral (
+      select * from ${candidatesInWeek(node, query.q)} where ${sql.join([...period, ...conditions], sql` and `)} ${order} limit ${limit}) g
+    limit ${limit}) g`
+  return queryGatherings(ctx, page, limit, order)
+}
+
 /** Returns the matches among the newest gatherings in scope. */
 const scanNewest = (ctx: Context, scopeConditions: Conditions, filters: Conditions, limit: number) =>
   queryGatherings(
@@ -163,8 +189,7 @@ const isWithinOneMonth = ({ from, until }: Query) => from !== undefined && until
 async function search(ctx: Context, query: Query, scopeConditions: Conditions, filters: Conditions, limit: number): Promise<SearchRow[]> {
   const amongNewest = await scanNewest(ctx, scopeConditions, filters, limit)
   if (amongNewest.length >= limit) return amongNewest
-  // Keep the index bitmap exact. A lossy bitmap would make PostgreSQL recheck millions of titles.
-  await ctx.query(sql`set local work_mem = '32MB'`)
+  await keepBitmapsExact(ctx)
   if (isWithinOneMonth(query)) return fetchByIndex(ctx, scopeConditions, filters, limit)
   // MATERIALIZED makes the planner use the filter's index, as if all rows were needed. The count still stops at the limit.
   const { count } = await ctx.get(sql<{ count: number }>`
