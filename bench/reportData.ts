@@ -1,5 +1,5 @@
 /**
- * Generates three years of a province's reports with bulk SQL, and measures list latency for offices and residents of the largest county.
+ * Generates up to three years of a province's reports with bulk SQL, and measures list latency for offices and residents of the largest county.
  */
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { reportCounts, reportViews } from '#contract/public-services/dispatch'
@@ -21,10 +21,12 @@ const [unit, idleUnit, province] = [agencyId(county, 'URBAN'), agencyId(county, 
 
 /**
  * Generates the reports unless some exist. All reports of the last ten days are open, and 1 % of the older ones.
+ * @param months length of the history; 36 months have five million reports
  * @returns whether reports were generated
  */
-export async function buildReports(ctx: Context, dataDir: string, count: number): Promise<boolean> {
+export async function buildReports(ctx: Context, dataDir: string, months: number): Promise<boolean> {
   if ((await ctx.find(sql`select from reports.report limit 1`)) !== undefined) return false
+  const count = Math.round((5_000_000 * months) / 36)
   await agencies.seed?.(ctx, {} as never)
   await addOfficers(ctx, dataDir, [centre, unit, idleUnit, province])
   // Raising a random number to a power favours the first county: (1 / 129) ^ (1 / 1.92) is 8 %.
@@ -35,7 +37,7 @@ export async function buildReports(ctx: Context, dataDir: string, count: number)
         row_number() over (partition by left(code, 6) order by code)::int - 1 as v from areas.area where level = 'VILLAGE'),
     drawn as materialized (
       select g, floor(random() ^ 1.92 * 129)::int as c, random() ^ 1.5 as v, 1 + floor(random() ^ 2 * ${categories.length})::int as kind, random() as luck,
-        (${count}::int - g) * 1095.0::float8 / ${count}::int as days from generate_series(1, ${count}::int) g),
+        (${count}::int - g) * 1095.0::float8 / 5000000 as days from generate_series(1, ${count}::int) g),
     lived as materialized (
       select g, c, floor(v * (select array_agg(n order by c) from (select c, count(*) as n from place group by c) s)[c + 1])::int as v, kind, luck,
         now() - days * interval '1 day' as at, days < 10 or luck < 0.01 as is_open, days < 180 or luck < 0.01 as has_spot,
@@ -74,12 +76,14 @@ export async function buildReports(ctx: Context, dataDir: string, count: number)
 /** Request headers of each office's officer, by office id. */
 export type OfficerHeaders = Record<string, Record<string, string>>
 
-/** @returns the officers, all villages, and a report about 300,000 rows down the largest county's list */
+/** @returns the officers, all villages, and a report three quarters down the largest county's list */
 export const readSamples = (ctx: Context) =>
   ctx.get(sql<{ officers: OfficerHeaders; villages: string[]; id: string; number: string; madeAt: string }>`
     select (select json_object_agg(node_id, json_build_object('cookie', 'yigongli=' || token, 'x-device-id', id)) from bench.officer) as officers,
       array(select code from areas.area where level = 'VILLAGE') as villages, id, number, made_at
-    from reports.report where county = ${county.slice(0, 6)} and made_at < now() - interval '27 months' order by made_at desc limit 1`)
+    from reports.report where county = ${county.slice(0, 6)}
+      and made_at < (select now() - (now() - min(made_at)) * 0.75 from reports.report where county = ${county.slice(0, 6)})
+    order by made_at desc limit 1`)
 
 export type ReportSamples = Awaited<ReturnType<typeof readSamples>>
 
@@ -96,14 +100,14 @@ function buildQueries({ officers, ...old }: ReportSamples): [name: string, templ
     'centre: a township': list(`all&area=${township}`),
     'centre: the rarest category in a community': list(`all&area=${community}&category=E0699`),
     'centre: a category without reports': list('all&category=E0698'),
-    'centre: a page 300,000 back': list(`all&cursor=${old.madeAt.replace('Z', '000Z')}~${old.id}`),
+    'centre: a page three quarters back': list(`all&cursor=${old.madeAt.replace('Z', '000Z')}~${old.id}`),
     ...Object.fromEntries(reportViews.map((view) => [`largest unit: ${view}`, list(view, unit)])),
     'a unit without reports: open': list('open', idleUnit),
     'map: 200 open ones': list('open&limit=200'),
     'public map: 200 of the county': publicList(county),
     'public map: 200 open ones of a category': publicList(`${county}&open=true&category=E0699`),
     'public map: a category without reports': publicList(`${county}&category=E0698`),
-    'public map: a page 300,000 back': publicList(`${county}&cursor=${old.id}`),
+    'public map: a page three quarters back': publicList(`${county}&cursor=${old.id}`),
     'public map: 200 of a township': publicList(township),
     'public map: 200 of a community': publicList(community),
     'feed of the county': buildRequest('GET', `/feeds/reports/${county}.rss`, anonymousHeaders),

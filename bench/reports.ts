@@ -1,6 +1,7 @@
 /**
  * `npm run bench:reports`: measures hand-overs per report, and latency with five million stored reports. Prints Markdown.
  *   --data <folder>  keeps the reports there for the next run
+ *   --months <n>     months of reports to generate, 3 to 36 (the default), with about 137,000 reports each
  *   --only <parts>   any of hand-overs,lists,burst,joining
  *   --rounds <n>     number of burst rounds, 50 seconds each
  */
@@ -21,11 +22,14 @@ import { describeMachine } from './table.ts'
 const { values: options } = parseArgs({
   options: {
     data: { type: 'string' },
+    months: { type: 'string', default: '36' },
     rounds: { type: 'string', default: '25' },
     only: { type: 'string', default: 'hand-overs,lists,burst,joining' },
   },
 })
 const parts = new Set(options.only.split(','))
+const months = Number(options.months)
+if (!Number.isInteger(months) || months < 3 || months > 36) throw new Error('--months: a whole number from 3 to 36')
 const projections = modules.flatMap((module) => module.projections ?? [])
 const printResult = (table: string) => console.log(`${table}\n\n${describeMachine()}\n`)
 
@@ -39,7 +43,7 @@ async function measure(environment: BenchEnvironment): Promise<void> {
   await buildProvince(environment.url, { branches: 15_000, members: 230_000, gatherings: 50_000 })
   const callers = await addCallers(environment, { members: 30_000, rounds: Math.ceil(Number(options.rounds) / 10) + 1 })
   const pool = withHooks(openPool(environment.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
-  if (await transact(pool, (ctx) => buildReports(ctx, environment.dataDir, 5_000_000))) await vacuum(environment.url)
+  if (await transact(pool, (ctx) => buildReports(ctx, environment.dataDir, months))) await vacuum(environment.url)
   const samples = await transact(pool, async (ctx) => {
     // Remove leftovers of earlier runs: rate-limit counts, and messages queued for a gateway that does not exist.
     await ctx.query(sql`truncate platform.attempt, platform.outgoing, graphile_worker._private_jobs`)

@@ -146,7 +146,10 @@ export const countReports = operation({
   access: acting,
   params: idParams('organisationId'),
   query: z.strictObject({ month: Month.optional() }),
-  /** Sorted by code, never ranked by figures. `opens` is true if the caller may list the counted reports. */
+  /**
+   * Sorted by code, never ranked by figures. `opens` is true if the caller may list the counted reports. The figures of a prefecture or
+   * province can be up to a minute old.
+   */
   returns: z.object({
     all: Counts,
     areas: z.array(Counts),

@@ -341,6 +341,29 @@ test('responses count as on time or late, and a late report stays late after it 
   expect([all.counts.responded, all.counts.owed, Math.round((all.minutes ?? 0) / 60)]).toEqual([1, 3, 2])
 })
 
+test('the figures of a province with many reports are up to a minute old, and all other figures are current', async () => {
+  const province = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '省委'), testApp.node('省委').id)
+  const received = async (desk: Desk, month = '2020-01') =>
+    (await desk.person.call(office.countReports, { params: officeParams(desk), query: { month } })).all.counts.received
+  const addReports = (count: number) =>
+    testApp.inside((ctx) =>
+      ctx.query(sql`
+        insert into reports.report (county, id, number, area_code, category, ownership, source, words, address, made_at, moved_at, state, is_open, entries)
+        select '532301', gen_random_uuid(), '', ${community}, 'E0102', 'PUBLIC', 'PHONE', '', '', '2020-01-15', '2020-01-15', 'CONFIRMED', false, 1
+        from generate_series(1, ${count}::int)`),
+    )
+  await addReports(1)
+  expect(await received(province)).toBe(1)
+  await addReports(9999)
+  expect([await received(province), await received(centre)]).toEqual([10_000, 10_000])
+  await addReports(1)
+  expect([await received(province), await received(centre), await received(province, '2020-02')]).toEqual([10_000, 10_001, 0])
+  setClock(new Date(Date.now() + 60_000))
+  expect(await received(province)).toBe(10_001)
+  // These rows have no events, so the check of the projections would report them.
+  await testApp.inside((ctx) => ctx.query(sql`delete from reports.report where number = ''`))
+})
+
 test('one report in twenty is sampled for a spot check', async () => {
   const closing = { rows: [], county: '532301', openedOn: dayOf(new Date()) } as unknown as CaseDetail
   const drawn = await testApp.inside((ctx) =>

@@ -23,6 +23,7 @@ import { fileReport, joinExistingReport, findSubmittedNumber } from './submit.ts
 import { respondToReport, trackReport, withdraw } from './track.ts'
 import { sendLink } from './jobs.ts'
 import { getReportStatistics } from './statistics.ts'
+import { StatisticsCache } from './statisticsCache.ts'
 import { isPublic, listPublic, getNearbyReports } from './public.ts'
 import { selectReports } from './row.ts'
 import { findToken, storedSecretHash, type NewToken, type Token } from './tokens.ts'
@@ -43,6 +44,7 @@ const nearbyQueue = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
 
 export function routes(services: Services): RouteHandler[] {
   const { files, secrets } = services
+  const statisticsCache = new StatisticsCache()
 
   const throttle = (ctx: Context, kind: keyof typeof networkLimits, network: string) =>
     rateLimit(ctx, kind, secrets.passing(kind, network), networkLimits[kind], 600)
@@ -155,7 +157,7 @@ export function routes(services: Services): RouteHandler[] {
     handle(office.unsealReporter, (ctx, { node, params }) => revealReporter(ctx, services, node, params.caseId)),
     handle(
       office.countReports,
-      async (ctx, { node, query }) => getReportStatistics(ctx, await withGeographicCounty(ctx, node), query.month),
+      async (ctx, { node, query }) => getReportStatistics(ctx, await withGeographicCounty(ctx, node), query.month, statisticsCache),
       {
         atOnce: 2,
         mostWaiting: 100,

@@ -1,12 +1,12 @@
 /** Response, resolution and satisfaction rates. Each count is one SQL condition, which is also used to list the counted reports. */
 import { actsAsCounty } from '#modules/directory/areas'
-import { type countReports, reportCounts } from '#contract/public-services/dispatch'
-import type { ReturnsOf } from '#contract/operation'
+import { reportCounts } from '#contract/public-services/dispatch'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import { categoryOf } from '#procedures/reports'
 import { addMonths, dayOf } from '#rules'
 import { isCentre, canReadReportsAt, isVisibleTo } from './places.ts'
 import { areaName, excludedStates } from './row.ts'
+import type { ReportStatistics, StatisticsCache } from './statisticsCache.ts'
 
 /** SQL condition: `r` counts in the rates. An office cannot remove a report from them once it is marked “not solved”. */
 const isInRates = sql`(r.solved is false or (r.state <> all(${excludedStates}::text[]) and not r.withdrawn))`
@@ -33,18 +33,36 @@ export const countConditions = (now: Date): Record<(typeof reportCounts)[number]
 export const isOfMonth = ({ now }: Context, month = dayOf(now).slice(0, 7)): RawBuilder<unknown> =>
   sql`r.made_at >= ${`${month}-01T00:00+08`}::timestamptz and r.made_at < ${`${addMonths(`${month}-01`, 1)}T00:00+08`}::timestamptz`
 
-type ReportStatistics = ReturnsOf<typeof countReports>
-
 /**
  * Calculates a month's statistics. A centre or local party committee gets its county, prefecture or province, grouped by the next lower
- * areas. Other offices get the reports that they can see.
+ * areas. Other offices get the reports that they can see. The figures of a whole prefecture or province can come from `cache`.
  */
-export async function getReportStatistics(ctx: Context, node: Node, month: string | undefined): Promise<ReportStatistics> {
-  const stem = node.county.replace(/(00)+$/, '')
-  const among =
-    node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
-      ? sql`r.county = any(array(select left(code, 6) from areas.area where ${actsAsCounty('area')} and starts_with(code, ${stem})))`
-      : sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`
+export async function getReportStatistics(
+  ctx: Context,
+  node: Node,
+  month: string | undefined,
+  cache: StatisticsCache,
+): Promise<ReportStatistics> {
+  if (node.kind !== 'LOCAL_COMMITTEE' && !(await isCentre(ctx, node)))
+    return calculateStatistics(ctx, node, month, sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`)
+  const stem = stemOf(node)
+  const inArea = sql`r.county = any(array(select left(code, 6) from areas.area where ${actsAsCounty('area')} and starts_with(code, ${stem})))`
+  const count = () => calculateStatistics(ctx, node, month, inArea)
+  // A county's figures must equal the lists that they link to. Above it, the figures depend only on the area and the month.
+  return stem.length === 6 ? count() : cache.get(`${stem} ${month ?? dayOf(ctx.now).slice(0, 7)}`, ctx.now, count)
+}
+
+/** Returns the node's area code without trailing zeros: two digits for a province, four for a prefecture and six for a county. */
+const stemOf = (node: Node) => node.county.replace(/(00)+$/, '')
+
+/** @param among SQL condition: the node's figures include report `r` */
+async function calculateStatistics(
+  ctx: Context,
+  node: Node,
+  month: string | undefined,
+  among: RawBuilder<unknown>,
+): Promise<ReportStatistics> {
+  const stem = stemOf(node)
   const counted = countConditions(ctx.now)
   const each = reportCounts.map((name) => sql`${sql.lit(name)}, count(*) filter (where ${counted[name]})`)
   const rows = await ctx.query(sql<Omit<ReportStatistics['all'], 'name'> & { by: number; name: string | null }>`
