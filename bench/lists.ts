@@ -86,7 +86,7 @@ export async function measureLists(
 }
 
 /** Returns up to three users per level, the same on every call. */
-async function listLeaders(url: string): Promise<{ level: number; row: string[] }[]> {
+export async function listLeaders(url: string): Promise<{ level: number; row: string[] }[]> {
   const pool = openPool(url, 'owner', 1)
   try {
     return await transact(

@@ -2,7 +2,7 @@
  * `npm run bench`: generates a province, runs the benchmarks and prints Markdown. Ratios compare alternating runs on one PostgreSQL.
  *   --small          a tenth of a province
  *   --data <folder>  keeps the province there for the next run
- *   --only <parts>   any of check-ins,simple,overview,lists,burst,hold,morning,cases,intake
+ *   --only <parts>   any of check-ins,simple,overview,lists,statistics,burst,hold,morning,cases,intake
  *                    With only cases or intake, the other data is a hundredth of the full size.
  *   --cases <n>      default 3,200,000; the whole province has 32000000
  *   --duties         also computes all branches' duties, before the rollups; takes minutes at full size
@@ -27,13 +27,14 @@ import { residentMegabytes, startBaseline, startServer } from './server.ts'
 import { ProjectionMonitor } from './projectionMonitor.ts'
 import { type MorningPeakResult, measureMorning, roundsForMorningPeak } from './morning.ts'
 import { measureSimple } from './simple.ts'
+import { measureStatistics } from './statistics.ts'
 import { loadAverage, describeMachine, formatMs, formatNumber, formatTable, formatRatio } from './table.ts'
 
 const { values: options } = parseArgs({
   options: {
     small: { type: 'boolean', default: false },
     data: { type: 'string' },
-    only: { type: 'string', default: 'check-ins,simple,overview,lists,burst,cases,intake' },
+    only: { type: 'string', default: 'check-ins,simple,overview,lists,statistics,burst,cases,intake' },
     cases: { type: 'string' },
     duties: { type: 'boolean', default: false },
     minutes: { type: 'string', default: '1' },
@@ -112,6 +113,7 @@ try {
       printLists('one caller', await measureLists(generator, server, environment.url, listQueries, 1, 3))
       printLists('four concurrent callers', await measureLists(generator, server, environment.url, listQueries, 4, 3))
     }
+    if (parts.has('statistics')) log(`${await measureStatistics(server, environment.url)}\n\nload average ${loadAverage()}\n`)
     if (parts.has('cases')) {
       log(`${await measureCaseStorage(environment.url)}\n`)
       printLists('cases, one caller', await measureCaseLists(generator, server, environment.url, 3))

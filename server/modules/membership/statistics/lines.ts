@@ -35,11 +35,21 @@ export const subtreeAtYearEnd = (node: NodeRef, year: number, among = relatedOrg
 const isMember = sql`p.stage in ('FULL', 'PROBATIONARY')`
 const maxAge = 120
 
-/** Builds SQL with one row for each cell that counts a person in `stock` or an organisation in `tree`. */
-function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: NodeRef, year: number, prefix: string) {
+/** `names` gives one row per person and cell. `totals` merges people who count in the same cells, which is faster and has the same sums. */
+type Detail = 'names' | 'totals'
+
+/** Builds SQL for the people in `stock`, with the number that each row stands for as `gain`. */
+const peopleOf = (stock: RawBuilder<unknown>, detail: Detail) =>
+  detail === 'names'
+    ? sql`(select *, 1 as gain from ${stock} s)`
+    : sql`(select year, stage, gender, ethnicity, born_in, education, count(*)::int as gain, null::uuid as organisation_id, null::uuid as member_id, null::text as name
+        from ${stock} s group by year, stage, gender, ethnicity, born_in, education)`
+
+/** Builds SQL with one row for each cell that counts a row of `people` or an organisation in `tree`. */
+function stockLines(people: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: NodeRef, year: number, prefix: string) {
   const bands = Array.from({ length: maxAge + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
   return sql`
-    select ${prefix}::text || c.cell, 1, p.organisation_id, p.member_id, p.name, null::date from ${stock} p
+    select ${prefix}::text || c.cell, p.gain, p.organisation_id, p.member_id, p.name, null::date from ${people} p
     cross join lateral (values ('stage.' || p.stage), ('members'), ('gender.' || p.gender), ('ethnicity.' || p.ethnicity),
       (case when p.ethnicity <> '01' then 'minorities' end),
       ('age.' || (${bands}::int[])[1 + greatest(0, least(${maxAge}::int, p.year - p.born_in))]),
@@ -55,7 +65,7 @@ function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node:
  * brings along its opening members.
  * @param county limits the rows to one county; null for all
  */
-export function countedLinesSql(node: NodeRef, year: number, county: string | null): RawBuilder<unknown> {
+export function countedLinesSql(node: NodeRef, year: number, county: string | null, detail: Detail): RawBuilder<unknown> {
   const ids = sql`array(select id from ours)`
   return sql`
     around as materialized (${relatedOrganisationIds(node, county)}),
@@ -69,9 +79,9 @@ export function countedLinesSql(node: NodeRef, year: number, county: string | nu
       select * from statistics.changes(${ids}, ${year}) c where not exists (select from statistics.changes(${ids}, ${year - 1}) b where b.id = c.id)),
     inside as materialized (${subtreeAtYearEnd(node, year, sql`select distinct other_id as id from changed`)}),
     line (cell, gain, organisation_id, member_id, name, on_day) as (
-      ${stockLines(sql`at_end`, sql`ours`, node, year, '')}
+      ${stockLines(peopleOf(sql`at_end`, detail), sql`ours`, node, year, '')}
       union all
-      ${stockLines(sql`(select * from at_beginning where was_ours)`, sql`were_ours`, node, year - 1, 'before.')}
+      ${stockLines(peopleOf(sql`(select * from at_beginning where was_ours)`, detail), sql`were_ours`, node, year - 1, 'before.')}
       union all
       select case when is_ours then 'change.BRANCH_IN' else 'change.BRANCH_OUT' end, case when is_ours then 1 else -1 end, organisation_id, member_id, name, null
       from at_beginning p where ${isMember} and is_ours <> was_ours

@@ -48,6 +48,9 @@ async function snapshotPeople(ctx: Context, node: Node, year: number, county: st
       where c.county = open.county and c.organisation_id = open.id and c.year = ${each}`)
 }
 
+const queueCount = (ctx: Context, node: Node, year: number) =>
+  addJob(ctx, jobName, { organisationId: node.id, year }, { key: `${jobName} ${node.id} ${year}` })
+
 /** Queues a recount of a large organisation. A running count, or the count of a locked year, is not restarted. */
 export async function requestCount(ctx: Context, node: Node, year: number): Promise<void> {
   assertYearStarted(ctx, year)
@@ -66,7 +69,7 @@ export async function requestCount(ctx: Context, node: Node, year: number): Prom
       put('statistics.count', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, ...count }),
     )
   }
-  await addJob(ctx, jobName, { organisationId: node.id, year }, { key: `${jobName} ${node.id} ${year}` })
+  await queueCount(ctx, node, year)
 }
 
 /** Locks a year for an organisation and all below it. Already locked organisations do not change. @throws DomainError DATES_DISAGREE */
@@ -85,23 +88,26 @@ export async function lockStatisticsYear(ctx: Context, node: Node, year: number,
   ctx.happened('statistics.year.locked', node, node.id, { data: { year } })
 }
 
-/** Counts a large organisation, one county per batch. */
+/**
+ * Counts the next county of a large organisation, and queues itself for the one after it. Returning `'again'` would take five times as
+ * long, because the worker pauses between batches, and other slow jobs would wait for the whole province.
+ */
 export const countJob: Job = {
   name: jobName,
   slow: true,
   async work(ctx, payload) {
     const { organisationId, year } = payload as { organisationId: string; year: number }
     const node = await findNode(ctx, organisationId)
-    if (node === undefined) return undefined
+    if (node === undefined) return
     await lockSnapshots(ctx)
     await advisoryLock(ctx, `count of ${node.id}`)
     const count = await findCount(ctx, node, year)
     const [county] = count === undefined ? [] : countiesLeft(count)
-    if (county === undefined) return undefined
+    if (county === undefined) return
     await snapshotPeople(ctx, node, year, county)
     const part = JSON.stringify({ [county]: await calculateCellTotals(ctx, node, year, county) })
     await ctx.query(sql`update statistics.count set parts = parts || ${part}::jsonb where ${keyOf(node, year)}`)
-    return 'again'
+    await queueCount(ctx, node, year)
   },
 }
 

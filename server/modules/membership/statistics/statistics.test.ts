@@ -235,7 +235,15 @@ test('a job counts and locks a province county by county, with the same figures 
   expect(atOnce.figures?.unexplained).toEqual([])
   const grow = (by: number) =>
     testApp.inside((ctx) => ctx.query(sql`update members.tally set all_members = all_members + ${by} where county = '530602'`))
-  const runBatch = () => runJobBatch(testApp.app.jobsPool, countJob, params)
+  /** Takes the job from the queue and runs it, as the worker does. @returns false if it is not queued */
+  async function runBatch(): Promise<boolean> {
+    const queued = await testApp.inside((ctx) =>
+      ctx.find(sql<{ payload: Record<string, unknown> }>`
+        delete from graphile_worker._private_jobs where starts_with(key, ${countJob.name}) returning payload`),
+    )
+    if (queued !== undefined) await runJobBatch(testApp.app.jobsPool, countJob, queued.payload)
+    return queued !== undefined
+  }
   await grow(60_000)
   expect((await admin.refusal(getStatisticsPaper, { params })).title).toContain('请先汇总')
   await admin.call(countStatistics, { params, body: {} })
@@ -244,7 +252,7 @@ test('a job counts and locks a province county by county, with the same figures 
   await lockYear(admin, testApp.node('省委'), 2025)
   expect((await admin.call(getStatistics, { params: paramsFor('乙镇党委', 2025) })).state).toBe('LOCKED')
   expect((await admin.call(getStatistics, { params: paramsFor('甲镇党委', 2025) })).state).toBe('LOCKING')
-  while ((await runBatch()) === 'again');
+  while (await runBatch());
   await addMember('西一', '锁定后补的')
   expect(await admin.call(getStatistics, { params })).toMatchObject({ state: 'LOCKED', figures: atOnce.figures })
   expect(await listNamesInCell(admin, testApp.node('省委'), 2025, 'members', 20)).toHaveLength(atOnce.figures?.end ?? 0)

@@ -49,7 +49,7 @@ export const countiesLeft = ({ counties, parts }: Count): string[] => counties.f
 /** Calculates the total of each cell. @param county null for all counties */
 export async function calculateCellTotals(ctx: Context, node: Node, year: number, county: string | null): Promise<CellTotals> {
   const rows = await ctx.query(sql<{ cell: string; count: number }>`
-    with ${countedLinesSql(node, year, county)} select cell, sum(gain)::int as count from line group by cell`)
+    with ${countedLinesSql(node, year, county, 'totals')} select cell, sum(gain)::int as count from line group by cell`)
   return Object.fromEntries(rows.map(({ cell, count }) => [cell, count]))
 }
 
@@ -115,7 +115,7 @@ export async function listNames(ctx: Context, node: Node, year: number, query: Q
   const county = counties[countyIndex]
   if (county === undefined) return { items: [], next: null }
   const rows = await ctx.query(sql<Names['items'][number]>`
-    with ${countedLinesSql(node, year, county)}
+    with ${countedLinesSql(node, year, county, 'names')}
     select member_id, name, organisation_id, on_day as "on", gain,
       coalesce((select name from ours where id = organisation_id), (select name from were_ours where id = organisation_id)) as organisation_name
     from (select * from line where cell = ${cell} order by on_day, organisation_id, name, member_id, gain offset ${from} limit ${limit + 1}) page`)
