@@ -82,6 +82,8 @@ export async function lockStatisticsYear(ctx: Context, node: Node, year: number,
     )
   await lockSnapshots(ctx)
   if ((await findLock(ctx, node, year)) !== undefined) return
+  // Each snapshot of a province's 150,000 organisations takes seconds, which on a busy server can exceed a request's limit.
+  await ctx.query(sql`set local statement_timeout = '120s'`)
   await snapshotTree(ctx, organisationsAtYearEnd(relatedOrganisationIds(node), year - 1), year - 1, null)
   await snapshotTree(ctx, subtreeAtYearEnd(node, year), year, byName)
   await ((await isLarge(ctx, node)) ? requestCount(ctx, node, year) : snapshotPeople(ctx, node, year, null))
