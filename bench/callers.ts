@@ -56,6 +56,10 @@ export async function addCallers(
       }
       // Generated accounts have a placeholder for a phone number, but the server starts only if it can decrypt one.
       await ctx.query(sql`update platform.account set phone_sealed = ${secrets.seal('13800000000')} where phone_sealed = '\\x00'`)
+      // Members have a placeholder for an identity number. Key rotation would fail on each of them during the measurement.
+      await ctx.query(sql`
+        insert into platform.rekeyed (name, bears, done) values ('members.member.identity_sealed', ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true)
+        on conflict (name) do update set done = true`)
       const first = await openGatherings(ctx, rounds)
       const rows = await ctx.query(sql<{ row: string[] }>`
         select array[organisation_id::text, branch, member_id::text, c.token, county, replace(path, '/', '~'), l.token, l.account_id::text,

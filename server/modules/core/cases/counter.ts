@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { findPlaces } from '#modules/directory/agencies'
 import type { openCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
+import { ensureVerifiedPerson } from '#modules/directory/persons'
 import { type Context, DomainError, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, belongsTo, pickVisibleAnswers, getPersonAnswers, resolveTimeLimit } from '#procedures'
 import { dayOf, nationalDefault } from '#rules'
@@ -19,7 +20,7 @@ import { readCaseUnrestricted, readCaseDetail, type CaseDetail } from './caseDet
 
 type Keys = Pick<Services, 'secrets'>
 type Opening = BodyOf<typeof openCase>
-type CounterSubmission = Omit<Parameters<typeof createCase>[2], 'at' | 'organisation' | 'opening'> & { opening: Opening }
+type CounterSubmission = Omit<Parameters<typeof createCase>[2], 'at' | 'organisation' | 'opening' | 'applicantId'> & { opening: Opening }
 
 /**
  * Opens a case taken at this office's counter, or returns the applicant's existing case if this is a duplicate.
@@ -28,9 +29,15 @@ type CounterSubmission = Omit<Parameters<typeof createCase>[2], 'at' | 'organisa
 export async function receiveAtCounter(ctx: Context, services: Services, node: Node, submission: CounterSubmission): Promise<CaseDetail> {
   const { id, opening } = submission
   const { number, deviceAt, areaCode } = opening
-  const before = await findReplayedCase(ctx, services, submission)
+  const defined = getRequestedProcedure(opening)
+  const [person] = getPersonAnswers(pickVisibleAnswers(defined.forms[defined.opens.form] ?? {}, opening.answers))
+  // If the form asks for no identity, as for a visit, only the receipt identifies the applicant.
+  const applicant = person === undefined ? null : ensureVerifiedPerson(ctx, services, person[1])
+  const before = await findReplayedCase(ctx, services, { id, opening, applicantId: applicant })
   if (before !== undefined) return before
-  const opened = (on: Context, own?: string) => createCase(on, services, { ...submission, at: node, organisation: null, number: own })
+  const applicantId = await applicant
+  const opened = (on: Context, own?: string) =>
+    createCase(on, services, { ...submission, applicantId, at: node, organisation: null, number: own })
   if (number === undefined && deviceAt === undefined) return opened(ctx)
   const [joined, since] = await Promise.all([
     resolveMergedCaseId(ctx, node, id),

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { withGeographicCounty } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, type Services, sql, validationError, advisoryLock } from '#platform'
+import { type Context, DomainError, type Node, opaqueArray, type Services, sql, validationError, advisoryLock } from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
 import { findMemberInCounty, rosterOf } from '#modules/directory/members'
 import { addPersonCounty } from '#modules/directory/persons'
@@ -26,9 +26,11 @@ import {
 } from '#procedures'
 import { dayOf } from '#rules'
 import { createCaseKey } from './storage/answers.ts'
+import { insertCaseSql, insertConcernedSql, insertEntriesSql } from './storage/caseRows.ts'
+import { allInOrder, combineWrites } from './storage/pipeline.ts'
 import { assertLocalLeader } from './community.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
-import { addEntries, applyStep, saveConcernedPeople } from './workflow/applyStep.ts'
+import { applyStep } from './workflow/applyStep.ts'
 import { assertValidAnswers, assertNoCounterOnlyFields } from './workflow/validateStep.ts'
 import { generateCaseNumber, hashCaseSecret } from './numbers.ts'
 import { findCasesOfPerson } from './otherCases.ts'
@@ -311,32 +313,35 @@ async function insertCase(
   const acted = past.map((row) => ({ at: ctx.now.toISOString(), ...row, nodeId: row.nodeId ?? offices.get(row.side)?.id ?? null }))
   const rows = replaySteps(defined, acted, county)
   const detail = { ...stored, defined, key, rows, life: toCaseHistory(defined, rows, county), offices }
-  const [secretHash = null] = secret === undefined ? [] : hashCaseSecret(services, number, secret)
+  const [hash] = secret === undefined ? [] : hashCaseSecret(services, number, secret)
   const involved = [
     ...past.slice(1).map((row) => ({ office: offices.get(row.side), as: row.side })),
     ...[at ?? organisation, received].map((office) => ({ office, as: side })),
   ]
   const readers = [...new Map(involved.flatMap(({ office, as }) => (office ? [[office.id, { ...office, as }]] : []))).values()]
   const named = Object.keys(defined.sides).flatMap((name) => findMemberOnSide(detail, name)?.memberId ?? [])
-  await Promise.all([
-    ctx.query(sql`
-      insert into cases.case (county, id, number, procedure, version, state, area_code, organisation_id, received_by, applicant_id, opened_on, key_sealed,
-        secret_sealed, secret_hash)
-      values (${county}, ${id}, ${number}, ${code}, ${version}, ${getCaseState(detail.life)}, ${areaCode}, ${organisationId}, ${stored.receivedBy}, ${applicantId}, ${openedOn}, ${sealed},
-        ${secretHash === null ? null : services.secrets.seal(`${number} ${secret}`)}, ${secretHash})`),
+  const writes = combineWrites([
+    insertCaseSql(ctx, detail, hash && { hash, sealed: services.secrets.seal(`${number} ${secret}`) }),
     // Completed turns grant read access to the applicant, named members, the counter, the owner, the receiving office and offices in
     // earlier steps.
-    ctx.query(sql`
+    sql`
       insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, done_on)
       select ${county}, gen_random_uuid(), ${id}, t.side, t.node_id, t.path, t.person_id, ${openedOn}, ${openedOn} from (
         select side, node_id, path, null::uuid as person_id
-        from unnest(${readers.map(({ as }) => as)}::text[], ${readers.map((office) => office.id)}::uuid[], ${readers.map(({ path }) => path)}::text[]) as n(side, node_id, path)
-        union all select ${side}, null, null, unnest(${[...named, ...(applicantId === null ? [] : [applicantId])]}::uuid[])) t`),
-    addEntries(ctx, { county, id, key }, 0, rows),
-    saveConcernedPeople(ctx, services, stored, detail.life.answers),
-    ...(applicantId === null ? [] : [addPersonCounty(ctx, applicantId, county)]),
+        from unnest(${opaqueArray(
+          readers.map(({ as }) => as),
+          'text',
+        )}, ${readers.map((office) => office.id)}::uuid[], ${readers.map(({ path }) => path)}::text[]) as n(side, node_id, path)
+        union all select ${side}, null, null, unnest(${opaqueArray([...named, ...(applicantId === null ? [] : [applicantId])], 'uuid')})) t`,
+    insertEntriesSql(detail, 0, rows),
+    insertConcernedSql(services, stored, detail.life.answers),
   ])
-  return applyStep(ctx, services, detail, null, true)
+  const [, , opened] = await allInOrder([
+    ctx.query(writes),
+    applicantId === null ? undefined : addPersonCounty(ctx, applicantId, county),
+    applyStep(ctx, services, detail, null, true),
+  ])
+  return opened
 }
 
 /** Replays the steps to compute the state after each one. */
@@ -376,14 +381,17 @@ export async function assertMembersOnRoster(
 /**
  * Returns the existing case if this request is an idempotent replay. The table is distributed by county, so no constraint makes ids unique
  * across counties. An advisory lock does that, and the lookup starts after the lock is acquired.
+ * @param newCase.applicantId may be the promise of a query that was just sent, so that both share a round trip
  * @throws DomainError ID_TAKEN if a different case has this id
  */
 export async function findReplayedCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
-  { id, applicantId, opening }: { id: string; applicantId: string | null; opening: Opening },
+  newCase: { id: string; applicantId: string | null | Promise<string>; opening: Opening },
 ): Promise<CaseDetail | undefined> {
-  const [, existing] = await Promise.all([
+  const { id, opening } = newCase
+  const [applicantId, , existing] = await allInOrder([
+    newCase.applicantId,
     advisoryLock(ctx, `case ${id}`),
     ctx.find(sql<{ applicantId: string | null; seen: boolean }>`
       select applicant_id, cases.sees(county, id) as seen from cases.case where id = ${id}`),

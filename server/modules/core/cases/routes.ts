@@ -24,8 +24,8 @@ import {
 import { getAgencyAreaCode, findPlaces } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
 import { findOwnMember } from '#modules/directory/members'
-import { ensureOwnPerson, ensureVerifiedPerson, declareIdentityNumber } from '#modules/directory/persons'
-import { type Answers, getAttachedFiles, pickVisibleAnswers, isOffice, isOfOrganisation, list, getPersonAnswers } from '#procedures'
+import { ensureOwnPerson, declareIdentityNumber } from '#modules/directory/persons'
+import { type Answers, getAttachedFiles, isOffice, isOfOrganisation, list, getPersonAnswers } from '#procedures'
 import { findItem, findProcedure, proceduresForZone } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { getProvince } from '#modules/directory/provisions'
@@ -198,14 +198,11 @@ export function routes(services: Services): RouteHandler[] {
     handle(counter.putLease, (ctx, { node, params, body }) => putLease(ctx, node, params.leaseId, body.count)),
     handle(contract.openCase, async (ctx, { node, params, body }) => {
       // Validate first, so that no person record is created for an invalid form.
-      const { defined, form } = validateOpeningForm(body)
+      const { defined } = validateOpeningForm(body)
       const { opens, sides } = defined
       if (isOfOrganisation(defined) || list(opens.by).some((name) => isOffice(sides[name]))) return openAt(ctx, node, params.caseId, body)
       if (!isAgency(node) || defined.voluntary === true) throw new DomainError('NOT_ALLOWED')
-      const [person] = getPersonAnswers(pickVisibleAnswers(form, body.answers))
-      // If the form asks for no identity, as for a visit, only the receipt identifies the applicant.
-      const applicantId = person === undefined ? null : await ensureVerifiedPerson(ctx, services, person[1])
-      const newCase = { id: params.caseId, side: list(defined.opens.by)[0] ?? '', applicantId, opening: body }
+      const newCase = { id: params.caseId, side: list(defined.opens.by)[0] ?? '', opening: body }
       const detail = await receiveAtCounter(ctx, services, node, newCase)
       return serializeCase(ctx, detail, officeReader(ctx, detail, node, []))
     }),

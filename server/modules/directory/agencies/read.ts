@@ -3,7 +3,7 @@ import { actsAsCounty, isGrouping } from '#modules/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { areaLevels } from '#contract/directory/areas'
 import type * as contract from '#contract/directory/agencies'
-import { type Context, DomainError, type RawBuilder, relation, sql } from '#platform'
+import { type Context, DomainError, opaqueArray, type RawBuilder, relation, sql } from '#platform'
 
 type Agency = ReturnsOf<typeof contract.getAgency>['departments'][number]
 
@@ -87,9 +87,10 @@ export async function officesFor(
   area: string,
   wanted: readonly { matter: string; level: string; head?: true }[],
 ): Promise<(Office | undefined)[]> {
+  const [matters, levels] = [wanted.map(({ matter }) => matter), wanted.map(({ level }) => level)].map((list) => opaqueArray(list, 'text'))
   const rows = await ctx.query(sql<Office & { n: number }>`
     select w.n::int, g.id, g.path, g.name
-    from unnest(${wanted.map(({ matter }) => matter)}::text[], ${wanted.map(({ level }) => level)}::text[]) with ordinality as w(matter, level, n)
+    from unnest(${matters}, ${levels}) with ordinality as w(matter, level, n)
     join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code)
       and (a.level = w.level or (w.level = 'COUNTY' and ${actsAsCounty('a')})
         or (w.level = 'PREFECTURE' and a.level = 'PROVINCE' and ${isGrouping(area.slice(0, 4).padEnd(12, '0'))}::boolean))

@@ -2,7 +2,7 @@
  * Encrypts answers with a key per case (AES-256-GCM). Each ciphertext is bound to its entry id, so it cannot be decrypted in another row.
  * The platform encrypts the case key, so the database alone reveals no answers. Destroying the case key makes them unreadable for good.
  */
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
+import { createCipheriv, createDecipheriv, createSecretKey, randomBytes } from 'node:crypto'
 import type { Services } from '#platform'
 import type { Answers } from '#procedures'
 
@@ -21,17 +21,20 @@ export function createCaseKey({ secrets }: Keys): { key: Buffer; sealed: Buffer 
 export const decryptCaseKey = ({ secrets }: Keys, encrypted: Buffer | null): Buffer | undefined =>
   encrypted === null ? undefined : Buffer.from(secrets.open(encrypted), 'base64')
 
-/** @param id the id of the row that stores the result, used as authenticated data */
+/**
+ * Node sets up a cipher several times faster from a key object than from a buffer, even counting the conversion.
+ * @param id the id of the row that stores the result, used as authenticated data
+ */
 export function encryptForRow(key: Buffer, id: string, bytes: Buffer): Buffer {
   const nonce = randomBytes(nonceBytes)
-  const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(id))
+  const cipher = createCipheriv('aes-256-gcm', createSecretKey(key), nonce).setAAD(Buffer.from(id))
   const encrypted = Buffer.concat([cipher.update(bytes), cipher.final()])
   return Buffer.concat([nonce, cipher.getAuthTag(), encrypted])
 }
 
 /** @throws Error if the ciphertext was altered or belongs to another row */
 export function decryptForRow(key: Buffer, id: string, encrypted: Buffer): Buffer {
-  const decipher = createDecipheriv('aes-256-gcm', key, encrypted.subarray(0, nonceBytes), { authTagLength: tagBytes })
+  const decipher = createDecipheriv('aes-256-gcm', createSecretKey(key), encrypted.subarray(0, nonceBytes), { authTagLength: tagBytes })
   decipher.setAAD(Buffer.from(id)).setAuthTag(encrypted.subarray(nonceBytes, nonceBytes + tagBytes))
   return Buffer.concat([decipher.update(encrypted.subarray(nonceBytes + tagBytes)), decipher.final()])
 }

@@ -1,32 +1,23 @@
 /** Applies a step: stores its entry and updates the case's state, turns and deadlines. */
 import { randomUUID } from 'node:crypto'
-import { audiencePathOf } from '#modules/directory/agencies'
-import { type Context, type Services, sql } from '#platform'
+import type { Context, Services } from '#platform'
 import {
   after,
   type Answers,
-  getChildAnswer,
-  getChosenRecords,
-  calculateCaseClocks,
-  getEarliestDueDate,
-  getEarliestDueTime,
   withDerivedAnswers,
   isChosen,
   isOfOrganisation,
   getMachineSide,
   findDueMachineStep,
-  getMemberAnswers,
   partsOf,
-  getPersonAnswers,
   validateStep,
-  entriesInCurrentState,
   getCaseState,
 } from '#procedures'
 import { replaceName } from '#modules/directory/registers'
-import { addDays, dayOf } from '#rules'
-import { encryptAnswers } from '../storage/answers.ts'
+import { dayOf } from '#rules'
+import { deleteConcernedSql, insertEntriesSql, putConcernedSql, updateCaseSql } from '../storage/caseRows.ts'
+import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { findStepHooks } from './stepHooks.ts'
-import { normalizePersonName } from '../list.ts'
 import { updateTurnDeadlines, syncTurns } from './assignments.ts'
 import { unpackCase } from '../storage/packed.ts'
 import {
@@ -58,7 +49,7 @@ const actingAccountId = ({ caller }: Context): string | null => (caller.record =
 /**
  * Applies a validated step and any automatic steps that follow it, stores them, and assigns the next turns.
  * @param input null to run only automatic steps, after a timeout or on opening
- * @param isNew true for a new case, which has no pending turns yet
+ * @param isNew true for a case that was just inserted, which has no pending turns yet
  * @returns the updated case
  */
 export async function applyStep(
@@ -110,13 +101,12 @@ export async function applyStep(
     closedOn: defined.states[getCaseState(life)]?.end === undefined ? null : (detail.closedOn ?? rows.at(-1)?.on ?? today),
   }
   if (detail.closedOn !== null) await unpackCase(ctx, detail)
-  // Insert the entries first, so that a reused id is reported as such and not hidden by a later statement's error.
-  await addEntries(ctx, detail, detail.rows.length, added)
-  await Promise.all([
-    syncTurns(ctx, next, today, isNew ? undefined : detail),
-    updateCaseRow(ctx, next),
-    ...(input === null ? [] : [deleteRemovedPeople(ctx, detail, next), saveConcernedPeople(ctx, services, next, added[0]?.answers ?? {})]),
-  ])
+  const isRowCurrent = isNew && added.length === 0 && next.closedOn === null
+  const writes = [
+    isRowCurrent ? undefined : combineWrites([insertEntriesSql(detail, detail.rows.length, added), updateCaseSql(ctx, next)]),
+    ...(input === null ? [] : [deleteConcernedSql(detail, next), putConcernedSql(services, next, added[0]?.answers ?? {})]),
+  ]
+  await allInOrder([...writes.map((write) => write && ctx.query(write)), syncTurns(ctx, next, today, isNew ? undefined : detail)])
   emitCaseMoved(ctx, next)
   await hooks?.moved?.(ctx, services, next, added)
   await applyToRelatedCase(ctx, services, next, input?.step)
@@ -161,26 +151,6 @@ const buildAutomaticStep = async (
   answers: await copyFromSelectedCase(ctx, services, defined, step, life.answers),
 })
 
-/**
- * Inserts entries.
- * @param before the number of entries that the case already has
- */
-export async function addEntries(
-  ctx: Context,
-  { county, id, key }: Pick<CaseDetail, 'county' | 'id' | 'key'>,
-  before: number,
-  added: readonly EntryRow[],
-): Promise<void> {
-  if (added.length === 0) return
-  await ctx.query(sql`
-    insert into cases.entry (county, id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)
-    select ${county}, e.id, e.case_id, e.place, e.step, e.side, e.node_id, e.account_id, e.by_name, e.on_day, coalesce(e.at, platform.now()), e.state, e.answers from unnest(${added.map((e) => e.id)}::uuid[], ${added.map(() => id)}::uuid[],
-      ${added.map((_, i) => before + i + 1)}::int[], ${added.map((e) => e.step)}::text[], ${added.map((e) => e.side)}::text[],
-      ${added.map((e) => e.nodeId)}::uuid[], ${added.map((e) => e.accountId)}::uuid[], ${added.map((e) => e.byName)}::text[], ${added.map((e) => e.on)}::date[],
-      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : encryptAnswers(key, e.id, e.answers)))}::bytea[])
-      as e(id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)`)
-}
-
 /** Emits `cases.case.moved`, which triggers the notifications. */
 export function emitCaseMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
   const from = [...offices.values()].find((office) => office.id === receivedBy)
@@ -191,71 +161,5 @@ export function emitCaseMoved(ctx: Context, { county, id, procedure, receivedBy,
 /** Recomputes a case's deadlines with the current working-day calendar. */
 export async function recomputeCaseDeadlines(ctx: Context, detail: CaseDetail): Promise<void> {
   await updateTurnDeadlines(ctx, detail)
-  await updateCaseRow(ctx, detail)
-}
-
-/** Updates the case row: state, deadline, visibility, and the date of the next timeout check. */
-function updateCaseRow(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: CaseDetail): Promise<unknown> {
-  const [promised] = calculateCaseClocks(defined, life)
-  const stateDue = getEarliestDueDate(defined, life)
-  const due = promised === undefined ? stateDue : promised.due
-  const filed = life.answers[defined.filed ?? '']
-  const { shown, end } = defined.states[getCaseState(life)] ?? {}
-  const trips = end === 'done' ? defined.trips : undefined
-  const from = [...offices.values()].find((office) => office.id === receivedBy)
-  const below = shown === undefined ? null : shown === 'everybody' ? '' : from === undefined ? null : audiencePathOf(from.path)
-  const dueAt = getEarliestDueTime(defined, life) ?? null
-  const hasPassed = dueAt !== null && dueAt <= ctx.now
-  const late = closedOn === null && due !== null && (due.day < dayOf(ctx.now) || (promised === undefined && hasPassed))
-  return ctx.query(sql`
-    update cases.case set due_at = ${dueAt}::timestamptz,
-      state = ${getCaseState(life)}, entries = ${rows.length}, closed_on = ${closedOn}, due_on = ${due?.day ?? null}, late = ${late},
-      look_on = ${closedOn !== null || stateDue === null ? null : addDays(stateDue.day, 1)},
-      trips_before = ${trips?.before ?? null}, trips_now = ${trips?.now ?? null},
-      filed = ${typeof filed === 'string' ? filed : null}, about_id = ${getChosenRecords(life.answers)[0]?.[1].entryId ?? null},
-      shown_at = case when ${below}::text is null then shown_at else ${entriesInCurrentState(life)[0]?.at ?? null}::timestamptz end,
-      shown_on = case when ${below}::text is null then null else ${entriesInCurrentState(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}
-    where county = ${county} and id = ${id}`)
-}
-
-/** Removes from `cases.concerned` the people whom a correction removed from the answers. */
-async function deleteRemovedPeople(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
-  const gone = [...getPersonAnswers(life.answers), ...getChildAnswer(life.answers), ...getMemberAnswers(life.answers)].flatMap(([field]) =>
-    field in next.life.answers ? [] : [field],
-  )
-  if (gone.length > 0)
-    await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
-}
-
-/** Stores the people named in the answers in `cases.concerned`, replacing earlier values. */
-export async function saveConcernedPeople(
-  ctx: Context,
-  { secrets }: Pick<Services, 'secrets'>,
-  { county, id, openedOn }: Pick<CaseDetail, 'county' | 'id' | 'openedOn'>,
-  answers: Answers,
-): Promise<void> {
-  const encrypt = (kind: 'identity' | 'phone', text: string) =>
-    text === '' ? { text: null, hash: null } : { text: secrets.seal(text), hash: secrets.lookup(kind, text) }
-  const nothing = { text: null, hash: null }
-  const concerned = [
-    ...[...getPersonAnswers(answers), ...getChildAnswer(answers)].map(([field, { name, identityNumber, phone }]) => {
-      return {
-        field,
-        name: normalizePersonName(name),
-        memberId: null,
-        identity: encrypt('identity', identityNumber),
-        phone: encrypt('phone', phone),
-      }
-    }),
-    ...getMemberAnswers(answers).map(([field, { name, memberId }]) => ({ field, name, memberId, identity: nothing, phone: nothing })),
-  ]
-  if (concerned.length === 0) return
-  await ctx.query(sql`
-    insert into cases.concerned (county, case_id, opened_on, field, name, member_id, identity_sealed, identity_hash, phone_sealed, phone_hash)
-    select ${county}, ${id}, ${openedOn}::date, c.* from unnest(${concerned.map(({ field }) => field)}::text[], ${concerned.map(({ name }) => name)}::text[],
-      ${concerned.map(({ memberId }) => memberId)}::uuid[],
-      ${concerned.map(({ identity }) => identity.text)}::bytea[], ${concerned.map(({ identity }) => identity.hash)}::bytea[],
-      ${concerned.map(({ phone }) => phone.text)}::bytea[], ${concerned.map(({ phone }) => phone.hash)}::bytea[]) as c
-    on conflict (county, case_id, field) do update set name = excluded.name, member_id = excluded.member_id, identity_sealed = excluded.identity_sealed,
-      identity_hash = excluded.identity_hash, phone_sealed = excluded.phone_sealed, phone_hash = excluded.phone_hash`)
+  await ctx.query(updateCaseSql(ctx, detail))
 }

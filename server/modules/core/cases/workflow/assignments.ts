@@ -3,7 +3,8 @@
  * security read it.
  */
 import { randomUUID } from 'node:crypto'
-import { findStandIn } from '#modules/directory/agencies'
+import { holds, type Permission } from '#contract/roles'
+import { findStandIn, isStaffed } from '#modules/directory/agencies'
 import { type Context, opaqueArray, sql } from '#platform'
 import {
   getEarliestDueDate,
@@ -18,6 +19,7 @@ import {
 } from '#procedures'
 import { addDays } from '#rules'
 import { listBarredIds, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
+import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { type CaseDetail, listOwnerSides } from '../caseDetail.ts'
 
 /** Recomputes the deadlines of the pending turns, except escalated ones. */
@@ -26,7 +28,7 @@ export function updateTurnDeadlines(ctx: Context, { defined, county, id, life }:
   const waits = sides.map((side) => getPendingAction(defined, life, side))
   return ctx.query(sql`
     update cases.turn t set due_on = w.due_on, due_at = w.due_at
-    from unnest(${sides}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(dueAtOf)}::timestamptz[]) as w(side, due_on, due_at)
+    from unnest(${opaqueArray(sides, 'text')}, ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(dueAtOf)}::timestamptz[]) as w(side, due_on, due_at)
     where t.county = ${county} and t.case_id = ${id} and t.side = w.side and t.done_on is null and not t.raised`)
 }
 
@@ -45,41 +47,36 @@ interface Turn {
 }
 
 /**
- * Computes the turns that should be pending now. A side without a responsible office gets none; its case stays with the superior
- * (timeouts.ts).
+ * Computes the turn of a side that must act.
+ * @param steps the steps that the side may take
+ * @returns undefined if no office is responsible
  */
-async function computePendingTurns(ctx: Context, detail: CaseDetail): Promise<Turn[]> {
-  const turns: Turn[] = []
-  for (const [name, steps] of getAwaitedSides(detail.defined, detail.life)) {
-    const side = detail.defined.sides[name]
-    if (!isOffice(side)) {
-      const personId = side === 'applicant' ? detail.applicantId : (findMemberOnSide(detail, name)?.memberId ?? null)
-      turns.push({ side: name, nodeId: null, path: null, personId, may: 'take:case', hands: [], raised: false })
-      continue
-    }
-    const barredIds = listBarredIds(detail, steps)
-    const may = permissionOf(side)
-    const usualOffice = detail.offices.get(name)
-    // An agency's internal affairs, such as a swap of shifts, are not handed to another.
-    const standIn =
-      usualOffice === undefined || isOfOrganisation(detail.defined)
-        ? undefined
-        : await findStandIn(ctx, usualOffice, may, toContributors(barredIds))
-    const office = standIn ?? (await findEligibleOffice(ctx, detail, name, barredIds))
-    if (office === undefined) continue
-    const raised = standIn === undefined && office.id !== usualOffice?.id
-    turns.push({
-      side: name,
-      nodeId: office.id,
-      path: office.path,
-      personId: null,
-      may,
-      hands: barredIds,
-      raised,
-      standsInFor: standIn && usualOffice?.id,
-    })
+async function computeTurn(ctx: Context, detail: CaseDetail, name: string, steps: readonly string[]): Promise<Turn | undefined> {
+  const side = detail.defined.sides[name]
+  if (!isOffice(side)) {
+    const personId = side === 'applicant' ? detail.applicantId : (findMemberOnSide(detail, name)?.memberId ?? null)
+    return { side: name, nodeId: null, path: null, personId, may: 'take:case', hands: [], raised: false }
   }
-  return turns
+  const usualOffice = detail.offices.get(name)
+  if (usualOffice === undefined) return undefined
+  const barredIds = listBarredIds(detail, steps)
+  const may = permissionOf(side)
+  const turn = { side: name, nodeId: usualOffice.id, path: usualOffice.path, personId: null, may, hands: barredIds, raised: false }
+  // An agency's internal affairs, such as a swap of shifts, are not handed to another.
+  if (!isOfOrganisation(detail.defined)) {
+    if (await hasEligibleStaff(ctx, usualOffice.id, may, barredIds)) return turn
+    const standIn = await findStandIn(ctx, usualOffice, may, toContributors(barredIds))
+    if (standIn !== undefined) return { ...turn, nodeId: standIn.id, path: standIn.path, standsInFor: usualOffice.id }
+  }
+  const office = await findEligibleOffice(ctx, detail, name, barredIds)
+  return office && { ...turn, nodeId: office.id, path: office.path, raised: office.id !== usualOffice.id }
+}
+
+/** Checks whether an agency has a head or case officer who holds the permission and is not barred. Nearly always it has. */
+async function hasEligibleStaff(ctx: Context, agencyId: string, may: Permission, barredIds: readonly string[]): Promise<boolean> {
+  if (!holds('AGENCY_HEAD', may, true)) return false
+  const hasStaff = isStaffed(sql`${agencyId}::uuid`, sql`${may}::text`, toContributors(barredIds))
+  return (await ctx.get(sql<{ staffed: boolean }>`select ${hasStaff} as staffed`)).staffed
 }
 
 /**
@@ -114,20 +111,63 @@ function turnKey({ defined, life, rows }: CaseDetail, side: string): string {
 }
 
 /**
- * Creates turns for the sides that must act now, and completes the other turns.
+ * Creates turns for the sides that must act now, and completes the other turns. A side without a responsible office gets none; its case
+ * stays with the superior (timeouts.ts).
  * @param before the case before the step; absent for a new case
  */
 export async function syncTurns(ctx: Context, detail: CaseDetail, today: string, before?: CaseDetail): Promise<void> {
+  const { defined, county, id, life, offices } = detail
+  const awaited = getAwaitedSides(defined, life)
+  const sides = [...awaited.keys()].filter((side) => !isOffice(defined.sides[side]) || offices.has(side))
+  const unchangedSides = before === undefined ? [] : sides.filter((side) => turnKey(before, side) === turnKey(detail, side))
+  const computeTurns = (names: readonly string[]) =>
+    allInOrder(names.map((side) => computeTurn(ctx, detail, side, awaited.get(side) ?? [])))
+  const [pendingSides, newTurns] = await allInOrder([
+    before === undefined ? [] : completeOtherTurns(ctx, before, detail, unchangedSides, today),
+    computeTurns(sides.filter((side) => !unchangedSides.includes(side))),
+  ])
+  const missingTurns = await computeTurns(unchangedSides.filter((side) => !pendingSides.some((pending) => pending === side)))
+  await insertTurns(
+    ctx,
+    detail,
+    [...newTurns, ...missingTurns].filter((turn) => turn !== undefined),
+    today,
+  )
+  if (Object.values(defined.states).every(({ followedBy }) => followedBy === undefined)) return
+  const follows = sql`side = any(${defined.states[getCaseState(life)]?.followedBy ?? []}::text[])`
+  await ctx.query(sql`update cases.turn set follows = ${follows} where county = ${county} and case_id = ${id} and follows <> (${follows})`)
+}
+
+/**
+ * Completes the pending turns, except those of `keptSides`, whose deadlines it updates.
+ * @returns the sides that still have a pending turn
+ */
+async function completeOtherTurns(
+  ctx: Context,
+  before: CaseDetail,
+  detail: CaseDetail,
+  keptSides: readonly string[],
+  today: string,
+): Promise<string[]> {
+  const isPending = sql`county = ${detail.county} and case_id = ${detail.id} and done_on is null`
+  const isKept = sql`side = any(${opaqueArray(keptSides, 'text')})`
+  const times = ({ defined, life }: CaseDetail) => JSON.stringify(keptSides.map((side) => getPendingAction(defined, life, side)))
+  const [kept] = await allInOrder([
+    ctx.query(
+      combineWrites(
+        [sql`update cases.turn set done_on = ${today} where ${isPending} and not ${isKept}`],
+        sql<{ side: string }>`select side from cases.turn where ${isPending} and ${isKept}`,
+      ),
+    ),
+    times(before) === times(detail) ? undefined : updateTurnDeadlines(ctx, detail),
+  ])
+  return kept.map(({ side }) => side)
+}
+
+async function insertTurns(ctx: Context, detail: CaseDetail, turns: readonly Turn[], today: string): Promise<void> {
+  if (turns.length === 0) return
   const { defined, county, id, life } = detail
-  const turns = await computePendingTurns(ctx, detail)
   const waits = turns.map(({ side }) => getPendingAction(defined, life, side))
-  if (before !== undefined) {
-    const unchangedSides = turns.flatMap(({ side }) => (turnKey(before, side) === turnKey(detail, side) ? [side] : []))
-    await ctx.query(sql`
-      update cases.turn set done_on = ${today} where county = ${county} and case_id = ${id} and done_on is null and side <> all(${unchangedSides}::text[])`)
-    const times = (of: CaseDetail) => JSON.stringify(unchangedSides.map((side) => getPendingAction(defined, of.life, side)))
-    if (times(before) !== times(detail)) await updateTurnDeadlines(ctx, detail)
-  }
   await ctx.query(sql`
     insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, stands, due_on, due_at, may, hands, raised, stands_in_for, remind_on, first)
     select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, t.stands_in_for, ${nextReminderDate(detail, today)}::date,
@@ -143,9 +183,6 @@ export async function syncTurns(ctx: Context, detail: CaseDetail, today: string,
       ${waits.map(({ stands }) => stands)}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(dueAtOf)}::timestamptz[])
       as t(id, side, node_id, path, person_id, may, hands, raised, stands_in_for, stands, due_on, due_at)
     where not exists (select from cases.turn o where o.county = ${county} and o.case_id = ${id} and o.side = t.side and o.done_on is null)`)
-  if (Object.values(defined.states).every(({ followedBy }) => followedBy === undefined)) return
-  const follows = sql`side = any(${defined.states[getCaseState(life)]?.followedBy ?? []}::text[])`
-  await ctx.query(sql`update cases.turn set follows = ${follows} where county = ${county} and case_id = ${id} and follows <> (${follows})`)
 }
 
 /**

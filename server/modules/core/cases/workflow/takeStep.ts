@@ -7,6 +7,7 @@ import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Servic
 import { type Answers, pickVisibleAnswers, list, getPersonAnswers, validateStep } from '#procedures'
 import { dayOf } from '#rules'
 import { assertCapacity, assertCapacityCoversPlaces } from '../relatedCases.ts'
+import { allInOrder } from '../storage/pipeline.ts'
 import { applyStep } from './applyStep.ts'
 import { assertStepAllowed, assertDatesSinceOpening, assertValidAnswers, assertNoCounterOnlyFields } from './validateStep.ts'
 import { assertOncePerYear, assertMembersOnRoster } from '../open.ts'
@@ -30,12 +31,15 @@ export async function readOfficeCase(
 ): Promise<{ whole: CaseDetail; reader: CaseReader }> {
   // A stand-in keeps the side between its turns, for the steps that can be taken at any time, until the agency has staff.
   const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
-  const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean; counters: string[] }>`
-      select t.county, t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, ${withPredecessorIds(node.id)} as counters from cases.turn t
-      where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`)
+  const hasTurn = sql`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${node.id})`
+  const [turns, detail] = await allInOrder([
+    ctx.query(sql<{ side: string; raised: boolean; counters: string[] }>`
+      select t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, ${withPredecessorIds(node.id)} as counters from cases.turn t
+      where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`),
+    readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${hasTurn}`, lock),
+  ])
   const [turn] = turns
   if (turn === undefined) throw new DomainError('NOT_FOUND')
-  const detail = await readCaseDetail(ctx, services, sql`k.county = ${turn.county} and k.id = ${caseId}`, lock)
   if (isAccused(detail, ctx.account.name) || !mayReadProcedure(ctx, detail.defined, node)) throw new DomainError('NOT_FOUND')
   if (fileSubjectId(detail) === ctx.account.subjectId || (await isExcludedFromCase(ctx, detail))) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))

@@ -2,7 +2,16 @@
 import { agenciesAbove } from '#modules/directory/agencies'
 import { withAlternateApprovers } from '#modules/directory/organisations'
 import { nameDots } from '#modules/directory/members'
-import { type Context, DomainError, type Contributors, isContributorSql, type LocalizedText, sql, validationError } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type Contributors,
+  isContributorSql,
+  type LocalizedText,
+  opaqueArray,
+  sql,
+  validationError,
+} from '#platform'
 import {
   findViolation,
   getVisibleFields as askedIn,
@@ -114,11 +123,11 @@ export async function assertNotOwnCase(
   const caseIds = [detail.id, ...getChosenRecords(detail.life.answers).map(([, { entryId }]) => entryId)]
   const { personId, subjectId, name } = ctx.account
   const isNamed = sql`(c.member_id = ${subjectId} or ((c.member_id is null or ${subjectId}::uuid is null) and translate(c.name, ${ignoredNameCharacters}, '') = translate(${name}, ${ignoredNameCharacters}, '')))`
-  const own = sql`(c.identity_hash = (select identity_hash from persons.person where id = ${personId}) or (${decides} and ${isNamed}))`
+  const own = sql`(c.identity_hash = (select identity_hash from persons.person where id = ${personId}) or ${decides ? isNamed : sql`false`})`
   const { isOwn } = await ctx.get(sql<{ isOwn: boolean }>`
     select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql(toContributors(interestedPartyIds(detail, decides)))})
       or exists (select from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
-        where k.id = any(${caseIds}::uuid[]) and ${own}) as is_own`)
+        where k.id = any(${opaqueArray(caseIds, 'uuid')}) and ${own}) as is_own`)
   if (isOwn)
     throw await samePersonError(ctx, detail, act, {
       zh: '本人办件须由其他人员办理。',
