@@ -9,13 +9,14 @@ const code = 'stations'
 
 /** Adds entries for agencies that have none: at the first start, and after departments are added. */
 export async function addMissingStationEntries(ctx: Context): Promise<void> {
+  // With `not exists`, a table that was analysed while empty is scanned again for each inserted row.
   await ctx.query(sql`
     insert into registers.entry (county, id, version, register, organisation_id, path, name, found_by, answers, until_on, by_name)
     select g.county, g.id, 0, ${code}, g.id, g.path, g.name, lower(concat_ws(' ', g.name, a.pinyin, a.initials, g.address, g.phone)),
       jsonb_strip_nulls(jsonb_build_object('name', g.name, 'address', nullif(g.address, ''), 'phone', nullif(g.phone, ''), 'hours', nullif(g.hours, ''))),
       g.closed_on - 1, '行政区划'
-    from agencies.agency g join areas.area a on a.code = g.area_code
-    where not exists (select from registers.entry e where e.county = g.county and e.id = g.id)`)
+    from (select county, id from agencies.agency except select county, id from registers.entry) missing
+    join agencies.agency g on g.id = missing.id join areas.area a on a.code = g.area_code`)
 }
 
 type Before = NonNullable<Parameters<typeof writeEntryVersions>[3][number]['before']>
