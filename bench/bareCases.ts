@@ -1,6 +1,6 @@
 /**
- * Baseline handlers for opening a case at a counter and for taking a step. They run one statement for each statement of the real server,
- * without encryption, authentication, row-level security or projections.
+ * Baseline handlers for opening a case at a counter and for taking a step. They do the real server's reads and writes one statement at a
+ * time, without encryption, authentication, row-level security or projections. The real server combines or skips some of the statements.
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type pg from 'pg'

@@ -121,6 +121,18 @@ describe('a subsidy application', () => {
     ).toBe(404)
   })
 
+  test('a step that reuses the entry id of another case fails with ID_TAKEN and changes nothing', async () => {
+    const open = () => resident.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: applicationBody() })
+    const [first, second, entryId] = [await open(), await open(), randomUUID()]
+    const accept = (caseId: string) => ({
+      params: { organisationId: offices.town, caseId, entryId },
+      body: { step: 'accept', answers: {}, seen: 1 },
+    })
+    await people.town.call(contract.takeStep, accept(first.id))
+    expect(await people.town.refusal(contract.takeStep, accept(second.id))).toMatchObject({ code: 'ID_TAKEN' })
+    expect(await resident.call(contract.getMyCase, { params: { caseId: second.id } })).toEqual(second)
+  })
+
   test('is idempotent when resent, and another case cannot reuse its id', async () => {
     const [params, body] = [{ caseId: randomUUID() }, applicationBody()]
     const first = await resident.call(contract.openMyCase, { params, body })
