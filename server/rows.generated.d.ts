@@ -88,6 +88,10 @@ declare module './platform/db/rows.ts' {
       data: unknown
       at: string
     }
+    'platform.expired_notification': {
+      accountId: string
+      once: string
+    }
     'platform.external_identity': {
       accountId: string
       provider: string

@@ -144,6 +144,8 @@ export const AuditReport = z.object({
   at: Moment,
   /** Rows compared. */
   checked: z.int(),
+  /** Only if the check covered the new rows and a part of the older ones: the number of nights in which all older rows are covered. */
+  cycleNights: z.int().optional(),
   /** Missing or late rows for which the witness's operator has recorded an explanation. */
   explained: z.int(),
   findings: z.array(

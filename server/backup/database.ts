@@ -14,13 +14,16 @@ type Dump = Pick<Manifest, 'migrations' | 'tables' | 'sequences' | 'lastTransact
 /** SQL: the schemas that migrations create. Others, such as an operator's own, are not backed up. */
 const ownSchemas = `select split_part(name, '/', 1) from migration.applied union values ('migration'), ('graphile_worker')`
 
-/** Leaves out generated columns, and the job queue's list of its own migrations, which a restore runs again. */
+/**
+ * Leaves out generated columns, and the job queue's list of its own migrations, which a restore runs again. A partitioned table counts as
+ * one table, because the restored database has other partitions.
+ */
 async function listTables(client: pg.Client) {
   const { rows } = await client.query<{ name: string; columns: string; transactionColumns: string[] | null }>(`
     select format('%I.%I', nspname, relname) as name, string_agg(quote_ident(attname), ', ' order by attnum) as columns,
       array_agg(quote_ident(attname)) filter (where atttypid = 'xid8'::regtype) as "transactionColumns"
     from pg_class c join pg_namespace n on n.oid = relnamespace join pg_attribute on attrelid = c.oid
-    where relkind = 'r' and nspname in (${ownSchemas}) and (nspname, relname) <> ('graphile_worker', 'migrations')
+    where relkind in ('r', 'p') and not relispartition and nspname in (${ownSchemas}) and (nspname, relname) <> ('graphile_worker', 'migrations')
       and attnum > 0 and not attisdropped and attgenerated = '' group by 1 order by 1`)
   return rows
 }
@@ -41,7 +44,7 @@ export async function dumpDatabase(client: pg.Client, folder: string, progress: 
   for (const { name, columns } of sources) {
     const path = `database/${name.replaceAll('"', '')}.gz`
     const target = await createPrivateFile(join(folder, path))
-    const copy = client.query(copyTo(`copy ${name} (${columns}) to stdout`))
+    const copy = client.query(copyTo(`copy (select ${columns} from ${name}) to stdout`))
     await pipeline(copy, createGzip({ level: 1 }), target)
     tables.push({ name, columns, rows: copy.rowCount, ...(await describeFile(folder, path)) })
     progress('数据表 / tables', tables.length, sources.length)

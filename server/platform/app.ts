@@ -34,6 +34,8 @@ import { SmsOutbox } from './notifications/smsOutbox.ts'
 import { createPerformer } from './operations/perform.ts'
 import { type Projection, runProjections } from './events/projections.ts'
 import { Credentials } from './auth/credentials.ts'
+import { addPartitionsJob } from './events/partitions.ts'
+import { expireNotificationsJob } from './notifications/expiry.ts'
 import { keyRotationJob } from './events/keyRotation.ts'
 import { LowPriorityScheduler } from './load/lowPriority.ts'
 import type { Secrets } from './runtime/secrets.ts'
@@ -284,9 +286,11 @@ export async function createApp(options: AppOptions): Promise<App> {
 function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Services): Job[] {
   const digestCursor: DigestCursor = {}
   return [
+    addPartitionsJob,
+    expireNotificationsJob,
     keyRotationJob(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
-    { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify() },
+    { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify('nightly') },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.
     {
       name: 'platform.sendDigests',

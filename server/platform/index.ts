@@ -104,6 +104,7 @@ export {
   sendDigests,
   retractNotifications,
   notifyAll,
+  wasNotifiedSql,
 } from './notifications/notify.ts'
 export {
   catchUp,

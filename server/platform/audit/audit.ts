@@ -56,6 +56,9 @@ export interface AuditPosition {
 
 export const startPosition: AuditPosition = { transaction: '0', id: '00000000-0000-0000-0000-000000000000' }
 
-/** SQL: does row `a` come after this position? */
+/**
+ * SQL: does row `a` come after this position? The first condition skips old partitions, which a row comparison does not. The sub-select
+ * keeps the planner from counting the same bound twice, expecting few rows and sorting all that remain.
+ */
 export const afterPositionSql = ({ transaction, id }: AuditPosition): RawBuilder<boolean> =>
-  sql<boolean>`(a.transaction, a.id) > (${transaction}::xid8, ${id}::uuid)`
+  sql<boolean>`a.transaction >= ${transaction}::xid8 and (a.transaction, a.id) > ((select ${transaction}::xid8), ${id}::uuid)`

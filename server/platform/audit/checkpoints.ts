@@ -17,10 +17,17 @@ const hasValidSignature = ({ number, hash, at, signature, publicKey }: SignedChe
 
 const columns = sql`e.public_key, e.number, encode(e.hash, 'hex') as hash, e.at, encode(e.signature, 'base64') as signature`
 
-/** SQL: all checkpoints of this witness, and the latest one of every other witness. */
-export const requiredCheckpointsSql = (publicKey: string): RawBuilder<SignedCheckpoint> => sql<SignedCheckpoint>`
-  select ${columns} from platform.witness_end e where e.number > 0 and (e.public_key = ${publicKey}
-    or not exists (select from platform.witness_end l where l.public_key = e.public_key and l.number > e.number))`
+/** SQL: the checkpoints of this witness, and the latest one of every other witness, with numbers above `after` and up to `until`. */
+export const requiredCheckpointsSql = (
+  publicKey: string,
+  after: number,
+  until: number,
+): RawBuilder<SignedCheckpoint> => sql<SignedCheckpoint>`
+  select ${columns} from (
+    select * from platform.witness_end where public_key = ${publicKey}
+    union all (select distinct on (public_key) * from platform.witness_end
+      where public_key < ${publicKey} or public_key > ${publicKey} order by public_key, number desc)) e
+  where e.number > ${after} and e.number <= ${until}`
 
 export const filterValidCheckpoints = (checkpoints: readonly SignedCheckpoint[]): SignedCheckpoint[] =>
   checkpoints.filter(hasValidSignature)

@@ -1,4 +1,5 @@
 /** Compares the audit log with the witness's journal, both in commit order. */
+import { z } from 'zod'
 import { encodeRows, Entry, entryBytes, isSealed, type Row } from '#witness'
 import { startPosition, afterPositionSql, type AuditPosition, rowToVerifySql } from './audit.ts'
 import type { Findings } from './findings.ts'
@@ -11,6 +12,20 @@ const maxDelayMilliseconds = 600_000
 const maxEmptyMilliseconds = 30_000
 const pageRows = 8192
 
+/** A place in the journal at which a comparison stopped, with the state that is needed to continue there. */
+export const JournalPosition = z.object({
+  /** Number of a mark, and its bytes in hexadecimal; 0 and empty at the start. */
+  number: z.int().nonnegative(),
+  mark: z.hex(),
+  /** The highest position in commit order up to there, in hexadecimal; empty before the first row. */
+  furthest: z.hex(),
+  /** Milliseconds since 1970. */
+  completeUntil: z.number(),
+})
+export type JournalPosition = z.output<typeof JournalPosition>
+
+export const journalStart: JournalPosition = { number: 0, mark: '', furthest: '', completeUntil: 0 }
+
 export const readRows = <T>(pool: Pool, query: RawBuilder<T>): Promise<T[]> => transact(pool, (ctx) => ctx.query(query), { reads: true })
 
 /** Reads the audit log page by page, encoded as journal entries. */
@@ -18,12 +33,13 @@ class AuditLogReader {
   readonly #pool: Pool
   #page: Buffer = Buffer.alloc(0)
   #index = 0
-  #last: AuditPosition | undefined = startPosition
+  #last: AuditPosition | undefined
   /** The row that comes next; undefined at the end. */
   next: Entry | undefined
 
-  constructor(pool: Pool) {
+  constructor(pool: Pool, after: AuditPosition) {
     this.#pool = pool
+    this.#last = after
   }
 
   /** Moves to the next row. @returns a promise only when the next page must be loaded */
@@ -60,33 +76,45 @@ export class JournalComparison {
   /** Unchanged rows that were uploaded early and have not yet appeared in commit order. */
   readonly #ahead = new Set<string>()
   /** The highest position so far, and the position of the last row. */
-  #furthest: Buffer = Buffer.alloc(0)
-  #last: Buffer = Buffer.alloc(0)
+  #furthest: Buffer
+  #last: Buffer
   /** All rows with an earlier timestamp were already uploaded. */
-  #completeUntil = 0
+  #completeUntil: number
+  /** The last mark that was compared, and its number. */
+  #mark: Buffer
+  #number: number
   /** Journal number of the last row that still exists. */
   #standing = 0
   /** Rows that were compared. */
   checked = 0
 
-  constructor(pool: Pool, findings: Findings) {
+  constructor(pool: Pool, findings: Findings, from: JournalPosition) {
     this.#pool = pool
     this.#findings = findings
-    this.#stored = new AuditLogReader(pool)
+    this.#furthest = Buffer.from(from.furthest, 'hex')
+    this.#last = this.#furthest
+    this.#completeUntil = from.completeUntil
+    this.#mark = Buffer.from(from.mark, 'hex')
+    this.#number = from.number
+    this.#stored = new AuditLogReader(pool, from.furthest === '' ? startPosition : new Entry(this.#furthest, 0))
+  }
+
+  get reached(): JournalPosition {
+    const [mark, furthest] = [this.#mark.toString('hex'), this.#furthest.toString('hex')]
+    return { number: this.#number, mark, furthest, completeUntil: this.#completeUntil }
   }
 
   async begin(): Promise<void> {
     await this.#stored.advance()
   }
 
-  /**
-   * Compares one uploaded batch.
-   * @param previous the mark that closed the previous batch; empty for the first
-   * @param first journal number of the first row
-   */
-  async portion(previous: Buffer, rows: Buffer, mark: Entry, first: number): Promise<void> {
+  /** Compares the next uploaded batch. */
+  async portion(rows: Buffer, mark: Entry): Promise<void> {
     const count = rows.length / entryBytes
-    if (!isSealed(previous, rows, mark)) this.#findings.add('JOURNAL_CHANGED', first + count)
+    const first = this.#number + 1
+    if (!isSealed(this.#mark, rows, mark)) this.#findings.add('JOURNAL_CHANGED', first + count)
+    this.#mark = mark.bytes
+    this.#number = first + count
     if (mark.mark.isAhead) return this.#compareAhead(rows, first)
     const late: NumberedEntry[] = []
     for (let i = 0; i < count; i += 1) {
@@ -105,10 +133,18 @@ export class JournalComparison {
     this.#completeUntil = Math.max(this.#completeUntil, Math.min(completeUntil, receivedAt + maxDelayMilliseconds))
   }
 
+  /** Checks the unmatched rows of a comparison that stops before the journal's end. */
+  finishSlice(): void {
+    for (const row of this.#unknown.values()) this.#findings.add('ROW_INSERTED', null, row)
+    // The next slice starts after this position, and would miss a second row at it.
+    const { next } = this.#stored
+    if (next?.place.equals(this.#furthest) === true) this.#findings.add('ROW_INSERTED', null, next)
+  }
+
   /** Checks unmatched rows and those after the journal's end. @returns the count of recent rows not yet uploaded */
   async finish(): Promise<number> {
     this.#findings.cutOff(this.#standing, Number.POSITIVE_INFINITY)
-    const recent = Date.now() - (this.checked === 0 ? maxEmptyMilliseconds : maxDelayMilliseconds)
+    const recent = Date.now() - (this.#furthest.length === 0 ? maxEmptyMilliseconds : maxDelayMilliseconds)
     let waiting = 0
     for (const row of this.#unknown.values()) {
       if (row.place.compare(this.#last) > 0 && row.at > recent) waiting += 1

@@ -4,7 +4,8 @@
 import type { Logger } from 'pino'
 import type { Pool } from '../db/database.ts'
 import type { Secrets } from '../runtime/secrets.ts'
-import { type AuditReport, verifyAudit } from './verify.ts'
+import { verifyAll, verifyNightly } from './nightly.ts'
+import type { AuditReport } from './verify.ts'
 import { stripPemArmor, type JournalEnd, type Witness } from './witnessClient.ts'
 
 /** Maximum findings stored, and rows listed per finding; `npm run audit:verify` lists more. */
@@ -42,11 +43,11 @@ export class AuditMonitor {
     return { end: this.#signed(end), reports: reports as AuditReport[] }
   }
 
-  /** Starts verification unless it is already running. */
-  verify(): void {
+  /** Starts verification unless it is already running. @param extent `nightly` covers the new rows and a slice of the older ones */
+  verify(extent: 'all' | 'nightly' = 'all'): void {
     if (this.#verifying !== undefined) return
     this.#verifying = { done: 0, of: 0 }
-    void this.#verify()
+    void this.#verify(extent === 'all' ? verifyAll : verifyNightly)
       .catch((error: unknown) => this.#log.error({ error }, 'the audit could not be verified'))
       .finally(() => {
         this.#verifying = undefined
@@ -60,8 +61,8 @@ export class AuditMonitor {
     return { ...end, witnessKey: this.#witness.publicKey ?? '', platformKey: stripPemArmor(publicKey), platformSignature }
   }
 
-  async #verify(): Promise<void> {
-    const report = await verifyAudit(this.#pool, this.#witness, {
+  async #verify(verify: typeof verifyAll): Promise<void> {
+    const report = await verify(this.#pool, this.#witness, {
       restsAsLong: 1,
       progress: (done, of) => {
         this.#verifying = { done, of }

@@ -1,10 +1,12 @@
 /**
  * Checks that the audit table matches its migrations. The database owner can deceive without changing a row: with a policy that hides rows
- * from the auditor's page but not from verification, or with code that suppresses inserts (functionCheck.ts).
+ * from the auditor's page but not from verification, with code that suppresses inserts (functionCheck.ts), or by detaching a partition
+ * (partitionCheck.ts).
  */
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import { listUnexpectedCode } from './functionCheck.ts'
+import { listPartitionFaults, listPartitions } from './partitionCheck.ts'
 
 /** The expected column defaults. */
 const defaults = { at: 'platform.moment()', transaction: 'pg_current_xact_id()' }
@@ -21,10 +23,9 @@ export async function listUnexpectedObjects(ctx: Context): Promise<string[]> {
       select a.attname::text as name, pg_get_expr(d.adbin, d.adrelid) as value
       from pg_attrdef d join pg_attribute a on a.attrelid = d.adrelid and a.attnum = d.adnum where d.adrelid = 'platform.audit'::regclass),
     expected as (select * from unnest(${Object.keys(defaults)}::text[], ${Object.values(defaults)}::text[]) as e(name, value))
-    select 'no ordinary table' as what from audit where relkind <> 'r' or relispartition
+    select 'partitioning' as what from audit where relispartition or pg_get_partkeydef(oid) is distinct from 'RANGE (transaction)'
     union all select 'row-level security' from audit where relrowsecurity
     union all select 'policy ' || polname from pg_policy join audit on polrelid = audit.oid
-    union all select 'inheritance ' || inhparent::regclass || ' > ' || inhrelid::regclass from pg_inherits join audit on audit.oid in (inhparent, inhrelid)
     union all select 'default of ' || name from given full join expected using (name) where given.value is distinct from expected.value
     union all select 'column ' || attname from pg_attribute join audit on attrelid = audit.oid
       where attnum between 1 and ${columns.length} and attname <> (${columns}::text[])[attnum]
@@ -32,5 +33,5 @@ export async function listUnexpectedObjects(ctx: Context): Promise<string[]> {
       where array_to_string(setconfig, ' ') like '%search_path=%' and setdatabase in (0, (select oid from pg_database where datname = current_database()))
         and (setrole = 0 or pg_has_role(r.oid, 'yigongli_app', 'member') or pg_has_role(r.oid, 'yigongli_jobs', 'member'))
     order by what`)
-  return [...rows.map(({ what }) => what), ...(await listUnexpectedCode(ctx))]
+  return [...rows.map(({ what }) => what), ...listPartitionFaults(await listPartitions(ctx)), ...(await listUnexpectedCode(ctx))]
 }

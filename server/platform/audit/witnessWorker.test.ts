@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type pg from 'pg'
 import { pino } from 'pino'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { createTestDatabase, waitForOpenTransactions, type TestDatabase } from '#test-app'
 import { type AuditReport, openPool, type Pool, readSecrets, verifyAudit, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
@@ -127,12 +127,16 @@ describe('verification reports a database object that no migration created:', ()
   const momentBody = `
   select pg_catalog.clock_timestamp() + interval '1 second' * coalesce(nullif(current_setting('app.clock', true), ''), '0')::float8
 `
+  const attachFirstPartition = `do $$ begin
+    execute format('alter table platform.audit attach partition partitions.audit_1 for values from (minvalue) to (%L)',
+      (select substring(pg_get_expr(relpartbound, oid) from '\\d+') from pg_class where oid = 'partitions.audit_2'::regclass));
+    end $$`
   const nothing = `create function public.nothing() returns trigger language plpgsql as 'begin return null; end'`
   test.each([
     ['row-level security', 'alter table platform.audit enable row level security', 'alter table platform.audit disable row level security'],
     ['policy most', 'create policy most on platform.audit using (true)', 'drop policy most on platform.audit'],
     [
-      'function nothing(), trigger nothing on platform.audit',
+      'function nothing(), trigger nothing on platform.audit, trigger nothing on partitions.audit_1, trigger nothing on partitions.audit_2',
       `${nothing}; create trigger nothing before insert on platform.audit for each row execute function public.nothing()`,
       'drop function public.nothing cascade',
     ],
@@ -141,7 +145,18 @@ describe('verification reports a database object that no migration created:', ()
       'create rule nothing as on insert to platform.audit where false do instead nothing',
       'drop rule nothing on platform.audit',
     ],
-    ['inheritance platform.audit > more', 'create table public.more () inherits (platform.audit)', 'drop table public.more'],
+    [
+      'detached partition partitions.audit_1, gap before partition partitions.audit_2',
+      `alter table platform.audit detach partition partitions.audit_1`,
+      attachFirstPartition,
+    ],
+    ['partition public.audit_2', 'alter table partitions.audit_2 set schema public', 'alter table public.audit_2 set schema partitions'],
+    ['partition partitions.audit_1', 'alter table partitions.audit_1 set unlogged', 'alter table partitions.audit_1 set logged'],
+    [
+      'partition partitions.audit_2',
+      'grant update (actor_name) on partitions.audit_2 to yigongli_app',
+      'revoke all on partitions.audit_2 from yigongli_app',
+    ],
     [
       'default of transaction',
       `alter table platform.audit alter transaction set default '7'`,
@@ -211,6 +226,19 @@ describe('the worker and later verifications report', () => {
     await expect.poll(async () => (await verify()).findings.map(({ what }) => what), { timeout: 10_000 }).toEqual(['JOURNAL_REPLACED'])
     await worker.stop()
   })
+})
+
+test('the worker reports a partition that was swapped for a copy with the same name and bounds', { timeout: 60_000 }, async () => {
+  const worker = runWitnessWorker(pool, witness, pino({ enabled: false }), new Metrics(pool))
+  onTestFinished(() => worker.stop())
+  // The first upload follows the first check of the table.
+  await expect.poll(async () => (await witness.end()).number).toBeGreaterThan(0)
+  await owner.query(`do $$
+    declare bound text := (select pg_get_expr(relpartbound, oid) from pg_class where oid = 'partitions.audit_2'::regclass);
+    begin drop table partitions.audit_2; execute 'create table partitions.audit_2 partition of platform.audit ' || bound; end $$`)
+  await expect
+    .poll(async () => (await witness.reports()).reports, { timeout: 30_000 })
+    .toMatchObject([{ findings: [{ what: 'TABLE_CHANGED', strange: ['replaced partition partitions.audit_2'] }] }])
 })
 
 test('an empty journal is reported when the audit log has rows', async () => {

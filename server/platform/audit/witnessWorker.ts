@@ -5,6 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Logger } from 'pino'
 import { tableChangeFindings } from './findings.ts'
+import { listPartitions, listSwappedPartitions } from './partitionCheck.ts'
 import { listUnexpectedObjects } from './tableCheck.ts'
 import { transact } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
@@ -33,6 +34,7 @@ export function runWitnessWorker(pool: Pool, witness: Witness, log: Logger, metr
   let watchedAt = 0
   let lastErrorMessage = ''
   let previousFindingsJson = ''
+  let knownPartitions: Awaited<ReturnType<typeof listPartitions>> = []
   /** The latest known checkpoint, initially from the database. */
   let known: SignedCheckpoint | undefined
   /** The journal's end at the last check, while another worker is uploading. */
@@ -80,7 +82,9 @@ export function runWitnessWorker(pool: Pool, witness: Witness, log: Logger, metr
   }
 
   async function watchTable(): Promise<void> {
-    const findings = tableChangeFindings(await transact(pool, listUnexpectedObjects, { reads: true }))
+    const partitions = await transact(pool, listPartitions, { reads: true })
+    const unexpected = await transact(pool, listUnexpectedObjects, { reads: true })
+    const findings = tableChangeFindings([...unexpected, ...listSwappedPartitions(knownPartitions, partitions)])
     const findingsJson = JSON.stringify(findings)
     if (findings.length > 0 && findingsJson !== previousFindingsJson) {
       log.error({ findings }, 'the database holds something that can hide rows of the audit or keep them from being written')
@@ -89,6 +93,7 @@ export function runWitnessWorker(pool: Pool, witness: Witness, log: Logger, metr
       await witness.report(report)
     }
     previousFindingsJson = findingsJson
+    knownPartitions = partitions
   }
 
   /** Writes a checkpoint to the database and to the log, which is stored elsewhere, so that a replaced journal can be detected. */

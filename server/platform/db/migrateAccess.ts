@@ -45,6 +45,10 @@ async function grantPrivileges(client: pg.Client, schemas: string[]): Promise<vo
     grant insert (county, id, type, node_id, path, subject_id, account_id, post_id, data) on platform.event to yigongli_app, yigongli_jobs;
     grant insert (county, id, operation, account_id, actor_name, post_id, post_role, purpose, subject_id, row_count, post_node_id) on platform.audit
       to yigongli_app, yigongli_jobs`)
+  // A partition does not inherit these restrictions, so the roles must not reach one directly.
+  await client.query(`
+    revoke all on schema partitions from public, yigongli_app, yigongli_jobs;
+    revoke execute on function platform.add_partition from yigongli_app`)
 }
 
 /**

@@ -66,6 +66,7 @@ export const platformTables: TableDefinition[] = [
     sealed: [{ column: 'asked_sealed' }],
   },
   { table: 'platform.notification', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
+  { table: 'platform.expired_notification', placement: 'distributed', by: 'account_id', open: 'keys only; read to notify other users' },
   { table: 'platform.notification_choice', placement: 'distributed', by: 'account_id', open: 'read to notify other users' },
   {
     table: 'platform.push_subscription',

@@ -16,6 +16,7 @@ import { cut } from '#contract/characters'
 import { type Context, onCommit, type Pause } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
+import { opaqueArray } from '../db/rows.ts'
 import { summarizeError } from '../runtime/log.ts'
 import type { Metrics } from '../load/metrics.ts'
 import type { LowPriorityScheduler } from '../load/lowPriority.ts'
@@ -56,9 +57,12 @@ const retryMilliseconds = 2000
 
 type Row = Event & { transaction: string; position: number }
 
+/** SQL: the lowest transaction id that these projections have not passed. Bound each scan by it: a row comparison skips no partition. */
+const lowestCursorSql = (names: readonly string[]) => sql`platform.lowest_cursor(${names}::text[])`
+
 /** SQL: events after the cursor, which is zero before the first step. Sub-selects allow an index seek. */
 const isUnreadSql = (name: string) => sql<boolean>`
-  (e.transaction, e.position) > (
+  e.transaction >= ${lowestCursorSql([name])} and (e.transaction, e.position) > (
     coalesce((select p.transaction from platform.projection p where p.name = ${name}), '0'),
     coalesce((select p.position from platform.projection p where p.name = ${name}), 0))`
 
@@ -67,16 +71,16 @@ const prefixesOf = ({ listens }: Projection) => listens.filter((type) => type.en
 
 /**
  * SQL: the projections that have unread events. It runs first because a read needs no transaction id or lock, and covers all projections to
- * save round trips. It uses `order by`, because with `exists` the planner would scan the table from the start.
+ * save round trips. It compares their cursors with the newest event.
  * @param includeBlocked include events blocked by an open transaction
  */
 const withUnreadEventsSql = (names: readonly string[], includeBlocked = false) => sql<{ name: string }>`
-  select n.name from unnest(${names}::text[]) as n (name) left join platform.projection p on p.name = n.name
-  where (
-    select true from platform.event e
-    where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))
-      ${includeBlocked ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
-    order by e.transaction, e.position limit 1)`
+  with newest as materialized (
+    select e.transaction, e.position from platform.event e
+    where e.transaction >= ${lowestCursorSql(names)} ${includeBlocked ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
+    order by e.transaction desc, e.position desc limit 1)
+  select n.name from newest e, unnest(${opaqueArray(names, 'text')}) as n (name) left join platform.projection p on p.name = n.name
+  where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))`
 
 /**
  * SQL: advances the cursors of projections that listen to none of the next events. Most ignore the frequent event types, and a step for
@@ -85,13 +89,18 @@ const withUnreadEventsSql = (names: readonly string[], includeBlocked = false) =
  */
 function skipIrrelevantEventsSql(projections: readonly Projection[]) {
   const listened = projections.flatMap(({ name, listens }) => listens.map((type) => ({ name, type })))
+  const names = projections.map(({ name }) => name)
   const first = (column: string) => sql`(select ${sql.ref(column)} from own order by transaction, position limit 1)`
+  // The bound on `own` leaves out a cursor that a rebuild has just reset, because the scan below would start after it.
   return sql<{ name: string }>`
-    with own as (select name, transaction, position from platform.projection where name = any(${projections.map(({ name }) => name)}::text[]) for update skip locked),
+    with own as (
+      select name, transaction, position from platform.projection
+      where name = any(${names}::text[]) and transaction >= (select ${lowestCursorSql(names)}) for update skip locked),
     latest as (
       select distinct on (type) * from (
-        select type, transaction, position from platform.event
-        where (transaction, position) > (${first('transaction')}, ${first('position')}) and transaction < pg_snapshot_xmin(pg_current_snapshot())
+        select type, transaction, position from platform.event e
+        where transaction >= ${lowestCursorSql(names)} and (transaction, position) > (${first('transaction')}, ${first('position')})
+          and transaction < pg_snapshot_xmin(pg_current_snapshot())
         order by transaction, position limit ${maxScanned}) e
       order by type, transaction desc, position desc)
     update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now(), failure = null
@@ -128,19 +137,21 @@ export async function stepProjection(pool: Pool, projection: Projection, pause?:
         select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`),
     ])
     if (cursor === undefined) return emptyStep
+    // Written like `afterPositionSql` in ../audit/audit.ts, for the same reasons.
+    const isUnread = sql`
+      e.transaction >= ${cursor.transaction}::xid8 and (e.transaction, e.position) > ((select ${cursor.transaction}::xid8), ${cursor.position}::bigint)`
     // Scan only the index here; rows are loaded below, for matching types only.
     const seen = await ctx.find(sql<{ transaction: string; position: number; count: number }>`
       select transaction::text, position, n::int as count from (
-        select transaction, position, row_number() over (order by transaction, position) as n from platform.event
-        where (transaction, position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
-          and transaction < pg_snapshot_xmin(pg_current_snapshot())
+        select transaction, position, row_number() over (order by transaction, position) as n from platform.event e
+        where ${isUnread} and transaction < pg_snapshot_xmin(pg_current_snapshot())
         order by transaction, position limit ${maxScanned}) e
       order by n desc limit 1`)
     if (seen === undefined) return emptyStep
     const wanted = await ctx.query(sql<Row>`
       select county, id, type, node_id, path, subject_id, account_id, data, at, e.transaction::text, position
       from platform.event e
-      where (e.transaction, e.position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
+      where ${isUnread} and e.transaction <= ${seen.transaction}::xid8
         and (e.transaction, e.position) <= (${seen.transaction}::xid8, ${seen.position}::bigint)
         and (type = any(${projection.listens}::text[]) or type like any(${prefixesOf(projection)}::text[]))
       order by e.transaction, e.position limit ${maxApplied}`)

@@ -15,7 +15,8 @@ import {
   sql,
   transact,
 } from '#platform'
-import { runJobs } from '../events/jobs.ts'
+import { runJobBatch, runJobs } from '../events/jobs.ts'
+import { expireNotificationsJob } from './expiry.ts'
 import { createLogger } from '../runtime/log.ts'
 
 let testApp: TestApp
@@ -44,6 +45,39 @@ const notice = (accountId: string, once: string = randomUUID(), kind = 'meetings
 const deliver = (...notices: Notice[]) => testApp.inside((ctx) => notify(ctx, notices))
 
 beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.notification`)))
+
+describe('expiry', () => {
+  const expire = () => runJobBatch(testApp.app.jobsPool, expireNotificationsJob)
+  const age = (days: number) => owner.query(`update platform.notification set at = at - make_interval(days => $1)`, [days])
+  const storedKeys = async () =>
+    (await owner.query<{ once: string }>('select once from platform.notification order by once')).rows.map(({ once }) => once)
+
+  test('deletes notifications after 400 days, except action requests', async () => {
+    const a = randomUUID()
+    await deliver(notice(a, 'old'), notice(a, 'told', 'assessments.told'), notice(a, 'request', 'cases.toHandle'))
+    await age(2)
+    await deliver(notice(a, 'recent'))
+    await age(399)
+    expect(await expire()).toBeUndefined()
+    expect(await storedKeys()).toEqual(['recent', 'request'])
+  })
+
+  test('keeps a key from being delivered again, until a later notification replaces it', async () => {
+    const [a, b] = [randomUUID(), randomUUID()]
+    await deliver(notice(a, 'lesson:1'), notice(a, 'lesson2'))
+    await age(401)
+    await expire()
+    expect([await deliver(notice(a, 'lesson:1')), await deliver(notice(b, 'lesson:1'))]).toEqual([0, 1])
+    await deliver({ ...notice(a, 'lesson:2'), insteadOf: 'lesson' })
+    expect([await deliver(notice(a, 'lesson:1')), await deliver(notice(a, 'lesson2'))]).toEqual([1, 0])
+  })
+
+  test('works in batches', async () => {
+    await deliver(...Array.from({ length: 5001 }, () => notice(randomUUID())))
+    await age(401)
+    expect([await expire(), await expire(), await storedKeys()]).toEqual(['again', undefined, []])
+  })
+})
 
 describe('a notification', () => {
   test('is delivered once per key and recipient', async () => {

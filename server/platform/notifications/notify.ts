@@ -1,7 +1,7 @@
 /** Notifications: a deduplicated inbox and at most one digest a day, never at night. Users can mute each kind. */
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
-import { sql } from '../db/database.ts'
+import { type RawBuilder, sql } from '../db/database.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import { insert, relation } from '../db/rows.ts'
@@ -47,6 +47,14 @@ export function isOutsideQuietHours(now: Date): boolean {
   return hour >= firstHour && hour < lastHour
 }
 
+/**
+ * SQL: did this account get a notification with this key, even one that has expired? Both tables are read in one snapshot, so a key that
+ * is expiring at this moment is found in one of them.
+ */
+export const wasNotifiedSql = (accountId: RawBuilder<unknown>, once: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`(coalesce(
+  (select true from platform.notification sent where sent.account_id = ${accountId} and sent.once = ${once}),
+  (select true from platform.expired_notification sent where sent.account_id = ${accountId} and sent.once = ${once}), false))`
+
 /** Adds notifications to inboxes unless the recipient muted the kind; idempotent. @returns how many were new */
 export async function notify(ctx: Context, notices: readonly Notice[]): Promise<number> {
   if (notices.length === 0) return 0
@@ -60,21 +68,28 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
     insert into platform.notification (account_id, id, kind, title, body, because, href, once)
     select n.account_id, n.id, n.kind, n.title, n.body, n.because, n.href, n.once from ${relation('platform.notification', withIds)} n
     left join platform.notification_choice c on c.account_id = n.account_id
-    where not (n.kind = any(coalesce(c.muted, '{}')))
+    where not (n.kind = any(coalesce(c.muted, '{}'))) and not ${wasNotifiedSql(sql`n.account_id`, sql`n.once`)}
     on conflict (account_id, once) do nothing returning id`)
   return rows.length
 }
 
-/** Deletes these recipients' notifications with these keys or their sub-keys. @param except sub-keys to keep */
+/**
+ * Deletes these recipients' notifications with these keys or their sub-keys. The keys can then be used again, also those that had expired.
+ * @param except sub-keys to keep
+ */
 export async function deleteNotifications(
   ctx: Context,
   old: readonly Pick<Notice, 'accountId' | 'once'>[],
   except: readonly string[] = [],
 ): Promise<void> {
   if (old.length === 0) return
+  const matches = sql`
+    n.account_id = old.account_id and (n.once = old.once or (starts_with(n.once, old.once || ':') and n.once <> all(${except}::text[])))`
+  // The range lets the index skip the recipient's other expired keys: `;` follows `:`.
   await ctx.query(sql`
-    delete from platform.notification n using ${relation('platform.notification', old)} old
-    where n.account_id = old.account_id and (n.once = old.once or (starts_with(n.once, old.once || ':') and n.once <> all(${except}::text[])))`)
+    with old as (select account_id, once from ${relation('platform.notification', old)} given),
+    expired as (delete from platform.expired_notification n using old where ${matches} and n.once >= old.once and n.once < old.once || ';')
+    delete from platform.notification n using old where ${matches}`)
 }
 
 /** Puts the same notification into the inbox of each of these people. */

@@ -43,7 +43,7 @@ export async function summariseTables(url: string): Promise<Record<string, { row
     url,
     `select format('select %L as table, count(*)::int as rows, md5(string_agg(md5(t.*::text), %L order by md5(t.*::text))) as hash from %s t',
        oid::regclass, '', oid::regclass) as text
-     from pg_class where relkind = 'r' and relnamespace in (${ownSchemas})`,
+     from pg_class where relkind in ('r', 'p') and not relispartition and relnamespace in (${ownSchemas})`,
   )
   const tables = await query<{ table: string; rows: number; hash: string | null }>(url, selects.map(({ text }) => text).join(' union all '))
   return Object.fromEntries(tables.map(({ table, ...summary }) => [table, summary]))

@@ -3,7 +3,18 @@ import { smsContent } from '#contract/administration/smsTemplates'
 import { incidentLevels } from '#contract/command/alarms'
 import { incidentCategories } from '#contract/command/incidents'
 import { findOnDuty } from '#modules/command/roster'
-import { addJob, type Context, type Job, listPostHolders, type LocalizedText, notifyAll, sendUrgently, type Services, sql } from '#platform'
+import {
+  addJob,
+  type Context,
+  type Job,
+  listPostHolders,
+  type LocalizedText,
+  notifyAll,
+  sendUrgently,
+  type Services,
+  sql,
+  wasNotifiedSql,
+} from '#platform'
 import type { StoredIncident } from './incident.ts'
 import { staffRoles } from './units.ts'
 
@@ -24,7 +35,7 @@ export interface Page {
 export async function page(ctx: Context, services: Services, accountIds: readonly string[], { smsName, ...notice }: Page): Promise<void> {
   const recipients = await ctx.query(sql<{ id: string; phoneSealed: Buffer | null }>`
     select id, phone_sealed from platform.account a where id = any(${accountIds}::uuid[]) and closed_at is null
-      and not exists (select from platform.notification n where n.account_id = a.id and n.once = ${notice.once})`)
+      and not ${wasNotifiedSql(sql`a.id`, sql`${notice.once}`)}`)
   if (recipients.length === 0) return
   const ids = recipients.map(({ id }) => id)
   await notifyAll(ctx, ids, {

@@ -123,12 +123,12 @@ export async function countDutiesByState(ctx: Context, node: Node, on: string | 
 export const measures: readonly MeasureSource[] = [
   {
     span: 'month',
-    rows: (among) => sql`
+    rows: (among, since) => sql`
       select d.county, d.organisation_id, to_char(d.period_end, 'YYYY-MM') as period, m.measure, count(*) as value
       from duties.duty d
       join (values ('dutiesMet', ${dutyGroups.DONE}::text[]), ('dutiesDue', ${dutyGroups.OPEN}::text[]), ('dutiesMissed', array['MISSED'])) m(measure, states)
         on d.state = any(m.states)
-      where d.period <> '-' and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}
+      where d.period <> '-' and d.period_end >= ${since} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}
       group by 1, 2, 3, 4`,
   },
   {

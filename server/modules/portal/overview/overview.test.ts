@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putChange } from '#contract/directory/organisations'
 import { getOverview, listHappenings } from '#contract/portal/overview'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { type Context, rebuildProjection, sql } from '#platform'
+import { type Context, rebuildProjection, sql, transact } from '#platform'
 import { withApproval } from '../../../test/approvals.ts'
 import { addDays, dayOf } from '#rules'
 import { beginThemeDay, earlierToday, holdThemeDay } from '../../../test/gathering.ts'
 import { reconcile } from './reconcile.ts'
-import { findDrift } from './index.ts'
+import { type Drift, findDrift } from './index.ts'
 import { rollupsProjection } from './projection.ts'
 import { seed } from './demo/seed.ts'
 
@@ -295,6 +295,37 @@ describe('reconciliation', () => {
     expect(await drift()).toEqual([])
     expect(await loggedDrift()).toHaveLength(before.length + (repaired?.length ?? 0))
     expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
+  })
+
+  test('checks recent periods every night, and each older row once in a cycle', async () => {
+    const branches = ['甲村党支部', '乙村党支部', '丙村党支部'].map((name) => testApp.node(name).id)
+    const town = testApp.node('甲镇党委')
+    // Twelve older months make a cycle of four nights. Without a measure, these own counts add nothing to the sums.
+    await testApp.inside(async (ctx) => {
+      await ctx.query(sql`
+        insert into overview.own (county, organisation_id, period, numbers)
+        select ${town.county}, ${town.id}, '2001-' || to_char(n, 'FM00'), '{}' from generate_series(1, 12) n`)
+      await ctx.query(sql`
+        insert into overview.own (county, organisation_id, period, numbers)
+        select county, organisation_id, '2001-01', '{"gatherings": 1}' from overview.place where organisation_id = any(${branches}::uuid[]) and until is null`)
+      await ctx.query(
+        sql`update overview.own set numbers = numbers || '{"members": 99}' where organisation_id = ${branches[0]} and period = 'now'`,
+      )
+    })
+    const keysOf = (rows: Drift[] = []) => rows.map(({ what, organisationId, period }) => `${period} ${what} ${organisationId}`).toSorted()
+    const all = keysOf(await drift())
+    const nights: string[][] = []
+    for (let night = 0; night < 4; night += 1) {
+      const now = new Date(`${month}-1${night}T03:20:00+08:00`)
+      nights.push(keysOf(await transact(testApp.app.jobsPool, (ctx) => findDrift(ctx, 'nightly'), { now })))
+    }
+    const isOlder = (key: string) => key.startsWith('2001')
+    expect(all.filter((key) => key.startsWith('2001-01 own'))).toHaveLength(3)
+    expect(all).toContain(`2001-01 sum ${town.id}`)
+    expect(nights.flat().filter(isOlder).toSorted()).toEqual(all.filter(isOlder))
+    for (const found of nights) expect(found).toContain(`now own ${branches[0]}`)
+    await testApp.inside((ctx) => reconcile(ctx))
+    expect(await drift()).toEqual([])
   })
 
   test('does not report unprocessed events as drift', async () => {

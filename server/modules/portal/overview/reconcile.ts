@@ -11,6 +11,7 @@ import {
   unreadEvents,
   forEachItem,
 } from '#platform'
+import { type DriftExtent, type DriftRange, getDriftRange } from './driftRange.ts'
 import { nodesInCounty, placesExpected, placesOfCases } from './places.ts'
 import { firstRetainedDay, expectedCounts, rollupsName, groupMeasures } from './records.ts'
 import { recomputeSums, raiseWorkMem, syncAncestors, recountRollups, expectedSums, type OrganisationPeriod } from './rollups.ts'
@@ -39,24 +40,36 @@ async function countiesOf(ctx: Context): Promise<string[]> {
   return rows.map(({ county }) => county)
 }
 
-function driftIn(ctx: Context, county: string): Promise<Drift[]> {
-  const expected = expectedCounts(ctx, ['now', 'month', 'day'], nodesInCounty(county))
-  return ctx.query(selectDifferences('own', sql`select * from overview.own where county = ${county}`, expected, firstRetainedDay(ctx)))
+/** Compares the own counts of a county's nodes. */
+async function driftIn(ctx: Context, county: string, range: DriftRange): Promise<Drift[]> {
+  const { firstRecentMonth, recentPeriods, includesNode } = range
+  const compare = (stored: RawBuilder<unknown>, expected: RawBuilder<unknown>) =>
+    ctx.query(
+      selectDifferences('own', sql`select * from overview.own where county = ${county} and ${stored}`, expected, firstRetainedDay(ctx)),
+    )
+  const recent = await compare(
+    sql`period = any(${recentPeriods}::text[])`,
+    sql`select * from (${expectedCounts(ctx, ['now', 'month', 'day'], nodesInCounty(county), firstRecentMonth)}) e where period >= ${firstRecentMonth}`,
+  )
+  if (includesNode === undefined) return recent
+  const { ids } = await ctx.get(sql<{ ids: string[] }>`
+    select array(select id from (${nodesInCounty(county)}) n (county, id) where ${includesNode(sql`id`)}) as ids`)
+  if (ids.length === 0) return recent
+  const nodes = sql`select ${county}::text as county, organisation_id from unnest(${ids}::uuid[]) as n (organisation_id)`
+  const older = await compare(
+    sql`organisation_id = any(${ids}::uuid[]) and period < ${firstRecentMonth}`,
+    sql`select * from (${expectedCounts(ctx, ['month'], nodes)}) e where period < ${firstRecentMonth}`,
+  )
+  return [...recent, ...older]
 }
 
-async function ownDrift(ctx: Context): Promise<Drift[]> {
+async function ownDrift(ctx: Context, range: DriftRange): Promise<Drift[]> {
   const found: Drift[][] = []
-  for (const county of await countiesOf(ctx)) found.push(await driftIn(ctx, county))
+  for (const county of await countiesOf(ctx)) found.push(await driftIn(ctx, county, range))
   return found.flat()
 }
 
-/** @param among these periods only, undefined for all */
-async function sumDrift(ctx: Context, among?: readonly string[]): Promise<Drift[]> {
-  const periods =
-    among ??
-    (await ctx.query(sql<{ period: string }>`select period from overview.own union select period from overview.rollup order by 1`)).map(
-      (row) => row.period,
-    )
+async function sumDrift(ctx: Context, periods: readonly string[]): Promise<Drift[]> {
   const found: Drift[] = []
   for (const period of periods) {
     const stored = groupMeasures(sql`select * from overview.rollup where period = ${period}`)
@@ -90,14 +103,15 @@ async function findLaggingIds(
 }
 
 /**
- * Finds all rows that differ from the records, except those explained by unprocessed events. Takes minutes at full size.
+ * Finds the rows that differ from the records, except those explained by unprocessed events. Takes minutes at full size.
  * @returns undefined if the projection lags too much
  */
-export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
+export async function findDrift(ctx: Context, extent: DriftExtent = 'all'): Promise<Drift[] | undefined> {
   await raiseWorkMem(ctx)
+  const range = await getDriftRange(ctx, extent)
   // Read the unprocessed events last, so that they include any write made during the comparison.
-  const found = [...(await placeDrift(ctx)), ...(await ownDrift(ctx))]
-  const sums = await sumDrift(ctx)
+  const found = [...(await placeDrift(ctx)), ...(await ownDrift(ctx, range))]
+  const sums = await sumDrift(ctx, [...range.olderMonths, ...range.recentPeriods])
   const unread = await unreadEvents(ctx, rollupsName, maxUnreadEvents + 1)
   if (unread.length > maxUnreadEvents) return undefined
   const lagging = await findLaggingIds(ctx, unread)
@@ -108,8 +122,8 @@ export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
  * Finds drift and repairs it while holding the projection's lock.
  * @returns the repaired rows, or undefined if the projection lags too much
  */
-export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
-  const candidates = await findDrift(ctx)
+export async function reconcile(ctx: Context, extent: DriftExtent = 'all'): Promise<Drift[] | undefined> {
+  const candidates = await findDrift(ctx, extent)
   if (candidates === undefined || candidates.length === 0) return candidates
   await lockProjection(ctx, rollupsName)
   const lagging = await findLaggingIds(ctx, await unreadEvents(ctx, rollupsName, maxUnreadEvents))
@@ -154,7 +168,7 @@ const backfillJob: Job = {
   async steps(within) {
     const counties = (await within(countiesOf)).map((id) => ({ id }))
     await forEachItem(within, counties, async ({ id: county }) => {
-      const missing = await within((ctx) => driftIn(ctx, county))
+      const missing = await within(async (ctx) => driftIn(ctx, county, await getDriftRange(ctx, 'all')))
       const places = [...Map.groupBy(missing, ({ organisationId }) => organisationId).values()]
       for (let from = 0; from < places.length; from += nodesPerBatch) {
         await within(async (ctx) => {
@@ -172,7 +186,7 @@ export const jobs = ({ metrics, log }: Services): Job[] => [
     // 03:20 in Asia/Shanghai.
     cron: '20 19 * * *',
     async work(ctx) {
-      const repaired = await reconcile(ctx)
+      const repaired = await reconcile(ctx, 'nightly')
       if (repaired === undefined) log.warn('rollups are too far behind to be reconciled')
       else if (repaired.length > 0) {
         metrics.drift(repaired.length)

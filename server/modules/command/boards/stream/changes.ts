@@ -29,7 +29,8 @@ export async function readChanges(ctx: Context, before: ChangeCursor | undefined
         where e.transaction >= pg_snapshot_xmin(${since}) and not pg_visible_in_snapshot(e.transaction, ${since})
           and split_part(e.type, '.', 1) in ('incidents', 'warnings', 'jurisdictions')) as alarms,
       array(select distinct ${countyPrefixSql} from platform.event e
-        where (e.transaction, e.position) > (${before?.transaction ?? null}::xid8, ${before?.position ?? 0}::bigint)
+        where e.transaction between ${before?.transaction ?? null}::xid8 and p.transaction
+          and (e.transaction, e.position) > (${before?.transaction ?? null}::xid8, ${before?.position ?? 0}::bigint)
           and (e.transaction, e.position) <= (p.transaction, p.position)) as rollups
     from (select) one left join platform.projection p on p.name = ${rollupsName}`)
   return { cursor, alarms, rollups }

@@ -86,7 +86,7 @@ function WitnessStatus({ witness }: { witness: Witness }) {
 function VerificationReport({ report }: { report: Report }) {
   const t = useT()
   const language = useLanguage()
-  const { at, checked, explained, findings } = report
+  const { at, checked, cycleNights, explained, findings } = report
   return (
     <article className="witness-report">
       <p>
@@ -100,6 +100,7 @@ function VerificationReport({ report }: { report: Report }) {
           </span>
         </StatusBadge>
       </p>
+      {cycleNights !== undefined && <p className="quiet">{t('console.audit.partial', { nights: cycleNights })}</p>}
       {explained > 0 && <p className="quiet">{t('console.audit.explained', { count: explained })}</p>}
       {findings.map((finding) => (
         <details className="inset" key={`${finding.what} ${finding.from}`}>
