@@ -49,7 +49,7 @@ async function run(load: LoadOptions): Promise<LoadResult> {
   }
   await Promise.all(
     Array.from({ length: load.connections }, async () => {
-      const socket = await openSocket(load.port)
+      const socket = await openSocket(load.port, load.host)
       for (let at = performance.now(); at < end; at = performance.now()) {
         const start = due()
         if (start >= end) break

@@ -13,4 +13,16 @@ export class Journal {
   readonly wrong: string[] = []
   acknowledged = 0
   retries = 0
+  /** Responses with status 503. */
+  unavailable = 0
+  /** The longest time between two acknowledgements, in milliseconds. Set it to 0 to start a new measurement. */
+  longestPause = 0
+  #acknowledgedAt: number | undefined
+
+  acknowledge(): void {
+    const now = performance.now()
+    this.acknowledged += 1
+    this.longestPause = Math.max(this.longestPause, now - (this.#acknowledgedAt ?? now))
+    this.#acknowledgedAt = now
+  }
 }

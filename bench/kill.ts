@@ -3,22 +3,20 @@
  * retry with the same ids. Exits with 1 unless every acknowledged write is stored once and no write is partial.
  */
 import { setTimeout as pause } from 'node:timers/promises'
-import { createHookRegistry, openPool, readSecrets, rebuildProjection, sql, transact, withHooks, Witness } from '#platform'
+import { readSecrets, Witness } from '#platform'
 import { modules } from '../server/modules.ts'
 import { startWitness } from '../server/witness.ts'
 import { type ConsistencyResult, checkConsistency } from './consistencyChecks.ts'
-import { addCallers } from './callers.ts'
 import { RetryingClient } from './retryingClient.ts'
-import { type Branch, runWorkload, type WorkloadData } from './workload.ts'
+import { runWorkload } from './workload.ts'
+import { prepareWorkload } from './workloadData.ts'
 import { Journal } from './journal.ts'
 import { listChildPids, getPostmasterPid } from './cpuTime.ts'
 import { createBenchEnvironment } from './environment.ts'
-import { buildProvince } from './province.ts'
 import { startServer } from './server.ts'
 import { describeMachine, formatNumber, formatTable } from './table.ts'
 
 const clients = 24
-const openRounds = 40
 const killTargets = ['server', 'PostgreSQL', 'a connection', 'server and PostgreSQL'] as const
 
 const rounds = Number(process.argv[2] ?? 50)
@@ -28,11 +26,11 @@ const journal = new Journal()
 const killCounts = new Map<string, number>()
 
 const environment = await createBenchEnvironment()
-const workloadData = await prepare()
+const workloadData = await prepareWorkload(environment)
 let server = await startServer(environment.dataDir, environment.url)
 const { port } = server
 const stopping = new AbortController()
-const client = new RetryingClient(journal, port, stopping.signal)
+const client = new RetryingClient(journal, `http://127.0.0.1:${port}`, stopping.signal)
 const workloads = Array.from({ length: clients }, () => runWorkload(client, workloadData, journal, stopping.signal))
 
 try {
@@ -64,40 +62,6 @@ async function runChecks(): Promise<ConsistencyResult[]> {
   } finally {
     await witness.stop()
   }
-}
-
-/** Builds a small province, with rollups and duties as after a first start. */
-async function prepare(): Promise<WorkloadData> {
-  await buildProvince(environment.url, { branches: 40, members: 800, gatherings: 400 })
-  const { rows } = await addCallers(environment, { members: 800, rounds: openRounds })
-  const pool = withHooks(openPool(environment.url, 'jobs', 1, 600_000), createHookRegistry(modules))
-  for (const projection of projections.filter(({ refills }) => refills === true)) await rebuildProjection(pool, projection)
-  await pool.end()
-  return {
-    rounds: openRounds,
-    branches: await listBranches(),
-    callers: rows.map(([organisationId = '', branch = '', memberId = '', token = '']) => ({
-      organisationId,
-      branch,
-      memberId,
-      token,
-      device: memberId,
-    })),
-  }
-}
-
-async function listBranches(): Promise<Branch[]> {
-  const pool = openPool(environment.url, 'owner', 1)
-  const rows = await transact(pool, (ctx) =>
-    ctx.query(sql<{ organisationId: string; role: string; token: string; device: string }>`
-      select organisation_id as "organisationId", role, token, account_id as device from bench.leader where role in ('BRANCH_SECRETARY', 'RECORDER')`),
-  )
-  await pool.end()
-  return [...Map.groupBy(rows, (row) => row.organisationId)].flatMap(([organisationId, leaders]) => {
-    const secretary = leaders.find((leader) => leader.role === 'BRANCH_SECRETARY')
-    const recorder = leaders.find((leader) => leader.role === 'RECORDER')
-    return secretary === undefined || recorder === undefined ? [] : [{ organisationId, secretary, recorder }]
-  })
 }
 
 async function kill(kind: (typeof killTargets)[number]): Promise<void> {

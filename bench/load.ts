@@ -7,6 +7,8 @@ export type TemplateRows = string[][]
 
 export interface LoadOptions {
   port: number
+  /** Default: 127.0.0.1. */
+  host?: string
   /** The raw HTTP request. `{0}` … are filled from the row. `{r}` is the round, which increases after each pass through all rows. */
   template: string
   connections: number

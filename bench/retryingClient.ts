@@ -18,14 +18,16 @@ export class RetryingClient {
   readonly #base: string
   readonly #stopping: AbortSignal
 
-  constructor(journal: Journal, port: number, stopping: AbortSignal) {
+  /** @param origin such as `http://127.0.0.1:8080` */
+  constructor(journal: Journal, origin: string, stopping: AbortSignal) {
     this.#journal = journal
-    this.#base = `http://127.0.0.1:${port}/api`
+    this.#base = `${origin}/api`
     this.#stopping = stopping
   }
 
   /**
    * Sends the request, and retries after a network error, 429 or 5xx.
+   * @param body JSON, or a file's bytes
    * @returns undefined if the test ends first; the outcome is then unknown
    */
   async ask(person: Credentials, method: 'GET' | 'PUT', path: string, body?: unknown): Promise<ClientResponse | undefined> {
@@ -33,9 +35,10 @@ export class RetryingClient {
       if (attempt > 0) this.#journal.retries += 1
       const response = await this.#once(person, method, path, body)
       if (response !== undefined && response.status < 500 && response.status !== 429) {
-        if (response.status < 300) this.#journal.acknowledged += 1
+        if (response.status < 300) this.#journal.acknowledge()
         return response
       }
+      if (response?.status === 503) this.#journal.unavailable += 1
       // 503 is expected while a service is down. Any other 5xx is a bug, whichever process was killed.
       if (response !== undefined && response.status !== 503 && response.status !== 429)
         this.#journal.wrong.push(`${method} ${path}: ${response.status} ${response.code ?? ''}`)
@@ -45,16 +48,17 @@ export class RetryingClient {
   }
 
   async #once({ token, device }: Credentials, method: string, path: string, body: unknown): Promise<ClientResponse | undefined> {
+    const isFile = Buffer.isBuffer(body)
     try {
       const response = await fetch(`${this.#base}${path}`, {
         method,
         headers: {
           cookie: `yigongli=${token}`,
           'x-device-id': device,
-          ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+          ...(body === undefined ? {} : { 'content-type': isFile ? 'application/octet-stream' : 'application/json' }),
         },
-        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-        signal: AbortSignal.timeout(10_000),
+        ...(body === undefined ? {} : { body: isFile ? new Uint8Array(body) : JSON.stringify(body) }),
+        signal: AbortSignal.timeout(40_000),
       })
       const json = (await response.json()) as Record<string, unknown>
       return { status: response.status, code: typeof json['code'] === 'string' ? json['code'] : undefined, body: json }

@@ -65,7 +65,8 @@ export function residentMegabytes({ process: child }: RunningServer): number {
   return Math.round(Number(kilobytes ?? 0) / 1024)
 }
 
-async function writeEmptyPages(dataDir: string): Promise<string> {
+/** Writes an empty page for each web app. @returns a folder for `WEB_DIST` */
+export async function writeEmptyPages(dataDir: string): Promise<string> {
   const dist = join(dataDir, 'pages')
   for (const webApp of webApps) {
     await mkdir(join(dist, webApp), { recursive: true })

@@ -11,10 +11,15 @@ const gathering = `00000000-0000-7000-9{r}-${callerColumns.own}`
 const segment = `00000000-0000-7000-a{r}-${callerColumns.own}`
 const choices = { muted: ['meetings.leave'], digest: true }
 
-const plan = buildRequest('PUT', `/api/organisations/${callerColumns.organisation}/gatherings/${gathering}`, secretaryHeaders, {
-  ...planned,
-  segments: [{ id: segment, kind: 'THEME_DAY' }],
-})
+export const planTemplate = buildRequest(
+  'PUT',
+  `/api/organisations/${callerColumns.organisation}/gatherings/${gathering}`,
+  secretaryHeaders,
+  {
+    ...planned,
+    segments: [{ id: segment, kind: 'THEME_DAY' }],
+  },
+)
 const baselinePlanPath = `${callerColumns.county}/${gathering}/${callerColumns.organisation}/${callerColumns.path}/${callerColumns.secretaryDevice}`
 
 /** Each operation with its request to the real server and to the baseline. */
@@ -31,12 +36,12 @@ const operations: [name: string, ours: string, bare: string][] = [
   ],
   [
     'write: plan a gathering, against the same statements one by one',
-    plan,
+    planTemplate,
     buildRequest('PUT', `/gathering-alike/${baselinePlanPath}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
   ],
   [
     'write: plan a gathering, against its inserts alone in one statement',
-    plan,
+    planTemplate,
     buildRequest('PUT', `/gathering/${baselinePlanPath}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
   ],
   [

@@ -1,9 +1,9 @@
 /** A minimal HTTP client on a raw socket, one request at a time. On two cores, a full client would use as much CPU as the server. */
 import { connect, type Socket } from 'node:net'
 
-export function openSocket(port: number): Promise<Socket> {
+export function openSocket(port: number, host = '127.0.0.1'): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const socket = connect(port, '127.0.0.1', () => resolve(socket.setNoDelay(true)))
+    const socket = connect(port, host, () => resolve(socket.setNoDelay(true)))
     socket.once('error', reject)
   })
 }

@@ -1,5 +1,6 @@
 /** The workload of the kill test: clients sign in to gatherings, register members, and take gatherings from planning to confirmation. */
 import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { checkCharacter } from '#rules'
 import { gatheringIdFor } from './callers.ts'
 import type { ClientResponse, RetryingClient, Credentials } from './retryingClient.ts'
@@ -31,8 +32,15 @@ const pickRandom = <T>(of: readonly T[]): T => of[Math.floor(Math.random() * of.
 const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 60_000).toISOString()
 
 /** Performs random actions, one at a time, until `stopping` is aborted. */
-export async function runWorkload(client: RetryingClient, data: WorkloadData, journal: Journal, stopping: AbortSignal): Promise<void> {
+export async function runWorkload(
+  client: RetryingClient,
+  data: WorkloadData,
+  journal: Journal,
+  stopping: AbortSignal,
+  restMilliseconds = 0,
+): Promise<void> {
   while (!stopping.aborted) {
+    if (restMilliseconds > 0) await sleep(restMilliseconds)
     const roll = Math.random()
     if (roll < 0.8) await signIn(client, data, journal)
     else if (roll < 0.92) await registerMember(client, pickRandom(data.branches), journal)
@@ -72,7 +80,8 @@ function fakeIdentityNumber(): string {
   return `${digits}${checkCharacter(digits)}`
 }
 
-async function registerMember(client: RetryingClient, { organisationId, secretary }: Branch, journal: Journal): Promise<void> {
+/** Registers a member, and adds them to the journal if that is acknowledged. */
+export async function registerMember(client: RetryingClient, { organisationId, secretary }: Branch, journal: Journal): Promise<void> {
   const id = randomUUID()
   const name = pickRandom(['张建国', '李秀英', '王阿文', '杨小梅'])
   const response = await client.ask(secretary, 'PUT', `/organisations/${organisationId}/members/${id}`, {

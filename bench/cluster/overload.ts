@@ -1,0 +1,55 @@
+/**
+ * `npm run bench:overload`: finds a local cluster's peak throughput, then offers it three times that. Each round measures both, so that
+ * their ratio does not depend on the machine. The generator shares the cores with the whole cluster.
+ */
+import { addCallers } from '../callers.ts'
+import { signInTemplate } from '../checkins.ts'
+import { median } from '../comparison.ts'
+import { LoadGenerator, type LoadResult } from '../load.ts'
+import { buildProvince } from '../province.ts'
+import { planTemplate } from '../simple.ts'
+import { describeMachine, formatMs, formatNumber, formatRatio, formatTable } from '../table.ts'
+import { withTestCluster } from './testCluster.ts'
+
+const [rounds, seconds, factor] = [3, 12, 3]
+/** Enough for the offered rate while requests wait in the proxy's queue. */
+const overloadConnections = 8000
+
+await withTestCluster(async ({ cluster, environment }) => {
+  await buildProvince(environment.url, { branches: 1000, members: 20_000, gatherings: 1000 })
+  const { rows: callers } = await addCallers(environment, { members: 20_000, rounds: 16 })
+  await cluster.startPlatform()
+  const generator = new LoadGenerator()
+  await generator.give(callers)
+  const rows: string[][] = []
+  const statuses = new Set<string>()
+  for (const [name, template] of Object.entries({ 'plan a meeting': planTemplate, 'check in': signInTemplate })) {
+    let from = 0
+    const run = async (connections: number, perSecond?: number): Promise<LoadResult> => {
+      const target = { host: cluster.settings.APP_HOSTS[0] ?? '', port: 8080, template, seconds, round: 0, from }
+      const result = await generator.run({ ...target, connections, ...(perSecond === undefined ? {} : { perSecond }) })
+      from = result.next
+      for (const status of Object.keys(result.statuses)) statuses.add(status)
+      return result
+    }
+    await run(64)
+    const measured: { peak: LoadResult; overloaded: LoadResult }[] = []
+    for (let round = 0; round < rounds; round += 1) {
+      const peak = await run(128)
+      measured.push({ peak, overloaded: await run(overloadConnections, factor * peak.perSecond) })
+    }
+    const of = (select: (round: (typeof measured)[number]) => number) => median(measured.map(select))
+    rows.push([
+      name,
+      formatNumber(of(({ peak }) => peak.perSecond)),
+      formatRatio(of(({ peak, overloaded }) => (overloaded.next - peak.next) / seconds / peak.perSecond)),
+      formatNumber(of(({ overloaded }) => overloaded.perSecond)),
+      formatRatio(of(({ peak, overloaded }) => overloaded.perSecond / peak.perSecond)),
+      formatMs(of(({ overloaded }) => overloaded.p99)),
+    ])
+  }
+  generator.stop()
+  console.log(`${describeMachine()}\n\n${formatTable(['', 'peak a second', 'offered', 'served a second', 'of the peak', 'p99'], rows)}`)
+  console.log(`\nStatuses: ${[...statuses].join(', ')}`)
+  return [...statuses].every((status) => status === '200' || status === '503')
+})

@@ -1,0 +1,44 @@
+/** The data of the kill test and the cluster test. */
+import { createHookRegistry, openPool, rebuildProjection, sql, transact, withHooks } from '#platform'
+import { modules } from '../server/modules.ts'
+import { addCallers } from './callers.ts'
+import type { BenchEnvironment } from './environment.ts'
+import { buildProvince } from './province.ts'
+import type { Branch, WorkloadData } from './workload.ts'
+
+const openRounds = 40
+
+/** Builds a small province, with rollups and duties as after a first start. */
+export async function prepareWorkload(environment: Pick<BenchEnvironment, 'url' | 'dataDir'>): Promise<WorkloadData> {
+  await buildProvince(environment.url, { branches: 40, members: 800, gatherings: 400 })
+  const { rows } = await addCallers(environment, { members: 800, rounds: openRounds })
+  const pool = withHooks(openPool(environment.url, 'owner', 1, 600_000), createHookRegistry(modules))
+  for (const projection of modules.flatMap(({ projections = [] }) => projections))
+    if (projection.refills === true) await rebuildProjection(pool, projection)
+  await pool.end()
+  return {
+    rounds: openRounds,
+    branches: await listBranches(environment.url),
+    callers: rows.map(([organisationId = '', branch = '', memberId = '', token = '']) => ({
+      organisationId,
+      branch,
+      memberId,
+      token,
+      device: memberId,
+    })),
+  }
+}
+
+async function listBranches(url: string): Promise<Branch[]> {
+  const pool = openPool(url, 'owner', 1)
+  const rows = await transact(pool, (ctx) =>
+    ctx.query(sql<{ organisationId: string; role: string; token: string; device: string }>`
+      select organisation_id as "organisationId", role, token, account_id as device from bench.leader where role in ('BRANCH_SECRETARY', 'RECORDER')`),
+  )
+  await pool.end()
+  return [...Map.groupBy(rows, (row) => row.organisationId)].flatMap(([organisationId, leaders]) => {
+    const secretary = leaders.find((leader) => leader.role === 'BRANCH_SECRETARY')
+    const recorder = leaders.find((leader) => leader.role === 'RECORDER')
+    return secretary === undefined || recorder === undefined ? [] : [{ organisationId, secretary, recorder }]
+  })
+}

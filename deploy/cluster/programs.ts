@@ -1,0 +1,37 @@
+/** The programs that a cluster needs. */
+import { existsSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+
+/** Debian's pgBackRest and Patroni work with Debian's PostgreSQL, so that one comes first. */
+export const programPath = ['/usr/lib/postgresql/15/bin', process.env['PATH'] ?? '', '/usr/sbin'].join(delimiter)
+
+const debianPackages = {
+  '/usr/lib/postgresql/15/bin/postgres': 'postgresql-15',
+  patroni: 'patroni',
+  '/usr/lib/python3/dist-packages/etcd': 'python3-etcd',
+  etcd: 'etcd-server',
+  etcdctl: 'etcd-client',
+  haproxy: 'haproxy',
+  pgbackrest: 'pgbackrest',
+  janus: 'janus',
+  prometheus: 'prometheus',
+}
+
+/** @param program a name on the PATH, or an absolute path */
+export const isInstalled = (program: string): boolean =>
+  program.startsWith('/') ? existsSync(program) : programPath.split(delimiter).some((folder) => existsSync(join(folder, program)))
+
+/** @throws Error with the commands that install all missing programs */
+export function assertProgramsInstalled(): void {
+  const missing = Object.entries(debianPackages).flatMap(([program, name]) => (isInstalled(program) ? [] : [name]))
+  const remedies = [
+    ...(missing.length === 0 ? [] : [`sudo apt install --no-install-recommends ${missing.join(' ')}`]),
+    ...(isInstalled('weed')
+      ? []
+      : ['micromamba create -p ~/seaweedfs -c conda-forge seaweedfs && export PATH="$PATH:$HOME/seaweedfs/bin"   # SeaweedFS: weed']),
+  ]
+  if (remedies.length > 0)
+    throw new Error(
+      `缺少集群所需的程序，请在 Debian 12 上安装 / programs are missing; on Debian 12, install them with:\n  ${remedies.join('\n  ')}`,
+    )
+}
