@@ -118,6 +118,7 @@ export default defineConfig({
             'pass/**/*.test.ts',
             'witness/**/*.test.ts',
             'contract/**/*.test.ts',
+            'deploy/cluster/*.test.ts',
             'web/**/*.test.{ts,tsx}',
           ],
           exclude: [...ignored, ...staticTests, 'web/e2e/**'],

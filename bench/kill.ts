@@ -26,7 +26,7 @@ const journal = new Journal()
 const killCounts = new Map<string, number>()
 
 const environment = await createBenchEnvironment()
-const workloadData = await prepareWorkload(environment)
+const workloadData = await prepareWorkload(environment, { branches: 40, members: 800, rounds: 40 })
 let server = await startServer(environment.dataDir, environment.url)
 const { port } = server
 const stopping = new AbortController()

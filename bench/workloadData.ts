@@ -6,18 +6,26 @@ import type { BenchEnvironment } from './environment.ts'
 import { buildProvince } from './province.ts'
 import type { Branch, WorkloadData } from './workload.ts'
 
-const openRounds = 40
+export interface WorkloadSize {
+  branches: number
+  members: number
+  /** Running gatherings per branch. Each member can sign in once to each. */
+  rounds: number
+}
 
 /** Builds a small province, with rollups and duties as after a first start. */
-export async function prepareWorkload(environment: Pick<BenchEnvironment, 'url' | 'dataDir'>): Promise<WorkloadData> {
-  await buildProvince(environment.url, { branches: 40, members: 800, gatherings: 400 })
-  const { rows } = await addCallers(environment, { members: 800, rounds: openRounds })
+export async function prepareWorkload(
+  environment: Pick<BenchEnvironment, 'url' | 'dataDir'>,
+  { branches, members, rounds }: WorkloadSize,
+): Promise<WorkloadData> {
+  await buildProvince(environment.url, { branches, members, gatherings: 400 })
+  const { rows } = await addCallers(environment, { members, rounds })
   const pool = withHooks(openPool(environment.url, 'owner', 1, 600_000), createHookRegistry(modules))
   for (const projection of modules.flatMap(({ projections = [] }) => projections))
     if (projection.refills === true) await rebuildProjection(pool, projection)
   await pool.end()
   return {
-    rounds: openRounds,
+    rounds,
     branches: await listBranches(environment.url),
     callers: rows.map(([organisationId = '', branch = '', memberId = '', token = '']) => ({
       organisationId,

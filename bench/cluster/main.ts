@@ -21,7 +21,7 @@ import { type TestCluster, verdict, withTestCluster } from './testCluster.ts'
 
 const clientsPerProxy = 4
 /** Leaves CPU time for the restarting services. */
-const restMilliseconds = 100
+const restMilliseconds = 200
 
 /** Runs all faults under load, and prints what clients noticed of each. */
 async function runFaults(
@@ -72,7 +72,7 @@ await withTestCluster(async (test) => {
   const { cluster, environment, witness } = test
   const [origin = ''] = test.origins
   console.log(describeMachine())
-  const data = await prepareWorkload(environment)
+  const data = await prepareWorkload(environment, { branches: 300, members: 6000, rounds: 3 })
   await cluster.startPlatform()
   const [journal, uploads, results] = [new Journal(), [] as Upload[], [] as ConsistencyResult[]]
   const [first, second] = data.branches as [Branch, Branch]

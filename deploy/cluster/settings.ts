@@ -1,5 +1,6 @@
 /** The settings file of a cluster (cluster.env): its machines, addresses and passwords. */
 import { randomBytes } from 'node:crypto'
+import { BlockList } from 'node:net'
 import { z } from 'zod'
 
 const Host = z.ipv4('must be an IPv4 address such as 10.0.0.11')
@@ -69,6 +70,15 @@ const SettingsFile = z
   .refine(({ SEAWEEDFS_HOST, S3_ENDPOINT }) => (SEAWEEDFS_HOST === undefined) !== (S3_ENDPOINT === undefined), {
     path: ['S3_ENDPOINT'],
     error: 'set either this or SEAWEEDFS_HOST',
+  })
+  // PostgreSQL accepts connections only from this network.
+  .superRefine(({ NETWORK, DATABASE_HOSTS, APP_HOSTS }, context) => {
+    if (context.issues.length > 0) return
+    const [address = '', bits] = NETWORK.split('/')
+    const network = new BlockList()
+    network.addSubnet(address, Number(bits))
+    for (const host of [...DATABASE_HOSTS, ...APP_HOSTS])
+      if (!network.check(host)) context.addIssue({ code: 'custom', path: ['NETWORK'], message: `must contain ${host}` })
   })
 
 export type ClusterSettings = z.output<typeof SettingsFile>

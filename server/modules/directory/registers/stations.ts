@@ -16,7 +16,8 @@ export async function addMissingStationEntries(ctx: Context): Promise<void> {
       jsonb_strip_nulls(jsonb_build_object('name', g.name, 'address', nullif(g.address, ''), 'phone', nullif(g.phone, ''), 'hours', nullif(g.hours, ''))),
       g.closed_on - 1, '行政区划'
     from (select county, id from agencies.agency except select county, id from registers.entry) missing
-    join agencies.agency g on g.id = missing.id join areas.area a on a.code = g.area_code`)
+    join agencies.agency g on g.id = missing.id join areas.area a on a.code = g.area_code
+    on conflict do nothing`)
 }
 
 type Before = NonNullable<Parameters<typeof writeEntryVersions>[3][number]['before']>
