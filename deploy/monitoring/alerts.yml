@@ -14,6 +14,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: '{{ $labels.instance }} 无法连接数据库 / cannot reach the database'
+      - alert: ObjectStoreDown
+        expr: yigongli_object_store_down == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} 无法访问对象存储 / cannot use the object store'
       - alert: InternalErrors
         expr: sum(increase(yigongli_internal_errors_total[10m])) > 0
         labels: { severity: warning }
