@@ -1,5 +1,6 @@
 /** Generates a province's organisations, members and gatherings with bulk SQL. The people and their identity numbers are fictitious. */
 import { randomUUID } from 'node:crypto'
+import { createAgencies } from '#modules/directory/agencies'
 import { areas, listAreasOfLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
 import { type Context, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
@@ -43,6 +44,12 @@ export async function buildProvince(url: string, size: ProvinceSize): Promise<{ 
     await pool.end()
   }
   return timings
+}
+
+/** Creates the agencies of one county. Without any, the server's first start would create those of the whole province. */
+export async function addCountyAgencies(url: string): Promise<void> {
+  const pool = withHooks(openPool(url, 'owner', 1, 600_000), createHookRegistry(modules))
+  await transact(pool, (ctx) => createAgencies(ctx, '532530000000')).finally(() => pool.end())
 }
 
 /** Updates the visibility map and statistics as autovacuum eventually would, then flushes pending writes to disk. */

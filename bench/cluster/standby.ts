@@ -1,6 +1,5 @@
 /** Checks heavy reads against the real standbys. */
-import { openPool, sql } from '#platform'
-import { StandbyReader } from '../../server/platform/db/standby.ts'
+import { openPool, sql, StandbyReader } from '#platform'
 import { withConnection } from '../../server/postgres.ts'
 import type { ConsistencyResult } from '../consistencyChecks.ts'
 import { type TestCluster, verdict } from './testCluster.ts'

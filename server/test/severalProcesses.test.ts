@@ -3,9 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listMembers } from '#contract/directory/members'
 import { signOut } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
-import { type App, consumeDailyQuota, openPool, setClock, sql, transact } from '#platform'
+import { type App, consumeDailyQuota, openPool, setClock, sql, StandbyReader, transact } from '#platform'
 import { createTestApp, runStatement, type TestApp } from '#test-app'
-import { StandbyReader } from '../platform/db/standby.ts'
 
 let testApp: TestApp
 let other: App

@@ -47,4 +47,5 @@ export const agencies: Module = {
   seed,
 }
 
+export { createAgencies } from './seed.ts'
 export * from './deprecated.ts'

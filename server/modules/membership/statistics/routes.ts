@@ -1,7 +1,7 @@
 import * as national from '#contract/membership/national'
 import * as contract from '#contract/membership/statistics'
 import { excel, fileName, handlePaper } from '#modules/portal/papers'
-import { done, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
+import { done, handle, preferStandby, type RouteHandler, handleAuditedRead, type Services } from '#platform'
 import * as compare from './compare.ts'
 import { requestCount, lockStatisticsYear } from './lock.ts'
 import { titleOf, writeExcel, writePdf } from './documents.ts'
@@ -12,7 +12,7 @@ import { getYear, listNames, notCountedError } from './year.ts'
 const slowRequestLimits = { atOnce: 2, mostWaiting: 40 }
 
 export const routes = (services: Services): RouteHandler[] => [
-  handle(contract.getStatistics, (ctx, { node, params }) => getYear(ctx, node, params.year), slowRequestLimits),
+  preferStandby(handle(contract.getStatistics, (ctx, { node, params }) => getYear(ctx, node, params.year), slowRequestLimits)),
   handle(
     contract.countStatistics,
     async (ctx, { node, params }) => {

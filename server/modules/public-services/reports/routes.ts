@@ -12,6 +12,7 @@ import {
   handle,
   type RouteHandler,
   handleInSteps,
+  preferStandby,
   handleWithSecret,
   type Services,
   sql,
@@ -155,13 +156,15 @@ export function routes(services: Services): RouteHandler[] {
     ),
     handle(office.publishReport, (ctx, { node, params, body }) => done(publishSummary(ctx, services, node, params.caseId, body))),
     handle(office.unsealReporter, (ctx, { node, params }) => revealReporter(ctx, services, node, params.caseId)),
-    handle(
-      office.countReports,
-      async (ctx, { node, query }) => getReportStatistics(ctx, await withGeographicCounty(ctx, node), query.month, statisticsCache),
-      {
-        atOnce: 2,
-        mostWaiting: 100,
-      },
+    preferStandby(
+      handle(
+        office.countReports,
+        async (ctx, { node, query }) => getReportStatistics(ctx, await withGeographicCounty(ctx, node), query.month, statisticsCache),
+        {
+          atOnce: 2,
+          mostWaiting: 100,
+        },
+      ),
     ),
     handle(office.getBook, (ctx, { node }) => listRoutingRuleVersions(ctx, node)),
     handle(office.putBook, (ctx, { node, body }) => putRoutingRules(ctx, node, body)),
