@@ -1,10 +1,10 @@
 /** Generates a province's organisations, members and gatherings with bulk SQL. The people and their identity numbers are fictitious. */
 import { randomUUID } from 'node:crypto'
-import { createAgencies } from '#modules/directory/agencies'
 import { areas, listAreasOfLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
 import { type Context, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
+import { withConnection } from '../server/postgres.ts'
 
 export interface ProvinceSize {
   /** Branches under the committees of the townships, at most ten in a village. */
@@ -46,11 +46,11 @@ export async function buildProvince(url: string, size: ProvinceSize): Promise<{ 
   return timings
 }
 
-/** Creates the agencies of one county. Without any, the server's first start would create those of the whole province. */
-export async function addCountyAgencies(url: string): Promise<void> {
-  const pool = withHooks(openPool(url, 'owner', 1, 600_000), createHookRegistry(modules))
-  await transact(pool, (ctx) => createAgencies(ctx, '532530000000')).finally(() => pool.end())
-}
+/** Deletes the villages without a branch, so that the server's first start need not create 15,000 service stations. */
+export const deleteUnusedVillages = (url: string): Promise<unknown> =>
+  withConnection(url, (client) =>
+    client.query(`delete from areas.area where level = 'VILLAGE' and code not in (select area_code from organisations.organisation)`),
+  )
 
 /** Updates the visibility map and statistics as autovacuum eventually would, then flushes pending writes to disk. */
 export async function vacuum(url: string): Promise<void> {

@@ -3,7 +3,7 @@ import { createHookRegistry, openPool, rebuildProjection, sql, transact, withHoo
 import { modules } from '../server/modules.ts'
 import { addCallers } from './callers.ts'
 import type { BenchEnvironment } from './environment.ts'
-import { addCountyAgencies, buildProvince } from './province.ts'
+import { deleteUnusedVillages, buildProvince } from './province.ts'
 import type { Branch, WorkloadData } from './workload.ts'
 
 export interface WorkloadSize {
@@ -19,7 +19,7 @@ export async function prepareWorkload(
   { branches, members, rounds }: WorkloadSize,
 ): Promise<WorkloadData> {
   await buildProvince(environment.url, { branches, members, gatherings: 400 })
-  await addCountyAgencies(environment.url)
+  await deleteUnusedVillages(environment.url)
   const { rows } = await addCallers(environment, { members, rounds })
   const pool = withHooks(openPool(environment.url, 'owner', 1, 600_000), createHookRegistry(modules))
   for (const projection of modules.flatMap(({ projections = [] }) => projections))

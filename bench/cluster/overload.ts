@@ -6,7 +6,7 @@ import { addCallers } from '../callers.ts'
 import { signInTemplate } from '../checkins.ts'
 import { median } from '../comparison.ts'
 import { LoadGenerator, type LoadResult } from '../load.ts'
-import { addCountyAgencies, buildProvince } from '../province.ts'
+import { deleteUnusedVillages, buildProvince } from '../province.ts'
 import { planTemplate } from '../simple.ts'
 import { describeMachine, formatMs, formatNumber, formatRatio, formatTable } from '../table.ts'
 import { withTestCluster } from './testCluster.ts'
@@ -17,7 +17,7 @@ const overloadConnections = 8000
 
 await withTestCluster(async ({ cluster, environment }) => {
   await buildProvince(environment.url, { branches: 1000, members: 20_000, gatherings: 1000 })
-  await addCountyAgencies(environment.url)
+  await deleteUnusedVillages(environment.url)
   const { rows: callers } = await addCallers(environment, { members: 20_000, rounds: 16 })
   await cluster.startPlatform()
   const generator = new LoadGenerator()

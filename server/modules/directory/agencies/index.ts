@@ -47,5 +47,4 @@ export const agencies: Module = {
   seed,
 }
 
-export { createAgencies } from './seed.ts'
 export * from './deprecated.ts'
