@@ -43,11 +43,13 @@ export interface Projection {
   reset(ctx: Context): Promise<void>
   /** `reset` also rebuilds the data from the current records, so no replay is needed. */
   refills?: true
+  /** Maximum events per transaction; default 2,000. Lower it if `apply` locks rows that requests write. */
+  batchSize?: number
 }
 
-/** Maximum events scanned per step, and maximum passed to `apply`. */
+/** Maximum events scanned per step, and passed to `apply` by default. */
 const maxScanned = 4000
-const maxApplied = 2000
+const defaultBatchSize = 2000
 const idleMilliseconds = 100
 /** Delay after a step, to collect events. Under load, one step per commit would cost more than the writes themselves. */
 const batchDelayMilliseconds = 250
@@ -129,6 +131,7 @@ const emptyStep: StepResult = { seen: 0, wanted: 0, more: false }
 
 /** Applies one batch of events. */
 export async function stepProjection(pool: Pool, projection: Projection, pause?: Pause): Promise<StepResult> {
+  const maxApplied = projection.batchSize ?? defaultBatchSize
   const work = async (ctx: Context) => {
     if ((await ctx.query(withUnreadEventsSql([projection.name]))).length === 0) return emptyStep
     const [, cursor] = await Promise.all([

@@ -55,6 +55,8 @@ async function escalateUnconfirmedRecords(ctx: Context, branch: MeetingScope): P
 export const rostersProjection: Projection = {
   name: 'meetings.keepRosters',
   listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred'],
+  // Check-ins wait for the attendance rows that it locks, so a backlog must not become one long transaction.
+  batchSize: 50,
   async apply(ctx, events) {
     const withNewMembers = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
     for (const nodeId of affectedOrganisationIds(events)) await refreshRosters(ctx, nodeId, withNewMembers.has(nodeId))
