@@ -189,7 +189,7 @@ describe.skipIf(!hasObjectStore)('with one bucket', () => {
     const { sha256 } = (await upload(deleted, await picture())).body as { sha256: string }
     await testApp.inside((ctx) => deleteFiles(ctx, sql`id = ${deleted}`))
     await testApp.inside((ctx) => ctx.query(sql`update platform.pending_key set due_at = due_at - interval '25 hours'`))
-    await other.services.files.sweep(testApp.inside)
+    await other.services.files.sweep((work) => testApp.inside(work))
     expect(await store.list(keyOf(sha256))).toEqual([])
     expect((await download(kept)).length).toBeGreaterThan(0)
     expect(await testApp.inside((ctx) => ctx.query(sql`select key from platform.pending_key`))).toEqual([])

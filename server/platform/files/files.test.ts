@@ -305,7 +305,7 @@ test('the sweep deletes unreferenced files after a day and keeps referenced ones
 })
 
 describe('the sweep', () => {
-  const sweep = () => testApp.app.services.files.sweep(testApp.inside)
+  const sweep = () => testApp.app.services.files.sweep((work) => testApp.inside(work))
 
   test('scans the disk once for the orphans of earlier releases', async () => {
     const { disk } = testApp.app.services.files

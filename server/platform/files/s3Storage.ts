@@ -82,12 +82,12 @@ export class S3Storage implements Storage {
   }
 
   async write(key: string, content: Content): Promise<void> {
-    let contentError: unknown
+    let contentError: Error | undefined
     async function* readContent(): AsyncGenerator<Uint8Array> {
       try {
         yield* content
       } catch (error) {
-        contentError = error
+        contentError = error as Error
         throw error
       }
     }

@@ -67,7 +67,9 @@ function testContract(open: () => Storage | Promise<Storage>): void {
   })
 }
 
-describe('on disk', () => testContract(() => disk))
+describe('on disk', () => {
+  testContract(() => disk)
+})
 
 describe.skipIf(!hasObjectStore)('in S3', () => {
   testContract(() => openBucket({ ...store.settings, prefix: 'zone/' }))
