@@ -37,6 +37,12 @@ export class SeededRandom {
     return chosen
   }
 
+  /** Draws up to `count` distinct positions below `among`: those of the first items that `shuffled` returns for a list of that length. */
+  drawPositions(among: number, count: number): number[] {
+    const left = Array.from({ length: among }, (_, position) => position)
+    return left.slice(0, count).flatMap(() => left.splice(this.below(left.length), 1))
+  }
+
   /** Returns a shuffled copy (Fisher–Yates). */
   shuffled<T>(all: readonly T[]): T[] {
     const left = [...all]

@@ -1,200 +1,123 @@
-/**
- * Queries for the rows behind each fact. The value of a fact is its row count.
- * The rows cover the unit and all organisations below it, including dissolved ones: the records of a merged branch stay with that branch
- * and count once. The queries read only data that the unit itself may read, so office, experts and unit get the same values.
- */
+/** Counts and pages the rows of facts in SQL. Duties whose stored rows are stale are calculated from the records and added. */
 import type { z } from 'zod'
-import type { Fact, FactRow } from '#contract/appraisal/facts'
-import { dutiesOfYear } from '#modules/party-life/duties'
-import { loadOrganisationFacts } from '#modules/directory/organisations'
+import { type Fact, type FactRow, facts } from '#contract/appraisal/facts'
+import { listOrganisationsWithStaleDuties } from '#modules/party-life/duties'
 import { type Context, type RawBuilder, Scope, sql } from '#platform'
-import { dayOf, gatheringKinds, kindsWithDuties, yearEnd } from '#rules'
+import { dayOf, yearEnd } from '#rules'
+import { type CalculatedDutyRow, calculateDutyRows, filterDutyRows } from './calculatedDuties.ts'
+import { duties, type FactDefinition, factDefinitions, type FactPeriod, type FactSource } from './factSources.ts'
 
-type Row = z.output<typeof FactRow> & { kinds?: readonly string[] }
+type Row = z.output<typeof FactRow>
+type StoredRow = Omit<Row, 'gatheringIds'> & { gatheringIds: string[] | null }
 
-interface FactParams {
-  ctx: Context
-  year: number
-  first: string
-  /** The last day of the year, or today for the current year. */
-  last: string
-  /** SQL: is the organisation `o` the unit or below it? */
-  isInside: RawBuilder<boolean>
-}
-type FactSource = (params: FactParams) => Promise<Row[]>
+/** SQL: does the fact count row `r`? */
+const matchesSql = ({ kind, isSatisfactory }: FactDefinition): RawBuilder<unknown> =>
+  sql`${kind === undefined ? sql`true` : sql`${kind}::text = any(r.kinds)`} and ${isSatisfactory === true ? sql`r.lacks is not true` : sql`true`}`
 
-const localizedSql = (zh: RawBuilder<unknown>, en: RawBuilder<unknown>) => sql`jsonb_build_object('zh', ${zh}, 'en', ${en})`
+const toRow = ({ gatheringIds, ...row }: StoredRow): Row => (gatheringIds === null ? row : { ...row, gatheringIds })
 
-/**
- * Builds a source that runs a subquery for each organisation.
- * @param rows selects `day`, `what` and `lacks` (true for a shortcoming) for organisation `o`, plus `kinds` if facts filter by kind
- */
-const perOrganisation =
-  (rows: (params: FactParams) => RawBuilder<unknown>): FactSource =>
-  (params) =>
-    params.ctx.query(sql<Row>`
-      select o.short_name as organisation_name, r.* from organisations.organisation o cross join lateral (${rows(params)}) r
-      where ${params.isInside} and o.kind <> 'GROUP' order by o.path`)
+/** Reads the facts of one unit in one year. */
+export class FactReader {
+  readonly #ctx: Context
+  readonly #scope: Scope
+  readonly #period: FactPeriod
+  readonly #counts = new Map<FactSource, Promise<Map<Fact, number>>>()
 
-/** A duty period counts only once it is met or missed. A duty that can still be done or recorded does not lower the score. */
-const duties: FactSource = async ({ ctx, year, isInside }) => {
-  const ids = await ctx.query(sql<{ id: string }>`select id from organisations.organisation o where ${isInside}`)
-  const organisations = await loadOrganisationFacts(
-    ctx,
-    ids.map(({ id }) => id),
-    kindsWithDuties,
-  )
-  const names = new Map(organisations.map(({ id, name }) => [id, name]))
-  return (await dutiesOfYear(ctx, organisations, year))
-    .filter(({ state }) => ['MET', 'MET_LATE_ENTRY', 'MISSED'].includes(state))
-    .map(({ organisationId, ruleId, state, metOn, periodEnd, sentence, gatheringIds }) => ({
-      organisationName: names.get(organisationId) ?? '',
-      day: metOn ?? periodEnd,
-      what: sentence,
-      lacks: state === 'MISSED',
-      gatheringIds,
-      kinds: [ruleId],
-    }))
-}
+  constructor(ctx: Context, unitPath: string, year: number) {
+    const [today, end] = [dayOf(ctx.now), yearEnd(year)]
+    this.#ctx = ctx
+    this.#scope = new Scope(unitPath)
+    this.#period = { year, first: `${year}-01-01`, last: today < end ? today : end, today }
+  }
 
-const kindLabelsJson = JSON.stringify(gatheringKinds, [...Object.keys(gatheringKinds), 'zh', 'en'])
+  /** Counts a fact's rows. Facts with the same source share one query. */
+  async count(fact: Fact): Promise<number> {
+    const { source } = factDefinitions[fact]
+    const counts = this.#counts.get(source) ?? this.#countSource(source)
+    this.#counts.set(source, counts)
+    return (await counts).get(fact) ?? 0
+  }
 
-/** A title may contain a person's name, so a row shows only the kind of gathering and the attendance. */
-const gatherings = perOrganisation(
-  ({ first, last }) => sql`
-    select g.held_on as day, not bool_and(s.valid) as lacks, array[g.id] as gathering_ids,
-      array_agg(s.kind) filter (where s.valid) || case when g.late_entry then array['LATE'] end as kinds,
-      ${localizedSql(
-        sql`format('%s：应到%s人，实到%s人%s', string_agg(k.words ->> 'zh', '、' order by s.place), g.expected, g.present, case when g.late_entry then '（补录）' end)`,
-        sql`format('%s: %s of %s came%s', string_agg(k.words ->> 'en', ', ' order by s.place), g.present, g.expected, case when g.late_entry then ' (recorded late)' end)`,
-      )} as what
-    from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
-    cross join lateral (select ${kindLabelsJson}::jsonb -> s.kind as words) k
-    where g.county = o.county and g.organisation_id = o.id and g.held_on between ${first} and ${last} and g.state in ('CONFIRMED', 'ARCHIVED')
-    group by g.county, g.id`,
-)
+  /** Lists a page of a fact's rows: shortcomings first, then by day, then in tree order. `count` is the number of rows on all pages. */
+  async list(fact: Fact, offset: number, limit: number): Promise<{ items: Row[]; count: number }> {
+    const definition = factDefinitions[fact]
+    const { source } = definition
+    const staleIds = await this.#listStaleIds(source)
+    const calculated = await this.#listCalculated(definition, staleIds, offset + limit)
+    // The sort leaves out `what`, which is costly to build. The second use of the source adds it for the rows of the page.
+    const { items, count } = await this.#ctx.get(sql<{ items: StoredRow[]; count: number }>`
+      with stored as (select o.id, o.path, r.key, r.lacks, r.day from ${this.#rowsSql(source, staleIds)} and ${matchesSql(definition)}),
+      page as (
+        select *, null::jsonb as calculated from stored
+        union all select null, c ->> 'path', null, (c -> 'lacks')::boolean, (c ->> 'day')::date, c - 'path' - 'ruleId'
+        from jsonb_array_elements(${JSON.stringify(calculated.first)}::jsonb) c
+        order by lacks desc nulls last, day, path, key offset ${offset} limit ${limit})
+      select (select count(*) from stored) as count, coalesce(jsonb_agg(coalesce(p.calculated, (
+          select jsonb_build_object('organisationName', o.short_name, 'day', r.day, 'what', r.what, 'lacks', r.lacks, 'gatheringIds', r.gathering_ids)
+          from organisations.organisation o cross join lateral (${source(this.#period)}) r
+          where o.id = p.id and r.key = p.key and ${matchesSql(definition)}))
+        order by p.lacks desc nulls last, p.day, p.path, p.key), '[]') as items from page p`)
+    return { items: items.map(toRow), count: count + calculated.count }
+  }
 
-const existsOn = (day: string) => sql`o.established_on <= ${day} and (o.dissolved_on is null or o.dissolved_on > ${day})`
+  /** Returns whether a row of the fact refers to this gathering. */
+  async includesGathering(fact: Fact, gatheringId: string): Promise<boolean> {
+    const definition = factDefinitions[fact]
+    const staleIds = await this.#listStaleIds(definition.source)
+    const stored = await this.#ctx.find(sql`
+      select from ${this.#rowsSql(definition.source, staleIds)} and ${matchesSql(definition)} and ${gatheringId}::uuid = any(r.gathering_ids) limit 1`)
+    if (stored !== undefined) return true
+    for await (const rows of calculateDutyRows(this.#ctx, staleIds, this.#period.year))
+      if (filterDutyRows(rows, definition).some(({ gatheringIds }) => gatheringIds.includes(gatheringId))) return true
+    return false
+  }
 
-const branches = perOrganisation(
-  ({ last }) => sql`
-    select o.established_on as day, false as lacks, ${localizedSql(sql`'成立'`, sql`'Founded'`)} as what
-    where o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG') and ${existsOn(last)}`,
-)
+  /** Returns the rows of the fact `gatherings` at these positions, which start at 0 and follow the order of the gathering ids. */
+  async listGatheringsAt(positions: readonly number[]): Promise<(Row & { gatheringIds: string[] })[]> {
+    const { source } = factDefinitions.gatherings
+    return this.#ctx.query(sql<Row & { gatheringIds: string[] }>`
+      with numbered as (select o.id, r.key, row_number() over (order by r.key) - 1 as position from ${this.#rowsSql(source, [])})
+      select o.short_name as organisation_name, r.day, r.what, r.lacks, r.gathering_ids
+      from unnest(${positions}::int[]) with ordinality wanted (position, place) join numbered n using (position)
+      join organisations.organisation o on o.id = n.id cross join lateral (${source(this.#period)}) r where r.key = n.key order by wanted.place`)
+  }
 
-const terms = perOrganisation(
-  ({ last }) => sql`
-    select start_on as day, until < ${last} as lacks, ${localizedSql(sql`'任期至' || until`, sql`'In office until ' || until`)} as what
-    from organisations.term t cross join lateral (select coalesce(extended_to, nominal_end_on) as until) u
-    where t.organisation_id = o.id and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`,
-)
+  /** SQL: the rows `r` of the unit's organisations `o`. It ends in a `where` clause. */
+  #rowsSql(source: FactSource, exceptIds: readonly string[]): RawBuilder<unknown> {
+    return sql`organisations.organisation o cross join lateral (${source(this.#period)}) r
+      where ${this.#scope.covers(sql`o.path`)} and o.kind <> 'GROUP' and o.id <> all(${exceptIds}::uuid[])`
+  }
 
-/** One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers. */
-const duesMonths = perOrganisation(
-  ({ ctx, first, last }) => sql`
-    with paid as (
-      select m ->> 'month' as month, sum((m ->> 'fen')::bigint) as fen from dues.entry e cross join jsonb_array_elements(e.months) m
-      where e.organisation_id = o.id and e.kind = 'DUES' group by 1)
-    select ends as day, coalesce(p.fen, 0) <= 0 as lacks,
-      case when p.fen > 0 then ${localizedSql(sql`'当月党费已收缴'`, sql`'The dues of this month were collected'`)}
-        else ${localizedSql(sql`'当月党费未入账'`, sql`'No dues of this month are in the book'`)} end as what
-    from generate_series(1, 12) n cross join lateral (select (${first}::date + n * interval '1 month')::date - 1 as ends) d
-    left join paid p on p.month = to_char(ends, 'YYYY-MM')
-    where ends <= ${last} and ends < ${dayOf(ctx.now)} and to_char(ends, 'YYYY-MM') >= (select min(month) from paid)
-      and (o.dissolved_on is null or o.dissolved_on > ends)`,
-)
+  async #listStaleIds(source: FactSource): Promise<string[]> {
+    return source === duties ? listOrganisationsWithStaleDuties(this.#ctx, this.#scope, this.#period.year) : []
+  }
 
-/** Rectifications verified in the year, and those that fell due in or before the year and were not reported as done. */
-const rectifications = perOrganisation(
-  ({ ctx, first, last }) => sql`
-    select coalesce(k.closed_on, t.due_on) as day, k.closed_on is null or k.closed_on > ${last} as lacks,
-      case when k.closed_on <= ${last} then ${localizedSql(sql`'整改事项' || k.number || '已核实'`, sql`'Rectification ' || k.number || ' was verified'`)}
-        else ${localizedSql(sql`'整改事项' || k.number || '到期未办结'`, sql`'Rectification ' || k.number || ' is overdue'`)} end as what
-    from cases.case k left join lateral (
-      select min(due_on) as due_on from cases.turn where county = k.county and case_id = k.id and side = 'owner'
-        and due_on < ${dayOf(ctx.now)} and due_on <= ${last} and (done_on is null or done_on > ${last})) t on true
-    where k.received_by = o.id and k.procedure = 'rectification' and (k.closed_on between ${first} and ${last} or t.due_on is not null)`,
-)
+  async #countSource(source: FactSource): Promise<Map<Fact, number>> {
+    const own = facts.filter((fact) => factDefinitions[fact].source === source)
+    const staleIds = await this.#listStaleIds(source)
+    const { stored } = await this.#ctx.get(sql<{ stored: number[] }>`
+      select array[${sql.join(own.map((fact) => sql`count(*) filter (where ${matchesSql(factDefinitions[fact])})`))}]::int[] as stored
+      from ${this.#rowsSql(source, staleIds)}`)
+    const counts = new Map(own.map((fact, n) => [fact, stored[n] ?? 0]))
+    for await (const rows of calculateDutyRows(this.#ctx, staleIds, this.#period.year))
+      for (const [fact, count] of counts) counts.set(fact, count + filterDutyRows(rows, factDefinitions[fact]).length)
+    return counts
+  }
 
-const admissions = perOrganisation(
-  ({ first, last }) => sql`
-    select admitted_on as day, false as lacks, ${localizedSql(sql`'接收1名预备党员'`, sql`'One admission'`)} as what from admission.way w
-    where w.county = o.county and w.organisation_id = o.id and admitted_on between ${first} and ${last}`,
-)
-
-/** Floating members who are still away. */
-const floating = perOrganisation(
-  ({ first, last }) => sql`
-    select out_on as day, not p.took_part as lacks,
-      case when p.took_part then ${localizedSql(sql`'1名党员外出，在外参加了活动'`, sql`'One member away, who took part there'`)}
-        else ${localizedSql(sql`'1名党员外出，还没有在外参加活动的记录'`, sql`'One member away, with no gathering on record there'`)} end as what
-    from floating.registration r cross join lateral (select exists (
-      select from floating.participation p where p.county = r.county and p.member_id = r.member_id and p.path = r.path
-        and attendance = 'PRESENT' and on_day between ${first} and ${last}) as took_part) p
-    where r.path = o.path and r.state not in ('RETURNED', 'CLOSED') and out_on <= ${last}`,
-)
-
-const guests = perOrganisation(
-  ({ first, last }) => sql`
-    select on_day as day, false as lacks, ${localizedSql(sql`count(*) || '名流入党员参加'`, sql`'Floating members who took part: ' || count(*)`)} as what
-    from floating.participation p where p.host_path = o.path and attendance = 'PRESENT' and on_day between ${first} and ${last}
-    group by gathering_id, on_day`,
-)
-
-type RowFilter = (row: Row) => boolean
-const anyRow: RowFilter = () => true
-const isSatisfactory: RowFilter = ({ lacks }) => !lacks
-const hasKind =
-  (kind: string): RowFilter =>
-  ({ kinds }) =>
-    kinds?.includes(kind) === true
-const isDutyMet =
-  (kind: string): RowFilter =>
-  (row) =>
-    hasKind(kind)(row) && isSatisfactory(row)
-
-const queries: Readonly<Record<Fact, readonly [FactSource, RowFilter]>> = {
-  generalOwed: [duties, hasKind('MEET-GENERAL')],
-  generalMet: [duties, isDutyMet('MEET-GENERAL')],
-  committeeOwed: [duties, hasKind('MEET-COMMITTEE')],
-  committeeMet: [duties, isDutyMet('MEET-COMMITTEE')],
-  groupOwed: [duties, hasKind('MEET-GROUP')],
-  groupMet: [duties, isDutyMet('MEET-GROUP')],
-  themeOwed: [duties, hasKind('MEET-THEME')],
-  themeMet: [duties, isDutyMet('MEET-THEME')],
-  lifeOwed: [duties, hasKind('LIFE-ORG-MEETING')],
-  lifeMet: [duties, isDutyMet('LIFE-ORG-MEETING')],
-  reviewOwed: [duties, hasKind('LIFE-REVIEW')],
-  reviewMet: [duties, isDutyMet('LIFE-REVIEW')],
-  gatherings: [gatherings, anyRow],
-  gatheringsValid: [gatherings, isSatisfactory],
-  gatheringsLate: [gatherings, hasKind('LATE')],
-  lectures: [gatherings, hasKind('PARTY_LECTURE')],
-  branches: [branches, anyRow],
-  terms: [terms, anyRow],
-  termsInTime: [terms, isSatisfactory],
-  duesMonths: [duesMonths, anyRow],
-  duesCollected: [duesMonths, isSatisfactory],
-  rectificationsDue: [rectifications, anyRow],
-  rectificationsDone: [rectifications, isSatisfactory],
-  admissions: [admissions, anyRow],
-  floatingOut: [floating, anyRow],
-  floatingTookPart: [floating, isSatisfactory],
-  guestGatherings: [guests, anyRow],
-}
-
-/**
- * Creates a reader for one unit's records in one year.
- * @returns a function that gives the rows of a fact; a query shared by several facts runs once
- */
-export function createFactReader(ctx: Context, unitPath: string, year: number): (fact: Fact) => Promise<Row[]> {
-  const [today, end] = [dayOf(ctx.now), yearEnd(year)]
-  const params = { ctx, year, first: `${year}-01-01`, last: today < end ? today : end, isInside: new Scope(unitPath).covers(sql`o.path`) }
-  const cache = new Map<FactSource, Promise<Row[]>>()
-  return async (fact) => {
-    const [source, filter] = queries[fact]
-    const rows = cache.get(source) ?? source(params)
-    cache.set(source, rows)
-    return (await rows).filter(filter)
+  /** Counts the calculated rows of a fact, and keeps only the `first` `limit` of them in the order of `list`. */
+  async #listCalculated(
+    definition: FactDefinition,
+    ids: readonly string[],
+    limit: number,
+  ): Promise<{ first: CalculatedDutyRow[]; count: number }> {
+    let first: CalculatedDutyRow[] = []
+    let count = 0
+    for await (const batch of calculateDutyRows(this.#ctx, ids, this.#period.year)) {
+      const rows = filterDutyRows(batch, definition)
+      count += rows.length
+      // The batches come in tree order, and the sort is stable.
+      first = [...first, ...rows].sort((a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day)).slice(0, limit)
+    }
+    return { first, count }
   }
 }

@@ -4,12 +4,11 @@ import type { Scheme } from '#contract/appraisal/assessments'
 import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#contract/appraisal/facts'
 import { type Context, validationError, invalidCursor } from '#platform'
 import { fullMarks, type MeasuredValues, calculateScore } from '#rules'
-import { createFactReader } from './facts.ts'
+import { FactReader } from './facts.ts'
 import { compileFormula, type FactCounts, FormulaError } from './scheme/formula.ts'
 import { type Assessment, type Session, assessmentRuleContext } from './read.ts'
 
 type Indicator = z.output<typeof Scheme>['indicators'][number]
-type FactReader = ReturnType<typeof createFactReader>
 
 /** @throws `FormulaError` if the formula is invalid */
 export const compileIndicatorFormula = ({ kind, formula = '' }: Indicator) => compileFormula(formula, kind === 'VETO' ? 'yes/no' : 'number')
@@ -40,7 +39,7 @@ function evaluateIndicator(indicator: Indicator, figures: FactCounts): number | 
 
 export async function measureWithScheme(scheme: z.output<typeof Scheme>, records: FactReader): Promise<MeasuredValues> {
   const figures: FactCounts = Object.fromEntries(
-    await Promise.all(factsUsedBy(scheme).map(async (fact) => [fact, (await records(fact)).length])),
+    await Promise.all(factsUsedBy(scheme).map(async (fact) => [fact, await records.count(fact)])),
   )
   return { ...figures, ...Object.fromEntries(indicatorsWithFormula(scheme).map((each) => [each.code, evaluateIndicator(each, figures)])) }
 }
@@ -50,7 +49,7 @@ export async function measureWithScheme(scheme: z.output<typeof Scheme>, records
  * its count, so a stored result includes its inputs. The keys cannot collide, because codes have no lower-case letters.
  */
 export const measureUnit = (ctx: Context, { scheme, year }: Assessment, { path }: Session): Promise<MeasuredValues> =>
-  measureWithScheme(scheme, createFactReader(ctx, path, year))
+  measureWithScheme(scheme, new FactReader(ctx, path, year))
 
 /** Returns a unit's score from the session's frozen measurements, or from current records if none are frozen yet. */
 export async function calculateUnitScore(ctx: Context, assessment: Assessment, session: Session): Promise<z.output<typeof UnitStanding>> {
@@ -75,10 +74,7 @@ export async function listFactRows(
   if (!/^\d{1,7}$/.test(cursor)) throw invalidCursor()
   if (!factsUsedBy(scheme).includes(fact))
     throw validationError('INVALID', 'query.fact', '本方案未使用该数据项。', 'The scheme does not use this data item.')
-  const rows = (await createFactReader(ctx, path, year)(fact)).toSorted(
-    (a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day),
-  )
+  const { items, count } = await new FactReader(ctx, path, year).list(fact, Number(cursor), limit)
   const end = Number(cursor) + limit
-  const items = rows.slice(Number(cursor), end).map(({ kinds: _kinds, ...row }) => row)
-  return { items, next: end < rows.length ? String(end) : null, count: rows.length }
+  return { items, next: end < count ? String(end) : null, count }
 }

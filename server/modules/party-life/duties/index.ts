@@ -8,7 +8,8 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
 export { list as listDuties, sumDutiesForYear, type YearlyDutyTotal } from './read.ts'
-export { dutiesOfYear } from './year.ts'
+export { dutyBatchSize } from './recompute.ts'
+export { dutiesOfYear, listOrganisationsWithStaleDuties } from './year.ts'
 
 export const duties: Module = {
   name: 'duties',

@@ -1,12 +1,12 @@
 /** Keeps duties up to date. Events only select the organisations to recompute; the duties always come from the records. */
 import { updatePathsAfterMove } from '#modules/directory/organisations'
-import { type Context, type Event, type Projection, Scope, sql } from '#platform'
+import { type Context, type Event, type Projection, Scope, sql, unreadEvents } from '#platform'
 import { deleteDuties, recompute, recomputeAll } from './recompute.ts'
 
 const onlyStrings = (...values: unknown[]): string[] => values.filter((value): value is string => typeof value === 'string')
 
 /** Returns the organisations affected by an event: its own node, and the other party of a transfer or structural change. */
-const affectedOrganisationIds = ({ nodeId, data }: Event): string[] =>
+const affectedOrganisationIds = ({ nodeId, data }: Pick<Event, 'nodeId' | 'data'>): string[] =>
   onlyStrings(nodeId, data.from, data.into, data.newId, data.parentId, data.oldParentId, data.newParentId)
 
 /**
@@ -18,6 +18,7 @@ const scheduleRecompute = (ctx: Context, { path, data }: Event) =>
     update duties.outlook set look_again_on = ${String(data.since)}::date where ${new Scope(path).covers(sql`path`)} and look_again_on > ${String(data.since)}::date`)
 
 const goLiveDaySet = 'organisations.goLiveDay.set'
+const ruleOverridden = 'provisions.laidDown'
 
 /** The storage key that an organisation gave up, because it was removed or corrected to another county. */
 function abandonedKey({ type, county, nodeId: id, data }: Event): { county: string; id: string }[] {
@@ -34,7 +35,7 @@ export const dutiesProjection: Projection = {
     'organisations.organisation.',
     goLiveDaySet,
     'members.member.',
-    'provisions.laidDown',
+    ruleOverridden,
   ],
   async apply(ctx, events) {
     for (const event of events) await updatePathsAfterMove(ctx, event, ['duties.duty', 'duties.outlook'])
@@ -42,7 +43,7 @@ export const dutiesProjection: Projection = {
     if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)
     else await recompute(ctx, [...new Set(events.flatMap(affectedOrganisationIds))])
     // Must run last: recomputing overwrites `look_again_on`, and this process may not have loaded the new override yet.
-    for (const event of events.filter(({ type }) => type === 'provisions.laidDown')) await scheduleRecompute(ctx, event)
+    for (const event of events.filter(({ type }) => type === ruleOverridden)) await scheduleRecompute(ctx, event)
   },
   async reset(ctx) {
     await ctx.query(sql`delete from duties.duty`)
@@ -50,4 +51,15 @@ export const dutiesProjection: Projection = {
     await recomputeAll(ctx)
   },
   refills: true,
+}
+
+/** With a longer backlog, every organisation counts as affected. */
+const maxUnreadEvents = 10_000
+
+/** Lists the organisations and groups whose duties the projection has yet to recompute. @returns `'all'` if any may be affected */
+export async function listPendingOrganisationIds(ctx: Context): Promise<string[] | 'all'> {
+  const unread = await unreadEvents(ctx, dutiesProjection.name, maxUnreadEvents)
+  const events = unread.filter(({ type }) => dutiesProjection.listens.some((prefix) => type.startsWith(prefix)))
+  if (unread.length === maxUnreadEvents || events.some(({ type }) => type === goLiveDaySet || type === ruleOverridden)) return 'all'
+  return [...new Set(events.flatMap(affectedOrganisationIds))]
 }

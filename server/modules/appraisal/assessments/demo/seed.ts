@@ -2,7 +2,7 @@
 import { demoId, directlyBelow, findNode } from '#modules/directory/organisations'
 import { type Context, insert, sql } from '#platform'
 import { dayOf, buildFeedback, draftFeedbackText, yearEnd } from '#rules'
-import { createFactReader } from '../facts.ts'
+import { FactReader } from '../facts.ts'
 import { measureWithScheme } from '../measure.ts'
 import type { Session } from '../read.ts'
 import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
@@ -23,7 +23,7 @@ export async function seed(ctx: Context): Promise<void> {
   const units = await ctx.query(sql<{ unitId: string; unitName: string; areaCode: string; path: string }>`
     select id as unit_id, short_name as unit_name, area_code, path from (${directlyBelow([bureau.id])}) o`)
   const sessions = units.map(async (unit) => {
-    const measured = await measureWithScheme(scheme, createFactReader(ctx, unit.path, year))
+    const measured = await measureWithScheme(scheme, new FactReader(ctx, unit.path, year))
     return { county, id: demoId('session', assessmentId, unit.unitId), assessmentId, ...unit, state: 'SETTLED', measured }
   })
   const sessionRows = await Promise.all(sessions)

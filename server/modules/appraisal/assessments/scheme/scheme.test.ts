@@ -16,7 +16,7 @@ import { putChange } from '#contract/directory/organisations'
 import * as contract from '#contract/appraisal/schemes'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
-import { onBehalfOf, setClock, sql, transact } from '#platform'
+import { type Context, onBehalfOf, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { withApproval } from '../../../../test/approvals.ts'
 import { assessDues, collectDues, appointDuesClerks } from '../../../../test/dues.ts'
@@ -24,7 +24,8 @@ import { holdThemeDay } from '../../../../test/gathering.ts'
 import { getUnitParams, buildSchemeUpdate, commentOn, draftScheme, type SchemeParams, publishDraftScheme } from '../../../../test/scheme.ts'
 import { openCaseAs, takeStepAs } from '../../../../test/transfer.ts'
 import { classifyUnitFields, measureBurden } from './burden.ts'
-import { createFactReader } from '../facts.ts'
+import { runJobToEnd } from '../../../../test/passTime.ts'
+import { FactReader } from '../facts.ts'
 import { findSchemeFaults } from './validate.ts'
 import { compileFormula } from './formula.ts'
 import { measureUnit } from '../measure.ts'
@@ -301,9 +302,33 @@ describe('the records', () => {
     })
   })
 
+  test('give the same pages whether duties are stored, partly stored or calculated', async () => {
+    await testApp.catchUp()
+    await runJobToEnd(testApp.app, 'duties.turnTheDay')
+    const read = () =>
+      testApp.inside(async (ctx) => {
+        const reader = new FactReader(ctx, testApp.node('县委').path, year)
+        const pages = await Promise.all([0, 2, 4].map((offset) => reader.list('themeOwed', offset, 2)))
+        const gatheringId = pages[2]?.items[0]?.gatheringIds?.[0] ?? ''
+        const included = [await reader.includesGathering('themeMet', gatheringId), await reader.includesGathering('lifeMet', gatheringId)]
+        return { pages, met: await reader.count('themeMet'), included }
+      })
+    const stored = await read()
+    expect(stored).toMatchObject({ pages: [{ count: 5 }, { count: 5 }, { count: 5 }], met: 3, included: [true, false] })
+    for (const name of ['二支部', '一支部']) {
+      const { id } = testApp.node(name)
+      await testApp.inside(async (ctx) => {
+        await ctx.query(sql`update duties.outlook set look_again_on = '2020-01-01' where organisation_id = ${id}`)
+        await ctx.query(sql`update duties.duty set state = 'MISSED' where organisation_id = ${id}`)
+      })
+      expect(await read(), name).toEqual(stored)
+    }
+    await runJobToEnd(testApp.app, 'duties.turnTheDay')
+  })
+
   test('are the same for office, expert and unit as without row-level security, and contain no member names', async () => {
     const [unit, above] = [testApp.node('乙镇'), testApp.node('县委')]
-    const read = (ctx: Parameters<typeof createFactReader>[0]) => Promise.all(facts.map(createFactReader(ctx, unit.path, year)))
+    const read = (ctx: Context) => Promise.all(facts.map((fact) => new FactReader(ctx, unit.path, year).list(fact, 0, 200)))
     const unscoped = await testApp.inside(read)
     for (const [role, node] of [
       ['ORG_DEPARTMENT', above],
@@ -327,6 +352,8 @@ describe('the records', () => {
       await ctx.query(sql`update assessments.assessment set state = 'BEGUN'`)
     })
     await themeDayAt('二支部')
+    const met = await testApp.inside((ctx) => new FactReader(ctx, testApp.node('乙镇').path, year).count('themeMet'))
+    expect(met, 'a meeting counts before the projection has read it').toBe(2)
     expect(await readScore(second, '乙镇')).toMatchObject({ isFrozen: true, measured: { themeMet: 1, themeOwed: 3, '1.3': 3333 } })
     expect(await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeMet' } })).toMatchObject({ count: 2 })
     await expect(save({ '4.1': { weight: 100 } })).rejects.toThrow('SCHEME_LOCKED')

@@ -11,7 +11,7 @@ import { directlyBelow } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, insert, type Node, Scope, checkIdempotency, sql, update, validationError } from '#platform'
 import { dayOf, calculateScore, type LocalizedText } from '#rules'
 import { openConsultation, retractCommentRequests, notifyUnits } from './comments.ts'
-import { createFactReader } from '../facts.ts'
+import { FactReader } from '../facts.ts'
 import { describeSchemeChanges, formatSchemeFault } from './validate.ts'
 import { measureWithScheme } from '../measure.ts'
 import { type Assessment, getAssessment, assessmentRuleContext } from '../read.ts'
@@ -227,7 +227,7 @@ export async function simulateEdition(ctx: Context, office: Node, id: string, ed
   ]
   const simulation: SchemeProgress['simulation'] = { year, formerTitle: former?.title ?? null, units: [] }
   for (const { sessionId, name, path } of await listSchemeUnits(ctx, assessment)) {
-    const records = createFactReader(ctx, path, year)
+    const records = new FactReader(ctx, path, year)
     const measured = await measureWithScheme(assessment.scheme, records)
     const was = former && calculateScore(former.scheme, await measureWithScheme(former.scheme, records), [], when)
     const reckoning = calculateScore(assessment.scheme, measured, [], when)

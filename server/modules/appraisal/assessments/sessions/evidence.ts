@@ -8,7 +8,7 @@ import { type Fact, type FactQuery, factsIn, factWords } from '#contract/apprais
 import type { EvidenceQuery, EvidenceRecord } from '#contract/appraisal/sessions'
 import { domainError, type Context, hashOf, uuidFromHash, insert, Scope, type LocalizedText, sql } from '#platform'
 import { SeededRandom } from '#rules'
-import { createFactReader } from '../facts.ts'
+import { FactReader } from '../facts.ts'
 import { updateSession, recordSessionEvent, assertSessionLeader, type ExpertSession, type SessionWithAssessment } from './lifecycle.ts'
 import { listFactRows } from '../measure.ts'
 
@@ -62,7 +62,7 @@ async function isEvidence(
 ): Promise<boolean> {
   if (fact === undefined) return session.sample?.rows.some(({ gatheringIds }) => gatheringIds.includes(gatheringId)) === true
   if (!schemeUsesFact({ session, assessment }, fact)) return false
-  return (await createFactReader(ctx, session.path, assessment.year)(fact)).some(({ gatheringIds }) => gatheringIds?.includes(gatheringId))
+  return new FactReader(ctx, session.path, assessment.year).includesGathering(fact, gatheringId)
 }
 
 type EvidenceView = z.output<typeof EvidenceRecord>
@@ -122,18 +122,16 @@ export async function drawSample(ctx: Context, seated: ExpertSession): Promise<v
   const { session, assessment } = seated
   if (session.sample !== null) return
   assertSessionLeader(seated)
-  const all = (await createFactReader(ctx, session.path, assessment.year)('gatherings'))
-    .map(({ organisationName, day, what, lacks, gatheringIds = [] }) => ({ organisationName, day, what, lacks, gatheringIds }))
-    .toSorted((a, b) => (a.gatheringIds.join() < b.gatheringIds.join() ? -1 : 1))
-  if (all.length === 0)
+  const reader = new FactReader(ctx, session.path, assessment.year)
+  const among = await reader.count('gatherings')
+  if (among === 0)
     throw domainError(
       'NOTHING_TO_DRAW',
       '该单位当年无已确认的会议记录，无法抽查。',
       'This unit has no confirmed minutes to sample for that year.',
     )
   const seed = randomBytes(8).toString('hex')
-  await updateSession(ctx, session, {
-    sample: { seed, among: all.length, rows: new SeededRandom(seed).shuffled(all).slice(0, sampleSize) },
-  })
+  const rows = await reader.listGatheringsAt(new SeededRandom(seed).drawPositions(among, sampleSize))
+  await updateSession(ctx, session, { sample: { seed, among, rows } })
   recordSessionEvent(ctx, 'assessments.sample.drawn', seated)
 }
