@@ -43,6 +43,7 @@ import * as organisations from './directory/organisations.ts'
 import * as overview from './portal/overview.ts'
 import * as packages from './portal/packages.ts'
 import * as panels from './appraisal/panels.ts'
+import * as exportJobs from './portal/exports.ts'
 import * as papers from './portal/papers.ts'
 import * as participations from './party-life/participations.ts'
 import * as particulars from './directory/particulars.ts'
@@ -162,6 +163,7 @@ export const contracts: object[] = [
   participations,
   plans,
   papers,
+  exportJobs,
   national,
   statistics,
   exchange,

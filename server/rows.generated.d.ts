@@ -1675,6 +1675,29 @@ declare module './platform/db/rows.ts' {
       version: number
       contentHash: Buffer
     }
+    'papers.export': {
+      accountId: string
+      id: string
+      postId: string
+      purpose: string | null
+      kind: string
+      organisationId: string
+      organisationName: string
+      options: unknown
+      title: unknown
+      state: string
+      done: number
+      total: number
+      attempt: number
+      parts: number
+      fileName: string | null
+      bytes: number | null
+      sha256: Buffer | null
+      keySealed: Buffer | null
+      failure: unknown
+      createdAt: string
+      expiresAt: string
+    }
     'papers.feed': {
       accountId: string
       id: string

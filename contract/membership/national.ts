@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { listMembers, putMember, revealIdentity } from '../directory/members.ts'
 import { operation } from '../operation.ts'
+import { exportJobFor } from '../portal/exports.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, page, PageQuery, Sentence } from '../schemas.ts'
 
@@ -45,7 +46,7 @@ const spreadsheetSchema = (maxRows: number) =>
 const params = idParams('organisationId')
 const nationalRosterPath = '/organisations/:organisationId/national-roster'
 
-/** Returns a workbook with masked identity and mobile numbers. */
+/** Returns a workbook with masked identity and mobile numbers. For more than 50,000 people, use `putRosterExport`. */
 export const getRosterBook = operation({
   id: 'statistics.getRosterBook',
   method: 'GET',
@@ -65,6 +66,20 @@ export const getFullRosterBook = operation({
   summary: { zh: '导出带完整身份证号和手机号的党员名册', en: 'Export the roster with full identity and mobile numbers' },
   access: revealIdentity.access,
   fails: ['TOO_MANY_RECORDS', 'PURPOSE_NEEDED', 'AGREEMENT_NEEDED', 'BUSY'],
+})
+
+export const putRosterExport = operation({
+  ...exportJobFor(getRosterBook),
+  id: 'statistics.putRosterExport',
+  summary: { zh: '在后台导出党员名册（号码脱敏）', en: 'Export the roster in the background, numbers masked' },
+  params: idParams('organisationId', 'exportId'),
+})
+
+export const putFullRosterExport = operation({
+  ...exportJobFor(getFullRosterBook),
+  id: 'statistics.putFullRosterExport',
+  summary: { zh: '在后台导出带完整号码的党员名册', en: 'Export the roster with full numbers in the background' },
+  params: idParams('organisationId', 'exportId'),
 })
 
 export const putRosterSheet = operation({

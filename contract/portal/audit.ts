@@ -34,6 +34,7 @@ export const auditKinds = {
       'papers.getFloatingList',
       'papers.putYearbook',
       'papers.getYearbookFile',
+      'exports.getExportFile',
       'audit.exportEntries',
     ],
   },

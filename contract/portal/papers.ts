@@ -5,6 +5,7 @@ import { gatheringReaders, gatheringWriters } from '../party-life/meetings.ts'
 import { floatingReaders, floatingWriters } from '../party-life/floating.ts'
 import { operation } from '../operation.ts'
 import { registerReading } from '../directory/registers.ts'
+import { exportJobFor } from './exports.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Moment, Sentence } from '../schemas.ts'
 
@@ -112,6 +113,8 @@ export const getMyLetter = operation({
   fails: ['NOT_FOUND', 'BUSY'],
 })
 
+const floatingListQuery = z.strictObject({ side: z.enum(['OUT', 'IN']).default('OUT') })
+
 export const getFloatingList = operation({
   id: 'papers.getFloatingList',
   method: 'GET',
@@ -119,9 +122,33 @@ export const getFloatingList = operation({
   summary: { zh: '导出流动党员名册（Excel）', en: 'Export the list of floating members (Excel)' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
-  query: z.strictObject({ side: z.enum(['OUT', 'IN']).default('OUT') }),
+  query: floatingListQuery,
   returns: z.unknown(),
   fails: ['TOO_MANY_RECORDS', 'BUSY'],
+})
+
+export const putFloatingListExport = operation({
+  ...exportJobFor(getFloatingList),
+  id: 'papers.putFloatingListExport',
+  summary: { zh: '在后台导出流动党员名册', en: 'Export the list of floating members in the background' },
+  params: idParams('organisationId', 'exportId'),
+  query: floatingListQuery,
+})
+
+/** Exports the duty ledger with one row for each organisation below. */
+export const putDutySummaryExport = operation({
+  ...exportJobFor(getDutyLedger),
+  id: 'papers.putDutySummaryExport',
+  summary: { zh: '在后台导出各支部年度汇总表', en: "Export a year's summary of all branches in the background" },
+  params: idParams('organisationId', 'exportId'),
+  query: z.strictObject({ year: Year }),
+})
+
+export const putRegisterExport = operation({
+  ...exportJobFor(getRegisterBook),
+  id: 'papers.putRegisterExport',
+  summary: { zh: '在后台导出基础台账', en: 'Export a register in the background' },
+  params: idParams('organisationId', 'exportId').extend({ register: z.string().max(60) }),
 })
 
 export const Yearbook = z.object({

@@ -42,6 +42,7 @@ import { plans } from './party-life/plans/manifest.ts'
 import { questionbank } from './party-life/questionbank/manifest.ts'
 import { reviews } from './party-life/reviews/manifest.ts'
 import { study } from './party-life/study/manifest.ts'
+import { exportJobs } from './portal/exports/manifest.ts'
 import { identity } from './portal/identity/manifest.ts'
 import { sync } from './portal/sync/manifest.ts'
 import { partners } from './public-services/partners/manifest.ts'
@@ -89,6 +90,7 @@ export const features = [
   training,
   exhibition,
   identity,
+  exportJobs,
   sync,
   partners,
   ratings,

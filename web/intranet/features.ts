@@ -12,8 +12,11 @@ import { areas } from '../console/ui/areas.ts'
 const intranetFeatures: Feature[] = [appointments, files, judging, rights, roster, servants]
 const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays', 'status']
 
-/** The intranet has its own page at the address of the console's importer. */
-export const features: Feature[] = [...consoleFeatures.filter(({ pages }) => !('imports' in pages)), ...intranetFeatures]
+/** The intranet has its own page at the address of the console's importer, and has no export jobs. */
+export const features: Feature[] = [
+  ...consoleFeatures.filter(({ pages }) => !('imports' in pages || 'myExports' in pages)),
+  ...intranetFeatures,
+]
 
 /** Whether a page exists on the intranet. */
 export const isAvailable = (id: string, { area }: Page): boolean =>

@@ -1,7 +1,9 @@
 /** Statistics: roster import, export and comparison with the national system, and the annual statistics (党内统计). */
 import { createMovePathsProjection } from '#modules/directory/organisations'
+import { registerExportKind } from '#modules/portal/papers'
 import type { Module } from '#platform'
 import { countJob, listLockTasks } from './lock.ts'
+import { fullRosterExport, rosterExport } from './rosterExport.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
@@ -10,6 +12,7 @@ export const statistics: Module = {
   name: 'statistics',
   tables,
   handlers: routes,
+  hooks: [rosterExport, fullRosterExport].map(registerExportKind),
   projections: [createMovePathsProjection('statistics', ['statistics.national'])],
   jobs: () => [countJob],
   tasks: listLockTasks,

@@ -3,7 +3,7 @@ import { MemberInput } from '#contract/directory/members'
 import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
 import { nameDots, writeMember } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { domainError, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, type Node, pageBy, type RawBuilder, Scope, type Services, sql } from '#platform'
 import { toHalfWidth } from '#procedures'
 import { maskIdentity, maskPhone } from '#rules'
 import { formatItemNames, findIdentityNumberProblem, type SheetRow, parseCell, type RosterValues } from './cells.ts'
@@ -48,26 +48,67 @@ export const tooManyRecordsError = (limit: number) =>
     `The limit is ${limit} people at a time. Select a subordinate organisation.`,
   )
 
-/**
- * Lists all records at or below an organisation with decrypted identity and phone numbers. Mask them before display.
- * @throws DomainError TOO_MANY_RECORDS
- */
-export async function listRosterRecords(ctx: Context, { secrets }: Services, node: Node, limit = 10_000): Promise<RosterRecord[]> {
-  const rows = await ctx.query(sql<RosterRecord & { identity: Buffer; phone: Buffer | null }>`
-    select m.id, m.county, m.version, m.month_only, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
-      m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED') as is_listed, m.identity_sealed as identity, m.phone_sealed as phone,
+const isListedSql = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED'))`
+
+type StoredRecord = RosterRecord & { path: string; pinyin: string; identity: Buffer; phone: Buffer | null }
+
+const queryRecords = (ctx: Context, condition: RawBuilder<unknown>, limit: number): Promise<StoredRecord[]> =>
+  ctx.query(sql<StoredRecord>`
+    select m.id, m.path, m.pinyin, m.county, m.version, m.month_only, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
+      ${isListedSql} as is_listed, m.identity_sealed as identity, m.phone_sealed as phone,
       json_build_object('name', m.name, 'gender', m.gender, 'ethnicity', m.ethnicity, 'bornOn', m.born_on, 'education', m.education, 'stage', m.stage,
         'branch', o.name_full, 'joinedOn', concat(m.joined_on), 'fullMemberOn', concat(m.full_member_on), 'work', m.work, 'landline', m.landline,
         'address', m.address, 'membership', m.membership, 'isLost', case when m.contact = 'LOST_CONTACT' then 'yes' else 'no' end,
         'lostContactSince', concat(m.lost_contact_since), 'isAway', case when m.mobility = 'FLOW_OUT' then 'yes' else 'no' end,
         'flowDestination', m.flow_destination) as "values"
-    from members.member m join organisations.organisation o on o.id = m.organisation_id
-    where ${new Scope(node.path).covers(sql`m.path`)} order by m.path, m.pinyin, m.id limit ${limit + 1}`)
+    from (select * from members.member m where ${condition} order by m.path, m.pinyin, m.id limit ${limit}) m
+    join organisations.organisation o on o.id = m.organisation_id
+    order by m.path, m.pinyin, m.id`)
+
+const decryptRecord = (
+  { secrets }: Services,
+  { identity, phone, values, id, county, version, branch, isListed, monthOnly }: StoredRecord,
+): RosterRecord => ({
+  id,
+  county,
+  version,
+  branch,
+  isListed,
+  monthOnly,
+  values: { ...values, identityNumber: secrets.open(identity), phone: phone === null ? '' : secrets.open(phone) },
+})
+
+/**
+ * Lists all records at or below an organisation with decrypted identity and phone numbers. Mask them before display.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
+export async function listRosterRecords(ctx: Context, services: Services, node: Node, limit = 10_000): Promise<RosterRecord[]> {
+  const rows = await queryRecords(ctx, new Scope(node.path).covers(sql`m.path`), limit + 1)
   if (rows.length > limit) throw tooManyRecordsError(limit)
-  return rows.map(({ identity, phone, values, ...file }) => ({
-    ...file,
-    values: { ...values, identityNumber: secrets.open(identity), phone: phone === null ? '' : secrets.open(phone) },
-  }))
+  return rows.map((row) => decryptRecord(services, row))
+}
+
+/** Counts the members at or below an organisation whom the national system lists. */
+export async function countListedMembers(ctx: Context, node: Node): Promise<number> {
+  const { count } = await ctx.get(sql<{ count: number }>`
+    select count(*) from members.member m where ${new Scope(node.path).covers(sql`m.path`)} and ${isListedSql}`)
+  return count
+}
+
+/** Lists the next batch of those members, like `listRosterRecords`. @param cursor the last batch's `next` */
+export async function listListedRecordsAfter(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  cursor: string | undefined,
+  limit: number,
+): Promise<{ items: RosterRecord[]; next: string | null }> {
+  const [path = node.path, pinyin, id] = cursor === undefined ? [] : (JSON.parse(cursor) as string[])
+  // The condition on the path alone lets the index scan start at the cursor, whatever other bounds row-level security adds.
+  const isAfter = id === undefined ? sql`true` : sql`m.path >= ${path} and (m.path, m.pinyin, m.id) > (${path}, ${pinyin}, ${id}::uuid)`
+  const rows = await queryRecords(ctx, sql`${new Scope(node.path).covers(sql`m.path`)} and ${isListedSql} and ${isAfter}`, limit + 1)
+  const { items, next } = pageBy(rows, limit, (last) => JSON.stringify([last.path, last.pinyin, last.id]))
+  return { items: items.map((row) => decryptRecord(services, row)), next }
 }
 
 const dots = new RegExp(`[${nameDots}]`, 'g')

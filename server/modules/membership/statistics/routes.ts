@@ -1,11 +1,12 @@
 import * as national from '#contract/membership/national'
 import * as contract from '#contract/membership/statistics'
-import { excel, fileName, handlePaper } from '#modules/portal/papers'
+import { excel, fileName, handleExportStart, handlePaper } from '#modules/portal/papers'
 import { done, handle, preferStandby, type RouteHandler, handleAuditedRead, type Services } from '#platform'
 import * as compare from './compare.ts'
 import { requestCount, lockStatisticsYear } from './lock.ts'
 import { titleOf, writeExcel, writePdf } from './documents.ts'
-import { prepareRosterExport, importRoster } from './sheet.ts'
+import { fullRosterExport, prepareRosterExport, rosterExport } from './rosterExport.ts'
+import { importRoster } from './sheet.ts'
 import { getYear, listNames, notCountedError } from './year.ts'
 
 /** Concurrency limits for requests that may take a second or more. */
@@ -40,16 +41,10 @@ export const routes = (services: Services): RouteHandler[] => [
         ? { content: await writePdf(year, figures, ctx.now), name: fileName(name, 'pdf') }
         : { content: await writeExcel(year, figures, ctx.now), name: fileName(name, 'xlsx'), mediaType: excel }
   }),
-  handlePaper(
-    national.getRosterBook,
-    (ctx, { node }) => prepareRosterExport(ctx, services, national.getRosterBook, node, false),
-    slowRequestLimits,
-  ),
-  handlePaper(
-    national.getFullRosterBook,
-    (ctx, { node }) => prepareRosterExport(ctx, services, national.getFullRosterBook, node, true),
-    slowRequestLimits,
-  ),
+  handlePaper(national.getRosterBook, (ctx, { node }) => prepareRosterExport(ctx, services, node, false), slowRequestLimits),
+  handlePaper(national.getFullRosterBook, (ctx, { node }) => prepareRosterExport(ctx, services, node, true), slowRequestLimits),
+  handleExportStart(national.putRosterExport, services, rosterExport),
+  handleExportStart(national.putFullRosterExport, services, fullRosterExport),
   handle(
     national.putRosterSheet,
     async (ctx, { node, body }) => ({ verdicts: await importRoster(ctx, services, node, body) }),

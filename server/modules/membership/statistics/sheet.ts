@@ -1,19 +1,9 @@
-/** Exports and imports the member roster as Excel. */
+/** Imports the member roster from Excel. */
 import { randomUUID } from 'node:crypto'
-import { type NationalItem, nationalItems, type putRosterSheet } from '#contract/membership/national'
-import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
-import { requireApprovalForLargeExport, type Column, excel, fileName, workbook } from '#modules/portal/papers'
-import { domainError, type Context, DomainError, requireApproval, type Node, type LocalizedText, type Services } from '#platform'
-import { dayOf, maskIdentity } from '#rules'
-import {
-  dateItems,
-  formatItemNames,
-  findIdentityNumberProblem,
-  parseRosterSheet,
-  type SheetRow,
-  formatItemValue,
-  type RosterValues,
-} from './cells.ts'
+import { nationalItems, type putRosterSheet } from '#contract/membership/national'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services } from '#platform'
+import { formatItemNames, findIdentityNumberProblem, parseRosterSheet, type SheetRow, type RosterValues } from './cells.ts'
 import {
   type Branch,
   findRowBranch,
@@ -26,62 +16,6 @@ import {
   type RosterRecord,
   saveRosterRecord,
 } from './records.ts'
-
-/** Enough for the members of a large county. */
-const maxExportRows = 50_000
-
-const widths: Partial<Record<NationalItem, number>> = { gender: 6, identityNumber: 22, branch: 30, address: 30, flowDestination: 22 }
-
-const columnsOf = (isFull: boolean) =>
-  nationalItems.map((item): Column<RosterRecord> => ({
-    head: nationalItems.words[item].zh,
-    width: widths[item] ?? 17,
-    ...(dateItems.has(item) && { format: 'yyyy-mm-dd' }),
-    value({ values: { [item]: value }, monthOnly }) {
-      if (value === '') return null
-      if (monthOnly[item] === value) return `${value.slice(0, 4)}年${Number(value.slice(5, 7))}月`
-      if (dateItems.has(item)) return new Date(`${value}T00:00:00Z`)
-      if (item === 'identityNumber') return isFull ? value : maskIdentity(value)
-      return isFull && item === 'phone' ? value : formatItemValue(item, value).zh
-    },
-  }))
-
-/**
- * Loads the roster for export. `isFull` includes unmasked numbers and needs approval.
- * @returns a function that renders the Excel file
- * @throws DomainError TOO_MANY_RECORDS, AGREEMENT_NEEDED
- */
-export async function prepareRosterExport(ctx: Context, services: Services, operation: Operation, node: Node, isFull: boolean) {
-  const files = (await listRosterRecords(ctx, services, node, maxExportRows)).filter(({ isListed }) => isListed)
-  const rows = files.length
-  if (isFull) {
-    const purpose = ctx.caller.purpose ?? ''
-    await requireApproval(ctx, services, {
-      operation,
-      needs: 'agree:export',
-      node,
-      about: {
-        zh: `导出${node.name}的党员名册（含完整身份证号和手机号），共${rows}人。用途：${purpose}`,
-        en: `Export the roster of ${node.name} with full identity and mobile numbers, ${rows} people. Purpose: ${purpose}`,
-      },
-      asked: { params: { organisationId: node.id }, query: { purpose } },
-      fetched: true,
-    })
-    for (const { county, id } of files) ctx.audit({ operation: operation.id, county, subjectId: id, rows: 1 })
-  } else await requireApprovalForLargeExport(ctx, services, { operation, node, name: '党员名册', rows, query: {} })
-  ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: Math.max(1, rows) })
-  const today = dayOf(ctx.now)
-  const about = [
-    `${node.name}　党员名册　${today}　共 ${rows} 人　导出人：${ctx.account.name}`,
-    '各列按全国党员管理信息系统的顺序排列，修改后可重新导入。空白单元格不覆盖原有内容；人员类别、党籍、所在支部须凭文件办理，不可通过导入修改。',
-    isFull ? '含完整的身份证号和手机号，使用后请及时删除。' : '身份证号和手机号已脱敏，重新导入时请勿修改这两项及姓名。',
-  ]
-  return async () => ({
-    content: await workbook('党员名册', columnsOf(isFull), files, about),
-    mediaType: excel,
-    name: fileName([node.name, '党员名册', today], 'xlsx'),
-  })
-}
 
 type RowResult = ReturnsOf<typeof putRosterSheet>['verdicts'][number]
 

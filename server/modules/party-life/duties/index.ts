@@ -7,7 +7,7 @@ import { recomputeAll } from './recompute.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
-export { list as listDuties, sumDutiesForYear, type YearlyDutyTotal } from './read.ts'
+export { countOrganisationsWithDuties, list as listDuties, sumDutiesForYear, sumDutiesForYearAfter, type YearlyDutyTotal } from './read.ts'
 export { dutyBatchSize } from './recompute.ts'
 export { dutiesOfYear, listOrganisationsWithStaleDuties } from './year.ts'
 

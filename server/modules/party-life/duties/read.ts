@@ -88,13 +88,31 @@ export interface YearlyDutyTotal {
   missed: number
 }
 
-/** Sums a year's duties per organisation and rule in this subtree, ordered by path. */
-export const sumDutiesForYear = (ctx: Context, node: Node, year: number): Promise<YearlyDutyTotal[]> =>
+const isInYear = (node: Node, year: number): RawBuilder<unknown> =>
+  sql`${new Scope(node.path).covers(sql`path`)} and period <> '-' and period_end between ${`${year}-01-01`} and ${`${year}-12-31`}`
+
+const sumDuties = (ctx: Context, condition: RawBuilder<unknown>): Promise<YearlyDutyTotal[]> =>
   ctx.query(sql<YearlyDutyTotal>`
     select organisation_id, path, rule_id, sum(required)::int as required, sum(done)::int as done,
       (count(*) filter (where state = 'MISSED'))::int as missed
-    from duties.duty where ${new Scope(node.path).covers(sql`path`)} and period <> '-' and period_end between ${`${year}-01-01`} and ${`${year}-12-31`}
-    group by 1, 2, 3 order by path, rule_id`)
+    from duties.duty where ${condition} group by 1, 2, 3 order by path, rule_id`)
+
+/** Sums a year's duties per organisation and rule in this subtree, ordered by path. */
+export const sumDutiesForYear = (ctx: Context, node: Node, year: number): Promise<YearlyDutyTotal[]> => sumDuties(ctx, isInYear(node, year))
+
+/** Like `sumDutiesForYear`, for the next `limit` organisations after a path. */
+export function sumDutiesForYearAfter(ctx: Context, node: Node, year: number, path: string, limit: number): Promise<YearlyDutyTotal[]> {
+  const isLater = sql`${isInYear(node, year)} and path > ${path}`
+  const lastPath = sql`select max(path) from (select distinct path from duties.duty where ${isLater} order by path limit ${limit}) batch`
+  return sumDuties(ctx, sql`${isLater} and path <= (${lastPath})`)
+}
+
+/** Counts the organisations that `sumDutiesForYear` returns. */
+export async function countOrganisationsWithDuties(ctx: Context, node: Node, year: number): Promise<number> {
+  const { count } = await ctx.get(sql<{ count: number }>`
+    select count(*) from (select distinct path from duties.duty where ${isInYear(node, year)}) paths`)
+  return count
+}
 
 /** Counts the subtree's duties by state, for the periods that contain a day. Returns no organisation names or rankings. */
 export async function countDutiesByState(ctx: Context, node: Node, on: string | undefined): Promise<ReturnsOf<typeof summariseDuties>> {

@@ -11,4 +11,4 @@ export const provideCalendarEntries = legacyHookSetter(calendarEntriesHook)
 /** @deprecated Use `finishPdf`. */
 export { finishPdf as finished } from './caseFormat.ts'
 /** @deprecated Use `requireApprovalForLargeExport`. */
-export { requireApprovalForLargeExport as agreedIfLarge } from './routes.ts'
+export { requireApprovalForLargeExport as agreedIfLarge } from './approval.ts'

@@ -136,6 +136,17 @@ export async function workbook<Row>(
   return Buffer.from(await book.xlsx.writeBuffer())
 }
 
+/** A sheet without its rows, shared by the direct download and the export job. */
+export interface SheetLayout<Row> {
+  sheetName: string
+  columns: readonly Column<Row>[]
+  /** The lines of the sheet 说明. */
+  about(rows: number): string[]
+}
+
+const writeSheet = <Row>(layout: SheetLayout<Row>, rows: readonly Row[]): Promise<Buffer> =>
+  workbook(layout.sheetName, layout.columns, rows, layout.about(rows.length))
+
 const sourceNote = '数据由平台自动汇总，如需更正，请在原记录中办理。'
 
 /** A kind of ledger. `read` runs inside a transaction and `write` outside it. */
@@ -163,16 +174,17 @@ export const gatheringLedger: Ledger<Gathering> = {
 
 export const dutyLedger: Ledger<Duty> = { name: '应办事项台账', read: listYearDuties, write: writeDutyWorkbook }
 
+export const yearSheet = (node: Node, year: number): SheetLayout<BranchYear> => ({
+  sheetName: '年度汇总表',
+  columns: yearColumns,
+  about: (rows) => [`${node.name}　${year}年度各党组织应办事项汇总表`, `共 ${rows} 个党组织，按隶属关系排列，不排名`, sourceNote],
+})
+
 /** A superior's summary of the year, with one row per subordinate organisation. */
 export const yearLedger: Ledger<BranchYear> = {
   name: '各支部汇总表',
   read: listBranchYears,
-  write: (node, year, rows) =>
-    workbook('年度汇总表', yearColumns, rows, [
-      `${node.name}　${year}年度各党组织应办事项汇总表`,
-      `共 ${rows.length} 个党组织，按隶属关系排列，不排名`,
-      sourceNote,
-    ]),
+  write: (node, year, rows) => writeSheet(yearSheet(node, year), rows),
 }
 
 const passStateLabels: Record<NonNullable<FloatingRow['passState']>, string> = {
@@ -183,12 +195,8 @@ const passStateLabels: Record<NonNullable<FloatingRow['passState']>, string> = {
   CLOSED: '办结',
 }
 
-/** Exports a register in the format that the import reads. The `说明` sheet lists the allowed values. */
-export function writeRegisterWorkbook(
-  node: Node,
-  { words, about, fields, isPlace }: Register<CompiledCondition>,
-  rows: readonly RegisterEntry[],
-): Promise<Buffer> {
+/** A register in the format that the import reads. The `说明` sheet lists the allowed values. */
+export function registerSheet(node: Node, { words, about, fields, isPlace }: Register<CompiledCondition>): SheetLayout<RegisterEntry> {
   const fieldEntries = Object.entries(fields)
   const columns: Column<RegisterEntry>[] = [
     ...fieldEntries.map(([key, field]): Column<RegisterEntry> => {
@@ -211,9 +219,22 @@ export function writeRegisterWorkbook(
         ]
   })
   const instructions = '修改后可在“基础台账”中导入。同一单位内名称相同的视为同一项；所属单位留空时默认为导入单位。'
-  return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, instructions, ...choices])
+  return {
+    sheetName: words.zh,
+    columns,
+    about: (rows) => [`${node.name}　${words.zh}`, about.zh, `共 ${rows} 项`, instructions, ...choices],
+  }
 }
 
-/** Exports the list of outbound or inbound floating members. */
+export const writeRegisterWorkbook = (node: Node, register: Register<CompiledCondition>, rows: readonly RegisterEntry[]): Promise<Buffer> =>
+  writeSheet(registerSheet(node, register), rows)
+
+/** The list of outbound or inbound floating members. */
+export const floatingSheet = (node: Node, name: string): SheetLayout<FloatingRow> => ({
+  sheetName: name,
+  columns: floatingColumns,
+  about: (rows) => [`${node.name}　${name}`, `共 ${rows} 人`, sourceNote],
+})
+
 export const writeFloatingWorkbook = (node: Node, name: string, rows: readonly FloatingRow[]): Promise<Buffer> =>
-  workbook(name, floatingColumns, rows, [`${node.name}　${name}`, `共 ${rows.length} 人`, sourceNote])
+  writeSheet(floatingSheet(node, name), rows)

@@ -6,22 +6,14 @@ import { getMyLedgerPaper } from '#contract/party-life/study'
 import { findLetter, findRegistration, findOwnRegistration, printCopy, registrationGuard } from '#modules/party-life/floating'
 import { findMemberInCounty } from '#modules/directory/members'
 import { findNode, namesOf } from '#modules/directory/organisations'
-import {
-  type Call,
-  type Context,
-  DomainError,
-  done,
-  handle,
-  type RouteHandler,
-  consumeDailyQuota,
-  requireApproval,
-  type Node,
-  type Services,
-} from '#platform'
+import { type Call, type Context, DomainError, done, handle, type RouteHandler, type Services } from '#platform'
 import { listRegister, registerToRead } from '#modules/directory/registers'
 import { dayOf } from '#rules'
 import { searchLatestItems } from '#modules/public-services/services'
 import { homeOf, myLedger, yearOf } from '#modules/party-life/study'
+import { requireApprovalForLargeExport } from './approval.ts'
+import { dutySummaryExport, floatingListExport, registerExport } from './exports/ledgerKinds.ts'
+import { handleExportStart } from './exports/routes.ts'
 import * as binding from './yearbookJob.ts'
 import { writeCatalogueWorkbook } from './catalogueWorkbook.ts'
 import * as feeds from './feeds.ts'
@@ -36,39 +28,8 @@ import { readAllPages, listAllFloating, gatheringAt } from './year.ts'
 const ledgerLimit = { atOnce: 2, mostWaiting: 20 }
 const feedLimit = { atOnce: 4, mostWaiting: 200 }
 
-/** Maximum rows that one person may export per day, across all files, without a second person's approval. */
-const maxRowsWithoutApproval = 1000
-
 /** Enough for all of the province's stations and their equipment. */
 const maxRegisterEntries = 50_000
-
-interface ExportRequest {
-  operation: Operation
-  node: Node
-  name: string
-  rows: number
-  query: Record<string, unknown>
-}
-
-/**
- * Requires a second approver if the export exceeds the caller's daily row limit.
- * @throws DomainError AGREEMENT_NEEDED
- */
-export async function requireApprovalForLargeExport(
-  ctx: Context,
-  services: Services,
-  { operation, node, name, rows, query }: ExportRequest,
-): Promise<void> {
-  if (await consumeDailyQuota(ctx, 'export', [operation.id, node.id, query], rows, maxRowsWithoutApproval)) return
-  await requireApproval(ctx, services, {
-    operation,
-    needs: 'agree:export',
-    node,
-    about: { zh: `导出${node.name}的${name}，共${rows}条。`, en: `Export ${rows} rows of ${node.name}.` },
-    asked: { params: { organisationId: node.id }, query },
-    fetched: true,
-  })
-}
 
 type LedgerCall = Call<typeof contract.getGatheringLedger | typeof contract.getDutyLedger>
 
@@ -199,6 +160,9 @@ export function routes(services: Services): RouteHandler[] {
       },
       ledgerLimit,
     ),
+    handleExportStart(contract.putFloatingListExport, services, floatingListExport),
+    handleExportStart(contract.putDutySummaryExport, services, dutySummaryExport),
+    handleExportStart(contract.putRegisterExport, services, registerExport),
     handle(contract.putYearbook, (ctx, { node, params, body, origin }) =>
       binding.requestYearbook(ctx, node, params.yearbookId, body, origin),
     ),

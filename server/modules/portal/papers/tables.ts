@@ -1,3 +1,4 @@
+import { exportStates } from '#contract/portal/exports'
 import { yearbookForms, yearbookStates } from '#contract/portal/papers'
 import type { TableDefinition } from '#platform'
 
@@ -10,6 +11,14 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { form: yearbookForms, state: yearbookStates },
     open: 'stores the requester, who is never shown',
+  },
+  {
+    table: 'papers.export',
+    placement: 'distributed',
+    by: 'account_id',
+    values: { state: exportStates },
+    sealed: [{ column: 'key_sealed' }],
+    open: 'read by account',
   },
   { table: 'papers.feed', placement: 'local', open: 'looked up by keyed hash before authentication' },
 ]

@@ -3,7 +3,7 @@ import type { ReturnsOf } from '#contract/operation'
 import type { listDuties } from '#contract/party-life/duties'
 import { listFloating } from '#modules/party-life/floating'
 import { getGathering, getMeetingScope, listOwnGatherings } from '#modules/party-life/meetings'
-import { listDuties as readDuties, sumDutiesForYear, type YearlyDutyTotal } from '#modules/party-life/duties'
+import { listDuties as readDuties, sumDutiesForYear, sumDutiesForYearAfter, type YearlyDutyTotal } from '#modules/party-life/duties'
 import { getOrganisation, namesOf, superiorsOf, formatBreadcrumbBetween } from '#modules/directory/organisations'
 import { domainError, type Context, type Node } from '#platform'
 import { addDays } from '#rules'
@@ -103,7 +103,24 @@ const maxBranches = 20_000
  */
 export async function listBranchYears(ctx: Context, node: Node, year: number): Promise<BranchYear[]> {
   if ((await getOrganisation(ctx, node.id)).below > maxBranches) throw tooManyRecordsError(maxBranches)
-  const branches = [...Map.groupBy(await sumDutiesForYear(ctx, node, year), ({ path }) => path)]
+  return toBranchYears(ctx, node, await sumDutiesForYear(ctx, node, year))
+}
+
+/** Like `listBranchYears`, for the next `limit` organisations after a path. Pass an empty path for the first batch. */
+export async function listBranchYearsAfter(
+  ctx: Context,
+  node: Node,
+  year: number,
+  path: string,
+  limit: number,
+): Promise<{ items: BranchYear[]; next: string | null }> {
+  const totals = await sumDutiesForYearAfter(ctx, node, year, path, limit)
+  const items = await toBranchYears(ctx, node, totals)
+  return { items, next: items.length < limit ? null : (totals.at(-1)?.path ?? null) }
+}
+
+async function toBranchYears(ctx: Context, node: Node, totals: readonly YearlyDutyTotal[]): Promise<BranchYear[]> {
+  const branches = [...Map.groupBy(totals, ({ path }) => path)]
   const ids = branches.flatMap(([, [first]]) => first?.organisationId ?? [])
   const [names, superiors] = await Promise.all([
     namesOf(ctx, ids),

@@ -1,9 +1,12 @@
+import { DownloadOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { educationLevels, ethnicities } from '#contract/codes'
 import { genders, listMembers, memberships, mobilities, stages } from '#contract/directory/members'
+import { getRosterBook, putRosterExport } from '#contract/membership/national'
 import type { Words } from '#contract/vocabulary'
 import { pageTitle } from '../../ui/navigation.ts'
 import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
+import { call, callForFile } from '../../../shared/client.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -11,6 +14,8 @@ import { Empty } from '../../../shared/states.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
+import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
+import { useExport } from '../../portal/exports/useExport.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useUrlState } from '../../ui/urls.ts'
@@ -79,8 +84,16 @@ function MemberList({ organisation }: { organisation: Organisation }) {
   })
   const first = request.data?.pages[0]
   const canEdit = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
+  const params = { organisationId: organisation.id }
+  const roster = useExport<'roster'>(
+    (exportId, body) => call(putRosterExport, { params: { ...params, exportId }, body }),
+    () => callForFile(getRosterBook, { params }),
+  )
+  // The list's own export has only the loaded rows, so an unfiltered list with more rows exports the whole roster.
+  const exportsRoster = me.zone !== 'intranet' && !filters.narrowed && request.hasNextPage
   return (
     <ListPage
+      hasOwnExport={exportsRoster}
       label={t(pageTitle('members'))}
       filters={filters}
       request={request}
@@ -93,6 +106,11 @@ function MemberList({ organisation }: { organisation: Organisation }) {
           {me.zone !== 'intranet' && <MemberLookup onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
           {canEdit && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
+          {exportsRoster && (
+            <Button icon={<DownloadOutlined aria-hidden />} loading={roster.taking !== undefined} onClick={() => roster.take('roster')}>
+              {t('lists.export')}
+            </Button>
+          )}
         </>
       )}
       adds={canEdit && { words: t('console.members.register'), newId: () => newIdFor(`member.${organisation.id}`) }}
@@ -117,6 +135,8 @@ function MemberList({ organisation }: { organisation: Organisation }) {
         }),
         groups: () => isBranch(organisation) && { title: t('shared.groups.title'), body: <GroupsPane branchId={organisation.id} /> },
       }}
-    />
+    >
+      {me.zone !== 'intranet' && <ExportStatus operations={[getRosterBook]} organisationId={organisation.id} problem={roster.problem} />}
+    </ListPage>
   )
 }

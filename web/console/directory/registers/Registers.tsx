@@ -1,16 +1,16 @@
 /** Registers (名册) of an organisation and its subtree. Shows one register at a time, with a detail pane for an entry. */
 import { Button } from 'antd'
 import { isAgency } from '#contract/roles'
-import { getRegisterBook } from '#contract/portal/papers'
+import { getRegisterBook, putRegisterExport } from '#contract/portal/papers'
 import { listEntries, listRegisters } from '#contract/directory/registers'
 import { formatCaseAnswer } from '../../../shared/core/cases/caseAnswers.ts'
-import { callForFile } from '../../../shared/client.ts'
+import { call, callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useFileDownload } from '../../../shared/download.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
+import { useExport } from '../../portal/exports/useExport.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
@@ -89,7 +89,10 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
   const params = { organisationId, register: code }
   const request = usePagedOperation(listEntries, { params, query: { ...query, limit: 100 } })
   const columns = useColumns(register)
-  const workbook = useFileDownload(() => callForFile(getRegisterBook, { params }))
+  const workbook = useExport<'book'>(
+    (exportId, body) => call(putRegisterExport, { params: { ...params, exportId }, body }),
+    () => callForFile(getRegisterBook, { params }),
+  )
   if (register === undefined) return null
   const canManage = may(register.isPlace ? 'change:agency' : 'keep:register', organisationId)
   // Agencies above a station draw its grids on the map page (地图) instead.
@@ -133,7 +136,7 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
       }}
     >
       <p className="toolbar quiet">{localize(register.about)}</p>
-      <FormError problem={workbook.problem} />
+      <ExportStatus operations={[getRegisterBook]} organisationId={organisationId} problem={workbook.problem} />
     </ListPage>
   )
 }

@@ -1,11 +1,11 @@
 /** Exports the roster as Excel, and links to its import. */
 import { Button, Input } from 'antd'
-import { getFullRosterBook, getRosterBook } from '#contract/membership/national'
-import { callForFile } from '../../../shared/client.ts'
+import { getFullRosterBook, getRosterBook, putFullRosterExport, putRosterExport } from '#contract/membership/national'
+import { call, callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useFileDownload } from '../../../shared/download.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
+import { useExport } from '../../portal/exports/useExport.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 
@@ -26,8 +26,12 @@ function RosterExport(params: { organisationId: string }) {
   // Keep the purpose as a draft, because the user repeats the request after the second approver agrees.
   const draft = useDraft(`roster.${params.organisationId}`, { purpose: '' })
   const { purpose } = draft.value
-  const { take, taking, problem } = useFileDownload((isFull: boolean) =>
-    isFull ? callForFile(getFullRosterBook, { params, purpose: purpose.trim() }) : callForFile(getRosterBook, { params }),
+  const { take, taking, problem } = useExport(
+    (exportId, body, isFull: boolean) =>
+      isFull
+        ? call(putFullRosterExport, { params: { ...params, exportId }, body, purpose: purpose.trim() })
+        : call(putRosterExport, { params: { ...params, exportId }, body }),
+    (isFull) => (isFull ? callForFile(getFullRosterBook, { params, purpose: purpose.trim() }) : callForFile(getRosterBook, { params })),
   )
   return (
     <section className="card">
@@ -50,7 +54,7 @@ function RosterExport(params: { organisationId: string }) {
           </div>
         </>
       )}
-      <FormError problem={problem} />
+      <ExportStatus operations={[getRosterBook, getFullRosterBook]} organisationId={params.organisationId} problem={problem} />
     </section>
   )
 }

@@ -2,14 +2,14 @@
 import { FileExcelOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { listFloating } from '#contract/party-life/floating'
-import { getFloatingList } from '#contract/portal/papers'
+import { getFloatingList, putFloatingListExport } from '#contract/portal/papers'
 import { floatClockRules, floatStates } from '#rules'
-import { callForFile } from '../../../shared/client.ts'
+import { call, callForFile } from '../../../shared/client.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
-import { useFileDownload } from '../../../shared/download.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
+import { useExport } from '../../portal/exports/useExport.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -57,7 +57,10 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
   }
   const request = usePagedOperation(listFloating, { params: { organisationId }, query })
   const { counts, late } = request.data?.pages[0] ?? {}
-  const excel = useFileDownload((of: Side) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }))
+  const excel = useExport(
+    (exportId, body, of: Side) => call(putFloatingListExport, { params: { organisationId, exportId }, query: { side: of }, body }),
+    (of) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }),
+  )
   const columns = useRegistrationColumns(side, organisation.children > 0)
   const filtered = q !== '' || state !== undefined || clock !== undefined || areaCode !== undefined
   const canEdit = may('write:floating')
@@ -111,7 +114,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
         exchange: () => ({ title: t('console.floating.exchange.title'), body: <CrossProvinceImport organisationId={organisationId} /> }),
       }}
     >
-      <FormError problem={excel.problem} />
+      <ExportStatus operations={[getFloatingList]} organisationId={organisationId} problem={excel.problem} />
       <Chips
         label={t('console.floating.byState')}
         chosen={state}

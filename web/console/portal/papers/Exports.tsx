@@ -1,6 +1,6 @@
 /**
- * Ledgers and archives (台账和档案) of a year. Excel ledgers download directly. A background job builds the yearbook and reports its
- * progress.
+ * Ledgers and archives (台账和档案) of a year. Small Excel ledgers download directly. A background job builds the yearbook and reports
+ * its progress.
  */
 import { Button } from 'antd'
 import { useState } from 'react'
@@ -11,10 +11,11 @@ import {
   getGatheringLedger,
   getYearbookFile,
   listYearbooks,
+  putDutySummaryExport,
   putYearbook,
   type Yearbook,
 } from '#contract/portal/papers'
-import { callForFile } from '../../../shared/client.ts'
+import { call, callForFile } from '../../../shared/client.ts'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
@@ -22,6 +23,8 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
+import { ExportStatus } from '../exports/ExportStatus.tsx'
+import { useExport } from '../exports/useExport.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { usePermission } from '../../ui/permissions.ts'
 
@@ -39,8 +42,12 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
   const thisYear = Number(useToday().slice(0, 4))
   const [year, setYear] = useState(thisYear)
   const { take, taking, problem } = useFileDownload((fetch: () => Promise<File>) => fetch())
-  const busy = taking !== undefined
   const params = { organisationId }
+  const summary = useExport(
+    (exportId, body, of: number) => call(putDutySummaryExport, { params: { ...params, exportId }, query: { year: of }, body }),
+    (of) => callForFile(getDutyLedger, { params, query: { year: of, reach: 'below' } }),
+  )
+  const busy = taking !== undefined || summary.taking !== undefined
 
   return (
     <section className="exports" aria-labelledby="exports">
@@ -60,13 +67,14 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
         )}
         <Button
           disabled={busy}
-          onClick={() => take(() => callForFile(getDutyLedger, { params, query: { year, reach: below ? 'below' : 'own' } }))}
+          onClick={() => (below ? summary.take(year) : take(() => callForFile(getDutyLedger, { params, query: { year, reach: 'own' } })))}
         >
           {t(below ? 'console.papers.yearBelow' : 'console.papers.dutyLedger')}
         </Button>
       </div>
       {!below && may('write:gathering', organisationId) && <Yearbooks organisationId={organisationId} year={year} onTake={take} />}
       <FormError problem={problem} />
+      {below && <ExportStatus operations={[getDutyLedger]} organisationId={organisationId} problem={summary.problem} />}
     </section>
   )
 }

@@ -1,0 +1,38 @@
+import type { ReactElement } from 'react'
+import { exportLimits } from '#contract/portal/exports'
+import { formatDateTime } from '../../../shared/dates.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import type { Column } from '../../ui/list/DataTable.tsx'
+import { QueryTable } from '../../ui/list/QueryTable.tsx'
+import { JobActions, JobState } from './jobParts.tsx'
+import { isActive, type Job, useExportJobs } from './useExport.ts'
+import './translations.ts'
+
+/** Lists the user's export jobs (我的导出). */
+export function MyExportsPage(): ReactElement {
+  const t = useT()
+  const localize = useLocalize()
+  const language = useLanguage()
+  const request = useExportJobs()
+  const columns: Column<Job>[] = [
+    { key: 'content', title: t('exports.content'), namesRow: true, cell: (job) => <b>{localize(job.title)}</b> },
+    { key: 'organisation', title: t('exports.organisation'), cell: (job) => job.organisationName },
+    { key: 'state', title: t('exports.state'), cell: (job) => <JobState job={job} /> },
+    { key: 'createdAt', title: t('exports.createdAt'), hideWhenNarrow: true, cell: (job) => formatDateTime(job.createdAt, language) },
+    { key: 'expiresAt', title: t('exports.expiresAt'), cell: (job) => (isActive(job) ? '—' : formatDateTime(job.expiresAt, language)) },
+    { key: 'actions', title: t('exports.actions'), cell: (job) => <JobActions job={job} /> },
+  ]
+  return (
+    <>
+      <p className="toolbar quiet">{t('exports.about', { rows: exportLimits.directRows, days: exportLimits.days })}</p>
+      <QueryTable
+        label={t('exports.mine')}
+        request={request}
+        empty={t('exports.empty')}
+        idOf={(job) => job.id}
+        columns={columns}
+        embedded
+      />
+    </>
+  )
+}
