@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { nationalItems, type putRosterSheet } from '#contract/membership/national'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services } from '#platform'
-import { formatItemNames, findIdentityNumberProblem, parseRosterSheet, type SheetRow, type RosterValues } from './cells.ts'
+import { formatItemNames, formatItemValue, findIdentityNumberProblem, parseRosterSheet, type SheetRow, type RosterValues } from './cells.ts'
 import {
   type Branch,
   findRowBranch,

@@ -2,7 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getFloatingList, getLetter, printPass } from '#contract/portal/papers'
+import { getExportFile } from '#contract/portal/exports'
+import { getFloatingList, getLetter, printPass, putFloatingListExport } from '#contract/portal/papers'
 import { type TestApp, createTestApp } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
@@ -15,6 +16,8 @@ import {
   type FloatingScenario,
   fetchTrustBundle,
 } from '../../../test/floating.ts'
+import { runQueuedJobs } from '../../../test/passTime.ts'
+import { readSheetCells } from '../../../test/statistics.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
@@ -54,4 +57,13 @@ test('returns the letter as a PDF and the list as a workbook', async () => {
   const sheet = book.getWorksheet('流出党员名册')
   expect(sheet?.getRow(1).getCell(1).value).toBe('姓名')
   expect(sheet?.rowCount).toBeGreaterThan(1)
+})
+
+test('an export job gives the same list as the direct download', async () => {
+  const [organisationId, exportId] = [story.home, randomUUID()]
+  const direct = await readSheetCells(await story.secretary.call(getFloatingList, { params: { organisationId } }))
+  const { job } = await story.secretary.call(putFloatingListExport, { params: { organisationId, exportId }, body: {} })
+  expect(job?.total).toBe(direct.length - 1)
+  await runQueuedJobs(testApp.app, 'papers.writeExport')
+  expect(await readSheetCells(await story.secretary.call(getExportFile, { params: { exportId } }))).toEqual(direct)
 })
