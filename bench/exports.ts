@@ -13,8 +13,10 @@ import { parseArgs } from 'node:util'
 import { putRosterExport } from '#contract/membership/national'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { getExportFile, listExports } from '#contract/portal/exports'
-import { readKeys, sessionCookie, sql, transact } from '#platform'
+import { agencies } from '#modules/directory/agencies'
+import { createHookRegistry, openPool, readKeys, sessionCookie, sql, transact, withHooks } from '#platform'
 import { dayOf } from '#rules'
+import { modules } from '../server/modules.ts'
 import { call, secondsSince, send } from './api.ts'
 import { createBenchEnvironment } from './environment.ts'
 import { type Headers, openApp } from './installation.ts'
@@ -30,6 +32,9 @@ const { dataDir, url } = environment
 /** Gives the generated members identity numbers that can be decrypted, and signs in two administrators of the top organisation. */
 async function prepare(): Promise<{ organisationId: string; requester: Headers; approver: Headers }> {
   await buildProvince(url, { branches: Math.ceil(members / 26), members, gatherings: 1 })
+  // Otherwise the server would create a province's agencies at start, within the time limit of a request.
+  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  await transact(pool, async (ctx) => agencies.seed?.(ctx, {} as never)).finally(() => pool.end())
   readKeys(undefined, dataDir)
   const app = await openApp(environment)
   const { identity, secrets } = app.services

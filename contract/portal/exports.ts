@@ -52,7 +52,7 @@ export const exportJobFor = ({ path, access }: { path: string; access: Access })
     body: z.strictObject({ onlyIfLarge: z.boolean().default(false) }),
     /** `job` is null if `onlyIfLarge` is set and the export is small. Then use the direct download. */
     returns: z.object({ job: ExportJob.nullable() }),
-    fails: ['ID_TAKEN', 'AGREEMENT_NEEDED', 'PROOF_NEEDED', 'TOO_MANY_EXPORTS'],
+    fails: ['ID_TAKEN', 'AGREEMENT_NEEDED', 'PROOF_NEEDED', 'TOO_MANY_EXPORTS', 'BUSY'],
   }) as const
 
 /** Newest first. */
