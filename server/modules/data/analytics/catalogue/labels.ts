@@ -80,7 +80,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
     'registration=外出登记 entry=流动党员办理记录 pass=电子活动证 copy=活动证副本 door_check=活动证核验记录 host_place=报到地点 issuer_key=活动证签发密钥 letter_count=介绍信编号 open_gathering=开放活动 opinion=流入地鉴定意见 participation=流动期间活动记录',
   ],
   plans: ['party', '年度计划', 'kit=学习资料包 market_days=赶集日 series=定期活动安排'],
-  papers: ['party', '文书', 'feed=日历订阅 yearbook=年度档案'],
+  papers: ['party', '文书', 'feed=日历订阅 export=导出任务 yearbook=年度档案'],
   statistics: ['party', '党内统计', 'closed=已锁定年度 count=年度统计结果 national=全国系统名册 person=年末党员名单'],
   dues: [
     'party',
