@@ -22,7 +22,7 @@ import { createBenchEnvironment } from './environment.ts'
 import { type Headers, openApp } from './installation.ts'
 import { buildProvince } from './province.ts'
 import { residentMegabytes, startServer } from './server.ts'
-import { describeMachine, formatNumber, formatTable, loadAverage } from './table.ts'
+import { describeMachine, formatNumber, formatTable } from './table.ts'
 
 const { values } = parseArgs({ options: { members: { type: 'string', default: '234000' }, data: { type: 'string' } } })
 const members = Number(values.members)
@@ -107,7 +107,7 @@ try {
 
   try {
     const rows = [await measure('Uninterrupted', false), await measure('Killed halfway', true)]
-    console.log(`${describeMachine()}; load ${loadAverage()}\n`)
+    console.log(`${describeMachine()}\n`)
     console.log(formatTable(['Export', 'Rows', 'Time', 'CPU', 'Memory before → peak', 'File'], rows))
   } finally {
     await server.stop()

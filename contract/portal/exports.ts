@@ -40,20 +40,24 @@ export const ExportJob = z.object({
   expiresAt: Moment,
 })
 
+/** An object literal, so that the browser build strips its schemas. */
+const exportJobParts = {
+  method: 'PUT',
+  body: z.strictObject({ onlyIfLarge: z.boolean().default(false) }),
+  /** `job` is null if `onlyIfLarge` is set and the export is small. Then use the direct download. */
+  returns: z.object({ job: ExportJob.nullable() }),
+  fails: ['ID_TAKEN', 'AGREEMENT_NEEDED', 'PROOF_NEEDED', 'TOO_MANY_EXPORTS', 'BUSY'],
+} as const
+
 /**
  * The shared parts of an operation that starts an export job. The job has the access rule, approval and content of the direct download.
  * Add `id`, `summary`, and the download's `params` (with `exportId`) and `query`.
  */
-export const exportJobFor = ({ path, access }: { path: string; access: Access }) =>
-  ({
-    method: 'PUT',
-    path: `${path}/exports/:exportId`,
-    access: { ...access, afterEnd: true } as Access,
-    body: z.strictObject({ onlyIfLarge: z.boolean().default(false) }),
-    /** `job` is null if `onlyIfLarge` is set and the export is small. Then use the direct download. */
-    returns: z.object({ job: ExportJob.nullable() }),
-    fails: ['ID_TAKEN', 'AGREEMENT_NEEDED', 'PROOF_NEEDED', 'TOO_MANY_EXPORTS', 'BUSY'],
-  }) as const
+export const exportJobFor = ({ path, access }: { path: string; access: Access }) => ({
+  ...exportJobParts,
+  path: `${path}/exports/:exportId`,
+  access: { ...access, afterEnd: true } as Access,
+})
 
 /** Newest first. */
 export const listExports = operation({

@@ -7,7 +7,7 @@ export const exportJobs = defineFeature({
       title: { zh: '我的导出', en: 'My exports' },
       keywords: 'wodedaochu wddc 下载 xiazai download Excel',
       area: areas.me,
-      order: 30,
+      order: 35,
       path: '/me/exports',
       load: async () => (await import('./MyExportsPage.tsx')).MyExportsPage,
     },
