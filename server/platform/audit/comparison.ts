@@ -52,7 +52,7 @@ class AuditLogReader {
   async #turn(last: AuditPosition): Promise<void> {
     const rows = await readRows(
       this.#pool,
-      sql<Row>`select ${rowToVerifySql} from platform.audit a where ${afterPositionSql(last)} order by a.transaction, a.id limit ${pageRows}`,
+      sql<Row>`select ${rowToVerifySql} from platform.audit a where ${afterPositionSql(last)} order by a.transaction, a.id, a.county limit ${pageRows}`,
     )
     this.#page = encodeRows(rows)
     this.#last = rows.length === 0 ? undefined : new Entry(this.#page, rows.length - 1)

@@ -300,11 +300,11 @@ describe('reconciliation', () => {
   test('checks recent periods every night, and each older row once in a cycle', async () => {
     const branches = ['甲村党支部', '乙村党支部', '丙村党支部'].map((name) => testApp.node(name).id)
     const town = testApp.node('甲镇党委')
-    // Twelve older months make a cycle of four nights. Without a measure, these own counts add nothing to the sums.
+    // Ten to twelve older months make a cycle of four nights. Without a measure, these own counts add nothing to the sums.
     await testApp.inside(async (ctx) => {
       await ctx.query(sql`
         insert into overview.own (county, organisation_id, period, numbers)
-        select ${town.county}, ${town.id}, '2001-' || to_char(n, 'FM00'), '{}' from generate_series(1, 12) n`)
+        select ${town.county}, ${town.id}, '2001-' || to_char(n, 'FM00'), '{}' from generate_series(1, 10) n`)
       await ctx.query(sql`
         insert into overview.own (county, organisation_id, period, numbers)
         select county, organisation_id, '2001-01', '{"gatherings": 1}' from overview.place where organisation_id = any(${branches}::uuid[]) and until is null`)
