@@ -259,6 +259,14 @@ test('a rebuild replays all events and restores missing data', async () => {
   expect(await projectionLag(pool, projection.name)).toBe(0)
 })
 
+test('a projection with a batch size gets a backlog in parts, and misses no event', async () => {
+  for (let n = 0; n < 5; n += 1) await commitEvent()
+  const sizes: number[] = []
+  const projection = { ...createTestProjection((events) => sizes.push(events.length)), batchSize: 2 }
+  await catchUpOne(projection)
+  expect([Math.max(...sizes), projection.order]).toEqual([2, [1, 2, 3, 4, 5]])
+})
+
 test('a projection that has not started has lag when events exist', async () => {
   await commitEvent()
   expect(await projectionLag(pool, createTestProjection().name)).toBeGreaterThan(0)
