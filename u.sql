@@ -1,1 +1,0 @@
-select * from platform.audit a where a.transaction >= '2050'::xid8 and (a.transaction,a.id) > ('2050'::xid8,'00000000-0000-0000-0000-000000000000'::uuid) and a.transaction < pg_snapshot_xmin(pg_current_snapshot()) order by 12,2 limit 8192;

@@ -1,1 +1,0 @@
-with e as (insert into platform.event (county,id,type,node_id,path,subject_id) values ('530000',gen_random_uuid(),'a.b',gen_random_uuid(),'a/',gen_random_uuid())) insert into platform.audit (county,id,operation,actor_name,row_count) values ('530000',gen_random_uuid(),'x','y',1);
