@@ -32,7 +32,7 @@ export async function openAsRequester(
   services: Services,
   { accountId, postId, purpose, kind: kindId, organisationId, options }: ExportRequest,
 ): Promise<{ caller: Caller; county: string; source: ExportSource }> {
-  const kind = ctx.hooks.find(exportKindsHook, kindId) as ExportKind | undefined
+  const kind: ExportKind | undefined = ctx.hooks.find(exportKindsHook, kindId)
   const account = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId} and closed_at is null`)
   const posts = await services.identity.posts(ctx, accountId)
   const post = posts.find(({ id }) => id === postId)

@@ -93,7 +93,7 @@ export const handleExportStart = (operation: Operation, services: Services, kind
     operation,
     async (ctx, { node, params: { organisationId: _organisationId, exportId: id = '', ...params }, query, body }) => {
       const { onlyIfLarge } = body as unknown as { onlyIfLarge: boolean }
-      return { job: await startExport(ctx, services, kind as ExportKind, node, { id, options: { ...params, ...query }, onlyIfLarge }) }
+      return { job: await startExport(ctx, services, kind, node, { id, options: { ...params, ...query }, onlyIfLarge }) }
     },
     startLimit,
   )

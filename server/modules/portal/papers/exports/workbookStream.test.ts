@@ -48,7 +48,7 @@ test('a slow reader holds back the batches, and an error in them fails the strea
   }
   const seen: number[] = []
   const read = async () => {
-    for await (const _chunk of streamWorkbook(layout, batches())) seen.push(produced)
+    for await (const chunk of streamWorkbook(layout, batches())) if (Buffer.isBuffer(chunk)) seen.push(produced)
   }
   await expect(read()).rejects.toThrow('the database is gone')
   expect(seen[0]).toBeLessThan(10)
