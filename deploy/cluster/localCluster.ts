@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -235,12 +236,13 @@ export class LocalCluster {
   /** Kills Patroni and PostgreSQL on a machine, so that neither can hand anything over. */
   async killDatabase(host: string): Promise<void> {
     await this.patroni[this.settings.DATABASE_HOSTS.indexOf(host)]?.stop('SIGKILL')
-    const readPid = (path: string) => Promise.try(() => readFileSync(path, 'utf8')).catch(() => '')
+    const readPid = (path: string) => readFile(path, 'utf8').catch(() => '')
     const [postmaster = ''] = (await readPid(this.locate(host, 'var/lib/postgresql/yigongli/postmaster.pid'))).split('\n')
     // The file may be left from an earlier kill, and its number in use by another process.
     if (!(await readPid(`/proc/${postmaster}/cmdline`)).includes(this.locate(host, ''))) return
     const children = (await readPid(`/proc/${postmaster}/task/${postmaster}/children`)).split(' ').filter((pid) => pid !== '')
-    for (const pid of [postmaster, ...children]) await Promise.try(() => process.kill(Number(pid), 'SIGKILL')).catch(() => {})
+    // A child may have ended meanwhile.
+    await promisify(execFile)('sh', ['-c', 'kill -KILL "$@"', 'kill', postmaster, ...children]).catch(() => {})
   }
 
   /** Kills all processes. @param keepsFolder for reading the logs after a failure */

@@ -21,7 +21,11 @@ const maxWaitMilliseconds = 900_000
 /** Calls `check` until it is true; an error counts as false. @throws Error naming `what` after the time limit */
 export async function waitUntil(what: string, check: () => boolean | Promise<boolean>, milliseconds = 180_000): Promise<void> {
   const deadline = Date.now() + milliseconds
-  while (!(await Promise.try(check).catch(() => false))) {
+  while (
+    !(await Promise.resolve()
+      .then(check)
+      .catch(() => false))
+  ) {
     if (Date.now() > deadline) throw new Error(`等待超时 / timed out waiting for ${what}`)
     await sleep(200)
   }

@@ -18,7 +18,8 @@ export async function listDataFiles(dataDir: string, paths: readonly string[] = 
     const stats = statSync(join(dataDir, path), { throwIfNoEntry: false })
     if (stats?.isFile() === true) found.push([path])
     if (stats?.isDirectory() !== true) continue
-    if (path === 'files/tmp') continue
+    // Exports hold personal data, and must not outlive their three days.
+    if (['files/tmp', 'files/exports'].includes(path)) continue
     const children = (await readdir(join(dataDir, path))).filter((name) => name !== 'lost+found').map((name) => `${path}/${name}`)
     found.push(await listDataFiles(dataDir, children))
   }

@@ -207,7 +207,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     exchangeFolders: options.exchangeFolders ?? {},
     dataDir: options.dataDir,
     pool,
-    standby: jobsStandby,
+    standby: { read: (work, how) => (how?.caller === undefined ? jobsStandby : webStandby).read(work, how) },
     forget: (accountId) => caches.invalidate(accountId),
   }
   channels.chat = modules.flatMap((m) => m.chatGateway?.(services) ?? [])[0]

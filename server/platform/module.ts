@@ -76,7 +76,7 @@ export interface Services {
   exchangeFolders: Config['exchangeFolders']
   /** The web pool, for subscribers that read outside a request. */
   pool: Pool
-  /** For heavy reads of jobs, on the standby if one is configured. Bypasses row-level security; handlers use `preferStandby` instead. */
+  /** For heavy reads of jobs, on the standby if one is configured. Row-level security applies only if a caller is given. Handlers use `preferStandby`. */
   standby: Pick<StandbyReader, 'read'>
   /** Invalidates the caches of all processes: one account after its posts or sessions change, or all sessions and nodes. Call it through `ctx.after`. */
   forget: (accountId?: string) => void

@@ -88,6 +88,13 @@ describe('heavy reads', () => {
     expect([`/${name}`, servers]).toEqual([new URL(testApp.url).pathname, ['primary']])
   })
 
+  test('show a caller only the rows in their scope', async () => {
+    await testApp.addMembers('丙村党支部', 1)
+    const count = (options) => testApp.app.services.standby.read((ctx) => ctx.query(sql`select from members.member`), options)
+    expect(await count({ caller: { account: null, post: null, purpose: null, language: 'zh' } })).toEqual([])
+    expect(await count({})).not.toEqual([])
+  })
+
   test('may neither write nor audit, also without a standby', async () => {
     const { standby } = testApp.app.services
     await expect(standby.read((ctx) => ctx.query(sql`delete from platform.attempt`))).rejects.toThrow('read-only')

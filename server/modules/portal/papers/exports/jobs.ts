@@ -13,7 +13,6 @@ import {
   type Services,
   sql,
   toDomainError,
-  transact,
 } from '#platform'
 import type { ExportSource } from './kinds.ts'
 import { type Attempt, removeParts, writeParts } from './parts.ts'
@@ -39,8 +38,8 @@ const failureMessage: LocalizedText = {
 }
 
 /** Reads one batch under the requester's row-level security. These are an export's only heavy reads, and they write nothing. */
-const readBatch = ({ pool }: Services, caller: Caller, source: ExportSource, cursor: string | undefined) =>
-  transact(pool, (ctx) => source.read(ctx, batchSize, cursor), { caller, reads: true, planned: 'each' })
+const readBatch = ({ standby }: Services, caller: Caller, source: ExportSource, cursor: string | undefined) =>
+  standby.read((ctx) => source.read(ctx, batchSize, cursor), { caller, planned: 'each' })
 
 class ExportWriter {
   readonly #services: Services
