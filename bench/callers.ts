@@ -60,6 +60,8 @@ export async function addCallers(
       await ctx.query(sql`
         insert into platform.rekeyed (name, bears, done) values ('members.member.identity_sealed', ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true)
         on conflict (name) do update set done = true`)
+      // Otherwise the daily digest would send text messages to all callers during the measurement.
+      await ctx.query(sql`update platform.notification set digested_at = at where digested_at is null`)
       const first = await openGatherings(ctx, rounds)
       const rows = await ctx.query(sql<{ row: string[] }>`
         select array[organisation_id::text, branch, member_id::text, c.token, county, replace(path, '/', '~'), l.token, l.account_id::text,

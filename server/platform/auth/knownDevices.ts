@@ -14,14 +14,20 @@ export class KnownDevice {
   readonly #secrets: Secrets
   /** The id that the device sent; empty if none. */
   readonly id: string
-  readonly #marks: readonly string[]
+  readonly #cookie: string
+  #checkedMarks: readonly string[] | undefined
 
   /** @param id the id that the device sent @param cookie the device's MAC, then one MAC per phone number */
   constructor(secrets: Secrets, id: string | undefined, cookie: string | undefined) {
     this.#secrets = secrets
     this.id = id ?? ''
-    const macs = (cookie ?? '').split('.').slice(0, maxPhoneNumbers + 1)
-    this.#marks = this.id !== '' && this.#marksOf('').includes(macs[0] ?? '') ? macs.slice(1) : []
+    this.#cookie = cookie ?? ''
+  }
+
+  /** The phone numbers' MACs, if the device's own is right. Checked on first use, because most signed-in requests never ask. */
+  get #marks(): readonly string[] {
+    const macs = this.#cookie.split('.').slice(0, maxPhoneNumbers + 1)
+    return (this.#checkedMarks ??= this.id !== '' && this.#marksOf('').includes(macs[0] ?? '') ? macs.slice(1) : [])
   }
 
   #marksOf(phone: string): string[] {

@@ -66,6 +66,19 @@ test('a killed worker’s job resumes; a live worker keeps its job, even when fr
   expect(await listQueued('test.alive')).toEqual([{ attempts: 1, lastError: null }])
 })
 
+test('a stopping worker ends a long job between two batches, and the next worker continues it', async () => {
+  const payloads: unknown[] = []
+  const endless: Job = { name: 'test.long', work: async (_ctx, payload) => (payloads.push(payload) > 0 ? 'again' : undefined) }
+  const worker = await runJobs(database.url, pool, [endless], createLogger('silent'), 100)
+  await transact(pool, (ctx) => addJob(ctx, endless.name, { id: 7 }))
+  await expect.poll(() => payloads.length).toBeGreaterThan(1)
+  await worker.stop()
+  await expect.poll(() => listQueued(endless.name)).toEqual([{ attempts: 0, lastError: null }])
+  payloads.length = 0
+  await startWorker({ name: endless.name, work: async (_ctx, payload) => void payloads.push(payload) })
+  await expect.poll(() => payloads).toEqual([{ id: 7 }])
+})
+
 test('after three days off, two starting workers run each missed job once, in the order of their queue', async () => {
   const done: string[] = []
   const daily = (name: string, hoursAgo: number): Job => ({

@@ -127,6 +127,7 @@ async function superviseWorker(
   log: Logger,
 ): Promise<() => Promise<void>> {
   if (jobs.length === 0) return () => Promise.resolve()
+  const stopping = new AbortController()
   const start = () =>
     run({
       pgPool: connections,
@@ -141,11 +142,14 @@ async function superviseWorker(
         jobs.map((job) => [
           job.name,
           (payload: unknown, helpers: JobHelpers) =>
-            recovery.hold(helpers.job.id, () => runJob(pool, job, (payload ?? {}) as Record<string, unknown>, log)),
+            recovery.hold(helpers.job.id, async () => {
+              const isDone = await runJob(pool, job, (payload ?? {}) as Record<string, unknown>, log, stopping.signal)
+              // Another worker, or this one after its restart, runs the remaining batches.
+              if (!isDone) await helpers.addJob(job.name, payload, { queueName: (await helpers.getQueueName()) ?? undefined })
+            }),
         ]),
       ),
     })
-  const stopping = new AbortController()
   let runner: Runner | undefined = await start()
   const running = (async () => {
     while (!stopping.signal.aborted) {
@@ -172,15 +176,20 @@ function rethrowUnlessOutage(error: unknown): void {
 /**
  * Runs a job in batches, sleeping four times as long as each took. This gives requests priority and spreads the load. The error that the
  * worker stores omits the values that PostgreSQL quotes.
+ * @returns false if it ended between two batches, because the worker is stopping
  */
-async function runJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
+async function runJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger, stopping: AbortSignal): Promise<boolean> {
   const jobRun: JobRun = { name: job.name, log }
   try {
-    for (let startedAt = performance.now(); (await runJobBatch(pool, job, payload, jobRun)) === 'again'; startedAt = performance.now()) {
-      await pause((performance.now() - startedAt) * sleepRatio)
-    }
+    let isDone = false
+    do {
+      const startedAt = performance.now()
+      isDone = (await runJobBatch(pool, job, payload, jobRun)) !== 'again'
+      if (!isDone) await pause((performance.now() - startedAt) * sleepRatio, undefined, { signal: stopping }).catch(() => {})
+    } while (!isDone && !stopping.aborted)
     // No later run would pick these items up.
     if (jobRun.hasFailedItems === true && job.cron === undefined && 'steps' in job) throw new Error('some items failed')
+    return isDone
   } catch (error) {
     log.error({ job: job.name, error }, 'job failed and will be tried again')
     throw new Error(summarizeError(error), { cause: error })

@@ -32,8 +32,13 @@ export function networkOf(address = ''): string {
   return [...groups, ...Array.from({ length: 8 - groups.length - after.length }, () => '0'), ...after].slice(0, 4).join(':')
 }
 
-const cookieOf = (request: FastifyRequest, name: string): string | undefined =>
-  new RegExp(`(?:^|;\\s*)${name}=([A-Za-z0-9_.-]{20,400})(?:;|$)`).exec(request.headers.cookie ?? '')?.[1]
+function createCookieReader(name: string): (request: FastifyRequest) => string | undefined {
+  const pattern = new RegExp(`(?:^|;\\s*)${name}=([A-Za-z0-9_.-]{20,400})(?:;|$)`)
+  return ({ headers }) => pattern.exec(headers.cookie ?? '')?.[1]
+}
+
+const readSessionCookie = createCookieReader(sessionCookie)
+const readKnownDeviceCookie = createCookieReader(knownDeviceCookie)
 
 /** The id that the device sent. EventSource cannot set headers, so streams pass device and post in the query. */
 function deviceIdOf({ headers, query }: FastifyRequest): string | undefined {
@@ -42,7 +47,7 @@ function deviceIdOf({ headers, query }: FastifyRequest): string | undefined {
 }
 
 export const deviceOf = (secrets: Secrets, request: FastifyRequest): KnownDevice =>
-  new KnownDevice(secrets, deviceIdOf(request), cookieOf(request, knownDeviceCookie))
+  new KnownDevice(secrets, deviceIdOf(request), readKnownDeviceCookie(request))
 
 const asString = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
 
@@ -59,7 +64,7 @@ export async function identifyCaller(
   request: FastifyRequest,
   language: 'zh' | 'en',
 ): Promise<Caller> {
-  const [token, deviceId] = [cookieOf(request, sessionCookie), deviceIdOf(request)]
+  const [token, deviceId] = [readSessionCookie(request), deviceIdOf(request)]
   const account = token === undefined || deviceId === undefined ? undefined : await deps.sessions.recognise(token, deviceId)
   // A forged token counts against its network's rate limit, like an anonymous request.
   if (account === undefined && token !== undefined && !deps.sessions.isOurs(token)) deps.budget.take(networkOf(request.ip))

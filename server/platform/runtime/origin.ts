@@ -9,20 +9,23 @@ const loopbackHosts = ['localhost', '127.0.0.1', '[::1]']
 export class Origin {
   readonly #app: FastifyInstance
   readonly #publicUrl: string | undefined
+  /** Known once the server listens. */
+  #localUrl: string | undefined
 
   constructor(app: FastifyInstance, publicUrl: string | undefined) {
     this.#app = app
     this.#publicUrl = publicUrl
   }
 
-  get #port(): number {
-    const address = this.#app.server.address()
-    return typeof address === 'object' && address !== null ? address.port : 80
-  }
-
   /** For example `https://yigongli.example`. */
   toString(): string {
-    return this.#publicUrl ?? new URL(`http://localhost:${this.#port}`).origin
+    return this.#publicUrl ?? this.#localUrl ?? this.#findLocalUrl()
+  }
+
+  #findLocalUrl(): string {
+    const address = this.#app.server.address()
+    if (typeof address !== 'object' || address === null) return 'http://localhost'
+    return (this.#localUrl = new URL(`http://localhost:${address.port}`).origin)
   }
 
   get isSecure(): boolean {
