@@ -146,7 +146,9 @@ async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt
   for (const projection of projections) {
     const { name, refills } = projection
     const began = performance.now()
-    if (refills === true && (options.duties || !name.startsWith('duties.'))) await transact(pool, (ctx) => projection.reset(ctx))
+    // No benchmark reads the quality findings, and nearly every generated member would get some.
+    if (refills === true && (options.duties || !name.startsWith('duties.')) && !name.startsWith('quality.'))
+      await transact(pool, (ctx) => projection.reset(ctx))
     done.push({ name, rebuilt: (performance.now() - began) / 1000 })
   }
   for (const { name } of projections) {
