@@ -39,7 +39,7 @@ const killDatabase = (name: string, role: 'primary' | 'sync'): Fault => ({
 
 export const faults: Fault[] = [
   killDatabase('kill the primary', 'primary'),
-  killDatabase('kill the synchronous standby', 'sync'),
+  killDatabase('kill a synchronous standby', 'sync'),
   killService('kill a web process', ({ webs }) => webs[0]),
   killService('kill a worker', ({ workers }) => workers[0]),
   killService('kill an etcd member', ({ etcd }) => etcd[0]),

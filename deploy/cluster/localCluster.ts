@@ -207,9 +207,9 @@ export class LocalCluster {
     return primary
   }
 
-  /** Waits until there is a synchronous standby, and the proxies have found the primary. */
+  /** Waits until both standbys are synchronous, and the proxies have found the primary. */
   async waitForDatabase(): Promise<void> {
-    await waitUntil('a synchronous standby', async () => (await this.listDatabaseHosts('sync')).length === 1)
+    await waitUntil('the synchronous standbys', async () => (await this.listDatabaseHosts('sync')).length === 2)
     for (const host of this.settings.APP_HOSTS)
       await waitUntil(
         'the proxy to find the primary',

@@ -132,7 +132,8 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
       strangers: new FairQueue(deps.strangersPool.size, maxInFlight.strangers[0], maxConnectionsPerClient),
     },
   }
-  app.addHook('preClose', () => drainServer(app.server, () => Object.values(routeDeps.inWork).reduce((sum, { used }) => sum + used, 0)))
+  const countRunning = () => Object.values(routeDeps.inWork).reduce((sum, { used }) => sum + used, 0)
+  app.addHook('preClose', () => drainServer(app.server, countRunning, deps.proxies.length > 0))
   const byId = new Map(handlers.map((h) => [h.operation.id, h]))
   if (byId.size !== handlers.length) throw new Error('two handlers for one operation')
   for (const operation of operations) {

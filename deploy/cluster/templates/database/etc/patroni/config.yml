@@ -19,7 +19,9 @@ bootstrap:
     ttl: 20
     loop_wait: 2
     retry_timeout: 9
-    # A commit is acknowledged only when a standby has it on disk. With no standby left, writes wait.
+    # A commit is acknowledged only when two standbys have it on disk, or one while the other is down. With none left, writes wait.
+    # With one synchronous standby, the other could be ahead of it at a failover, and writes would wait for its pg_rewind.
+    synchronous_node_count: 2
     synchronous_mode: true
     synchronous_mode_strict: true
     # The primary keeps running without etcd while it reaches all other members.
@@ -35,6 +37,9 @@ bootstrap:
         wal_keep_size: 2GB
         # A dead standby must not fill the primary's disk. It catches up from the archive instead.
         max_slot_wal_keep_size: 64GB
+        # Commits wait this long for a standby that has gone silent.
+        wal_sender_timeout: 10s
+        wal_retrieve_retry_interval: 1s
         hot_standby_feedback: 'on'
         random_page_cost: 1.1
         jit: 'off'
