@@ -137,14 +137,14 @@ async function checkGatherings(ctx: Context, { gatherings: expected }: Journal):
   ]
 }
 
-/** A write, its event and its audit row share one transaction, so each subject has equal numbers of events and audit rows. */
+/** A user's write, its event and its audit row share one transaction, so each subject has equal numbers of them. Projections audit nothing. */
 const checkEventsAudited = (ctx: Context) =>
   runCheck(
     ctx,
     'subjects with events and audit rows in different numbers',
     sql`
     select count(*)::int as looked, (count(*) filter (where e.n is distinct from a.n))::int as wrong
-    from (select subject_id, count(*) as n from platform.event where type !~ '^duties' group by 1) e
+    from (select subject_id, count(*) as n from platform.event where account_id is not null group by 1) e
     full join (select subject_id, count(*) as n from platform.audit where operation !~ '\\.(get|list)' group by 1) a using (subject_id)`,
   )
 
