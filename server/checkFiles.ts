@@ -49,8 +49,8 @@ export async function assertFilesPresent(url: string, dataDir: string, s3?: S3Se
   if (rows.length === 0 || rows.some(isOnDisk)) return
   if (s3 === undefined)
     throw new Error(
-      `${folder} 中没有已上传的文件。请挂载磁盘、检查 DATA_DIR，或从备份恢复。\n` +
-        `${folder} lacks the uploaded files. Mount its disk, check DATA_DIR, or restore a backup.`,
+      `${folder} 中没有已上传的文件。请挂载磁盘、检查 DATA_DIR，或从备份恢复；文件存于对象存储的，请设置 S3_ENDPOINT 等变量。\n` +
+        `${folder} lacks the uploaded files. Mount its disk, check DATA_DIR, or restore a backup. If they are in a bucket, set the S3 variables.`,
     )
   const keys = rows.flatMap(({ name }) => fileSubfolders.map((subfolder) => storedFileKey(name, subfolder)))
   const found = await withBucket(s3, (bucket) => Promise.allSettled(keys.map((key) => bucket.stat(key))))

@@ -28,7 +28,7 @@ const killDatabase = (name: string, role: 'primary' | 'sync'): Fault => ({
   name,
   async run(cluster, waitForWrites) {
     const [host = ''] = await cluster.listDatabaseHosts(role)
-    await cluster.killDatabase(host)
+    await cluster.signalDatabase(host, 'KILL')
     await sleep(downMilliseconds)
     await waitForWrites()
     await cluster.patroni[cluster.settings.DATABASE_HOSTS.indexOf(host)]?.start()
@@ -37,8 +37,24 @@ const killDatabase = (name: string, role: 'primary' | 'sync'): Fault => ({
   },
 })
 
+/** As when a virtual machine is paused. Its connections stay open, and it wakes up believing that it is still the primary. */
+const freezePrimary: Fault = {
+  name: 'freeze the primary, and wake it after the failover',
+  async run(cluster, waitForWrites) {
+    const host = await cluster.getPrimary()
+    await cluster.signalDatabase(host, 'STOP')
+    await sleep(downMilliseconds)
+    await waitForWrites()
+    await sleep(downMilliseconds)
+    await cluster.signalDatabase(host, 'CONT')
+    await waitUntil(`${host} to return as a standby`, async () => (await cluster.listDatabaseHosts('replica')).includes(host))
+    await cluster.waitForDatabase()
+  },
+}
+
 export const faults: Fault[] = [
   killDatabase('kill the primary', 'primary'),
+  freezePrimary,
   killDatabase('kill a synchronous standby', 'sync'),
   killService('kill a web process', ({ webs }) => webs[0]),
   killService('kill a worker', ({ workers }) => workers[0]),

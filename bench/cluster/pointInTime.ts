@@ -84,7 +84,7 @@ export async function checkPointInTime(test: TestCluster, branch: Branch, upload
   )
   const { findings } = await verify(test)
   const isCutOff = findings.length === 1 && findings[0]?.what === 'ROW_CUT_OFF' && findings[0].count >= later
-  if (!isCutOff) console.log(JSON.stringify(findings.map(({ rows: _, ...finding }) => finding)))
+  if (!isCutOff) console.log(JSON.stringify(findings.map(({ what, from, to }) => ({ what, from, to }))))
   for (const { from, to } of findings)
     execFileSync(process.execPath, [witnessScript, '--explain', `${from}-${to}`, '--why', '恢复到时间点'], {
       env: { DATA_DIR: cluster.folder },

@@ -1,7 +1,7 @@
 /** Runs the shipped configurations on one machine. Each machine of the cluster gets a loopback address and a temporary root folder. */
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -233,26 +233,29 @@ export class LocalCluster {
       )
   }
 
-  /** Kills Patroni and PostgreSQL on a machine, so that neither can hand anything over. */
-  async killDatabase(host: string): Promise<void> {
-    await this.patroni[this.settings.DATABASE_HOSTS.indexOf(host)]?.stop('SIGKILL')
-    const readPid = (path: string) => readFile(path, 'utf8').catch(() => '')
-    const [postmaster = ''] = (await readPid(this.locate(host, 'var/lib/postgresql/yigongli/postmaster.pid'))).split('\n')
+  /** Sends a signal to Patroni and PostgreSQL on a machine, as if the whole machine died, froze or woke up. */
+  async signalDatabase(host: string, signal: 'KILL' | 'STOP' | 'CONT'): Promise<void> {
+    const patroni = this.patroni[this.settings.DATABASE_HOSTS.indexOf(host)]
+    if (signal === 'KILL') await patroni?.stop('SIGKILL')
+    else patroni?.signal(`SIG${signal}`)
+    const read = (path: string) => readFile(path, 'utf8').catch(() => '')
+    const [postmaster = ''] = (await read(this.locate(host, 'var/lib/postgresql/yigongli/postmaster.pid'))).split('\n')
     // The file may be left from an earlier kill, and its number in use by another process.
-    if (!(await readPid(`/proc/${postmaster}/cmdline`)).includes(this.locate(host, ''))) return
-    const children = (await readPid(`/proc/${postmaster}/task/${postmaster}/children`)).split(' ').filter((pid) => pid !== '')
+    if (!(await read(`/proc/${postmaster}/cmdline`)).includes(this.locate(host, ''))) return
+    const children = (await read(`/proc/${postmaster}/task/${postmaster}/children`)).split(' ').filter((pid) => pid !== '')
     // A child may have ended meanwhile.
-    await promisify(execFile)('sh', ['-c', 'kill -KILL "$@"', 'kill', postmaster, ...children]).catch(() => {})
+    await promisify(execFile)('sh', ['-c', `kill -${signal} "$@"`, 'kill', postmaster, ...children]).catch(() => {})
   }
 
-  /** Kills all processes. @param keepsFolder for reading the logs after a failure */
-  async close(keepsFolder = false): Promise<void> {
+  /** Kills all processes and deletes their data. @param keepsLogs for reading them after a failure */
+  async close(keepsLogs = false): Promise<void> {
     const services = [...this.webs, ...this.workers, ...this.proxies, ...this.etcd, this.objectStore, ...this.#others]
     await Promise.all([
       ...services.map((service) => service.stop('SIGKILL')),
-      ...this.settings.DATABASE_HOSTS.map((host) => this.killDatabase(host)),
+      ...this.settings.DATABASE_HOSTS.map((host) => this.signalDatabase(host, 'KILL')),
       this.#witnessProcess.stop(),
     ])
-    if (!keepsFolder) rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
+    const paths = keepsLogs ? readdirSync(this.folder).filter((name) => name !== 'logs') : ['']
+    for (const path of paths) rmSync(join(this.folder, path), { recursive: true, force: true, maxRetries: 5 })
   }
 }

@@ -42,6 +42,7 @@ async function runDemo(): Promise<void> {
     console.log('正在启动数据库、代理和对象存储… / starting the databases, proxies and object store…')
     await cluster.startInfrastructure()
     console.log('正在准备演示数据，约需几分钟… / seeding the demo; this takes a few minutes…')
+    console.log(`  进度 / progress: tail -f ${join(cluster.folder, 'logs', `web-${cluster.settings.APP_HOSTS[0]}.log`)}`)
     await cluster.startPlatform()
   } catch (error) {
     await (closing ??= cluster.close(true))

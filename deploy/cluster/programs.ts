@@ -28,7 +28,9 @@ export function assertProgramsInstalled(): void {
     ...(missing.length === 0 ? [] : [`sudo apt install --no-install-recommends ${missing.join(' ')}`]),
     ...(isInstalled('weed')
       ? []
-      : ['micromamba create -p ~/seaweedfs -c conda-forge seaweedfs && export PATH="$PATH:$HOME/seaweedfs/bin"   # SeaweedFS: weed']),
+      : [
+          'micromamba create -p ~/seaweedfs -c conda-forge seaweedfs && export PATH="$PATH:$HOME/seaweedfs/bin"   # SeaweedFS; conda works too',
+        ]),
   ]
   if (remedies.length > 0)
     throw new Error(

@@ -61,6 +61,7 @@ function listValues(settings: ClusterSettings): Values {
     EACH_FIRST_WEB: APP_HOSTS.slice(0, 2).flatMap((host) => webs.find((web) => web.startsWith(`${host}:`)) ?? []),
     ETCD_PEERS: DATABASE_HOSTS.map((host) => `${host}=http://${host}:2380`).join(','),
     MAX_CONNECTIONS: 50 + 40 * webs.length + 25 * APP_HOSTS.length,
+    EACH_ALERTMANAGER: settings.ALERTMANAGER === undefined ? [] : [settings.ALERTMANAGER],
     HAS_TLS: Number(hasTls),
     PUBLIC_PORT: new URL(PUBLIC_URL).port || (hasTls ? 443 : 80),
     S3_ENDPOINT: settings.S3_ENDPOINT ?? `http://${SEAWEEDFS_HOST}:8333`,
@@ -94,12 +95,17 @@ export function renderCluster(settings: ClusterSettings, folder: string, isLocal
   )
   for (const [host, ownRoles] of machines) {
     const root = join(folder, host)
+    const firstPort = isLocal ? 9400 + 4 * Number(host.split('.')[2]) : 9400
     const values = {
       ...listValues(settings),
       HOST: host,
       ROOT: isLocal ? root : '',
       IS_INSTALLED: Number(!isLocal),
       LOOPBACK: isLocal ? host : '127.0.0.1',
+      SEAWEEDFS_MASTER_PORT: firstPort,
+      SEAWEEDFS_VOLUME_PORT: firstPort + 1,
+      SEAWEEDFS_FILER_PORT: firstPort + 2,
+      SEAWEEDFS_S3_GRPC_PORT: firstPort + 3,
       VOLUME_MEGABYTES: isLocal ? 256 : 30_000,
     }
     const commands = ['#!/bin/sh', `# Run as root on ${host}.`, 'set -e', 'cd "$(dirname "$0")"']

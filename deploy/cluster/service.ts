@@ -72,6 +72,10 @@ export class Service {
     if (!this.isRunning) throw new Error(`${this.name} 未能启动 / did not start:\n${readFileSync(logFile, 'utf8').slice(-1500)}`)
   }
 
+  signal(signal: NodeJS.Signals): void {
+    this.#child?.kill(signal)
+  }
+
   /** Sends the signal and waits for the exit. SIGKILL also ends the service's child processes. */
   async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGTERM'): Promise<void> {
     const child = this.#child

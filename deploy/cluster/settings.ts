@@ -6,7 +6,7 @@ import { z } from 'zod'
 const Host = z.ipv4('must be an IPv4 address such as 10.0.0.11')
 const Hosts = z
   .string('must list IPv4 addresses, separated by commas')
-  .transform((text) => text.split(',').map((part) => part.trim()))
+  .transform((text) => text.split(/[,，]/).map((part) => part.trim()))
   .pipe(z.array(Host))
   .refine((hosts) => new Set(hosts).size === hosts.length, 'must not name a machine twice')
 /** These characters need no quoting in any of the templates. */
@@ -43,6 +43,10 @@ const SettingsFile = z
       .regex(/^[1-5]?\d{4}$/, 'must be a port from 1024 to 59999')
       .default('8188'),
     PROMETHEUS_HOST: Host,
+    ALERTMANAGER: z
+      .string()
+      .regex(/^[\w.-]+:\d+$/, 'must be a host and a port, such as 10.0.0.31:9093')
+      .optional(),
     SEAWEEDFS_HOST: Host.optional(),
     BACKUP_DIR: z.string('must be set').regex(/^\/[\w./-]+$/, 'must be an absolute path without spaces'),
     SHARED_BUFFERS: z

@@ -92,7 +92,13 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: '数据库没有主库，请运行 patronictl list / there is no primary; run patronictl list'
+          summary: '数据库没有主库，请检查 Patroni / there is no primary; check Patroni'
+      - alert: NoStandby
+        expr: max(haproxy_backend_active_servers{proxy="standby"}) < 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '没有可用的备库，写入已暂停 / no standby is current, so writes are waiting'
       - alert: StandbyMissing
         expr: min(haproxy_backend_active_servers{proxy="standby"}) < 2
         for: 5m

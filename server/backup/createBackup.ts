@@ -79,17 +79,21 @@ async function copySnapshot(client: pg.Client, { dataDir, keyFile, s3 }: Config,
     }
     progress('文件 / files', index + 1, paths.length)
   }
-  const missingFiles = s3 === undefined ? await listMissingFiles(client, files) : []
+  const missingFiles = await listMissingFiles(client, files, s3 !== undefined)
   const dump = await dumpDatabase(client, folder, progress)
   await client.query('commit')
   return { ...dump, files, missingFiles, keys, ...(s3 !== undefined && { bucket: `${s3.bucket}/${s3.prefix}` }) }
 }
 
-/** Uploads without an intact copy. A file is named after its checksum; an encrypted one can only be checked by its length. */
-async function listMissingFiles(client: pg.Client, files: Manifest['files']): Promise<string[]> {
+/**
+ * Uploads without an intact copy. A file is named after its checksum; an encrypted one can only be checked by its length.
+ * @param hasBucket checks only the files that are still on disk
+ */
+async function listMissingFiles(client: pg.Client, files: Manifest['files'], hasBucket: boolean): Promise<string[]> {
   const copies = Map.groupBy(files, ({ path }) => basename(path))
   const { rows } = await client.query<{ name: string; bytes: string }>(
-    `select distinct encode(sha256, 'hex') as name, bytes from platform.file`,
+    `select distinct encode(sha256, 'hex') as name, bytes from platform.file where $1::bytea[] is null or sha256 = any($1)`,
+    [hasBucket ? [...copies.keys()].map((name) => Buffer.from(name, 'hex')) : null],
   )
   const isIntact = ({ name, bytes }: (typeof rows)[number]): boolean =>
     (copies.get(name) ?? []).some((copy) =>

@@ -1,4 +1,8 @@
 /** Two apps on one database stand for two processes. Failover and a real standby are tested by `npm run test:cluster`. */
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { request } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listMembers } from '#contract/directory/members'
 import { signOut } from '#contract/portal/identity'
@@ -102,6 +106,24 @@ describe('heavy reads', () => {
       'must not audit',
     )
   })
+})
+
+test('a stopping process waits for an upload that is still arriving', async () => {
+  const stopping = await testApp.openBeside(testApp.dataDir)
+  const address = await stopping.http.listen({ host: '127.0.0.1', port: 0 })
+  const { headers } = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const upload = request(`${address}/api/files/${randomUUID()}?name=a.pdf`, {
+    method: 'PUT',
+    headers: { ...headers, 'content-type': 'application/octet-stream' },
+  })
+  upload.write('%PDF-1.4\n')
+  await once(stopping.http.server, 'request')
+  const closed = stopping.close()
+  await expect.poll(() => stopping.http.server.listening).toBe(false)
+  await sleep(200)
+  const [response] = await once(upload.end('the rest'), 'response')
+  expect(response.resume().statusCode).toBe(200)
+  await closed
 })
 
 test('a stopping process refuses new connections and finishes its running request', async () => {

@@ -114,6 +114,9 @@ describe.skipIf(!hasObjectStore)('with one bucket', () => {
     const content = await download(fileId)
     expect(sha256Of(content)).toBe(sha256)
     expect((await requestContent(fileId, { range: 'bytes=5-9' })).rawPayload).toEqual(content.subarray(5, 10))
+    await other.services.files.storage.write(keyOf(sha256), [content.subarray(0, 9)])
+    const shortened = await testApp.inside((ctx) => other.services.files.openHeld(ctx, fileId))
+    await expect(buffer(readStoredFile(shortened)), 'an object that is too short').rejects.toMatchObject({ code: 'NOT_FOUND' })
     await other.services.files.storage.remove(keyOf(sha256))
     expect((await requestContent(fileId)).json()).toMatchObject({ status: 404, detail: expect.stringContaining('缺失') })
     await testApp.inside((ctx) => deleteFiles(ctx, sql`id = ${fileId}`))
@@ -232,6 +235,9 @@ describe.skipIf(!hasObjectStore)('with one bucket', () => {
     const [intactKey, damagedKey] = [keyOf(sha256Of(contents[0])), keyOf(sha256Of(contents[1]))]
     await writeFile(files.disk.locate(damagedKey), randomBytes(200))
     expect(await runCommand('move-files')).toMatchObject({ code: 2, output: expect.stringContaining(damagedKey) })
+    const backups = `${testApp.dataDir}-damaged`
+    onTestFinished(() => rm(backups, { recursive: true, force: true }))
+    expect(await runCommand('backup', [backups]), 'a backup also finds it').toMatchObject({ code: 2 })
     expect([await read(other, ids[0]), await store.list(damagedKey)]).toEqual([contents[0], []])
     await writeFile(files.disk.locate(damagedKey), contents[1])
     // The same length, so only reading it back shows the difference.

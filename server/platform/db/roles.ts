@@ -76,6 +76,10 @@ export async function ensureLogins(owner: pg.Client, url: string): Promise<void>
       if (attempt >= 5) throw loginError(name, group, undefined)
     }
   }
+  // Some SQL functions of modules show all rows only to this role, and seeds and commands call them as the owner.
+  await owner.query(`do $$ begin
+    if not pg_has_role('${groupRoles.jobs}', 'member') then grant ${groupRoles.jobs} to current_user; end if;
+    exception when insufficient_privilege or unique_violation then null; end $$`)
 }
 
 /**

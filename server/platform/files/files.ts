@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Readable } from 'node:stream'
+import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import type { Context } from '../db/context.ts'
 import { assertNoTransaction, transact } from '../db/transact.ts'
@@ -217,7 +217,21 @@ export class Files {
     const { storageKey, ...file } = await this.#locate(ctx, condition)
     // A bucket is not asked while the transaction is open. Reading reports a missing object.
     if (this.bucket === undefined && ((await this.disk.stat(storageKey))?.bytes ?? -1) < file.bytes) throw missingContentError()
-    return { ...file, path: this.disk.locate(storageKey), read: (first, last) => this.storage.read(storageKey, first, last) }
+    return { ...file, path: this.disk.locate(storageKey), read: (first, last) => this.#read(storageKey, first, last) }
+  }
+
+  /** A short object in a bucket must fail, or a client would wait for the rest of the promised length. */
+  #read(key: string, first = 0, last?: number): Readable {
+    const { storage } = this
+    if (this.bucket === undefined || last === undefined) return storage.read(key, first, last)
+    async function* readAll(expected: number): AsyncGenerator<Buffer> {
+      for await (const chunk of storage.read(key, first, last) as AsyncIterable<Buffer>) {
+        expected -= chunk.length
+        yield chunk
+      }
+      if (expected > 0) throw missingContentError()
+    }
+    return Readable.from(readAll(last + 1 - first), { objectMode: false })
   }
 
   async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<Omit<FileOnDisk, 'path'> & { storageKey: string }> {

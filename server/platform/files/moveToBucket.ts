@@ -16,7 +16,7 @@ export interface MoveResult {
   skipped: number
   /** Keys whose content on disk does not match its checksum. They are neither copied nor deleted. */
   damaged: string[]
-  /** Keys that a file row needs and that are not in the bucket after the move. */
+  /** Keys that a file row needs and that are not in the bucket after the move, other than the damaged ones. */
   missing: string[]
 }
 
@@ -90,7 +90,7 @@ export async function moveToBucket(within: RunInTransaction, files: Files, optio
     )
     options.progress('copy', index + 1, folders.length)
   }
-  result.missing = await listMissingKeys(within, bucket, options.progress)
+  result.missing = (await listMissingKeys(within, bucket, options.progress)).filter((key) => !result.damaged.includes(key))
   return result
 }
 

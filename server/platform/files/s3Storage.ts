@@ -161,7 +161,6 @@ export class S3Storage implements Storage {
     try {
       const { Body } = await this.#client.send(new GetObjectCommand(this.#address('settings-check')))
       ;(Body as Readable).destroy()
-      return true
     } catch (error) {
       const { name } = error as Error
       if (name === 'NoSuchKey') return true
@@ -173,6 +172,7 @@ export class S3Storage implements Storage {
         { cause: error },
       )
     }
+    throw new Error('S3_ENDPOINT 指向的不是对象存储，请检查地址和端口。\nS3_ENDPOINT is not an object store. Check its address and port.')
   }
 
   close(): void {

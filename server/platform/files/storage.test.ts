@@ -124,6 +124,7 @@ test('a store that rejects checksum headers and ignores ranges works, and an unr
   expect(requests[0]?.url).toMatch(/^\/files\/zone\/a\b/)
   expect(requests[0]?.headers['x-amz-content-sha256']).toBe(createHash('sha256').update('abc').digest('hex'))
   expect(requests.flatMap(({ headers }) => Object.keys(headers)).filter((name) => /checksum|trailer|encoding/.test(name))).toEqual([])
+  await expect(bucket.check(), 'a server that answers every path').rejects.toThrow('S3_ENDPOINT is not an object store')
   server.closeAllConnections()
   server.on('connection', (socket) => socket.destroy())
   expect(await bucket.check()).toBe(false)

@@ -19,7 +19,7 @@ import type { Context, Pause } from '../db/context.ts'
 import { transact, transactWithRetry } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
 import type { StandbyReader } from '../db/standby.ts'
-import { drainServer } from './drain.ts'
+import { prepareDrain } from './drain.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { Call, RouteHandler, ConcurrencyLimit, RunInTransaction } from '../operations/handle.ts'
 import type { CachedHierarchy } from '../db/hierarchy.ts'
@@ -132,8 +132,7 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
       strangers: new FairQueue(deps.strangersPool.size, maxInFlight.strangers[0], maxConnectionsPerClient),
     },
   }
-  const countRunning = () => Object.values(routeDeps.inWork).reduce((sum, { used }) => sum + used, 0)
-  app.addHook('preClose', () => drainServer(app.server, countRunning, deps.proxies.length > 0))
+  app.addHook('preClose', prepareDrain(app.server, deps.proxies.length > 0))
   const byId = new Map(handlers.map((h) => [h.operation.id, h]))
   if (byId.size !== handlers.length) throw new Error('two handlers for one operation')
   for (const operation of operations) {

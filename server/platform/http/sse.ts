@@ -22,8 +22,8 @@ export function openStream(request: FastifyRequest, reply: FastifyReply, access:
   reply.hijack()
   const disconnected = new AbortController()
   const { raw } = reply
-  raw.writeHead(200, {
-    'content-type': 'text/event-stream',
+  // Set separately, so that drain.ts can read it.
+  raw.setHeader('content-type', 'text/event-stream').writeHead(200, {
     'cache-control': 'no-store',
     'x-accel-buffering': 'no',
     'x-content-type-options': 'nosniff',

@@ -13,11 +13,6 @@ export class Quota {
     this.#mostOfOne = maxPerClient
   }
 
-  /** The amount that all clients hold. */
-  get used(): number {
-    return this.#sum
-  }
-
   /** @param clientKey an account, or a network @returns a release function @throws DomainError BUSY */
   take(clientKey: string, amount: number): () => void {
     const clientTotal = (this.#taken.get(clientKey) ?? 0) + amount

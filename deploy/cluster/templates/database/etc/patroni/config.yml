@@ -8,7 +8,9 @@ restapi:
     username: patroni
     password: '${PATRONI_PASSWORD}'
 
-etcd3:
+# etcd's version 2 API on purpose. Through `etcd3`, Patroni 3.0.2 lets a primary that was frozen take the leader key back, which
+# discards the writes of its successor.
+etcd:
   hosts:
     - ${EACH_DATABASE_HOST}:2379
 
@@ -52,6 +54,10 @@ bootstrap:
     - encoding: UTF8
     - locale: C.UTF-8
     - data-checksums
+  pg_hba: &pg_hba
+    - local all postgres scram-sha-256
+    - host replication replicator ${NETWORK} scram-sha-256
+    - host all all ${NETWORK} scram-sha-256
   post_init: ${ROOT}/usr/local/bin/yigongli-create-database
 
 postgresql:
@@ -67,6 +73,9 @@ postgresql:
     superuser:
       username: postgres
       password: '${SUPERUSER_PASSWORD}'
+    rewind:
+      username: postgres
+      password: '${SUPERUSER_PASSWORD}'
     replication:
       username: replicator
       password: '${REPLICATION_PASSWORD}'
@@ -77,7 +86,4 @@ postgresql:
     archive_command: pgbackrest --config=${ROOT}/etc/pgbackrest.conf --stanza=yigongli archive-push %p
   recovery_conf:
     restore_command: pgbackrest --config=${ROOT}/etc/pgbackrest.conf --stanza=yigongli archive-get %f %p
-  pg_hba:
-    - local all postgres scram-sha-256
-    - host replication replicator ${NETWORK} scram-sha-256
-    - host all all ${NETWORK} scram-sha-256
+  pg_hba: *pg_hba

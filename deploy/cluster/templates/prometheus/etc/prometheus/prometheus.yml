@@ -5,6 +5,12 @@ global:
 rule_files:
   - yigongli-alerts.yml
 
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets:
+            - ${EACH_ALERTMANAGER}
+
 scrape_configs:
   - job_name: yigongli-web
     authorization:
