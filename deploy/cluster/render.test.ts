@@ -21,7 +21,7 @@ function render(changes = {}) {
   const machines = renderCluster(parse(changes), folder)
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
   const texts = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
-  return { folder, machines, texts, read: (path) => readFileSync(join(folder, path), 'utf8') }
+  return { folder, machines, texts, read: (path: string) => readFileSync(join(folder, path), 'utf8') }
 }
 
 test('the example gives every machine complete files with absolute paths', () => {

@@ -42,7 +42,9 @@ export async function startObjectStore(): Promise<ObjectStore> {
     ...'-master.peers=none -master.volumeSizeLimitMB=64 -volume.max=20 -volume.minFreeSpace=0'.split(' '),
     ...['s3', 'filer'].map((part) => `-${part}.localSocket=${join(folder, `${part}.sock`)}`),
   ]
-  const server = spawn('weed', ['-logtostderr', 'server', ...flags], { cwd: folder, stdio: 'ignore' })
+  // By default the first write creates seven volumes, and on a busy disk the next write waits for them.
+  const env = { ...process.env, WEED_MASTER_VOLUME_GROWTH_COPY_1: '1' }
+  const server = spawn('weed', ['-logtostderr', 'server', ...flags], { cwd: folder, env, stdio: 'ignore' })
   const closed = once(server, 'close')
   const [endpoint, region, Bucket] = [`http://127.0.0.1:${ports[0]}`, 'us-east-1', 'yigongli']
   const client = new S3Client({ endpoint, region, credentials, forcePathStyle: true, defaultsMode: 'standard', maxAttempts: 1 })
@@ -55,7 +57,8 @@ export async function startObjectStore(): Promise<ObjectStore> {
   try {
     const patience = { timeout: 50_000, interval: 200 }
     await vi.waitFor(() => client.send(new CreateBucketCommand({ Bucket })), patience)
-    await vi.waitFor(() => client.send(new PutObjectCommand({ Bucket, Key: 'ready', Body: Buffer.alloc(5000) })), patience)
+    for (const bytes of [5000, 6000, 7000])
+      await vi.waitFor(() => client.send(new PutObjectCommand({ Bucket, Key: 'ready', Body: Buffer.alloc(bytes) })), patience)
   } catch (error) {
     await stop()
     throw error

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:net'
+import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -13,20 +13,22 @@ import { findUnprivilegedAccount } from '../postgres/installation.ts'
 import { registerMembers } from './membership.ts'
 import { signInAs } from './person.ts'
 
+type Role = Parameters<typeof loginUrl>[1]
+
 const program = '/usr/sbin/pgbouncer'
 let testApp: TestApp
 
 /** @param change edits the shipped configuration @returns the owner's URL through PgBouncer */
-async function startPgBouncer(change: (ini: string) => string, listedRoles = ['owner']): Promise<string> {
+async function startPgBouncer(change: (ini: string) => string, listedRoles: Role[] = ['owner']): Promise<string> {
   const probe = createServer().listen(0, '127.0.0.1')
   await once(probe, 'listening')
-  const { port } = probe.address()
+  const { port } = probe.address() as AddressInfo
   await once(probe.close(), 'close')
   const folder = mkdtempSync(join(tmpdir(), 'yigongli-pgbouncer-'))
   chmodSync(folder, 0o755)
   const url = new URL(testApp.url)
   // Without passwords there is nothing to look up, so every login must be listed.
-  const logins = (url.password === '' ? ['owner', 'app', 'jobs'] : listedRoles).map((role) => new URL(loginUrl(url.href, role)))
+  const logins = (url.password === '' ? (['owner', 'app', 'jobs'] as const) : listedRoles).map((role) => new URL(loginUrl(url.href, role)))
   writeFileSync(join(folder, 'users'), logins.map(({ username, password }) => `"${username}" "${password}"\n`).join(''))
   const ini = readFileSync(new URL('../../deploy/cluster/pgbouncer.ini', import.meta.url), 'utf8')
     .replace('yigongli = host=127.0.0.1 port=5432', `${url.pathname.slice(1)} = host=127.0.0.1 port=${url.port}`)
@@ -71,9 +73,12 @@ describe.skipIf(!existsSync(program))('PgBouncer', () => {
   })
 
   test.each([
-    ['transaction mode', (ini) => ini.replace('= session', '= transaction')],
-    ['statement mode', (ini) => ini.replace('= session', '= statement')],
-    ['transaction mode with round robin', (ini) => ini.replace('= session', '= transaction\nserver_round_robin = 1\nmin_pool_size = 3')],
+    ['transaction mode', (ini: string) => ini.replace('= session', '= transaction')],
+    ['statement mode', (ini: string) => ini.replace('= session', '= statement')],
+    [
+      'transaction mode with round robin',
+      (ini: string) => ini.replace('= session', '= transaction\nserver_round_robin = 1\nmin_pool_size = 3'),
+    ],
   ])('%s is refused at start', async (_, change) => {
     await expect(open(await startPgBouncer(change))).rejects.toThrow('pool_mode = session')
   })

@@ -7,8 +7,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listMembers } from '#contract/directory/members'
 import { signOut } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
-import { type App, consumeDailyQuota, openPool, setClock, sql, StandbyReader, transact } from '#platform'
+import { type App, type Caller, consumeDailyQuota, openPool, setClock, sql, StandbyReader, transact } from '#platform'
 import { createTestApp, runStatement, type TestApp } from '#test-app'
+
+const anonymousCaller: Caller = { account: null, post: null, purpose: null, language: 'zh', secret: null }
 
 let testApp: TestApp
 let other: App
@@ -39,7 +41,7 @@ describe('revocations', () => {
   test('signing out in one process ends the cached session in the other', () =>
     withFrozenTime(async () => {
       const { person, statusOnOther } = await signedIn()
-      await person.call(signOut, { body: {} })
+      await person.call(signOut)
       await expect.poll(statusOnOther).toBe(401)
     }))
 
@@ -73,7 +75,7 @@ describe('daily quotas', () => {
 
   test('concurrent requests cannot exceed the limit together', async () => {
     const { accountId } = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const caller = { account: { id: accountId, subjectId: null, posts: [] }, post: null, purpose: null, language: 'zh' }
+    const caller = { ...anonymousCaller, account: { id: accountId, subjectId: null, posts: [] } } as unknown as Caller
     const consume = (n: number) =>
       transact((n % 2 === 0 ? other : testApp.app).pool, (ctx) => consumeDailyQuota(ctx, 'export', n, 300, 1000), { caller })
     expect((await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map(consume))).filter(Boolean)).toHaveLength(3)
@@ -87,15 +89,16 @@ describe('heavy reads', () => {
   ])('run on the primary when the standby %s', async (_, standbyUrl) => {
     const servers: string[] = []
     const reader = new StandbyReader(testApp.app.jobsPool, openPool(standbyUrl(testApp.url), 'jobs', 1), (server) => servers.push(server))
-    const { name } = await reader.read((ctx) => ctx.get(sql`select current_database() as name`))
+    const { name } = await reader.read((ctx) => ctx.get(sql<{ name: string }>`select current_database() as name`))
     await reader.close()
     expect([`/${name}`, servers]).toEqual([new URL(testApp.url).pathname, ['primary']])
   })
 
   test('show a caller only the rows in their scope', async () => {
     await testApp.addMembers('丙村党支部', 1)
-    const count = (options) => testApp.app.services.standby.read((ctx) => ctx.query(sql`select from members.member`), options)
-    expect(await count({ caller: { account: null, post: null, purpose: null, language: 'zh' } })).toEqual([])
+    const count = (options: { caller?: Caller }) =>
+      testApp.app.services.standby.read((ctx) => ctx.query(sql`select from members.member`), options)
+    expect(await count({ caller: anonymousCaller })).toEqual([])
     expect(await count({})).not.toEqual([])
   })
 

@@ -175,7 +175,9 @@ test('an owner who may create roles can migrate without being a superuser', asyn
   const owner = `owner_${randomBytes(4).toString('hex')}`
   await runAsAdmin(`create role ${owner} login createrole password 'secret'`)
   // The roles already exist and were created by another user, as on a server with two databases.
-  await runAsAdmin(`grant yigongli_app, yigongli_jobs to ${owner} with admin option`)
+  // PostgreSQL 15 needs no admin option, so there the owner begins without the roles.
+  await runAsAdmin(`do $$ begin if current_setting('server_version_num')::int >= 160000 then
+    grant yigongli_app, yigongli_jobs to ${owner} with admin option; end if; end $$`)
   try {
     const url = new URL(databaseUrl(inject('adminUrl'), await createEmptyDatabase(owner)))
     url.username = owner
@@ -185,6 +187,7 @@ test('an owner who may create roles can migrate without being a superuser', asyn
     expect(await transact(pool, (ctx) => ctx.get(sql`select current_user as "user"`))).toEqual({ user: `${owner}_web` })
     await transact(pool, (ctx) => ctx.query(sql`select platform.add_job('test.nothing', '{}', null)`))
     await pool.end()
+    expect(await query(url.href, `select pg_has_role('yigongli_jobs', 'member') as "seesAll"`)).toEqual([{ seesAll: true }])
     await query(url.href, `revoke yigongli_app from ${owner}_web`)
     await expect(migrate(url.href, [])).rejects.toThrow(`grant yigongli_app to "${owner}_web"`)
   } finally {

@@ -75,7 +75,7 @@ export interface HttpDependencies {
   /** A separate pool for public operations, so that signed-in users never wait behind anonymous traffic. */
   strangersPool: Pool
   /** For handlers marked with `preferStandby`. */
-  standby: StandbyReader
+  standby?: StandbyReader
   sessions: Sessions
   secrets: Secrets
   hierarchy: CachedHierarchy
@@ -304,7 +304,8 @@ function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
       return deps.turns[trafficClass].run(clientKeyOf(call), async () => {
         if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
         const callOptions = { caller: call.caller, pause, ...options }
-        return handler.prefersStandby === true ? deps.standby.read(work, callOptions) : transactWithRetry(pool, work, callOptions)
+        const standby = handler.prefersStandby === true ? deps.standby : undefined
+        return standby === undefined ? transactWithRetry(pool, work, callOptions) : standby.read(work, callOptions)
       })
     }
   const run =
