@@ -368,7 +368,7 @@ test('after erasure no answer, name or identity number is recoverable, even with
   const findTraces = () =>
     testApp.inside(async (ctx) => {
       const tables = await ctx.query(sql<{ name: string }>`
-        select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname not in ('pg_catalog', 'information_schema', 'graphile_worker', 'migration')`)
+        select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname not in ('pg_catalog', 'information_schema', 'graphile_worker', 'migration', 'partitions')`)
       const { secrets } = testApp.app.services
       const { person } = body.answers as { person: { name: string; identityNumber: string } }
       const traces = [

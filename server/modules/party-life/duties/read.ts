@@ -146,7 +146,7 @@ export const measures: readonly MeasureSource[] = [
       from duties.duty d
       join (values ('dutiesMet', ${dutyGroups.DONE}::text[]), ('dutiesDue', ${dutyGroups.OPEN}::text[]), ('dutiesMissed', array['MISSED'])) m(measure, states)
         on d.state = any(m.states)
-      where d.period <> '-' and d.period_end >= ${since} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}
+      where d.period <> '-' and d.period_end >= ${since || '0001-01-01'} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}
       group by 1, 2, 3, 4`,
   },
   {
@@ -155,6 +155,6 @@ export const measures: readonly MeasureSource[] = [
     rows: (among, since) => sql`
       select d.county, d.organisation_id, to_char(greatest(d.met_on, date_trunc('month', d.period_end)::date), 'YYYY-MM-DD') as period, 'day.dutiesMet' as measure, 1 as value
       from duties.duty d
-      where d.period <> '-' and d.met_on is not null and d.period_end >= ${since} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}`,
+      where d.period <> '-' and d.met_on is not null and d.period_end >= ${since || '0001-01-01'} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}`,
   },
 ]

@@ -16,12 +16,12 @@ export const measures: readonly MeasureSource[] = [
       select g.county, g.organisation_id, g.period, m.measure, m.value
       from (
         select g.county, g.organisation_id, to_char(g.held_on, 'YYYY-MM') as period, count(*) as gatherings, sum(g.expected) as expected, sum(g.present) as present
-        from meetings.gathering g where g.held_on >= ${since} and ${matchesGatherings(among, confirmedStates)} group by 1, 2, 3) g
+        from meetings.gathering g where g.held_on >= ${since || '0001-01-01'} and ${matchesGatherings(among, confirmedStates)} group by 1, 2, 3) g
       cross join lateral (values ('gatherings', g.gatherings), ('expected', g.expected), ('present', g.present)) m(measure, value)
       union all
       select g.county, g.organisation_id, to_char(g.held_on, 'YYYY-MM'), 'held.' || s.kind, count(*)
       from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
-      where g.held_on >= ${since} and ${matchesGatherings(among, confirmedStates)} and s.valid group by 1, 2, 3, 4`,
+      where g.held_on >= ${since || '0001-01-01'} and ${matchesGatherings(among, confirmedStates)} and s.valid group by 1, 2, 3, 4`,
   },
   {
     span: 'day',
