@@ -54,6 +54,7 @@ describe('operator endpoints', () => {
       testApp.app.http.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
     for (const header of [undefined, '', 'Bearer', 'Bearer x'])
       expect((await metrics(header)).statusCode, 'hidden without the right token').toBe(404)
+    await testApp.catchUp()
     const { body, headers } = await metrics('Bearer the operator of this test')
     for (const { name } of testApp.app.projections) expect(body).toContain(`yigongli_projection_lag_seconds{projection="${name}"} 0`)
     expect(headers['content-type']).toMatch(/^text\/plain/)
