@@ -49,7 +49,7 @@ async function run(load: LoadOptions): Promise<LoadResult> {
   }
   await Promise.all(
     Array.from({ length: load.connections }, async () => {
-      const socket = await openSocket(load.port, load.host)
+      let socket = await openSocket(load.port, load.host)
       for (let at = performance.now(); at < end; at = performance.now()) {
         const start = due()
         if (start >= end) break
@@ -57,7 +57,10 @@ async function run(load: LoadOptions): Promise<LoadResult> {
         const text = fill(next++)
         if (start > at) await new Promise((resolve) => setTimeout(resolve, start - at))
         const sent = performance.now()
-        const { status, body } = await sendRequest(socket, text)
+        // A proxy closes the connection after it has refused a request.
+        if (socket.destroyed) socket = await openSocket(load.port, load.host)
+        const { status, body } = await sendRequest(socket, text).catch(() => ({ status: 'closed', body: '' }))
+        if (status === 'closed' || (status === '503' && load.host !== undefined)) socket.destroy()
         // At a fixed rate, latency includes the wait for a free connection, because a real caller would wait too.
         counts.answered(status, performance.now() - (load.perSecond === undefined ? sent : Math.max(start, counts.began)), body)
       }

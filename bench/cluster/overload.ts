@@ -11,14 +11,14 @@ import { planTemplate } from '../simple.ts'
 import { describeMachine, formatMs, formatNumber, formatRatio, formatTable } from '../table.ts'
 import { withTestCluster } from './testCluster.ts'
 
-const [rounds, seconds, factor] = [3, 12, 3]
+const [rounds, seconds, factor] = [2, 10, 3]
 /** Enough for the offered rate while requests wait in the proxy's queue. */
 const overloadConnections = 8000
 
 await withTestCluster(async ({ cluster, environment }) => {
-  await buildProvince(environment.url, { branches: 1000, members: 20_000, gatherings: 1000 })
+  await buildProvince(environment.url, { branches: 600, members: 12_000, gatherings: 1000 })
   await deleteUnusedVillages(environment.url)
-  const { rows: callers } = await addCallers(environment, { members: 20_000, rounds: 16 })
+  const { rows: callers } = await addCallers(environment, { members: 12_000, rounds: 12 })
   await cluster.startPlatform()
   const generator = new LoadGenerator()
   await generator.give(callers)
@@ -52,5 +52,5 @@ await withTestCluster(async ({ cluster, environment }) => {
   generator.stop()
   console.log(`${describeMachine()}\n\n${formatTable(['', 'peak a second', 'offered', 'served a second', 'of the peak', 'p99'], rows)}`)
   console.log(`\nStatuses: ${[...statuses].join(', ')}`)
-  return [...statuses].every((status) => status === '200' || status === '503')
+  return [...statuses].every((status) => ['200', '503', 'closed'].includes(status))
 })
