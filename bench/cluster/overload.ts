@@ -11,7 +11,7 @@ import { planTemplate } from '../simple.ts'
 import { describeMachine, formatMs, formatNumber, formatRatio, formatTable } from '../table.ts'
 import { withTestCluster } from './testCluster.ts'
 
-const [rounds, seconds, factor] = [2, 10, 3]
+const [rounds, seconds, factor] = [3, 10, 3]
 /** Enough for the offered rate while requests wait in the proxy's queue. */
 const overloadConnections = 8000
 
