@@ -2,9 +2,9 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 const ignored = ['**/node_modules/**', '**/dist/**', '**/.data/**']
-const postgres = './server/test/postgres.setup.ts'
-const properties = './server/test/properties.setup.ts'
-const clock = './server/test/clock.setup.ts'
+const postgres = './server/test/harness/postgres.setup.ts'
+const properties = './server/test/harness/properties.setup.ts'
+const clock = './server/test/harness/clock.setup.ts'
 /** Tests often wait for PostgreSQL or the browser, so two workers would leave two cores partly idle. */
 const maxWorkers = 3
 /** Test files share their imports, because loading the app for each file is slow. Each file still has its own database. */
@@ -17,24 +17,23 @@ const polling = { poll: { timeout: 90_000 } }
 
 /** The tests of `npm run check`. They need no database. */
 const staticTests = [
-  'server/test/{architecture,docs,forbiddenFeatures,lockFile,translationLoading}.test.ts',
+  'server/test/static/*.test.ts',
   'server/test/compatibility/*.test.ts',
-  'contract/{openapi,vocabulary}.test.ts',
-  'web/shared/{styles,i18n/translations}.test.ts',
+  '**/*.static.test.ts',
 ]
 
 /** The main user stories and the size of the first visit. The other browser tests are the project `pages` (docs/adr/0033). */
 const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle,go-live}.test.ts']
 
 /** Need LibreOffice, and neither database nor pages. */
-const office = ['server/modules/intranet/cadres/form/office.test.ts', 'server/modules/party-life/study/documents/slides.test.ts']
+const office = ['server/modules/intranet/cadres/form/form.office.test.ts', 'server/modules/party-life/study/documents/slides.office.test.ts']
 
 /** Server tests that read the seeded demo. They run in the browser projects, whose global setup seeds it once. */
-const demoTest = 'server/modules/party-life/meetings/demo.test.ts'
-const demoTests = [demoTest, 'server/demoHistory.test.ts', 'server/modules/data/analytics/sourceComparison.test.ts']
+const demoTest = 'server/modules/party-life/meetings/demo.province.test.ts'
+const demoTests = [demoTest, 'server/seed.history.test.ts', 'server/modules/data/analytics/sourceComparison.history.test.ts']
 
 /** Real-time audio and video fail on an overloaded machine, so this file runs after all others. */
-const videoTest = 'web/e2e/video.test.ts'
+const videoTest = 'web/e2e/video.realtime.test.ts'
 
 /**
  * Browser tests that would take CI past its 45 minutes (docs/adr/0033). `LONG_TESTS=skip` leaves them out, and `--long` runs only them.
@@ -43,7 +42,7 @@ const videoTest = 'web/e2e/video.test.ts'
 const longBrowserTests = [
   'web/e2e/{analytics,command,concurrentEdits,counter,documents,mainProcedures,media,members-life,navigation,offlineTransfer}.test.ts',
   'web/e2e/{personnel,posts,remote-assessment,reviews,screen,sms,subsidy,training,usability}.test.ts',
-  'server/modules/data/analytics/sourceComparison.test.ts',
+  'server/modules/data/analytics/sourceComparison.history.test.ts',
 ]
 const skippedTests = process.env['LONG_TESTS'] === 'skip' ? longBrowserTests : []
 
@@ -134,7 +133,7 @@ export default defineConfig({
       { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...longTests] } },
       { test: { name: 'smoke', ...onServer, include: smoke } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
-      { test: { name: 'browser-smoke', include: ['web/e2e/story.test.ts', demoTest], ...inBrowser } },
+      { test: { name: 'browser-smoke', include: ['web/e2e/story.smoke.test.ts', demoTest], ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: [videoTest], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       // Needs the npm registry.

@@ -25,7 +25,7 @@ import {
 } from '#platform'
 import { categories } from '#procedures/services'
 import { modules } from '../server/modules.ts'
-import { runJobToEnd } from '../server/test/passTime.ts'
+import { runJobToEnd } from '../server/test/harness/passTime.ts'
 import { createBenchEnvironment } from './environment.ts'
 import { openApp } from './installation.ts'
 import { buildProvince } from './province.ts'

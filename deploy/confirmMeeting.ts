@@ -8,9 +8,9 @@ import { getGathering } from '#contract/party-life/meetings'
 import { requestCode, signIn } from '#contract/portal/identity'
 import { getPaper } from '#contract/portal/papers'
 import type { Node } from '#platform'
-import { holdThemeDay } from '../server/test/gathering.ts'
-import { Person } from '../server/test/person.ts'
-import { connectToUrl } from '../server/test/process.ts'
+import { holdThemeDay } from '../server/test/drivers/gathering.ts'
+import { Person } from '../server/test/harness/person.ts'
+import { connectToUrl } from '../server/test/harness/process.ts'
 
 const url = process.argv[2] ?? ''
 const http = connectToUrl(url)

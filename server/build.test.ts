@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { fingerprint, listInputs } from './build.ts'
-import { importsOf } from './test/importGraph.ts'
+import { importsOf } from './test/static/importGraph.ts'
 
 const root = join(import.meta.dirname, '..')
 

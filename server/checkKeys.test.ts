@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { createKeyFile, readConfig } from '#platform'
 import { openYigongli } from './open.ts'
-import { databaseUrl, runStatement } from './test/database.ts'
+import { databaseUrl, runStatement } from './test/harness/database.ts'
 
 test('keys and first share one key file, and a key file of another installation is refused', { timeout: 240_000 }, async () => {
   const name = `keys_${randomBytes(6).toString('hex')}`

@@ -3,7 +3,7 @@ import { type Context, markEventsRead, type App, type Module, openPool, sql, tra
 
 /**
  * Speeds up this transaction. ANALYZE uses a small sample (autovacuum takes a full one later), and a superuser skips foreign key checks.
- * `demoHistory.test.ts` verifies all foreign keys of the demo.
+ * `seed.history.test.ts` verifies all foreign keys of the demo.
  */
 async function speedUpSeeding(ctx: Context): Promise<void> {
   await ctx.query(sql`set local default_statistics_target = 10`)

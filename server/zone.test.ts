@@ -10,8 +10,8 @@ import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type App, newKeys, readConfig, sql, transact, writeKeys } from '#platform'
 import { openYigongli } from './open.ts'
 import { issuePassword } from './cli/password.ts'
-import { Person, signInAs } from './test/person.ts'
-import { createTestTree, smallTree } from './test/tree.ts'
+import { Person, signInAs } from './test/harness/person.ts'
+import { createTestTree, smallTree } from './test/harness/tree.ts'
 
 let database: TestDatabase
 let folder: string

@@ -1,6 +1,6 @@
 /**
  * The minimum supported browser versions, defined only here. The build targets them. `npm run check` rejects features they lack and a
- * README that lists other versions (server/test/browsers.ts). Users of older browsers see a warning.
+ * README that lists other versions (server/test/static/browsers.ts). Users of older browsers see a warning.
  */
 export const minBrowserVersions = { chrome: 90, safari: 16.4 } as const
 

@@ -22,10 +22,10 @@ import {
   sql,
   writeKeys,
 } from '#platform'
-import { solidColourPhoto, uploadReportFile } from '../test/reporting.ts'
+import { solidColourPhoto, uploadReportFile } from '../test/drivers/reporting.ts'
 import { modules } from '../modules.ts'
-import { withApproval } from '../test/approvals.ts'
-import { registerMembers } from '../test/membership.ts'
+import { withApproval } from '../test/drivers/approvals.ts'
+import { registerMembers } from '../test/drivers/membership.ts'
 
 let testApp: TestApp
 let secretary: Person

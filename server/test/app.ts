@@ -23,16 +23,16 @@ import {
   transact,
 } from '#platform'
 import { loadZone } from '../zoneModules.ts'
-import { fileCopyStrategy, databaseUrl, runStatement } from './database.ts'
-import { registerMembers } from './membership.ts'
-import { passTime } from './passTime.ts'
-import { Person, type SignInOptions, signInAs } from './person.ts'
-import { assertProjectionsConsistent } from './projectionConsistency.ts'
-import { createTestTree, type TestOrganisation, smallTree } from './tree.ts'
+import { fileCopyStrategy, databaseUrl, runStatement } from './harness/database.ts'
+import { registerMembers } from './drivers/membership.ts'
+import { passTime } from './harness/passTime.ts'
+import { Person, type SignInOptions, signInAs } from './harness/person.ts'
+import { assertProjectionsConsistent } from './harness/projectionConsistency.ts'
+import { createTestTree, type TestOrganisation, smallTree } from './harness/tree.ts'
 
-export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './database.ts'
-export type { Person, Problem } from './person.ts'
-export type { TestOrganisation } from './tree.ts'
+export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './harness/database.ts'
+export type { Person, Problem } from './harness/person.ts'
+export type { TestOrganisation } from './harness/tree.ts'
 
 export interface TestDatabase {
   /** The owner's connection URL. The database is migrated and empty. */
@@ -172,10 +172,10 @@ export { createTestApp as openTestHouse }
 /** @public @deprecated Use `TestApp`. */
 export type { TestApp as OpenTestHouse }
 /** @public @deprecated Use `TestOrganisation`. */
-export type { TestOrganisation as Planted } from './tree.ts'
+export type { TestOrganisation as Planted } from './harness/tree.ts'
 /** @public @deprecated Use `TestDatabase`. */
 export type { TestDatabase as TestHouse }
 /** @deprecated Use `runStatement`. */
-export { runStatement as onServer } from './database.ts'
+export { runStatement as onServer } from './harness/database.ts'
 /** @deprecated Use `waitForOpenTransactions`. */
-export { waitForOpenTransactions as othersEnded } from './database.ts'
+export { waitForOpenTransactions as othersEnded } from './harness/database.ts'

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import '../cli/openapi.ts'
-import { writeSchemaFiles } from './dictionary.ts'
-import { migrationChecksums } from './migrationChecksums.ts'
+import { writeSchemaFiles } from './schema/dictionary.ts'
+import { migrationChecksums } from './schema/migrationChecksums.ts'
 import listed from './migrations.json' with { type: 'json' }
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))

@@ -32,7 +32,7 @@ const staticChecks: [name: string, program: string, ...flags: string[]][] = [
   ['规范 lint', 'node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'],
   ['格式 format', 'node_modules/oxfmt/bin/oxfmt', '--check', '.'],
   ['未用代码 unused code', 'node_modules/knip/bin/knip.js', '--no-progress'],
-  ['旧浏览器 old browsers', 'server/test/browsers.ts'],
+  ['旧浏览器 old browsers', 'server/test/static/browsers.ts'],
 ]
 
 /** The part of vitest's JSON report that is counted. */

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
-import { findIntranetTerms, intranetTexts } from '../../server/test/intranetIsolation.ts'
+import { findIntranetTerms, intranetTexts } from '../../server/test/security/intranetIsolation.ts'
 import { type TestSite, createTestSite } from './testSite.ts'
 
 const maxKilobytes = 200

@@ -1,6 +1,6 @@
 /**
  * Global setup of the tests that use the demo. In parallel, it unpacks the browser, builds the pages and seeds a demo database. Each test
- * file gets its own copy of that database (server/test/demoCopy.ts).
+ * file gets its own copy of that database (server/test/harness/demoCopy.ts).
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -11,7 +11,7 @@ import { buildPages } from '../../server/build.ts'
 import { modules } from '../../server/modules.ts'
 import { openYigongli } from '../../server/open.ts'
 import { seedDemo, seedDemoHistory } from '../../server/seed.ts'
-import { databaseUrl, fileCopyStrategy, runStatement } from '../../server/test/database.ts'
+import { databaseUrl, fileCopyStrategy, runStatement } from '../../server/test/harness/database.ts'
 import { findChromium } from './browser.ts'
 
 /** The test files that copy the demo with its history, which takes another minute to seed. */

@@ -3,7 +3,7 @@ import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
-import { buildWorkbook } from '../../server/test/importFile.ts'
+import { buildWorkbook } from '../../server/test/drivers/importFile.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 let site: TestSite

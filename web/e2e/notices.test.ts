@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notify, sql, transact } from '#platform'
 import { intranetModules } from '../../server/intranet.ts'
 import { nonPagePaths } from '../../server/staticPages.ts'
-import { filesBelow } from '../../server/test/importGraph.ts'
+import { filesBelow } from '../../server/test/static/importGraph.ts'
 import { type TestSite, createTestSite, waitForLoaded } from './testSite.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))

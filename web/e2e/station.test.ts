@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, checkCharacter, dayOf } from '#rules'
-import { readPdf } from '../../server/test/pdf.ts'
+import { readPdf } from '../../server/test/readers/pdf.ts'
 import { type TestSite, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite

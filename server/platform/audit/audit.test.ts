@@ -25,7 +25,7 @@ import {
   WitnessError,
 } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
-import { clockedClient } from '../../test/clockedClient.ts'
+import { clockedClient } from '../../test/harness/clockedClient.ts'
 
 let database: TestDatabase
 let pool: Pool

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { createTestDatabase, waitForOpenTransactions, type TestDatabase } from '#test-app'
 import { openPool, type Pool, readSecrets, uploadAudit, Witness } from '#platform'
 import { entryBytes, openWitness, type RunningWitness } from '#witness'
-import { clockedClient } from '../../test/clockedClient.ts'
+import { clockedClient } from '../../test/harness/clockedClient.ts'
 import { type ReportWithProgress, verifyNightly } from './nightly.ts'
 
 let database: TestDatabase

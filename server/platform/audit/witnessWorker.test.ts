@@ -18,7 +18,7 @@ import { openWitness, type RunningWitness } from '#witness'
 import { AuditUploader } from './upload.ts'
 import { Metrics } from '../load/metrics.ts'
 import { runWitnessWorker } from './witnessWorker.ts'
-import { clockedClient } from '../../test/clockedClient.ts'
+import { clockedClient } from '../../test/harness/clockedClient.ts'
 
 let database: TestDatabase
 let pool: Pool

@@ -9,7 +9,7 @@ import { getFile, putFile } from '#contract/portal/files'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, anonymousOwner, deleteFiles } from '#platform'
 import { readStoredFile } from '../operations/ranges.ts'
-import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/audio.ts'
+import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/fixtures/audio.ts'
 
 let testApp: TestApp
 let person: Person

@@ -60,7 +60,7 @@ test('cron jobs run at their scheduled times while the clock advances by months'
   const hours: string[] = []
   const jobs = [{ name: 'a.b', cron: '5 0,4 1 * *', work: async () => void hours.push(new Date().toISOString().slice(0, 16)) }]
   setClock('2026-12-31T23:50:00+08:00')
-  const { passTime } = await import('../../test/passTime.ts')
+  const { passTime } = await import('../../test/harness/passTime.ts')
   await passTime({ ...testApp.app, jobs }, new Date('2027-03-01T09:00:00+08:00'))
   expect(hours).toEqual(['2027-01-01T00:05', '2027-01-01T04:05', '2027-02-01T00:05', '2027-02-01T04:05', '2027-03-01T00:05'])
   expect(new Date().toISOString().slice(0, 16)).toBe('2027-03-01T01:00')

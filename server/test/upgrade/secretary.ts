@@ -6,7 +6,7 @@ import { listGatherings } from '#contract/party-life/meetings'
 import { listMembers } from '#contract/directory/members'
 import { placeOf, type ReturnsOf } from '#contract/operation'
 import { type App, sessionCookie } from '#platform'
-import { Person } from '../person.ts'
+import { Person } from '../harness/person.ts'
 
 const phone = '19900000001'
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { BufferSource, EncodedPacketSink, Input, WEBM } from 'mediabunny'
 import { expect, onTestFinished, test } from 'vitest'
-import { createFrameSource, streamProfiles } from '../../test/lightClient.ts'
+import { createFrameSource, streamProfiles } from '../../test/services/lightClient.ts'
 import { encodeTapeEntry, type TapeEntry } from './recording.ts'
 
 test('reorders late packets, and keeps timestamps correct after a one-minute gap', async () => {

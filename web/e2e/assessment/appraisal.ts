@@ -4,8 +4,8 @@
  */
 import { expect } from 'vitest'
 import { getAppraisal, putAppraisal, putComment } from '#contract/appraisal/appraisals'
-import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
-import { Person } from '../../../server/test/person.ts'
+import { voteOnSecretaries } from '../../../server/test/drivers/appraisal.ts'
+import { Person } from '../../../server/test/harness/person.ts'
 import { checkBothThemes } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
 import { openPhoneTask } from './phoneTasks.ts'

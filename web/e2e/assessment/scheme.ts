@@ -4,8 +4,8 @@
  */
 import { expect } from 'vitest'
 import { getScheme } from '#contract/appraisal/schemes'
-import type { Person } from '../../../server/test/person.ts'
-import { commentOn, type SchemeParams } from '../../../server/test/scheme.ts'
+import type { Person } from '../../../server/test/harness/person.ts'
+import { commentOn, type SchemeParams } from '../../../server/test/drivers/scheme.ts'
 import { checkBothThemes, goToConsolePage } from '../testSite.ts'
 import type { Scenario } from '../life/scenario.ts'
 import { openPhoneTask } from './phoneTasks.ts'

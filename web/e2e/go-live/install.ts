@@ -11,7 +11,7 @@ import { json } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, inject, onTestFinished } from 'vitest'
-import { databaseUrl, runStatement } from '../../../server/test/database.ts'
+import { databaseUrl, runStatement } from '../../../server/test/harness/database.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 

@@ -14,7 +14,7 @@ import {
   receiveBooks,
   signInAsApplicant,
   takeAdmissionStep,
-} from '../../../server/test/admission.ts'
+} from '../../../server/test/drivers/admission.ts'
 import type { Scenario } from './scenario.ts'
 import { openAllTasks } from './tasks.ts'
 

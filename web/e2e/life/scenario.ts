@@ -9,9 +9,9 @@ import type { Role } from '#contract/roles'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { catchUp, type Context, type Node, setClock, sql, transact } from '#platform'
 import { dayOf } from '#rules'
-import { runJobToEnd } from '../../../server/test/passTime.ts'
-import { readPdf } from '../../../server/test/pdf.ts'
-import { Person, type SignInOptions, signInAs } from '../../../server/test/person.ts'
+import { runJobToEnd } from '../../../server/test/harness/passTime.ts'
+import { readPdf } from '../../../server/test/readers/pdf.ts'
+import { Person, type SignInOptions, signInAs } from '../../../server/test/harness/person.ts'
 import { type TestSite, type DisplayOptions, createTestSite } from '../testSite.ts'
 
 const pdfDir = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))

@@ -7,8 +7,8 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getFullRosterBook } from '#contract/membership/national'
 import { workbook } from '#modules/portal/papers'
-import { withApproval } from '../../../server/test/approvals.ts'
-import { fetchYearBalance, readSheetCells } from '../../../server/test/statistics.ts'
+import { withApproval } from '../../../server/test/drivers/approvals.ts'
+import { fetchYearBalance, readSheetCells } from '../../../server/test/drivers/statistics.ts'
 import type { Scenario } from './scenario.ts'
 
 /**

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { addYears } from '#rules'
-import { runJobToEnd } from '../../../server/test/passTime.ts'
+import { runJobToEnd } from '../../../server/test/harness/passTime.ts'
 import { checkBothThemes, goToConsolePage } from '../testSite.ts'
 import { type FormAnswers, fillForm } from '../fillForm.ts'
 import type { TestZones } from './testZones.ts'

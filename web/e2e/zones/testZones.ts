@@ -11,7 +11,7 @@ import { servePages } from '../../../server/staticPages.ts'
 import { modules } from '../../../server/intranet.ts'
 import { openYigongli } from '../../../server/open.ts'
 import { seedDemo } from '../../../server/seed.ts'
-import { fileCopyStrategy, databaseUrl, runStatement } from '../../../server/test/database.ts'
+import { fileCopyStrategy, databaseUrl, runStatement } from '../../../server/test/harness/database.ts'
 import { createScenario, type Scenario, createScenarioForSite } from '../life/scenario.ts'
 
 export interface TestZones {

@@ -14,7 +14,7 @@ import { listNotifications } from '#contract/portal/notifications'
 import type { Role } from '#contract/roles'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { memberBody } from '../../../test/membership.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let admin: Person

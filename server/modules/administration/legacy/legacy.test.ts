@@ -26,8 +26,8 @@ import {
   registerDeparture,
   startHostGathering,
   today,
-} from '../../../test/floating.ts'
-import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
+} from '../../../test/drivers/floating.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 const year = today.slice(0, 4)
 const note = { text: '已办好' }

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { findEndpointProblem, sendRequest } from '#platform'
-import { type MockProvider, startMockAliyun, startMockMas, startMockTencent } from '../../../test/smsProviders.ts'
+import { type MockProvider, startMockAliyun, startMockMas, startMockTencent } from '../../../test/services/smsProviders.ts'
 import { signAliyun } from './providers/aliyun.ts'
 import { signTencent } from './providers/tencent.ts'
 

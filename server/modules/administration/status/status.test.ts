@@ -4,7 +4,7 @@ import { getSystemStatus } from '#contract/administration/status'
 import { listMyTasks } from '#contract/portal/tasks'
 import { rebuildProjection } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
 let admin: Person

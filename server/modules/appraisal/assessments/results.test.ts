@@ -13,10 +13,10 @@ import * as contract from '#contract/appraisal/results'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { listPostHolders, onBehalfOf, insert, setClock, sql, transact } from '#platform'
-import { insertTestAssessment, listVisibleTables } from '../../../test/assessment.ts'
-import { holdThemeDay } from '../../../test/gathering.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { recalculateResults } from '../../../test/recount.ts'
+import { insertTestAssessment, listVisibleTables } from '../../../test/drivers/assessment.ts'
+import { holdThemeDay } from '../../../test/drivers/gathering.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { recalculateResults } from '../../../test/readers/recount.ts'
 import {
   acceptResult,
   submitAppeal,
@@ -26,7 +26,7 @@ import {
   findArchiveFaults,
   makeFinding,
   sendAllResults,
-} from '../../../test/results.ts'
+} from '../../../test/drivers/results.ts'
 
 const rubric = [
   { from: 0, words: '作用不明显' },

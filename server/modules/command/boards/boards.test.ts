@@ -8,11 +8,11 @@ import { requestPairingCode } from '#contract/media/terminals'
 import type { BodyIn, QueryIn } from '#contract/operation'
 import { insert, setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { refreshFacts } from '../../../test/analytics.ts'
-import { insertTestAssessment } from '../../../test/assessment.ts'
-import { deskAt, seedOffices } from '../../../test/offices.ts'
-import { city, community, submitTestReport, township } from '../../../test/reporting.ts'
-import { followWallStream, type WallStream } from '../../../test/wallStream.ts'
+import { refreshFacts } from '../../../test/drivers/analytics.ts'
+import { insertTestAssessment } from '../../../test/drivers/assessment.ts'
+import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
+import { followWallStream, type WallStream } from '../../../test/drivers/wallStream.ts'
 
 const [provinceCode, prefecture] = ['530000000000', '532300000000']
 let testApp: TestApp

@@ -9,9 +9,9 @@ import { agencyId } from '#modules/directory/agencies'
 import { sql } from '#platform'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { deskAt, seedOffices } from '../../../test/offices.ts'
-import { joinTestRoom } from '../../../test/rooms.ts'
-import { smallTree } from '../../../test/tree.ts'
+import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { joinTestRoom } from '../../../test/drivers/rooms.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 const [county, township, village] = ['532530000000', '532530102000', '532530102201']
 const [centreId, stationId] = [agencyId(township), agencyId(village)]

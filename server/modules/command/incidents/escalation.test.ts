@@ -9,9 +9,9 @@ import { type partnerKinds, putPartner } from '#contract/public-services/partner
 import { type App, setClock } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp } from '#test-app'
-import { dispatchStep, readIncident, reportIncident, sendUpdate, takeStep } from '../../../test/incidents.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { dispatchStep, readIncident, reportIncident, sendUpdate, takeStep } from '../../../test/drivers/incidents.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const [county, town] = ['532530000000', '532530102000']
 let testApp: TestApp

@@ -14,9 +14,9 @@ import { putFile } from '#contract/portal/files'
 import { agencyId } from '#modules/directory/agencies'
 import { runJobBatch, sql } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
-import { dispatchStep, readIncident, reportIncident, sendUpdate, stepInput, takeStep } from '../../../test/incidents.ts'
-import { type Desk, deskAt, nodeAnswer, seedOffices } from '../../../test/offices.ts'
-import { city, community, submitTestReport } from '../../../test/reporting.ts'
+import { dispatchStep, readIncident, reportIncident, sendUpdate, stepInput, takeStep } from '../../../test/drivers/incidents.ts'
+import { type Desk, deskAt, nodeAnswer, seedOffices } from '../../../test/fixtures/offices.ts'
+import { city, community, submitTestReport } from '../../../test/drivers/reporting.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp

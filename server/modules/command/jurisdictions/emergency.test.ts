@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { confirmEmergency, endEmergency, getEmergency, requestEmergency } from '#contract/command/jurisdictions'
 import { sql } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { findEmergencyMode } from './emergency.ts'
 
 const [county, town] = ['532530000000', '532530102000']

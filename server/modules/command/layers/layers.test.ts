@@ -5,8 +5,8 @@ import { getLayers, listMapIncidents, listMapRecords, type MapLayer, mapLayers }
 import { putEntry } from '#contract/directory/registers'
 import { agencyId } from '#modules/directory/agencies'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { city, community, createGrid, submitTestReport } from '../../../test/reporting.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { city, community, createGrid, submitTestReport } from '../../../test/drivers/reporting.ts'
 
 let testApp: TestApp
 let duty: Desk, centre: Desk

@@ -13,8 +13,8 @@ import { agencyId } from '#modules/directory/agencies'
 import { insert, sql } from '#platform'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { listWarningAlarms } from './read.ts'
 
 const [county, town] = ['532530000000', '532530102000']

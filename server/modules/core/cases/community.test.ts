@@ -10,9 +10,9 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { catchUp, setClock } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { smallTree } from '../../../test/tree.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 const county = '532530'
 const inDays = (n: number) => addDays(dayOf(new Date()), n)

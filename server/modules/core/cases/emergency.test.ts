@@ -5,8 +5,8 @@ import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
-import { nodeAnswer, type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { nodeAnswer, type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const [inCounty, inTown, inVillage] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp

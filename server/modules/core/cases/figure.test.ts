@@ -7,7 +7,7 @@ import * as contract from '#contract/core/cases'
 import { listNotifications } from '#contract/portal/notifications'
 import { listChoices } from '#contract/core/publicCases'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { type Desk, deskOf, readLatestDocument } from '../../../test/offices.ts'
+import { type Desk, deskOf, readLatestDocument } from '../../../test/fixtures/offices.ts'
 
 const [branch, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
 let testApp: TestApp

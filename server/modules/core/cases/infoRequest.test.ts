@@ -7,9 +7,9 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { smallTree } from '../../../test/tree.ts'
-import { type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
-import { runQueuedJobs } from '../../../test/passTime.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
+import { type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 const [county, town, elsewhere] = ['532530000000', '532530102000', '530602104000']
 const areas: Record<string, string> = { 甲镇党委: town, 甲村党支部: '532530102201', 乙村党支部: '532530102202' }

@@ -5,7 +5,7 @@ import * as contract from '#contract/core/cases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { readPdf } from '../../../test/pdf.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
 
 const branch = '甲村党支部'
 let testApp: TestApp

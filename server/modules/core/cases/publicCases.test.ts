@@ -9,8 +9,8 @@ import { listNotifications } from '#contract/portal/notifications'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { deskOf } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { deskOf } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const village = '甲村党支部'
 const [caseId, questionId] = [randomUUID(), randomUUID()]

@@ -6,7 +6,7 @@ import { getShown, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { readLatestDocument } from '../../../test/offices.ts'
+import { readLatestDocument } from '../../../test/fixtures/offices.ts'
 
 const [village, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
 let testApp: TestApp

@@ -13,7 +13,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { runJobBatch, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { remindMembers } from './workflow/reminders.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const today = dayOf(new Date())
 const year = today.slice(0, 4)

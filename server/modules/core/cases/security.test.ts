@@ -13,7 +13,7 @@ import { getPackageKeys, packageType, putDeviceKey, putPackage } from '#contract
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
-import { seedOffices } from '../../../test/offices.ts'
+import { seedOffices } from '../../../test/fixtures/offices.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const townId = agencyId(town)

@@ -6,7 +6,7 @@ import { listEntries, putEntry } from '#contract/directory/registers'
 import { listChoices } from '#contract/core/publicCases'
 import { type TestApp, createTestApp } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/offices.ts'
+import { type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/fixtures/offices.ts'
 
 const [town, elsewhere] = ['532530102000', '532530101000']
 let testApp: TestApp

@@ -9,8 +9,8 @@ import { getShown, listShown } from '#contract/core/publicCases'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
-import { type Desk, nodeAnswer, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { type Desk, nodeAnswer, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const [province, prefecture, county] = ['530000000000', '532500000000', '532530000000']
 let testApp: TestApp

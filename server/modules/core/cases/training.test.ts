@@ -15,9 +15,9 @@ import { changeMemberStatus } from '#modules/directory/members'
 import { runJobBatch, setClock, sql } from '#platform'
 import type { Chosen } from '#procedures'
 import { addDays, formatDay, dayOf } from '#rules'
-import { readLatestDocument } from '../../../test/offices.ts'
-import { smallTree } from '../../../test/tree.ts'
-import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
+import { readLatestDocument } from '../../../test/fixtures/offices.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 /** The branch's parent is a general branch, which does not run classes. */
 const tree = [

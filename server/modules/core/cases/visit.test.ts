@@ -8,9 +8,9 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { readLatestDocument } from '../../../test/offices.ts'
+import { readLatestDocument } from '../../../test/fixtures/offices.ts'
 
-import { deskAt, seedOffices } from '../../../test/offices.ts'
+import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 
 const [county, branch] = ['甲县委', '丙村党支部']
 let today = dayOf(new Date())

@@ -15,10 +15,10 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { certificateIn, verifyCertificate } from '#pass'
 import { keyFileOf, newKey, readKeys, Secrets, setClock, sql, writeKeys } from '#platform'
 import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { afterRetention } from '../../../test/retention.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { afterRetention } from '../../../test/drivers/retention.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp

@@ -15,7 +15,7 @@ import {
   applyImportedItems,
   signInExchangeOfficers,
   pairZones,
-} from '../../../test/exchange.ts'
+} from '../../../test/drivers/exchange.ts'
 import { loadZone } from '../../../zoneModules.ts'
 import { describeFile } from './describe.ts'
 import { keyCardOf, sha256Hex, fingerprintOf, type PackagePayload, decodePackage, encodePackage, encodeKeyCard } from './envelope.ts'

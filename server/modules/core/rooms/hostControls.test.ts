@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putAllMuted, putMute, putSpotlight } from '#contract/core/rooms'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { callOrganisation, joinTestRoom, type SeatClient } from '../../../test/rooms.ts'
+import { callOrganisation, joinTestRoom, type SeatClient } from '../../../test/drivers/rooms.ts'
 
 let testApp: TestApp
 let origin: string

@@ -14,7 +14,7 @@ import * as rooms from '#contract/core/rooms'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { type Context, runJobBatch, onBehalfOf, sql, transact } from '#platform'
-import { callOrganisation, joinTestRoom, enterByLink, parseInvitationLink, type SeatClient } from '../../../test/rooms.ts'
+import { callOrganisation, joinTestRoom, enterByLink, parseInvitationLink, type SeatClient } from '../../../test/drivers/rooms.ts'
 import { handleVideoEvent } from './engine.ts'
 import { removeFromRoom, getRoomStatuses } from './index.ts'
 

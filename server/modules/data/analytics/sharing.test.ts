@@ -14,7 +14,7 @@ import {
 } from '#contract/data/sharing'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { ask, changeOrganisation, figuresByName, withFacts } from '../../../test/analytics.ts'
+import { ask, changeOrganisation, figuresByName, withFacts } from '../../../test/drivers/analytics.ts'
 
 let testApp: TestApp
 let people: Record<'province' | 'county' | 'colleague' | 'otherCounty' | 'township', Person>

@@ -6,8 +6,8 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { memberBody } from '../../../test/membership.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
 let secretary: Person

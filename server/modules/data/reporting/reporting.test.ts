@@ -6,10 +6,10 @@ import * as contract from '#contract/data/reporting'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { withFacts } from '../../../test/analytics.ts'
-import { registerMembers } from '../../../test/membership.ts'
-import { deskOf, seedOffices } from '../../../test/offices.ts'
-import { smallTree } from '../../../test/tree.ts'
+import { withFacts } from '../../../test/drivers/analytics.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
+import { deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 const areas: Record<string, string> = { 甲镇党委: '532530102000', 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
 const period = { from: '2026-01', until: '2026-05' }

@@ -10,9 +10,9 @@ import { listGivenCases, putPartner } from '#contract/public-services/partners'
 import { listRound } from '#contract/public-services/services'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
-import { createApplicant } from '../../../test/counterSimulation.ts'
-import { nodeAnswer, type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs } from '../../../test/passTime.ts'
+import { createApplicant } from '../../../test/simulations/counterSimulation.ts'
+import { nodeAnswer, type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
 import { agencyId } from './seed.ts'
 
 const [county, town, survivingVillage, mergedVillage] = ['532530000000', '532530102000', '532530102201', '532530102202']

@@ -9,7 +9,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { parseCoordinates, type Spot, toCgcs2000 } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
-import { deskAt, seedOffices } from '../../../test/offices.ts'
+import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 
 const [county, township, village] = ['532530000000', '532530102000', '532530102201']
 const params = { agencyId: agencyId(county) }

@@ -11,8 +11,8 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { rosterOf } from '#modules/directory/members'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { createTestGroup } from '../../../test/group.ts'
-import { memberBody } from '../../../test/membership.ts'
+import { createTestGroup } from '../../../test/fixtures/group.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let town: Person

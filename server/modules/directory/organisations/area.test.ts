@@ -10,8 +10,8 @@ import {
   type Installation,
   openInstallation,
   readOrganisation,
-} from '../../../test/areas.ts'
-import { city, community, township } from '../../../test/reporting.ts'
+} from '../../../test/fixtures/areas.ts'
+import { city, community, township } from '../../../test/drivers/reporting.ts'
 
 test.each([
   ['county', 'LOCAL_COMMITTEE', '532301'],

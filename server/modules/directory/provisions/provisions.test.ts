@@ -10,7 +10,7 @@ import type { BodyIn } from '#contract/operation'
 import { getRule, listProvisions, listRules, putProvision } from '#contract/directory/provisions'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { addDays, addMonths, dayOf, formatDayWithYear } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 
 let testApp: TestApp
 let county: Person

@@ -8,7 +8,7 @@ import { confirmDefaults, getRegion, getRule, listRules, putProvision } from '#c
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { openTrust } from '#pass'
 import { addDays, dayOf } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import { countUnconfirmedDefaults } from './index.ts'
 
 let testApp: TestApp

@@ -10,9 +10,9 @@ import { getMyLedger } from '#contract/party-life/study'
 import { setClock } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { runQueuedJobs } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { openClass } from '../../../test/training.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { openClass } from '../../../test/drivers/training.ts'
 
 let testApp: TestApp
 let town: Person

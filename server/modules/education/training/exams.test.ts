@@ -7,9 +7,9 @@ import { type BankQuestion, listQuestionVersions, putBankQuestion } from '#contr
 import { setClock } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { addQuestion, openClass } from '../../../test/training.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { addQuestion, openClass } from '../../../test/drivers/training.ts'
 
 let testApp: TestApp
 let town: Person

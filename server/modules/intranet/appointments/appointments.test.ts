@@ -19,11 +19,11 @@ import {
   cadreStepRequest,
   takeCadreStep,
   defaultAppointmentAnswers,
-} from '../../../test/appointments.ts'
-import { createCadreFile, addCadreFact } from '../../../test/cadres.ts'
-import { transferPackages, pairZones } from '../../../test/exchange.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
+} from '../../../test/drivers/appointments.ts'
+import { createCadreFile, addCadreFact } from '../../../test/drivers/cadres.ts'
+import { transferPackages, pairZones } from '../../../test/drivers/exchange.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
 
 let extranet: TestApp
 let intranet: TestApp

@@ -8,9 +8,9 @@ import { searchCadres } from '#contract/intranet/roster'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { defaultAppointmentAnswers, takeCadreStep } from '../../../test/appointments.ts'
-import { importFile } from '../../../test/importFile.ts'
-import { positionRows, readWord, rosterRows } from '../../../test/personnel.ts'
+import { defaultAppointmentAnswers, takeCadreStep } from '../../../test/drivers/appointments.ts'
+import { importFile } from '../../../test/drivers/importFile.ts'
+import { positionRows, readWord, rosterRows } from '../../../test/fixtures/personnel.ts'
 
 const today = '2026-03-02'
 const answers = defaultAppointmentAnswers(today)

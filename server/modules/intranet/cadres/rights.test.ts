@@ -8,8 +8,8 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { catchUp, setClock, sql } from '#platform'
-import { createBureau } from '../../../test/appointments.ts'
-import { createCadreFile, addCadreFact } from '../../../test/cadres.ts'
+import { createBureau } from '../../../test/drivers/appointments.ts'
+import { createCadreFile, addCadreFact } from '../../../test/drivers/cadres.ts'
 
 let testApp: TestApp
 let officer: Person

@@ -6,10 +6,10 @@ import * as contract from '#contract/intranet/judging'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { transferPackages, pairZones } from '../../../test/exchange.ts'
-import { deskAt, seedOffices } from '../../../test/offices.ts'
-import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/talent.ts'
-import { afterRetention } from '../../../test/retention.ts'
+import { transferPackages, pairZones } from '../../../test/drivers/exchange.ts'
+import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/drivers/talent.ts'
+import { afterRetention } from '../../../test/drivers/retention.ts'
 
 let extranet: TestApp
 let intranet: TestApp

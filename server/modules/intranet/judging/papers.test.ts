@@ -17,9 +17,9 @@ import {
   pairZones,
   signInExchangeOfficers,
   transferPackages,
-} from '../../../test/exchange.ts'
-import { seedOffices } from '../../../test/offices.ts'
-import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/talent.ts'
+} from '../../../test/drivers/exchange.ts'
+import { seedOffices } from '../../../test/fixtures/offices.ts'
+import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/drivers/talent.ts'
 
 let extranet: TestApp
 let intranet: TestApp

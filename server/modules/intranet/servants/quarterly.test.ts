@@ -8,9 +8,9 @@ import * as servants from '#contract/intranet/servants'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { takeCadreStep } from '../../../test/appointments.ts'
-import { importFile } from '../../../test/importFile.ts'
-import { positionRows, rosterRows } from '../../../test/personnel.ts'
+import { takeCadreStep } from '../../../test/drivers/appointments.ts'
+import { importFile } from '../../../test/drivers/importFile.ts'
+import { positionRows, rosterRows } from '../../../test/fixtures/personnel.ts'
 
 let testApp: TestApp
 let officer: Person

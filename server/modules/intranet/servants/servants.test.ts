@@ -11,10 +11,10 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, setClock } from '#platform'
 import type { Answers, Chosen } from '#procedures'
-import { createCadreFile, addCadreFact } from '../../../test/cadres.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { branchCaseRequest, caseStepRequest, takeCaseStep } from '../../../test/standing.ts'
+import { createCadreFile, addCadreFact } from '../../../test/drivers/cadres.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { branchCaseRequest, caseStepRequest, takeCaseStep } from '../../../test/drivers/standing.ts'
 
 let testApp: TestApp
 let office: Node

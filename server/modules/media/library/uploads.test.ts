@@ -9,8 +9,8 @@ import { getMediaFile, getPlayback } from '#contract/media/playback'
 import { listMyTasks } from '#contract/portal/tasks'
 import { sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { patchUpload, uploadAsset } from '../../../test/media.ts'
-import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
+import { patchUpload, uploadAsset } from '../../../test/drivers/media.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 const village = '甲村党支部'
 const film = await readFile(new URL('demo/films/flood.mp4', import.meta.url))

@@ -14,7 +14,7 @@ import { hasFfmpeg } from '#modules/media/library'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import sharp from 'sharp'
-import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
 let organiser: Person, superior: Person, member: Person, outsider: Person

@@ -12,9 +12,9 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { seedAsset } from '#modules/media/library'
 import { sql, transact } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
-import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/news.ts'
-import { readLatestDocument } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/drivers/news.ts'
+import { readLatestDocument } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
 let desk: NewsDesk

@@ -12,8 +12,8 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/news.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/drivers/news.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { seedArticle } from './seeding.ts'
 
 let testApp: TestApp

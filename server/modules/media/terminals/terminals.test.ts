@@ -9,7 +9,7 @@ import { carryOutChange } from '#modules/directory/organisations'
 import { hasFfmpeg } from '#modules/media/library'
 import { insert, onBehalfOf, setClock, sql, transact } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { runFfmpeg, testSignal, uploadAsset } from '../../../test/media.ts'
+import { runFfmpeg, testSignal, uploadAsset } from '../../../test/drivers/media.ts'
 
 let testApp: TestApp
 let province: Person

@@ -36,12 +36,12 @@ import {
   signInAsApplicant,
   buildAdmissionStep,
   takeAdmissionStep as take,
-} from '../../../test/admission.ts'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import type { Person } from '../../../test/person.ts'
-import { smallTree } from '../../../test/tree.ts'
+} from '../../../test/drivers/admission.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import type { Person } from '../../../test/harness/person.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 let testApp: TestApp
 let firstBranch: AdmissionActors

@@ -15,7 +15,7 @@ import { changeMemberStatus } from '#modules/directory/members'
 import { type Node, setClock, sql } from '#platform'
 import { parseYuanToFen, formatFenAsYuan } from '#rules'
 import { monthlyVectors, payingOn, payingVectors, voluntaryVectors } from '#rules/vectors'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import {
   assessDues,
   assessAsProposed,
@@ -26,10 +26,10 @@ import {
   remitDues,
   buildCollectionItems,
   addDuesEntry,
-} from '../../../test/dues.ts'
-import { registerMembers } from '../../../test/membership.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { type TestOrganisation, smallTree } from '../../../test/tree.ts'
+} from '../../../test/drivers/dues.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { type TestOrganisation, smallTree } from '../../../test/harness/tree.ts'
 import { signForTest } from './providers.ts'
 
 const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({

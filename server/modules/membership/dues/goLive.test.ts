@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestApp, type TestApp } from '#test-app'
 import { setGoLiveDay } from '#modules/directory/organisations'
 import { setClock } from '#platform'
-import { fetchDuesLedger, appointDuesClerks } from '../../../test/dues.ts'
-import { registerMembers } from '../../../test/membership.ts'
+import { fetchDuesLedger, appointDuesClerks } from '../../../test/drivers/dues.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 beforeAll(async () => {

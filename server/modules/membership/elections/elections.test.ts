@@ -21,7 +21,7 @@ import { changeMemberStatus } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
 import { addDays, addMonths, addYears, formatDayWithYear, dayOf, toChineseNumeral } from '#rules'
 import { election as vectors } from '#rules/vectors'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import {
   takeElectionStep,
   type ElectionActor,
@@ -37,12 +37,12 @@ import {
   electionRequest,
   slate,
   fetchElection,
-} from '../../../test/election.ts'
-import { earlierToday } from '../../../test/gathering.ts'
-import { memberBody } from '../../../test/membership.ts'
-import { runQueuedJobs } from '../../../test/passTime.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { smallTree } from '../../../test/tree.ts'
+} from '../../../test/drivers/election.ts'
+import { earlierToday } from '../../../test/drivers/gathering.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 const today = dayOf(new Date())
 const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({

@@ -6,9 +6,9 @@ import * as national from '#contract/membership/national'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
-import { readSheetCells, type RosterRow, buildRosterUpload } from '../../../test/statistics.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { readSheetCells, type RosterRow, buildRosterUpload } from '../../../test/drivers/statistics.ts'
 
 let testApp: TestApp
 let committee: Person

@@ -10,12 +10,12 @@ import { createTestApp, type TestApp, type Person, type TestOrganisation } from 
 import { changeMemberStatus, type Decision } from '#modules/directory/members'
 import { runJobBatch, setClock, sql } from '#platform'
 import { ageVectors, yearVectors } from '#rules/vectors'
-import { applyForAdmission, advanceAdmission, takeAdmissionStep } from '../../../test/admission.ts'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { fetchYearBalance, readSheetCells, lockYear, listNamesInCell } from '../../../test/statistics.ts'
-import { smallTree } from '../../../test/tree.ts'
+import { applyForAdmission, advanceAdmission, takeAdmissionStep } from '../../../test/drivers/admission.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { fetchYearBalance, readSheetCells, lockYear, listNamesInCell } from '../../../test/drivers/statistics.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 import { countJob } from './lock.ts'
 
 const town = (name: string, ...branches: string[]): TestOrganisation[] => [

@@ -4,7 +4,7 @@ import { listDuties } from '#contract/party-life/duties'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addMonths, type DutyContext, dayOf, calculateDuties } from '#rules'
-import { backdatePosts } from '../../../test/gathering.ts'
+import { backdatePosts } from '../../../test/drivers/gathering.ts'
 
 const today = dayOf(new Date())
 let testApp: TestApp

@@ -16,7 +16,7 @@ import { openRatings, putReview } from '#contract/party-life/reviews'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
 import { addDays, addMonths, dayOf, formatDayWithYear } from '#rules'
-import { beginThemeDay, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
+import { beginThemeDay, backdatePosts, holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { sendDutyReminders } from './jobs.ts'
 import { recompute } from './recompute.ts'
 

@@ -9,7 +9,7 @@ import { type TestApp, createTestApp, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addMonths, dayOf } from '#rules'
-import { backdatePosts } from '../../../test/gathering.ts'
+import { backdatePosts } from '../../../test/drivers/gathering.ts'
 import { recompute } from './recompute.ts'
 
 const committee = (name: string, above: string | null, county: string): TestOrganisation => ({

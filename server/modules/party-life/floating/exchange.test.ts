@@ -19,7 +19,7 @@ import {
 } from '#contract/party-life/passes'
 import { type TestApp, createTestApp } from '#test-app'
 import { verify } from '#pass'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import {
   startHostGathering,
   bindPassToPhone,
@@ -31,7 +31,7 @@ import {
   type FloatingScenario,
   today,
   fetchTrustBundle,
-} from '../../../test/floating.ts'
+} from '../../../test/drivers/floating.ts'
 
 let testApp: TestApp
 let story: FloatingScenario

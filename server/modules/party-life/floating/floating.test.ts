@@ -44,8 +44,8 @@ import {
   reportInAtHost,
   today,
   fetchTrustBundle,
-} from '../../../test/floating.ts'
-import { readPdf } from '../../../test/pdf.ts'
+} from '../../../test/drivers/floating.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
 
 let testApp: TestApp
 let story: FloatingScenario

@@ -31,10 +31,10 @@ import {
   type FloatingScenario,
   reportInAtHost,
   today,
-} from '../../../test/floating.ts'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
-import { readPdf } from '../../../test/pdf.ts'
+} from '../../../test/drivers/floating.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
 import { sendDeadlineReminders } from './jobs.ts'
 
 let testApp: TestApp

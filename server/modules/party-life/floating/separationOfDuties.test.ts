@@ -20,7 +20,7 @@ import { answerDispute, disputeParticipation, getMyLedger, putOpinion } from '#c
 import { bindPass, rotateIssuerKey } from '#contract/party-life/passes'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import {
   daysAgo,
   assignToHostBranch,
@@ -35,7 +35,7 @@ import {
   type FloatingScenario,
   reportInAtHost,
   today,
-} from '../../../test/floating.ts'
+} from '../../../test/drivers/floating.ts'
 import { floatingPeopleProvider } from './projections.ts'
 
 let testApp: TestApp

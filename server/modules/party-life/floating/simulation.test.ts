@@ -25,7 +25,7 @@ import {
   type FloatingScenario,
   today,
   fetchTrustBundle,
-} from '../../../test/floating.ts'
+} from '../../../test/drivers/floating.ts'
 
 let testApp: TestApp
 let story: FloatingScenario

@@ -10,7 +10,7 @@ import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey 
 import { formatDayWithYear } from '#rules'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { openTrust, verify } from '#pass'
-import { withApproval } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import {
   daysAgo,
   bindPassToPhone,
@@ -21,7 +21,7 @@ import {
   type FloatingScenario,
   today,
   fetchTrustBundle,
-} from '../../../test/floating.ts'
+} from '../../../test/drivers/floating.ts'
 
 let testApp: TestApp
 let story: FloatingScenario

@@ -11,10 +11,10 @@ import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { previewChange, putChange } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
-import { departureBody } from '../../../test/floating.ts'
-import { beginThemeDay } from '../../../test/gathering.ts'
-import { memberBody } from '../../../test/membership.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { departureBody } from '../../../test/drivers/floating.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 const today = dayOf(new Date())
 let testApp: TestApp

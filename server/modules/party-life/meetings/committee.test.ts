@@ -11,7 +11,7 @@ import { amendGathering, confirmGathering, putRecord } from '#contract/party-lif
 import { putStudyPlan } from '#contract/party-life/study'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, addMonths, dayOf } from '#rules'
-import { earlierToday } from '../../../test/gathering.ts'
+import { earlierToday } from '../../../test/drivers/gathering.ts'
 
 const today = dayOf(new Date())
 let testApp: TestApp

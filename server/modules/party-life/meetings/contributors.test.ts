@@ -14,7 +14,7 @@ import { putAct } from '#contract/portal/sync'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { notify, sql } from '#platform'
-import { beginThemeDay } from '../../../test/gathering.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
 
 let testApp: TestApp
 let ids: string[]

@@ -6,8 +6,8 @@ import { getMember, putMember, putStanding } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 const today = dayOf(new Date())
 const start = `${addDays(today, 5)}T11:30:00.000Z`

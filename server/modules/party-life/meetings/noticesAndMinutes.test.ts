@@ -13,8 +13,8 @@ import type { BodyIn } from '#contract/operation'
 import { listNotifications } from '#contract/portal/notifications'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, sql } from '#platform'
-import { createTestGroup } from '../../../test/group.ts'
-import { createTaggedAudio } from '../../../test/audio.ts'
+import { createTestGroup } from '../../../test/fixtures/group.ts'
+import { createTaggedAudio } from '../../../test/fixtures/audio.ts'
 
 let testApp: TestApp
 let secretary: Person

@@ -6,8 +6,8 @@ import * as meetings from '#contract/party-life/meetings'
 import { putRecord } from '#contract/party-life/record'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody, registerMembers } from '../../../test/membership.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody, registerMembers } from '../../../test/drivers/membership.ts'
 
 const today = dayOf(new Date())
 const before = addDays(today, -100)

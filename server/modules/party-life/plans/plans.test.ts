@@ -8,7 +8,7 @@ import type { BodyIn } from '#contract/operation'
 import { getKitFile, getPlanBasis, listKits, putKit, putMarketDays, putSeries, withdrawKit } from '#contract/party-life/plans'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { addMonths, arrangeGatherings, calendarOf, dayOf, habitsOf, type KnownGathering } from '#rules'
-import { createWavTone } from '../../../test/audio.ts'
+import { createWavTone } from '../../../test/fixtures/audio.ts'
 
 let testApp: TestApp
 let secretary: Person

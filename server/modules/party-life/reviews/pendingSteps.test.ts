@@ -7,7 +7,7 @@ import * as reviews from '#contract/party-life/reviews'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { dayOf } from '#rules'
-import { vote } from '../../../test/voter.ts'
+import { vote } from '../../../test/drivers/voter.ts'
 
 const year = dayOf(new Date()).slice(0, 4)
 const branch = '甲村党支部'

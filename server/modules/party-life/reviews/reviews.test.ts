@@ -18,10 +18,10 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { readPdf } from '../../../test/pdf.ts'
-import { downloadStepDocument, transferMember } from '../../../test/transfer.ts'
-import { vote } from '../../../test/voter.ts'
-import { earlierToday } from '../../../test/gathering.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { downloadStepDocument, transferMember } from '../../../test/drivers/transfer.ts'
+import { vote } from '../../../test/drivers/voter.ts'
+import { earlierToday } from '../../../test/drivers/gathering.ts'
 
 const today = dayOf(new Date())
 const year = today.slice(0, 4)

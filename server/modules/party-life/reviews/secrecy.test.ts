@@ -1,6 +1,6 @@
 /**
  * Ballot anonymity test. 125 members of five branches open the page, write a self-assessment, take a token and vote immediately. Half give
- * each of two grades, in random order. A simulated attacker (server/test/ballotAnonymity.ts) gets copies of the database including changed
+ * each of two grades, in random order. A simulated attacker (server/test/security/ballotAnonymity.ts) gets copies of the database including changed
  * and deleted rows, the write-ahead log, the debug log and all keys, and guesses each voter's grade.
  *
  * Guessing scores about 62 of 125, with a standard deviation of 6. More than five deviations either way means a leak; by chance that
@@ -14,8 +14,8 @@ import { getMyLife } from '#contract/party-life/anniversaries'
 import * as reviews from '#contract/party-life/reviews'
 import { copyDatabase, databaseUrl, runStatement, createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { dayOf } from '#rules'
-import { guessVotes } from '../../../test/ballotAnonymity.ts'
-import { vote } from '../../../test/voter.ts'
+import { guessVotes } from '../../../test/security/ballotAnonymity.ts'
+import { vote } from '../../../test/drivers/voter.ts'
 
 const branches = Array.from({ length: 5 }, (_, n) => `第${n + 1}党支部`)
 const membersOfEach = 25

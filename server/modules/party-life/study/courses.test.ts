@@ -8,8 +8,8 @@ import * as courses from '#contract/party-life/courses'
 import { drawPractice, listPracticeTopics } from '#contract/party-life/questionbank'
 import * as study from '#contract/party-life/study'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { approvePack } from '../../../test/studyPack.ts'
-import { addQuestion } from '../../../test/training.ts'
+import { approvePack } from '../../../test/drivers/studyPack.ts'
+import { addQuestion } from '../../../test/drivers/training.ts'
 
 let testApp: TestApp
 let town: Person

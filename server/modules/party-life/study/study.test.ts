@@ -10,9 +10,9 @@ import * as study from '#contract/party-life/study'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { rebuildProjection } from '#platform'
 import { dayOf } from '#rules'
-import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
-import { createWavTone } from '../../../test/audio.ts'
-import { approvePack } from '../../../test/studyPack.ts'
+import { beginThemeDay, holdThemeDay } from '../../../test/drivers/gathering.ts'
+import { createWavTone } from '../../../test/fixtures/audio.ts'
+import { approvePack } from '../../../test/drivers/studyPack.ts'
 import { studyCreditsProjection } from './credits.ts'
 
 let testApp: TestApp

@@ -14,10 +14,10 @@ import type { QueryIn } from '#contract/operation'
 import { type TestApp, createTestApp, waitForOpenTransactions, type Person } from '#test-app'
 import { uploadAudit, readSecrets, sql, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
-import { filesBelow } from '../../../test/importGraph.ts'
+import { filesBelow } from '../../../test/static/importGraph.ts'
 import { loadZone } from '../../../zoneModules.ts'
 import { auditActionLabel } from './auditActions.ts'
-import { clockedClient } from '../../../test/clockedClient.ts'
+import { clockedClient } from '../../../test/harness/clockedClient.ts'
 
 let testApp: TestApp
 let witness: RunningWitness

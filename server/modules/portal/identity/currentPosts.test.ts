@@ -9,8 +9,8 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { endPost, findPlaces, findPostsOf, grantPost, listPosts } from '#contract/portal/posts'
 import type { Role } from '#contract/roles'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { withApproval } from '../../../test/approvals.ts'
-import { registerMembers } from '../../../test/membership.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let securityAdmin: Person

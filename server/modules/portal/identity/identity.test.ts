@@ -8,8 +8,8 @@ import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sessionCookie, sql } from '#platform'
-import { withApproval } from '../../../test/approvals.ts'
-import { memberBody } from '../../../test/membership.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let securityAdmin: Person

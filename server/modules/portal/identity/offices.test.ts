@@ -9,7 +9,7 @@ import { endPost, grantPost, listPosts, putOffice } from '#contract/portal/posts
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { memberBody } from '../../../test/membership.ts'
+import { memberBody } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let town: Person

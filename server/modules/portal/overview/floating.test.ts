@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putRegistration, takeStep } from '#contract/party-life/floating'
 import { getOverview } from '#contract/portal/overview'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { departureBody, today } from '../../../test/floating.ts'
-import { registerMembers } from '../../../test/membership.ts'
+import { departureBody, today } from '../../../test/drivers/floating.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let admin: Person

@@ -12,9 +12,9 @@ import { setClock, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { personComplaintCode } from '#procedures/reports'
 import { addDays, addMonths, dayOf } from '#rules'
-import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
-import { city, community, submitTestReport, township } from '../../../test/reporting.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
+import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
 import { findDrift } from './index.ts'
 
 const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']

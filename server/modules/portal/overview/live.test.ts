@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import { followHappenings, getOverview, type Happening } from '#contract/portal/overview'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { rebuildProjection, transact } from '#platform'
-import { holdThemeDay } from '../../../test/gathering.ts'
+import { holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { rollupsProjection } from './projection.ts'
 
 let testApp: TestApp

@@ -11,9 +11,9 @@ import { agencies, agencyId } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { sql } from '#platform'
 import { addMonths, checkCharacter, dayOf } from '#rules'
-import { beginThemeDay, earlierToday, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
-import { registerMembers } from '../../../test/membership.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { beginThemeDay, earlierToday, backdatePosts, holdThemeDay } from '../../../test/drivers/gathering.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
 const today = dayOf(new Date())

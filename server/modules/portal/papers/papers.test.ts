@@ -19,10 +19,10 @@ import { particularFields, particulars, putParticulars } from '#contract/directo
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { runJobBatch, type Node, sql } from '#platform'
 import { breakLines } from './lineBreaking.ts'
-import { earlierToday } from '../../../test/gathering.ts'
-import { createTestGroup } from '../../../test/group.ts'
-import { readPdf } from '../../../test/pdf.ts'
-import { readZip } from '../../../test/zip.ts'
+import { earlierToday } from '../../../test/drivers/gathering.ts'
+import { createTestGroup } from '../../../test/fixtures/group.ts'
+import { readPdf } from '../../../test/readers/pdf.ts'
+import { readZip } from '../../../test/readers/zip.ts'
 
 let testApp: TestApp
 let branch: Node

@@ -15,9 +15,9 @@ import {
   presentPass,
   type FloatingScenario,
   fetchTrustBundle,
-} from '../../../test/floating.ts'
-import { runQueuedJobs } from '../../../test/passTime.ts'
-import { readSheetCells } from '../../../test/statistics.ts'
+} from '../../../test/drivers/floating.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
+import { readSheetCells } from '../../../test/drivers/statistics.ts'
 
 let testApp: TestApp
 let story: FloatingScenario

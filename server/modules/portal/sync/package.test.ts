@@ -14,7 +14,7 @@ import { getPackageKeys, packageType, putDeviceKey, putPackage, receiptType } fr
 import { putAct } from '#contract/portal/sync'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { beginThemeDay } from '../../../test/gathering.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
 
 let testApp: TestApp
 let recorder: Person

@@ -12,7 +12,7 @@ import type { BodyIn } from '#contract/operation'
 import { documents, listConflicts, putAct } from '#contract/portal/sync'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { beginThemeDay } from '../../../test/gathering.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
 
 const simulationCount = process.env['SIMULATIONS'] === 'small' ? 20 : 100
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)

@@ -9,8 +9,8 @@ import { getPlanBasis, putKit, withdrawKit } from '#contract/party-life/plans'
 import { documents, getShelf, keyOf, listConflicts, putAct, settleConflict, shortKey } from '#contract/portal/sync'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, transact } from '#platform'
-import { createTestGroup } from '../../../test/group.ts'
-import { beginThemeDay } from '../../../test/gathering.ts'
+import { createTestGroup } from '../../../test/fixtures/group.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
 
 let testApp: TestApp
 let recorder: Person

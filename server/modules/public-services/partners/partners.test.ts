@@ -16,10 +16,10 @@ import { runStatement, type TestApp, createTestApp, type Person } from '#test-ap
 import { rebuildProjection, setClock, sql } from '#platform'
 import { toCgcs2000 } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { findTablesContaining } from '../../../test/leakMarkers.ts'
+import { findTablesContaining } from '../../../test/readers/leakMarkers.ts'
 import { createGeoReportClient } from '../../../test/georeport/client.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
 import {
   reportRequest,
   city,
@@ -29,7 +29,7 @@ import {
   submitTestReport,
   uploadReportFile,
   township,
-} from '../../../test/reporting.ts'
+} from '../../../test/drivers/reporting.ts'
 import { webhookProjection } from './announce.ts'
 
 type Values = Record<string, string>

@@ -19,10 +19,10 @@ import { createTestApp, type TestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, checkCharacter, dayOf, rule } from '#rules'
-import { withApproval } from '../../../test/approvals.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
-import { Person } from '../../../test/person.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
+import { Person } from '../../../test/harness/person.ts'
 
 const [county, town, otherTown] = ['532530000000', '532530102000', '532530103000']
 const today = dayOf(new Date())

@@ -12,8 +12,8 @@ import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/offices.ts'
-import { city, community, submitTestReport, township } from '../../../test/reporting.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
+import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
 
 const unreachableOrigin = 'http://127.0.0.1:9'
 

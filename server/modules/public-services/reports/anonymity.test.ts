@@ -8,9 +8,9 @@ import * as office from '#contract/public-services/dispatch'
 import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
-import { readAllFiles, findTablesContaining } from '../../../test/leakMarkers.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
+import { readAllFiles, findTablesContaining } from '../../../test/readers/leakMarkers.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
 import {
   reportRequest,
   city,
@@ -21,7 +21,7 @@ import {
   solidColourPhoto,
   submitTestReport,
   uploadReportFile,
-} from '../../../test/reporting.ts'
+} from '../../../test/drivers/reporting.ts'
 
 let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, mayor: Desk

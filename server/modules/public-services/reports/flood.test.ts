@@ -9,8 +9,8 @@ import { listNotifications } from '#contract/portal/notifications'
 import { getSurroundings, putReport } from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { openPool, sql, transact } from '#platform'
-import { seedOffices } from '../../../test/offices.ts'
-import { reportRequest, community, joinTestReport, submitTestReport } from '../../../test/reporting.ts'
+import { seedOffices } from '../../../test/fixtures/offices.ts'
+import { reportRequest, community, joinTestReport, submitTestReport } from '../../../test/drivers/reporting.ts'
 
 let testApp: TestApp
 

@@ -12,8 +12,8 @@ import { putFile } from '#contract/portal/files'
 import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
-import { nodeAnswer, type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { runQueuedJobs } from '../../../test/passTime.ts'
+import { nodeAnswer, type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runQueuedJobs } from '../../../test/harness/passTime.ts'
 import {
   reportRequest,
   city,
@@ -22,9 +22,9 @@ import {
   solidColourPhoto,
   submitTestReport,
   uploadReportFile,
-} from '../../../test/reporting.ts'
-import { createWavTone } from '../../../test/audio.ts'
-import { afterRetention } from '../../../test/retention.ts'
+} from '../../../test/drivers/reporting.ts'
+import { createWavTone } from '../../../test/fixtures/audio.ts'
+import { afterRetention } from '../../../test/drivers/retention.ts'
 
 let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, housing: Desk, discipline: Desk

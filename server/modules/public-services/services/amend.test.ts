@@ -10,8 +10,8 @@ import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { getItemVersions } from '#procedures/definitions'
 import { formatWorkbookError, type ItemRow } from '#procedures/services'
-import { withApproval } from '../../../test/approvals.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
+import { withApproval } from '../../../test/drivers/approvals.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 
 const [province, county, town, village] = ['530000000000', '532530000000', '532530102000', '532530102201']
 const allowance = 'service.old-age-allowance'

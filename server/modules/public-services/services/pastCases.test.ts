@@ -14,8 +14,8 @@ import { sql } from '#platform'
 import { parseSheetAnswers, type Cell, getColumnHeader, splitRowsIntoBatches, type SheetRow } from '#procedures'
 import { pastCaseColumns } from '#procedures/services'
 import { addDays, checkCharacter, dayOf } from '#rules'
-import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
-import { afterRetention } from '../../../test/retention.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { afterRetention } from '../../../test/drivers/retention.ts'
 
 const size = Number(process.env['PAST_ROWS'] ?? 600)
 const timeout = 30_000 + size * 10

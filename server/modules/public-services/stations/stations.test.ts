@@ -12,7 +12,7 @@ import * as contract from '#contract/public-services/stations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { addDays } from '#rules'
-import { nodeAnswer, type Desk, deskAt, seedOffices, readLastStepDocument, readLatestDocument } from '../../../test/offices.ts'
+import { nodeAnswer, type Desk, deskAt, seedOffices, readLastStepDocument, readLatestDocument } from '../../../test/fixtures/offices.ts'
 
 const [village, township] = ['532530102201', '532530102000']
 const stationId = agencyId(village)

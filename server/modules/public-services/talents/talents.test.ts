@@ -8,10 +8,10 @@ import { getTalentOverview } from '#contract/public-services/talents'
 import { sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { importFile, undoFile } from '../../../test/importFile.ts'
-import { type Desk, deskAt, deskOf, readLatestDocument, seedOffices } from '../../../test/offices.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
-import { applyAsTalent, checkTalent, talentDesks } from '../../../test/talent.ts'
+import { importFile, undoFile } from '../../../test/drivers/importFile.ts'
+import { type Desk, deskAt, deskOf, readLatestDocument, seedOffices } from '../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { applyAsTalent, checkTalent, talentDesks } from '../../../test/drivers/talent.ts'
 
 const today = dayOf(new Date())
 const year = Number(today.slice(0, 4))

@@ -21,9 +21,9 @@ import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { toItemSummary } from '#procedures/services'
-import { county, type CountyApp, openCountyApp } from '../../../../test/county.ts'
-import { importFile, type ImportInput, previewFile, undoFile } from '../../../../test/importFile.ts'
-import { deskAt } from '../../../../test/offices.ts'
+import { county, type CountyApp, openCountyApp } from '../../../../test/fixtures/county.ts'
+import { importFile, type ImportInput, previewFile, undoFile } from '../../../../test/drivers/importFile.ts'
+import { deskAt } from '../../../../test/fixtures/offices.ts'
 
 let testApp: TestApp, township: CountyApp['township'], village: CountyApp['village']
 let admin: Person

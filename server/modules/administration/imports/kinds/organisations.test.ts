@@ -8,7 +8,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { findNode } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { dayOf } from '#rules'
-import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/importFile.ts'
+import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/drivers/importFile.ts'
 
 let testApp: TestApp
 let department: Person

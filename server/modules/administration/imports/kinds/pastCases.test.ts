@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listPastSheets } from '#contract/public-services/pastCases'
 import { type TestApp, createTestApp } from '#test-app'
-import { importFile, undoFile } from '../../../../test/importFile.ts'
-import { deskAt, seedOffices } from '../../../../test/offices.ts'
+import { importFile, undoFile } from '../../../../test/drivers/importFile.ts'
+import { deskAt, seedOffices } from '../../../../test/fixtures/offices.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 

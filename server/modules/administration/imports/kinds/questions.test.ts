@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listBankQuestions } from '#contract/party-life/questionbank'
 import { createTestApp, type TestApp } from '#test-app'
-import { importFile, type ImportInput, undoFile } from '../../../../test/importFile.ts'
+import { importFile, type ImportInput, undoFile } from '../../../../test/drivers/importFile.ts'
 import { readQuestionText } from '../questionText/read.ts'
 import { questionsFormat } from './questionsFormat.ts'
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listEntries, putEntry } from '#contract/directory/registers'
 import { toCgcs2000 } from '#procedures'
 import { type TestApp, createTestApp } from '#test-app'
-import { importFile, type ImportInput, undoFile } from '../../../../test/importFile.ts'
+import { importFile, type ImportInput, undoFile } from '../../../../test/drivers/importFile.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 

@@ -9,9 +9,9 @@ import { createTestApp, type TestApp, type Person, type TestOrganisation } from 
 import { seatsOf } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { checkCharacter, dayOf, maskIdentity } from '#rules'
-import { holdThemeDay } from '../../../../test/gathering.ts'
-import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/importFile.ts'
-import { memberBody } from '../../../../test/membership.ts'
+import { holdThemeDay } from '../../../../test/drivers/gathering.ts'
+import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/drivers/importFile.ts'
+import { memberBody } from '../../../../test/drivers/membership.ts'
 
 const county = '532530'
 const branch = (name: string, above = '金水河镇党委'): TestOrganisation => ({ name, kind: 'BRANCH', above, county })

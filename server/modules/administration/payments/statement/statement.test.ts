@@ -6,7 +6,7 @@ import { getAccount } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { type Node, setClock, sql } from '#platform'
-import { addDuesEntry, appointDuesClerks, assessDues, collectDues } from '../../../../test/dues.ts'
+import { addDuesEntry, appointDuesClerks, assessDues, collectDues } from '../../../../test/drivers/dues.ts'
 
 const names = ['李春花', '王伟', '王伟', '赵小明', '周红', '阿依·古丽']
 let testApp: TestApp

@@ -6,8 +6,8 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { insert, sql } from '#platform'
-import { voteOnSecretaries } from '../../../../test/appraisal.ts'
-import { insertTestAssessment, listVisibleTables } from '../../../../test/assessment.ts'
+import { voteOnSecretaries } from '../../../../test/drivers/appraisal.ts'
+import { insertTestAssessment, listVisibleTables } from '../../../../test/drivers/assessment.ts'
 
 let testApp: TestApp
 let office: Person

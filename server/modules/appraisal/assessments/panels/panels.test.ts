@@ -16,8 +16,8 @@ import { createTestApp, type TestApp, type Person, type TestOrganisation } from 
 import { carryOutChange } from '#modules/directory/organisations'
 import { onBehalfOf, insert, setClock, sql, transact } from '#platform'
 import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
-import { rubricOnlyScheme } from '../../../../test/assessment.ts'
-import { memberBody } from '../../../../test/membership.ts'
+import { rubricOnlyScheme } from '../../../../test/drivers/assessment.ts'
+import { memberBody } from '../../../../test/drivers/membership.ts'
 import {
   asExpert,
   oneDaySchedule,
@@ -27,9 +27,9 @@ import {
   type AssessmentParams,
   readPanels,
   scheduleAndAnnounce,
-} from '../../../../test/panels.ts'
-import { runJobToEnd } from '../../../../test/passTime.ts'
-import { readPdf } from '../../../../test/pdf.ts'
+} from '../../../../test/drivers/panels.ts'
+import { runJobToEnd } from '../../../../test/harness/passTime.ts'
+import { readPdf } from '../../../../test/readers/pdf.ts'
 import { getSession, listValidScores } from '../read.ts'
 
 const county = '530102'

@@ -7,13 +7,13 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { type RawBuilder, sql, transact } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
-import { seedOffices } from '../../../../test/offices.ts'
-import { runJobToEnd } from '../../../../test/passTime.ts'
+import { seedOffices } from '../../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../../test/harness/passTime.ts'
 import { loadListedAnswers } from '../list.ts'
 import { measures } from '../measures.ts'
 import { applyStep } from '../workflow/applyStep.ts'
 import { readCaseDetail } from '../caseDetail.ts'
-import { afterRetention } from '../../../../test/retention.ts'
+import { afterRetention } from '../../../../test/drivers/retention.ts'
 
 const [county, town, village, otherVillage] = ['532530000000', '532530102000', '532530102201', '532530102202']
 const posts = {

@@ -12,10 +12,10 @@ import { getItem, listItems } from '#contract/public-services/services'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
-import { county, type CountyApp, openCountyApp } from '../../../../test/county.ts'
-import { type Desk, deskAt } from '../../../../test/offices.ts'
-import { runJobToEnd } from '../../../../test/passTime.ts'
-import { reportRequest, submitTestReport } from '../../../../test/reporting.ts'
+import { county, type CountyApp, openCountyApp } from '../../../../test/fixtures/county.ts'
+import { type Desk, deskAt } from '../../../../test/fixtures/offices.ts'
+import { runJobToEnd } from '../../../../test/harness/passTime.ts'
+import { reportRequest, submitTestReport } from '../../../../test/drivers/reporting.ts'
 
 let testApp: TestApp, township: CountyApp['township'], village: CountyApp['village']
 let admin: Person, resident: Person, bureau: Desk

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { interpretText } from '#contract/data/analytics'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { seedOffices } from '../../../../test/offices.ts'
+import { seedOffices } from '../../../../test/fixtures/offices.ts'
 
 const tree = [
   { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },

@@ -9,9 +9,9 @@ import * as papers from '#contract/portal/papers'
 import { DomainError, type Job, runJobBatch, sql } from '#platform'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { withApproval } from '../../../../test/approvals.ts'
-import { runJobToEnd, runQueuedJobs } from '../../../../test/passTime.ts'
-import { readSheetCells } from '../../../../test/statistics.ts'
+import { withApproval } from '../../../../test/drivers/approvals.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../../test/harness/passTime.ts'
+import { readSheetCells } from '../../../../test/drivers/statistics.ts'
 
 let testApp: TestApp
 let approver: Person

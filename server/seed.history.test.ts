@@ -1,0 +1,73 @@
+/** Checks the demo with its history, because much of it is inserted in bulk. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type App, type RawBuilder, sql, transact } from '#platform'
+import { getSeatedSession } from '#contract/appraisal/sessions'
+import { getMyDues } from '#contract/membership/dues'
+import { listMyTasks } from '#contract/portal/tasks'
+import { demoId } from '#modules/directory/organisations'
+import { addMonths, dayOf } from '#rules'
+import { openYigongli } from './open.ts'
+import { copyDemo, type DemoCopy } from './test/harness/demoCopy.ts'
+import { Person } from './test/harness/person.ts'
+import { assertProjectionsConsistent } from './test/harness/projectionConsistency.ts'
+import { listBrokenReferences } from './test/readers/references.ts'
+import { holdSession } from './test/drivers/session.ts'
+
+let demo: DemoCopy
+let app: App
+beforeAll(async () => {
+  demo = await copyDemo({ history: true })
+  app = await openYigongli(demo.config, demo.url)
+})
+afterAll(async () => {
+  await app.close()
+  await demo.close()
+})
+
+const queryRows = <Row>(query: RawBuilder<Row>) => transact(app.jobsPool, (ctx) => ctx.query(query))
+const signIn = (phone: string, role: string) =>
+  transact(app.jobsPool, async (ctx) => {
+    const { identity } = app.services
+    const [accountId, deviceId] = [(await identity.findAccount(ctx, phone))?.id ?? '', crypto.randomUUID()]
+    const postId = (await identity.posts(ctx, accountId)).find((post) => post.role === role)?.id ?? ''
+    const token = await identity.openSession(ctx, accountId, deviceId, '手机')
+    return new Person(app.http, { accountId, deviceId, postId, memberId: null, token })
+  })
+
+test('the history has valid foreign keys', async () => {
+  expect(await listBrokenReferences(demo.url)).toEqual([])
+})
+
+test('the history has counts and duties that match the records', async () => {
+  await expect(assertProjectionsConsistent(app)).resolves.toBeUndefined()
+})
+
+test.each([
+  "dues.entry where kind = 'DUES'",
+  "cases.case where procedure = 'transfer' and closed_on is not null",
+  "cases.case where procedure = 'election' and state = 'SEATED'",
+  "cases.case where procedure = 'admission'",
+  'floating.registration',
+  "reviews.review where state = 'CLOSED'",
+  "organisations.change where kind = 'RENAME'",
+])('the history has %s in all 16 prefectures', async (source) => {
+  const prefectures = await queryRows(sql`
+      select distinct left(area_code, 4) from organisations.organisation where id in (select organisation_id from ${sql.raw(source)})`)
+  expect(prefectures).toHaveLength(16)
+})
+
+test('the history leaves this month for 盘文亮 to pay', async () => {
+  const { account } = await (await signIn('19900000004', 'MEMBER')).call(getMyDues)
+  expect(account?.paidUntil).toBe(addMonths(dayOf(new Date()), -1).slice(0, 7))
+})
+
+test('the history lets the first three experts on the sign-in page score 昭通 today', async () => {
+  const people = await queryRows(sql<{ phone: string }>`
+      select phone from identity.demo_person where place > (select place + 1 from identity.demo_person where name = '赵建军') order by place limit 3`)
+  const experts = await Promise.all(people.map(({ phone }) => signIn(phone, 'EXPERT')))
+  const task = (await experts[0]?.call(listMyTasks))?.items.find(({ kind }) => kind === 'assessments.hold')
+  expect(task?.title.zh).toContain('昭通')
+  const params = { organisationId: demoId('highways'), sessionId: task?.key.split(':')[1] ?? '' }
+  await holdSession(experts, params)
+  expect(await experts[0]?.call(getSeatedSession, { params })).toMatchObject({ state: 'SETTLED' })
+})

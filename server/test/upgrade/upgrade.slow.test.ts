@@ -1,0 +1,160 @@
+/** Data from released versions upgrades to this version without loss. The fixtures come from makeFixture.ts; add one for each release. */
+import { randomBytes, randomUUID } from 'node:crypto'
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { putAct } from '#contract/portal/sync'
+import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
+import { type App, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
+import { modules } from '../../modules.ts'
+import { openYigongli } from '../../open.ts'
+import { assertZone } from '../../zone.ts'
+import { runQueuedJobs } from '../harness/passTime.ts'
+import { Person } from '../harness/person.ts'
+import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
+import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
+import { describeSchema, query, summariseTables } from './inspect.ts'
+import { readVisible, type Session, signInSecretary } from './secretary.ts'
+
+/** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
+const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
+
+const startingPoints = [
+  { name: '148b933', release: '148b933', isStranded: false, replaced: replacedSince148b933 },
+  { name: '148b933, stranded by 07f4d08c', release: '148b933', isStranded: true, replaced: replacedSince148b933 },
+  { name: '07f4d08c', release: '07f4d08c', isStranded: false, replaced: [] },
+]
+
+let freshSchema: string[]
+
+beforeAll(async () => {
+  const fresh = await createTestDatabase()
+  freshSchema = await describeSchema(fresh.url).finally(() => fresh.close())
+})
+
+const missingFrom = (lines: string[], others: string[]) => lines.filter((line) => !others.includes(line))
+
+describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced }) => {
+  const database = `upgrade_${randomBytes(5).toString('hex')}`
+  const url = databaseUrl(inject('adminUrl'), database)
+  let fixture: Fixture
+  let dataDir: string
+  let before: Awaited<ReturnType<typeof summariseTables>>
+
+  beforeAll(async () => {
+    fixture = await readFixture(release)
+    setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
+    dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
+    await runStatement(inject('adminUrl'), `create database ${database}`)
+    await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
+    before = await summariseTables(url)
+  })
+
+  afterAll(async () => {
+    setClock(process.env['CLOCK'])
+    await runStatement(inject('adminUrl'), `drop database if exists ${database} with (force)`)
+    await rm(dataDir, { recursive: true, force: true })
+  })
+
+  test('is unchanged after an upgrade whose last migration fails', async () => {
+    const schema = await describeSchema(url)
+    const broken = { name: 'broken', folder: join(dataDir, 'broken'), tables: [] }
+    await mkdir(broken.folder)
+    await writeFile(join(broken.folder, '001.sql'), 'select 1 / 0')
+    await assertZone(url, 'extranet')
+    await expect(migrate(url, [...migrationFolders(modules), broken])).rejects.toThrow(/broken\/001\.sql 失败.*\n数据库未作任何改动/)
+    expect(await describeSchema(url)).toEqual(schema)
+    expect(await summariseTables(url)).toEqual(before)
+  })
+
+  test.runIf(release === '148b933')('stops and names the review whose ballots are not counted yet', async () => {
+    await runStatement(
+      url,
+      `
+      with open as (update reviews.review set state = 'RATING' where state = 'PREPARING' returning *)
+      insert into reviews.ballot (county, organisation_id, year, path, sealed) select county, organisation_id, year, path, 'x' from open`,
+    )
+    await expect(migrate(url, migrationFolders(modules))).rejects.toThrow(/隔界村.* 2026: 1 票.*\n数据库未作任何改动/)
+    // The review stays open: with an empty box it must not stop the upgrade below.
+    expect(await query(url, 'delete from reviews.ballot returning id')).toHaveLength(1)
+  })
+
+  describe('after the upgrade', () => {
+    let upgraded: App
+    let session: Session
+
+    beforeAll(async () => {
+      upgraded = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
+    })
+    afterAll(() => upgraded.close())
+
+    test('has the schema of a new installation and is marked as an extranet', async () => {
+      const schema = await describeSchema(url)
+      expect({ extra: missingFrom(schema, freshSchema), missing: missingFrom(freshSchema, schema) }).toEqual({ extra: [], missing: [] })
+      expect(await query(url, 'select zone from migration.zone')).toEqual([{ zone: 'extranet' }])
+    })
+
+    test('has lost no rows', async () => {
+      const after = await summariseTables(url)
+      expect(before['members.member']?.rows).toBeGreaterThan(100)
+      const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table]?.rows ?? 0) < rows)
+      expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
+    })
+
+    test('decrypts every encrypted value with the old key file and finds it by its hash', async () => {
+      const { secrets } = upgraded.services
+      let opened = 0
+      for (const { table, sealed = [] } of [...platformTables, ...modules.flatMap((module) => module.tables)]) {
+        for (const { column, hash } of sealed) {
+          const rows = await query<{ value: Buffer; stored: Buffer | null }>(
+            url,
+            `select ${column} as value, ${hash?.column ?? 'null'} as stored from ${table} where length(${column}) > 0`,
+          )
+          for (const { value, stored } of rows) {
+            const text = secrets.open(value)
+            if (hash !== undefined) expect(secrets.lookups(hash.kind, hash.of?.(text) ?? text), `${table}.${column}`).toContainEqual(stored)
+          }
+          opened += rows.length
+        }
+      }
+      expect(opened).toBeGreaterThan(before['members.member']?.rows ?? Infinity)
+    })
+
+    test('shows the same members, meetings and photo after a new sign-in', async () => {
+      expect(Math.min(fixture.visible.members.length, fixture.visible.gatherings.length)).toBeGreaterThan(5)
+      // Session tokens changed their format after 148b933, so its users sign in again.
+      if (release !== '148b933') expect(await readVisible(upgraded.app, fixture.session)).toEqual(fixture.visible)
+      session = await signInSecretary(upgraded.app)
+      expect(await readVisible(upgraded.app, session)).toEqual(fixture.visible)
+    })
+
+    // The phone keeps a command that gets 401: web/shared/offline/offline.test.ts.
+    test.runIf(release === '148b933')('applies a command from before the upgrade once, after the new sign-in', async () => {
+      const { madeAt, session: old } = fixture
+      const params = { organisationId: old.branchId, gatheringId: randomUUID() }
+      const body = { title: '离线安排', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: madeAt }
+      const command = {
+        params: { actId: randomUUID() },
+        body: { operation: 'meetings.putGathering', params, body, postId: old.postId, seq: 1, deviceAt: madeAt, offsetMs: 0 },
+      }
+      expect(await new Person(upgraded.app, old).refusal(putAct, command)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
+      expect(session.accountId, 'the name of the store on the phone').toBe(old.accountId)
+      for (const repeated of [false, true])
+        expect(await new Person(upgraded.app, session).call(putAct, command)).toMatchObject({ outcome: 'DONE', repeated })
+      expect((await readVisible(upgraded.app, session)).gatherings).toContain(`${params.gatheringId} 离线安排 PLANNED`)
+    })
+
+    test('has a case for each promise and rectification, once the queued jobs have run', async () => {
+      const rowsOf = (table: string) => before[table]?.rows ?? 0
+      const expected = rowsOf('cases."case"') + rowsOf('reviews.promise') + rowsOf('reviews.rectification')
+      await runQueuedJobs(upgraded, 'cases.openPast')
+      expect(await query(url, 'select from cases.case')).toHaveLength(expected)
+    })
+
+    test('has counters and duties that agree with the records, once the queued recount has run', async () => {
+      await runQueuedJobs(upgraded, 'overview.countAgain')
+      await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
+    })
+  })
+})
