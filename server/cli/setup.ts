@@ -8,7 +8,7 @@ async function printNextStep({ config, pool, hasNewKeys }: Installation): Promis
   console.log('  请单独备份；丢失后加密数据无法恢复。 / Back it up separately: encrypted data cannot be recovered without it.')
   console.log('✓ 数据库已就绪 / the database is ready\n')
   if (config.zone === 'intranet')
-    return console.log('内网请接着运行 npm run first，见 docs/operations.md / on the intranet, go on with npm run first')
+    return console.log('内网请接着运行 npm run first，见 docs/operations/zones.md / on the intranet, go on with npm run first')
   const token = await transact(pool, createSetupToken)
   const origin = config.publicUrl ?? `http://localhost:${config.port}`
   if (token === undefined)

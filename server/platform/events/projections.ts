@@ -5,7 +5,7 @@
  * position), and only from transactions older than every open one (`pg_snapshot_xmin`), so none is skipped.
  *
  * Cost: an open write transaction in any database of the server blocks all projections; a read-only one does not. So jobs use short
- * transactions, our connections are closed after 60 s idle in a transaction, and the lag is a metric (docs/operations.md).
+ * transactions, our connections are closed after 60 s idle in a transaction, and lag is a metric (docs/operations/monitoring.md).
  *
  * Each step locks the cursor, applies the events and moves the cursor in one transaction. An event is therefore applied exactly once, even
  * with several workers or a crash.

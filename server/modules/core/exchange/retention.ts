@@ -7,7 +7,7 @@ import { type Context, type Services, sql } from '#platform'
 import { sha256Hex, type PackagePayload } from './envelope.ts'
 import { deliveryStatus, type Finding, type Acknowledgements, type PackageHeader } from './protocol.ts'
 
-/** Days for which backups are kept, in either zone (docs/operations.md). */
+/** Days for which backups are kept, in either zone (docs/backup.md). */
 export const backupDays = 35
 
 /** The summary that remains after the items are purged. */

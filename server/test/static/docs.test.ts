@@ -1,0 +1,160 @@
+/** Checks the commands, page labels, links and paths in every Markdown file against the code. It reads the code as text and runs none of it. */
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { expect, test } from 'vitest'
+
+const root = join(import.meta.dirname, '../../..')
+const exists = (path: string): boolean => existsSync(join(root, path))
+const read = (path: string): string => readFileSync(join(root, path), 'utf8')
+/** Returns each match's first group, or the whole match if it has none. */
+const matches = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? match[0])
+const withoutCodeBlocks = (markdown: string): string => markdown.replaceAll(/```[\s\S]*?```/g, '')
+const readCode = (path: string): string => read(path).replaceAll(/^\s*\/\*[\s\S]*?\*\/|(?:^|\s)\/\/ .*/gm, '')
+
+const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root, encoding: 'utf8' })
+  .split('\0')
+  .filter((path) => path !== '' && exists(path))
+// The data dictionary is generated, and has its own test.
+const docs = files.filter((path) => path.endsWith('.md') && path !== 'docs/data-dictionary.md')
+const productCode = files
+  .filter(
+    (path) =>
+      /^(contract|procedures|rules|server|web)\/.*\.(tsx?|json)$/.test(path) && !/openapi|vectors|\.test\.|\/(test|e2e)\//.test(path),
+  )
+  .map(readCode)
+
+const { scripts }: { scripts: Record<string, string> } = JSON.parse(read('package.json'))
+const subcommands = new Set(matches(read('bin/commands.mjs'), /\[\s*'([a-z][\w:]*)',\s*\[/g))
+const projections = new Set(
+  productCode.flatMap((code) =>
+    matches(code, /: Projection = \{\s*name: ([^,]+),/g).flatMap((name) =>
+      name.startsWith("'") ? name.slice(1, -1) : productCode.flatMap((other) => matches(other, new RegExp(`const ${name} = '(.+)'`, 'g'))),
+    ),
+  ),
+)
+
+/** Files that define a script's arguments, besides those in its command line. */
+const argumentFiles: Record<string, RegExp> = {
+  start: /^bin\//,
+  test: /^server\/test\/runner\//,
+  keys: /^server\/platform\/.*\/key\w*\.ts$/,
+}
+
+function acceptsArguments(script: string, words: string[]): boolean {
+  const entry = scripts[script]?.split(' ').findLast((word) => /\.(ts|mjs)$/.test(word))
+  if (entry === undefined || entry.startsWith('node_modules/')) return script in scripts
+  const code = [entry, ...files.filter((path) => argumentFiles[script]?.test(path) === true)].map(readCode).join('\n')
+  const isDefined = (word: string): boolean => new RegExp(`'(--)?${word}'|\\b${word}:`).test(code)
+  return words.every((word, index) => {
+    const flag = /^--([a-z][\w-]*)/.exec(word)?.[1]
+    if (flag !== undefined) return isDefined(flag)
+    // Placeholders, numbers and the user's own paths.
+    if (!/^[a-z][\w./,-]*$/.test(word)) return true
+    if (script === 'rebuild') return projections.has(word)
+    if (script === 'test') return words[index - 1] === '--changed' || files.some((path) => path.includes('.test.') && path.includes(word))
+    return script === 'keys' || words[index - 1] === '--only' ? word.split(',').every(isDefined) : true
+  })
+}
+
+function findUnknownCommands(markdown: string): string[] {
+  const commands = markdown.matchAll(
+    /(?:npm (?:run (?:--silent )?|(?=start|test))|(?:npx |`|\/yigongli\/)(yigongli) )([a-z][\w:]*)([^`#&|\n]*)/g,
+  )
+  return [...commands]
+    .filter(
+      ([, program, name = '', rest = '']) =>
+        (program !== undefined && !subcommands.has(name)) || !acceptsArguments(name, rest.replaceAll(/(["']).*?\1/g, '').split(/[\s[\]]+/)),
+    )
+    .map(([command]) => command)
+}
+
+const chinesePhrase = /\p{Script=Han}+/gu
+const phrases = new Set(productCode.flatMap((code) => matches(code, chinesePhrase)))
+
+/** Texts that a page completes with a name, such as `导入{{kind}}`. */
+const prefixes = productCode.flatMap((code) => matches(code, /"(\p{Script=Han}+)\{\{\w+\}\}"/gu))
+const isPhrase = (text: string): boolean =>
+  phrases.has(text) || prefixes.some((prefix) => text.startsWith(prefix) && phrases.has(text.slice(prefix.length)))
+
+const areasCode = read('web/console/ui/areas.ts')
+const manifests = files.filter((path) => /^web\/(console|intranet)\/.*manifest\.tsx?$/.test(path)).map(readCode)
+
+/** In a menu path that starts with a work area of the console, the next part must come from a feature of that area. */
+function isInMenu(label: string): boolean {
+  const [, area, page] = /^(\p{Script=Han}+) › (\p{Script=Han}+)/u.exec(label) ?? []
+  if (area === undefined || page === undefined) return true
+  const key = new RegExp(`(\\w+): \\{ title: \\{ zh: '${area}'`).exec(areasCode)?.[1]
+  return (
+    key === undefined ||
+    [areasCode, ...manifests.filter((code) => code.includes(`areas.${key}`))].some((code) => code.includes(`'${page}'`))
+  )
+}
+
+/**
+ * Labels are “quoted” texts, menu paths with ›, and all Chinese in the English guides. Write sample input and other products' terms as `code`.
+ * The glossary, ADRs and module READMEs also name domain terms that no page shows.
+ */
+function findUnknownLabels(markdown: string, doc: string): string[] {
+  const prose = withoutCodeBlocks(markdown).replaceAll(/^#.*|`.*?`|\[[^\]]*\]\(.*?\)/gm, ' ')
+  const isEnglishGuide = /^(docs\/|README)/.test(doc) && !/manual\/|zh-CN|go-live|upgrade|glossary|adr\//.test(doc)
+  const labels = [
+    ...matches(prose, isEnglishGuide ? chinesePhrase : /“(.+?)”/g),
+    ...matches(prose, /\p{Script=Han}+(?: › \p{Script=Han}+)+/gu),
+  ]
+  return labels.filter((label) => !matches(label, chinesePhrase).every(isPhrase) || !isInMenu(label))
+}
+
+/** Lists the anchors that GitHub gives to a page's headings. */
+const listAnchors = (doc: string): string[] =>
+  matches(withoutCodeBlocks(read(doc)), /^#+ (.*)/gm).map((heading) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  )
+
+const findBrokenLinks = (markdown: string, doc: string): string[] =>
+  matches(withoutCodeBlocks(markdown), /\]\((?!\w+:|\/)([^)\s]+)\)/g).filter((link) => {
+    const [path = '', anchor] = link.split('#')
+    const target = path === '' ? doc : posix.join(posix.dirname(doc), path)
+    return !exists(target) || (anchor !== undefined && !listAnchors(target).includes(anchor))
+  })
+
+const allPaths = [...files, 'web/dist'].map((path) => `/${path}\n`).join('')
+
+/** A path may leave out its leading folders. */
+const findUnknownPaths = (markdown: string): string[] =>
+  matches(
+    markdown,
+    /`(\w[\w./-]*\.(?:tsx?|mjs|sql|md)|(?:bench|bin|compat|contract|deploy|docs|procedures|rules|server|web)\/[\w./-]+)`/g,
+  ).filter((path) => !allPaths.includes(`/${path}`))
+
+const checks: { kind: string; find: (markdown: string, doc: string) => string[]; mistakes: string[] }[] = [
+  {
+    kind: 'command',
+    find: findUnknownCommands,
+    mistakes: [
+      'npm run missing',
+      'npx yigongli bench',
+      'npm run backup -- --missing',
+      'npm run rebuild -- duties.states',
+      'npm run bench -- --only lists,missing',
+    ],
+  },
+  { kind: 'page label', find: findUnknownLabels, mistakes: ['Open 其他窗口收的件.', 'Open 安全管理 › 短信设置.'] },
+  { kind: 'link target', find: findBrokenLinks, mistakes: ['[a](missing.md)', '[a](backup.md#missing)'] },
+  { kind: 'source path', find: findUnknownPaths, mistakes: ['`server/missing.ts`'] },
+]
+
+test.each(checks)('every $kind in the docs exists', ({ find }) => {
+  expect(docs.flatMap((doc) => find(read(doc), doc).map((text) => `${doc}: ${text}`))).toEqual([])
+})
+
+test.each(checks)('a wrong $kind is reported', ({ find, mistakes }) => {
+  expect(mistakes.filter((text) => find(text, 'docs/station.md').length === 0)).toEqual([])
+})
+
+test('every doc that the product code names exists', () => {
+  expect(productCode.flatMap((code) => matches(code, /\bdocs\/[\w./-]+\.md/g)).filter((path) => !exists(path))).toEqual([])
+})
