@@ -6,16 +6,28 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { commands } from './bin/commands.mjs'
 import { projectRoot, runScript, serverFlags } from './bin/runScript.mjs'
 
 // The compile cache speeds up later starts.
 const options = { cwd: projectRoot, env: { NODE_COMPILE_CACHE: join(projectRoot, 'node_modules', '.cache', 'node') } }
 const args = process.argv.slice(2)
+if (args.includes('--help') || args.includes('-h')) await exitWithHelp()
 if (!isInstalled()) install()
-if (args[0] === '--help') await import('./bin/yigongli.mjs')
-else if (args[0] === '--station') runScript(['server/station/main.ts'], options)
+if (args[0] === '--station') runScript(['server/station/main.ts'], options)
 else if (args[0] === '--zones') runScript([...serverFlags, 'server/zones.ts'], options)
 else runScript(args.length > 0 ? args : [...serverFlags, 'server/main.ts'], options)
+
+/** Describes an operator command and exits, before anything is installed or loaded. Returns for other scripts, which get the flag. */
+async function exitWithHelp() {
+  const script = args[0].startsWith('-') ? 'server/main.ts' : args[0]
+  const command = [...commands].find(([, [path]]) => `${path}.ts` === script)
+  if (command === undefined) return
+  const [name, [, usage, description]] = command
+  if (['--help', '-h'].includes(args[0])) await import('./bin/yigongli.mjs')
+  else console.log(`  npm run ${name}${usage === '' ? '' : ` -- ${usage}`}\n      ${description}`)
+  process.exit(0)
+}
 
 /** Checks that node_modules matches the lock file. Optional packages for other platforms may be missing. */
 function isInstalled() {

@@ -2,26 +2,9 @@
 /** The `yigongli` command. It works in the current folder, so data and relative paths are the user's and never the package's. */
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { commands } from './commands.mjs'
 import { manifest, projectRoot, runScript, serverFlags } from './runScript.mjs'
 
-/** Script, arguments and description. Each command has the name of the npm script that does the same in a checkout. */
-const commands = new Map([
-  ['start', ['server/main', '[--zones | --station]', '启动平台（默认）/ run the platform (default)']],
-  ['setup', ['server/cli/setup', '', '正式安装：生成密钥和初始化链接 / create the keys and the link to the setup wizard']],
-  ['backup', ['server/cli/backup', 'FOLDER [--keep-days N]', '备份，须设置 BACKUP_PASSPHRASE / back up; needs BACKUP_PASSPHRASE']],
-  ['restore', ['server/cli/restore', 'BACKUP [--check] [--keep-sessions]', '恢复到空的数据目录 / restore into an empty data folder']],
-  ['doctor', ['server/cli/doctor', '', '检查配置、磁盘、数据库和密钥 / check settings, disk, database and keys']],
-  ['files:move', ['server/cli/move-files', '[--delete]', '将磁盘上的文件迁入对象存储 / move the files on disk to the S3 bucket']],
-  ['reset', ['server/cli/reset', '[--zones]', '删除演示数据 / delete the demo']],
-  ['password', ['server/cli/password', 'PHONE', '重设账号密码 / give an account a new password']],
-  ['first', ['server/cli/first', 'OPTIONS', '通过命令行初始化（内网）/ set up without the wizard, as on the intranet']],
-  ['keys', ['server/cli/keys', '[ACTION]', '查看或轮换密钥 / list or rotate the keys']],
-  ['audit:verify', ['server/cli/verify-audit', '', '核对审计记录 / verify the audit log']],
-  ['witness', ['witness/main', '', '运行审计见证服务 / run the audit witness']],
-  ['rebuild', ['server/cli/rebuild', 'PROJECTION', '重建汇总数据 / rebuild a projection']],
-  ['import:check', ['server/cli/check-import', 'KIND FILE [REGISTER]', '检查待导入的表格 / check a spreadsheet without importing it']],
-  ['package:read', ['server/cli/read-package', 'FILE', '读取内外网交换包 / read an exchange package']],
-])
 const startModes = new Map([
   ['--zones', 'server/zones'],
   ['--station', 'server/station/main'],

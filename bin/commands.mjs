@@ -1,0 +1,27 @@
+/** The operator commands, for both launchers. */
+
+/** Script, arguments and description. Each command has the name of the npm script that does the same in a checkout. */
+export const commands = new Map([
+  ['start', ['server/main', '[--zones | --station]', '启动平台（默认）/ run the platform (default)']],
+  ['setup', ['server/cli/setup', '', '正式安装：生成密钥和初始化链接 / create the keys and the link to the setup wizard']],
+  ['backup', ['server/cli/backup', 'FOLDER [--keep-days N]', '备份，须设置 BACKUP_PASSPHRASE / back up; needs BACKUP_PASSPHRASE']],
+  ['restore', ['server/cli/restore', 'BACKUP [--check] [--keep-sessions]', '恢复到空的数据目录 / restore into an empty data folder']],
+  ['doctor', ['server/cli/doctor', '', '检查配置、磁盘、数据库和密钥 / check settings, disk, database and keys']],
+  ['files:move', ['server/cli/move-files', '[--delete]', '将磁盘上的文件迁入对象存储 / move the files on disk to the S3 bucket']],
+  ['reset', ['server/cli/reset', '[--zones]', '删除演示数据 / delete the demo']],
+  ['password', ['server/cli/password', 'PHONE', '重设账号密码 / give an account a new password']],
+  [
+    'first',
+    [
+      'server/cli/first',
+      '--organisation NAME --short NAME --area CODE --name NAME --phone PHONE',
+      '通过命令行初始化（内网）/ set up without the wizard, as on the intranet',
+    ],
+  ],
+  ['keys', ['server/cli/keys', '[change PURPOSE | drop PURPOSE NUMBER [yes]]', '查看或轮换密钥 / list or rotate the keys']],
+  ['audit:verify', ['server/cli/verify-audit', '', '核对审计记录 / verify the audit log']],
+  ['witness', ['witness/main', '', '运行审计见证服务 / run the audit witness']],
+  ['rebuild', ['server/cli/rebuild', 'PROJECTION', '重建汇总数据 / rebuild a projection']],
+  ['import:check', ['server/cli/check-import', 'KIND FILE [REGISTER]', '检查待导入的表格 / check a spreadsheet without importing it']],
+  ['package:read', ['server/cli/read-package', 'FILE', '读取内外网交换包 / read an exchange package']],
+])
