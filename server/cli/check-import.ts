@@ -4,9 +4,9 @@
  */
 import { readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
-import { importKinds } from '#contract/administration/imports'
-import { checkFile, definitions, type FileCheck, limitExceeded, limits } from '#modules/administration/imports'
-import { DomainError } from '#platform'
+import { type ImportKind, importKinds } from '#contract/administration/imports'
+import { DomainError } from '#platform/errors'
+import { checkFile, type FileCheck, formatLoaders, limitExceeded, limits } from '../modules/administration/imports/fileCheck.ts'
 
 const [kindName, file, variant = null] = process.argv.slice(2)
 const kind = importKinds.find((name) => name === kindName)
@@ -15,9 +15,9 @@ function failedCheck(zh: string, en: string): FileCheck {
   return { rows: [], problems: [{ severity: 'error', sheet: null, line: null, field: null, message: { zh, en } }] }
 }
 
-async function check(definition: (typeof definitions)[keyof typeof definitions], path: string): Promise<FileCheck> {
+async function check(importKind: ImportKind, path: string): Promise<FileCheck> {
   try {
-    const format = definition.format(variant)
+    const format = await formatLoaders[importKind](variant)
     if ((await stat(path)).size > limits.fileBytes) throw limitExceeded('fileBytes')
     const today = new Date().toLocaleDateString('sv', { timeZone: 'Asia/Shanghai' })
     return await checkFile(format, await readFile(path), basename(path), today)
@@ -34,7 +34,7 @@ if (kind === undefined || file === undefined) {
   process.exitCode = 2
 } else {
   // npm runs scripts in the project's folder, and names the caller's in INIT_CWD.
-  const result = await check(definitions[kind], resolve(process.env.INIT_CWD ?? '.', file))
+  const result = await check(kind, resolve(process.env.INIT_CWD ?? '.', file))
   const lines = (items: readonly unknown[]) => items.map((item) => `\n${JSON.stringify(item)}`).join(',')
   process.stdout.write(`{"rows":[${lines(result.rows)}\n],"problems":[${lines(result.problems)}\n]}\n`)
   if (result.problems.some(({ severity, line }) => severity === 'error' && line === null)) process.exitCode = 1

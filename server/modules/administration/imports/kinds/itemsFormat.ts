@@ -5,7 +5,7 @@ import { isCatchAll } from '#procedures/definitions'
 import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
 import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
-import { guessMatter } from './agenciesLookup.ts'
+import { guessMatter } from './agenciesMatters.ts'
 
 /** The values of one row. An empty cell gives no value. */
 export type ItemListRow = ItemChanges & { department: string }

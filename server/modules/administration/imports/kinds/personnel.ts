@@ -1,5 +1,5 @@
 /** The kind `personnel`. Its variants are intranet code, which the extranet must not load, so server/intranet.ts registers them. */
-import { validationError } from '#platform'
+import { validationError } from '#platform/errors'
 import type { ImportDefinition } from '../definition.ts'
 
 const variants = new Map<string | null, ImportDefinition>()

@@ -15,34 +15,19 @@ import {
 } from '#modules/directory/members'
 import type { Context } from '#platform'
 import { addMonths, dayOf } from '#rules'
-import type { ImportDefinition, ImportFormat, ImportRun, RowResult } from '../definition.ts'
-import { isBlank, parseDate, rowWarning } from '../spreadsheet/cells.ts'
+import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
+import { rowWarning } from '../spreadsheet/cells.ts'
 import { loadDirectory, type PlaceDirectory } from './postsPlaces.ts'
 import { proposeByRow, withdrawByRow } from './postsProposals.ts'
-import { rosterFormat, type RosterRow } from './rosterFormat.ts'
+import { rosterFormat } from './rosterFormat.ts'
 import { listOffices } from './rosterOffices.ts'
 import { clearSeats, fillSeats, type SeatKey } from './rosterSeats.ts'
-
-/** `derived`: taken from the identity number, not from a cell. These never overwrite what a stored member has declared. */
-type Row = RosterRow & { derived: Pick<RosterRow, 'gender' | 'bornOn'>; columns: string[] }
+import { type Row, rosterImportFormat } from './rosterFormatDerived.ts'
 
 interface Undo {
   member?: MemberUndo | undefined
   proposalIds: string[]
   seats: SeatKey[]
-}
-
-const format: ImportFormat<Row> = {
-  ...rosterFormat,
-  parse(row, today) {
-    const parsed = rosterFormat.parse(row, today)
-    if (parsed.value === undefined) return { ...parsed, value: undefined }
-    const { gender, bornOn, ...rest } = parsed.value
-    const value: Row = { ...rest, derived: {}, columns: Object.keys(row.cells) }
-    if (gender !== undefined) (isBlank(row.cells.gender ?? '') ? value.derived : value).gender = gender
-    if (bornOn !== undefined) (parseDate(row.cells.bornOn ?? '') === bornOn ? value : value.derived).bornOn = bornOn
-    return { ...parsed, value }
-  },
 }
 
 /** Source: 党章 Art. 7. */
@@ -197,7 +182,7 @@ async function undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promis
 }
 
 export const rosterImport: ImportDefinition<Row, Undo> = {
-  format: () => format,
+  format: () => rosterImportFormat,
   preview: async (ctx, run, rows) => (await importRoster(ctx, run, rows, false)).map(({ undo: _undo, ...result }) => result),
   apply: (ctx, run, rows) => importRoster(ctx, run, rows, true),
   finish: (ctx, run) => submitPostBatch(ctx, run.id),

@@ -1,7 +1,6 @@
 /** Reads a spreadsheet file by its content, whatever its extension says. */
 import { DomainError } from '#platform/errors'
 import { readCsv } from './csv.ts'
-import { readHtml, readXmlSpreadsheet } from './markup.ts'
 import { damagedFile, fileError, limitExceeded, limits, type Workbook, WorkbookBuilder } from './workbook.ts'
 import { readXls } from './xls.ts'
 import { readXlsx } from './xlsx.ts'
@@ -38,8 +37,10 @@ export function decodeText(bytes: Buffer): string {
 async function readText(text: string, name: string, builder: WorkbookBuilder): Promise<void> {
   const start = text.slice(0, 4096).trimStart()
   if (/^(%PDF|MIME-Version:)/i.test(start) || (start.match(/[^\P{Cc}\t\r\n]/gu)?.length ?? 0) > 8) throw damagedFile()
-  if (!/^<[?!a-z]/i.test(start)) await readCsv(text, name, builder)
-  else if (/<(\w+:)?Workbook\s/.test(start)) await readXmlSpreadsheet(text, builder)
+  if (!/^<[?!a-z]/i.test(start)) return readCsv(text, name, builder)
+  // Loaded on first use, because it imports a large library.
+  const { readHtml, readXmlSpreadsheet } = await import('./markup.ts')
+  if (/<(\w+:)?Workbook\s/.test(start)) await readXmlSpreadsheet(text, builder)
   else readHtml(text, name, builder)
 }
 

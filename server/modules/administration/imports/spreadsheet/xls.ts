@@ -2,7 +2,6 @@
  * Reads .xls (Excel 97 to 2003). hucre reads the cells. It does not report number formats, hidden sheets and rows, passwords or the
  * text results of shared formulas, so those come from a pass over the records. Source: [MS-XLS] §2.4.
  */
-import { readXls as readCells } from 'hucre'
 import { listStreams } from './compoundFile.ts'
 import { generalFormat, type NumberFormat, numberFormat, setNumber } from './numbers.ts'
 import { cleanText, damagedFile, limitExceeded, limits, passwordProtected, type WorkbookBuilder } from './workbook.ts'
@@ -115,6 +114,7 @@ export async function readXls(bytes: Buffer, builder: WorkbookBuilder): Promise<
     stream,
     sheets.map(({ start }) => start),
   )
+  const { readXls: readCells } = await import('hucre')
   for (const [index, { name, rows, merges = [] }] of (await readCells(bytes)).sheets.entries()) {
     const sheet = builder.addSheet(name, sheets[index]?.hidden)
     sheet.merges = merges.map((merge) => ({ top: merge.startRow + 1, bottom: merge.endRow + 1, left: merge.startCol, right: merge.endCol }))

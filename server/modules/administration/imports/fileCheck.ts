@@ -1,0 +1,24 @@
+/** The entry point for `npm run import:check`. It loads the format of one kind, whereas index.ts loads most other modules. */
+import type { ImportKind } from '#contract/administration/imports'
+import type { ImportFormat } from './definition.ts'
+
+export { checkFile, type FileCheck } from './spreadsheet/check.ts'
+export { limitExceeded, limits } from './spreadsheet/workbook.ts'
+
+/** By kind: loads the format that its definition in kinds/index.ts has. @throws DomainError INVALID for an unknown variant */
+export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null) => Promise<ImportFormat<unknown>>>> = {
+  organisations: async () => (await import('./kinds/organisationsFormat.ts')).organisationsFormat,
+  roster: async () => (await import('./kinds/rosterFormatDerived.ts')).rosterImportFormat,
+  posts: async () => (await import('./kinds/postsFormat.ts')).postsFormat,
+  agencies: async () => (await import('./kinds/agenciesFormat.ts')).agenciesFormat,
+  staff: async () => (await import('./kinds/staffFormat.ts')).staffFormat,
+  items: async () => (await import('./kinds/itemsFormat.ts')).itemsFormat,
+  'past-cases': async () => (await import('./kinds/pastCasesFormat.ts')).pastCasesFormat,
+  questions: async (variant) => (await import('./kinds/questions.ts')).questionsImport.format(variant),
+  personnel: async (variant) => (await import('./kinds/personnel.ts')).personnelImport.format(variant),
+  registers: async (variant) => {
+    const { registersImport } = await import('./kinds/registers.ts')
+    const { withShiftColumns } = await import('./kinds/shifts.ts')
+    return withShiftColumns(registersImport).format(variant)
+  },
+}

@@ -1,0 +1,20 @@
+/** The format of the kind `roster`, with derived values kept apart from declared ones. */
+import type { ImportFormat } from '../definition.ts'
+import { isBlank, parseDate } from '../spreadsheet/cells.ts'
+import { rosterFormat, type RosterRow } from './rosterFormat.ts'
+
+/** `derived`: taken from the identity number, not from a cell. These never overwrite what a stored member has declared. */
+export type Row = RosterRow & { derived: Pick<RosterRow, 'gender' | 'bornOn'>; columns: string[] }
+
+export const rosterImportFormat: ImportFormat<Row> = {
+  ...rosterFormat,
+  parse(row, today) {
+    const parsed = rosterFormat.parse(row, today)
+    if (parsed.value === undefined) return { ...parsed, value: undefined }
+    const { gender, bornOn, ...rest } = parsed.value
+    const value: Row = { ...rest, derived: {}, columns: Object.keys(row.cells) }
+    if (gender !== undefined) (isBlank(row.cells.gender ?? '') ? value.derived : value).gender = gender
+    if (bornOn !== undefined) (parseDate(row.cells.bornOn ?? '') === bornOn ? value : value.derived).bornOn = bornOn
+    return { ...parsed, value }
+  },
+}
