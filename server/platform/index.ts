@@ -140,6 +140,16 @@ export { toDomainError } from './http/errorResponse.ts'
 export { opaqueArray, insert, put, relation, save, update, type TableRow } from './db/rows.ts'
 export { advisoryLock } from './db/advisoryLock.ts'
 export { checkIdempotency } from './db/idempotency.ts'
+export {
+  loadExceljs,
+  loadFontkit,
+  loadMediabunny,
+  loadOpenidClient,
+  loadPdfkit,
+  loadPinyin,
+  loadQrcode,
+  loadSharp,
+} from './runtime/libraries.ts'
 export { isDay, isId } from './runtime/inputPatterns.ts'
 export { assertState } from './runtime/stateGuard.ts'
 export { chooseHiddenCells, mayShowCount } from './runtime/smallCellSuppression.ts'

@@ -1,7 +1,7 @@
 /** Renders the pages of a PDF as pictures, in a worker thread. */
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
-import sharp from 'sharp'
+import { loadSharp } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import type { RenderedPage } from './pdfPages.worker.ts'
 
@@ -18,6 +18,7 @@ export async function* renderPdfPages(pdf: Buffer): AsyncGenerator<{ picture: Bu
     for (let number = 1; ; number++) {
       const [page] = (await once(worker, 'message', { signal: AbortSignal.timeout(pageTimeoutMilliseconds) })) as [RenderedPage]
       const { pageCount, width, height, pixels, text } = page
+      const sharp = loadSharp()
       const picture = await sharp(pixels, { raw: { width, height, channels: 4 } })
         .webp({ quality: 70, effort: 2 })
         .toBuffer()

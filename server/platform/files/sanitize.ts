@@ -1,13 +1,9 @@
 /** Detects an upload's type from its bytes, and removes location, device and author metadata from images, audio and video. */
-import sharp from 'sharp'
+import { loadSharp } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { StripResult } from './mediaMetadata.ts'
 import { WorkerThread } from '../load/workerThread.ts'
-
-// Enable only the decoders of accepted formats, whatever type a file claims.
-sharp.block({ operation: ['VipsForeignLoad'] })
-sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsForeignLoadWebp'] })
 
 const maxPixels = 50_000_000
 /** Limit for anonymous non-JPEG images. Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
@@ -66,6 +62,7 @@ async function stripMediaMetadata(upload: Buffer): Promise<{ mediaType: string; 
 
 /** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
 async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = maxPixels): Promise<Buffer> {
+  const sharp = loadSharp()
   try {
     const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
       .autoOrient()

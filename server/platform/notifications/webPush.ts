@@ -1,5 +1,5 @@
 /** Web Push (RFC 8030, 8291, 8292). A push says only that there is a notification; reading it requires signing in. */
-import webpush from 'web-push'
+import { loadWebPush } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import type { KeyPair, Secrets } from '../runtime/secrets.ts'
 
@@ -53,7 +53,7 @@ export async function sendPush(secrets: Secrets, subscription: Subscription, con
   assertNoTransaction('a push message')
   let status = 0
   for (const pair of secrets.push) {
-    const details = webpush.generateRequestDetails(subscription, JSON.stringify(pushPayload), {
+    const details = loadWebPush().generateRequestDetails(subscription, JSON.stringify(pushPayload), {
       vapidDetails: { subject: contact, ...toVapidKeys(pair) },
       TTL: ttlSeconds,
       contentEncoding: 'aes128gcm',

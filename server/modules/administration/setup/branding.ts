@@ -1,8 +1,7 @@
 /** The display name and logo that an installation shows in place of the product's own. */
-import sharp from 'sharp'
 import type { z } from 'zod'
 import type { Branding } from '#contract/administration/setup'
-import { type Context, type Node, assertNoTransaction, sql, validationError } from '#platform'
+import { type Context, type Node, assertNoTransaction, sql, validationError, loadSharp } from '#platform'
 
 /** The smallest size that browsers accept for a home-screen icon. */
 const logoPixels = 192
@@ -20,6 +19,7 @@ export const getLogo = async (ctx: Context): Promise<Buffer> =>
 /** Fits a picture into a transparent square PNG, without its metadata. @throws DomainError FILE_NOT_READABLE */
 export async function resizeLogo(picture: Buffer): Promise<Buffer> {
   assertNoTransaction('a logo')
+  const sharp = loadSharp()
   try {
     return await sharp(picture, { limitInputPixels: 25_000_000 })
       .autoOrient()

@@ -1,6 +1,6 @@
 /** An answer as an Excel workbook or a CSV file. Both have one row per combination of values, so that they can be sorted and pivoted. */
 import { stringify } from 'csv-stringify/sync'
-import exceljs from 'exceljs'
+import type exceljs from 'exceljs'
 import {
   changeOf,
   describePeriod,
@@ -12,7 +12,7 @@ import {
   totalLabelOf,
 } from '#contract/data/figures'
 import { type Answer, comparisons, type Figure, type MetricInfo } from '#contract/data/question'
-import { assertNoTransaction, type LocalizedText } from '#platform'
+import { assertNoTransaction, type LocalizedText, loadExceljs } from '#platform'
 
 type Language = keyof LocalizedText
 type Cell = string | number
@@ -94,7 +94,8 @@ export function addNotesSheet(book: exceljs.Workbook, name: string, lines: reado
 /** Names are written as text cells, so that none can become a formula. */
 export async function writeWorkbook(answer: Answer, title: string, language: Language): Promise<Buffer> {
   assertNoTransaction('a workbook')
-  const book = new exceljs.Workbook()
+  const { Workbook } = loadExceljs()
+  const book = new Workbook()
   const columns = columnsOf(answer, language)
   const sheet = book.addWorksheet({ zh: '数据', en: 'Data' }[language], {
     views: [{ state: 'frozen', ySplit: 1 }],

@@ -1,10 +1,10 @@
 /** Reads an uploaded form: finds its headings, and proposes what fills each column. */
-import exceljs from 'exceljs'
+import type exceljs from 'exceljs'
 import type { Interpretation } from '#contract/data/analytics'
 import type { UnitDimension } from '#contract/data/question'
 import { type FormColumn, formLimits } from '#contract/data/reporting'
 import { fileError, listZipEntries, readWorkbook, type Sheet } from '#modules/administration/imports'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadExceljs } from '#platform'
 
 export interface ParsedForm {
   /** The form as .xlsx. */
@@ -64,7 +64,8 @@ function readHeadings(sheet: Sheet, first: number, last: number): string[][] {
 
 /** Rebuilds a sheet from its texts and merged cells, for a format whose styles cannot be kept. */
 async function toPlainWorkbook({ rows, merges }: Sheet, name: string): Promise<Buffer> {
-  const book = new exceljs.Workbook()
+  const { Workbook } = loadExceljs()
+  const book = new Workbook()
   const sheet = book.addWorksheet(name)
   for (const { line, cells } of rows)
     for (const [column, text] of cells.entries()) if (text !== '') sheet.getCell(line, column + 1).value = text
@@ -76,7 +77,8 @@ async function toPlainWorkbook({ rows, merges }: Sheet, name: string): Promise<B
 
 export async function loadWorkbook(bytes: Buffer): Promise<exceljs.Workbook> {
   assertNoTransaction('a workbook')
-  return new exceljs.Workbook().xlsx.load(bytes as unknown as ArrayBuffer)
+  const { Workbook } = loadExceljs()
+  return new Workbook().xlsx.load(bytes as unknown as ArrayBuffer)
 }
 
 const tooLarge = () =>

@@ -1,5 +1,5 @@
 /** Short names of areas, and pinyin for the names of areas and people. */
-import { pinyin } from 'pinyin-pro'
+import { loadPinyin } from '#platform'
 
 const ethnicGroups = [
   '蒙古|回|藏|苗|彝|壮|布依|满|侗|瑶|白|哈尼|傣|傈僳|佤|拉祜|水|纳西|景颇|阿昌|普米|怒|德昂|独龙|基诺|布朗',
@@ -40,6 +40,7 @@ interface PinyinForms {
 }
 
 function convertToPinyin(name: string, surname: 'off' | 'head'): PinyinForms {
+  const { pinyin } = loadPinyin()
   const syllables = pinyin(name, { toneType: 'none', type: 'array', nonZh: 'consecutive', v: true, surname }).map((s) =>
     s.toLowerCase().replaceAll(/[^a-z0-9]/g, ''),
   )

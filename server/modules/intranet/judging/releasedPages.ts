@@ -1,7 +1,6 @@
 /** The pages that reviewers see: only released ones, with the office's covers drawn into the picture, and without file names. */
-import sharp from 'sharp'
 import type { Cover } from '#contract/intranet/judging'
-import { assertNoTransaction, type Context, type Node, type RunInTransaction, sql } from '#platform'
+import { assertNoTransaction, type Context, type Node, type RunInTransaction, sql, loadSharp } from '#platform'
 import { belongsToOffice, type Keys, undecidedStates } from './application.ts'
 
 /** Lists the ids of an application's released pages, in reading order. */
@@ -15,6 +14,7 @@ export async function listReleasedPageIds(ctx: Context, county: string, applicat
 /** Replaces the pixels under each cover with black. Edges are rounded outwards. */
 async function drawCovers(picture: Buffer, covers: readonly Cover[]): Promise<Buffer> {
   assertNoTransaction('a page')
+  const sharp = loadSharp()
   const { data, info } = await sharp(picture).removeAlpha().raw().toBuffer({ resolveWithObject: true })
   const { width, height, channels } = info
   const toPixels = (start: number, length: number, size: number): [first: number, end: number] => [

@@ -1,7 +1,6 @@
 /** Sends an article's pictures and attachments, and reduces pictures for weak networks. */
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
-import sharp from 'sharp'
 import {
   assertNoTransaction,
   type Context,
@@ -11,6 +10,7 @@ import {
   type Services,
   sql,
   uuidFromHash,
+  loadSharp,
 } from '#platform'
 
 /** In pixels. */
@@ -28,6 +28,7 @@ async function storeReduced(
   size: Size,
 ): Promise<FileOnDisk> {
   assertNoTransaction('a picture')
+  const sharp = loadSharp()
   const reduced = await sharp(await buffer(readStoredFile(original)))
     .resize({ width: widths[size], withoutEnlargement: true })
     .flatten({ background: '#fff' })

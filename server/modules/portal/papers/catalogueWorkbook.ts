@@ -2,8 +2,7 @@
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
-import exceljs from 'exceljs'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadExceljs } from '#platform'
 import {
   getItemSheetColumns,
   type Item,
@@ -28,6 +27,7 @@ export async function writeCatalogueWorkbook(items: readonly Item[], today: stri
   assertNoTransaction('the catalogue')
   const stream = new PassThrough()
   const content = buffer(stream)
+  const exceljs = loadExceljs()
   const book = new exceljs.stream.xlsx.WorkbookWriter({ stream, useStyles: true, useSharedStrings: true })
   book.creator = '一公里 Yigongli'
   for (const part of itemSectionNames) {

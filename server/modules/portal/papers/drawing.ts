@@ -1,5 +1,6 @@
 /** PDF drawing primitives: text with font fallback, lines and QR codes. The caller supplies the positions. */
-import { create } from 'qrcode'
+import type { QRCode } from 'qrcode'
+import { loadQrcode } from '#platform'
 import type { Fonts } from './fonts.ts'
 import { breakLines, type Line, type Measure, type Run, widthOf } from './lineBreaking.ts'
 
@@ -82,12 +83,12 @@ export class Pen {
   }
 
   code(url: string, x: number, y: number, side: number): void {
-    this.squares(create(url, { errorCorrectionLevel: 'M' }).modules, x, y, side)
+    this.squares(loadQrcode().create(url, { errorCorrectionLevel: 'M' }).modules, x, y, side)
     this.#doc.link(x, y, side, side, url)
   }
 
   /** Draws a QR code as vector squares, so that it prints sharply at any size. */
-  squares(modules: ReturnType<typeof create>['modules'], x: number, y: number, side: number): void {
+  squares(modules: QRCode['modules'], x: number, y: number, side: number): void {
     const unit = side / modules.size
     for (let row = 0; row < modules.size; row += 1) {
       for (let column = 0; column < modules.size; column += 1) {

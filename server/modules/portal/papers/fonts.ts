@@ -6,7 +6,8 @@ import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { create, type Font } from 'fontkit'
+import type { Font } from 'fontkit'
+import { loadFontkit } from '#platform'
 
 export interface Fonts {
   regular: Buffer
@@ -70,7 +71,7 @@ export function fonts(): Promise<Fonts> {
     readFile(join(subsetFolder, 'HanaMin.css'), 'utf8'),
     loadWoff2Decoder(),
   ]).then(([regular, bold, css, unpack]) => {
-    const common = create(regular) as Font
+    const common = loadFontkit().create(regular) as Font
     const ranges = rangesOf(css)
     const sliceWith = (character: string) => {
       const point = character.codePointAt(0) ?? 0

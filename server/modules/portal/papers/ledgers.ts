@@ -2,10 +2,9 @@
  * Excel ledgers (台账) generated from the records: one row per record, typed dates and numbers, a frozen header with filters, and no macros
  * or formulas.
  */
-import exceljs from 'exceljs'
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { type Context, type Node, assertNoTransaction } from '#platform'
+import { type Context, type Node, assertNoTransaction, loadExceljs } from '#platform'
 import { type CompiledCondition, answerToCell, getColumnHeader, type Register, unitHeader, untilHeader, versionHeader } from '#procedures'
 import type { RegisterEntry } from '#modules/directory/registers'
 import { floatStateLabels, gatheringKinds } from '#rules'
@@ -112,7 +111,8 @@ export async function workbook<Row>(
   about: readonly string[],
 ): Promise<Buffer> {
   assertNoTransaction('a ledger')
-  const book = new exceljs.Workbook()
+  const { Workbook } = loadExceljs()
+  const book = new Workbook()
   book.creator = '一公里 Yigongli'
   const sheet = book.addWorksheet(sheetName, {
     views: [{ state: 'frozen', ySplit: 1 }],

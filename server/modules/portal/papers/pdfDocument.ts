@@ -2,10 +2,7 @@
  * Builds an A4 PDF from top to bottom in the official style of GB/T 9704-2012: 28 characters of 16 pt per line, 22 lines per page, a
  * centred 22 pt title, and the page number between dashes at the outer edge. Lengths are in points.
  */
-// oxlint-disable-next-line import/no-named-as-default -- its types know only the default
-import PDFDocument from 'pdfkit'
-import { create } from 'qrcode'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadPdfkit, loadQrcode } from '#platform'
 import type { Fonts } from './fonts.ts'
 import { naturalWidth, paragraphsOf, type Run, truncateToWidth, widthOf } from './lineBreaking.ts'
 import { textColour, Pen } from './drawing.ts'
@@ -61,6 +58,7 @@ export class PdfDocument {
 
   constructor(fonts: Fonts, options: PdfOptions) {
     this.#options = options
+    const PDFDocument = loadPdfkit()
     this.#doc = new PDFDocument({
       size: [page.width, page.height],
       margin: 0,
@@ -281,7 +279,7 @@ export class PdfDocument {
   code(text: string, level: 'L' | 'M' | 'Q' | 'H', side: number): void {
     this.keep(side)
     this.#pen.squares(
-      create([{ data: text, mode: 'alphanumeric' }], { errorCorrectionLevel: level }).modules,
+      loadQrcode().create([{ data: text, mode: 'alphanumeric' }], { errorCorrectionLevel: level }).modules,
       page.left + (textWidth - side) / 2,
       this.#y,
       side,

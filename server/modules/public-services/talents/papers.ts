@@ -1,6 +1,5 @@
 /** Sends an applicant's papers to the intranet as pictures of their pages, so that no metadata or hidden text goes with them. */
 import { buffer } from 'node:stream/consumers'
-import sharp from 'sharp'
 import { z } from 'zod'
 import { type CaseDetail, readCaseDetail } from '#modules/core/cases'
 import { sendToOtherZone, sizeLimitBytes, type Stream } from '#modules/core/exchange'
@@ -15,6 +14,7 @@ import {
   renderPdfPages,
   type Services,
   sql,
+  loadSharp,
 } from '#platform'
 import { type Attached, getCaseState } from '#procedures'
 
@@ -76,6 +76,7 @@ async function renderPdf(pdf: Buffer): Promise<Rendering> {
 
 async function renderPhoto(photo: Buffer): Promise<Rendering> {
   assertNoTransaction('a photo')
+  const sharp = loadSharp()
   const picture = await sharp(photo)
     .resize({ width: longestEdge, height: longestEdge, fit: 'inside', withoutEnlargement: true })
     .flatten({ background: '#fff' })

@@ -1,12 +1,12 @@
 /** OpenID Connect: the authorization code flow with PKCE, state and nonce. */
-import * as client from 'openid-client'
-import { findEndpointProblem, TransportError } from '#platform'
+import type { ClientAuth, ClientError, Configuration, CustomFetch, ServerMetadata } from 'openid-client'
+import { findEndpointProblem, TransportError, loadOpenidClient } from '#platform'
 import { requireCode } from './jsonApi.ts'
 import { type Attempt, type Connection, type Provider, ProviderError } from './provider.ts'
 
 /** Sends the library's requests through our transport. The addresses come from the provider's metadata, so each is checked. */
 const fetchThrough =
-  (connection: Connection): client.CustomFetch =>
+  (connection: Connection): CustomFetch =>
   async (address, { method, headers, body }) => {
     const url = new URL(address)
     if (findEndpointProblem(url.origin) !== undefined) throw new TransportError('endpoint')
@@ -18,6 +18,7 @@ const fetchThrough =
 
 /** The library's errors can quote tokens, so only their kind is kept. */
 function translateError(error: unknown, fallback: ProviderError['reason']): Error {
+  const client = loadOpenidClient()
   const own = [error, (error as Error).cause].find((each) => each instanceof TransportError || each instanceof ProviderError)
   if (own !== undefined) return own
   if (error instanceof client.ResponseBodyError)
@@ -28,7 +29,8 @@ function translateError(error: unknown, fallback: ProviderError['reason']): Erro
 const clockToleranceSeconds = 120
 
 /** Applies our transport. `findEndpointProblem` allows plain HTTP only to loopback and private addresses. */
-function configure(connection: Connection, server: client.ServerMetadata, authenticate?: client.ClientAuth): client.Configuration {
+function configure(connection: Connection, server: ServerMetadata, authenticate?: ClientAuth): Configuration {
+  const client = loadOpenidClient()
   const { apiUrl, clientId } = connection.settings
   const configuration = new client.Configuration(server, clientId, { [client.clockTolerance]: clockToleranceSeconds }, authenticate)
   configuration[client.customFetch] = fetchThrough(connection)
@@ -36,7 +38,8 @@ function configure(connection: Connection, server: client.ServerMetadata, authen
   return configuration
 }
 
-async function discover(connection: Connection, issuer = connection.settings.apiUrl): Promise<client.ServerMetadata> {
+async function discover(connection: Connection, issuer = connection.settings.apiUrl): Promise<ServerMetadata> {
+  const client = loadOpenidClient()
   const options = { [client.customFetch]: fetchThrough(connection), execute: /^http:/i.test(issuer) ? [client.allowInsecureRequests] : [] }
   try {
     const server = (await client.discovery(new URL(issuer), connection.settings.clientId, undefined, undefined, options)).serverMetadata()
@@ -44,7 +47,7 @@ async function discover(connection: Connection, issuer = connection.settings.api
     return server
   } catch (error) {
     // The issuer must match exactly, and a pasted address often has one slash too many.
-    if (issuer.endsWith('/') && (error as client.ClientError).code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED')
+    if (issuer.endsWith('/') && (error as ClientError).code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED')
       return discover(connection, issuer.slice(0, -1))
     throw translateError(error, 'endpoint')
   }
@@ -58,11 +61,12 @@ async function exchangeCode(
   connection: Connection,
   { redirectUri, state, nonce, codeVerifier }: Attempt,
   code: string,
-  server: client.ServerMetadata,
+  server: ServerMetadata,
 ): Promise<string | undefined> {
   const url = new URL(`${redirectUri}?${new URLSearchParams({ code, state, iss: server.issuer }).toString()}`)
+  const client = loadOpenidClient()
   const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: codeVerifier, idTokenExpected: true }
-  const grant = (method: (secret: string) => client.ClientAuth) =>
+  const grant = (method: (secret: string) => ClientAuth) =>
     client.authorizationCodeGrant(configure(connection, server, method(connection.settings.secret)), url, checks)
   // The form post comes first, because many providers do not decode Basic credentials as the standard demands.
   const [first, second] = server.token_endpoint_auth_methods_supported?.includes('client_secret_post')
@@ -81,6 +85,7 @@ export const oidc: Provider = {
   check: (connection) => discover(connection),
   async authorizationUrl(connection, { redirectUri, state, nonce, codeVerifier }) {
     const configuration = configure(connection, await discover(connection))
+    const client = loadOpenidClient()
     const challenge = { code_challenge: await client.calculatePKCECodeChallenge(codeVerifier), code_challenge_method: 'S256' }
     try {
       return client.buildAuthorizationUrl(configuration, { redirect_uri: redirectUri, scope: 'openid', state, nonce, ...challenge }).href

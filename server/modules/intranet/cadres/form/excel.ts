@@ -2,9 +2,9 @@
  * Renders the form as one worksheet that prints on two A4 pages. Columns and rows follow the edges of the layout's boxes. Values are always
  * text, never formulas.
  */
-import exceljs from 'exceljs'
+import type exceljs from 'exceljs'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadExceljs } from '#platform'
 import type { ApprovalForm } from './content.ts'
 import { type Area, layOutForm, photoArea, formSize } from './layout.ts'
 
@@ -27,7 +27,8 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
   const cellsOf = ({ x, y, width, height }: Area) =>
     [ys.indexOf(y) + 1, xs.indexOf(x) + 1, ys.indexOf(y + height), xs.indexOf(x + width)] as const
 
-  const workbook = new exceljs.Workbook()
+  const { Workbook } = loadExceljs()
+  const workbook = new Workbook()
   workbook.creator = 'Yigongli'
   const sheet = workbook.addWorksheet('干部任免审批表', {
     views: [{ showGridLines: false }],

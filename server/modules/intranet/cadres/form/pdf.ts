@@ -1,9 +1,7 @@
 /** The form as a PDF of two A4 pages, with the watermark across each. */
 import { buffer } from 'node:stream/consumers'
-// oxlint-disable-next-line import/no-named-as-default -- its types know only the default
-import PDFDocument from 'pdfkit'
 import { fonts, naturalWidth, Pen } from '#modules/portal/papers'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadPdfkit } from '#platform'
 import type { ApprovalForm } from './content.ts'
 import { type Box, layOutForm, lineHeight, padding, photoArea, formSize } from './layout.ts'
 
@@ -15,6 +13,7 @@ export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<
   const fontSet = await fonts()
   // A character missing from all fonts is printed as replacement text, which needs more space.
   const pages = layOutForm(form, watermark, fontSet.spelt)
+  const PDFDocument = loadPdfkit()
   const doc = new PDFDocument({
     size: [page.width, page.height],
     margin: 0,

@@ -1,6 +1,5 @@
 /** The portrait photo on the approval form. */
-import sharp from 'sharp'
-import { type Context, type Node, assertNoTransaction, put, sql, validationError } from '#platform'
+import { type Context, type Node, assertNoTransaction, put, sql, validationError, loadSharp } from '#platform'
 
 /**
  * Re-encodes a photo as a 35 × 49 mm JPEG at 300 dpi, which drops everything but the pixels. Only JPEG and PNG input is decoded.
@@ -15,6 +14,7 @@ export async function encodePortrait(bytes: unknown): Promise<Buffer> {
     'The photo cannot be read. Upload a valid JPG or PNG.',
   )
   if (!Buffer.isBuffer(bytes) || !/^(ffd8ff|89504e47)/.test(bytes.toString('hex', 0, 4))) throw unreadable
+  const sharp = loadSharp()
   return sharp(bytes, { limitInputPixels: 40_000_000 })
     .autoOrient()
     .resize(413, 579, { fit: 'cover' })

@@ -1,12 +1,10 @@
 /** Writes the roster as Excel, Word or PDF, on A4 in landscape. */
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
-// oxlint-disable-next-line import/no-named-as-default -- its types know only the default
-import PDFDocument from 'pdfkit'
 import { type RosterColumn, rosterColumns, type RosterRow } from '#contract/intranet/roster'
 import { wordMediaType, writeDocument } from '#modules/data/reporting'
 import { excel, fonts, naturalWidth, Pen, workbook } from '#modules/portal/papers'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadPdfkit } from '#platform'
 
 export interface Roster {
   title: string
@@ -87,6 +85,7 @@ const cellPadding = 3
 async function asPdf(roster: Roster): Promise<Buffer> {
   assertNoTransaction('a paper')
   const info = { Title: roster.title, Producer: 'Yigongli', Creator: 'Yigongli' }
+  const PDFDocument = loadPdfkit()
   const doc = new PDFDocument({ size: [page.width, page.height], margin: 0, autoFirstPage: false, lang: 'zh-CN', info })
   const content = buffer(doc)
   const pen = new Pen(doc, await fonts())

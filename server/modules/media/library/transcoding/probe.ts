@@ -1,8 +1,7 @@
 /** Examines an uploaded file before it is transcoded or played. */
-import { EncodedPacketSink, FilePathSource, Input, MP3, MP4 } from 'mediabunny'
 import { z } from 'zod'
 import { maxDurationSeconds } from '#contract/media/library'
-import { DomainError } from '#platform'
+import { DomainError, loadMediabunny } from '#platform'
 import { refusal } from './failures.ts'
 import { inputArguments, runProgram } from './ffmpeg.ts'
 
@@ -92,6 +91,7 @@ export async function probe(path: string, signal: AbortSignal): Promise<Source> 
  * @throws DomainError FILE_NOT_READABLE with the reason
  */
 export async function probePlayable(path: string): Promise<{ seconds: number; mediaType: string }> {
+  const { EncodedPacketSink, FilePathSource, Input, MP3, MP4 } = loadMediabunny()
   const input = new Input({ source: new FilePathSource(path), formats: [MP4, MP3] })
   let isKnownFormat = false
   try {
