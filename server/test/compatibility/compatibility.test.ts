@@ -13,9 +13,13 @@ import { knownDifferences } from './knownDifferences.ts'
 import { assertPublishedResponse, published } from './published.ts'
 import type { Snapshot } from './snapshot.ts'
 
-describe.each(Object.entries(knownDifferences))('release %s', (name, known) => {
-  const released = JSON.parse(brotliDecompressSync(readFileSync(new URL(`./${name}.json.br`, import.meta.url))).toString()) as Snapshot
+const releases = Object.entries(knownDifferences).map(([name, known]) => ({
+  name,
+  known,
+  released: JSON.parse(brotliDecompressSync(readFileSync(new URL(`./${name}.json.br`, import.meta.url))).toString()) as Snapshot,
+}))
 
+describe.each(releases)('release $name', ({ known, released }) => {
   const apis = (['extranet', 'intranet'] as const).flatMap((zone) => {
     const api = released[zone]
     return api === undefined ? [] : [{ zone, api }]
@@ -29,19 +33,21 @@ describe.each(Object.entries(knownDifferences))('release %s', (name, known) => {
   test('every npm script exists', () => {
     expect(released.scripts.filter((script) => !(script in project.scripts))).toEqual([])
   })
+})
 
-  // In a process of its own, so that Node resolves the names as it does for an outside program.
-  test('every # import has its exports', { timeout: 240_000 }, () => {
-    const input = `for (const [from, names] of ${JSON.stringify(Object.entries(released.exports))}) {
+// In a child process, so that Node resolves the names as it does for an outside program. One process loads the code once for all releases.
+test('every # import of every release has its exports', { timeout: 170_000 }, () => {
+  const input = `for (const [release, exports] of ${JSON.stringify(releases.map(({ name, released }) => [name, released.exports]))})
+    for (const [from, names] of Object.entries(exports)) {
       const exported = await import(from)
-      for (const name of names) if (!(name in exported)) console.log(from, name)
+      for (const name of names) if (!(name in exported)) console.log(release, from, name)
     }`
-    expect(released.exports['#platform']).toContain('openHouse')
-    const missing = Object.entries(known.exports).flatMap(([from, names]) => names.map((each) => `${from} ${each}\n`))
-    expect(execFileSync(process.execPath, ['--input-type=module'], { input, cwd: import.meta.dirname, encoding: 'utf8' })).toBe(
-      missing.join(''),
-    )
-  })
+  for (const { released } of releases) expect(released.exports['#platform']).toContain('openHouse')
+  const missing = releases.flatMap(({ name, known }) =>
+    Object.entries(known.exports).flatMap(([from, names]) => names.map((each) => `${name} ${from} ${each}\n`)),
+  )
+  const options = { input, cwd: import.meta.dirname, encoding: 'utf8', timeout: 160_000 } as const
+  expect(execFileSync(process.execPath, ['--input-type=module'], options)).toBe(missing.join(''))
 })
 
 test('openapi.intranet.json is up to date; otherwise run npm run openapi', () => {

@@ -22,6 +22,7 @@ const lostTransfer = (path: string) => [
 ]
 
 export const knownDifferences: Record<string, { api: string[]; exports: Record<string, string[]> }> = {
+  ed29c51e: { api: [], exports: {} },
   '07f4d08c': { api: [], exports: {} },
   '148b933': {
     api: [

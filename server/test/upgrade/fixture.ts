@@ -3,6 +3,8 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import pg from 'pg'
+import type { Config } from '#platform'
+import type { RecordedResponse } from './responses.ts'
 import type { Session, Visible } from './secretary.ts'
 
 export interface Fixture {
@@ -16,6 +18,12 @@ export interface Fixture {
   nextTransaction: number
   /** The data folder: base64 contents by relative path. */
   files: Record<string, string>
+  /** By scenario of scenarios.ts. Absent before release ed29c51e. */
+  responses?: Record<string, RecordedResponse[]>
+}
+
+/** The extranet also has a branch secretary. */
+export interface ExtranetFixture extends Fixture {
   /** A session that the released version opened. */
   session: Session
   /** What the released version answered in that session. */
@@ -23,10 +31,11 @@ export interface Fixture {
 }
 
 /** Where the fixture of a release is committed: JSON, compressed with Brotli. */
-export const fixturePath = (release: string): string => join(import.meta.dirname, `${release}.json.br`)
+export const fixturePath = (release: string, zone: Config['zone']): string =>
+  join(import.meta.dirname, `${release}${zone === 'intranet' ? '.intranet' : ''}.json.br`)
 
-export async function readFixture(release: string): Promise<Fixture> {
-  return JSON.parse(brotliDecompressSync(await readFile(fixturePath(release))).toString()) as Fixture
+export async function readFixture(release: string, zone: Config['zone']): Promise<Fixture> {
+  return JSON.parse(brotliDecompressSync(await readFile(fixturePath(release, zone))).toString()) as Fixture
 }
 
 /** Loads a fixture into an empty database and an empty data folder. */
@@ -34,7 +43,8 @@ export async function restoreFixture({ dump, files, nextTransaction }: Fixture, 
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
-    await client.query(dump)
+    // Since PostgreSQL 17 a partition inherits identity columns, which `pg_dump` 15 does not expect.
+    await client.query(dump.replaceAll(/^(INSERT INTO partitions\.\w+) VALUES/gm, '$1 OVERRIDING SYSTEM VALUE VALUES'))
     // Events are ordered by transaction id, and a new test server counts from the beginning.
     await client.query(`do $$ begin while pg_current_xact_id() < '${nextTransaction}' loop commit; end loop; end $$`)
   } finally {

@@ -11,7 +11,7 @@ const ownSchemas = `select oid from pg_namespace where nspname !~ '^pg_' and nsp
 
 /**
  * One sorted line for each table, column, constraint, index, policy, trigger, function and privilege. Column order is left out, and so are the
- * parentheses of conditions, which a dump rearranges.
+ * parentheses of conditions, which a dump rearranges. A table's default privileges are spelled out, because a dump omits them.
  */
 export async function describeSchema(url: string): Promise<string[]> {
   const rows = await query<{ line: string }>(
@@ -31,7 +31,8 @@ export async function describeSchema(url: string): Promise<string[]> {
     union all select pg_get_triggerdef(t.oid) from relation r join pg_trigger t on tgrelid = r.oid where not tgisinternal
     union all select concat_ws(' ', 'function', oid::regprocedure, md5(pg_get_functiondef(oid)), array(select unnest(proacl)::text order by 1))
       from pg_proc where pronamespace in (${ownSchemas}) and prokind = 'f'
-    union all select concat_ws(' ', 'privilege', name, unnest(relacl)) from relation where relacl is not null
+    union all select concat_ws(' ', 'privilege', name, unnest(coalesce(relacl, acldefault('r', relowner))))
+      from relation where relacl is not null or relkind = 'r'
     union all select concat_ws(' ', 'schema', nspname, array(select unnest(nspacl)::text order by 1)) from pg_namespace where oid in (${ownSchemas})`,
   )
   return rows.map(({ line }) => line).toSorted()

@@ -1,38 +1,47 @@
 /**
- * Makes the upgrade fixture of a release by running that release's own code from `git archive`. Run it once per release and commit the result:
+ * Makes the upgrade fixture of a release by running that release's own code from `git archive`. Run it once per release and zone:
  *
- *   TEST_DATABASE_URL=postgres://… node start.mjs server/test/upgrade/makeFixture.ts COMMIT [--stranded-by COMMIT]
+ *   TEST_DATABASE_URL=postgres://… node start.mjs server/test/upgrade/makeFixture.ts COMMIT [--intranet] [--stranded-by COMMIT]
  *
- * It needs the full git history, the packages of that release, a new PostgreSQL 15 server and its `pg_dump` and `psql` on the PATH.
- * The release seeds its demo, limited to a few villages; the keys and people in the fixture are invented.
+ * It needs the full git history, the packages of that release, FFmpeg, a new PostgreSQL 15 server and its `pg_dump` and `psql` on the PATH.
+ * The release seeds its demo and history, limited to a few villages; the keys and people in the fixture are invented.
+ * This script follows the layout of the latest release. Git history has the versions that made the earlier fixtures.
  */
 import { execFileSync } from 'node:child_process'
+import { globSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { brotliCompressSync, constants } from 'node:zlib'
-import sharp from 'sharp'
 import { putFile } from '#contract/portal/files'
 import type * as platform from '#platform'
 import type { App, Module } from '#platform'
 import type * as openModule from '../../open.ts'
-import type * as seedModule from '../../seed.ts'
+import type * as zoneModule from '../../zoneModules.ts'
 import { databaseUrl, runStatement } from '../harness/database.ts'
+import type * as jobsModule from '../harness/passTime.ts'
 import { Person } from '../harness/person.ts'
-import { type Fixture, fixturePath } from './fixture.ts'
+import { type ExtranetFixture, type Fixture, fixturePath } from './fixture.ts'
+import { createPhoto, runScenarios } from './scenarios.ts'
 import { photoId, readVisible, signInSecretary } from './secretary.ts'
-import { globSync } from 'node:fs'
+
+/** The signature of the release's seed functions. */
+type Seed = (url: string, app: App, modules: readonly Module[], onProgress: (module: string) => void) => Promise<unknown>
 
 /**
  * Areas that are kept, by code: every county and above, and the townships and villages that the demo's stories name. The whole demo is 130 MB.
  */
 const keptAreas = /000000$|^(532530|532301)...000$|^(530602104|530602004)000$|^(532530102201|530602104206|532301102006)$/
-/** Larger stored files are left out: the demo's study recording is 1 MB. */
-const maxFileBytes = 100_000
+/** Larger stored files of the demo, such as its films and news pictures, are left out. The scenarios' files are always kept. */
+const maxDemoFileBytes = 10_000
 
-const { values, positionals } = parseArgs({ options: { 'stranded-by': { type: 'string' } }, allowPositionals: true })
+const { values, positionals } = parseArgs({
+  options: { intranet: { type: 'boolean' }, 'stranded-by': { type: 'string' } },
+  allowPositionals: true,
+})
 const [release] = positionals
+const zone = values.intranet === true ? 'intranet' : 'extranet'
 const adminUrl = process.env['TEST_DATABASE_URL']
 if (release === undefined || adminUrl === undefined) throw new Error('Name a commit, and a PostgreSQL 15 server in TEST_DATABASE_URL')
 
@@ -50,18 +59,17 @@ async function unpack(commit: string): Promise<string> {
   run('git', 'archive', `--output=${tree}.tar`, commit)
   run('tar', '-xf', `${tree}.tar`, '-C', tree)
   await symlink(join(root, 'node_modules'), join(tree, 'node_modules'))
-  const seed = join(tree, globSync('server/modules/**/areas/seed.ts', { cwd: tree })[0] ?? '')
-  await writeFile(
-    seed,
-    (await readFile(seed, 'utf8')).replace('  return areas\n', `  return areas.filter(({ code }) => ${keptAreas}.test(code))\n`),
-  )
+  const path = join(tree, 'server/modules/directory/areas/division.ts')
+  const [source, statement] = [await readFile(path, 'utf8'), 'return [...found.values()]']
+  if (!source.includes(statement)) throw new Error(`${path} has changed; adapt the filter of areas`)
+  await writeFile(path, source.replace(statement, `${statement}.filter(({ code }) => ${keptAreas}.test(code))`))
   return tree
 }
 
 async function openRelease(tree: string): Promise<App> {
   const { readConfig } = (await import(join(tree, 'server/platform/index.ts'))) as typeof platform
   const { openYigongli } = (await import(join(tree, 'server/open.ts'))) as typeof openModule
-  return openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
+  return openYigongli(readConfig({ ZONE: zone, DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
 }
 
 /** Plain SQL without psql's backslash commands, so that a test needs no client program. */
@@ -72,25 +80,40 @@ async function readDataFolder(): Promise<Fixture['files']> {
   for (const entry of await readdir(dataDir, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue
     const path = join(entry.parentPath, entry.name)
-    const content = await readFile(path)
-    if (content.length <= maxFileBytes) files[relative(dataDir, path)] = content.toString('base64')
+    files[relative(dataDir, path)] = await readFile(path, 'base64')
   }
   return files
 }
 
-async function seedAndUse(tree: string): Promise<Pick<Fixture, 'session' | 'visible' | 'nextTransaction'>> {
-  const { modules } = (await import(join(tree, 'server/modules.ts'))) as { modules: Module[] }
-  const { seedDemo } = (await import(join(tree, 'server/seed.ts'))) as typeof seedModule
+async function removeLargeFiles(): Promise<void> {
+  for (const [path, content] of Object.entries(await readDataFolder()))
+    if (Buffer.byteLength(content, 'base64') > maxDemoFileBytes) await rm(join(dataDir, path))
+}
+
+async function actAsSecretary({ http }: App): Promise<Pick<ExtranetFixture, 'session' | 'visible'>> {
+  const session = await signInSecretary(http)
+  const body = await createPhoto('#c8102e')
+  await new Person(http, session).call(putFile, { params: { fileId: photoId }, query: { name: '会场.jpg' }, body })
+  return { session, visible: await readVisible(http, session) }
+}
+
+async function seedAndUse(tree: string): Promise<Omit<Fixture, 'madeAt' | 'files' | 'dump'>> {
+  const load = (pattern: string): Promise<unknown> => import(join(tree, globSync(pattern, { cwd: tree })[0] ?? pattern))
+  const { catchUp } = (await load('server/platform/index.ts')) as typeof platform
+  const { loadZone } = (await load('server/zoneModules.ts')) as typeof zoneModule
+  const { seedDemo, seedDemoHistory } = (await load('server/seed.ts')) as Record<'seedDemo' | 'seedDemoHistory', Seed>
+  const { runQueuedJobs } = (await load('server/test/**/passTime.ts')) as typeof jobsModule
+  const { modules } = await loadZone(zone)
   const app = await openRelease(tree)
   try {
-    await seedDemo(url, app, modules, () => {})
-    const session = await signInSecretary(app.app)
-    const photo = await sharp({ create: { width: 64, height: 48, channels: 3, background: '#c8102e' } })
-      .jpeg()
-      .toBuffer()
-    await new Person(app.app, session).call(putFile, { params: { fileId: photoId }, query: { name: '会场.jpg' }, body: photo })
-    const visible = await readVisible(app.app, session)
-    return { session, visible, nextTransaction: Number(run('psql', '-Atc', 'select pg_current_xact_id()', url)) }
+    for (const seed of [seedDemo, seedDemoHistory]) await seed(url, app, modules, console.log)
+    await catchUp(app.jobsPool, app.projections)
+    await removeLargeFiles()
+    return {
+      ...(zone === 'extranet' && (await actAsSecretary(app))),
+      responses: await runScenarios({ http: app.http, runQueuedJobs: (name) => runQueuedJobs(app, name) }, zone),
+      nextTransaction: Number(run('psql', '-Atc', 'select pg_current_xact_id()', url)),
+    }
   } finally {
     await app.close()
   }
@@ -110,7 +133,7 @@ try {
   const fixture: Fixture = { madeAt: new Date().toISOString(), ...used, files: await readDataFolder(), dump: dumpDatabase() }
   if (values['stranded-by'] !== undefined) fixture.strandedDump = await dumpAfterFailedUpgrade(values['stranded-by'])
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 }
-  await writeFile(fixturePath(release), brotliCompressSync(JSON.stringify(fixture), { params }))
+  await writeFile(fixturePath(release, zone), brotliCompressSync(JSON.stringify(fixture), { params }))
 } finally {
   await runStatement(adminUrl, `drop database ${database} with (force)`)
   await rm(workDir, { recursive: true, force: true })

@@ -8,8 +8,6 @@ import { placeOf, type ReturnsOf } from '#contract/operation'
 import { type App, sessionCookie } from '#platform'
 import { Person } from '../harness/person.ts'
 
-const phone = '19900000001'
-
 /** The photo that the secretary uploads to the released version. */
 export const photoId = '0b0e7c52-6f0c-4a55-9a57-3f1d2c6e8a01'
 
@@ -17,6 +15,7 @@ export interface Session {
   accountId: string
   postId: string
   memberId: string | null
+  /** Empty for a user who is not a member. */
   branchId: string
   token: string
   deviceId: string
@@ -29,17 +28,19 @@ export interface Visible {
 }
 
 /** Signs in on a new device with the code that the demo shows. @throws Error when that is refused */
-export async function signInSecretary(app: App['http']): Promise<Session> {
+export async function signInDemoUser(app: App['http'], phone: string): Promise<Session> {
   const { demoCode: code } = await new Person(app).call(requestCode, { body: { phone } })
   const deviceId = randomUUID()
   const response = await app.inject({ method: signIn.method, url: placeOf(signIn), payload: { phone, code, deviceId } })
   const token = response.cookies.find(({ name }) => name === sessionCookie)?.value
   if (token === undefined) throw new Error(`sign-in was refused: ${response.body}`)
   const { accountId, member, posts } = response.json<ReturnsOf<typeof signIn>>()
-  const post = posts.find(({ role }) => role === 'BRANCH_SECRETARY')
-  if (post === undefined || member === null) throw new Error(`${phone} is not a branch secretary`)
-  return { accountId, postId: post.id, memberId: member.memberId, branchId: member.organisationId, token, deviceId }
+  const post = posts.find(({ role }) => role !== 'MEMBER') ?? posts[0]
+  if (post === undefined) throw new Error(`${phone} has no post`)
+  return { accountId, postId: post.id, memberId: member?.memberId ?? null, branchId: member?.organisationId ?? '', token, deviceId }
 }
+
+export const signInSecretary = (app: App['http']): Promise<Session> => signInDemoUser(app, '19900000001')
 
 /** Reads the branch's members and meetings, and the photo. */
 export async function readVisible(app: App['http'], session: Session): Promise<Visible> {

@@ -6,44 +6,63 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
 import { putAct } from '#contract/portal/sync'
 import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
-import { type App, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
-import { modules } from '../../modules.ts'
+import { type App, type Config, migrate, migrationFolders, type Module, platformTables, readConfig, setClock } from '#platform'
 import { openYigongli } from '../../open.ts'
 import { assertZone } from '../../zone.ts'
+import { loadZone } from '../../zoneModules.ts'
 import { runQueuedJobs } from '../harness/passTime.ts'
 import { Person } from '../harness/person.ts'
 import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
-import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
+import { type ExtranetFixture, type Fixture, readFixture, restoreFixture } from './fixture.ts'
 import { describeSchema, query, summariseTables } from './inspect.ts'
+import { normalise, readResponse } from './responses.ts'
 import { readVisible, type Session, signInSecretary } from './secretary.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
 
-const startingPoints = [
-  { name: '148b933', release: '148b933', isStranded: false, replaced: replacedSince148b933 },
+interface StartingPoint {
+  name: string
+  release: string
+  zone?: Config['zone']
+  isStranded?: boolean
+  /** Tables that the upgrade empties. */
+  replaced?: string[]
+  /** The scenarios whose responses the fixture holds. */
+  scenarios?: string[]
+}
+
+const startingPoints: StartingPoint[] = [
+  { name: '148b933', release: '148b933', replaced: replacedSince148b933 },
   { name: '148b933, stranded by 07f4d08c', release: '148b933', isStranded: true, replaced: replacedSince148b933 },
-  { name: '07f4d08c', release: '07f4d08c', isStranded: false, replaced: [] },
+  { name: '07f4d08c', release: '07f4d08c' },
+  { name: 'ed29c51e', release: 'ed29c51e', scenarios: ['media', 'exams', 'incidents', 'payments'] },
+  { name: 'ed29c51e, intranet', release: 'ed29c51e', zone: 'intranet', scenarios: ['personnel'] },
 ]
 
-let freshSchema: string[]
+const freshSchemas: Partial<Record<Config['zone'], string[]>> = {}
 
-beforeAll(async () => {
-  const fresh = await createTestDatabase()
-  freshSchema = await describeSchema(fresh.url).finally(() => fresh.close())
-})
+async function describeFreshSchema(zone: Config['zone']): Promise<string[]> {
+  const fresh = await createTestDatabase(zone)
+  return describeSchema(fresh.url).finally(() => fresh.close())
+}
 
-const missingFrom = (lines: string[], others: string[]) => lines.filter((line) => !others.includes(line))
+function missingFrom(lines: string[], others: string[]): string[] {
+  const known = new Set(others)
+  return lines.filter((line) => !known.has(line))
+}
 
-describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced }) => {
+describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', isStranded = false, replaced = [], scenarios = [] }) => {
   const database = `upgrade_${randomBytes(5).toString('hex')}`
   const url = databaseUrl(inject('adminUrl'), database)
   let fixture: Fixture
+  let modules: readonly Module[]
   let dataDir: string
   let before: Awaited<ReturnType<typeof summariseTables>>
 
   beforeAll(async () => {
-    fixture = await readFixture(release)
+    fixture = await readFixture(release, zone)
+    modules = (await loadZone(zone)).modules
     setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
     dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
     await runStatement(inject('adminUrl'), `create database ${database}`)
@@ -62,7 +81,7 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     const broken = { name: 'broken', folder: join(dataDir, 'broken'), tables: [] }
     await mkdir(broken.folder)
     await writeFile(join(broken.folder, '001.sql'), 'select 1 / 0')
-    await assertZone(url, 'extranet')
+    await assertZone(url, zone)
     await expect(migrate(url, [...migrationFolders(modules), broken])).rejects.toThrow(/broken\/001\.sql 失败.*\n数据库未作任何改动/)
     expect(await describeSchema(url)).toEqual(schema)
     expect(await summariseTables(url)).toEqual(before)
@@ -85,19 +104,20 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     let session: Session
 
     beforeAll(async () => {
-      upgraded = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
+      upgraded = await openYigongli(readConfig({ ZONE: zone, DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
     })
     afterAll(() => upgraded.close())
 
-    test('has the schema of a new installation and is marked as an extranet', async () => {
+    test('has the schema of a new installation and is marked with its zone', async () => {
+      const freshSchema = (freshSchemas[zone] ??= await describeFreshSchema(zone))
       const schema = await describeSchema(url)
       expect({ extra: missingFrom(schema, freshSchema), missing: missingFrom(freshSchema, schema) }).toEqual({ extra: [], missing: [] })
-      expect(await query(url, 'select zone from migration.zone')).toEqual([{ zone: 'extranet' }])
+      expect(await query(url, 'select zone from migration.zone')).toEqual([{ zone }])
     })
 
     test('has lost no rows', async () => {
       const after = await summariseTables(url)
-      expect(before['members.member']?.rows).toBeGreaterThan(100)
+      expect(before[zone === 'intranet' ? 'cadres.fact' : 'members.member']?.rows).toBeGreaterThan(100)
       const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table]?.rows ?? 0) < rows)
       expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
     })
@@ -121,17 +141,29 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
       expect(opened).toBeGreaterThan(before['members.member']?.rows ?? Infinity)
     })
 
+    for (const scenario of scenarios)
+      test(`returns the same records and files to the old sessions: ${scenario}`, async () => {
+        const responses = fixture.responses?.[scenario] ?? []
+        expect(responses.length).toBeGreaterThan(2)
+        for (const recorded of responses)
+          expect.soft(normalise(await readResponse(upgraded.http, recorded)), recorded.url).toMatchObject(normalise(recorded.body))
+      })
+
+    // The intranet has no branch secretaries, reviews or counters.
+    if (zone === 'intranet') return
+
     test('shows the same members, meetings and photo after a new sign-in', async () => {
-      expect(Math.min(fixture.visible.members.length, fixture.visible.gatherings.length)).toBeGreaterThan(5)
+      const { visible, session: old } = fixture as ExtranetFixture
+      expect(Math.min(visible.members.length, visible.gatherings.length)).toBeGreaterThan(5)
       // Session tokens changed their format after 148b933, so its users sign in again.
-      if (release !== '148b933') expect(await readVisible(upgraded.app, fixture.session)).toEqual(fixture.visible)
+      if (release !== '148b933') expect(await readVisible(upgraded.app, old)).toEqual(visible)
       session = await signInSecretary(upgraded.app)
-      expect(await readVisible(upgraded.app, session)).toEqual(fixture.visible)
+      expect(await readVisible(upgraded.app, session)).toEqual(visible)
     })
 
     // The phone keeps a command that gets 401: web/shared/offline/offline.test.ts.
     test.runIf(release === '148b933')('applies a command from before the upgrade once, after the new sign-in', async () => {
-      const { madeAt, session: old } = fixture
+      const { madeAt, session: old } = fixture as ExtranetFixture
       const params = { organisationId: old.branchId, gatheringId: randomUUID() }
       const body = { title: '离线安排', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: madeAt }
       const command = {
