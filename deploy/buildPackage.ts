@@ -8,8 +8,8 @@ import { copyLibraries } from './libraries.ts'
 
 const projectRoot = join(import.meta.dirname, '..')
 const dist = join(projectRoot, 'dist')
-const sourceFolders = ['server', 'contract', 'rules', 'procedures', 'pass', 'witness', 'docs/manual']
-const notShipped = /\.(test|d)\.ts$|^server\/(test\/|cli\/(dev|openapi)\.ts$)|\/demo\/render\.ts$|^(?!docs\/).*\.md$/
+const sourceFolders = ['server', 'contract', 'compat', 'rules', 'procedures', 'pass', 'witness', 'docs/manual']
+const notShipped = /\.(test|d)\.ts$|^server\/(test\/|cli\/(dev|openapi)\.ts$)|^compat\/house\.ts$|\/demo\/render\.ts$|^(?!docs\/).*\.md$/
 
 async function write(path: string, content: string): Promise<void> {
   await mkdir(dirname(join(dist, path)), { recursive: true })

@@ -67,6 +67,8 @@ function isEntryPoint(path: string, component: string): boolean {
   if (component === 'contract') return /^contract\/([a-z-]+\/)?\w+\.ts$/.test(path)
   // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
   if (component === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/runtime/errors.ts'
+  // `npm run import:check` loads only this file of its module, to start without the platform.
+  if (path === 'server/modules/administration/imports/fileCheck.ts') return true
   if (component.startsWith('#')) return path === `${folderOf(component.slice(1))}/index.ts`
   return true
 }
@@ -78,7 +80,7 @@ const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('
 function findViolation(i: Import): string | undefined {
   const from = componentOf(i.from)
   if (i.to === undefined) return undefined
-  if (i.to === 'nowhere') return 'the import cannot be resolved'
+  if (i.to === 'nowhere') return 'the import cannot be resolved; a new file or folder directly in contract/ needs an alias in package.json'
   if (i.to.startsWith('node:')) {
     return ['rules', 'procedures', 'pass', 'contract'].includes(from) && !isTest(i.from) && i.from !== 'contract/openapi.ts'
       ? `${from} must not import Node built-ins, because it does no I/O`
@@ -179,9 +181,16 @@ describe('the import graph', () => {
     expect(crossing.map((i) => formatViolation(i, 'move it to web/shared'))).toEqual([])
   })
 
+  test('has no import of an old name from compat/', () => {
+    const outdated = [...imports, ...importsOf(projectRoot, filesBelow(projectRoot, 'deploy'))].filter(({ to }) =>
+      to?.startsWith('compat/'),
+    )
+    expect(outdated.map((i) => formatViolation(i, `use the name that ${i.to} re-exports`))).toEqual([])
+  })
+
   test('has an existing file for every import alias in package.json', () => {
     const { imports: aliases } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
-    const missing = Object.entries(aliases).filter(([name, path]) => !name.endsWith('/*') && !files.includes(path.slice(2)))
+    const missing = Object.entries(aliases).filter(([name, path]) => !name.endsWith('*') && !files.includes(path.slice(2)))
     expect(missing).toEqual([])
   })
 
@@ -198,10 +207,11 @@ test('every server file that uses a slow package or fetch calls assertNoTransact
     ({ from, to, specifier, kind }) =>
       from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && kind !== 'type' && slowPackages.includes(specifier),
   )
-  const fetching = filesBelow(projectRoot, 'server').filter(
-    (path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
+  const calling = filesBelow(projectRoot, 'server').filter(
+    (path) =>
+      !isTest(path) && /(?<!function )\b(fetch|load(Sharp|Pdfkit|Exceljs|WebPush))\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
   )
-  const slowFiles = new Set([...importing.map(({ from }) => from), ...fetching])
+  const slowFiles = new Set([...importing.map(({ from }) => from), ...calling])
   // A script without a database.
   slowFiles.delete('server/modules/media/library/demo/render.ts')
   expect(slowFiles.size).toBeGreaterThan(5)

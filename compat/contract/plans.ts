@@ -1,0 +1,1 @@
+export * from '#contract/party-life/plans'

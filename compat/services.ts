@@ -1,0 +1,1 @@
+export * from '#modules/public-services/services'
