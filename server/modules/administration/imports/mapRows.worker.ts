@@ -1,5 +1,5 @@
 /** Worker thread that applies a column mapping to the stored workbook, and returns the packed chunks. */
-import { parentPort, workerData } from 'node:worker_threads'
+import { parentPort } from 'node:worker_threads'
 import type { RowEdits, StoredRow } from './chunks.ts'
 import type { ImportField } from './definition.ts'
 import { inSlices, pack, unpack } from './pack.ts'
@@ -74,5 +74,4 @@ function map({ parts, fields, titles, mapping, edits, chunkRows }: MapInput): Ma
   return unknownTitles.size > 0 ? { unknownTitles: [...unknownTitles] } : { chunks, notices }
 }
 
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-parentPort?.postMessage(map(workerData as MapInput))
+parentPort?.on('message', (input: MapInput) => parentPort?.postMessage(map(input), []))

@@ -1,5 +1,5 @@
 /** Worker thread that reads an uploaded file. Returns packed rows and the summary that the column mapping needs. */
-import { parentPort, workerData } from 'node:worker_threads'
+import { parentPort } from 'node:worker_threads'
 import type { Words } from '#contract/vocabulary'
 import { inSlices, pack } from './pack.ts'
 import { readQuestionText } from './questionText/read.ts'
@@ -61,10 +61,11 @@ async function read({ bytes, fileName, acceptsQuestionText, guide }: ReadInput):
   return { sheets, parts }
 }
 
-// An error loses its own properties on the way to the main thread.
-const output = await read(workerData as ReadInput).catch((error: Error & { sentence?: Words }): ReadOutput => {
-  if (error.sentence === undefined) throw error
-  return { refusal: error.sentence }
+parentPort?.on('message', async (input: ReadInput) => {
+  // An error loses its own properties on the way to the main thread.
+  const output = await read(input).catch((error: Error & { sentence?: Words }): ReadOutput => {
+    if (error.sentence === undefined) throw error
+    return { refusal: error.sentence }
+  })
+  parentPort?.postMessage(output, [])
 })
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-parentPort?.postMessage(output)

@@ -1,7 +1,7 @@
 /** Worker thread that writes an .xlsx. Every cell is text, so nothing becomes a formula, number or date. Started by `runInWorker`, which calls assertNoTransaction(). */
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
-import { parentPort, workerData } from 'node:worker_threads'
+import { parentPort } from 'node:worker_threads'
 import exceljs from 'exceljs'
 import { unpack } from './pack.ts'
 
@@ -56,10 +56,11 @@ function addSheet(workbook: exceljs.stream.xlsx.WorkbookWriter, { name, columns,
   sheet.commit()
 }
 
-const stream = new PassThrough()
-const content = buffer(stream)
-const workbook = new exceljs.stream.xlsx.WorkbookWriter({ stream, useStyles: true, useSharedStrings: true })
-for (const sheet of workerData as OutputSheet[]) addSheet(workbook, sheet)
-await workbook.commit()
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-parentPort?.postMessage(await content)
+parentPort?.on('message', async (sheets: OutputSheet[]) => {
+  const stream = new PassThrough()
+  const content = buffer(stream)
+  const workbook = new exceljs.stream.xlsx.WorkbookWriter({ stream, useStyles: true, useSharedStrings: true })
+  for (const sheet of sheets) addSheet(workbook, sheet)
+  await workbook.commit()
+  parentPort?.postMessage(await content, [])
+})
