@@ -273,10 +273,19 @@ export function runProjections(
   const runners = projections.map((projection) => new ProjectionRunner(pool, projection, log, scheduler))
   const sleeper = new InterruptibleSleep()
   const unsubscribe = onCommit(() => sleeper.end())
-  const measure = async (name: string) => metrics.lag(name, await projectionLag(pool, name))
-  const clock = setInterval(() => {
-    for (const { name } of projections) void measure(name).catch(() => {})
-  }, 5000)
+  const measureLags = async (ctx: Context) => {
+    const behind = filterByName(
+      projections,
+      await ctx.query(
+        withUnreadEventsSql(
+          projections.map(({ name }) => name),
+          true,
+        ),
+      ),
+    )
+    for (const each of projections) metrics.lag(each.name, behind.includes(each) ? (await projectionStatus(ctx, each.name)).lag : 0)
+  }
+  const clock = setInterval(() => void transact(pool, measureLags, { reads: true }).catch(() => {}), 5000)
   /** @returns whether any had unread events */
   const wake = async (idle: readonly ProjectionRunner[]) => {
     const behind = filterByName(

@@ -3,8 +3,16 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom
 import type { Pool } from '../db/database.ts'
 import type { SmsOutcome } from '../notifications/sms.ts'
 
+let processMetrics: Registry | undefined
+
+/** Their monitors cannot be stopped, so all apps of a process share one set. */
+function getProcessMetrics(): Registry {
+  if (processMetrics === undefined) collectDefaultMetrics({ register: (processMetrics = new Registry()) })
+  return processMetrics
+}
+
 export class Metrics {
-  readonly registry = new Registry()
+  readonly registry = Registry.merge([getProcessMetrics()])
   readonly #requests = new Histogram({
     name: 'yigongli_request_seconds',
     help: 'Time to answer, by operation and status class',
@@ -49,7 +57,6 @@ export class Metrics {
   readonly #collectors = new Set<() => Promise<void>>()
 
   constructor(pool: Pool) {
-    collectDefaultMetrics({ register: this.registry })
     // An alert on the rate misses the first increase of a series that did not exist before.
     for (const outcome of ['accepted', 'retry', 'refused', 'broken', 'unknown']) this.#sms.inc({ outcome }, 0)
     for (const server of ['standby', 'primary']) this.#heavyReads.inc({ server }, 0)
