@@ -1,7 +1,7 @@
 /** Builds the web pages, and skips the build when no input has changed. */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -29,8 +29,7 @@ export async function buildPages(zone: keyof typeof outputFolders = 'extranet'):
   const stamp = join(dist, '.stamp')
   const currentHash = await fingerprint(projectRoot)
   if (existsSync(stamp) && (await readFile(stamp, 'utf8')) === currentHash) return dist
-  await runVite(zone)
-  await compress(dist)
+  await buildInChildProcess(zone)
   await writeFile(stamp, currentHash)
   return dist
 }
@@ -38,7 +37,7 @@ export async function buildPages(zone: keyof typeof outputFolders = 'extranet'):
 /** One hash over the names and contents of the build's inputs. @param root the project's folder */
 export async function fingerprint(root: string): Promise<string> {
   const hash = createHash('sha256')
-  for (const path of await listInputs(root)) hash.update(`${path}\0`).update(await readFile(join(root, path)))
+  for (const path of await listInputs(root)) hash.update(`${path}\0`).update(readFileSync(join(root, path)))
   return hash.digest('hex')
 }
 
@@ -46,17 +45,17 @@ export async function fingerprint(root: string): Promise<string> {
 export async function listInputs(root: string): Promise<string[]> {
   const paths = [...inputFiles]
   for (const folder of inputFolders) {
-    for (const entry of await readdir(join(root, folder), { withFileTypes: true, recursive: true })) {
+    for (const entry of readdirSync(join(root, folder), { withFileTypes: true, recursive: true })) {
       if (entry.isFile()) paths.push(relative(root, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
     }
   }
   return paths.filter((path) => !notInput.test(path)).sort()
 }
 
-/** Runs Vite in a child process, so that its memory is freed after the build. */
-function runVite(zone: string): Promise<void> {
+/** Runs this file as a child process, so that it has its own core and its memory is freed after the build. */
+function buildInChildProcess(zone: keyof typeof outputFolders): Promise<void> {
   return new Promise((done, fail) => {
-    const child = spawn(process.execPath, [join(projectRoot, 'node_modules/vite/bin/vite.js'), 'build', 'web', '--logLevel', 'warn'], {
+    const child = spawn(process.execPath, [import.meta.filename, outputFolders[zone]], {
       cwd: projectRoot,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, NODE_ENV: 'production', ZONE: zone },
@@ -77,12 +76,19 @@ async function compress(folder: string): Promise<void> {
   const files = (await readdir(folder, { withFileTypes: true, recursive: true }))
     .filter((entry) => entry.isFile() && compressiblePattern.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name))
-  await Promise.all(
-    files.map(async (file) => {
-      const content = await readFile(file)
-      await writeFile(`${file}.br`, await promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }))
-    }),
-  )
+  for (const file of files) {
+    const content = await readFile(file)
+    // For a small file, setting up the default window of 4 MB takes longer than compressing it.
+    const windowBits = Math.min(22, Math.max(16, Math.ceil(Math.log2(content.length + 16))))
+    const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: windowBits }
+    await writeFile(`${file}.br`, await promisify(brotliCompress)(content, { params }))
+  }
+}
+
+if (process.argv[1] === import.meta.filename && process.argv[2] !== undefined) {
+  const { build } = await import('vite')
+  await build({ root: join(projectRoot, 'web'), logLevel: 'warn' })
+  await compress(process.argv[2])
 }
 
 /** @public @deprecated Use `buildPages`. */

@@ -37,7 +37,7 @@ const seededModules = ['areas', 'organisations', 'agencies']
 function adaptForIntranet(module: Module): Module {
   const omittedKeys = [
     'seedHistory',
-    ...(seededModules.includes(module.name) ? [] : ['seed']),
+    ...(seededModules.includes(module.name) ? [] : ['seed', 'seedPart']),
     ...(activeModules.includes(module.name) ? [] : ['tasks', 'jobs', 'projections', 'whileOpen', 'whileServing']),
   ]
   return Object.fromEntries(Object.entries(module).filter(([part]) => !omittedKeys.includes(part))) as Module

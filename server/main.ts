@@ -5,13 +5,9 @@ import { buildPages } from './build.ts'
 import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
 import { servePages } from './staticPages.ts'
-import { openYigongli } from './open.ts'
-import { loadZone } from './zoneModules.ts'
 import { startPostgres } from './postgres.ts'
-import { seedDemo, seedDemoHistory } from './seed.ts'
 import { startWitness } from './witness.ts'
 
-const startedAt = performance.now()
 /** Cleanup functions, run in reverse order at shutdown. */
 const cleanups: (() => Promise<void>)[] = []
 
@@ -23,6 +19,9 @@ async function start(): Promise<void> {
   const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))
   if (pages instanceof Promise) pages.catch(() => {})
   const url = config.databaseUrl ?? (await startLocalDatabase(config.dataDir))
+  // Imported only now, because loading the modules takes seconds that the build can use.
+  const { openYigongli } = await import('./open.ts')
+  const { loadZone } = await import('./zoneModules.ts')
   const app = await openYigongli(config, url, startLocalWitness(config))
   cleanups.push(() => app.close())
   // Only a warning: if the files are lost for good, the other data must stay usable.
@@ -30,7 +29,8 @@ async function start(): Promise<void> {
   const { modules } = await loadZone(config.zone)
   if (app.services.demo) {
     log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
-    await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`))
+    const { seedDemo } = await import('./seed.ts')
+    await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`), 'tours')
   }
   if (config.role !== 'web') await app.startWorker()
   if (config.role === 'worker' && config.workerMetricsPort !== undefined) await app.serveMetrics(config.host, config.workerMetricsPort)
@@ -41,15 +41,17 @@ async function start(): Promise<void> {
   const address = await app.http.listen({ port: config.port, host: config.host })
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
   await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
-  if (app.services.demo) startDemoHistory(url, app, modules)
+  if (app.services.demo) completeDemo(url, app, modules)
 }
 
-/** Writes the demo's history in the background. The demo works without it, so a failure is only logged. */
-function startDemoHistory(url: string, app: App, modules: readonly Module[]): void {
+/** Writes the rest of the province and its history in the background. The demo works without them, so a failure is only logged. */
+function completeDemo(url: string, app: App, modules: readonly Module[]): void {
   const controller = new AbortController()
   let seconds = 0
   const run = async () => {
-    await seedDemoHistory(url, app, modules, (_, taken) => (seconds += taken), controller.signal)
+    const { seedDemoHistory, seedDemoProvince } = await import('./seed.ts')
+    for (const seed of [seedDemoProvince, seedDemoHistory])
+      await seed(url, app, modules, (_, taken) => (seconds += taken), controller.signal)
     if (seconds > 0 && !controller.signal.aborted) log(`演示历史数据已生成（${seconds.toFixed(1)} 秒）/ the demo history is complete`)
   }
   const running = run().catch((error: unknown) =>
@@ -102,7 +104,7 @@ const featuredPhones = ['19900000001', '19900000021', '19900000034', '1990000007
 
 /** Prints the front-end URLs and four demo users. */
 async function printStartupBanner(app: App, address: string, demo: boolean): Promise<void> {
-  const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
+  const seconds = (performance.now() / 1000).toFixed(1)
   log(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
   if (app.services.zone === 'intranet') log(`  内网办公 intranet console  ${address}/console`)
   else {

@@ -2267,6 +2267,7 @@ declare module './platform/db/rows.ts' {
     }
     'identity.demo_history': {
       module: string
+      isDone: boolean
     }
     'identity.demo_person': {
       phone: string

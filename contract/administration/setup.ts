@@ -71,6 +71,8 @@ export const Branding = z.object({
   logoVersion: z.string().nullable(),
   /** No organisation exists yet, so nobody can sign in. */
   needsSetup: z.boolean(),
+  /** The share of the demo data that has been written, 0–99. Absent once it is complete, and outside the demo. */
+  demoPercent: z.int().optional(),
 })
 
 export const getBranding = operation({

@@ -112,6 +112,8 @@ export interface App {
   projections: readonly Projection[]
   jobs: readonly Job[]
   log: Logger
+  /** Lets background work yield to requests. */
+  lowPriority: LowPriorityScheduler
   /** Starts projections and jobs in this process. @param onTime false: jobs run only when they are added */
   startWorker(onTime?: boolean): Promise<void>
   /** Serves only `/health`, `/ready` and `/metrics`, for a worker process. */
@@ -250,6 +252,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     projections,
     jobs,
     log,
+    lowPriority,
     async startWorker(onTime = true) {
       running.push(runProjections(jobsPool, projections, log, metrics, lowPriority))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))

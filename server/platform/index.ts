@@ -83,7 +83,8 @@ export { type Claimant, hashPassword, verifyPassword, signInRefusedError } from 
 export { forAllInSavepoint, forEachInSavepoint, forEachItem, notRecentlyFailed, withSavepoint } from './events/jobItems.ts'
 export { addJob, runJobBatch, type Job } from './events/jobs.ts'
 export { checkDatabase, hasTable, listApplied, migrate, recreateSchema } from './db/migrate.ts'
-export type { Module, Services } from './module.ts'
+export { lazySeed } from './lazySeed.ts'
+export type { DemoPart, Module, Services } from './module.ts'
 export {
   Channels,
   type ChatGateway,

@@ -82,6 +82,16 @@ export interface Services {
   forget: (accountId?: string) => void
 }
 
+/** A region of the demo that is small enough to seed in one short transaction. */
+export interface DemoPart {
+  /** Stored, so that an interrupted seed resumes. */
+  name: string
+  /** Six-digit codes of the counties whose lower areas it adds. */
+  counties: readonly string[]
+  /** The nodes that it adds to the hierarchy. */
+  nodeIds: readonly string[]
+}
+
 export interface Module {
   name: string
   tables: readonly TableDefinition[]
@@ -107,8 +117,10 @@ export interface Module {
   /** Delivers notifications through chat apps. Only one module may have it. */
   chatGateway?(services: Services): ChatGateway
   jobs?(services: Services): Job[]
-  /** Seeds the module's demo data, in module order. Only for an empty database. */
-  seed?(ctx: Context, services: Services): Promise<void>
-  /** Adds a year of demo records once, in the background, after every `seed` has committed. */
+  /** Seeds the module's demo data, in module order. Only for an empty database. @param part the only places to create; default: all */
+  seed?(ctx: Context, services: Services, part?: DemoPart): Promise<void>
+  /** Adds the records of a later part, while the app is in use. Only for data that every place has. */
+  seedPart?(ctx: Context, services: Services, part: DemoPart): Promise<void>
+  /** Adds a year of demo records once, in the background, after every part has committed. */
   seedHistory?(ctx: Context, services: Services): Promise<void>
 }

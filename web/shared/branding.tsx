@@ -36,7 +36,7 @@ function apply(branding: Branding): void {
 export async function refreshBranding(): Promise<void> {
   const branding = await callAnonymously(getBranding, {}).catch(() => undefined)
   if (branding === undefined) return
-  saveLocal('branding', JSON.stringify(branding))
+  saveLocal('branding', JSON.stringify({ ...branding, demoPercent: undefined }))
   apply(branding)
 }
 

@@ -4,6 +4,7 @@ import { lazy, StrictMode, Suspense, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
+import { useBranding } from './branding.tsx'
 import { loadLocal } from './device.ts'
 import { initTranslations, type Translations } from './i18n.ts'
 import { refreshInstallation } from './installation.ts'
@@ -13,6 +14,17 @@ import { prefetchCurrentUser } from './session.tsx'
 import { AppErrorBoundary } from './AppErrorBoundary.tsx'
 
 const TourGuide = lazy(async () => ({ default: (await import('./demo/TourGuide.tsx')).TourGuide }))
+const DemoProgress = lazy(async () => ({ default: (await import('./demo/DemoProgress.tsx')).DemoProgress }))
+
+function DemoNotices(): ReactNode {
+  const { demoPercent } = useBranding()
+  return (
+    <>
+      <Suspense>{demoPercent !== undefined && <DemoProgress percent={demoPercent} />}</Suspense>
+      <Suspense>{loadLocal('tour') !== null && <TourGuide />}</Suspense>
+    </>
+  )
+}
 
 interface WebAppOptions {
   name: 'mobile' | 'console' | 'screen'
@@ -36,11 +48,7 @@ export async function startWebApp({ name, unchosen, zh, english, page }: WebAppO
     <StrictMode>
       <AppErrorBoundary home={name === 'mobile' ? '/' : `/${name}`}>
         <QueryClientProvider client={queries}>
-          {loadLocal('tour') !== null && (
-            <Suspense>
-              <TourGuide />
-            </Suspense>
-          )}
+          <DemoNotices />
           {page}
         </QueryClientProvider>
       </AppErrorBoundary>

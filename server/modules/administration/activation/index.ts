@@ -1,7 +1,6 @@
 /** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 
 export const activation: Module = {
   name: 'activation',
@@ -10,5 +9,5 @@ export const activation: Module = {
     { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
   ],
   handlers: routes,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

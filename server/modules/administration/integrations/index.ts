@@ -1,7 +1,6 @@
 /** Integrations 第三方接入: sign-in and notifications through OpenID Connect, WeChat, 企业微信 and 钉钉. */
 import { identityProviders } from '#contract/administration/integrations'
-import { type Job, type Module, sql } from '#platform'
-import { seed } from './demo/seed.ts'
+import { lazySeed, type Job, type Module, sql } from '#platform'
 import { listFaultTasks } from './faults.ts'
 import { createChatGateway } from './messages.ts'
 import { routes } from './routes.ts'
@@ -40,5 +39,5 @@ export const integrations: Module = {
   chatGateway: createChatGateway,
   tasks: listFaultTasks,
   jobs: () => [deleteExpired],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -1,9 +1,8 @@
 /** Payments 党费支付: dues by WeChat Pay, its daily reconciliation, and the import of bank statements. */
 import { billDifferenceKinds, paymentMethods, paymentStates } from '#contract/administration/payments'
 import { paymentProviderHook } from '#modules/membership/dues'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { wechatPay } from './booking.ts'
-import { seed } from './demo/seed.ts'
 import { listFaultTasks } from './faults.ts'
 import { findMerchantIdFor } from './merchants.ts'
 import { queryPendingJob } from './orders.ts'
@@ -37,5 +36,5 @@ export const payments: Module = {
   ],
   tasks: async (ctx) => [...(await listFaultTasks(ctx)), ...(await listReconciliationTasks(ctx))],
   jobs: (services) => [queryPendingJob(services), reconcileJob(services)],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -1,6 +1,7 @@
 import { readDivisions, shortName } from '#modules/directory/areas'
 import * as contract from '#contract/administration/setup'
 import { assertTopOrganisation } from '#modules/directory/organisations'
+import { findDemoPercent } from '#modules/portal/identity'
 import { done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { getBranding, getLogo, manifestOf, resizeLogo, saveBranding } from './branding.ts'
 import { finishSetup, getChecklist } from './checklist.ts'
@@ -16,7 +17,10 @@ export const routes = (services: Services): RouteHandler[] => [
   handleInSteps(contract.initialise, async ({ caller, body }, within) => ({
     organisationId: await initialise(within, services, caller.secret ?? '', body),
   })),
-  handle(contract.getBranding, getBranding),
+  handle(contract.getBranding, async (ctx) => ({
+    ...(await getBranding(ctx)),
+    demoPercent: services.demo ? await findDemoPercent(ctx) : undefined,
+  })),
   handle(contract.getLogo, async (ctx, { answer }) => answer.bytes(await getLogo(ctx), 'image/png')),
   handle(contract.getManifest, async (ctx, { query }) => manifestOf(await getBranding(ctx), query.app)),
   handle(contract.putDisplayName, (ctx, { node, body }) => {

@@ -2,11 +2,10 @@
 import { messageProviders, smsDeliveries, smsOutcomes } from '#contract/administration/sms'
 import { smsTemplates } from '#contract/administration/smsTemplates'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import type { Context, Module, TaskSource } from '#platform'
+import { lazySeed, type Context, type Module, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
 import { deleteOldEntries, findFault, findLastTest } from './log.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { findSettings, type Keys } from './settings.ts'
 
 export { createSmsGateway } from './gateway.ts'
@@ -61,5 +60,5 @@ export const sms: Module = {
   handlers: routes,
   tasks,
   jobs: () => [deleteOldEntries],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

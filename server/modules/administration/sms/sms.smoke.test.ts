@@ -8,7 +8,13 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { runJobBatch, sendDigests, sql, notifyAll, transact } from '#platform'
 import { dayOf } from '#rules'
-import { type MockProvider, startMockAliyun, startMockGateway, startMockMas, startMockTencent } from '../../../test/services/smsProviders.ts'
+import {
+  type MockProvider,
+  startMockAliyun,
+  startMockGateway,
+  startMockMas,
+  startMockTencent,
+} from '../../../test/services/smsProviders.ts'
 import { createSmsGateway, getSmsStatus } from './index.ts'
 
 let testApp: TestApp

@@ -2,7 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { calendarEntriesHook } from '#modules/portal/papers'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { roomKindsHook } from '#modules/core/rooms'
 import { assessmentAppealHooks } from './results/appeal.ts'
 import { memberNamesProjection } from './appraisal/memberNames.ts'
@@ -18,12 +18,10 @@ import { resultTasks } from './results/tasks.ts'
 import { schemeTasks } from './scheme/comments.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme/routes.ts'
-import { seed } from './demo/seed.ts'
 import { sessionRoomKind } from './sessions/room.ts'
 import { sessionRoutes } from './sessions/routes.ts'
 import { sessionTasks } from './sessions/tasks.ts'
 import { tables, tablesWithPath } from './tables.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const assessments: Module = {
   name: 'assessments',
@@ -46,6 +44,6 @@ export const assessments: Module = {
   ],
   jobs: () => [sessionReminderJob],
   projections: [createMovePathsProjection('assessments', tablesWithPath), memberNamesProjection],
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

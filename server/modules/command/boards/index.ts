@@ -1,7 +1,6 @@
 /** Boards 大屏看板: the boards of the big screen, and the walls that show them without a session. */
 import { boardKeys } from '#contract/command/boards'
-import type { Module } from '#platform'
-import { seed } from './demo/seed.ts'
+import { lazySeed, type Module } from '#platform'
 import { routes } from './routes.ts'
 
 export const boards: Module = {
@@ -11,5 +10,7 @@ export const boards: Module = {
     { table: 'boards.wall', placement: 'local', values: { board: boardKeys }, open: 'no persons; read by the poller without a post' },
   ],
   handlers: routes,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  // The history adds demo users.
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -1,11 +1,9 @@
 /** Incidents 事件调度: one queue for all sources, dispatch with escalation, response plans and instructions. */
 import { handoverItemsHook } from '#modules/command/roster'
 import { caseStepsHook } from '#modules/core/cases'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { eventCaseHooks, mirrorCasesJob } from './caseMirror.ts'
 import { playDrillUnitsJob } from './demo/drillUnits.ts'
-import { seedHistory } from './demo/history.ts'
-import { seed } from './demo/seed.ts'
 import { eraseContactsJob, timersJob } from './jobs.ts'
 import { pushJob } from './paging.ts'
 import { routes } from './routes.ts'
@@ -28,6 +26,6 @@ export const incidents: Module = {
     mirrorCasesJob(services),
     ...(services.demo ? [playDrillUnitsJob(services)] : []),
   ],
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,8 +1,7 @@
 /** The command map 一张图: reads the records of other modules by area, as layers. It stores nothing. */
 import * as contract from '#contract/command/layers'
 import { listIncidentAlarms } from '#modules/command/incidents'
-import { handle, type Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, handle, type Module } from '#platform'
 import { getLayers, getMapArea, listMapRecords } from './read.ts'
 
 export const layers: Module = {
@@ -15,5 +14,5 @@ export const layers: Module = {
       items: await listIncidentAlarms(ctx, (await getMapArea(ctx, query.area)).areaCode),
     })),
   ],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

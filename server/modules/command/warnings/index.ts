@@ -2,8 +2,7 @@
 import { incidentLevels } from '#contract/command/alarms'
 import * as contract from '#contract/command/warnings'
 import { actionTargetsHook } from '#modules/command/incidents'
-import { done, handle, type Module } from '#platform'
-import { seedHistory } from './demo/seed.ts'
+import { lazySeed, done, handle, type Module } from '#platform'
 import { evaluateJob } from './evaluate.ts'
 import { findWarningTarget, listWarnings, warningTasks } from './read.ts'
 import { deleteRule, listRules, previewRule, putRule } from './rules.ts'
@@ -29,5 +28,5 @@ export const warnings: Module = {
   hooks: [actionTargetsHook.implement('WARNING', findWarningTarget)],
   tasks: warningTasks,
   jobs: () => [evaluateJob],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }

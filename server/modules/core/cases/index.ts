@@ -1,8 +1,7 @@
 /** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
 import { createMovePathsProjection, openWorkHook } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import type { Found } from '#procedures'
-import { seedHistory } from './demo/history/seed.ts'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
 import { trainingClassHooks } from './trainingClasses.ts'
@@ -18,7 +17,6 @@ import { migrateLegacyCaseJob } from './storage/migrateLegacy.ts'
 import { infoObjectionHooks, infoRequestHooks } from './reporting/requests.ts'
 import { routes } from './routes.ts'
 import { caseRemindersJob } from './workflow/reminders.ts'
-import { seed } from './demo/seed.ts'
 import { moveStrandedJob, staffingTasks } from './workflow/standIns.ts'
 import { applyDepartureJob, departuresProjection, findDeparturesJob } from './workflow/departures.ts'
 import { volunteerHoursHooks } from './volunteerHours.ts'
@@ -91,7 +89,7 @@ export const cases: Module = {
     caseStepsHook.implement('info-objection', infoObjectionHooks),
   ],
   measures,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   jobs: (services) => [
     dailyTimeoutsJob(services),
     minuteTimeoutsJob(services),
@@ -105,6 +103,6 @@ export const cases: Module = {
     migrateLegacyCaseJob(services),
     packClosedCasesJob(services),
   ],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history/seed.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -1,7 +1,6 @@
 /** The big-data centre 大数据中心: answers questions from the facts that the modules declare, and shares the answers. */
 import { analysisAudiences, pinTargets } from '#contract/data/analytics'
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { routes } from './routes.ts'
 import { changesProjection } from './store/changes.ts'
 import { jobs } from './store/refresh.ts'
@@ -34,5 +33,5 @@ export const analytics: Module = {
   handlers: routes,
   projections: [changesProjection],
   jobs,
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

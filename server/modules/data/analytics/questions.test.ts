@@ -8,7 +8,14 @@ import { Question } from '#contract/data/question'
 import { putMember } from '#contract/directory/members'
 import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { ask as askWith, changeOrganisation, figuresByName, type QuestionInput, refreshFacts, withFacts } from '../../../test/drivers/analytics.ts'
+import {
+  ask as askWith,
+  changeOrganisation,
+  figuresByName,
+  type QuestionInput,
+  refreshFacts,
+  withFacts,
+} from '../../../test/drivers/analytics.ts'
 import { backdatePosts, holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { memberBody, registerMembers } from '../../../test/drivers/membership.ts'
 import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'

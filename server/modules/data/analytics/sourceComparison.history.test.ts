@@ -66,7 +66,7 @@ async function restructure(officers: { admin: Person; approver: Person }): Promi
 }
 
 beforeAll(async () => {
-  demo = await copyDemo({ history: true })
+  demo = await copyDemo()
   app = await openYigongli(demo.config, demo.url)
   province = await addViewer('party', provinceId)
   const county = await addViewer('party', countyId)

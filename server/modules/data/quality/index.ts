@@ -1,8 +1,7 @@
 /** Data quality 数据质量: runs the modules' rules, and gives the findings to the unit that can fix them. */
 import * as contract from '#contract/data/quality'
-import { done, handle, handleAuditedRead, type Module } from '#platform'
+import { lazySeed, done, handle, handleAuditedRead, type Module } from '#platform'
 import { checkAllJob, checksProjection } from './check.ts'
-import { seedHistory } from './demo/history.ts'
 import { confirmRecord, listFindings, listQualityTasks, summarize } from './findings.ts'
 
 export const quality: Module = {
@@ -16,5 +15,5 @@ export const quality: Module = {
   projections: [checksProjection],
   tasks: listQualityTasks,
   jobs: () => [checkAllJob],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,8 +1,7 @@
 /** Reports that fill themselves 智能报表: the monthly briefing, offices' own forms, and requests for the columns that remain. */
 import { unitDimensions } from '#contract/data/question'
 import { submissionLinkHook } from '#modules/core/cases'
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { findReplyLink } from './requests.ts'
 import { routes } from './routes.ts'
 
@@ -22,5 +21,5 @@ export const reporting: Module = {
   ],
   handlers: routes,
   hooks: [submissionLinkHook.implement(findReplyLink)],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

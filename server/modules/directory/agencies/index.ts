@@ -1,7 +1,7 @@
 /** Agencies (办事机构): government offices and stations by area, and the matters that each is responsible for. */
 import { type Module, transact } from '#platform'
 import { routes } from './routes.ts'
-import { agencyId, seedMissingAgencies, seed } from './seed.ts'
+import { agencyId, seedMissingAgencies, seed, seedPart } from './seed.ts'
 import { tables } from './tables.ts'
 
 export { agencyId }
@@ -45,6 +45,7 @@ export const agencies: Module = {
     return () => {}
   },
   seed,
+  seedPart,
 }
 
 export * from './deprecated.ts'

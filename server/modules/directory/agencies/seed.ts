@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { isGrouping } from '#modules/directory/areas'
 import { matters } from '#contract/directory/agencies'
 import type { areaLevels } from '#contract/directory/areas'
-import { type Context, uuidFromHash, insert, sql } from '#platform'
+import { type Context, type DemoPart, uuidFromHash, insert, type Services, sql } from '#platform'
 import { syncRegister } from './syncRegister.ts'
 
 type Level = (typeof areaLevels)[number]
@@ -108,14 +108,19 @@ export async function seedMissingAgencies(ctx: Context): Promise<void> {
  */
 export const seed = (ctx: Context): Promise<void> => createAgencies(ctx)
 
-/** As `seed`. @param within code of a part of the served area; by default all of it */
-export async function createAgencies(ctx: Context, within?: string): Promise<void> {
+export async function seedPart(ctx: Context, _services: Services, { counties }: DemoPart): Promise<void> {
+  const codes = counties.map((county) => county.padEnd(12, '0'))
+  if (codes.length > 0) await createAgencies(ctx, codes)
+}
+
+/** As `seed`. @param within codes of parts of the served area; by default all of it */
+export async function createAgencies(ctx: Context, within?: string | string[]): Promise<void> {
   const top = await ctx.find(
     sql<{ path: string; areaCode: string }>`select path, area_code from organisations.organisation where parent_id is null`,
   )
   if (top === undefined) return
   const areas = await ctx.query(sql<Area>`
-    select code, short_name as name, level, above from areas.area where ${within ?? top.areaCode} = any(above || code) order by code`)
+    select code, short_name as name, level, above from areas.area where ${[within ?? top.areaCode].flat()}::text[] && (above || code) order by code`)
   if (areas.length === 0) return
   const rows = areas.flatMap((area) => buildAgencies(area, top))
   const agencies = rows.map(({ matter: _matter, ...agency }) => ({ ...agency, county: agency.areaCode.slice(0, 6) }))

@@ -1,7 +1,7 @@
 /** Administrative areas of the province, searchable by name, pinyin or initials. */
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
-import { putAreas } from './seed.ts'
+import { putAreas, seedPart } from './seed.ts'
 import { tables } from './tables.ts'
 
 export { byName, shortName, toPinyin, personNameToPinyin } from './names.ts'
@@ -14,6 +14,7 @@ export const areas: Module = {
   name: 'areas',
   tables,
   handlers: routes,
-  seed: (ctx) => putAreas(ctx),
+  seed: (ctx, _services, part) => putAreas(ctx, part?.counties),
+  seedPart,
 }
 export * from './deprecated.ts'

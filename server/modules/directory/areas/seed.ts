@@ -1,5 +1,5 @@
 /** Loads the areas of one province. */
-import { type Context, insert, sql } from '#platform'
+import { type Context, type DemoPart, insert, type Services, sql } from '#platform'
 import { readDivisions } from './division.ts'
 import { shortName, toPinyin } from './names.ts'
 
@@ -22,4 +22,13 @@ export async function putAreas(ctx: Context, counties?: readonly string[], provi
     return { ...area, shortName: short, children: children.get(area.code)?.length ?? 0, ...toPinyin(short) }
   })
   await ctx.query(sql`${insert('areas.area', rows)} on conflict (code) do nothing`)
+}
+
+/** Adds the townships and villages of counties that were stored without them. */
+export async function seedPart(ctx: Context, _services: Services, { counties }: DemoPart): Promise<void> {
+  if (counties.length === 0) return
+  await putAreas(ctx, counties)
+  await ctx.query(sql`
+    update areas.area a set children = (select count(*) from areas.area c where c.parent_code = a.code)
+    where code = any(${counties.map((county) => county.padEnd(12, '0'))}::text[])`)
 }

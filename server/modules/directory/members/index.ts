@@ -1,13 +1,12 @@
 /** Members, their branches and their rights. */
 import { memberCountsHook, memberNamesHook, openWorkHook } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { branchChangesProjection, findGroupMemberBlockers } from './projections.ts'
 import { seatNamesProjection } from './nameCopies.ts'
 import { namesOf } from './read.ts'
 import { measures, memberCounts } from './roster.ts'
 import { routes } from './routes.ts'
 import { missingSecretaryProjection } from './secretaries.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { membersSubject } from './subject.ts'
 import { qualityRules } from './quality.ts'
@@ -69,7 +68,8 @@ export const members: Module = {
   ],
   measures,
   projections: [branchChangesProjection, missingSecretaryProjection, seatNamesProjection],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }
 
 export * from './deprecated.ts'

@@ -1,10 +1,8 @@
 /** The tree of party organisations, with its history, change documents, terms and seats. Other modules attach their data to it. */
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { measures } from './hierarchyQueries.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
-import { seedHistory } from './demo/history.ts'
 import { organisationsSubject } from './subject.ts'
 
 export { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
@@ -20,6 +18,7 @@ export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
 export { appointDemoActor, type DemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
+export { listDemoParts } from './demo/parts.ts'
 export { demoId } from './demo/data.ts'
 export { type Kind, findParentKindProblem } from './kinds.ts'
 export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, formatBreadcrumbBetween, ancestorsOf } from './nodes.ts'
@@ -67,7 +66,8 @@ export const organisations: Module = {
   handlers: routes,
   subjects: [organisationsSubject],
   measures,
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -1,7 +1,6 @@
 /** Registers (名册): lists of things such as stations, rooms and teachers, defined in procedures/registers. */
 import { registerSyncHook } from '#modules/directory/agencies'
-import { type Module, transact } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module, transact } from '#platform'
 import { registerOwnersProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
@@ -40,6 +39,6 @@ export const registers: Module = {
     await addMissingStationEntries(ctx)
     await seed(ctx, services)
   },
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -2,9 +2,8 @@
 import * as contract from '#contract/education/exhibition'
 import { caseStepsHook } from '#modules/core/cases'
 import { holderAccessHook } from '#modules/media/library'
-import { done, handle, handleInSteps, type Module } from '#platform'
+import { lazySeed, done, handle, handleInSteps, type Module } from '#platform'
 import { getCalendar, indexBookingsJob, visitHooks } from './bookings.ts'
-import { seed } from './demo/seed.ts'
 import { getKioskStep, stepKiosk } from './kiosks.ts'
 import { getHall, isAnyOpen, listHalls, listOpenHalls, openHallFile } from './read.ts'
 import { closeHall, hallReviewHooks, putHall } from './write.ts'
@@ -37,5 +36,5 @@ export const exhibition: Module = {
     holderAccessHook.implement('exhibition', isAnyOpen),
   ],
   jobs: (services) => [indexBookingsJob(services)],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

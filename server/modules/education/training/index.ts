@@ -4,9 +4,8 @@ import { lessonAttendances, lessonModes } from '#contract/education/timetable'
 import { caseStepsHook } from '#modules/core/cases'
 import { roomKindsHook } from '#modules/core/rooms'
 import { createMovePathsProjection } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { enrolmentHooks } from './classes/quotas.ts'
-import { seedHistory } from './demo/history.ts'
 import { closeExpiredAttemptsJob } from './exams/attempts.ts'
 import { lessonRoomKind } from './lessons/video.ts'
 import { computeNeedsJob } from './planning/computeNeeds.ts'
@@ -32,5 +31,5 @@ export const training: Module = {
   projections: [createMovePathsProjection('training', ['training.attendance', 'training.attempt', 'training.need'])],
   tasks: trainingTasks,
   jobs: (services) => [computeNeedsJob(services), closeExpiredAttemptsJob],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

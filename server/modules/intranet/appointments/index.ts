@@ -4,7 +4,7 @@ import * as batches from '#contract/intranet/batches'
 import * as contract from '#contract/intranet/appointments'
 import { noticeShownHook } from '#modules/core/exchange'
 import { handlePaper } from '#modules/portal/papers'
-import { done, handle, type Module } from '#platform'
+import { lazySeed, done, handle, type Module } from '#platform'
 import { appointmentHooks } from './appointment.ts'
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { getBatch, listBatches, putBatch, takeBatchStep } from './batches.ts'
@@ -16,7 +16,6 @@ import { abolishPosition, getEstablishment, kinConflictTasks, simulateMoves } fr
 import { exportAppointmentForm } from './form.ts'
 import { startNoticePeriod } from './notice.ts'
 import { fileChoices, positionChoices } from './choices.ts'
-import { seed } from './demo/seed.ts'
 import { travelDocumentChoices, listTravelDocuments, travelHooks } from './travel.ts'
 
 export const appointments: Module = {
@@ -49,5 +48,5 @@ export const appointments: Module = {
     choicesHook.implement('appointments.certificates', travelDocumentChoices),
   ],
   tasks: kinConflictTasks,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -3,13 +3,12 @@
  */
 import * as contract from '#contract/intranet/judging'
 import { streamsHook } from '#modules/core/exchange'
-import { done, handle, handleInSteps, type Module } from '#platform'
+import { lazySeed, done, handle, handleInSteps, type Module } from '#platform'
 import { incomingApplicationStream } from './application.ts'
 import { decideApplication, getApplication, listApplications, putReviewers } from './office.ts'
 import { checkPage, getOriginalPage, incomingPaperStream } from './papers.ts'
 import { getReleasedPage } from './releasedPages.ts'
 import { declareTies, listMyReviews, putVerdict } from './reviewer.ts'
-import { seed } from './demo/seed.ts'
 import { tasks } from './tasks.ts'
 
 export { seedApplication } from './demo/application.ts'
@@ -49,5 +48,5 @@ export const judging: Module = {
     streamsHook.implement(incomingPaperStream.name, incomingPaperStream),
   ],
   tasks,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

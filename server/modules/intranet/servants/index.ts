@@ -5,12 +5,11 @@
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/intranet/servants'
 import { handlePaper } from '#modules/portal/papers'
-import { done, handle, type Module } from '#platform'
+import { lazySeed, done, handle, type Module } from '#platform'
 import { hooksForEvaluator, evaluators } from './decide.ts'
 import { exportStatistics, calculateStatistics } from './statistics.ts'
 import { personChoices, unitChoices, listOfficeServants, tasks } from './list.ts'
 import { exportRegistrationForm } from './documents.ts'
-import { seed } from './demo/seed.ts'
 import { exportServants } from './listExport.ts'
 import { evaluateQuarter, getQuarterSheet } from './quarterly.ts'
 import { listTrainings, recordTraining } from './training.ts'
@@ -39,5 +38,5 @@ export const servants: Module = {
     caseStepsHook.implement('yearly-assessment', { ...hooksForEvaluator(evaluateSheet), isOffered: () => Promise.resolve(false) }),
     caseStepsHook.implement('quarterly-assessment', { ...hooksForEvaluator(evaluateQuarter), isOffered: () => Promise.resolve(false) }),
   ],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

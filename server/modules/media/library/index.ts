@@ -1,9 +1,8 @@
 /** Media library 媒体库: uploads, transcoding and playback of video and audio, and the released films. */
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import { createMovePathsProjection } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { holderAccessHook } from './access.ts'
-import { seed } from './demo/seed.ts'
 import { assetChoices, filmHooks, indexFilmsJob, mayReadFilms } from './films.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -31,7 +30,7 @@ export const library: Module = {
   ],
   projections: [createMovePathsProjection('library', ['library.asset', 'library.comment', ['library.film', 'audience_path']])],
   tasks: libraryTasks,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   whileOpen: stopTranscodingOnClose,
   jobs: (services) => [transcodeJob(services), sweepUploadsJob(services), indexFilmsJob(services)],
 }

@@ -1,9 +1,8 @@
 /** Live broadcasts 直播: from a browser or an RTMP encoder to HLS, with an announcement before and a replay after. */
 import { broadcastAudiences, broadcastStates } from '#contract/media/live'
 import { holderAccessHook } from '#modules/media/library'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { mayReplay } from './audience.ts'
-import { seed } from './demo/seed.ts'
 import { ingestOf } from './ingest.ts'
 import { jobs } from './jobs.ts'
 import { broadcastTasks } from './notifications.ts'
@@ -32,5 +31,5 @@ export const live: Module = {
   },
   tasks: broadcastTasks,
   jobs,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -2,8 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { holderAccessHook } from '#modules/media/library'
-import type { Module } from '#platform'
-import { seed } from './demo/seed.ts'
+import { lazySeed, type Module } from '#platform'
 import { mayReadAny } from './items.ts'
 import { articleHooks, backfillJob, disclosureHooks, releaseJob } from './publishing.ts'
 import { routes } from './routes.ts'
@@ -18,7 +17,7 @@ export const news: Module = {
   name: 'news',
   tables,
   handlers: routes,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   hooks: [
     caseStepsHook.implement('article', articleHooks),
     caseStepsHook.implement('disclosure', disclosureHooks),

@@ -1,7 +1,7 @@
 /** Station terminals 远程教育站点: pairing, weekly schedules, status reports, repair tasks and playout statistics. */
 import { reportedFaults } from '#contract/media/terminals'
 import type { Module } from '#platform'
-import { keepDemoTerminalsOnline, seed } from './demo/seed.ts'
+import { keepDemoTerminalsOnline, seed, seedPart } from './demo/seed.ts'
 import { organisationsProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { repairTasks } from './tasks.ts'
@@ -23,4 +23,5 @@ export const terminals: Module = {
   tasks: repairTasks,
   jobs: ({ demo }) => (demo ? [keepDemoTerminalsOnline] : []),
   seed,
+  seedPart,
 }

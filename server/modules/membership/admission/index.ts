@@ -3,14 +3,12 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import { createMovePathsProjection } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { reconcileAdmissionJob, admissionProjection } from './projections.ts'
 import { listAdmissionTasks } from './read.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { admissionHooks } from './steps.ts'
 import { tables } from './tables.ts'
-import { seedHistory } from './demo/history.ts'
 import { admissionSubject } from './subject.ts'
 
 export const admission: Module = {
@@ -21,7 +19,7 @@ export const admission: Module = {
   projections: [admissionProjection, createMovePathsProjection('admission', ['admission.way'])],
   tasks: listAdmissionTasks,
   hooks: [caseStepsHook.implement('admission', admissionHooks)],
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   jobs: (services) => [reconcileAdmissionJob(services)],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

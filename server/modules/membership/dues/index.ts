@@ -1,13 +1,12 @@
 /** Dues (党费): the amount each member pays, and each organisation's ledger, exact to the 分. */
 import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { ledgerProjection, getDissolutionBlockers } from './projections.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { listDuesTasks } from './tasks.ts'
-import { seedHistory } from './demo/history.ts'
 import { duesSubject } from './subject.ts'
 
 export { type Account as DuesAccount, listBranchAccounts, paidUntil, recordLetterDues } from './accounts.ts'
@@ -24,5 +23,5 @@ export const dues: Module = {
   projections: [ledgerProjection],
   tasks: listDuesTasks,
   hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

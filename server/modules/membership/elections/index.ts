@@ -2,13 +2,12 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { handlePaper } from '#modules/portal/papers'
-import { handle, type Module } from '#platform'
+import { lazySeed, handle, type Module } from '#platform'
 import { prepareElectionPdf } from './documents.ts'
 import { serializeElection, readElection } from './read.ts'
 import { getOutlook } from './request.ts'
 import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
 import { electionHooks } from './steps.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const elections: Module = {
   name: 'elections',
@@ -25,5 +24,5 @@ export const elections: Module = {
   hooks: [caseStepsHook.implement('election', electionHooks)],
   projections: [lapsedElectionsProjection],
   jobs: (services) => [endLapsedElectionsJob(services)],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,12 +1,11 @@
 /** Membership status (党籍变动): applies the `standing` and `disposition` procedures to member records. The module has no tables. */
 import { caseStepsHook } from '#modules/core/cases'
 import { transferGuardHook } from '#modules/directory/members'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { assertNoPendingDecision } from './checks.ts'
 import { statusChangeHooks } from './changes.ts'
 import { dispositionHooks } from './dispositions.ts'
 import { listDecisionTasks } from './tasks.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const standing: Module = {
   name: 'standing',
@@ -17,5 +16,5 @@ export const standing: Module = {
     caseStepsHook.implement('standing', statusChangeHooks),
     caseStepsHook.implement('disposition', dispositionHooks),
   ],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,11 +1,10 @@
 /** Statistics: roster import, export and comparison with the national system, and the annual statistics (党内统计). */
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { registerExportKind } from '#modules/portal/papers'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { countJob, listLockTasks } from './lock.ts'
 import { fullRosterExport, rosterExport } from './rosterExport.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export const statistics: Module = {
@@ -16,5 +15,7 @@ export const statistics: Module = {
   projections: [createMovePathsProjection('statistics', ['statistics.national'])],
   jobs: () => [countJob],
   tasks: listLockTasks,
-  seed,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }

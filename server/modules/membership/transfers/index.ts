@@ -1,7 +1,7 @@
 /** Transfers (组织关系转接): step hooks for the three procedures in procedures/membership/transfer*.ts. */
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
-import { handle, handleAuditedRead, type Module } from '#platform'
+import { lazySeed, handle, handleAuditedRead, type Module } from '#platform'
 import { inboundHooks } from './inbound.ts'
 import { exportSignedFile, importSignedFile } from './files.ts'
 import { transferProjection, recheckTransfersJob } from './projections.ts'
@@ -11,7 +11,6 @@ import { listTransfersInTransit, stuckTasks } from './inTransit.ts'
 import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { organisationTransferHooks } from './organisationTransfer.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const transfers: Module = {
   name: 'transfers',
@@ -37,5 +36,5 @@ export const transfers: Module = {
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],
   tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

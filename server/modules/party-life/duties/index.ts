@@ -3,7 +3,7 @@ import type { Module } from '#platform'
 import { dutiesProjection } from './projections.ts'
 import { jobs } from './jobs.ts'
 import { measures } from './read.ts'
-import { recomputeAll } from './recompute.ts'
+import { recomputeAll, seedPart } from './recompute.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
@@ -19,5 +19,6 @@ export const duties: Module = {
   projections: [dutiesProjection],
   jobs: () => jobs,
   seed: recomputeAll,
+  seedPart,
 }
 export * from './deprecated.ts'

@@ -3,7 +3,7 @@
  * differences are written: if nothing changed, there is no write and no event.
  */
 import { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFacts } from '#modules/directory/organisations'
-import { type Context, put, relation, sql } from '#platform'
+import { type Context, type DemoPart, put, relation, type Services, sql } from '#platform'
 import { dayOf, calculateDuties, kindsWithDuties, nextRecalculationDay, type CalculatedDuty } from '#rules'
 import { loadDutyInputs } from './circumstances.ts'
 
@@ -32,6 +32,11 @@ export async function recomputeAll(ctx: Context): Promise<void> {
     await recomputeBatch(ctx, organisations)
     path = last.path
   }
+}
+
+/** Stores the duties of a new part of the demo. It emits no events, because the overview counts the whole part at once. */
+export async function seedPart(ctx: Context, _services: Services, { nodeIds }: DemoPart): Promise<void> {
+  await recomputeBatch(ctx, await loadOrganisationFacts(ctx, nodeIds, kindsWithDuties), { emitsEvents: false })
 }
 
 /** Deletes the duties stored under these keys, and emits events so that the dashboard totals are updated. */
@@ -77,7 +82,7 @@ const dayMet = ({ metOn, periodEnd }: Pick<Row, 'metOn' | 'periodEnd'>): string[
 }
 
 /** Updates the stored duties to today's state and emits an event for each organisation that changed. */
-async function recomputeBatch(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<void> {
+async function recomputeBatch(ctx: Context, organisations: readonly OrganisationFacts[], { emitsEvents = true } = {}): Promise<void> {
   if (organisations.length === 0) return
   const today = dayOf(ctx.now)
   const [inputs, stored] = await Promise.all([loadDutyInputs(ctx, organisations), listStored(ctx, organisations)])
@@ -110,6 +115,7 @@ async function recomputeBatch(ctx: Context, organisations: readonly Organisation
     ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], outlookRows)}
       where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),
   ])
+  if (!emitsEvents) return
   const touched = Map.groupBy([...changed, ...obsolete], ({ organisationId }) => organisationId)
   for (const { id, county, path } of organisations) {
     const rows = touched.get(id)

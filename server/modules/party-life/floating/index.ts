@@ -1,14 +1,12 @@
 /** Floating members: departure, the electronic pass and reception by a host. Member, home and host share one record. */
 import { floatingPeopleHook } from '#modules/party-life/meetings'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { registrationsProjection, floatingPeopleProvider } from './projections.ts'
 import { jobs } from './jobs.ts'
 import { participationsProjection } from './participations.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { listFloatingTasks } from './pendingSteps.ts'
-import { seedHistory } from './demo/history.ts'
 import { floatingSubject, qualityRules } from './subject.ts'
 
 export { isRegisteredOut, findOwnRegistration, getRegistrationAt as findRegistration, registrationGuard } from './parties.ts'
@@ -30,7 +28,8 @@ export const floating: Module = {
   projections: [registrationsProjection, participationsProjection],
   jobs: () => jobs,
   tasks: listFloatingTasks,
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seedPart),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -1,7 +1,7 @@
 /** Gatherings: planned, announced, held, recorded, confirmed and archived. */
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import {
   cancelAfterEndProjection,
   organisationMovesProjection,
@@ -11,8 +11,6 @@ import {
 } from './projections.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
-import { seedHistory } from './demo/photos.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { gatheringRoomKind, listVideoTasks } from './video.ts'
 import { meetingsSubject } from './subject.ts'
@@ -52,7 +50,8 @@ export const meetings: Module = {
   tasks: listVideoTasks,
   measures,
   projections: [organisationMovesProjection, cancelAfterEndProjection, rostersProjection, memberNamesProjection],
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/photos.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -2,15 +2,14 @@
  * Planning inputs: a branch's recurring gatherings, its town's market days, and theme-day kits from superiors. `#rules` calculates the
  * schedule.
  */
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { routes } from './routes.ts'
-import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export const plans: Module = {
   name: 'plans',
   tables,
   handlers: routes,
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }

@@ -1,9 +1,8 @@
 /** Annual member reviews (民主评议), talks (谈心谈话) and admission anniversaries (政治生日). */
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { memberNamesProjection, memberTransfersProjection, organisationMovesProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
 import { routes } from './routes.ts'
-import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { listReviewTasks } from './tasks.ts'
 
@@ -18,7 +17,7 @@ export const reviews: Module = {
   projections: [organisationMovesProjection, memberNamesProjection, memberTransfersProjection],
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],
   tasks: listReviewTasks,
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -1,14 +1,12 @@
 /** Study: courses and assignments, credited collective study, and one ledger per member. */
 import { caseStepsHook } from '#modules/core/cases'
 import { holderAccessHook } from '#modules/media/library'
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { assignmentTasks } from './assignments.ts'
 import { mayReadPacks } from './packs.ts'
 import { studyCreditsProjection } from './credits.ts'
 import { packReviewHooks } from './review.ts'
 import { routes } from './routes.ts'
-import { seedHistory } from './demo/history.ts'
-import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 import { educationSubject } from './subject.ts'
 
@@ -26,6 +24,6 @@ export const study: Module = {
   hooks: [caseStepsHook.implement('study-pack', packReviewHooks), holderAccessHook.implement('study', mayReadPacks)],
   tasks: assignmentTasks,
   projections: [studyCreditsProjection],
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

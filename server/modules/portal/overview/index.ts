@@ -1,9 +1,8 @@
 /** Precomputed counts (rollups) for dashboards, and the activity feed. */
-import type { Module } from '#platform'
+import { lazySeed, type Module } from '#platform'
 import { jobs } from './reconcile.ts'
 import { rollupsProjection } from './projection.ts'
 import { routes } from './routes.ts'
-import { seed, seedHistory } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export { type AreaWithNeighbours, findAreaLedBy, getAreaWithNeighbours, visibleReportCounts } from './areas.ts'
@@ -19,7 +18,8 @@ export const overview: Module = {
   handlers: routes,
   projections: [rollupsProjection],
   jobs,
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seedPart),
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }
 export * from './deprecated.ts'

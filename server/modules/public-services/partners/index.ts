@@ -1,6 +1,5 @@
 /** Partners (对接系统): APIs and webhooks for external systems that submit or handle reports and cases, plus public open data. */
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { webhookProjection } from './announce.ts'
 import { purgeDeliveriesJob, listDeadLetterTasks } from './deliveries.ts'
 import { open311Routes } from './open311.ts'
@@ -19,5 +18,5 @@ export const partners: Module = {
   tasks: async (...input) => [...(await listDeadLetterTasks(...input)), ...(await listKeyRenewalTasks(...input))],
   projections: [webhookProjection],
   jobs: (services) => [deliverWebhooksJob(services), purgeDeliveriesJob],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,7 +1,6 @@
 /** Ratings (好差评): applicants' ratings of public services, and the estimated savings from trips they did not have to make. */
 import { caseStepsHook } from '#modules/core/cases'
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { ratingLinksProjection, jobs } from './links.ts'
 import { ratingCounters } from './statistics.ts'
 import { badReviewHooks } from './order.ts'
@@ -21,5 +20,5 @@ export const ratings: Module = {
   measures: [ratingCounters, savingsCounters],
   hooks: [caseStepsHook.implement('bad-review', badReviewHooks)],
   jobs,
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

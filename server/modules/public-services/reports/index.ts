@@ -3,13 +3,11 @@
  * tokens.
  */
 import { caseStepsHook } from '#modules/core/cases'
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { purgeReporterDataJob, purgeUnusedFilesJob, notifyReportersJob } from './jobs.ts'
 import { measures } from './measures.ts'
 import { agencyClosureProjection } from './row.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
 import { complaintHooks, reportHooks } from './steps.ts'
 import { tables } from './tables.ts'
 import { listRevealTasks } from './revealReporter.ts'
@@ -43,7 +41,7 @@ export const reports: Module = {
     caseStepsHook.implement('complaint', complaintHooks),
   ],
   jobs: (services) => [notifyReportersJob(services), purgeReporterDataJob, purgeUnusedFilesJob],
-  seed,
-  seedHistory,
+  seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -2,8 +2,7 @@
  * Government services (政务服务): the item catalogue, and the rules it adds to the case engine for applications, mandates and life events.
  */
 import { caseStepsHook } from '#modules/core/cases'
-import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, type Module } from '#platform'
 import { applicationHooks, mandateHooks } from './application.ts'
 import { serviceComplaintHooks } from './complaints.ts'
 import { assertErasable } from './conflicts.ts'
@@ -36,6 +35,6 @@ export const services: Module = {
     caseStepsHook.implement('home-visit', homeVisitHooks),
     caseStepsHook.implement('service-complaint', serviceComplaintHooks),
   ],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 export * from './deprecated.ts'

@@ -1,8 +1,7 @@
 /** Service stations (服务站): the public station page, the counter queue, and the rules for appointments, inspections and stock. */
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
-import { handle, type Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
+import { lazySeed, handle, type Module } from '#platform'
 import { appointmentHooks } from './booking.ts'
 import { cancelBookingJob, stationClosureProjection } from './closed.ts'
 import { inspectionHooks } from './inspecting.ts'
@@ -37,5 +36,5 @@ export const stations: Module = {
   jobs: (services) => [cancelBookingJob(services)],
   tasks: listLowStockTasks,
   hooks: [caseStepsHook.implement('appointment', appointmentHooks), caseStepsHook.implement('inspection', inspectionHooks)],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -2,9 +2,8 @@
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import { getMyTalentCard, getTalentOverview } from '#contract/public-services/talents'
 import { streamsHook } from '#modules/core/exchange'
-import { handle, type Module } from '#platform'
+import { lazySeed, handle, type Module } from '#platform'
 import { getMyCard, talentServiceHooks } from './card.ts'
-import { seedHistory } from './demo/history.ts'
 import { needHooks } from './needs.ts'
 import { getOverview } from './overview.ts'
 import { addProvincialAwardee, listPoolChoices } from './pool.ts'
@@ -47,5 +46,5 @@ export const talents: Module = {
     choicesHook.implement('talents.pool', listPoolChoices),
     choicesHook.implement('talents.programmes', listProgrammeChoices),
   ],
-  seedHistory,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -21,7 +21,14 @@ import { addDays, dayOf } from '#rules'
 import { withApproval } from '../../../../test/drivers/approvals.ts'
 import { assessDues, collectDues, appointDuesClerks } from '../../../../test/drivers/dues.ts'
 import { holdThemeDay } from '../../../../test/drivers/gathering.ts'
-import { getUnitParams, buildSchemeUpdate, commentOn, draftScheme, type SchemeParams, publishDraftScheme } from '../../../../test/drivers/scheme.ts'
+import {
+  getUnitParams,
+  buildSchemeUpdate,
+  commentOn,
+  draftScheme,
+  type SchemeParams,
+  publishDraftScheme,
+} from '../../../../test/drivers/scheme.ts'
 import { openCaseAs, takeStepAs } from '../../../../test/drivers/transfer.ts'
 import { classifyUnitFields, measureBurden } from './burden.ts'
 import { runJobToEnd } from '../../../../test/harness/passTime.ts'

@@ -3,6 +3,7 @@ import type { IncidentCategory } from '#contract/command/incidents'
 import { type DemoVillage, listDemoVillages, parseTable, spreadOverYear } from '#modules/core/cases'
 import type { Context } from '#platform'
 import { addDays, dayOf, SeededRandom } from '#rules'
+import { writeInstructions } from './seed.ts'
 import { type DemoIncident, writeIncidents } from './write.ts'
 
 /** Season, category, department, title, task and result. */
@@ -63,4 +64,6 @@ export async function seedHistory(ctx: Context): Promise<void> {
     spreadOverYear(lastDay, village.weight * 8, random).map((day) => toIncident(village, day, random, ctx.now)),
   )
   await writeIncidents(ctx, 'history', incidents)
+  // The history adds demo users.
+  await writeInstructions(ctx)
 }

@@ -103,7 +103,7 @@ async function writePlans(ctx: Context): Promise<void> {
 }
 
 /** Each committee, government and emergency office with a demo user has sent one instruction, and each such office below has answered one. */
-async function writeInstructions(ctx: Context): Promise<void> {
+export async function writeInstructions(ctx: Context): Promise<void> {
   const pairs = await ctx.query(sql<{ senderUnitId: string; senderAccountId: string; sender: string; unitId: string; subject: string }>`
     with staffed as (
       select distinct on (p.node_id) p.node_id as id, p.account_id, a.name as person, coalesce(g.name, o.short_name) as name,
@@ -115,7 +115,8 @@ async function writeInstructions(ctx: Context): Promise<void> {
     from staffed s cross join lateral (
       select g.id, g.name from agencies.agency g join areas.area a on a.code = g.area_code
       where s.is_agency and a.parent_code = s.area_code and g.kind <> 'DEPARTMENT' and jurisdictions.area_of(s.path) is not null
-      union all select o.id, o.short_name from organisations.organisation o where o.parent_id = s.id order by name limit 2) u`)
+      union all select o.id, o.short_name from organisations.organisation o where o.parent_id = s.id order by name limit 2) u
+    where s.id not in (select sender_unit_id from incidents.instruction)`)
   const hoursAgo = (hours: number) => new Date(ctx.now.getTime() - hours * 3_600_000)
   const rows = pairs.map((pair, n) => {
     const [text, reply] =
@@ -124,7 +125,16 @@ async function writeInstructions(ctx: Context): Promise<void> {
         : ['请报告节日期间值班安排和应急物资储备情况。', '值班表已排定，帐篷、棉被和发电机均已清点到位。']
     const times = { sentAt: hoursAgo(30 + n), dueAt: hoursAgo(22 + n), repliedAt: hoursAgo(27 + n) }
     const target = { targetKind: 'UNIT', targetId: pair.unitId }
-    return { id: demoId('instruction', String(n)), ...pair, ...target, ...times, text, reply, repliedBy: '值班人员', state: 'REPLIED' }
+    return {
+      id: demoId('instruction', pair.senderUnitId, pair.unitId),
+      ...pair,
+      ...target,
+      ...times,
+      text,
+      reply,
+      repliedBy: '值班人员',
+      state: 'REPLIED',
+    }
   })
   await ctx.query(insert('incidents.instruction', rows))
 }

@@ -1,10 +1,9 @@
 /** Demo history: a form for each committee and government office, and a request that is waiting for approval. */
-import exceljs from 'exceljs'
 import { putRequest } from '#contract/data/reporting'
 import type { Role } from '#contract/roles'
 import { findPlaces } from '#modules/directory/agencies'
 import { demoId, getDemoActor } from '#modules/directory/organisations'
-import { assertNoTransaction, type Context, hashOf, type Services, sql } from '#platform'
+import { assertNoTransaction, type Context, hashOf, loadExceljs, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createForm } from '../forms.ts'
 import { readForm } from '../readForm.ts'
@@ -19,7 +18,8 @@ const forms = {
 
 async function drawForm({ title, headings }: typeof forms.party): Promise<Buffer> {
   assertNoTransaction('a workbook')
-  const book = new exceljs.Workbook()
+  const { Workbook } = loadExceljs()
+  const book = new Workbook()
   const sheet = book.addWorksheet('统计表', { pageSetup: { orientation: 'landscape', fitToPage: true, fitToHeight: 0 } })
   sheet.columns = headings.map((_, n) => ({ width: n === 1 ? 28 : 13 }))
   sheet.addRows([[title], ['填报单位（盖章）：'], headings, [''], ['', '合计'], ['填表人：']])

@@ -1,7 +1,7 @@
 /** Seeds the demo's members, committees and member counts with bulk statements. */
 import { demoId, findNode, findTerm, type Kind, listNodes, type CommitteeSeat, setSeats } from '#modules/directory/organisations'
 import { personNameToPinyin } from '#modules/directory/areas'
-import { type Context, insert, type Node, type Services, sql } from '#platform'
+import { type Context, type DemoPart, insert, type Node, type Services, sql } from '#platform'
 import { dayOf, nationalDefault, rule } from '#rules'
 import { type DemoMember, generateBranchMembers } from './people.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
@@ -11,6 +11,8 @@ import { tallyAggregates } from '../tallies.ts'
 const kindsWithMembers: readonly Kind[] = ['BRANCH', 'FLOATING_ORG']
 /** Members written with one statement. */
 const batchSize = 1500
+/** Each branch of an earlier part reserves this many identity and phone numbers. */
+const maxBranchSize = 60
 
 const latest = (one: string, other: string) => (one > other ? one : other)
 
@@ -20,18 +22,20 @@ const maxSeats = 5
 
 type Branch = Node & { establishedOn: string; members: DemoMember[] }
 
-export async function seed(ctx: Context, services: Services): Promise<void> {
+export async function seed(ctx: Context, services: Services, part?: DemoPart): Promise<void> {
   const province = await findNode(ctx, demoId('committee', '530000000000'))
   if (province === undefined) throw new Error('the organisations of the demo come before its members')
   const today = dayOf(ctx.now)
-  let memberCount = 0
-  const branches = (await listNodes(ctx, province.path, kindsWithMembers)).map((node): Branch => {
+  const { earlierBranches } = await ctx.get(sql<{ earlierBranches: number }>`select count(*) as earlier_branches from members.tally`)
+  let memberCount = earlierBranches * maxBranchSize
+  const nodes = (await listNodes(ctx, province.path, kindsWithMembers)).filter(({ id }) => part?.nodeIds.includes(id) ?? true)
+  const branches = nodes.map((node): Branch => {
     const members = generateBranchMembers(node, memberCount, today)
     memberCount += members.length
     return { ...node, members }
   })
   await addMembers(ctx, services, branches)
-  await countAll(ctx)
+  await addTallies(ctx, branches)
   const committees = await listNodes(ctx, province.path, ['LOCAL_COMMITTEE', 'GRASSROOTS_COMMITTEE'])
   const highways = await listNodes(ctx, (await findNode(ctx, demoId('highways')))?.path ?? '', ['GENERAL_BRANCH'])
   await fillSeats(ctx, [...branches, ...pickCommitteeLeaders([...committees.slice(1), ...highways], branches)], today)
@@ -63,11 +67,12 @@ async function addMembers(ctx: Context, { secrets }: Services, branches: readonl
   await writing
 }
 
-/** Computes the tallies of all branches, as `recount` does for one. */
-async function countAll(ctx: Context): Promise<void> {
+/** Computes the tallies of these branches, as `recount` does for one. */
+async function addTallies(ctx: Context, branches: readonly Branch[]): Promise<void> {
   await ctx.query(sql`
     insert into members.tally (county, organisation_id, path, all_members, full_members, floating)
-    select county, organisation_id, path, ${tallyAggregates} from members.member group by county, organisation_id, path`)
+    select county, organisation_id, path, ${tallyAggregates} from members.member
+    where organisation_id = any(${branches.map(({ id }) => id)}::uuid[]) group by county, organisation_id, path`)
 }
 
 /** Picks a leader for each committee above branch level from members without another seat, so that superiors have a contact to call. */
@@ -86,10 +91,11 @@ async function fillSeats(ctx: Context, branches: readonly Pick<Branch, 'id' | 'm
   const committees = await Promise.all(
     branches.map(async ({ id, members }) => {
       const term = await findTerm(ctx, id, today)
-      return { organisationId: id, seats: term === null ? [] : seatsFor(members, term.startOn) }
+      // A committee keeps the leader that an earlier part gave it.
+      return term?.seats.length === 0 ? [{ organisationId: id, seats: seatsFor(members, term.startOn) }] : []
     }),
   )
-  await setSeats(ctx, committees)
+  await setSeats(ctx, committees.flat())
 }
 
 /**

@@ -33,7 +33,7 @@ export interface DemoAreas {
 }
 
 /** 金平县、昭阳区、西山区、楚雄市: the counties in which every village is seeded. */
-const countiesInFull: readonly string[] = ['532530', '530602', '530112', '532301']
+export const countiesInFull: readonly string[] = ['532530', '530602', '530112', '532301']
 /** The number of villages per township that get a branch in a partly seeded county. */
 const villagesPerTownship = 2
 const kunming = '530100000000'

@@ -1,25 +1,27 @@
 /** Seeds the demo's organisations and their terms with bulk statements. */
 import { createHash } from 'node:crypto'
-import { listAreasOfLevel } from '#modules/directory/areas'
-import { type Context, insert } from '#platform'
+import { type Context, type DemoPart, insert, type Services, sql } from '#platform'
 import { addMonths, addYears, dayOf } from '#rules'
 import { addOrganisations, type NewOrganisation, recountAll } from '../add.ts'
-import { demoOrganisations } from './data.ts'
+import { listDemoOrganisations } from './parts.ts'
 import { kindRules } from '../kinds.ts'
+import { superiorPaths } from '../paths.ts'
 import { termYears } from '../terms.ts'
 
 /** Each demo term began at least a month ago and has at least this many months left, so few are due and none is overdue. */
 const minMonthsLeft = 2
 
-export async function seed(ctx: Context): Promise<void> {
-  const [province, prefectures, counties, townships, villages] = await Promise.all([
-    listAreasOfLevel(ctx, 'PROVINCE'),
-    listAreasOfLevel(ctx, 'PREFECTURE'),
-    listAreasOfLevel(ctx, 'COUNTY'),
-    listAreasOfLevel(ctx, 'TOWNSHIP'),
-    listAreasOfLevel(ctx, 'VILLAGE'),
-  ])
-  const rows = demoOrganisations({ province, prefectures, counties, townships, villages })
+export async function seed(ctx: Context, _services: Services, part?: DemoPart): Promise<void> {
+  const wanted = part && new Set(part.nodeIds)
+  const stored = await ctx.query(sql<{ path: string }>`select path from organisations.organisation where dissolved_on is null`)
+  const paths = new Set(stored.map(({ path }) => path))
+  const rows: NewOrganisation[] = []
+  for (const row of await listDemoOrganisations()) {
+    // A visitor may have moved or dissolved the superior while the demo was loading.
+    if (wanted?.has(row.id) === false || !superiorPaths(row.path).every((path) => paths.has(path))) continue
+    paths.add(row.path)
+    rows.push(row)
+  }
   await addOrganisations(ctx, rows)
   await recountAll(ctx)
   await addTerms(ctx, rows)

@@ -2,8 +2,7 @@
  * Draws an equirectangular view of a mountain village. Every curve repeats after one turn, so the left and right edges meet. It sets the
  * pixels itself, because the server's image library does not load SVG (platform/files/sanitize.ts).
  */
-import sharp from 'sharp'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadSharp } from '#platform'
 
 const [width, height] = [3200, 1600]
 const terraces = [0x7f_b0_69, 0xa4_c9_72, 0x8f_c3_d6, 0x74_a8_5d, 0xc9_d7_7e, 0x68_a0_56, 0x8d_bb_66]
@@ -47,6 +46,7 @@ export function drawPanorama(): Promise<Buffer> {
     fill(x + 72, 4, 0x6b_4a_32, () => [y - 24, y + 10])
     ellipse(x + 72, y - 46, 26, 34, 0x2f_6b_3f)
   }
+  const sharp = loadSharp()
   return sharp(pixels, { raw: { width, height, channels: 3 } })
     .jpeg({ quality: 80 })
     .toBuffer()

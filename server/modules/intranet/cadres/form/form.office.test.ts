@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { hasLibreOffice } from '../../../../test/services/libreOffice.ts'
 import { findMisplacedFields, fullForm, createPortrait, typicalForm, watermark } from '../../../../test/fixtures/approvalForm.ts'
 import { formAsExcel } from './excel.ts'
 import { type Box, layOutForm } from './layout.ts'
@@ -73,7 +74,7 @@ const referenceLabels = [
   { x: ['奖惩', '政治面貌'], y: ['奖惩', '呈报'] },
 ] as const
 
-test.each([
+test.skipIf(!hasLibreOffice).each([
   ['usual', typicalForm],
   ['full', fullForm],
 ])('the %s form prints on two A4 pages, with every field in order and each text inside its cell', async (name, content) => {
@@ -106,7 +107,7 @@ test.each([
   expect(findMisplacedFields(read)).toEqual([])
 })
 
-test.each([
+test.skipIf(!hasLibreOffice).each([
   ['typical', typicalForm],
   ['full', fullForm],
 ])('the %s Word form prints on two A4 pages with its whole career', async (name, form) => {

@@ -1,6 +1,6 @@
 /** The demo's terminals: one in each township and village, the schedules of two levels, and two weeks of plays. */
 import { demoId, findNode } from '#modules/directory/organisations'
-import { type Context, insert, type Job, type Node, sql } from '#platform'
+import { type Context, type DemoPart, insert, type Job, type Node, type Services, sql } from '#platform'
 import { SeededRandom } from '#rules'
 import { listNewestFilms } from '../films.ts'
 import { saveSlot } from '../schedule.ts'
@@ -37,21 +37,27 @@ function demoTerminal({ id, path, kind, areaCode }: Site, now: Date): Record<str
 }
 
 /** Each terminal played about two thirds of its slots in these days before today. */
-const addPlays = (ctx: Context, days: number): Promise<unknown> =>
+const addPlays = (ctx: Context, days: number, part?: DemoPart): Promise<unknown> =>
   ctx.query(sql`
     insert into terminals.play (terminal_id, id, film_id, started_at, seconds)
     select t.id, md5(s.id::text || day)::uuid, f.id, (day::date + s.time::time) at time zone 'Asia/Shanghai', f.duration_seconds
     from generate_series(platform.today() - ${days}::int, platform.today() - 1, interval '1 day') day
     join terminals.slot s on s.weekday = extract(isodow from day) join terminals.film f on f.id = s.film_id
     join terminals.terminal t on starts_with(t.path, s.path) and t.lineup_version = ${demoVersion}
-    where hashtext(t.id::text || day) % 3 <> 0 on conflict do nothing`)
+    where hashtext(t.id::text || day) % 3 <> 0 and ${part === undefined ? sql`true` : sql`t.organisation_id = any(${part.nodeIds}::uuid[])`} on conflict do nothing`)
 
-export async function seed(ctx: Context): Promise<void> {
+export async function seedPart(ctx: Context, _services: Services, part?: DemoPart): Promise<void> {
   const sites = await ctx.query(sql<Site>`
     select id, path, kind, area_code from organisations.organisation where dissolved_on is null and kind <> 'LOCAL_COMMITTEE'`)
   const isSite = ({ id, areaCode }: Site) =>
+    (part?.nodeIds.includes(id) ?? true) &&
     [demoId('committee', areaCode), demoId('village', areaCode), demoId('branch', '隔界村')].includes(id)
   const terminals = sites.filter(isSite).map((site) => demoTerminal(site, ctx.now))
+  await ctx.query(insert('terminals.terminal', terminals))
+  await addPlays(ctx, 14, part)
+}
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
   for (const { areaCode, weekdays, time } of schedules) {
     const node = await findNode(ctx, demoId('committee', areaCode))
     const films = node === undefined ? [] : await listNewestFilms(ctx, node)
@@ -60,8 +66,7 @@ export async function seed(ctx: Context): Promise<void> {
       if (node && film) await saveSlot(ctx, node, demoId('slot', areaCode, String(weekday)), { weekday, time, filmId: film.id })
     }
   }
-  await ctx.query(insert('terminals.terminal', terminals))
-  await addPlays(ctx, 14)
+  await seedPart(ctx, services)
 }
 
 /** Moves the demo's reports and plays along with the clock. Otherwise all terminals would be offline a quarter of an hour after the start. */

@@ -11,7 +11,7 @@ import { canAdmit, findCandidateRecord, progressOf } from '../rows.ts'
 
 const applicants = ['罗小龙', '陈世杰', '普文博', '杨浩然', '马俊峰']
 /** Above the numbers that the demo's members use. */
-const firstIdentityNumber = 90_000
+const firstIdentityNumber = 160_000
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const sites = (await listDemoSites(ctx, 12)).filter(({ branch }) => canAdmit(branch))

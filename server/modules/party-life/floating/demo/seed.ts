@@ -7,7 +7,7 @@ import { segmentKinds } from '#contract/party-life/meetings'
 import { listAwayMembers } from '#modules/directory/members'
 import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { type Context, insert, type Node, type Services } from '#platform'
+import { type Context, type DemoPart, insert, type Node, type Services, sql } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
 import { createIssuerKey } from '../keys.ts'
 
@@ -50,14 +50,21 @@ interface HostContext {
   contact: { memberId: string; name: string } | undefined
 }
 
-export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
+export async function seed(ctx: Context, services: Services): Promise<void> {
   const [host, zhaotong, jinping, ...committees] = await Promise.all(
     [kunming, zhaotongBranchId, jinpingBranchId, town, borderTown].map((id) => findNode(ctx, id)),
   )
   if (host === undefined || zhaotong === undefined || jinping === undefined) return
-  for (const committee of committees) if (committee !== undefined) await createIssuerKey(ctx, secrets, committee, randomUUID())
+  for (const committee of committees) if (committee !== undefined) await createIssuerKey(ctx, services.secrets, committee, randomUUID())
   await ctx.query(insert('floating.host_place', buildHostPlaces(host, zhaotong, jinping)))
-  const people = (await listAwayMembers(ctx)).filter(({ organisationId }) => organisationId !== village)
+  await seedPart(ctx, services)
+}
+
+export async function seedPart(ctx: Context, _services: Services, part?: DemoPart): Promise<void> {
+  const [host, zhaotong, jinping] = await Promise.all([kunming, zhaotongBranchId, jinpingBranchId].map((id) => findNode(ctx, id)))
+  if (host === undefined || zhaotong === undefined || jinping === undefined) return
+  const people = (await listAwayMembers(ctx)).filter(({ organisationId: id }) => id !== village && (part?.nodeIds.includes(id) ?? true))
+  const { earlier } = await ctx.get(sql<{ earlier: number }>`select count(*) as earlier from floating.registration`)
   const superiors = await superiorsOf(ctx, [...new Set(people.map(({ path }) => path))])
   const seats = await seatsOf(ctx, [...new Set(people.map(({ organisationId }) => organisationId))])
   const today = dayOf(ctx.now)
@@ -70,7 +77,7 @@ export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
     const [branch, held] = person.county.startsWith('5325') ? [jinping, heldAtJinping] : [zhaotong, heldAtZhaotong]
     const issuer = ancestorsOf(path, superiors).findLast(({ kind }) => kind === 'GRASSROOTS_COMMITTEE')
     const contact = seats.find((seat) => seat.organisationId === organisationId && seat.role === '书记' && seat.memberId !== memberId)
-    return buildAbsenceRows(person, { host, branch, held, issuer, contact }, n, today)
+    return buildAbsenceRows(person, { host, branch, held, issuer, contact }, earlier + n, today)
   })
   for (const table of seedTables) {
     await ctx.query(

@@ -1,7 +1,7 @@
 /** Seeds fourteen months of demo gatherings. `calendar.ts` generates them, and they are inserted in bulk. */
 import { listRostersInScope } from '#modules/directory/members'
-import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf } from '#modules/directory/organisations'
-import { type Context, Scope, sql } from '#platform'
+import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf, superiorPaths } from '#modules/directory/organisations'
+import { type Context, type DemoPart, Scope, type Services, sql } from '#platform'
 import { addDays, dayOf, SeededRandom } from '#rules'
 import { generateGatherings, type BranchProfile } from './calendar.ts'
 import type { DemoBranch, DemoGathering } from './gathering.ts'
@@ -16,10 +16,10 @@ const neighbour = demoId('branch', '532530102201', '2')
 const featuredHomeBranchId = demoId('branch', '530602104206', '1')
 /** Other branches get attendance rows for this many recent days only. Older gatherings have only counts. */
 const attendanceDays = 31
-const branchesPerBatch = 120
+const branchesPerBatch = 30
 
-export async function seed(ctx: Context): Promise<void> {
-  const branches = await demoBranches(ctx)
+export async function seed(ctx: Context, _services: Services, part?: DemoPart): Promise<void> {
+  const branches = await demoBranches(ctx, part)
   const borderTown = (await findNode(ctx, demoId('committee', '532530102000')))?.path ?? ''
   const highways = (await findNode(ctx, demoId('highways')))?.path ?? '-'
   const attendanceFrom = addDays(dayOf(ctx.now), -attendanceDays)
@@ -33,7 +33,7 @@ export async function seed(ctx: Context): Promise<void> {
     writing = writeGatherings(ctx, batch, gatherings, hasAttendanceRows)
   }
   await writing
-  await addAmendment(ctx)
+  if (branches.some(({ id }) => id === village)) await addAmendment(ctx)
 }
 
 /**
@@ -81,11 +81,13 @@ function buildGatheringInProgress(branch: DemoBranch, now: Date): DemoGathering 
 }
 
 /** Loads the branches that have at least two members: one to record and one to confirm. */
-async function demoBranches(ctx: Context): Promise<DemoBranch[]> {
+async function demoBranches(ctx: Context, part: DemoPart | undefined): Promise<DemoBranch[]> {
   const province = await findNode(ctx, demoId('committee', '530000000000'))
   if (province === undefined) throw new Error('the organisations of the demo come before its meetings')
-  const nodes = await listNodes(ctx, province.path, branchKinds)
-  const rosters = await listRostersInScope(ctx, new Scope(province.path))
+  const nodes = (await listNodes(ctx, province.path, branchKinds)).filter(({ id }) => part?.nodeIds.includes(id) ?? true)
+  const commonPath = superiorPaths(nodes[0]?.path ?? '').findLast((above) => nodes.every(({ path }) => path.startsWith(above)))
+  if (commonPath === undefined) return []
+  const rosters = await listRostersInScope(ctx, new Scope(commonPath))
   const seats = Map.groupBy(
     await seatsOf(
       ctx,

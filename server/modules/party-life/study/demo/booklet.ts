@@ -1,12 +1,12 @@
 /** Generates a one-page demo PDF with selectable text. */
 import { createRequire } from 'node:module'
-import Paper from 'pdfkit'
-import { assertNoTransaction } from '#platform'
+import { assertNoTransaction, loadPdfkit } from '#platform'
 
 export async function buildBookletPdf(title: string, text: string): Promise<Buffer> {
   assertNoTransaction('a booklet')
   // A fixed creation date makes the file reproducible.
-  const pdf = new Paper({ size: 'A5', margin: 40, info: { Title: title, CreationDate: new Date(0) } })
+  const PDFDocument = loadPdfkit()
+  const pdf = new PDFDocument({ size: 'A5', margin: 40, info: { Title: title, CreationDate: new Date(0) } })
   const chunks: Buffer[] = []
   pdf.on('data', (chunk: Buffer) => chunks.push(chunk))
   const ended = new Promise<void>((done) => pdf.on('end', () => done()))

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { hasLibreOffice } from '../../../../test/services/libreOffice.ts'
 import { renderPages } from './pages.ts'
 import { convertSlidesToPdf, findSlidesFilter } from './slides.ts'
 
@@ -16,7 +17,7 @@ const namespaces = Object.entries({ office: 'office', draw: 'drawing', text: 'te
   .map(([prefix, name]) => `xmlns:${prefix}="urn:oasis:names:tc:opendocument:xmlns:${name}:1.0"`)
   .join(' ')
 
-test('each slide of a .pptx becomes a page with its text', async () => {
+test.skipIf(!hasLibreOffice)('each slide of a .pptx becomes a page with its text', async () => {
   writeFileSync(
     join(folder, 'a.fodp'),
     `<?xml version="1.0" encoding="UTF-8"?><office:document ${namespaces} office:version="1.2" office:mimetype="application/vnd.oasis.opendocument.presentation"><office:body><office:presentation>${slide('三会一课')}${slide('主题党日')}</office:presentation></office:body></office:document>`,
