@@ -1,10 +1,8 @@
 /** Runs axe in a page. */
-import { readFile } from 'node:fs/promises'
-import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
 import type { Page } from 'playwright-core'
-
-const axeSource = await readFile(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
+import { type ContrastCache, installContrastCache } from './axe/contrastCache.ts'
+import { axeSource } from './axe/source.ts'
 
 interface Colour {
   r: number
@@ -14,7 +12,7 @@ interface Colour {
   parseString: (this: Colour, text: string) => Colour
 }
 
-type WithAxe = typeof globalThis & { axe: typeof axe & { commons: { color: { Color: { prototype: Colour } } } } }
+type WithAxe = typeof globalThis & ContrastCache & { axe: typeof axe & { commons: { color: { Color: { prototype: Colour } } } } }
 
 /** Runs in the browser. Without a cache, axe spends a quarter of its time parsing the same few colours for each element. */
 function speedUpAxe(): void {
@@ -34,21 +32,31 @@ function speedUpAxe(): void {
 }
 
 /** Runs in the browser. Finishes CSS transitions first, so that axe sees the final colours. */
-async function listViolations(options: axe.RunOptions): Promise<string[]> {
+async function listViolations([options, passedJson]: readonly [axe.RunOptions, string]): Promise<
+  [violations: string[], passedJson: string]
+> {
   // Some transitions start a few frames later.
   for (let frame = 0; frame < 4; frame += 1) {
     await new Promise((resolve) => void requestAnimationFrame(resolve))
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
   }
+  const passed = (globalThis as WithAxe).beginContrastRun(JSON.parse(passedJson) as number[])
   const { violations } = await (globalThis as WithAxe).axe.run(document, { ...options, resultTypes: ['violations'] })
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`))
+  const lines = violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`))
+  return [lines, JSON.stringify([...passed])]
 }
+
+/** The keys of the contrast cache, shared by the pages of a test process. Playwright passes text much faster than an array. */
+let passedContrastJson = '[]'
 
 /** @returns one string per violation */
 export async function runAxe(page: Page, options: axe.RunOptions): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) {
     await page.evaluate(axeSource)
     await page.evaluate(speedUpAxe)
+    await page.evaluate(installContrastCache)
   }
-  return page.evaluate(listViolations, options)
+  const [violations, passedJson] = await page.evaluate(listViolations, [options, passedContrastJson] as const)
+  passedContrastJson = passedJson
+  return violations
 }
