@@ -1,7 +1,7 @@
 /**
  * `npm run test:days`: seeds the demo and runs the end-to-end tests with the clock set to dates that often break calendar logic.
  *   --only <words>   only dates whose name contains these words
- *   --project <name> a project of vitest.config.ts, such as `server` or `pure`; may be repeated. Default: `stories` and `pages`
+ *   --project <name> a project of vitest.config.ts, such as `server` or `pure`; may be repeated. Default: the browser tests
  *   Other arguments go to vitest, for example the name of a test file.
  */
 import { spawnSync } from 'node:child_process'
@@ -10,9 +10,12 @@ import { parseArgs } from 'node:util'
 import calendar from 'chinese-days'
 
 const { values, positionals } = parseArgs({
-  options: { only: { type: 'string', default: '' }, project: { type: 'string', multiple: true, default: ['stories', 'pages'] } },
+  options: { only: { type: 'string', default: '' }, project: { type: 'string', multiple: true, default: ['pages'] } },
   allowPositionals: true,
 })
+const browser = ['browser', 'province', 'video']
+/** Project names of earlier releases. */
+const projectAliases: Record<string, string[]> = { stories: browser, pages: browser, long: browser, second: ['server', 'slow'] }
 const projectRoot = fileURLToPath(new URL('..', import.meta.url))
 const year = new Date().getFullYear()
 
@@ -51,7 +54,7 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
     [
       'node_modules/vitest/vitest.mjs',
       'run',
-      ...values.project.flatMap((project) => ['--project', project]),
+      ...values.project.flatMap((project) => projectAliases[project] ?? project).flatMap((project) => ['--project', project]),
       '--reporter=dot',
       ...positionals,
     ],

@@ -16,7 +16,7 @@ import { holdSession } from './test/drivers/session.ts'
 let demo: DemoCopy
 let app: App
 beforeAll(async () => {
-  demo = await copyDemo({ history: true })
+  demo = await copyDemo()
   app = await openYigongli(demo.config, demo.url)
 })
 afterAll(async () => {

@@ -41,12 +41,22 @@ export interface TestDatabase {
   close(): Promise<void>
 }
 
+let intranetTemplate: Promise<string> | undefined
+
+/** Each worker migrates it once, on first use. @returns its name */
+async function createIntranetTemplate(): Promise<string> {
+  const name = `${inject('template')}_intranet_${randomBytes(4).toString('hex')}`
+  await runStatement(inject('adminUrl'), `create database ${name} template ${inject('template')} ${fileCopyStrategy}`)
+  await migrate(databaseUrl(inject('adminUrl'), name), migrationFolders((await loadZone('intranet')).modules))
+  return name
+}
+
 /** Opens a database. Call it in `beforeAll`, and `close` in `afterAll`. */
 export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'): Promise<TestDatabase> {
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
-  await runStatement(admin, `create database ${name} template ${inject('template')} ${fileCopyStrategy}`)
-  if (zone === 'intranet') await migrate(databaseUrl(admin, name), migrationFolders((await loadZone(zone)).modules))
+  const template = zone === 'intranet' ? await (intranetTemplate ??= createIntranetTemplate()) : inject('template')
+  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
   return {
     url: databaseUrl(admin, name),
     close: () => runStatement(admin, `drop database if exists ${name} with (force)`),

@@ -17,7 +17,7 @@ import {
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ history: true })
+  site = await createTestSite()
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())

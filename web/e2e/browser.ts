@@ -1,6 +1,6 @@
 /** Provides a current Chromium, a 2021 Chromium and a Chinese font for the end-to-end tests, even on a machine that has none installed. */
 import { execFile, execFileSync } from 'node:child_process'
-import { createReadStream, createWriteStream, existsSync, readFileSync, statfsSync } from 'node:fs'
+import { createReadStream, createWriteStream, existsSync, readFileSync } from 'node:fs'
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { createBrotliDecompress } from 'node:zlib'
 import { type Browser, chromium, selectors } from 'playwright-core'
+import { hasSharedMemory } from '../../server/test/harness/sharedMemory.ts'
 
 const require = createRequire(import.meta.url)
 const cacheDir = fileURLToPath(new URL('../../node_modules/.cache/yigongli', import.meta.url))
@@ -44,19 +45,10 @@ export async function launchBrowser(flags: readonly string[] = [], age: BrowserA
   return chromium.launch({
     executablePath,
     args: [...defaultFlags, ...(age === 'today' ? cpuFlags : []), ...flags],
-    ...(hasSharedMemory() ? { ignoreDefaultArgs: ['--disable-dev-shm-usage'] } : {}),
+    // Without shared memory, Chromium passes rendered frames through disk files, which is about 10% slower.
+    ...(hasSharedMemory(1) ? { ignoreDefaultArgs: ['--disable-dev-shm-usage'] } : {}),
     env: { ...definedEnvVariables(), ...libraryEnv, FONTCONFIG_FILE: await writeFontConfig() },
   })
-}
-
-/**
- * Checks for more than 1 GiB of free shared memory. With less, Chromium passes rendered frames through disk files, which is about 10%
- * slower.
- */
-function hasSharedMemory(): boolean {
-  if (!existsSync('/dev/shm')) return false
-  const { bavail, bsize } = statfsSync('/dev/shm')
-  return bavail * bsize > 2 ** 30
 }
 
 interface ChromiumLocation {

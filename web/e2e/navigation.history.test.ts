@@ -14,12 +14,12 @@ const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 
 let site: TestSite
 
 beforeAll(async () => {
-  site = await createTestSite({ history: true })
+  site = await createTestSite()
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())
 
-/** Names one demo user for each combination of role, level and menu. The small run does not tell levels apart. */
+/** Names one demo user for each combination of role, level and menu. */
 async function listDistinctUsers(): Promise<string[]> {
   const { items } = (await (await fetch(`${site.url}/api${listDemoPeople.path}`)).json()) as ReturnsOf<typeof listDemoPeople>
   const users = new Map<string, string>()
@@ -30,7 +30,7 @@ async function listDistinctUsers(): Promise<string[]> {
     const me = (await (await device.request.get(`${site.url}/api${getMe.path}`, { headers })).json()) as ReturnsOf<typeof getMe>
     const post = me.posts.find(({ role }) => isOffice(role))
     if (post === undefined) continue
-    const key = [post.role, process.env['SIMULATIONS'] === 'small' || /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
+    const key = [post.role, /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
     if (!users.has(key)) users.set(key, name)
   }
   await device.close()
@@ -106,10 +106,8 @@ async function findMenuFaults(user: string, seen: Set<string>): Promise<string[]
 }
 
 test('no menu entry of a demo role is blank, refused or empty', { timeout }, async () => {
-  const faults: string[] = []
   const seen = new Set<string>()
-  for (const user of await listDistinctUsers()) faults.push(...(await findMenuFaults(user, seen)))
-  expect(faults.join('\n')).toBe('')
+  for (const user of await listDistinctUsers()) expect.soft((await findMenuFaults(user, seen)).join('\n')).toBe('')
 })
 
 test('Ctrl-K finds the five centres and four modules by name', async () => {

@@ -62,6 +62,8 @@ async function runFirstSessions(
 ) {
   for (const { chair, at } of beside) await takeSessionStep(chair, at, 'BEGIN')
   await checkMonitoringDesk(stage, office, params)
+  // Lets the desk's call ring out, because its prompt would cover the chair's buttons.
+  setClock(new Date(Date.now() + minute))
   const pages = await runLiveSession(stage, { ...live, office }, live.at, async () => {
     const clients = (await Promise.all(beside.map((session) => joinWithoutBrowser(stage, session)))).flat()
     await Promise.all(clients.map((client) => client.leave()))

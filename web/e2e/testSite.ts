@@ -13,8 +13,10 @@ import { openYigongli } from '../../server/open.ts'
 import { runStatement } from '../../server/test/harness/database.ts'
 import { copyDemo } from '../../server/test/harness/demoCopy.ts'
 import { runJobToEnd } from '../../server/test/harness/passTime.ts'
+import { reportProgress } from '../../server/test/harness/watchdog.ts'
 import { runAxe } from './axe.ts'
 import { type BrowserAge, launchBrowser } from './browser.ts'
+import { deferServiceWorker } from './deferServiceWorker.ts'
 import { signInDevice } from './signInDevice.ts'
 
 export { signInDevice }
@@ -51,7 +53,7 @@ export interface TestSite {
 interface TestSiteOptions {
   /** Which Chromium version to use. */
   age?: BrowserAge
-  /** Enables service workers so that the app works offline. This adds about a quarter to the time to open a phone. */
+  /** Enables service workers so that the app works offline. */
   offline?: boolean
   /**
    * The test moves the clock by months and runs nightly jobs itself. Scheduled jobs are off, because they would catch up on every skipped
@@ -65,8 +67,8 @@ interface TestSiteOptions {
    * quarter.
    */
   dutyDue?: boolean
-  /** Uses the demo with its history. List the test file in `needsHistory` in demo.setup.ts. */
-  history?: boolean
+  /** Keeps the demo's pending steps, so that pages show its progress. */
+  isLoading?: boolean
 }
 
 /** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
@@ -82,9 +84,10 @@ export async function createTestSite({
   ownClock = false,
   cameras = false,
   dutyDue = false,
-  history = false,
+  isLoading = false,
 }: TestSiteOptions = {}): Promise<TestSite> {
-  const demo = await copyDemo({ history })
+  const demo = await copyDemo()
+  if (!isLoading) await runStatement(demo.url, 'delete from identity.demo_history where not is_done')
   if (dutyDue) await runStatement(demo.url, earlyReminderSql)
   const witness = await openWitness({ folder: join(demo.config.dataDir, 'witness'), host: '127.0.0.1', port: 0 })
   const app = await openYigongli(demo.config, demo.url, () => witness)
@@ -108,10 +111,12 @@ export async function createTestSite({
     // Use a long timeout, because pages load slowly on a shared machine. `WAIT=5000` makes a failing test end sooner.
     context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
     await reportCspViolations(context, (what) => cspViolations.add(what))
+    if (offline) await deferServiceWorker(context)
     await syncClock(context)
     await waitForBusyButtons(context)
     await before?.(context)
     const page = await context.newPage()
+    page.on('framenavigated', reportProgress)
     await page.goto(path.startsWith('http') ? path : `${url}${path}`)
     return page
   }

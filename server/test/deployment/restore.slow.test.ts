@@ -16,11 +16,11 @@ import { openYigongli } from '../../open.ts'
 import { type RunningPostgres, startPostgres } from '../../postgres.ts'
 import { Person } from '../harness/person.ts'
 import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
-import { readFixture, restoreFixture } from '../upgrade/fixture.ts'
+import { type ExtranetFixture, readFixture, restoreFixture } from '../upgrade/fixture.ts'
 import { describeSchema, query, summariseTables } from '../upgrade/inspect.ts'
 import { readVisible, type Session, signInSecretary } from '../upgrade/secretary.ts'
 
-const fixture = await readFixture('07f4d08c')
+const fixture = (await readFixture('07f4d08c', 'extranet')) as ExtranetFixture
 const root = await mkdtemp(join(tmpdir(), 'yigongli-restore-'))
 const backups = join(root, 'backups')
 const settings = { BACKUP_PASSPHRASE: '一句足够长的 passphrase', DEMO: '1', LOG_LEVEL: 'error', MEMORY_DIR: root }
@@ -32,7 +32,8 @@ const quiet = () => {}
 let second: RunningPostgres
 
 const openWitnessIn = (dataDir: string) => openWitness({ folder: join(dataDir, 'witness'), host: '127.0.0.1', port: 0 })
-const doctor = (env: NodeJS.ProcessEnv) => promisify(execFile)(process.execPath, [join(import.meta.dirname, '../../cli/doctor.ts')], { env })
+const doctor = (env: NodeJS.ProcessEnv) =>
+  promisify(execFile)(process.execPath, [join(import.meta.dirname, '../../cli/doctor.ts')], { env })
 
 /** Settings for an empty database on the second server, whose owner is no superuser. */
 async function createExternalTarget(name: string): Promise<typeof source> {

@@ -312,9 +312,9 @@ const outcomeOf = (status: number): Outcome => (status === 401 || status === 403
 
 describe('every operation', () => {
   test('allows exactly the callers that its contract lists', { timeout: 900_000 }, async () => {
-    const mismatches: string[] = []
     let cells = 0
     for (const operation of operations) {
+      const mismatches: string[] = []
       const { access } = operation
       await resetOutOfScopeLimit()
       for (const { role, relation, expected } of expectations(operation)) {
@@ -325,8 +325,8 @@ describe('every operation', () => {
         if (outcome !== expected || status === 500)
           mismatches.push(`${operation.id} for ${role} at ${relation}: ${outcome} (${status}), expected ${expected}`)
       }
+      expect.soft(mismatches).toEqual([])
     }
-    expect(mismatches).toEqual([])
     expect(operations.length).toBeGreaterThan(40)
     expect(cells).toBeGreaterThan(1200)
   })

@@ -9,7 +9,12 @@ import { putAct } from '#contract/portal/sync'
 import type { Person } from '#test-app'
 import { dayOf } from '#rules'
 import { type StringStore, CaseNumberPool } from '../../../web/console/core/cases/counter/numbers.ts'
-import { type Application, type OpenCaseInput, buildOpenCaseInput, buildStepInput } from '../../../web/console/core/cases/counter/commands.ts'
+import {
+  type Application,
+  type OpenCaseInput,
+  buildOpenCaseInput,
+  buildStepInput,
+} from '../../../web/console/core/cases/counter/commands.ts'
 import { createCommand, SeenVersions } from '../../../web/shared/offline/command.ts'
 import {
   ServerUnavailableError,

@@ -54,12 +54,14 @@ function specifiersIn(path: string): Pick<Import, 'specifier' | 'line' | 'kind'>
     const literal = /^(['"`])([^'"`$]+)\1$/.exec(text.slice(moduleRequest.start, moduleRequest.end))
     if (literal?.[2] !== undefined) found.push({ specifier: literal[2], start: moduleRequest.start, kind: 'dynamic' })
   }
-  new Visitor({
-    TSImportType(node) {
-      if (node.source.type === 'Literal' && typeof node.source.value === 'string')
-        found.push({ specifier: node.source.value, start: node.start, kind: 'type' })
-    },
-  }).visit(parsed.program)
+  // Building the syntax tree costs more than all the rest, and few files have an import type.
+  if (text.split('import(').length - 1 > parsed.module.dynamicImports.length)
+    new Visitor({
+      TSImportType(node) {
+        if (node.source.type === 'Literal' && typeof node.source.value === 'string')
+          found.push({ specifier: node.source.value, start: node.start, kind: 'type' })
+      },
+    }).visit(parsed.program)
   const unique = new Map(found.map((f) => [`${f.specifier}@${f.start}`, f]))
   return [...unique.values()].map(({ specifier, start, kind }) => ({ specifier, kind, line: text.slice(0, start).split('\n').length }))
 }

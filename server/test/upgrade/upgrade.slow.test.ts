@@ -55,6 +55,8 @@ function missingFrom(lines: string[], others: string[]): string[] {
 describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', isStranded = false, replaced = [], scenarios = [] }) => {
   const database = `upgrade_${randomBytes(5).toString('hex')}`
   const url = databaseUrl(inject('adminUrl'), database)
+  /** Defines a test for the first release only, without reporting it as skipped for the others. */
+  const onlyFormat1 = release === '148b933' ? [release] : []
   let fixture: Fixture
   let modules: readonly Module[]
   let dataDir: string
@@ -87,7 +89,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     expect(await summariseTables(url)).toEqual(before)
   })
 
-  test.runIf(release === '148b933')('stops and names the review whose ballots are not counted yet', async () => {
+  test.each(onlyFormat1)('stops and names the review whose ballots are not counted yet', async () => {
     await runStatement(
       url,
       `
@@ -162,7 +164,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     })
 
     // The phone keeps a command that gets 401: web/shared/offline/offline.test.ts.
-    test.runIf(release === '148b933')('applies a command from before the upgrade once, after the new sign-in', async () => {
+    test.each(onlyFormat1)('applies a command from before the upgrade once, after the new sign-in', async () => {
       const { madeAt, session: old } = fixture as ExtranetFixture
       const params = { organisationId: old.branchId, gatheringId: randomUUID() }
       const body = { title: '离线安排', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: madeAt }

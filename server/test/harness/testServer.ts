@@ -1,0 +1,76 @@
+/** Starts PostgreSQL for tests, and migrates the template databases that each test file copies. */
+import { randomBytes } from 'node:crypto'
+import { chmod, mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { TestProject } from 'vitest/node'
+import { migrate, migrationFolders, setClock } from '#platform'
+import { modules } from '../../modules.ts'
+import { type RunningPostgres, startPostgres, withConnection } from '../../postgres.ts'
+import { databaseUrl, runStatement } from './database.ts'
+import { hasSharedMemory, sharedMemoryFolder } from './sharedMemory.ts'
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** Connection that may create databases. */
+    adminUrl: string
+    /** Name of the migrated, empty database. Databases whose names start with it are dropped at the end. */
+    template: string
+  }
+}
+
+interface TestServer extends RunningPostgres {
+  template: string
+}
+
+async function startTemporaryServer(): Promise<RunningPostgres> {
+  const dataDir = await mkdtemp(join(hasSharedMemory(8) ? sharedMemoryFolder : tmpdir(), 'yigongli-test-'))
+  // mkdtemp gives access only to the current user, and PostgreSQL may run as another user.
+  await chmod(dataDir, 0o755)
+  const server = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
+  return { url: server.url, stop: () => server.stop().finally(() => rm(dataDir, { recursive: true, force: true })) }
+}
+
+const dropTemplates = (url: string, template: string): Promise<void> =>
+  withConnection(url, async (client) => {
+    const { rows } = await client.query<{ datname: string }>('select datname from pg_database where starts_with(datname, $1)', [template])
+    for (const { datname } of rows) await client.query(`drop database ${datname} with (force)`)
+  })
+
+async function startServer(url: string): Promise<TestServer> {
+  // Date the template's rows two minutes before the tests start.
+  const { CLOCK: moment } = process.env
+  if (moment !== undefined) setClock(new Date(Date.parse(moment) - 120_000))
+  const template = `template_${randomBytes(5).toString('hex')}`
+  const server = url === '' ? await startTemporaryServer() : { url, stop: () => dropTemplates(url, template) }
+  try {
+    await runStatement(server.url, `create database ${template}`)
+    await migrate(databaseUrl(server.url, template), migrationFolders(modules))
+    // Otherwise each copy would rewrite every page of the catalogue that it reads, to mark the rows as committed.
+    await runStatement(databaseUrl(server.url, template), 'vacuum freeze pg_class, pg_attribute, pg_constraint, pg_index, pg_type, pg_proc')
+  } catch (error) {
+    await server.stop()
+    throw error
+  }
+  return { ...server, template }
+}
+
+const sharedServers = new Map<string, TestServer>()
+
+/**
+ * Provides `adminUrl` and `template` to a project's tests.
+ * @param url an existing server; empty starts a temporary one
+ * @param isShared false for a project whose long transactions would block the projections of the others
+ * @returns the teardown function
+ */
+export async function provideServer(
+  project: TestProject,
+  { url = process.env['TEST_DATABASE_URL'] ?? '', isShared = true } = {},
+): Promise<() => Promise<void>> {
+  const running = isShared ? sharedServers.get(url) : undefined
+  const server = running ?? (await startServer(url))
+  if (isShared) sharedServers.set(url, server)
+  project.provide('adminUrl', server.url)
+  project.provide('template', server.template)
+  return async () => (running === undefined ? server.stop() : undefined)
+}

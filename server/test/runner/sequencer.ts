@@ -1,0 +1,45 @@
+/** Orders test files so that a run that reaches its deadline has missed only the least urgent browser stories. */
+import { hash } from 'node:crypto'
+import { statSync } from 'node:fs'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+
+export interface Priorities {
+  /** Absolute paths of the test files that recent commits affect. */
+  affected: string[]
+  /** Shuffles the other stories, so that no story is always last. */
+  seed: string
+}
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    priorities?: Priorities
+  }
+}
+
+export const isStory = (path: string): boolean => /(^|\/)web\/e2e\//.test(path)
+
+/** Files of one project stay together, because a worker restarts when the project changes. */
+const projectOrder = ['browser-smoke', 'slow', 'server', 'smoke', 'office', 'pure', 'province', 'browser']
+
+/** Sorts API tests first, then affected stories, then the others. Without priorities, larger files of a project start first. */
+export function sortTestFiles<File extends { moduleId: string; project: { name: string } }>(
+  files: readonly File[],
+  priorities?: Priorities,
+): File[] {
+  const keyOf = ({ moduleId, project }: File): [group: number, project: number, place: number] => {
+    const rank = projectOrder.indexOf(project.name)
+    if (priorities === undefined || !isStory(moduleId)) return [0, rank, -statSync(moduleId).size]
+    const place = hash('sha256', `${priorities.seed} ${moduleId.split('/').at(-1)}`, 'buffer').readUInt32BE()
+    return [priorities.affected.includes(moduleId) ? 1 : 2, rank, place]
+  }
+  return files
+    .map((file) => ({ file, key: keyOf(file) }))
+    .toSorted(({ key: a }, { key: b }) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2])
+    .map(({ file }) => file)
+}
+
+export class PrioritySequencer extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return sortTestFiles(files, this.ctx.getProvidedContext().priorities)
+  }
+}

@@ -1,0 +1,49 @@
+/** The demo opens on the places of its tours, and can be used while the rest of the province is written. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { demoId, listDemoParts } from '#modules/directory/organisations'
+import { sql, transact } from '#platform'
+import { modules } from '../../server/modules.ts'
+import { seedDemoProvince } from '../../server/seed.ts'
+import { runStatement } from '../../server/test/harness/database.ts'
+import { assertProjectionsConsistent } from '../../server/test/harness/projectionConsistency.ts'
+import { checkPage, createTestSite, type TestSite } from './testSite.ts'
+
+let site: TestSite
+beforeAll(async () => {
+  site = await createTestSite({ isLoading: true })
+})
+afterAll(() => site.close())
+
+test('a secretary confirms a meeting while the province loads, and an interrupted load resumes', async () => {
+  const branchId = demoId('branch', '隔界村')
+  const draft = await transact(site.app.jobsPool, (ctx) =>
+    ctx.get(sql<{ id: string }>`select id from meetings.gathering where organisation_id = ${branchId} and state = 'DRAFT_MINUTES' limit 1`),
+  )
+  const phone = await site.openAs('李阿普', `/meetings/${branchId}/${draft.id}`)
+  const progress = phone.getByRole('progressbar', { name: '演示数据生成中' })
+  expect(await progress.getAttribute('value')).toBe('0')
+  await checkPage(phone, 'demo-loading')
+
+  const written: string[] = []
+  const interrupt = new AbortController()
+  const loading = seedDemoProvince(site.databaseUrl, site.app, modules, (part) => written.push(part), interrupt.signal)
+  try {
+    await phone.getByRole('button', { name: '确认', exact: true }).click()
+    await phone.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
+    await phone.getByRole('button', { name: '归档', exact: true }).waitFor()
+    await expect.poll(() => progress.getAttribute('value')).not.toBe('0')
+  } finally {
+    interrupt.abort()
+    await loading
+  }
+
+  const [, ...parts] = await listDemoParts()
+  const before = written.length
+  const afterOnePart = new AbortController()
+  await seedDemoProvince(site.databaseUrl, site.app, modules, (part) => afterOnePart.abort(written.push(part)), afterOnePart.signal)
+  expect(written).toEqual(parts.slice(0, before + 1).map(({ name }) => name))
+  await assertProjectionsConsistent(site.app)
+
+  await runStatement(site.databaseUrl, 'update identity.demo_history set is_done = true')
+  await progress.waitFor({ state: 'detached' })
+})
