@@ -131,8 +131,22 @@ async function deleteUnusedFiles(within: RunInTransaction, folder: string): Prom
   }
 }
 
+/** Runs of one process take turns. Side by side, each would build the same files, and all but one would be discarded. */
+function createRefreshJob(services: Services): Job {
+  let previous: Promise<unknown> = Promise.resolve()
+  return {
+    name: refreshJobName,
+    cron: '* * * * *',
+    steps(within) {
+      const run = previous.then(() => refresh(within, services))
+      previous = run.catch(() => {})
+      return run
+    },
+  }
+}
+
 export const jobs = (services: Services): Job[] => [
-  { name: refreshJobName, cron: '* * * * *', steps: (within) => refresh(within, services) },
+  createRefreshJob(services),
   {
     name: 'analytics.scheduleRebuilds',
     // 02:40 in Asia/Shanghai.
