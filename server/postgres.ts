@@ -233,7 +233,7 @@ function settingsFor(options: PostgresOptions, port: number): Record<string, str
     synchronous_commit: durable,
     full_page_writes: durable,
     wal_compression: 'on',
-    max_wal_size: '4GB',
+    max_wal_size: options.durable === false ? '256MB' : '4GB',
     checkpoint_timeout: '30min',
     // Throttle autovacuum, because it shares two CPU cores with requests.
     autovacuum_max_workers: '1',

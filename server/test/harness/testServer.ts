@@ -1,5 +1,6 @@
 /** Starts PostgreSQL for tests, and migrates the template databases that each test file copies. */
 import { randomBytes } from 'node:crypto'
+import { rmSync } from 'node:fs'
 import { chmod, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -27,6 +28,8 @@ async function startTemporaryServer(): Promise<RunningPostgres> {
   const dataDir = await mkdtemp(join(hasSharedMemory(8) ? sharedMemoryFolder : tmpdir(), 'yigongli-test-'))
   // mkdtemp gives access only to the current user, and PostgreSQL may run as another user.
   await chmod(dataDir, 0o755)
+  // Ctrl-C skips the teardown, and the folder may be in memory.
+  process.once('exit', () => rmSync(dataDir, { recursive: true, force: true, maxRetries: 3 }))
   const server = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
   return { url: server.url, stop: () => server.stop().finally(() => rm(dataDir, { recursive: true, force: true })) }
 }
