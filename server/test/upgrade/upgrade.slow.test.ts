@@ -186,7 +186,9 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
       expect(await query(url, 'select from cases.case')).toHaveLength(expected)
     })
 
-    test('has counters and duties that agree with the records, once the queued recount has run', async () => {
+    test('has counters and duties that agree with the records, once the queued recount has run', { timeout: 170_000 }, async () => {
+      // A dump has no planner statistics, and without them the comparison can take minutes.
+      await runStatement(url, 'analyze')
       await runQueuedJobs(upgraded, 'overview.countAgain')
       await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
     })
