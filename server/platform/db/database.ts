@@ -100,15 +100,16 @@ export function openPool(url: string, role: DatabaseRole, size: number, statemen
   }
 }
 
-const statementNames = new Map<string, string>()
+const statementNames = new WeakMap<pg.ClientBase, Map<string, string>>()
 
-/** The same text gets the same short name, so that PostgreSQL keeps its plan; at most 1,000 texts are named. */
-function getStatementName(text: string): string | undefined {
-  const named = statementNames.get(text)
-  if (named !== undefined) return named
-  if (statementNames.size >= 1000) return undefined
-  const name = `q${statementNames.size}`
-  statementNames.set(text, name)
+/** Names a text, so that PostgreSQL keeps its plan. Plans take memory, so each connection names at most 1,000 texts. */
+function getStatementName(client: pg.ClientBase, text: string): string | undefined {
+  let names = statementNames.get(client)
+  if (names === undefined) statementNames.set(client, (names = new Map()))
+  const named = names.get(text)
+  if (named !== undefined || names.size >= 1000) return named
+  const name = `q${names.size}`
+  names.set(text, name)
   return name
 }
 
@@ -148,7 +149,7 @@ export const compileSql = (query: RawBuilder<unknown>): { sql: string; parameter
 /** Runs a query on a connection and returns its rows. */
 export async function runQuery<Row>(client: pg.ClientBase, query: RawBuilder<Row>): Promise<Row[]> {
   const { sql: text, parameters } = query.compile(compiler)
-  const name = getStatementName(text)
+  const name = getStatementName(client, text)
   const config = { text, values: parameters.map(toArrayLiteral) }
   batchSocketWrites(client)
   const result = await client.query(name === undefined ? config : { ...config, name })

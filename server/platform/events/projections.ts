@@ -15,7 +15,7 @@ import type { Logger } from 'pino'
 import { cut } from '#contract/characters'
 import { type Context, onCommit, type Pause } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
-import { type Pool, type RawBuilder, sql } from '../db/database.ts'
+import { type Pool, type RawBuilder, runQuery, sql } from '../db/database.ts'
 import { opaqueArray } from '../db/rows.ts'
 import { summarizeError } from '../runtime/log.ts'
 import type { Metrics } from '../load/metrics.ts'
@@ -262,6 +262,19 @@ export function unreadEvents(ctx: Context, name: string, limit: number): Promise
     where ${isUnreadSql(name)} order by e.transaction, e.position limit ${limit}`)
 }
 
+/** Runs ten times a second on an idle server, where a transaction around it would cost as much as the query. */
+async function pollUnread(pool: Pool, names: readonly string[]): Promise<{ name: string }[]> {
+  const client = await pool.connect()
+  try {
+    const rows = await runQuery(client, withUnreadEventsSql(names))
+    client.release()
+    return rows
+  } catch (error) {
+    client.release(true)
+    throw error
+  }
+}
+
 /** Runs all projections until stopped: at once after a commit in this process, otherwise every 100 ms. */
 export function runProjections(
   pool: Pool,
@@ -290,7 +303,10 @@ export function runProjections(
   const wake = async (idle: readonly ProjectionRunner[]) => {
     const behind = filterByName(
       idle,
-      await transact(pool, (ctx) => ctx.query(withUnreadEventsSql(idle.map(({ name }) => name))), { reads: true }),
+      await pollUnread(
+        pool,
+        idle.map(({ name }) => name),
+      ),
     )
     if (behind.length === 0) return false
     const advanced = filterByName(
