@@ -1,7 +1,7 @@
 /** PDF drawing primitives: text with font fallback, lines and QR codes. The caller supplies the positions. */
 import type { QRCode } from 'qrcode'
 import { loadQrcode } from '#platform'
-import type { Fonts } from './fonts.ts'
+import { type Fonts, openFont } from './fonts.ts'
 import { breakLines, type Line, type Measure, type Run, widthOf } from './lineBreaking.ts'
 
 export const textColour = '#000000'
@@ -19,8 +19,8 @@ export class Pen {
   constructor(doc: PDFKit.PDFDocument, fonts: Fonts) {
     this.#doc = doc
     this.#fonts = fonts
-    doc.registerFont('regular', fonts.regular)
-    doc.registerFont('bold', fonts.bold)
+    doc.registerFont('regular', openFont(fonts.regular))
+    doc.registerFont('bold', openFont(fonts.bold))
   }
 
   lines(runs: readonly Run[], size: number, width: number, indent = 0): Line[] {

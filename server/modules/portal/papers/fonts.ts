@@ -91,6 +91,20 @@ export function fonts(): Promise<Fonts> {
   return cachedFonts
 }
 
+const decodedTables = new WeakMap<Buffer, object>()
+
+/**
+ * Opens a font for one document. Decoding a Chinese font's tables takes longer than writing a letter, so documents share them. They do not
+ * share the font itself: it remembers the first character of each glyph, which would turn 人 into the radical ⼈ in later documents.
+ */
+export function openFont(file: Buffer): PDFKit.Mixins.PDFFontSource {
+  const tables = decodedTables.get(file) ?? {}
+  decodedTables.set(file, tables)
+  // PDFKit accepts a font from its own version of fontkit, although its types do not say so.
+  const fontkit = createRequire(require.resolve('pdfkit'))('fontkit') as ReturnType<typeof loadFontkit>
+  return Object.assign(fontkit.create(file), { _tables: tables }) as unknown as PDFKit.Mixins.PDFFontSource
+}
+
 /** Parses each subset's character ranges from the package's CSS: `url(NAME.woff2) … unicode-range: U+20000-203ff, U+…;`. */
 const rangesOf = (css: string) =>
   [...css.matchAll(/url\(([^)]+)\)[^}]*unicode-range: ([^;]+);/g)].flatMap(([, name = '', ranges = '']) =>
