@@ -13,6 +13,7 @@ import type { BodyIn } from '#contract/operation'
 import { listNotifications } from '#contract/portal/notifications'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, sql } from '#platform'
+import { dayOf } from '#rules'
 import { createTestGroup } from '../../../test/fixtures/group.ts'
 import { createTaggedAudio } from '../../../test/fixtures/audio.ts'
 
@@ -194,7 +195,8 @@ describe('notices', () => {
 describe('elderly and ill members', () => {
   test('are exempted once a year, need no leave for each gathering, and still count as expected', async () => {
     const params = { organisationId: paramsFor('').organisationId, exemptionId: randomUUID() }
-    const body = { memberId: memberIdAt(9), year: Number(inDays(1).slice(0, 4)), reason: 'AGE_OR_DISABILITY' as const }
+    const today = dayOf(new Date())
+    const body = { memberId: memberIdAt(9), year: Number(today.slice(0, 4)), reason: 'AGE_OR_DISABILITY' as const }
     const put = () => secretary.call(exemptions.putExemption, { params, body })
     expect(await put()).toEqual(await put())
     const again = { params: { ...params, exemptionId: randomUUID() }, body }
@@ -202,8 +204,9 @@ describe('elderly and ill members', () => {
     const stranger = { ...again, body: { ...body, memberId: randomUUID() } }
     expect(await secretary.refusal(exemptions.putExemption, stranger)).toMatchObject({ code: 'NOT_ON_ROSTER' })
 
-    const gatheringId = await announceGathering()
-    const { roster, expected } = await fetchGathering(gatheringId)
+    // Tomorrow may be in another year.
+    const announceToday = () => announceGathering({ plannedStart: `${today}T23:59:00+08:00` })
+    const { roster, expected } = await fetchGathering(await announceToday())
     expect(expected).toBe(11)
     expect(roster.find(({ memberId }) => memberId === memberIdAt(9))).toMatchObject({
       state: 'EXCUSED_LONG_TERM',
@@ -232,9 +235,9 @@ describe('elderly and ill members', () => {
       status: 404,
     })
 
-    const ended = { params, body: { ...body, endedOn: inDays(0).slice(0, 10), version: 2 } }
+    const ended = { params, body: { ...body, endedOn: today, version: 2 } }
     await secretary.call(exemptions.putExemption, ended)
-    expect((await fetchGathering(await announceGathering())).roster.find(({ memberId }) => memberId === memberIdAt(9))).toMatchObject({
+    expect((await fetchGathering(await announceToday())).roster.find(({ memberId }) => memberId === memberIdAt(9))).toMatchObject({
       state: 'EXPECTED',
     })
   })
