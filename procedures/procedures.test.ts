@@ -375,7 +375,9 @@ const rareEndStates = new Set([
   ...['ARCHIVED', 'REFUSED', 'DISQUALIFIED'].map((end) => `admission ${end}`),
 ])
 
-test('10,000 simulated cases all end, even when some sides never respond', () => {
+const caseCount = process.env['SIMULATIONS'] === 'small' && process.env['CI'] !== 'true' ? 1000 : 10_000
+
+test(`${caseCount} simulated cases all end, even when some sides never respond`, () => {
   // Record-only procedures are skipped, because their cases may stay open forever.
   // These three items together cover all features of service items. A life event ends when its items end.
   const items = ['old-age-allowance', 'residence-proof', 'food-stall-filing'].map((code) => `service.${code}`)
@@ -401,10 +403,11 @@ test('10,000 simulated cases all end, even when some sides never respond', () =>
       unreached.delete(state)
       expect(states[state]?.end, `${code} sticks at ${state}: ${JSON.stringify(history.entries.slice(-5))}`).toBeDefined()
     })
-    const numRuns = Math.ceil(10_000 / handled.length)
+    const numRuns = Math.ceil(caseCount / handled.length)
     fc.assert(ends, { numRuns })
     // Only 1% of runs reach some end states. Run more to distinguish bad luck from an unreachable state.
-    if (unreached.size > 0) fc.assert(ends, { numRuns: numRuns * 10 })
+    for (let round = 1; unreached.size > 0 && round <= 100_000 / caseCount; round += 1)
+      fc.assert(ends, { numRuns, seed: (fc.readConfigureGlobal().seed ?? Date.now()) + round })
     expect([...unreached], `end states of ${code} that no simulation reached`).toEqual([])
   }
 }, 300_000)

@@ -1,5 +1,5 @@
 /**
- * Property tests on 10,000 random inputs: each gives a schedule without clashes, or a correct reason why none exists. The checker shares no
+ * Property tests on random inputs: each gives a schedule without clashes, or a correct reason why none exists. The checker shares no
  * code with the solver and counts minutes from Monday. The tests detect these planted faults: no pause between sessions, a double-booked
  * room, and no moving of placed units.
  */
@@ -121,7 +121,9 @@ function isValidSchedule(input: ScheduleInput, sessions: ScheduledSession[]): bo
   )
 }
 
-test('10,000 random inputs give a valid schedule, or a correct reason and suggestions that work', { timeout: 120_000 }, () => {
+const inputCount = process.env['SIMULATIONS'] === 'small' && process.env['CI'] !== 'true' ? 1000 : 10_000
+
+test(`${inputCount} random inputs give a valid schedule, or a correct reason and suggestions that work`, { timeout: 120_000 }, () => {
   const seen = { solved: 0, refused: 0, tried: 0, helped: 0 }
   const judge = (name: string) => {
     const random = new SeededRandom(name)
@@ -139,8 +141,8 @@ test('10,000 random inputs give a valid schedule, or a correct reason and sugges
     const then = solveSchedule(helped)
     return ++seen.helped > 0 && 'sessions' in then && isValidSchedule(helped, then.sessions)
   }
-  fc.assert(fc.property(fc.noShrink(fc.uuid()), judge), { numRuns: 10_000 })
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(1000)
+  fc.assert(fc.property(fc.noShrink(fc.uuid()), judge), { numRuns: inputCount })
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(inputCount / 10)
 })
 
 test('a manual move has a clash exactly when the reference checker finds a fault', () => {

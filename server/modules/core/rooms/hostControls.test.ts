@@ -1,4 +1,4 @@
-/** Tests muting and the spotlight through the API. server/video/video.test.ts proves that the engine drops muted audio. */
+/** Tests muting and the spotlight through the API. server/video/video.slow.test.ts proves that the engine drops muted audio. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putAllMuted, putMute, putSpotlight } from '#contract/core/rooms'
 import { createTestApp, type Person, type TestApp } from '#test-app'

@@ -1,6 +1,6 @@
 /**
  * Tests a review from preparation to feedback letters and amendment in a branch of eleven, and also pledges, talks and political birthdays.
- * ballotBox.test.ts covers the ballot box in detail.
+ * ballotBox.slow.test.ts covers the ballot box in detail.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
