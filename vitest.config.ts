@@ -33,6 +33,15 @@ const onServer: Options = {
   expect: { poll: { timeout: 90_000 } },
 }
 
+/** Vite transforms only the pages. */
+const inDom: Options = {
+  ...onServer,
+  experimental: {},
+  server: { deps: { external: [/^(?!.*\/web\/(console|mobile|screen|shared|test)\/).*(?<!\.setup)\.ts$/] } },
+  globalSetup: [setup('tours')],
+  setupFiles: [setup('watchdog'), setup('clock'), './web/test/dom.setup.ts'],
+}
+
 const inBrowser: Options = {
   ...onServer,
   globalSetup: ['./web/e2e/demo.setup.ts'],
@@ -60,9 +69,10 @@ export default defineConfig({
       project(
         'pure',
         { ...unit, server: { deps: { inline: ['@ldclabs/cose-ts'] } } },
-        ['**/*.test.{ts,tsx}'],
+        ['**/*.test.ts'],
         ['server/**', browserTests, packageTest, ...staticTests],
       ),
+      project('component', inDom, ['web/**/*.test.tsx']),
       project('server', onServer, ['server/**/*.test.ts'], [...staticTests, ...provinceTests, ...withSuffix('slow', 'office')]),
       project('slow', onServer, ['server/**/*.slow.test.ts']),
       project('office', unit, withSuffix('office')),

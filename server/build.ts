@@ -14,7 +14,7 @@ const outputFolders = { extranet: join(projectRoot, 'web', 'dist'), intranet: jo
 const inputFolders = ['web', 'contract', 'pass', 'procedures', 'rules']
 /** The `#` import names, the package versions, the compiler options and the compression below. */
 const inputFiles = ['package.json', 'package-lock.json', 'tsconfig.json', 'server/build.ts']
-const notInput = /^web\/(dist|intranet\/dist|e2e)\/|\.test\.tsx?$/
+const notInput = /^web\/(dist|intranet\/dist|e2e|test)\/|\.test\.tsx?$/
 const compressiblePattern = /\.(js|css|svg|json|webmanifest)$/
 
 /**

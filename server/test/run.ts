@@ -10,7 +10,7 @@ import { reportTimings } from './runner/timings.ts'
 
 const usage = `npm test [-- MODE] [--list] [FILTER…]
 
-(no mode)           quick static checks, unit and API tests with small simulations, and one browser story
+(no mode)           quick static checks, unit, API and component tests with small simulations, and one browser story
 --changed[=COMMIT]  quick static checks, and the tests that changes since COMMIT can affect (default: uncommitted changes)
 --all               all static checks and all tests, with simulations at full size
 --static            all static checks
@@ -21,11 +21,11 @@ const usage = `npm test [-- MODE] [--list] [FILTER…]
 FILTER              only the test files whose path contains it, without the static checks`
 
 const browserProjects = ['browser', 'province', 'video']
-const allProjects = ['pure', 'server', 'slow', 'office', ...browserProjects]
+const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browserProjects]
 
 /** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the project `gates`, first. */
 const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
-  '': { projects: ['pure', 'server', 'browser-smoke'], checks: quickChecks },
+  '': { projects: ['pure', 'server', 'component', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
   '--all': { projects: [...allProjects, ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])], checks: allChecks },
   '--static': { projects: [], checks: allChecks },

@@ -5,13 +5,14 @@
  */
 import pg from 'pg'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 }, 180_000)
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const rows = (page: Page) => page.locator('.rows tbody tr')
@@ -28,6 +29,7 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await goToConsolePage(secretary, '党员')
   await rows(secretary).nth(2).click()
   await secretary.locator('.member-name').waitFor()
+  await secretary.context().close()
 
   const page = await site.openAs('吴凯', '/console', { size: 'console' })
   await goToConsolePage(page, '审计记录')
@@ -72,6 +74,7 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await saveScreenshot(page, 'console-audit-witness')
   await page.locator('.witness-report details a').first().click()
   await page.locator('.beside-record').getByText('别人').waitFor()
+  await page.context().close()
 
   const dark = await site.openAs('吴凯', '/console/audit/witness', { size: 'console', theme: 'dark' })
   await dark.getByText(/处异常/).waitFor()
@@ -82,9 +85,4 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await rows(dark).first().waitFor()
   expect(await a11yViolations(dark)).toEqual([])
   await saveScreenshot(dark, 'console-audit-dark')
-})
-
-test('a user who is not an auditor has no audit page', async () => {
-  const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
-  await expect.poll(() => page.getByText('本岗位不查看业务数据').count()).toBe(1)
 })

@@ -1,6 +1,7 @@
 /** Runs axe in a page. */
 import type axe from 'axe-core'
 import type { Page } from 'playwright-core'
+import type { App } from '#platform'
 import { type ContrastCache, installContrastCache } from './axe/contrastCache.ts'
 import { axeSource } from './axe/source.ts'
 
@@ -46,16 +47,34 @@ async function listViolations([options, passedJson]: readonly [axe.RunOptions, s
   return [lines, JSON.stringify([...passed])]
 }
 
+const script = `${axeSource};(${speedUpAxe.toString()})();(${installContrastCache.toString()})()`
+const scriptPath = '/axe.js'
+/** The origins that serve the script. */
+const servers = new Set<string>()
+
+/** Lets the server's pages load axe as a file, which a browser compiles only once. */
+export function serveAxe(http: App['http']): void {
+  http.get(scriptPath, (_request, reply) =>
+    reply.type('text/javascript; charset=utf-8').header('cache-control', 'max-age=86400').send(script),
+  )
+  http.addHook('onListen', async () => void servers.add(http.listeningOrigin))
+}
+
+/** Runs in the browser. @returns whether the page has axe */
+async function loadAxe(src: string | null): Promise<boolean> {
+  if (!('axe' in globalThis) && src !== null && navigator.onLine)
+    await new Promise((resolve) => {
+      document.head.append(Object.assign(document.createElement('script'), { src, onload: resolve, onerror: resolve }))
+    })
+  return 'axe' in globalThis
+}
+
 /** The keys of the contrast cache, shared by the pages of a test process. Playwright passes text much faster than an array. */
 let passedContrastJson = '[]'
 
 /** @returns one string per violation */
 export async function runAxe(page: Page, options: axe.RunOptions): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in globalThis))) {
-    await page.evaluate(axeSource)
-    await page.evaluate(speedUpAxe)
-    await page.evaluate(installContrastCache)
-  }
+  if (!(await page.evaluate(loadAxe, servers.has(new URL(page.url()).origin) ? scriptPath : null))) await page.evaluate(script)
   const [violations, passedJson] = await page.evaluate(listViolations, [options, passedContrastJson] as const)
   passedContrastJson = passedJson
   return violations

@@ -152,7 +152,7 @@ test('after seven days offline, every command is recorded exactly once and the d
   await recorder.page.getByRole('button', { name: '保存', exact: true }).click()
   await recorder.page.getByRole('heading', { name: '主题党日：界碑、水渠和护林' }).waitFor()
   await saveScreenshot(recorder.page, 'border-1-recorder-changed')
-  const town = await site.openAs(secretary, '/')
+  const town = await site.openAs(secretary, '/', { offline: true })
   await town.goto(`${site.url}${address}/edit`)
   await town.getByLabel('地点').fill('界河边的小广场')
   await town.getByLabel('开始时间').fill('19:00')
@@ -323,7 +323,7 @@ test('after seven days offline, every command is recorded exactly once and the d
 })
 
 test('two roll-call marks for one member within half a second are both applied', async () => {
-  const page = await site.openAs(names.recorder, '/')
+  const page = await site.openAs(names.recorder, '/', { offline: true })
   const gatheringId = crypto.randomUUID()
   await planThemeDay(page, gatheringId, Date.now() - 600_000)
   await callApi(page, 'PUT', `${gatheringPath(gatheringId)}/start`, { at: new Date().toISOString() })

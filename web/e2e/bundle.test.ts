@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipped scripts and styles`, async () => {
-  const page = await site.open('/')
+  const page = await site.open('/', { offline: true })
   const fetched = new Map<string, () => Promise<Buffer>>()
   page.on('response', (response) => {
     if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), () => response.body())
@@ -39,7 +39,7 @@ test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipp
 })
 
 test('the extranet bundle contains no intranet page, message or operation', () => {
-  const { dist } = inject('demo')
+  const dist = inject('dist')
   const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(js|css|html|json)$/.test(file))
   expect(files.length).toBeGreaterThan(10)
   const read = (file: string) => readFileSync(join(dist, file), 'utf8')

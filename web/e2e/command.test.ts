@@ -9,7 +9,7 @@ import { createTestSite, type TestSite } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ cameras: true, offline: true, ownClock: true })
+  site = await createTestSite()
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())

@@ -3,7 +3,7 @@
  * is either parsed or reported as invalid.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 import { callApi } from './phone.ts'
@@ -66,8 +66,8 @@ async function triggerRefetch(page: Page, part: string): Promise<void> {
 }
 
 async function openConsole(who: string, path: string): Promise<Page> {
-  const page = await site.openAs(who, '/console', { size: 'console' })
-  await page.goto(`${site.url}/console${path}`)
+  const page = await site.openAs(who, `/console${path}`, { size: 'console' })
+  onTestFinished(() => page.context().close())
   return page
 }
 
@@ -169,60 +169,4 @@ test('the theme-day kit and study pack forms show concurrent changes', async () 
     await page.getByRole('button', { name: '保留我的版本' }).click()
     await page.keyboard.press('Control+s')
   }
-})
-
-test('a case form reports a conflict when two users edit the same entry', async () => {
-  const { items } = await callApi<{ items: { id: string; name: string }[] }>(
-    recorder,
-    'GET',
-    `/organisations/${organisationId}/members?limit=1`,
-  )
-  const [{ id: memberId, name } = { id: '', name: '' }] = items
-  const caseId = crypto.randomUUID()
-  const path = `/organisations/${organisationId}/cases/${caseId}`
-  const answers = {
-    year: tomorrow().slice(0, 4),
-    problem: '排班表贴出晚',
-    measure: '每月25日前贴出',
-    owner: { memberId, name },
-    dueOn: tomorrow(),
-  }
-  await callApi(recorder, 'PUT', path, { procedure: 'rectification', version: 1, answers })
-  const page = await openConsole('李阿普', `/cases?view=all&case=${caseId}`)
-  const opened = () => page.getByRole('button', { name: '修改', exact: true }).click()
-  await opened()
-  const problem = page.getByRole('form', { name: '修改' }).getByRole('textbox').first()
-  await problem.fill('排班表没有贴出')
-  await callApi(recorder, 'PUT', `${path}/steps/${crypto.randomUUID()}`, {
-    step: 'change',
-    answers: { ...answers, measure: '每周一贴出' },
-    seen: 1,
-  })
-  await triggerRefetch(page, caseId)
-  await opened()
-  await page.getByRole('alert').filter({ hasText: '已被他人修改' }).waitFor()
-  await page.getByText('每周一贴出').first().waitFor()
-  expect(await problem.inputValue()).toBe('排班表没有贴出')
-  await page.getByRole('button', { name: '取消' }).click()
-  // A draft based on the old answers is not restored over the new ones.
-  await opened()
-  expect(await problem.inputValue()).toBe('排班表贴出晚')
-})
-
-test("the phone's floating registration form does not overwrite a concurrent change", async () => {
-  const phone = await site.openAs('盘文亮', '/')
-  const { member } = await callApi<{ member: { memberId: string } }>(phone, 'GET', '/me')
-  const id = crypto.randomUUID()
-  const going = { reason: 'WORK', destination: { areaCode: '440000000000', fixed: false }, outOn: tomorrow() }
-  await callApi(phone, 'PUT', `/me/floating/${id}`, going)
-  await phone.goto(`${site.url}/floating`)
-  await phone.getByRole('button', { name: '修改登记' }).click()
-  await phone.getByLabel('预计返回日期').fill(addDays(tomorrow(), 30))
-  const secretary = await site.openAs('李阿普', '/')
-  const path = `/organisations/${organisationId}/floating/${id}`
-  await callApi(secretary, 'PUT', path, { ...going, memberId: member.memberId, note: '每周通话', version: 1 })
-  await triggerRefetch(phone, '/me/floating')
-  await phone.getByRole('button', { name: '保存修改' }).click()
-  await phone.getByRole('alert').filter({ hasText: '已被他人修改' }).waitFor()
-  expect(await callApi(secretary, 'GET', path)).toMatchObject({ note: '每周通话', expectedBackOn: null })
 })

@@ -37,15 +37,6 @@ test("a county's override to two theme days a month is listed with its document 
   ])
 })
 
-test('the posts page finds agencies as well as party organisations', async () => {
-  const page = await site.openAs('孙静', '/console/posts', { size: 'console' })
-  await page.getByRole('combobox', { name: '党组织' }).fill('红河州残疾')
-  await page.locator('.ant-select-item-option-active', { hasText: '红河州残疾人联合会' }).waitFor()
-  await page.keyboard.press('Enter')
-  await page.getByText('红河州残疾人联合会暂无在岗人员').waitFor()
-  expect(await page.getByRole('button', { name: '授予岗位' }).isEnabled()).toBe(true)
-})
-
 test('a member finds the phone number that an agency head entered', async () => {
   const head = await site.openAs('段永平', '/console', { size: 'console' })
   await goToConsolePage(head, '机构与部门')

@@ -1,24 +1,28 @@
 /** Global setup of the browser tests. In parallel, it unpacks the browser, builds the pages and seeds the places of the demo's tours. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
 import { buildPages } from '../../server/build.ts'
-import { seedTemplates } from '../../server/test/harness/demoTemplates.ts'
-import { provideServer } from '../../server/test/harness/testServer.ts'
+import seedTours from '../../server/test/harness/tours.setup.ts'
+import { isStory } from '../../server/test/runner/sequencer.ts'
 import { findChromium } from './browser.ts'
+
+/** Also builds the intranet if a test will open it, while the seed leaves one core free. @returns the extranet's folder */
+async function buildNeededPages(project: TestProject): Promise<string> {
+  const dist = await buildPages()
+  const stories = project.vitest.state.getPaths().filter(isStory)
+  if (stories.some((path) => /buildPages\('intranet'\)|createTestZones/.test(readFileSync(path, 'utf8')))) await buildPages('intranet')
+  return dist
+}
 
 /** Called by vitest. @returns the teardown function */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
-  const server = provideServer(project)
-  const teardown = (): Promise<void> => server.then((stop) => stop()).finally(() => rm(dataDir, { recursive: true, force: true }))
+  const seeding = seedTours(project)
   try {
-    const [dist] = await Promise.all([buildPages(), server.then(() => seedTemplates(project, dataDir, 'tours')), findChromium()])
-    project.provide('demo', { dataDir, dist })
+    const [dist, teardown] = await Promise.all([buildNeededPages(project), seeding, findChromium()])
+    project.provide('dist', dist)
     return teardown
   } catch (error) {
-    await teardown()
+    await seeding.then((teardown) => teardown())
     throw error
   }
 }

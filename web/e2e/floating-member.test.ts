@@ -18,7 +18,7 @@ import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader'
 import { demoId } from '#modules/directory/organisations'
 import { contentOf, fromBase45, openTrust, proofSeconds, verify } from '#pass'
 import { dayOf } from '#rules'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, navigateInApp, waitForLoaded } from './testSite.ts'
 import { callApi, readObjectStore } from './phone.ts'
 
 const users = { member: '龙正华', secretary: '陈国安', town: '刘德芳', kunming: '马晓东', atTheDoor: '邓丽娟', recorder: '赵文' }
@@ -31,7 +31,7 @@ const year = dayOf(new Date()).slice(0, 4)
 let site: TestSite
 let folder: string
 beforeAll(async () => {
-  site = await createTestSite({ offline: true })
+  site = await createTestSite()
   folder = await mkdtemp(join(tmpdir(), 'yigongli-pass-'))
   // Load the WASM file from the installed package, not from the network.
   const wasm = createRequire(import.meta.url).resolve('zxing-wasm/reader/zxing_reader.wasm')
@@ -78,19 +78,10 @@ test(
   'a floating member gets a pass, is admitted offline at the host, and is credited in the yearly ledger',
   { timeout: 360_000 },
   async () => {
-    const [member, secretary, committee] = [
-      await site.openAs(users.member, '/'),
-      await site.openAs(users.secretary, '/console', { size: 'console' }),
-      await site.openAs(users.town, '/console', { size: 'console' }),
-    ]
-    const [host, door, recorder] = [
-      await site.openAs(users.kunming, '/console', { size: 'console' }),
-      await site.openAs(users.atTheDoor, '/'),
-      await site.openAs(users.recorder, '/'),
-    ]
+    const member = await site.openAs(users.member, '/', { offline: true })
 
     // The member registers on his phone. The recommended document is shown before he submits.
-    await go(member, '/floating')
+    await navigateInApp(member, '/floating')
     await member.getByLabel('县、乡镇或社区').fill('西山')
     await member
       .getByRole('list', { name: '搜索结果' })
@@ -104,7 +95,7 @@ test(
     await checkLayout(member, 'floating-registered')
 
     // The village sees the registration, and the town issues the pass.
-    await go(secretary, `/console/o/${home}/floating`)
+    const secretary = await site.openAs(users.secretary, `/console/o/${home}/floating`, { size: 'console' })
     await secretary.getByText(users.member).first().click()
     await secretary.getByText('滇池建筑公司').first().waitFor()
     await checkLayout(secretary, 'console-floating-registration')
@@ -121,7 +112,8 @@ test(
     await secretaryPhone.getByLabel('支部联系人', { exact: true }).selectOption({ index: 1 })
     await secretaryPhone.getByRole('button', { name: '设为联系人' }).click()
     await secretaryPhone.getByText(/龙正华.*待指定支部联系人/).waitFor({ state: 'detached' })
-    await go(committee, '/console')
+    await secretaryPhone.context().close()
+    const committee = await site.openAs(users.town, '/console', { size: 'console' })
     const waiting = committee.getByRole('listitem').filter({ hasText: /龙正华.*的活动证待发放/ })
     await waiting.waitFor()
     await checkLayout(committee, 'console-first-waiting')
@@ -130,6 +122,7 @@ test(
     await committee.getByRole('button', { name: /^确认发证/ }).click()
     await committee.getByText('证号').waitFor()
     await checkLayout(committee, 'console-floating-issued')
+    await committee.context().close()
 
     // The member installs the pass. The only personal data in its code are a masked name and the branch.
     await go(member, '/pass')
@@ -145,7 +138,7 @@ test(
     for (const canary of [users.member, '19900000027', '滇池建筑公司', '530112']) expect(bytes).not.toContain(canary)
 
     // Kunming scans the pass at the counter and assigns him to a branch.
-    await go(host, `/console/o/${kunming}/floating/arrive`)
+    const host = await site.openAs(users.kunming, `/console/o/${kunming}/floating/arrive`, { size: 'console' })
     await host.getByLabel('活动证二维码或证号').fill(await decodeWithBothReaders(await capturePassCode(member)))
     await host.getByRole('button', { name: '办理报到' }).click()
     await host.getByRole('button', { name: '编入支部' }).click()
@@ -161,6 +154,8 @@ test(
     await checkLayout(host, 'console-floating-assigned')
 
     // The host branch plans a theme day. It appears in his calendar beside his home branch's gatherings.
+    const door = await site.openAs(users.atTheDoor, '/', { offline: true })
+    await door.locator('.tabs').waitFor()
     const start = new Date(Date.now() - 20 * 60_000).toISOString()
     const at = `/organisations/${branch}/gatherings/${gatheringId}`
     await callApi(door, 'PUT', at, {
@@ -223,6 +218,8 @@ test(
       version: number
       roster: { name: string; state: string; capacity: string; hasVote: boolean; memberId: string }[]
     }
+    const recorder = await site.openAs(users.recorder, '/')
+    await recorder.locator('.tabs').waitFor()
     const fetchGathering = () => callApi<GatheringDetail>(recorder, 'GET', at)
     const row = async () => (await fetchGathering()).roster.find((each) => each.name === users.member)
     await expect.poll(async () => (await row())?.state).toBe('PRESENT_ONSITE')
@@ -260,17 +257,17 @@ test(
     await member.getByText('工地主题党日').first().waitFor()
     await member.getByText('已在流入地完成').first().waitFor()
     await checkLayout(member, 'floating-year')
-    await go(secretary, `/console/o/${home}/floating/ledger/${registration.id}`)
+    await navigateInApp(secretary, `/console/o/${home}/floating/ledger/${registration.id}`)
     await secretary.getByText('工地主题党日').first().waitFor()
     await checkLayout(secretary, 'console-floating-ledger-home')
-    await go(host, `/console/o/${kunming}/floating/ledger/${registration.id}`)
+    await navigateInApp(host, `/console/o/${kunming}/floating/ledger/${registration.id}`)
     await host.getByText('工地主题党日').first().waitFor()
     await checkLayout(host, 'console-floating-ledger-host')
 
     // The committee pages show member flows and door checks.
-    await go(host, `/console/o/${kunming}/floating/flows?side=IN`)
+    await navigateInApp(host, `/console/o/${kunming}/floating/flows?side=IN`)
     await checkLayout(host, 'console-floating-flows')
-    await go(host, `/console/o/${kunming}/floating/door`)
+    await navigateInApp(host, `/console/o/${kunming}/floating/door`)
     await host.getByText('龙*华').first().waitFor()
     await checkLayout(host, 'console-floating-door')
 

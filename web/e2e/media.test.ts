@@ -12,7 +12,7 @@ const timeout = 600_000
 let site: TestSite
 
 beforeAll(async () => {
-  site = await createTestSite({ offline: true, cameras: true })
+  site = await createTestSite()
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())

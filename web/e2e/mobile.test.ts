@@ -1,6 +1,6 @@
 /**
  * The phone app. Three users take a gathering from plan to archive. Every page is checked for accessibility in light, dark and large-text
- * modes, and for fit at 320 px and at double text size. Also covers the keyboard, the empty and error states, and an offline second visit.
+ * modes, and for fit at 320 px and at double text size. Also covers the keyboard, the error state, and an offline second visit.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
@@ -13,6 +13,7 @@ import {
   saveScreenshot,
   type DisplayOptions,
   createTestSite,
+  navigateInApp,
   waitForLoaded,
 } from './testSite.ts'
 import { readObjectStore } from './phone.ts'
@@ -23,7 +24,7 @@ const member = '盘文亮'
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ offline: true, dutyDue: true })
+  site = await createTestSite({ dutyDue: true })
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())
@@ -32,25 +33,14 @@ const waitForHeading = (page: Page, name: string | RegExp) => page.getByRole('he
 const mainTab = (page: Page, name: string) => page.getByRole('navigation', { name: '主导航' }).getByRole('link', { name })
 
 async function openPhone(name: string, path = '/', options: DisplayOptions = {}): Promise<Page> {
-  const page = await site.openAs(name, '/', options)
-  await page.locator('.tabs').waitFor()
-  if (path !== '/') await page.goto(`${site.url}${path}`)
+  const page = await site.openAs(name, path, options)
+  await page.locator('.page main').waitFor()
   await waitForLoaded(page)
   return page
 }
 
 async function go(page: Page, path: string): Promise<void> {
   await page.goto(`${site.url}${path}`)
-  await page.locator('.page main').waitFor()
-  await waitForLoaded(page)
-}
-
-/** Navigates within the app without a reload, like a tap on a link. */
-async function navigateInApp(page: Page, path: string): Promise<void> {
-  await page.evaluate(async (to) => {
-    history.pushState(null, '', to)
-    for (let frame = 0; frame < 3; frame += 1) await new Promise((resolve) => void requestAnimationFrame(resolve))
-  }, path)
   await page.locator('.page main').waitFor()
   await waitForLoaded(page)
 }
@@ -132,7 +122,7 @@ describe('every page', () => {
       expect.soft(await horizontalOverflow(page), `${name} at 320 px`).toBeLessThanOrEqual(0)
       await page.setViewportSize({ width: 360, height: 780 })
     }
-    await go(page, '/')
+    await navigateInApp(page, '/')
     const large = await page.locator('h1').evaluate((h1) => Number.parseFloat(getComputedStyle(h1).fontSize))
     expect(large / usual).toBeCloseTo(1.35, 2)
   }, 240_000)
@@ -143,7 +133,7 @@ describe('a gathering', () => {
     const [recorderPhone, memberPhone, chair] = [await openPhone(recorder), await openPhone(member), await openPhone(secretary)]
 
     // The recorder plans a general meeting with a lecture and notifies the members in one step.
-    await go(recorderPhone, '/meetings/plan?kind=GENERAL_MEETING')
+    await navigateInApp(recorderPhone, '/meetings/plan?kind=GENERAL_MEETING')
     await recorderPhone.getByLabel('党课').check()
     await recorderPhone.getByLabel('标题').fill('支部党员大会和党课：冬季巡边')
     await recorderPhone.getByLabel('开始时间').fill(timeOf(new Date().toISOString()))
@@ -169,7 +159,7 @@ describe('a gathering', () => {
     expect(await recorderPhone.getByRole('dialog').textContent()).toMatch(/尚缺6人.*第十一条/)
 
     // The member scans the code on the recorder's phone. Opening its URL signs him in without a further tap.
-    await go(recorderPhone, `${path}/code`)
+    await navigateInApp(recorderPhone, `${path}/code`)
     await recorderPhone.locator('.qr').waitFor()
     await saveScreenshot(recorderPhone, 'mobile-story-code')
     await go(memberPhone, `${path}/sign-in?token=old`)
@@ -246,7 +236,7 @@ describe('a gathering', () => {
     await chair.locator('.state', { hasText: '已归档' }).waitFor()
 
     // The meeting appears in the member's attendance list.
-    await go(memberPhone, '/me/attendance')
+    await navigateInApp(memberPhone, '/me/attendance')
     expect(await memberPhone.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('已参会')
   })
 
@@ -262,7 +252,7 @@ describe('a gathering', () => {
   })
 
   test('stores the roll call while offline, shows that status, and sends it on reconnection', async () => {
-    const page = await openPhone(recorder)
+    const page = await openPhone(recorder, '/', { offline: true })
     await go(page, `${await findGatheringPath(page, 'DRAFT_MINUTES')}/roll`)
     const cell = page.locator('.name').first()
     await page.context().setOffline(true)
@@ -298,23 +288,6 @@ describe('home', () => {
     expect(await page.getByRole('dialog').count()).toBe(0)
   })
 
-  test('hides branch duties from a member, including a secretary who switches to the member post', async () => {
-    const page = await openPhone(member)
-    expect(await page.locator('.branch-progress').count()).toBe(0)
-    await go(page, '/tasks')
-    expect(await page.locator('.duty-card').count()).toBe(0)
-    const chair = await openPhone(secretary, '/tasks')
-    await chair.locator('.duty-card').first().waitFor()
-    await mainTab(chair, '首页').click()
-    await chair.locator('.branch-progress').waitFor()
-    await chair.locator('.choose-post select').selectOption({ label: '党员 · 隔界村党支部' })
-    await waitForLoaded(chair)
-    expect(await chair.locator('.branch-progress').count()).toBe(0)
-    await navigateInApp(chair, '/tasks')
-    await waitForHeading(chair, '待办事项')
-    expect(await chair.locator('.duty-card').count()).toBe(0)
-  })
-
   test('opens for a visitor, who is asked to sign in only on a personal page', async () => {
     const page = await site.open('/')
     await waitForHeading(page, '一公里')
@@ -334,7 +307,7 @@ describe('home', () => {
       ['交党费？', '我的党费'],
       ['三会一课', '三会一课'],
     ] as const) {
-      await go(page, '/')
+      await navigateInApp(page, '/')
       await page.getByRole('link', { name: '搜索功能' }).click()
       await page.getByRole('searchbox').fill(query)
       const result = page.getByRole('region', { name: '功能' }).getByRole('link').first()
@@ -353,14 +326,6 @@ async function countPlaintextValues(page: Page, name: string) {
 }
 
 describe('states', () => {
-  test('an empty month says that it has no gatherings', async () => {
-    const page = await openPhone(member, '/meetings')
-    for (let month = 0; month < 4; month += 1) await page.getByRole('button', { name: '下个月' }).click()
-    await waitForLoaded(page)
-    expect(await page.locator('[data-state=empty]').textContent()).toContain('本月暂无会议')
-    await saveScreenshot(page, 'mobile-meetings-empty')
-  })
-
   test('a missing or inaccessible record shows an error message', async () => {
     const page = await openPhone(member, '/meetings/00000000-0000-7000-8000-000000000001/00000000-0000-7000-8000-000000000002')
     await page.locator('[data-state=error]').waitFor()
@@ -369,7 +334,7 @@ describe('states', () => {
   })
 
   test('a second visit works offline, and cached personal data is encrypted', async () => {
-    const page = await openPhone(member)
+    const page = await openPhone(member, '/', { offline: true })
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready
     })

@@ -110,18 +110,6 @@ test('no menu entry of a demo role is blank, refused or empty', { timeout }, asy
   for (const user of await listDistinctUsers()) expect.soft((await findMenuFaults(user, seen)).join('\n')).toBe('')
 })
 
-test('Ctrl-K finds the five centres and four modules by name', async () => {
-  const page = await site.openAs('王海燕', '/console', { size: 'console' })
-  await page.locator('.rail').waitFor()
-  for (const name of '大数据中心 调度指挥中心 制播运维中心 培训中心 展示体验中心 基层党建 干部管理 公务员管理 人才工作'.split(' ')) {
-    await page.keyboard.press('Control+k')
-    await page.locator('.find input').fill(name)
-    await page.keyboard.press('Enter')
-    await expect.poll(() => page.locator('.rail li', { hasText: name }).locator('a[aria-current]').count(), { message: name }).toBe(1)
-    await page.locator('.find').waitFor({ state: 'detached' })
-  }
-})
-
 test('an old address redirects with its query, and the big screen opens from the menu', async () => {
   const page = await site.openAs('王海燕', '/console/making?kind=training-class&view=waiting', { size: 'console' })
   await expect.poll(() => page.url()).toBe(`${site.url}/console/classes?kind=training-class&view=waiting`)

@@ -101,7 +101,7 @@ async function findBrokenLinks(page: Page, list: string): Promise<string[]> {
     .evaluateAll((all) => all.map((link) => ({ to: link.getAttribute('href') ?? '', of: link.textContent })))
   expect(links.length).toBeGreaterThan(15)
   const isConsole = (address: string) => new URL(address, site.url).pathname.startsWith('/console')
-  for (const { to, of } of links) {
+  for (const { to, of } of links.toSorted((a, b) => Number(isConsole(a.to)) - Number(isConsole(b.to)))) {
     if (isConsole(to) === isConsole(page.url())) await page.evaluate((address) => history.pushState(null, '', address), to)
     else await page.goto(`${site.url}${to}`)
     await page.locator('h1').first().waitFor()

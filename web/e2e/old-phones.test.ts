@@ -84,7 +84,7 @@ describe('in current Chromium', () => {
   })
 
   test('a browser that cannot parse the scripts shows the list of supported browsers', async () => {
-    const context = (await site.open('/api/docs')).context()
+    const context = (await site.open('/icon.svg')).context()
     await context.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'newer than this browser' }))
     // Each page waits for its scripts before showing the message, so open them in parallel.
     const pages = await Promise.all(
@@ -114,7 +114,7 @@ describe('in current Chromium', () => {
     ['screen', '/screen'],
     ['phone', '/verify'],
   ] as const)('an unexpected error shows a message and a retry button: %s, %s', async (size, path) => {
-    const page = await site.open('/api/docs', { size })
+    const page = await site.open('/icon.svg', { size })
     await breakPage(page, path)
     await page.goto(`${site.url}${path}`)
     await page.getByRole('heading', { name: '页面异常' }).waitFor()

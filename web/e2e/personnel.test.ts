@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Browser, Locator, Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getBatch } from '#contract/intranet/batches'
 import { seedApplication } from '#modules/intranet/judging'
@@ -16,44 +16,32 @@ import { createPortrait } from '../../server/test/fixtures/approvalForm.ts'
 import { buildWorkbook } from '../../server/test/drivers/importFile.ts'
 import { readPdf } from '../../server/test/readers/pdf.ts'
 import { editorFile, positionRows, readWord, rosterRows } from '../../server/test/fixtures/personnel.ts'
-import { launchBrowser } from './browser.ts'
+import { connectDevices, type Devices } from './devices.ts'
 import { fillForm } from './fillForm.ts'
-import { checkBothThemes, checkPage, goToConsolePage, waitForBusyButtons } from './testSite.ts'
+import { shareSession } from './signInDevice.ts'
+import { checkBothThemes, checkPage, goToConsolePage } from './testSite.ts'
 
 let testApp: TestApp
-let browser: Browser
-let url: string
+let devices: Devices
 let officer: Person
 let desk: Page
 let folder: string
 
-async function openConsole(person: Person, path: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'zh-CN', reducedMotion: 'reduce' })
-  context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
-  const { cookie = '', 'x-device-id': device = '' } = person.headers
-  const [name = '', value = ''] = cookie.split('=')
-  await context.addCookies([{ name, value, url }])
-  const known = { 'yigongli.device': device, 'yigongli.post': person.postId, 'yigongli.account': person.accountId }
-  await context.addInitScript((entries) => Object.assign(localStorage, entries), known)
-  await waitForBusyButtons(context)
-  const page = await context.newPage()
-  await page.goto(`${url}${path}`)
-  return page
-}
+const openConsole = (person: Person, path: string): Promise<Page> =>
+  devices.open(path, { size: 'console' }, (device) => shareSession(device, devices.url, person))
 
 beforeAll(async () => {
   testApp = await createTestApp(undefined, { zone: 'intranet' })
   await servePages(testApp.app.http, await buildPages('intranet'), 'intranet')
   await testApp.app.startWorker(false)
-  url = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  browser = await launchBrowser()
+  devices = await connectDevices(testApp.app.http)
   folder = await mkdtemp(join(tmpdir(), 'yigongli-forms-'))
   officer = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
   desk = await openConsole(officer, '/console')
 }, 600_000)
 
 afterAll(async () => {
-  await browser.close()
+  await devices.close()
   await testApp.close()
   await rm(folder, { recursive: true })
 })
@@ -170,6 +158,7 @@ test('a simulated change shows before and after, and goes through the meeting to
   await checkPage(head, 'personnel-votes')
   await head.getByRole('form').locator('[type=submit]').click()
   await button(head, '办理任免').waitFor()
+  await head.context().close()
 
   await desk.reload()
   await button(desk, '办理任免').click()
@@ -184,7 +173,7 @@ test('a simulated change shows before and after, and goes through the meeting to
     /张德贵同志任甲县财政局局长.*刀建华同志任.*杨美芳同志任.*免去杨建国同志的/s,
   )
 
-  await desk.goto(`${url}/console/cadre-roster?purpose=KEEPING&export=yes`)
+  await desk.goto(`${devices.url}/console/cadre-roster?purpose=KEEPING&export=yes`)
   const exports = pane(desk).getByRole('group', { name: '干部名册' })
   const newOrder = /甲县财政局（4人）.*张德贵.*马丽娟.*杨建国.*甲县审计局（2人）.*杨美芳.*勐拉镇（2人）.*刀建华\s*勐拉镇党委书记/s
   expect(readPdf(await download(button(exports, 'PDF'))).text).toMatch(newOrder)

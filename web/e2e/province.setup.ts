@@ -18,7 +18,8 @@ export default async function setup(project: TestProject): Promise<() => Promise
   const seeding = seedTemplates(project, dataDir, last, controller.signal).catch(console.error)
   // All projects use this one server, where long transactions would block their projections.
   if (process.env['TEST_DATABASE_URL']) await seeding
-  project.provide('demo', { dataDir, dist })
+  project.provide('demo', { dataDir })
+  project.provide('dist', dist)
   return async () => {
     controller.abort()
     await seeding

@@ -6,7 +6,7 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, navigateInApp } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -25,12 +25,6 @@ const findSmallTargets = (page: Page) =>
     return missed.map((target) => `${target.tagName}.${target.className} ${target.textContent}`)
   })
 
-async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${site.url}${path}`)
-  await page.locator('.page main').waitFor()
-  await waitForLoaded(page)
-}
-
 test('an older secretary gets large targets, read-aloud, a call list and push notifications', async () => {
   const page = await site.openAs('李阿普', '/')
   await page.locator('.tabs').waitFor()
@@ -42,12 +36,14 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
     Object.assign(window, { spoken })
     window.speechSynthesis.speak = (utterance) => void spoken.push(utterance.text)
   })
+  await page.reload()
+  await page.locator('.tabs').waitFor()
   for (const path of ['/', '/tasks', '/party', '/notices', '/notices/ring', '/me', '/me/reminders', '/meetings']) {
-    await go(page, path)
+    await navigateInApp(page, path)
     expect(await findSmallTargets(page), path).toEqual([])
     expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), path).toBeLessThanOrEqual(0)
   }
-  await go(page, '/')
+  await navigateInApp(page, '/')
   const todos = page.getByRole('region', { name: '待办事项' })
   // The title is the heading's first node. An overdue badge follows it on some dates.
   const urgent = await todos
@@ -60,7 +56,7 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
   expect(spoken).toContain('待办事项')
   expect(spoken).toContain(urgent)
   await saveScreenshot(page, 'reminders-home-elder-320')
-  await go(page, '/notices/ring')
+  await navigateInApp(page, '/notices/ring')
   await page.getByRole('button', { name: '查看电话' }).first().click()
   expect(await page.locator('a[href^="tel:"]').first().textContent()).toMatch(/^\d{11}$/)
   expect(await a11yViolations(page)).toEqual([])

@@ -75,7 +75,7 @@ async function runFirstSessions(
 }
 
 test('the highway bureau assesses its 16 prefectures in one working day', { timeout: 1_800_000 }, async () => {
-  const stage = await createScenario({ cameras: true })
+  const stage = await createScenario()
   onTestFinished(() => stage.close())
   const year = Number(stage.today().slice(0, 4))
   // A year has no data to assess until its first quarter has ended.

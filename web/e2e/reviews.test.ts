@@ -6,8 +6,8 @@ import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, navigateInApp, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
@@ -17,6 +17,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 async function go(page: Page, path: string): Promise<void> {
@@ -48,8 +49,8 @@ async function deleteBallotBox(): Promise<void> {
 }
 
 test('a member creates, updates and closes a pledge, each on a single page', async () => {
-  const page = await site.openAs(patrolling, '/')
-  await go(page, '/reviews')
+  const page = await site.openAs(patrolling, '/reviews')
+  await waitForLoaded(page)
   await saveScreenshot(page, 'promises-mine')
   await page.getByRole('link', { name: '新增承诺' }).click()
   await page.getByLabel('承诺事项').fill('给三户老人挑水')
@@ -63,15 +64,15 @@ test('a member creates, updates and closes a pledge, each on a single page', asy
     ['更新进展', '进展情况', '两户天天去'],
     ['结束承诺', '践诺结果', '三户都挑到了'],
   ] as const) {
-    await go(page, '/reviews')
+    await navigateInApp(page, '/reviews')
     await page.getByRole('listitem').filter({ hasText: '给三户老人挑水' }).getByRole('link', { name: act }).click()
     await page.getByLabel(label).fill(text)
     await page.getByRole('button', { name: '提交' }).click()
+    await page.getByLabel(label).waitFor({ state: 'detached' })
     await page.getByText(text).first().waitFor()
   }
   await saveScreenshot(page, 'promises-closed')
-  const recorderPhone = await site.openAs(recorder, '/')
-  await go(recorderPhone, '/reviews/promises')
+  const recorderPhone = await site.openAs(recorder, '/reviews/promises')
   await recorderPhone.getByText('给三户老人挑水').waitFor()
   await saveScreenshot(recorderPhone, 'promises-branch')
 })
@@ -84,7 +85,7 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   ]
 
   // Before the review opens, the member sees last year's letter, pledges and upcoming steps, but has no task.
-  await go(member, '/reviews')
+  await navigateInApp(member, '/reviews')
   await member.getByText('评议开始后可投票').waitFor()
   expect(await a11yViolations(member)).toEqual([])
   await saveScreenshot(member, 'reviews-mine-dark')
@@ -97,7 +98,7 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   await saveScreenshot(member, 'reviews-letter-dark')
 
   // The secretary opens the review on the phone.
-  await go(secretaryPhone, '/reviews/branch')
+  await navigateInApp(secretaryPhone, '/reviews/branch')
   expect(await a11yViolations(secretaryPhone)).toEqual([])
   await saveScreenshot(secretaryPhone, 'reviews-branch')
   // On a slow connection, the switch updates before the response arrives. The next step must wait for the response.
@@ -153,8 +154,9 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   // Check the branch pages in large-text mode at 320 px.
   await recorderPhone.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
   await recorderPhone.setViewportSize({ width: 320, height: 780 })
+  await go(recorderPhone, '/reviews')
   for (const path of ['/reviews', '/reviews/branch', '/reviews/branch/talks', '/reviews/rectifications', '/reviews/promises']) {
-    await go(recorderPhone, path)
+    await navigateInApp(recorderPhone, path)
     expect(await a11yViolations(recorderPhone), path).toEqual([])
     expect(await horizontalOverflow(recorderPhone), path).toBeLessThanOrEqual(0)
     await saveScreenshot(recorderPhone, `reviews-elder${path.replaceAll('/', '-')}`)
@@ -177,6 +179,7 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   await saveScreenshot(desk, 'reviews-console-tallies')
   await desk.keyboard.press('Enter')
   await desk.getByText('2 · 4 · 0 · 0').waitFor()
+  await desk.context().close()
   const office = await site.openAs(secretary, '/console', { size: 'console' })
   await goToConsolePage(office, '民主评议')
   await office.getByText('白云芬的纸质票尚未录入').waitFor()
@@ -235,6 +238,6 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   await saveScreenshot(office, 'reviews-print-list')
 
   // The member sees who opened his documents and why.
-  await go(member, '/me/looked-at')
+  await navigateInApp(member, '/me/looked-at')
   await member.getByText('填写评定意见').first().waitFor()
 })

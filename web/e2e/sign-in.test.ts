@@ -1,4 +1,4 @@
-/** The sign-in page of all three apps: SMS code, demo users, guided tours and error messages. */
+/** The sign-in page of all three apps, and the guided tours. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { callApi } from './phone.ts'
 import { a11yViolations, checkPage, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
@@ -44,34 +44,4 @@ test.each([
   await page.getByRole('heading', { level: 1 }).waitFor()
   expect(await fetchUserName()).toBe(second)
   await checkPage(page, `tour-${title}`)
-})
-
-test('an invalid phone number shows a validation error', async () => {
-  const page = await site.open('/sign-in')
-  await page.getByLabel('手机号').fill('123')
-  await page.getByRole('button', { name: '获取验证码' }).click()
-  expect(await page.getByRole('alert').textContent()).toContain('11 位手机号')
-})
-
-// Regression: the password error stayed visible after the user requested a code.
-test('a user who forgot the password can switch to a code, which clears the error', async () => {
-  const page = await site.open('/sign-in')
-  await page.getByLabel('手机号').fill('19900000001')
-  await page.getByRole('button', { name: '密码登录' }).click()
-  await page.getByText('忘记密码').waitFor()
-  await page.getByLabel('密码', { exact: true }).fill('does not fit')
-  await page.getByRole('button', { name: '登录', exact: true }).click()
-  await page.getByRole('alert').waitFor()
-  await page.getByRole('button', { name: '验证码登录' }).click()
-  await page.getByRole('button', { name: '获取验证码' }).click()
-  await page.getByText('已自动填入').waitFor()
-  expect(await page.getByRole('alert').count()).toBe(0)
-})
-
-test('requesting a code offline shows a connection error', async () => {
-  const page = await site.open('/sign-in')
-  await page.getByLabel('手机号').fill('19900000001')
-  await page.context().setOffline(true)
-  await page.getByRole('button', { name: '获取验证码' }).click()
-  expect(await page.getByRole('alert').textContent()).toContain('无法连接平台')
 })

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { BrowserContext } from 'playwright-core'
 import type { ReturnsOf } from '#contract/operation'
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
+import type { Person } from '../../server/test/harness/person.ts'
 
 /**
  * Signs a new device in as a demo user through the API, which saves rendering the sign-in page.
@@ -26,4 +27,17 @@ export async function signInDevice(context: BrowserContext, url: string, person:
   await send(signIn, { phone, code: demoCode, deviceId, deviceName: 'Linux · Chrome' })
   await context.addInitScript((id) => void (location.protocol === 'http:' && (localStorage['yigongli.device'] ??= id)), deviceId)
   return deviceId
+}
+
+/** Gives a device the session and post of an API client. */
+export async function shareSession(context: BrowserContext, url: string, person: Person): Promise<void> {
+  const { cookie = '', 'x-device-id': device = '' } = person.headers
+  const [name = '', value = ''] = cookie.split('=')
+  await context.addCookies([{ name, value, url }])
+  await context.addInitScript(
+    (known) => {
+      for (const [key, id] of Object.entries(known)) localStorage[key] ??= id
+    },
+    { 'yigongli.device': device, 'yigongli.post': person.postId, 'yigongli.account': person.accountId },
+  )
 }

@@ -13,7 +13,7 @@ import { readObjectStore } from './phone.ts'
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ offline: true })
+  site = await createTestSite()
 })
 afterAll(() => site.close())
 
@@ -77,7 +77,7 @@ test('an offline photo report is solved after a wrong assignment and an incomple
     const push = request.push.bind(request)
     request.push = (chunk: Buffer | null) => (chunk && body.push(chunk), push(chunk))
   })
-  const phone = await site.open('/')
+  const phone = await site.open('/', { offline: true })
   await setOnline(phone, false)
   await phone.getByRole('link', { name: '随手拍', exact: true }).first().click()
   const original = await createPhoto(6)
@@ -123,7 +123,7 @@ test('an offline photo report is solved after a wrong assignment and an incomple
   await wrongUnit.getByText('操作成功：退回改派').waitFor()
   await wrongUnit.context().close()
 
-  const worker = await site.openAs('罗有才', '/')
+  const worker = await site.openAs('罗有才', '/', { offline: true })
   await worker.locator('.todo-line', { hasText: '随手拍' }).waitFor()
   await expect
     .poll(async () => (await readObjectStore(worker, 'shelf').catch(() => [])).some(({ key }) => key.includes('listReports')))
@@ -198,7 +198,7 @@ test('an offline photo report is solved after a wrong assignment and an incomple
 })
 
 test('a first offline report without GPS data is queued by village name, and an offline worker postpones it', async () => {
-  const phone = await site.open('/nearby')
+  const phone = await site.open('/nearby', { offline: true })
   await phone.getByRole('link', { name: '随手拍', exact: true }).waitFor()
   await setOnline(phone, false)
   await phone.goto(site.url)
@@ -225,7 +225,7 @@ test('a first offline report without GPS data is queued by village name, and an 
   await press(centre, '派单')
   await centre.getByText('操作成功：派单').waitFor()
 
-  const worker = await site.openAs('罗有才', '/reports')
+  const worker = await site.openAs('罗有才', '/reports', { offline: true })
   await worker.getByRole('link', { name: /井盖/ }).click()
   await press(worker, '延期办理')
   await setOnline(worker, false)
@@ -241,7 +241,7 @@ test('a first offline report without GPS data is queued by village name, and an 
 })
 
 test("a signed-in user's report is hidden from the next user of the phone", async () => {
-  const phone = await site.openAs('自美芳', '/')
+  const phone = await site.openAs('自美芳', '/', { offline: true })
   await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '随手拍' }).click()
   await phone.getByLabel('问题描述').fill('社区书记收了我家两千块钱')
   await phone.getByText('直接提交至纪委监委').waitFor()

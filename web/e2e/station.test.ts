@@ -11,7 +11,7 @@ import { type TestSite, checkPage, createTestSite, goToConsolePage } from './tes
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ offline: true })
+  site = await createTestSite()
 })
 afterAll(() => site.close())
 
@@ -129,7 +129,7 @@ test('one birth application passes two departments, yields a verifiable certific
 })
 
 test('an offline counter accepts an allowance by mandate and an instant certificate', { timeout: 800_000 }, async () => {
-  const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console' })
+  const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console', offline: true })
   consolePages.set('盘秀英', counter)
   await counter.getByText(/^备用编号 \d+ 个/).waitFor()
   const receipt = counter.getByRole('region', { name: '收件回执' })

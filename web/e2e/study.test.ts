@@ -15,7 +15,7 @@ let site: TestSite
 let proxy: FaultProxy
 
 beforeAll(async () => {
-  site = await createTestSite({ offline: true })
+  site = await createTestSite()
   // The demo's reviewers are part of its history.
   const identity = modules.filter(({ name }) => name === 'identity')
   await seedDemoHistory(site.databaseUrl, site.app, identity, () => {})
@@ -68,7 +68,7 @@ async function approveFirst(): Promise<void> {
   await fillForm(form, { 审校意见: ['通过（导向、事实、保密、隐私、文字均无问题）'] })
   await form.getByRole('button', { name: step, exact: true }).click()
   await page.getByText(`操作成功：${step}`).waitFor()
-  await page.close()
+  await page.context().close()
 }
 
 async function approveByApi(reviewer: string, packId: string, step: string, seen: number): Promise<void> {
@@ -92,7 +92,7 @@ test('an interrupted pack download resumes, the pack works offline, and the ledg
   // The township has two administrators, so the county takes the later reviews.
   await approveByApi('曹瑞芳', packId, 'second', 2)
   await approveByApi('杨志强', packId, 'final', 3)
-  const page = await site.open('/')
+  const page = await site.open('/', { offline: true })
   await page.goto(`${proxy.url}/study`)
   await chooseDemoUser(page, '盘文亮')
   const ranges: (string | undefined)[] = []

@@ -10,7 +10,7 @@ import { type TestSite, saveScreenshot, checkPage, chooseDemoUser, createTestSit
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ offline: true })
+  site = await createTestSite()
 })
 afterAll(() => site.close())
 
@@ -29,7 +29,7 @@ async function openTask(who: string, act: (page: Page) => Promise<void>): Promis
 }
 
 test('an offline subsidy application passes through six people and is paid', { timeout: 600_000 }, async () => {
-  const phone = await site.openAs('李阿香', '/')
+  const phone = await site.openAs('李阿香', '/', { offline: true })
   await phone.getByRole('navigation', { name: '主导航' }).getByRole('link', { name: '服务' }).click()
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()
   await checkPage(phone, 'services-guide')
@@ -126,7 +126,7 @@ test(
   { timeout: 300_000 },
   async () => {
     const centre = agencyId('532530102000')
-    const kiosk = await site.open('/agencies', { size: 'console' })
+    const kiosk = await site.open('/agencies', { size: 'console', offline: true })
     await kiosk.clock.install()
     await kiosk.evaluate(() => navigator.serviceWorker.ready.then(() => localStorage.clear()))
     await kiosk.goto(`${site.url}/kiosk/${centre}`)
@@ -202,7 +202,7 @@ test(
     await desk.keyboard.press('n')
     await desk.getByRole('region', { name: '当前叫号' }).getByText('2号', { exact: true }).waitFor()
     await checkPage(desk, 'station-queue')
-    const television = await site.open(`/screen/stations/${centre}`, { size: 'screen' })
+    const television = await site.open(`/screen/stations/${centre}`, { size: 'screen', offline: true })
     await television.getByText('2号 请到1号窗口').waitFor()
     await checkPage(television, 'station-screen')
     await television.context().setOffline(true)

@@ -3,144 +3,47 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
-import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
-import { demoId } from '#modules/directory/organisations'
-import { clockAhead, dateAhead, type App } from '#platform'
-import { openWitness } from '#witness'
 import { servePages } from '../../server/staticPages.ts'
-import { openYigongli } from '../../server/open.ts'
-import { runStatement } from '../../server/test/harness/database.ts'
-import { copyDemo } from '../../server/test/harness/demoCopy.ts'
-import { runJobToEnd } from '../../server/test/harness/passTime.ts'
-import { reportProgress } from '../../server/test/harness/watchdog.ts'
+import { type DemoApp, type DemoAppOptions, openDemoApp } from '../../server/test/harness/demoApp.ts'
 import { runAxe } from './axe.ts'
-import { type BrowserAge, launchBrowser } from './browser.ts'
-import { deferServiceWorker } from './deferServiceWorker.ts'
+import type { BrowserAge } from './browser.ts'
+import { connectDevices, type Devices, type DisplayOptions } from './devices.ts'
 import { signInDevice } from './signInDevice.ts'
 
 export { signInDevice }
+export { type DisplayOptions, syncClock, waitForBusyButtons } from './devices.ts'
 
 /** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
 const screenshotDir = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
 
-const viewports = {
-  phone: { width: 360, height: 780 },
-  console: { width: 1440, height: 900 },
-  screen: { width: 1920, height: 1080 },
-} as const
-
-export interface DisplayOptions {
-  size?: keyof typeof viewports
-  theme?: 'light' | 'dark'
-}
-
-export interface TestSite {
-  url: string
-  /** Connection URL for the database owner. */
-  databaseUrl: string
-  app: App
-  browser: Browser
-  /** Opens a page in a new browser context, which acts as a separate device. */
-  open(path: string, display?: DisplayOptions, before?: (device: BrowserContext) => Promise<unknown>): Promise<Page>
+export interface TestSite extends Devices, DemoApp {
   /** Opens a page and signs in as the demo user with this name. */
   openAs(name: string, path: string, display?: DisplayOptions): Promise<Page>
-  /** Closes every open page. Call it in `afterEach` where tests share none, because an open page keeps polling. */
-  closePages(): Promise<unknown>
-  close(): Promise<void>
 }
 
-interface TestSiteOptions {
+interface TestSiteOptions extends DemoAppOptions {
   /** Which Chromium version to use. */
   age?: BrowserAge
-  /** Enables service workers so that the app works offline. */
+  /** The default of `DisplayOptions.offline`. */
   offline?: boolean
-  /**
-   * The test moves the clock by months and runs nightly jobs itself. Scheduled jobs are off, because they would catch up on every skipped
-   * minute.
-   */
-  ownClock?: boolean
-  /** Gives devices Chromium's fake camera and microphone. */
-  cameras?: boolean
-  /**
-   * Makes the county show reminders from the first day of a quarter. Without this, no duty is due on the phone's home page early in a
-   * quarter.
-   */
-  dutyDue?: boolean
-  /** Keeps the demo's pending steps, so that pages show its progress. */
-  isLoading?: boolean
 }
 
-/** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
-const earlyReminderSql = `
-  insert into provisions.provision (id, county, rule_id, from_day, params, source, by_name, content_hash)
-  values (gen_random_uuid(), '532530', 'DUTY-DUE-SOON', '2020-01-01', '{"MONTH": 10, "QUARTER": 91, "YEAR": 365}', '边境村早安排', '杨志强', '');
-  update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
-
 /** Starts the app with demo data and a running worker. Call it in `beforeAll`, and call `close` in `afterAll`. */
-export async function createTestSite({
-  age = 'today',
-  offline = false,
-  ownClock = false,
-  cameras = false,
-  dutyDue = false,
-  isLoading = false,
-}: TestSiteOptions = {}): Promise<TestSite> {
-  const demo = await copyDemo()
-  if (!isLoading) await runStatement(demo.url, 'delete from identity.demo_history where not is_done')
-  if (dutyDue) await runStatement(demo.url, earlyReminderSql)
-  const witness = await openWitness({ folder: join(demo.config.dataDir, 'witness'), host: '127.0.0.1', port: 0 })
-  const app = await openYigongli(demo.config, demo.url, () => witness)
-  if (dutyDue) await runJobToEnd(app, 'duties.turnTheDay')
-  await servePages(app.http, inject('demo').dist)
-  await app.startWorker(!ownClock)
-  const url = await app.http.listen({ port: 0, host: '127.0.0.1' })
-  const browser = await launchBrowser(cameras ? ['--use-fake-device-for-media-stream=fps=5', '--use-fake-ui-for-media-stream'] : [], age)
-  const contexts: BrowserContext[] = []
-  const cspViolations = new Set<string>()
-  const open: TestSite['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {
-    const context = await browser.newContext({
-      viewport: viewports[size],
-      colorScheme: theme,
-      locale: 'zh-CN',
-      timezoneId: 'Asia/Shanghai',
-      reducedMotion: 'reduce',
-      serviceWorkers: offline ? 'allow' : 'block',
-    })
-    contexts.push(context)
-    // Use a long timeout, because pages load slowly on a shared machine. `WAIT=5000` makes a failing test end sooner.
-    context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
-    await reportCspViolations(context, (what) => cspViolations.add(what))
-    if (offline) await deferServiceWorker(context)
-    await syncClock(context)
-    await waitForBusyButtons(context)
-    await before?.(context)
-    const page = await context.newPage()
-    page.on('framenavigated', reportProgress)
-    await page.goto(path.startsWith('http') ? path : `${url}${path}`)
-    return page
-  }
+export async function createTestSite(options: TestSiteOptions = {}): Promise<TestSite> {
+  const demo = await openDemoApp(options)
+  await servePages(demo.app.http, inject('dist'))
+  const devices = await connectDevices(demo.app.http, options)
   return {
-    url,
-    databaseUrl: demo.url,
-    app,
-    browser,
-    open,
+    ...demo,
+    ...devices,
     async openAs(person, path, display) {
-      const page = await open(path, display, (context) => signInDevice(context, url, person))
+      const page = await devices.open(path, display, (context) => signInDevice(context, devices.url, person))
       await page.locator('.not-open-yet, .door').waitFor({ state: 'detached' })
       return page
     },
-    closePages: () => Promise.all(contexts.splice(0).map((context) => context.close())),
-    async close() {
-      await Promise.all(contexts.map((context) => context.close()))
-      await browser.close()
-      await app.close()
-      await witness.close()
-      await demo.close()
-      if (cspViolations.size > 0)
-        throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
-    },
+    close: () => devices.close().finally(demo.close),
   }
 }
 
@@ -151,32 +54,18 @@ export async function chooseDemoUser(page: Page, name: string): Promise<void> {
   await page.locator('.sign-in').waitFor({ state: 'detached' })
 }
 
-/** Reports Content Security Policy violations, such as `eval`, which the browser otherwise blocks silently. */
-async function reportCspViolations(context: BrowserContext, onViolation: (what: string) => void): Promise<void> {
-  await context.exposeFunction('tellRefused', onViolation)
-  await context.addInitScript(() => {
-    document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sourceFile }) => {
-      const { tellRefused: say } = globalThis as unknown as { tellRefused: (what: string) => void }
-      say([violatedDirective, blockedURI, sourceFile].join(' '))
-    })
-  })
-}
-
-/** Makes Playwright wait for loading buttons, which ignore clicks, by disabling their pointer events. */
-export const waitForBusyButtons = (context: BrowserContext) =>
-  context.addInitScript(() => {
-    const sheet = new CSSStyleSheet()
-    sheet.replaceSync('.ant-btn-loading { pointer-events: none }')
-    document.adoptedStyleSheets = [sheet]
-  })
-
-/** Makes pages opened from now on use the server's simulated time. */
-export async function syncClock(context: BrowserContext): Promise<void> {
-  if (clockAhead() !== 0) await context.addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead()})`)
-}
-
 /** Waits until the page shows no loading state. */
 export const waitForLoaded = (page: Page) => expect.poll(() => page.locator('[data-state=loading]').count()).toBe(0)
+
+/** Opens a path of the current app without a reload, like a link. Responses of the last five seconds are reused, as for a user. */
+export async function navigateInApp(page: Page, path: string): Promise<void> {
+  await page.evaluate(async (to) => {
+    history.pushState(null, '', to)
+    for (let frame = 0; frame < 3; frame += 1) await new Promise((resolve) => void requestAnimationFrame(resolve))
+  }, path)
+  await page.locator('main:visible').first().waitFor()
+  await waitForLoaded(page)
+}
 
 /**
  * Saves a screenshot for manual review if PICTURES=1. Screenshots from the old browser get the prefix `old-`.

@@ -15,7 +15,7 @@ const day = addDays(dayOf(new Date()), 1)
 const setTime = (time: string) => setClock(new Date(`${day}T${time}:00+08:00`))
 
 beforeAll(async () => {
-  site = await createTestSite({ offline: true, ownClock: true })
+  site = await createTestSite()
   setTime('08:30')
 })
 afterEach(() => site.closePages())
@@ -46,7 +46,7 @@ test('a course with a film, a PDF and a quiz is finished offline, and reaches th
   const title = '三会一课怎么开'
   const packId = demoId('pack', title)
   const [pack] = await query(sql<{ parts: Part[] }>`select parts from study.pack where id = ${packId}`)
-  const page = await site.openAs('盘文亮', '/study')
+  const page = await site.openAs('盘文亮', '/study', { offline: true })
   await checkPage(page, 'mobile-study-home')
   await follow(page, title)
   await press(page, /^下载（/)
@@ -152,7 +152,7 @@ async function prepareClass(page: Page): Promise<void> {
 }
 
 async function checkInAndTakeExam(code: string): Promise<void> {
-  const phone = await site.openAs('盘文亮', '/training')
+  const phone = await site.openAs('盘文亮', '/training', { offline: true })
   await follow(phone, className)
   await phone.getByRole('link', { name: '签到' }).waitFor()
   await checkPage(phone, 'mobile-class')
@@ -223,7 +223,7 @@ test('a kiosk follows its guide, shows every exhibit without a network, and retu
   const hallId = visitor.url().split('/').at(-1)
   const hall = (await (await visitor.request.get(`${site.url}/api/halls/${hallId}`)).json()) as Hall
 
-  const kiosk = await site.open(`/exhibition/kiosk/${hallId}`, { size: 'screen' }, (context) => context.clock.install())
+  const kiosk = await site.open(`/exhibition/kiosk/${hallId}`, { size: 'screen', offline: true }, (context) => context.clock.install())
   const code = (await kiosk.getByText('导览码').innerText()).slice(-6)
   await checkPage(kiosk, 'kiosk-start')
   const guide = await site.openAs('周丽萍', '/guided-tour')

@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { dayOf } from '../shared/dates.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 import { callApi } from './phone.ts'
 
 let site: TestSite
@@ -167,22 +167,4 @@ test('a merge at a township asks for both organisations and never defaults to th
   expect(await preview.textContent()).not.toContain('金水河镇党委')
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'use-merging')
-})
-
-test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by their initials', { timeout: 480_000 }, async () => {
-  const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
-  await desk.locator('.selected-head h1').waitFor()
-  const find = async (query: string, found: string | RegExp) => {
-    await desk.keyboard.press('Control+k')
-    await desk.keyboard.type(query)
-    await desk.locator('.find-goals [role=option]', { hasText: found }).first().click()
-    await waitForLoaded(desk)
-  }
-  await find('panwenliang', '盘文亮')
-  await desk.locator('.member-name', { hasText: '盘文亮' }).waitFor()
-  // Skip the page 三会一课与主题党日, which matches too.
-  await find('主题党日', /(?<!三会一课与)主题党日/)
-  await desk.locator('.gathering-head').waitFor()
-  await find('tzwj', '党组织设置与调整')
-  await expect.poll(() => desk.locator('.tabs a[aria-current]').textContent()).toBe('党组织设置与调整')
 })

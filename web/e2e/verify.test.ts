@@ -34,7 +34,7 @@ beforeAll(async () => {
     return reply.header('cache-control', 'no-cache').type('application/cbor').send(Buffer.from(trust))
   })
   // Any unexpected request gets a 404, which the tests would notice.
-  await servePages(app, inject('demo').dist)
+  await servePages(app, inject('dist'))
   url = await app.listen({ port: 0, host: '127.0.0.1' })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-film-'))
   const film = join(folder, 'film.mjpeg')

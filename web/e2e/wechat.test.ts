@@ -22,7 +22,7 @@ let members: Person[]
 
 beforeAll(async () => {
   ;[testApp, browser, wechat, pay] = await Promise.all([createTestApp(), launchBrowser(), startMockWechat(), startMockWechatPay()])
-  await servePages(testApp.app.http, inject('demo').dist)
+  await servePages(testApp.app.http, inject('dist'))
   await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
   url = testApp.app.services.origin()
   const branch = testApp.node('甲村党支部')

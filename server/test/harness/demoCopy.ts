@@ -18,9 +18,9 @@ declare module 'vitest' {
     demo: {
       /** The data folder of the templates, with their keys and stored files. */
       dataDir: string
-      /** Folder of the built pages. */
-      dist: string
     }
+    /** Folder of the built pages. */
+    dist: string
   }
 }
 

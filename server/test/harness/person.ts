@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { type BodyIn, type Operation, type ParamsOf, placeOf, type QueryIn, type ReturnsOf } from '#contract/operation'
 import type { Role } from '#contract/roles'
-import { type App, type Node, sessionCookie, transact } from '#platform'
+import { type App, type Node, sessionCookie, sql, transact } from '#platform'
 import { assertPublishedResponse } from '../compatibility/published.ts'
 
 /** An error response (RFC 9457). */
@@ -161,5 +161,18 @@ export async function signInAs(
     await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from: '2020-01-01', until: null, grantedBy: null })
     const token = await identity.openSession(ctx, accountId, deviceId, '测试设备')
     return new Person(app.http, { accountId, postId, memberId: memberId ?? null, token, deviceId })
+  })
+}
+
+/** Opens a session for the demo account that has this name and holds this role today. */
+export function signInByName({ http, jobsPool, services }: App, name: string, role: Role): Promise<Person> {
+  return transact(jobsPool, async (ctx) => {
+    const holder = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
+      select a.id as "accountId", p.id as "postId", a.subject_id as "memberId" from platform.account a join platform.post p on p.account_id = a.id
+      where a.name = ${name} and p.role = ${role} and p.from_day <= platform.today() and coalesce(p.until_day, 'infinity') >= platform.today()
+      order by p.id limit 1`)
+    const deviceId = randomUUID()
+    const token = await services.identity.openSession(ctx, holder.accountId, deviceId, '测试设备')
+    return new Person(http, { ...holder, token, deviceId })
   })
 }

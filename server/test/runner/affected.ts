@@ -18,6 +18,7 @@ const crossCuttingTests = /^server\/(?!modules\/|platform\/|video\/)/
 const maxFeaturesPerLabel = 2
 
 const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
+const usesPages = (path: string): boolean => isStory(path) || path.endsWith('.test.tsx')
 
 /** `<group>/<name>` for a file of a module, its contract or its pages. */
 const featureOf = (path: string): string | undefined =>
@@ -55,12 +56,12 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
   const importedBy = (file: string): string[] => (bySource.get(file) ?? []).flatMap(({ to }) => to ?? [])
   const labels = readLabels(root)
 
-  /** A test uses the features whose code it or its drivers import, and a story also those whose labels it quotes. */
+  /** A test uses the features whose code it or its drivers import, and a test of pages also those whose labels it quotes. */
   const tests = files.filter(isTest).map((path) => {
     const used = reach([path], (file) =>
       file === path || /^(server\/test\/(drivers|fixtures)|web\/e2e)\//.test(file) ? importedBy(file) : [],
     )
-    const quoted = used.filter(isStory).flatMap((file) => chinesePhrases(join(root, file)).flatMap((label) => labels.get(label) ?? []))
+    const quoted = used.filter(usesPages).flatMap((file) => chinesePhrases(join(root, file)).flatMap((label) => labels.get(label) ?? []))
     return { path, features: [...used.flatMap((file) => featureOf(file) ?? []), ...quoted] }
   })
 
@@ -90,7 +91,7 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     const hasServerChange = code.some((path) => /^(server\/(?!test\/)|bin\/)/.test(path))
     const isAffected = ({ path, features }: (typeof tests)[number]): boolean => {
       if (reached.includes(path) || features.some((feature) => modules.has(feature))) return true
-      if (!isStory(path)) return hasServerChange && crossCuttingTests.test(path)
+      if (!usesPages(path)) return hasServerChange && crossCuttingTests.test(path)
       // This story opens every page of the console without naming any.
       if (path.includes('/navigation.') && (modules.size > 0 || code.some((file) => file.startsWith('web/console/')))) return true
       return needsEveryStory || features.some((feature) => pages.has(feature))

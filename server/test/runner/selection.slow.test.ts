@@ -23,6 +23,7 @@ test.each([
   ['web/console/directory/holidays/ScheduleForm.tsx', ['e2e/holidays', 'e2e/navigation'], ['holidays/holidays', 'e2e/media']],
   ['web/console/command/incidents/InstructionsPage.tsx', ['e2e/command'], ['e2e/holidays']],
   ['web/shared/education/training/i18n/classes.zh.json', ['e2e/training'], ['e2e/holidays']],
+  ['web/mobile/party-life/floating/manifest.ts', ['e2e/floating-member', 'Mobile.test.tsx'], ['dues/dues']],
   ['web/shared/client.ts', ['e2e/media', 'e2e/holidays'], ['dues/dues']],
   [
     'server/modules/membership/dues/orders.ts',

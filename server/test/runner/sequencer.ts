@@ -1,6 +1,7 @@
 /** Orders test files so that a run that reaches its deadline has missed only the least urgent browser stories. */
 import { hash } from 'node:crypto'
-import { statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 export interface Priorities {
@@ -19,7 +20,13 @@ declare module 'vitest' {
 export const isStory = (path: string): boolean => /(^|\/)web\/e2e\//.test(path)
 
 /** Files of one project stay together, because a worker restarts when the project changes. */
-const projectOrder = ['browser-smoke', 'slow', 'server', 'smoke', 'office', 'pure', 'province', 'browser']
+const projectOrder = ['browser-smoke', 'slow', 'server', 'component', 'smoke', 'office', 'pure', 'province', 'browser']
+
+/** Bytes of a test file. A long story keeps its steps in a subfolder, so those count too. */
+function sizeOf(path: string): number {
+  const steps = isStory(path) ? [...readFileSync(path, 'utf8').matchAll(/from '(\.\/[\w-]+\/[\w-]+\.ts)'/g)] : []
+  return [path, ...steps.map(([, step = '']) => join(path, '..', step))].reduce((sum, file) => sum + statSync(file).size, 0)
+}
 
 /** Sorts API tests first, then affected stories, then the others. Without priorities, larger files of a project start first. */
 export function sortTestFiles<File extends { moduleId: string; project: { name: string } }>(
@@ -28,7 +35,7 @@ export function sortTestFiles<File extends { moduleId: string; project: { name: 
 ): File[] {
   const keyOf = ({ moduleId, project }: File): [group: number, project: number, place: number] => {
     const rank = projectOrder.indexOf(project.name)
-    if (priorities === undefined || !isStory(moduleId)) return [0, rank, -statSync(moduleId).size]
+    if (priorities === undefined || !isStory(moduleId)) return [0, rank, -sizeOf(moduleId)]
     const place = hash('sha256', `${priorities.seed} ${moduleId.split('/').at(-1)}`, 'buffer').readUInt32BE()
     return [priorities.affected.includes(moduleId) ? 1 : 2, rank, place]
   }

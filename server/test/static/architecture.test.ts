@@ -74,7 +74,7 @@ function isEntryPoint(path: string, component: string): boolean {
 }
 
 const formatViolation = ({ from, line, specifier }: Import, reason: string) => `${from}:${line} imports ${specifier}: ${reason}`
-const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('web/e2e/') || path.startsWith('server/test/')
+const isTest = (path: string) => /\.test\.tsx?$/.test(path) || /^(web\/(e2e|test)|server\/test)\//.test(path)
 
 /** Returns the rule that this import breaks, or undefined. */
 function findViolation(i: Import): string | undefined {
@@ -128,7 +128,8 @@ function findDirectionViolation(i: Import, from: string, to: string): string | u
   }
   if (from === 'web') {
     if (i.to === definitions && !isTest(i.from)) return 'web must get procedure definitions from the API, not bundle them'
-    const allowed = ['contract', 'rules', 'procedures', 'pass'].includes(to) || (to !== 'bench' && i.from.startsWith('web/e2e/'))
+    const allowed =
+      ['contract', 'rules', 'procedures', 'pass'].includes(to) || (to !== 'bench' && /^web\/(e2e|test)\/|\.test\.tsx$/.test(i.from))
     return allowed ? undefined : 'web may import only contract, rules, procedures, pass and web'
   }
   if (!from.startsWith('#')) return undefined

@@ -7,7 +7,7 @@ import { filesBelow, importsOf } from './importGraph.ts'
 
 const projectRoot = fileURLToPath(new URL('../../..', import.meta.url))
 const read = (path: string) => readFileSync(join(projectRoot, path), 'utf8')
-const files = filesBelow(projectRoot, 'web').filter((path) => !/\/e2e\/|\.test\./.test(path))
+const files = filesBelow(projectRoot, 'web').filter((path) => !/\/(e2e|test)\/|\.test\./.test(path))
 const imports = Map.groupBy(importsOf(projectRoot, files), ({ from, kind }) => `${kind} ${from}`)
 const targets = (kind: 'static' | 'dynamic', file: string) => imports.get(`${kind} ${file}`)?.flatMap(({ to }) => to ?? []) ?? []
 /** The whole keys in each file, and the prefixes of keys that are completed at run time. */

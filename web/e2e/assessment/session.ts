@@ -25,7 +25,7 @@ const waitForRemoteVideo = (page: Page) =>
     .toBeGreaterThan(0)
 
 /**
- * Takes a session from WAITING to SETTLED. The browser needs fake cameras. The session must be today and must be the chair's next one.
+ * Takes a session from WAITING to SETTLED. The session must be today and must be the chair's next one.
  * @param meanwhile runs while all participants are in the video room
  */
 export async function runLiveSession(

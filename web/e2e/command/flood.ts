@@ -49,7 +49,7 @@ async function registerWarningSystem(site: TestSite): Promise<string> {
 
 /** The water bureau acknowledges on a phone, then reports from a place without a signal. */
 async function respondOffline(site: TestSite): Promise<Page> {
-  const phone = await site.openAs((await whoIsOnDuty(site, agencyId(county, 'WATER'))).officer, '/')
+  const phone = await site.openAs((await whoIsOnDuty(site, agencyId(county, 'WATER'))).officer, '/', { offline: true })
   await phone
     .getByRole('article')
     .filter({ hasText: `待签收：${title}` })

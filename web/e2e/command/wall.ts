@@ -44,7 +44,7 @@ export async function steerWall(site: TestSite): Promise<void> {
   await steered.waitFor()
   await checkPage(desk, 'walls-console')
   await checkPage(wall, 'wall-steered')
-  await desk.close()
+  await desk.context().close()
 
   // A half-open connection: the server's events vanish, and no error is reported.
   const stale = wall.locator('.board-stale')

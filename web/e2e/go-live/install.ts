@@ -41,7 +41,7 @@ export async function install(smsUrl: string) {
     DATABASE_URL: databaseUrl(inject('adminUrl'), name),
     DATA_DIR: dataDir,
     MEMORY_DIR: dataDir,
-    WEB_DIST: inject('demo').dist,
+    WEB_DIST: inject('dist'),
     SMS_URL: smsUrl,
     PORT: '0',
     LOG_LEVEL: 'error',

@@ -1,5 +1,4 @@
 /** Fixture for scenarios that span years. It signs users in, advances the clock, counts taps and keystrokes per task, and saves PDFs. */
-import { randomUUID } from 'node:crypto'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,11 +6,12 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import type { Role } from '#contract/roles'
 import { demoId, findNode } from '#modules/directory/organisations'
-import { catchUp, type Context, type Node, setClock, sql, transact } from '#platform'
+import { catchUp, type Context, type Node, setClock, transact } from '#platform'
 import { dayOf } from '#rules'
 import { runJobToEnd } from '../../../server/test/harness/passTime.ts'
 import { readPdf } from '../../../server/test/readers/pdf.ts'
-import { Person, type SignInOptions, signInAs } from '../../../server/test/harness/person.ts'
+import { type Person, type SignInOptions, signInAs, signInByName } from '../../../server/test/harness/person.ts'
+import { shareSession } from '../signInDevice.ts'
 import { type TestSite, type DisplayOptions, createTestSite } from '../testSite.ts'
 
 const pdfDir = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))
@@ -81,8 +81,7 @@ function startCountingInput(): void {
   addEventListener('input', note, listenerOptions)
 }
 
-export const createScenario = async ({ cameras = false } = {}): Promise<Scenario> =>
-  createScenarioForSite(await createTestSite({ ownClock: true, cameras }))
+export const createScenario = async (): Promise<Scenario> => createScenarioForSite(await createTestSite())
 
 export async function createScenarioForSite(site: TestSite): Promise<Scenario> {
   const { app } = site
@@ -102,28 +101,9 @@ export async function createScenarioForSite(site: TestSite): Promise<Scenario> {
     catchUp: () => catchUp(app.jobsPool, app.projections),
     signIn: (role, node, more) => signInAs(app, { role, node, ...more }),
     again: (person) => person.elsewhere(app),
-    named: (name, role) =>
-      inside(async (ctx) => {
-        const holder = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
-          select a.id as "accountId", p.id as "postId", a.subject_id as "memberId" from platform.account a join platform.post p on p.account_id = a.id
-          where a.name = ${name} and p.role = ${role} and p.from_day <= platform.today() and coalesce(p.until_day, 'infinity') >= platform.today()
-          order by p.id limit 1`)
-        const deviceId = randomUUID()
-        const token = await app.services.identity.openSession(ctx, holder.accountId, deviceId, '测试设备')
-        return new Person(app.http, { ...holder, token, deviceId })
-      }),
+    named: (name, role) => signInByName(app, name, role),
     async open(person, path, look) {
-      const { cookie = '', 'x-device-id': device = '' } = (await person.elsewhere(app)).headers
-      const [name = '', value = ''] = cookie.split('=')
-      const page = await site.open(path, look, async (context) => {
-        await context.addCookies([{ name, value, url: site.url }])
-        await context.addInitScript(
-          (known) => {
-            for (const [what, id] of Object.entries(known)) localStorage.setItem(what, localStorage.getItem(what) ?? id)
-          },
-          { 'yigongli.device': device, 'yigongli.post': person.postId, 'yigongli.account': person.accountId },
-        )
-      })
+      const page = await site.open(path, look, async (device) => shareSession(device, site.url, await person.elsewhere(app)))
       pages.push(page)
       return page
     },

@@ -130,7 +130,7 @@ async function watchOnPhone(phone: Page): Promise<string> {
   await expect.poll(() => phone.getByLabel('清晰度').inputValue(), slowly).toBe('audio')
   await phone.locator('.player video').evaluate((element: HTMLVideoElement) => Object.assign(element, { muted: true, loop: true }).play())
   await phone.locator('.player-caption', { hasText: '往高处跑' }).waitFor()
-  await phone.close()
+  await phone.context().close()
   return segment.url()
 }
 

@@ -58,5 +58,5 @@ export async function broadcastAndReplay(site: TestSite): Promise<void> {
   await phone.getByLabel('倍速').waitFor({ timeout: 300_000 })
   await expectPlaying(phone)
   await checkPage(phone, 'live-phone-replay')
-  await phone.close()
+  await phone.context().close()
 }

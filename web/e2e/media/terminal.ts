@@ -53,7 +53,7 @@ const playsOn = (tv: Page): Promise<unknown> =>
 export async function playOnTerminal(site: TestSite, { title }: { id: string; title: string }): Promise<void> {
   const proxy = await startFaultProxy(Number(new URL(site.url).port))
   try {
-    const tv = await site.open(`${proxy.url}/tv`, { size: 'screen' })
+    const tv = await site.open(`${proxy.url}/tv`, { size: 'screen', offline: true })
     const office = await site.openAs('周丽萍', `${consolePath}/terminals`, { size: 'console' })
     await pair(office, tv)
     const start = await schedule(office, title)

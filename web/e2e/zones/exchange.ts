@@ -41,7 +41,7 @@ async function waitForJobs(stage: Scenario): Promise<void> {
   }
   await expect.poll(busy, { timeout: 180_000 }).toEqual([])
   await stage.catchUp()
-  // This job normally runs every minute, but scheduled jobs are off when a test controls the clock.
+  // This job normally runs every minute, but scheduled jobs are off in browser tests.
   await runJobToEnd(stage.app, 'exchange.sendRosters')
 }
 

@@ -25,7 +25,7 @@ const read = (language: 'zh' | 'en', file: string) =>
   new Map(flatten(JSON.parse(readFileSync(join(web, file.replace(/\bzh\b/, language)), 'utf8')), namespaceOf(file)))
 
 const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\.tsx?$/.test(path) && !/^(dist|e2e|intranet.dist)\b|\.test\./.test(path))
+  .filter((path) => /\.tsx?$/.test(path) && !/^(dist|e2e|test|intranet.dist)\b|\.test\./.test(path))
   .map((path) => ({ path, text: readFileSync(join(web, path), 'utf8') }))
 
 const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|(?<![:'"`])\/\/.*$/gm, '')

@@ -13,9 +13,9 @@ import { type Node, transact } from '#platform'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
 import { Person, signInAs } from '../../server/test/harness/person.ts'
 import { submitTestReport } from '../../server/test/drivers/reporting.ts'
+import { shareSession } from './signInDevice.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
-const viewer = '王海燕'
 /** The meetings of the province, which the boards link to. */
 const provincePath = `/screen/o/${demoId('committee', '530000000000')}`
 
@@ -23,30 +23,20 @@ const provincePath = `/screen/o/${demoId('committee', '530000000000')}`
 vi.setConfig({ testTimeout: 240_000 })
 
 let site: TestSite
-let desk: Page | undefined
-const openPages: Page[] = []
+/** Signs in once, because sign-ins are rate-limited. */
+let viewer: Person
 beforeAll(async () => {
   site = await createTestSite()
+  viewer = await signInDepartment()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
-afterEach(async () => {
-  await desk?.context().setOffline(false)
-  for (const page of openPages.splice(0)) await page.close()
-})
 
-/** Opens the screen as the viewer. All tests share one browser context because sign-ins are rate-limited. */
-async function openScreen(theme: 'light' | 'dark' = 'dark', path = provincePath): Promise<Page> {
-  desk ??= await site.openAs(viewer, provincePath, { size: 'screen', theme: 'dark' })
-  await desk.evaluate((to) => {
-    localStorage.removeItem('yigongli.language')
-    if (to === 'light') localStorage.setItem('yigongli.theme', to)
-    else localStorage.removeItem('yigongli.theme')
-  }, theme)
-  const page = await desk.context().newPage()
-  await page.goto(`${site.url}${path}`)
-  openPages.push(page)
-  return page
-}
+const openScreen = (theme: 'light' | 'dark' = 'dark', path = provincePath): Promise<Page> =>
+  site.open(path, { size: 'screen', theme: 'dark' }, async (device) => {
+    await shareSession(device, site.url, viewer)
+    if (theme === 'light') await device.addInitScript(() => localStorage.setItem('yigongli.theme', 'light'))
+  })
 
 const heading = (page: Page) => page.locator('h1').textContent()
 const waitForHeading = (page: Page, name: string) => page.locator('h1', { hasText: name }).waitFor()
@@ -189,29 +179,10 @@ describe('drill-down', () => {
     expect(new URL(page.url()).pathname, 'Esc does not leave the top level').toMatch(/^\/screen/)
   })
 
-  test('every figure opens a panel with its definition, calculation, scope, source, freshness and rows', async () => {
+  test('the panel of a figure shows its chart in both themes', async () => {
     const page = await openScreen('light')
     await page.getByTestId('counter-duties').waitFor()
     await saveScreenshot(page, 'screen-province-light')
-    const figures = [
-      'counter-duties',
-      'counter-gatherings',
-      'counter-attendance',
-      'fact-branches',
-      'fact-members',
-      'fact-floating',
-      'fact-todayGatherings',
-      'fact-todaySignIns',
-    ]
-    for (const figure of figures) {
-      await page.getByTestId(figure).click()
-      const panel = page.locator(`[data-opening="${figure.split('-')[1]}"]`)
-      for (const term of ['指标说明', '计算方式', '统计范围', '数据来源', '更新时间'])
-        expect(await panel.locator('dt', { hasText: term }).count(), `${figure}: ${term}`).toBe(1)
-      await panel.locator('.rows').first().waitFor()
-      await page.keyboard.press('Escape')
-      await panel.waitFor({ state: 'detached' })
-    }
     await page.getByTestId('counter-duties').click()
     await page.locator('.chart svg').waitFor()
     await page.locator('.duties li').first().waitFor()
@@ -223,22 +194,6 @@ describe('drill-down', () => {
     await page.locator('.chart svg').waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-gatherings-open-dark')
-  })
-
-  test('organisations are sorted by area, never by value', async () => {
-    const page = await openScreen()
-    await page.getByTestId('fact-members').click()
-    await page.locator('.opening-rows tbody tr').nth(15).waitFor()
-    const names = await page.locator('.opening-rows tbody th').allTextContents()
-    expect(names.filter((name) => /昆明|曲靖|玉溪|昭通|红河|迪庆/.test(name)).map((name) => name.replace('中共', '').slice(0, 2))).toEqual([
-      '昆明',
-      '曲靖',
-      '玉溪',
-      '昭通',
-      '红河',
-      '迪庆',
-    ])
-    expect(await page.locator('th button, th[aria-sort]').count(), 'nothing sorts by value').toBe(0)
   })
 })
 
@@ -268,7 +223,6 @@ describe('治理与服务', () => {
 
   test('a county head sees the same figure on this page and on 工作台', async () => {
     const page = await site.openAs('段永平', '/screen/governance', { size: 'screen', theme: 'dark' })
-    openPages.push(page)
     const inProgress = await page.getByRole('button', { name: /^值班调度 在办/ }).textContent()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-county-head-dark')
@@ -373,14 +327,9 @@ describe('empty and error states', () => {
   })
 
   test('a township without branches shows an empty state', async () => {
-    const page = await openScreen()
-    // The first county of a prefecture has branches in the demo, the last one has none.
-    for (const below of [0, -1, -1]) {
-      const before = page.url()
-      await page.locator('[data-area^="5333"], .rows tbody a').nth(below).click()
-      await page.waitForURL((url) => url.href !== before)
-      await page.locator('.stage [data-way], [data-state="empty"]').first().waitFor()
-    }
+    // The small seed has no branches in 勐拉镇.
+    const page = await openScreen('dark', `/screen/o/${demoId('committee', '532530000000')}`)
+    await page.locator('[data-area]', { hasText: '勐拉' }).click()
     await page.locator('[data-state="empty"]').waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-empty-dark')
@@ -388,6 +337,8 @@ describe('empty and error states', () => {
 
   test('shows the loading and offline states, and recovers on reconnection', async () => {
     const page = await openScreen()
+    await page.clock.install()
+    await page.reload()
     await page.getByTestId('counter-duties').waitFor()
     let slow = true
     await page.route('**/overview*', async (route) => {
@@ -402,6 +353,8 @@ describe('empty and error states', () => {
     slow = false
 
     await page.context().setOffline(true)
+    // The page notices at its next poll.
+    await page.clock.fastForward(15_000)
     await page.locator('.head-fresh.late', { hasText: '连接中断' }).waitFor({ timeout: 30_000 })
     await saveScreenshot(page, 'screen-stale-dark')
     await page.getByRole('button', { name: '上个月' }).click()

@@ -1,0 +1,99 @@
+/** Variations of the console's stories that need no layout, colours or offline storage. */
+import { fireEvent, screen, within } from '@testing-library/dom'
+import { describe, expect, test } from 'vitest'
+import * as cases from '#contract/core/cases'
+import { demoId } from '#modules/directory/organisations'
+import { addDays, dayOf } from '#rules'
+import texts from '../shared/i18n/zh/console.json'
+import { press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
+import { Console } from './Console.tsx'
+import { features } from './features.ts'
+import { registerFeatures } from './ui/navigation.ts'
+
+registerFeatures(features)
+const { render, refetch, signInApi } = setUpPages(<Console />, { console: texts })
+
+const findElement = async (selector: string, text: string | RegExp = '') => {
+  const find = () => [...document.querySelectorAll<HTMLElement>(selector)].find(({ textContent }) => textContent.match(text) !== null)
+  await expect.poll(find, { message: `${selector} ${text}` }).toBeDefined()
+  return find() ?? expect.unreachable()
+}
+
+describe('Ctrl-K', () => {
+  async function search(query: string) {
+    await findElement('.rail')
+    pressKey('k', { ctrlKey: true })
+    const input = await findElement('.find input')
+    fireEvent.change(input, { target: { value: query } })
+    return input
+  }
+
+  test('finds the five centres and four modules by name', async () => {
+    await render('/console', '王海燕')
+    for (const name of '大数据中心 调度指挥中心 制播运维中心 培训中心 展示体验中心 基层党建 干部管理 公务员管理 人才工作'.split(' ')) {
+      fireEvent.keyDown(await search(name), { key: 'Enter' })
+      const group = await findElement('.rail li', name)
+      await expect.poll(() => group.querySelectorAll('a[aria-current]').length, { message: name }).toBe(1)
+      await expect.poll(() => textsOf('.find')).toEqual([])
+    }
+  })
+
+  test('finds members by pinyin, gatherings by their title, and pages by their initials', async () => {
+    await render('/console', '周丽萍')
+    const open = async (query: string, found: string | RegExp) => {
+      await search(query)
+      fireEvent.click(await findElement('.find-goals [role=option]', found))
+      await expect.poll(() => textsOf('.find')).toEqual([])
+    }
+    await open('panwenliang', '盘文亮')
+    await findElement('.member-name', '盘文亮')
+    // Skip the page 三会一课与主题党日, which matches too.
+    await open('主题党日', /^(?!.*三会一课与).*主题党日/)
+    await findElement('.gathering-head')
+    await open('tzwj', '党组织设置与调整')
+    await expect.poll(() => textsOf('.tabs a[aria-current]')).toEqual(['党组织设置与调整'])
+  })
+})
+
+test('a user who is not an auditor has no audit page', async () => {
+  await render('/console/audit', '何明辉')
+  expect(await screen.findAllByText(/本岗位不查看业务数据/)).toHaveLength(1)
+})
+
+test('the posts page finds agencies as well as party organisations', async () => {
+  await render('/console/posts', '孙静')
+  const input = await screen.findByRole('combobox', { name: '党组织' })
+  fireEvent.change(input, { target: { value: '红河州残疾' } })
+  await findElement('.ant-select-item-option-active', '红河州残疾人联合会')
+  fireEvent.keyDown(input, { key: 'Enter', keyCode: 13, which: 13 })
+  await screen.findByText(/红河州残疾人联合会暂无在岗人员/)
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: '授予岗位' }).disabled).toBe(false)
+})
+
+describe('concurrent edits', () => {
+  const tomorrow = addDays(dayOf(new Date()), 1)
+
+  test('a case form reports a conflict when two users edit the same entry', async () => {
+    const recorder = await signInApi('白云芬', 'RECORDER')
+    const params = { organisationId: demoId('branch', '隔界村'), caseId: crypto.randomUUID() }
+    const owner = { memberId: recorder.memberId, name: '白云芬' }
+    const answers = { year: tomorrow.slice(0, 4), problem: '排班表贴出晚', measure: '每月25日前贴出', owner, dueOn: tomorrow }
+    await recorder.call(cases.openCase, { params, body: { procedure: 'rectification', version: 1, answers } })
+    await render(`/console/cases?view=all&case=${params.caseId}`, '李阿普')
+    const findProblem = async () =>
+      within(await screen.findByRole('form', { name: '修改' })).getAllByRole<HTMLInputElement>('textbox')[0] ?? expect.unreachable()
+    await press('修改')
+    fireEvent.change(await findProblem(), { target: { value: '排班表没有贴出' } })
+    const body = { step: 'change', answers: { ...answers, measure: '每周一贴出' }, seen: 1 }
+    await recorder.call(cases.takeStep, { params: { ...params, entryId: crypto.randomUUID() }, body })
+    await refetch()
+    await press('修改')
+    await findElement('[role=alert]', '已被他人修改')
+    await screen.findAllByText(/每周一贴出/)
+    expect((await findProblem()).value).toBe('排班表没有贴出')
+    await press('取消')
+    // A draft based on the old answers is not restored over the new ones.
+    await press('修改')
+    expect((await findProblem()).value).toBe('排班表贴出晚')
+  })
+})

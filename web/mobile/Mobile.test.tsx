@@ -1,0 +1,102 @@
+/** Variations of the phone's stories that need no layout, colours or offline storage. */
+import { fireEvent, screen, within } from '@testing-library/dom'
+import { describe, expect, test, vi } from 'vitest'
+import { navigate } from 'wouter/use-browser-location'
+import * as floating from '#contract/party-life/floating'
+import { demoId } from '#modules/directory/organisations'
+import { addDays, dayOf } from '#rules'
+import mobile from '../shared/i18n/zh/mobile.json'
+import { fill, press, setUpPages, textsOf, waitForLoaded } from '../test/renderPages.tsx'
+import { features } from './features.ts'
+import { Mobile } from './Mobile.tsx'
+import { registerMenus } from './ui/menu.ts'
+
+const [secretary, member] = ['李阿普', '盘文亮']
+
+registerMenus(features)
+const { render, refetch, signInApi } = setUpPages(<Mobile />, { mobile }, { dutyDue: true })
+
+const findAlert = async () => (await screen.findByRole('alert')).textContent
+
+describe('sign-in', () => {
+  test('an invalid phone number shows a validation error', async () => {
+    await render('/sign-in')
+    await fill('手机号', '123')
+    await press('获取验证码')
+    expect(await findAlert()).toContain('11 位手机号')
+  })
+
+  test('a user who forgot the password can switch to a code, which clears the error', async () => {
+    await render('/sign-in')
+    await fill('手机号', '19900000001')
+    await press('密码登录')
+    await screen.findByText(/忘记密码/)
+    await fill('密码', 'does not fit')
+    await press('登录')
+    await findAlert()
+    await press('验证码登录')
+    await press('获取验证码')
+    await screen.findByText(/已自动填入/)
+    expect(screen.queryAllByRole('alert')).toEqual([])
+  })
+
+  test('requesting a code offline shows a connection error', async () => {
+    await render('/sign-in')
+    await fill('手机号', '19900000001')
+    vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')))
+    await press('获取验证码')
+    expect(await findAlert()).toContain('无法连接平台')
+  })
+})
+
+describe('branch duties', () => {
+  async function listDuties() {
+    await waitForLoaded()
+    const onHomePage = textsOf('.branch-progress')
+    navigate('/tasks')
+    await screen.findByRole('heading', { level: 1, name: '待办事项' })
+    await waitForLoaded()
+    return [...onHomePage, ...textsOf('.duty-card')]
+  }
+
+  test('are hidden from a member', async () => {
+    await render('/', member)
+    expect(await listDuties()).toEqual([])
+  })
+
+  test('are hidden from a secretary who switches to the member post', async () => {
+    await render('/tasks', secretary)
+    await expect.poll(() => textsOf('.duty-card')).not.toEqual([])
+    fireEvent.click(within(screen.getByRole('navigation', { name: '主导航' })).getByRole('link', { name: /首页/ }))
+    await expect.poll(() => textsOf('.branch-progress')).not.toEqual([])
+    const { value } = screen.getByRole<HTMLOptionElement>('option', { name: '党员 · 隔界村党支部' })
+    fireEvent.change(screen.getByRole('combobox'), { target: { value } })
+    expect(await listDuties()).toEqual([])
+  })
+})
+
+test('an empty month says that it has no gatherings', async () => {
+  await render('/meetings', member)
+  for (let month = 0; month < 4; month += 1) await press('下个月')
+  await expect.poll(() => textsOf('[data-state=empty]').join()).toContain('本月暂无会议')
+})
+
+describe('concurrent edits', () => {
+  const organisationId = demoId('branch', '隔界村')
+  const tomorrow = addDays(dayOf(new Date()), 1)
+
+  test('the floating registration form does not overwrite a concurrent change', async () => {
+    const [owner, branch] = [await signInApi(member, 'MEMBER'), await signInApi(secretary, 'BRANCH_SECRETARY')]
+    const params = { organisationId, registrationId: crypto.randomUUID() }
+    const going = { reason: 'WORK' as const, destination: { areaCode: '440000000000', fixed: false }, outOn: tomorrow }
+    await owner.call(floating.registerMyself, { params: { registrationId: params.registrationId }, body: going })
+    await render('/floating', member)
+    await press('修改登记')
+    await fill(/预计返回日期/, addDays(tomorrow, 30))
+    await branch.call(floating.putRegistration, { params, body: { ...going, memberId: owner.memberId, note: '每周通话', version: 1 } })
+    await refetch()
+    await press('保存修改')
+    await expect.poll(() => textsOf('[role=alert]').join()).toContain('已被他人修改')
+    expect(await branch.call(floating.getRegistration, { params })).toMatchObject({ note: '每周通话', expectedBackOn: null })
+  })
+})

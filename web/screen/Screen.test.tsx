@@ -1,0 +1,36 @@
+/** Variations of the big screen's story that need no layout or colours. */
+import { fireEvent, screen } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+import { demoId } from '#modules/directory/organisations'
+import texts from '../shared/i18n/zh/screen.json'
+import { pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
+import { Screen } from './Screen.tsx'
+
+const { render } = setUpPages(<Screen />, { screen: texts })
+const renderProvince = () => render(`/screen/o/${demoId('committee', '530000000000')}`, '王海燕')
+
+test('every figure opens a panel with its definition, calculation, scope, source, freshness and rows', async () => {
+  await renderProvince()
+  const counters = ['duties', 'gatherings', 'attendance']
+  for (const figure of [...counters, 'branches', 'members', 'floating', 'todayGatherings', 'todaySignIns']) {
+    fireEvent.click(await screen.findByTestId(`${counters.includes(figure) ? 'counter' : 'fact'}-${figure}`))
+    const panel = `[data-opening="${figure}"]`
+    await expect.poll(() => textsOf(`${panel} .rows`), { message: figure }).not.toEqual([])
+    for (const term of ['指标说明', '计算方式', '统计范围', '数据来源', '更新时间'])
+      expect(
+        textsOf(`${panel} dt`).filter((text) => text.includes(term)),
+        `${figure}: ${term}`,
+      ).toHaveLength(1)
+    pressKey('Escape')
+    await expect.poll(() => textsOf(panel)).toEqual([])
+  }
+})
+
+test('organisations are sorted by area, never by value', async () => {
+  await renderProvince()
+  fireEvent.click(await screen.findByTestId('fact-members'))
+  await expect.poll(() => textsOf('.opening-rows tbody tr').length).toBeGreaterThan(15)
+  const names = textsOf('.opening-rows tbody th').flatMap((name) => /昆明|曲靖|玉溪|昭通|红河|迪庆/.exec(name)?.[0] ?? [])
+  expect(names).toEqual(['昆明', '曲靖', '玉溪', '昭通', '红河', '迪庆'])
+  expect(textsOf('th button, th[aria-sort]'), 'nothing sorts by value').toEqual([])
+})
