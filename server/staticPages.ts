@@ -3,7 +3,7 @@
  * terminals, and `/exhibition`. The CSP allows only same-origin scripts and styles, with a new nonce per response.
  */
 import { randomBytes } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fastifyStatic from '@fastify/static'
 import type { Config, App } from '#platform'
@@ -49,12 +49,19 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
     index: false,
     preCompressed: true,
     cacheControl: false,
-    globIgnore: ['**/*.html', 'manifest.json', '**/*.br', '.*'],
+    globIgnore: ['assets/**', '**/*.html', 'manifest.json', '**/*.br', '.*'],
     setHeaders(reply, path) {
       void reply.header('x-content-type-options', 'nosniff')
       // Assets have a content hash in their name and never change. Other files are revalidated on each request.
       void reply.header('cache-control', path.includes('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     },
+  })
+  // One route for all assets, because registering hundreds of routes slows down the start.
+  const assets = new Set(readdirSync(join(dist, 'assets')).filter((name) => !name.endsWith('.br')))
+  http.route<{ Params: { '*': string } }>({
+    method: ['GET', 'HEAD'],
+    url: '/assets/*',
+    handler: ({ params: { '*': name } }, reply) => (assets.has(name) ? reply.sendFile(`assets/${name}`) : reply.callNotFound()),
   })
   serveHelp(http, () => pageHeaders(randomBytes(16).toString('base64')))
   const pageRenderer = (webApp: string) => {
