@@ -28,9 +28,9 @@ async function start(): Promise<void> {
   await assertFilesPresent(url, config.dataDir, config.s3).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
   const { modules } = await loadZone(config.zone)
   if (app.services.demo) {
-    log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
     const { seedDemo } = await import('./seed.ts')
-    await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`), 'tours')
+    const announce = logOnce('首次启动，正在准备演示数据… / first start: preparing the demo…')
+    await seedDemo(url, app, modules, (module, seconds) => (announce(), log(`  ${module} ${seconds.toFixed(1)} s`)), 'tours')
   }
   if (config.role !== 'web') await app.startWorker()
   if (config.role === 'worker' && config.workerMetricsPort !== undefined) await app.serveMetrics(config.host, config.workerMetricsPort)
@@ -48,11 +48,13 @@ async function start(): Promise<void> {
 function completeDemo(url: string, app: App, modules: readonly Module[]): void {
   const controller = new AbortController()
   let seconds = 0
+  const announce = logOnce('其余演示数据正在后台生成 / the rest of the demo is loading in the background')
   const run = async () => {
     const { seedDemoHistory, seedDemoProvince } = await import('./seed.ts')
     for (const seed of [seedDemoProvince, seedDemoHistory])
-      await seed(url, app, modules, (_, taken) => (seconds += taken), controller.signal)
-    if (seconds > 0 && !controller.signal.aborted) log(`演示历史数据已生成（${seconds.toFixed(1)} 秒）/ the demo history is complete`)
+      await seed(url, app, modules, (_, taken) => (announce(), (seconds += taken)), controller.signal)
+    if (controller.signal.aborted) log('演示数据将在下次启动时接着生成 / the next start continues to load the demo')
+    else if (seconds > 0) log(`演示历史数据已生成（${seconds.toFixed(1)} 秒）/ the demo history is complete`)
   }
   const running = run().catch((error: unknown) =>
     console.error(
@@ -66,6 +68,15 @@ function completeDemo(url: string, app: App, modules: readonly Module[]): void {
 }
 
 const log = (line: string) => console.log(line)
+
+/** @returns a function that prints the line on its first call */
+function logOnce(line: string): () => void {
+  let isPrinted = false
+  return () => {
+    if (!isPrinted) log(line)
+    isPrinted = true
+  }
+}
 
 async function startLocalDatabase(dataDir: string): Promise<string> {
   const server = await startPostgres({ dataDir })

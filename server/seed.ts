@@ -51,7 +51,7 @@ export async function seedDemo(
           if (module.seed === undefined) continue
           const startedAt = performance.now()
           await module.seed(ctx, app.services, firstPart)
-          for (const { table } of module.tables) await ctx.query(sql`analyze ${sql.table(table)}`)
+          await analyzeTables(ctx, module)
           onProgress(module.name, (performance.now() - startedAt) / 1000)
         }
         return true

@@ -6,7 +6,7 @@ import { modules } from '../../server/modules.ts'
 import { seedDemoProvince } from '../../server/seed.ts'
 import { runStatement } from '../../server/test/harness/database.ts'
 import { assertProjectionsConsistent } from '../../server/test/harness/projectionConsistency.ts'
-import { checkPage, createTestSite, type TestSite } from './testSite.ts'
+import { checkPage, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -43,6 +43,20 @@ test('a secretary confirms a meeting while the province loads, and an interrupte
   await seedDemoProvince(site.databaseUrl, site.app, modules, (part) => afterOnePart.abort(written.push(part)), afterOnePart.signal)
   expect(written).toEqual(parts.slice(0, before + 1).map(({ name }) => name))
   await assertProjectionsConsistent(site.app)
+
+  const desk = await site.openAs('杨志强', '/console', { size: 'console' })
+  await desk.setViewportSize({ width: 390, height: 800 })
+  const box = desk.getByRole('complementary', { name: '演示数据生成中' })
+  expect((await box.getByRole('progressbar').boundingBox())?.width).toBeGreaterThan(100)
+  await desk.context().setOffline(true)
+  await box.getByText('未连接服务器').waitFor()
+  await saveScreenshot(desk, 'demo-disconnected')
+  await desk.context().setOffline(false)
+  await box.getByText('可先行体验').waitFor()
+  await desk.setViewportSize({ width: 1280, height: 800 })
+  await checkPage(desk, 'demo-loading-console')
+  await box.getByRole('button', { name: '关闭' }).click()
+  await box.waitFor({ state: 'detached' })
 
   await runStatement(site.databaseUrl, 'update identity.demo_history set is_done = true')
   await progress.waitFor({ state: 'detached' })

@@ -32,12 +32,13 @@ function apply(branding: Branding): void {
   for (const listener of listeners) listener()
 }
 
-/** Reads the branding from the server; without a network the stored one stays. */
-export async function refreshBranding(): Promise<void> {
+/** Reads the branding from the server; without a network the stored one stays. @returns whether the server answered */
+export async function refreshBranding(): Promise<boolean> {
   const branding = await callAnonymously(getBranding, {}).catch(() => undefined)
-  if (branding === undefined) return
+  if (branding === undefined) return false
   saveLocal('branding', JSON.stringify({ ...branding, demoPercent: undefined }))
   apply(branding)
+  return true
 }
 
 /** Call once when an app starts. */
