@@ -1,6 +1,7 @@
 /** `npm test`: runs the static checks, and then the tests if those pass. The last line is `N passed, N failed`. */
 import { join } from 'node:path'
 import { createTestSelector } from './runner/affected.ts'
+import { matchFilter } from './runner/filters.ts'
 import { listChangedFiles, readRecentChanges } from './runner/git.ts'
 import { listTestFiles, type RunOptions, runTests } from './runner/runTests.ts'
 import type { Priorities } from './runner/sequencer.ts'
@@ -45,12 +46,14 @@ const projectRoot = join(import.meta.dirname, '../..')
 process.chdir(projectRoot)
 const args = process.argv.slice(2)
 const filters = args.filter((arg) => !arg.startsWith('-'))
-const [modeName = '', since = 'HEAD'] = args
+const [modeName = '', value] = args
   .filter((arg) => arg.startsWith('-') && arg !== '--list')
   .join(' ')
   .split('=')
 if (args.includes('--help') || args.includes('-h')) exitWith(0, usage)
 const mode = modes[modeName] ?? exitWith(2, `无法识别 / unknown mode: ${modeName}\n\n${usage}`)
+if (value !== undefined && modeName !== '--changed') exitWith(2, `${modeName} 不带参数 / ${modeName} takes no value\n\n${usage}`)
+const since = value ?? 'HEAD'
 // As vitest's own command does.
 Object.assign(process.env, { VITEST: 'true', NODE_ENV: process.env['NODE_ENV'] ?? 'test' })
 if (modeName === '' || modeName === '--changed') {
@@ -58,18 +61,45 @@ if (modeName === '' || modeName === '--changed') {
   process.env['SEED'] ??= '20260301'
 }
 
-function selectChangedTests(): RunOptions {
+const withGates = (projects: string[]): string[] => (mode.checks === undefined ? projects : ['gates', ...projects])
+const onlyFiles = (projects: string[], files: string[]): RunOptions => ({
+  projects: files.length === 0 ? [] : projects,
+  filters: files.map((path) => join(projectRoot, path)),
+})
+
+/** @returns the files that the filters select, after warning of each filter that matches none */
+async function applyFilters(projects: string[]): Promise<string[]> {
+  const files = await listTestFiles({ projects })
+  return filters.flatMap((filter) => {
+    const matches = matchFilter(files, filter, modeName === '')
+    if (matches.length > 0) return matches
+    const message = `此模式下没有路径含 ${filter} 的测试 / no test of this mode has ${filter} in its path`
+    if (modeName === '--changed') exitWith(2, `${message}; for a commit, write --changed=${filter}`)
+    console.error(message)
+    return []
+  })
+}
+
+function findAffectedTests(): string[] {
   let changed: string[]
   try {
     changed = listChangedFiles(since)
   } catch {
     exitWith(2, `--changed：git 找不到提交 ${since} / git cannot find the commit ${since}; try --changed=HEAD~1 in a git checkout`)
   }
-  const affected = createTestSelector(projectRoot)(changed).filter(
-    (path) => filters.length === 0 || filters.some((part) => path.includes(part)),
-  )
-  console.log(`${changed.length} files changed since ${since}, and can affect ${affected.length} test files.`)
-  return { projects: affected.length === 0 ? [] : mode.projects, filters: affected.map((path) => join(projectRoot, path)) }
+  console.log(`Files changed since ${since}: ${changed.length}`)
+  try {
+    return createTestSelector(projectRoot)(changed)
+  } catch (error) {
+    return exitWith(1, `${(error as Error).message}\n\n0 passed, 1 failed`)
+  }
+}
+
+async function selectChangedTests(): Promise<RunOptions> {
+  const candidates = await (filters.length === 0 ? listTestFiles({ projects: mode.projects }) : applyFilters(mode.projects))
+  const affected = findAffectedTests().filter((path) => candidates.some((each) => each.replaceAll('\\', '/') === path))
+  console.log(`Test files that they can affect: ${affected.length}`)
+  return onlyFiles(mode.projects, affected)
 }
 
 function readPriorities(): Priorities {
@@ -77,18 +107,19 @@ function readPriorities(): Priorities {
   return { seed: commit, affected: createTestSelector(projectRoot)(files).map((path) => join(projectRoot, path)) }
 }
 
-function selectTests(): RunOptions {
+async function selectTests(): Promise<RunOptions> {
   if (modeName === '--changed') return selectChangedTests()
   if (filters.length === 0) return { projects: mode.projects }
-  // A filter also finds slow tests, and any file that it names in full.
-  const isFileName = filters.every((part) => /\.test\b|e2e/.test(part))
-  const projects = modeName === '' ? (isFileName ? allProjects : [...mode.projects, 'slow']) : mode.projects
-  return { projects: mode.checks === undefined ? projects : ['gates', ...projects], filters }
+  const projects = withGates(modeName === '' ? allProjects : mode.projects)
+  return onlyFiles(projects, await applyFilters(projects))
 }
 
-const selection = selectTests()
+const selection = await selectTests()
 const checks = filters.length === 0 ? mode.checks : undefined
-if (args.includes('--list')) exitWith(0, (await listTestFiles(selection)).join('\n'))
+if (args.includes('--list')) {
+  const gates = checks === undefined ? [] : await listTestFiles({ projects: ['gates'] })
+  exitWith(0, [...gates, ...(await listTestFiles(selection))].sort().join('\n'))
+}
 
 const tally = new Tally()
 if (checks !== undefined) await runStaticChecks(checks, tally)
@@ -98,7 +129,7 @@ else if (selection.projects.length > 0) {
   const deadline = Number(process.env['TEST_DEADLINE']) * 1000
   reportTimings(await runTests(deadline > 0 ? { ...selection, deadline, priorities: readPriorities() } : selection, tally))
 }
-if (tally.passed + tally.failed.length === 0) tally.fail('no test ran', 'for browser tests, put --all before the filter')
+if (tally.passed + tally.failed.length === 0) tally.fail('no test ran', 'see npm test -- --help')
 if (checks !== undefined && modeName === '')
   console.log('\n未运行 Not run: types, unused code, slow tests and the other stories; see npm test -- --help')
 if (checks !== undefined && modeName === '--all')

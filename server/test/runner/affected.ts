@@ -55,6 +55,8 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     (byTarget.get(file) ?? []).map(({ from }) => from).filter((from) => !registries.test(from))
   const importedBy = (file: string): string[] => (bySource.get(file) ?? []).flatMap(({ to }) => to ?? [])
   const labels = readLabels(root)
+  const sources = new Map(files.map((file) => [file, readFileSync(join(root, file), 'utf8')]))
+  const filesContaining = (text: string): string[] => files.filter((file) => sources.get(file)?.includes(text))
 
   /** A test uses the features whose code it or its drivers import, and a test of pages also those whose labels it quotes. */
   const tests = files.filter(isTest).map((path) => {
@@ -65,21 +67,25 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     return { path, features: [...used.flatMap((file) => featureOf(file) ?? []), ...quoted] }
   })
 
-  /** A file that nothing imports (a migration, a worker, a deleted file) counts as a change to the nearest code around it. */
+  /** A file that nothing imports (a migration, a worker, a deleted file) counts as a change to the code that names it or is nearest to it. */
   function codeAround(path: string): string[] {
     if (path.startsWith('docs/manual/')) return ['server/helpPages.test.ts']
-    if (path.endsWith('.md') || /^contract\/openapi.*json$|\.d\.ts$|^server\/test\/migrations\.json$/.test(path)) return []
+    if (path.endsWith('.md')) return path.startsWith('docs/') ? filesContaining(path).filter(isTest) : []
+    if (/^contract\/openapi.*json$|\.d\.ts$|^server\/test\/migrations\.json$/.test(path)) return []
     if (isTest(path) || (byTarget.has(path) && existsSync(join(root, path)))) return [path]
+    const readers = /\.tsx?$/.test(path) ? [] : filesContaining(`/${posix.basename(path)}'`)
     for (let folder = posix.dirname(path); folder !== '.'; folder = posix.dirname(folder)) {
       const siblings = files.filter((file) => posix.dirname(file) === folder)
-      if (siblings.length > 0) return [path, ...siblings]
+      if (siblings.length > 0) return [path, ...readers, ...siblings]
     }
-    return [path]
+    return [path, ...readers]
   }
 
   return (changed) => {
     if (changed.some((path) => affectsEveryTest.test(path))) return tests.map(({ path }) => path)
-    const reached = reach(changed.flatMap(codeAround), importersOf)
+    const hasDeletion = changed.some((path) => !existsSync(join(root, path)))
+    const brokenImporters = hasDeletion ? importersOf('nowhere') : []
+    const reached = reach([...changed.flatMap(codeAround), ...brokenImporters], importersOf)
     const code = reached.filter((path) => !isTest(path))
     const featuresIn = (folder: string) => new Set(code.filter((path) => path.startsWith(folder)).flatMap((path) => featureOf(path) ?? []))
     const [modules, pages] = [featuresIn('server/'), featuresIn('web/')]

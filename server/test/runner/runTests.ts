@@ -1,6 +1,6 @@
 /** Runs projects of vitest.config.ts in the current folder, and counts their results. */
 import { relative } from 'node:path'
-import { createVitest, type TestModule } from 'vitest/node'
+import { createVitest, DefaultReporter, type TestModule } from 'vitest/node'
 import { isStory, type Priorities } from './sequencer.ts'
 import type { Tally } from './tally.ts'
 
@@ -14,6 +14,16 @@ export interface RunOptions {
 }
 
 const messagesOf = (errors: readonly { message: string }[] = []): string => errors.map(({ message }) => message).join('\n')
+
+/** After a failed set-up, vitest's reporter would say that no test files were found. */
+class Reporter extends DefaultReporter {
+  override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {
+    if (result[0].length > 0) super.onTestRunEnd(...result)
+  }
+}
+
+/** Node names the file and line of a syntax error only in the first line of its stack. */
+const describeError = ({ message, stack = '' }: Error): string => [/^\S+:\d+$/m.exec(stack)?.[0] ?? [], message].flat().join(' ')
 
 function countTests(path: string, module: TestModule, tally: Tally): void {
   for (const suite of [module, ...module.children.allSuites()]) if (suite.errors().length > 0) tally.fail(path, messagesOf(suite.errors()))
@@ -38,7 +48,7 @@ export async function runTests({ projects, filters, priorities, deadline }: RunO
     watch: false,
     project: projects,
     reporters: [
-      'default',
+      new Reporter(),
       {
         // A run can only be cancelled once it has begun.
         onTestModuleQueued() {
@@ -72,7 +82,7 @@ export async function runTests({ projects, filters, priorities, deadline }: RunO
     for (const error of errorsInTime ?? unhandledErrors) tally.fail('an error outside any test', (error as Error).message)
   } catch (error) {
     console.error(error)
-    tally.fail('the set-up', (error as Error).message)
+    tally.fail('the set-up', describeError(error as Error))
   } finally {
     clearTimeout(timer)
     await vitest.close()

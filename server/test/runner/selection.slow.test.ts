@@ -1,9 +1,11 @@
 /** Which files each mode runs, and in which order. */
-import { execFileSync } from 'node:child_process'
-import { globSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { createTestSelector } from './affected.ts'
+import { matchFilter } from './filters.ts'
 import { sortTestFiles } from './sequencer.ts'
 
 const root = join(import.meta.dirname, '../../..')
@@ -11,7 +13,7 @@ const select = createTestSelector(root)
 const allTests = globSync('{bench,contract,deploy,pass,procedures,rules,server,web,witness}/**/*.test.{ts,tsx}', { cwd: root }).sort()
 
 test('--all runs every test file once, except the one that needs the npm registry', () => {
-  const listed = execFileSync(process.execPath, ['server/test/run.ts', '--all', '--list', '.test.'], {
+  const listed = execFileSync(process.execPath, ['server/test/run.ts', '--all', '--list'], {
     cwd: root,
     env: {},
     encoding: 'utf8',
@@ -35,10 +37,34 @@ test.each([
   ['server/platform/db/transact.ts', ['dues/dues', 'e2e/media'], ['rules/']],
   ['server/test/drivers/training.ts', ['training/exams'], ['dues/dues']],
   ['package-lock.json', ['rules/', 'dues/dues', 'e2e/media'], []],
+  ['docs/new-system.md', ['cases/newSystem'], ['dues/dues']],
+  ['docs/pass/dcql.json', ['pass/interop'], ['dues/dues']],
+  ['docs/data-dictionary.md', ['schema/dictionary'], ['dues/dues']],
+  ['deploy/monitoring/alerts.yml', ['cluster/render'], ['dues/dues']],
   ['README.md', [], ['.test.']],
 ])('a change to %s selects %j and not %j', (changed, wanted, unwanted) => {
   const selected = select([changed])
   expect([...wanted, ...unwanted].filter((part) => selected.some((path) => path.includes(part)))).toEqual(wanted)
+})
+
+test('a deleted file selects the tests that still import it', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'yigongli-selection-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const name of 'rules procedures pass witness contract server web bench deploy bin'.split(' ')) mkdirSync(join(folder, name))
+  writeFileSync(join(folder, 'pass/user.test.ts'), `import '../rules/gone.ts'`)
+  writeFileSync(join(folder, 'pass/other.test.ts'), '')
+  expect(createTestSelector(folder)(['rules/moved.ts'])).toEqual(['pass/user.test.ts'])
+})
+
+test('a filter selects a story if it names it or matches nothing else', () => {
+  const [api, story, other] = ['server/holidays.test.ts', 'web/e2e/holidays.test.ts', 'web/e2e/post-batches.test.ts']
+  const match = (filter: string) => matchFilter([api, story, other], filter, true)
+  expect(['Holidays', 'e2e/holidays', 'post-batches', `./${api}`, 'holidyas'].map(match)).toEqual([[api], [story], [other], [api], []])
+})
+
+test('a commit after --changed without an equals sign is refused', () => {
+  const { status, stdout } = spawnSync(process.execPath, ['server/test/run.ts', '--changed', 'HEAD~1', '--list'], { cwd: root, env: {} })
+  expect([status, String(stdout)]).toEqual([2, expect.stringContaining('--changed=HEAD~1')])
 })
 
 test('API tests come first, then affected stories, and the seed orders the others', () => {

@@ -13,6 +13,7 @@ function measure(module: TestModule): [imports: number, hooks: number, tests: nu
 
 /** Prints the ten slowest files, and writes all to a file. */
 export function reportTimings(modules: readonly TestModule[]): void {
+  if (modules.length === 0) return
   const row = (cells: string[], name: string): string => `${cells.map((cell) => cell.padStart(8)).join('')}  ${name}`
   const lines = [
     row(['imports', 'hooks', 'tests'], 'seconds'),
