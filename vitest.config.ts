@@ -21,6 +21,8 @@ const unit: Options = {
   isolate: false,
   // Tests often wait for PostgreSQL, so two workers would leave two cores partly idle.
   maxWorkers: 3,
+  // With V8's small initial heap, an eighth of a worker's time goes into garbage collection.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=1024'],
 }
 
 /** Node imports the code itself, as in production. That is faster than transforming it with Vite. */
@@ -45,7 +47,7 @@ const inDom: Options = {
 const inBrowser: Options = {
   ...onServer,
   globalSetup: ['./web/e2e/demo.setup.ts'],
-  setupFiles: [setup('watchdog'), setup('clock')],
+  setupFiles: [setup('watchdog'), './web/e2e/waitForDemo.setup.ts', setup('clock')],
   testTimeout: 600_000,
   // A story keeps several processes busy, so a third worker would only add polling.
   maxWorkers: 2,
@@ -55,6 +57,8 @@ const inBrowser: Options = {
   // CI retries once, in case the machine stalled. The summary names each test that needed it.
   retry: process.env['CI'] === 'true' ? 1 : 0,
 }
+
+const withoutDemo: Options = { ...inBrowser, globalSetup: [], setupFiles: [setup('watchdog'), setup('clock')] }
 
 const project = (name: string, options: Options, include: string[], exclude: string[] = []): TestProjectInlineConfiguration => ({
   test: { ...options, name, include, exclude: ['**/node_modules/**', '**/dist/**', '**/.*/**', ...exclude] },
@@ -77,24 +81,16 @@ export default defineConfig({
       project('slow', onServer, ['server/**/*.slow.test.ts']),
       project('office', unit, withSuffix('office')),
       project('browser', inBrowser, [browserTests], [...provinceTests, ...withSuffix('realtime')]),
-      project(
-        'province',
-        {
-          ...inBrowser,
-          globalSetup: ['./web/e2e/province.setup.ts'],
-          setupFiles: [setup('waitForDemo'), setup('watchdog'), setup('clock')],
-        },
-        provinceTests,
-      ),
+      project('province', { ...inBrowser, globalSetup: ['./web/e2e/province.setup.ts'] }, provinceTests),
       // Real-time audio and video fail on an overloaded machine, so they run after all others.
-      project('video', { ...inBrowser, globalSetup: [], sequence: { groupOrder: 2 } }, withSuffix('realtime')),
+      project('video', { ...withoutDemo, sequence: { groupOrder: 2 } }, withSuffix('realtime')),
       // Needs the npm registry.
       project('package', { testTimeout: 1_200_000, hookTimeout: 600_000 }, [packageTest]),
 
       // These repeat files of the projects above.
       project('browser-smoke', { ...inBrowser, maxWorkers: unit.maxWorkers, sequence: {} }, ['web/e2e/*.smoke.test.ts']),
       project('smoke', onServer, ['server/**/*.smoke.test.ts', 'server/test/{upgrade,schema}/*.test.ts']),
-      project('janus', { ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } }, withSuffix('realtime')),
+      project('janus', { ...withoutDemo, env: { ENGINE: 'janus' } }, withSuffix('realtime')),
     ],
   },
 })

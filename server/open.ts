@@ -54,16 +54,22 @@ async function checkStandby(url: string): Promise<void> {
 /**
  * Migrates the database and creates the app, without listening yet.
  * @param witness returns the endpoint of a locally started audit witness; defaults to the configured one
+ * @param isMigrated skips the migration and its checks, for a copy of a database that this code has just migrated
  * @throws Error with the remedy
  */
-export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
+export async function openYigongli(
+  config: Config,
+  url: string,
+  witness?: () => WitnessEndpoint | undefined,
+  { isMigrated = false } = {},
+): Promise<App> {
   assertRestoreFinished(config.dataDir)
   await checkBucketAtStart(config.s3)
   const { modules, operations } = await loadZone(config.zone)
   // Checked first, because a shared session would keep the migration lock.
   if (config.databaseUrl !== undefined) await assertSessionPooling(url)
   await assertZone(url, config.zone)
-  await migrate(url, migrationFolders(modules))
+  if (!isMigrated) await migrate(url, migrationFolders(modules))
   // A pooler can have a mode for each login, and these two may not exist before the migration.
   if (config.databaseUrl !== undefined) for (const role of ['app', 'jobs'] as const) await assertSessionPooling(loginUrl(url, role))
   if (config.standbyUrl !== undefined) await checkStandby(config.standbyUrl)

@@ -1,5 +1,6 @@
 /** Provides a current Chromium, a 2021 Chromium and a Chinese font for the end-to-end tests, even on a machine that has none installed. */
 import { execFile, execFileSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { createReadStream, createWriteStream, existsSync, readFileSync } from 'node:fs'
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -179,7 +180,7 @@ async function writeFontConfig(): Promise<string> {
   const file = join(cacheDir, 'fonts.conf')
   await mkdir(cacheDir, { recursive: true })
   const content = `<?xml version="1.0"?>\n<fontconfig>${folders.join('')}<cachedir>${escapeXml(join(cacheDir, 'fontconfig'))}</cachedir></fontconfig>\n`
-  const tempPath = `${file}.${process.pid}`
+  const tempPath = `${file}.${randomUUID()}`
   await writeFile(tempPath, content)
   await rename(tempPath, file)
   return file

@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipped scripts and styles`, async () => {
-  const page = await site.open('/', { offline: true })
+  const page = await site.open('/', { offline: true, isNew: true })
   const fetched = new Map<string, () => Promise<Buffer>>()
   page.on('response', (response) => {
     if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), () => response.body())

@@ -1,11 +1,12 @@
 /** County administration: local rule overrides and agency contact details. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 }, 180_000)
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 test("a county's override to two theme days a month is listed with its document after a second person approves", async () => {

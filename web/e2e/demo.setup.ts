@@ -16,7 +16,9 @@ async function buildNeededPages(project: TestProject): Promise<string> {
 
 /** Called by vitest. @returns the teardown function */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const seeding = seedTours(project)
+  // The seed's long transaction would hold up the API tests on the same server.
+  const inBackground = project.vitest.state.getPaths().every(isStory) && !process.env['TEST_DATABASE_URL']
+  const seeding = seedTours(project, { inBackground })
   try {
     const [dist, teardown] = await Promise.all([buildNeededPages(project), seeding, findChromium()])
     project.provide('dist', dist)

@@ -1,5 +1,6 @@
 /** The phones, desks and screens of a browser test. The test files of one process share a browser. */
 import type { Browser, BrowserContext, Page } from 'playwright-core'
+import { getArticleFile } from '#contract/media/news'
 import { placeOf } from '#contract/operation'
 import { getShelf } from '#contract/portal/sync'
 import { type App, clockAhead, dateAhead } from '#platform'
@@ -18,11 +19,10 @@ const viewports = {
 export interface DisplayOptions {
   size?: keyof typeof viewports
   theme?: 'light' | 'dark'
-  /**
-   * The device will work without a network, so it installs the service worker and downloads the user's data. It starts with an empty
-   * cache, which could otherwise hide a file that the service worker lacks.
-   */
+  /** The device will work without a network, so it has the service worker and downloads the user's data. */
   offline?: boolean
+  /** Nobody has used the device before, and it also downloads the pictures of the news for offline use. */
+  isNew?: boolean
 }
 
 export interface Devices {
@@ -42,19 +42,32 @@ let sharedPool: DevicePool | undefined
 /** The browser caches scripts by their address, so each test file listens where the last one did. */
 let lastPort = 0
 
-async function getSharedPool(): Promise<DevicePool> {
+/** Starts this process's browser on first use. */
+export async function getSharedPool(): Promise<DevicePool> {
   if (sharedPool?.browser.isConnected() !== true) sharedPool = new DevicePool(await launchBrowser(fakeCameraFlags))
   return sharedPool
 }
 
-/** Runs in the browser. Preparing for offline use costs more than most stories' pages. The app treats the refusal as a busy server. */
-function skipOfflineDownloads(snapshotPath: string): void {
-  if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => {})
+/** Runs in the browser. The app treats the refusal as a busy server. @param pattern a regular expression for the start of the paths */
+function refuseRequests(pattern: string): void {
   const send = fetch
   globalThis.fetch = async (input, init) =>
-    navigator.onLine && typeof input === 'string' && input.startsWith(snapshotPath)
+    navigator.onLine && typeof input === 'string' && new RegExp(`^${pattern}`).test(input)
       ? Response.json({ code: 'BUSY', title: '' }, { status: 503 })
       : send(input, init)
+}
+
+/** Preparing for offline use costs more than most stories' pages, so a device prepares only as far as its story needs. */
+async function limitDownloads(context: BrowserContext, { offline, isNew }: DisplayOptions): Promise<void> {
+  if (offline === true) {
+    await deferServiceWorker(context)
+    if (isNew !== true) await context.addInitScript(refuseRequests, placeOf(getArticleFile).replaceAll(/:\w+/g, '[^/]+'))
+  } else {
+    await context.addInitScript(
+      () => void ('serviceWorker' in navigator && (navigator.serviceWorker.register = () => new Promise(() => {}))),
+    )
+    await context.addInitScript(refuseRequests, placeOf(getShelf))
+  }
 }
 
 /**
@@ -72,13 +85,15 @@ export async function connectDevices(http: App['http'], defaults: { age?: Browse
   return {
     url,
     browser: pool.browser,
-    async open(path, { size = 'phone', theme = 'light', offline = defaults.offline ?? false } = {}, before) {
-      const page = await pool.acquire({ viewport: viewports[size], colorScheme: theme, isNew: offline || isOld })
+    async open(path, { size = 'phone', theme = 'light', offline = defaults.offline ?? false, isNew = false } = {}, before) {
+      // Of the larger devices, each has another service worker.
+      const keeps = isNew || isOld || (offline && size !== 'phone') ? 'nothing' : offline ? 'serviceWorker' : 'httpCache'
+      const page = await pool.acquire({ viewport: viewports[size], colorScheme: theme, keeps })
       const context = page.context()
       // Use a long timeout, because pages load slowly on a shared machine. `WAIT=5000` makes a failing test end sooner.
       context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
       await reportCspViolations(context, (what) => cspViolations.add(what))
-      await (offline ? deferServiceWorker(context) : context.addInitScript(skipOfflineDownloads, placeOf(getShelf)))
+      await limitDownloads(context, { offline, isNew })
       await syncClock(context)
       await waitForBusyButtons(context)
       await before?.(context)

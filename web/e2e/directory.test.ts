@@ -1,5 +1,5 @@
 /** The top administrator maintains agencies and items on the console. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { type TestSite, checkPage, createTestSite } from './testSite.ts'
 
 let site: TestSite
@@ -7,6 +7,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 test('the directory shows who stands in for an office without staff, and an agency is renamed and added', async () => {

@@ -1,5 +1,5 @@
 /** A top administrator enters a year from the notice's text, and confirms a default value of a rule. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { addDays, calendarOf, dayOf } from '#rules'
 import { type TestSite, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
@@ -7,6 +7,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const formatChineseDate = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`

@@ -3,7 +3,7 @@
  * member on patrol, a reload while writing, and the host's signature.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
 
 const maxTapsAndKeys = 40
@@ -14,6 +14,7 @@ let meeting: string
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 async function openPhone(name: string, path = '/'): Promise<Page> {

@@ -334,7 +334,7 @@ describe('states', () => {
   })
 
   test('a second visit works offline, and cached personal data is encrypted', async () => {
-    const page = await openPhone(member, '/', { offline: true })
+    const page = await openPhone(member, '/', { offline: true, isNew: true })
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready
     })

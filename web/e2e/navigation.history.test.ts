@@ -1,11 +1,11 @@
 /** Opens every entry and tab of the console's menu, for each distinct role of the demo. */
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { ReturnsOf } from '#contract/operation'
 import { listDemoPeople, me as getMe } from '#contract/portal/identity'
 import { isOffice } from '#contract/roles'
 import { audienceOf } from '../console/ui/audience.ts'
-import { a11yViolations, clickMenuLink, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
+import { a11yViolations, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
 
 const timeout = 3_000_000
 /** Pages that open on the work that waits for this user, on a search field, or on a file to upload. */
@@ -91,15 +91,21 @@ async function findMenuFaults(user: string, seen: Set<string>): Promise<string[]
     for (const violation of await a11yViolations(page)) report(violation)
     await saveScreenshot(page, `menu-${name}`)
   }
-  await page.locator('.rail').waitFor()
-  for (const link of await page.locator('.rail a[href^="/console"]').all()) {
-    await clickMenuLink(link)
+  const visit = async (link: Locator) => {
+    await link.click()
     await check()
     if ((await link.getAttribute('aria-current')) === null) report(`opened instead of ${await link.textContent()}`)
     for (const tab of (await page.locator('.selected-head .tabs a').all()).slice(1)) {
       await tab.click()
       await check()
     }
+  }
+  await page.locator('.rail').waitFor()
+  for (const group of await page.locator('.rail > ul > li').all()) {
+    const closed = group.locator('[aria-expanded=false]')
+    if ((await closed.count()) > 0) await closed.click()
+    await group.locator('a').first().waitFor()
+    for (const link of await group.locator('a[href^="/console"]').all()) await visit(link)
   }
   await site.closePages()
   return faults

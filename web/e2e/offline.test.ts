@@ -3,7 +3,7 @@
  * is recorded exactly once. The status bar shows pending commands, and sign-out warns before deleting them.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { projectionLag, sql, transact } from '#platform'
 import { timeOf } from '../shared/dates.ts'
 import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite } from './testSite.ts'
@@ -14,6 +14,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 /** Waits until the phone has cached the app shell and this gathering. */

@@ -1,5 +1,5 @@
 /** 短信设置 and 激活码 on the demo: from the settings to the log, and from a printed slip to a signed-in phone. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { type TestSite, checkBothThemes, createTestSite } from './testSite.ts'
 
@@ -14,6 +14,7 @@ beforeAll(async () => {
   )
   admin = found.name
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 test('a top administrator saves a provider, sends a test message and finds it in the log', async () => {

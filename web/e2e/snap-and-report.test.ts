@@ -5,7 +5,7 @@
  */
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { type TestSite, checkBothThemes, checkPage, createTestSite } from './testSite.ts'
 import { resolveHardCase, checkCommunityNavigation } from './hard-case.ts'
@@ -15,6 +15,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 async function createPhoto(bags: number, hasGps = true) {

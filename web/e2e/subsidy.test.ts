@@ -3,7 +3,7 @@
  * task on 工作台.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
 import { type TestSite, saveScreenshot, checkPage, chooseDemoUser, createTestSite } from './testSite.ts'
@@ -12,6 +12,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const father = { name: '李老根', identityNumber: '530000190001010010' }

@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
-import type { Locator, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
 import { servePages } from '../../server/staticPages.ts'
 import { type DemoApp, type DemoAppOptions, openDemoApp } from '../../server/test/harness/demoApp.ts'
@@ -107,18 +107,16 @@ export async function checkBothThemes(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light' })
 }
 
-/** Clicks a link of the console's side menu, after opening its group. */
-export async function clickMenuLink(link: Locator): Promise<void> {
-  const closedGroup = link.locator('xpath=ancestor::li/*[@aria-expanded="false"]')
-  if ((await closedGroup.count()) > 0) await closedGroup.click()
-  await link.click()
-}
-
 /** Opens a console page by its title, as a user would: from the side menu, or by search if the menu has no such entry. */
 export async function goToConsolePage(page: Page, title: string): Promise<void> {
-  await page.locator('.rail').waitFor()
-  const link = page.locator('.rail').getByRole('link', { name: title, exact: true, includeHidden: true }).first()
-  if ((await link.count()) > 0) return clickMenuLink(link)
+  const rail = page.locator('.rail')
+  const [closedGroup, isListed] = await rail.evaluate((menu, wanted) => {
+    const groups = [...menu.querySelectorAll<HTMLElement>('[aria-expanded=false] [title]')]
+    const index = groups.findIndex((group) => group.title.split('\n').includes(wanted))
+    return [index, [...menu.querySelectorAll('a')].some((link) => link.textContent === wanted)] as const
+  }, title)
+  if (closedGroup >= 0) await rail.locator('[aria-expanded=false] [title]').nth(closedGroup).click()
+  if (closedGroup >= 0 || isListed) return rail.locator('a:visible').getByText(title, { exact: true }).first().click()
   await page.locator('.head-find').click()
   await page.locator('.find input').fill(title)
   await page.locator('.find b').getByText(title, { exact: true }).first().click()

@@ -1,6 +1,6 @@
 /** An installation without the demo, against local WeChat and WeChat Pay servers: set-up in the console, then a member inside WeChat. */
 import { readFile } from 'node:fs/promises'
-import type { Browser, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { dayOf } from '#rules'
@@ -8,12 +8,13 @@ import { servePages } from '../../server/staticPages.ts'
 import { type MockChatProvider, startMockWechat } from '../../server/test/services/chatProviders.ts'
 import { appointDuesClerks, assessDues } from '../../server/test/drivers/dues.ts'
 import { type MockOrder, type MockWechatPay, startMockWechatPay } from '../../server/test/services/wechatPay.ts'
-import { launchBrowser } from './browser.ts'
-import { checkPage, syncClock, waitForBusyButtons } from './testSite.ts'
+import { connectDevices, type Devices } from './devices.ts'
+import { shareSession } from './signInDevice.ts'
+import { checkPage } from './testSite.ts'
 
 const iphoneWechat = 'Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148 MicroMessenger/8.0.50'
 let testApp: TestApp
-let browser: Browser
+let devices: Devices
 let wechat: MockChatProvider
 let pay: MockWechatPay
 let url: string
@@ -21,9 +22,9 @@ let clerk: Person
 let members: Person[]
 
 beforeAll(async () => {
-  ;[testApp, browser, wechat, pay] = await Promise.all([createTestApp(), launchBrowser(), startMockWechat(), startMockWechatPay()])
+  ;[testApp, wechat, pay] = await Promise.all([createTestApp(), startMockWechat(), startMockWechatPay()])
   await servePages(testApp.app.http, inject('dist'))
-  await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  devices = await connectDevices(testApp.app.http)
   url = testApp.app.services.origin()
   const branch = testApp.node('甲村党支部')
   clerk = await testApp.signIn('BRANCH_SECRETARY', branch)
@@ -35,31 +36,17 @@ beforeAll(async () => {
   }
 })
 afterAll(async () => {
-  await Promise.all([browser.close(), wechat.close(), pay.close()])
+  await Promise.all([devices.close(), wechat.close(), pay.close()])
   await testApp.close()
 })
 
-/** Opens a page on a new device, with this person's session if there is one. */
-async function open(person: Person | undefined, path: string, userAgent?: string): Promise<Page> {
-  const viewport = path.startsWith('/console') ? { width: 1440, height: 900 } : { width: 360, height: 780 }
-  const context = await browser.newContext({
-    viewport,
-    locale: 'zh-CN',
-    reducedMotion: 'reduce',
-    serviceWorkers: 'block',
-    ...(userAgent && { userAgent }),
+/** Opens a page on an empty device, with this person's session if there is one. */
+const open = (person: Person | undefined, path: string, userAgent?: string): Promise<Page> =>
+  devices.open(`${url}${path}`, { size: path.startsWith('/console') ? 'console' : 'phone' }, async (device) => {
+    if (person !== undefined) await shareSession(device, url, person)
+    if (userAgent !== undefined)
+      await device.addInitScript((value) => void Object.defineProperty(navigator, 'userAgent', { value }), userAgent)
   })
-  context.setDefaultTimeout(Number(process.env['WAIT'] ?? 90_000))
-  await Promise.all([syncClock(context), waitForBusyButtons(context)])
-  if (person !== undefined) {
-    const { cookie = '', 'x-device-id': deviceId = '' } = person.headers
-    await context.addCookies([{ url, name: 'yigongli', value: cookie.split('=')[1] ?? '', sameSite: 'Strict' }])
-    await context.addInitScript((id) => localStorage.setItem('yigongli.device', id), deviceId)
-  }
-  const page = await context.newPage()
-  await page.goto(`${url}${path}`)
-  return page
-}
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 async function fillAndTest(page: Page, values: Record<string, string | undefined>, expected: string) {

@@ -37,7 +37,7 @@ export async function openDemoApp({ dutyDue = false, isLoading = false }: DemoAp
   if (!isLoading) await runStatement(demo.url, 'delete from identity.demo_history where not is_done')
   if (dutyDue) await runStatement(demo.url, earlyReminderSql)
   const witness = await openWitness({ folder: join(demo.config.dataDir, 'witness'), host: '127.0.0.1', port: 0 })
-  const app = await openYigongli(demo.config, demo.url, () => witness)
+  const app = await openYigongli(demo.config, demo.url, () => witness, { isMigrated: true })
   if (dutyDue) await runJobToEnd(app, 'duties.turnTheDay')
   await app.startWorker(false)
   return {

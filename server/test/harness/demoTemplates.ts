@@ -7,6 +7,7 @@ import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
 import { seedDemo, seedDemoHistory, seedDemoProvince } from '../../seed.ts'
 import { databaseUrl, fileCopyStrategy, runStatement } from './database.ts'
+import { waitForTemplate } from './testServer.ts'
 
 const stages = ['tours', 'province', 'history'] as const
 type DemoStage = (typeof stages)[number]
@@ -23,9 +24,10 @@ export async function seedTemplates(project: TestProject, dataDir: string, last:
   const seeded = `${template}_seeded`
   const url = databaseUrl(adminUrl, seeded)
   try {
+    await waitForTemplate(template)
     await runStatement(adminUrl, `create database ${seeded} template ${template} ${fileCopyStrategy}`)
     for (const stage of stages.slice(0, stages.indexOf(last) + 1)) {
-      const app = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
+      const app = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url, undefined, { isMigrated: true })
       try {
         if (stage === 'tours') await seedDemo(url, app, modules, () => {}, 'tours')
         else await (stage === 'province' ? seedDemoProvince : seedDemoHistory)(url, app, modules, () => {}, signal)

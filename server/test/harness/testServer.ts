@@ -5,8 +5,6 @@ import { chmod, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { migrate, migrationFolders, setClock } from '#platform'
-import { modules } from '../../modules.ts'
 import { type RunningPostgres, startPostgres, withConnection } from '../../postgres.ts'
 import { databaseUrl, runStatement } from './database.ts'
 import { hasSharedMemory, sharedMemoryFolder } from './sharedMemory.ts'
@@ -40,21 +38,30 @@ const dropTemplates = (url: string, template: string): Promise<void> =>
     for (const { datname } of rows) await client.query(`drop database ${datname} with (force)`)
   })
 
-async function startServer(url: string): Promise<TestServer> {
+/** The app is imported only here, so that the workers can start without waiting for it. */
+async function createTemplate(url: string, template: string): Promise<void> {
+  const [{ migrate, migrationFolders, setClock }, { modules }] = await Promise.all([import('#platform'), import('../../modules.ts')])
   // Date the template's rows two minutes before the tests start.
   const { CLOCK: moment } = process.env
   if (moment !== undefined) setClock(new Date(Date.parse(moment) - 120_000))
+  await runStatement(url, `create database ${template}`)
+  await migrate(databaseUrl(url, template), migrationFolders(modules))
+  // Otherwise each copy would rewrite every page of the catalogue that it reads, to mark the rows as committed.
+  await runStatement(databaseUrl(url, template), 'vacuum freeze pg_class, pg_attribute, pg_constraint, pg_index, pg_type, pg_proc')
+}
+
+const templates = new Map<string, Promise<void>>()
+
+/** @throws Error if the template could not be migrated */
+export const waitForTemplate = async (template: string): Promise<void> => templates.get(template)
+
+async function startServer(url: string): Promise<TestServer> {
   const template = `template_${randomBytes(5).toString('hex')}`
   const server = url === '' ? await startTemporaryServer() : { url, stop: () => dropTemplates(url, template) }
-  try {
-    await runStatement(server.url, `create database ${template}`)
-    await migrate(databaseUrl(server.url, template), migrationFolders(modules))
-    // Otherwise each copy would rewrite every page of the catalogue that it reads, to mark the rows as committed.
-    await runStatement(databaseUrl(server.url, template), 'vacuum freeze pg_class, pg_attribute, pg_constraint, pg_index, pg_type, pg_proc')
-  } catch (error) {
-    await server.stop()
-    throw error
-  }
+  const creating = createTemplate(server.url, template)
+  // `waitForTemplate` reports the failure.
+  creating.catch(() => {})
+  templates.set(template, creating)
   return { ...server, template }
 }
 
@@ -64,14 +71,20 @@ const sharedServers = new Map<string, TestServer>()
  * Provides `adminUrl` and `template` to a project's tests.
  * @param url an existing server; empty starts a temporary one
  * @param isShared false for a project whose long transactions would block the projections of the others
+ * @param inBackground returns before the template is migrated
  * @returns the teardown function
  */
 export async function provideServer(
   project: TestProject,
-  { url = process.env['TEST_DATABASE_URL'] ?? '', isShared = true } = {},
+  { url = process.env['TEST_DATABASE_URL'] ?? '', isShared = true, inBackground = false } = {},
 ): Promise<() => Promise<void>> {
   const running = isShared ? sharedServers.get(url) : undefined
   const server = running ?? (await startServer(url))
+  if (!inBackground)
+    await waitForTemplate(server.template).catch(async (error: unknown) => {
+      await server.stop()
+      throw error
+    })
   if (isShared) sharedServers.set(url, server)
   project.provide('adminUrl', server.url)
   project.provide('template', server.template)

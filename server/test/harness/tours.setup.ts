@@ -3,12 +3,15 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { seedTemplates } from './demoTemplates.ts'
 import { provideServer } from './testServer.ts'
 
-/** Called by vitest. @returns the teardown function */
-export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const stopServer = await provideServer(project)
+/**
+ * Called by vitest.
+ * @param inBackground returns before the seed is finished. The tests must then wait for its `stageMarker`.
+ * @returns the teardown function
+ */
+export default async function setup(project: TestProject, { inBackground = false } = {}): Promise<() => Promise<void>> {
+  const stopServer = await provideServer(project, { inBackground })
   const { template } = project.getProvidedContext()
   const seeded = project.vitest.projects
     .map((other) => other.getProvidedContext())
@@ -18,9 +21,11 @@ export default async function setup(project: TestProject): Promise<() => Promise
     return stopServer
   }
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
-  const teardown = (): Promise<void> => stopServer().finally(() => rm(dataDir, { recursive: true, force: true }))
+  const seeding = import('./demoTemplates.ts').then(({ seedTemplates }) => seedTemplates(project, dataDir, 'tours'))
+  const ended = seeding.catch((error: unknown) => inBackground && console.error(error))
+  const teardown = (): Promise<void> => ended.then(stopServer).finally(() => rm(dataDir, { recursive: true, force: true }))
   try {
-    await seedTemplates(project, dataDir, 'tours')
+    if (!inBackground) await seeding
     project.provide('demo', { dataDir })
     return teardown
   } catch (error) {

@@ -35,16 +35,17 @@ export function SideMenu({ scope, onChoose }: SideMenuProps) {
     const [first] = entries
     if (Icon === undefined || first === undefined) return null
     const icon = <Icon aria-hidden />
+    // The tooltip shows what a closed group holds.
+    const label = <span title={entries.map((entry) => t(entry.title)).join('\n')}>{t(title)}</span>
     return entries.length === 1 && first.title.zh === title.zh
       ? { ...itemOf(first), icon }
-      : { key: String(order), icon, label: t(title), children: entries.map(itemOf) }
+      : { key: String(order), icon, label, children: entries.map(itemOf) }
   })
   return (
     <nav className="rail" aria-label={t('console.areas')}>
       <Menu
         mode="inline"
         inlineIndent={18}
-        forceSubMenuRender
         // The menu never collapses to icons, and a hidden tooltip for each entry slows down every navigation.
         tooltip={false}
         items={items}

@@ -21,7 +21,7 @@ export async function readArticleOffline(site: TestSite, { id, title }: { id: st
   const writer = await site.openAs('白云芬', '/favourites')
   const { document } = await callApi<ReturnsOf<typeof getArticle>>(writer, 'GET', `/news/articles/${id}`)
   const pictureIds = documentFiles(document).flatMap(({ fileId, kind }) => (kind === 'image' ? [`${fileId} medium`] : []))
-  const phone = await site.openAs('盘文亮', '/', { offline: true })
+  const phone = await site.openAs('盘文亮', '/', { offline: true, isNew: true })
   const device = phone.context()
   const link = phone.getByRole('link', { name: title })
   const headline = phone.getByRole('heading', { name: title })
