@@ -32,8 +32,9 @@ async function hasOfflineData(): Promise<boolean> {
   if (!(await indexedDB.databases()).some(({ name }) => name === `yigongli.${account}`)) return false
   const done = <Result>(request: IDBRequest<Result>): Promise<Result> =>
     new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)))
+  // A finished sync stores its time.
   const database = await done(indexedDB.open(`yigongli.${account}`))
-  return (await done(database.transaction('shelf').objectStore('shelf').count()).finally(() => database.close())) > 0
+  return (await done(database.transaction('words').objectStore('words').count('asOf')).finally(() => database.close())) > 0
 }
 
 /**
