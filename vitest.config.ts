@@ -21,8 +21,6 @@ const unit: Options = {
   isolate: false,
   // Tests often wait for PostgreSQL, so two workers would leave two cores partly idle.
   maxWorkers: 3,
-  // With V8's small initial heap, an eighth of a worker's time goes into garbage collection.
-  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=1024'],
 }
 
 /** Node imports the code itself, as in production. That is faster than transforming it with Vite. */
