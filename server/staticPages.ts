@@ -3,7 +3,7 @@
  * terminals, and `/exhibition`. The CSP allows only same-origin scripts and styles, with a new nonce per response.
  */
 import { randomBytes } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fastifyStatic from '@fastify/static'
 import type { Config, App } from '#platform'
@@ -57,7 +57,8 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
     },
   })
   // One route for all assets, because registering hundreds of routes slows down the start.
-  const assets = new Set(readdirSync(join(dist, 'assets')).filter((name) => !name.endsWith('.br')))
+  const folder = join(dist, 'assets')
+  const assets = new Set(existsSync(folder) ? readdirSync(folder).filter((name) => !name.endsWith('.br')) : [])
   http.route<{ Params: { '*': string } }>({
     method: ['GET', 'HEAD'],
     url: '/assets/*',
