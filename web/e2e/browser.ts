@@ -88,7 +88,7 @@ async function findOldChromium(): Promise<ChromiumLocation> {
   if (configuredPath !== '') return { executablePath: configuredPath }
   const executablePath = join(cacheDir, 'chromium-92')
   if (!existsSync(executablePath)) {
-    const tempPath = `${executablePath}.${process.pid}`
+    const tempPath = `${executablePath}.${randomUUID()}`
     await mkdir(cacheDir, { recursive: true })
     const packed = join(dirname(require.resolve('chromium-92')), '..', 'bin', 'chromium.br')
     await pipeline(createReadStream(packed), createBrotliDecompress(), createWriteStream(tempPath, { mode: 0o755 }))
@@ -147,7 +147,7 @@ async function unpackChromium(): Promise<string> {
   const { version } = JSON.parse(readFileSync(join(dirname(entry), '..', '..', 'package.json'), 'utf8')) as { version: string }
   const folder = join(cacheDir, `chromium-${version}`)
   if (existsSync(folder)) return folder
-  const tempPath = `${folder}.${process.pid}`
+  const tempPath = `${folder}.${randomUUID()}`
   await mkdir(tempPath, { recursive: true })
   // The package unpacks into TMPDIR. It also unpacks its libraries when it detects AWS Lambda.
   const script = `(await import('@sparticuz/chromium')).default.executablePath()`

@@ -1,6 +1,7 @@
 /** A service worker caches hundreds of files, which doubles the cost of opening a phone. Most devices of a story never go offline. */
-import type { BrowserContext } from 'playwright-core'
+import type { BrowserContext, Page } from 'playwright-core'
 import { vi } from 'vitest'
+import { readObjectStore } from './phone.ts'
 
 const wrapped = new WeakSet<BrowserContext>()
 
@@ -24,17 +25,17 @@ function deferRegistration(): void {
     })
 }
 
-/** Runs in the browser. @returns false while a signed-in user's data has not been stored yet */
-async function hasOfflineData(): Promise<boolean> {
-  const account = localStorage.getItem('yigongli.account')
-  if (account === null || !navigator.onLine || !document.documentElement.classList.contains('mobile')) return true
-  // Opening a missing database would create it.
-  if (!(await indexedDB.databases()).some(({ name }) => name === `yigongli.${account}`)) return false
-  const done = <Result>(request: IDBRequest<Result>): Promise<Result> =>
-    new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)))
-  // A finished sync stores its time.
-  const database = await done(indexedDB.open(`yigongli.${account}`))
-  return (await done(database.transaction('words').objectStore('words').count('asOf')).finally(() => database.close())) > 0
+/** @returns false while a signed-in user's data has not been stored yet */
+async function hasOfflineData(page: Page): Promise<boolean> {
+  const { needsData, hasDatabase } = await page.evaluate(async () => {
+    const account = localStorage.getItem('yigongli.account')
+    return {
+      needsData: account !== null && navigator.onLine && document.documentElement.classList.contains('mobile'),
+      hasDatabase: (await indexedDB.databases()).some(({ name }) => name === `yigongli.${account}`),
+    }
+  })
+  // Reading a missing database would create it. A finished sync stores its time.
+  return !needsData || (hasDatabase && (await readObjectStore(page, 'words')).some(({ key }) => key === '"asOf"'))
 }
 
 /**
@@ -52,7 +53,7 @@ export async function deferServiceWorker(device: BrowserContext): Promise<void> 
       await page.evaluate(
         async () => void ('wantsServiceWorker' in globalThis && navigator.onLine && (await navigator.serviceWorker.ready)),
       )
-      await vi.waitUntil(() => page.evaluate(hasOfflineData), { timeout: 90_000, interval: 100 })
+      await vi.waitUntil(() => hasOfflineData(page), { timeout: 90_000, interval: 100 })
     }
     await setOffline(isOffline)
   }

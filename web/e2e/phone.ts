@@ -1,7 +1,6 @@
 /** Simulated phones for multi-day tests. Each has its own clock, which may be wrong, and can go offline. */
-import type { BrowserContext, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import type { TestSite } from './testSite.ts'
 
 export const dayMilliseconds = 86_400_000
 
@@ -74,7 +73,7 @@ export class Phone {
   }
 
   /** Creates an online phone and signs in with an SMS code. */
-  static async open({ browser, url }: Pick<TestSite, 'browser' | 'url'>, options: PhoneOptions): Promise<Phone> {
+  static async open({ browser, url }: { browser: Browser; url: string }, options: PhoneOptions): Promise<Phone> {
     const context = await browser.newContext({
       viewport: { width: 360, height: 780 },
       locale: 'zh-CN',

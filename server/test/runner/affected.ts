@@ -55,8 +55,12 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     (byTarget.get(file) ?? []).map(({ from }) => from).filter((from) => !registries.test(from))
   const importedBy = (file: string): string[] => (bySource.get(file) ?? []).flatMap(({ to }) => to ?? [])
   const labels = readLabels(root)
-  const sources = new Map(files.map((file) => [file, readFileSync(join(root, file), 'utf8')]))
-  const filesContaining = (text: string): string[] => files.filter((file) => sources.get(file)?.includes(text))
+  // Most changes are to imported code, and need no search.
+  let sources: string[] | undefined
+  const filesContaining = (text: string): string[] => {
+    const texts = (sources ??= files.map((file) => readFileSync(join(root, file), 'utf8')))
+    return files.filter((_, n) => texts[n]?.includes(text))
+  }
 
   /** A test uses the features whose code it or its drivers import, and a test of pages also those whose labels it quotes. */
   const tests = files.filter(isTest).map((path) => {
