@@ -24,12 +24,16 @@ const unit: Options = {
 }
 
 /** Node imports the code itself, as in production. That is faster than transforming it with Vite. */
-const native: Options = { ...unit, experimental: { viteModuleRunner: false, nodeLoader: false } }
+const native: Options = {
+  ...unit,
+  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('properties')],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+}
 
 const onServer: Options = {
   ...native,
   globalSetup: [setup('postgres')],
-  setupFiles: [setup('watchdog'), setup('clock'), setup('properties')],
+  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('clock'), setup('properties')],
   expect: { poll: { timeout: 90_000 } },
 }
 
@@ -39,13 +43,13 @@ const inDom: Options = {
   experimental: {},
   server: { deps: { external: [/^(?!.*\/web\/(console|mobile|screen|shared|test)\/).*(?<!\.setup)\.ts$/] } },
   globalSetup: [setup('tours')],
-  setupFiles: [setup('watchdog'), setup('clock'), './web/test/dom.setup.ts'],
+  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('clock'), './web/test/dom.setup.ts'],
 }
 
 const inBrowser: Options = {
   ...onServer,
   globalSetup: ['./web/e2e/demo.setup.ts'],
-  setupFiles: [setup('watchdog'), './web/e2e/waitForDemo.setup.ts', setup('clock')],
+  setupFiles: [setup('resolveCache'), setup('watchdog'), './web/e2e/waitForDemo.setup.ts', setup('clock')],
   testTimeout: 600_000,
   // A story keeps several processes busy, so a third worker would only add polling.
   maxWorkers: 2,
@@ -66,7 +70,8 @@ export default defineConfig({
   test: {
     sequence: { sequencer: PrioritySequencer },
     projects: [
-      project('gates', native, staticTests),
+      project('gates', native, staticTests, withSuffix('slow')),
+      project('slow-gates', native, ['server/test/{static,compatibility}/*.slow.test.ts']),
       // This package imports its files without extensions, which Node cannot resolve.
       project(
         'pure',
@@ -76,7 +81,7 @@ export default defineConfig({
       ),
       project('component', inDom, ['web/**/*.test.tsx']),
       project('server', onServer, ['server/**/*.test.ts'], [...staticTests, ...provinceTests, ...withSuffix('slow', 'office')]),
-      project('slow', onServer, ['server/**/*.slow.test.ts']),
+      project('slow', onServer, ['server/**/*.slow.test.ts'], staticTests),
       project('office', unit, withSuffix('office')),
       project('browser', inBrowser, [browserTests], [...provinceTests, ...withSuffix('realtime')]),
       project('province', { ...inBrowser, globalSetup: ['./web/e2e/province.setup.ts'] }, provinceTests),

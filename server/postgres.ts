@@ -238,6 +238,8 @@ function settingsFor(options: PostgresOptions, port: number): Record<string, str
     // Throttle autovacuum, because it shares two CPU cores with requests.
     autovacuum_max_workers: '1',
     autovacuum_vacuum_cost_delay: '10ms',
+    // A test's files are in memory, where handing a read to another process costs more than the read.
+    ...(options.durable === false ? { io_method: 'sync' } : {}),
     random_page_cost: '1.1',
     jit: 'off',
     timezone: 'Asia/Shanghai',

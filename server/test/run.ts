@@ -24,7 +24,7 @@ FILTER              only the test files whose path contains it, without the stat
 const browserProjects = ['browser', 'province', 'video']
 const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browserProjects]
 
-/** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the project `gates`, first. */
+/** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the static tests, first. */
 const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
   '': { projects: ['pure', 'server', 'component', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
@@ -61,7 +61,8 @@ if (modeName === '' || modeName === '--changed') {
   process.env['SEED'] ??= '20260301'
 }
 
-const withGates = (projects: string[]): string[] => (mode.checks === undefined ? projects : ['gates', ...projects])
+const gateProjects = modeName === '' && filters.length === 0 ? ['gates'] : ['gates', 'slow-gates']
+const withGates = (projects: string[]): string[] => (mode.checks === undefined ? projects : [...gateProjects, ...projects])
 const onlyFiles = (projects: string[], files: string[]): RunOptions => ({
   projects: files.length === 0 ? [] : projects,
   filters: files.map((path) => join(projectRoot, path)),
@@ -117,13 +118,13 @@ async function selectTests(): Promise<RunOptions> {
 const selection = await selectTests()
 const checks = filters.length === 0 ? mode.checks : undefined
 if (args.includes('--list')) {
-  const gates = checks === undefined ? [] : await listTestFiles({ projects: ['gates'] })
+  const gates = checks === undefined ? [] : await listTestFiles({ projects: gateProjects })
   exitWith(0, [...gates, ...(await listTestFiles(selection))].sort().join('\n'))
 }
 
 const tally = new Tally()
 if (checks !== undefined) await runStaticChecks(checks, tally)
-if (checks !== undefined && tally.failed.length === 0) await runTests({ projects: ['gates'] }, tally)
+if (checks !== undefined && tally.failed.length === 0) await runTests({ projects: gateProjects }, tally)
 if (tally.failed.length > 0) console.log('\n静态检查未通过，未运行其余测试 / A static check failed, so the other tests did not run.')
 else if (selection.projects.length > 0) {
   const deadline = Number(process.env['TEST_DEADLINE']) * 1000

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import type { App } from '#platform'
 import { type ContrastCache, installContrastCache } from './axe/contrastCache.ts'
 import { axeSource } from './axe/source.ts'
+import { installTargetSizeFilter, type TargetSizeFilter } from './axe/targetSize.ts'
 
 interface Colour {
   r: number
@@ -13,7 +14,9 @@ interface Colour {
   parseString: (this: Colour, text: string) => Colour
 }
 
-type WithAxe = typeof globalThis & ContrastCache & { axe: typeof axe & { commons: { color: { Color: { prototype: Colour } } } } }
+type WithAxe = typeof globalThis &
+  ContrastCache &
+  TargetSizeFilter & { axe: typeof axe & { commons: { color: { Color: { prototype: Colour } } } } }
 
 /** Runs in the browser. Without a cache, axe spends a quarter of its time parsing the same few colours for each element. */
 function speedUpAxe(): void {
@@ -41,13 +44,17 @@ async function listViolations([options, passedJson]: readonly [axe.RunOptions, s
     await new Promise((resolve) => void requestAnimationFrame(resolve))
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
   }
+  ;(globalThis as WithAxe).measureTargets()
   const passed = (globalThis as WithAxe).beginContrastRun(JSON.parse(passedJson) as number[])
   const { violations } = await (globalThis as WithAxe).axe.run(document, { ...options, resultTypes: ['violations'] })
   const lines = violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`))
   return [lines, JSON.stringify([...passed])]
 }
 
-const script = `${axeSource};(${speedUpAxe.toString()})();(${installContrastCache.toString()})()`
+const script = [
+  axeSource,
+  ...[speedUpAxe, installContrastCache, installTargetSizeFilter].map((install) => `(${install.toString()})()`),
+].join(';')
 const scriptPath = '/axe.js'
 /** The origins that serve the script. */
 const servers = new Set<string>()

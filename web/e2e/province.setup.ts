@@ -1,7 +1,4 @@
 /** Global setup of the tests that need the whole demo. It is seeded on a server of its own, while the other projects run. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { buildPages } from '../../server/build.ts'
 import { seedTemplates, stageOf } from '../../server/test/harness/demoTemplates.ts'
@@ -12,18 +9,16 @@ import { findChromium } from './browser.ts'
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const [dist] = await Promise.all([buildPages(), findChromium()])
   const stopServer = await provideServer(project, { isShared: false })
-  const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
+  const { dataDir } = project.getProvidedContext().demo
   const last = project.vitest.state.getPaths().map(stageOf).includes('history') ? 'history' : 'province'
   const controller = new AbortController()
   const seeding = seedTemplates(project, dataDir, last, controller.signal).catch(console.error)
   // All projects use this one server, where long transactions would block their projections.
   if (process.env['TEST_DATABASE_URL']) await seeding
-  project.provide('demo', { dataDir })
   project.provide('dist', dist)
   return async () => {
     controller.abort()
     await seeding
     await stopServer()
-    await rm(dataDir, { recursive: true, force: true })
   }
 }

@@ -50,7 +50,9 @@ export interface Projection {
 /** Maximum events scanned per step, and passed to `apply` by default. */
 const maxScanned = 4000
 const defaultBatchSize = 2000
-const idleMilliseconds = 100
+/** The wait between polls for events of other processes. It doubles after each empty poll, up to the maximum. */
+const minPollMilliseconds = 100
+const maxPollMilliseconds = 400
 /** Delay after a step, to collect events. Under load, one step per commit would cost more than the writes themselves. */
 const batchDelayMilliseconds = 250
 /** After a slow step the delay is four times its duration, up to this limit, because much of a step's cost is fixed. */
@@ -180,7 +182,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
   const read = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
   const { last } = await read(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
   const names = projections.map(({ name }) => name)
-  for (;;) {
+  for (let retryAfter = 10; ;) {
     const behind = filterByName(projections, await transact(pool, (ctx) => ctx.query(withUnreadEventsSql(names, true)), { reads: true }))
     if (behind.length === 0) return
     // Wait until all events committed before the call are readable, so that unrelated transactions do not split the batch.
@@ -190,7 +192,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
     for (const projection of held ? [] : behind)
       if (!advanced.includes(projection) && (await stepProjection(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
-    else await sleep(10)
+    else await sleep((retryAfter = Math.min(200, 1.5 * retryAfter)))
     if (Date.now() > until) throw new Error('an open transaction is blocking the projections')
   }
 }
@@ -262,7 +264,7 @@ export function unreadEvents(ctx: Context, name: string, limit: number): Promise
     where ${isUnreadSql(name)} order by e.transaction, e.position limit ${limit}`)
 }
 
-/** Runs ten times a second on an idle server, where a transaction around it would cost as much as the query. */
+/** Runs several times a second on an idle server, where a transaction around it would cost as much as the query. */
 async function pollUnread(pool: Pool, names: readonly string[]): Promise<{ name: string }[]> {
   const client = await pool.connect()
   try {
@@ -275,7 +277,7 @@ async function pollUnread(pool: Pool, names: readonly string[]): Promise<{ name:
   }
 }
 
-/** Runs all projections until stopped: at once after a commit in this process, otherwise every 100 ms. */
+/** Runs all projections until stopped: at once after a commit in this process, otherwise every 100 to 400 ms. */
 export function runProjections(
   pool: Pool,
   projections: readonly Projection[],
@@ -285,7 +287,11 @@ export function runProjections(
 ): { stop(): Promise<void> } {
   const runners = projections.map((projection) => new ProjectionRunner(pool, projection, log, scheduler))
   const sleeper = new InterruptibleSleep()
-  const unsubscribe = onCommit(() => sleeper.end())
+  let pollMilliseconds = minPollMilliseconds
+  const unsubscribe = onCommit(() => {
+    pollMilliseconds = minPollMilliseconds
+    sleeper.end()
+  })
   const measureLags = async (ctx: Context) => {
     const behind = filterByName(
       projections,
@@ -320,11 +326,15 @@ export function runProjections(
   const poll = async () => {
     while (!stopped) {
       // Started before the query, so that a commit during the query triggers another poll.
-      const slept = sleeper.begin(idleMilliseconds)
+      const slept = sleeper.begin(pollMilliseconds)
+      pollMilliseconds = Math.min(maxPollMilliseconds, 2 * pollMilliseconds)
       const idle = runners.filter((runner) => runner.idle)
       // If the query fails, wake every runner so that each reports the error itself.
       const hadEvents = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((runner) => runner.wake())))
-      if (hadEvents === true) await sleep(batchDelayMilliseconds)
+      if (hadEvents === true) {
+        pollMilliseconds = minPollMilliseconds
+        await sleep(batchDelayMilliseconds)
+      }
       await slept
     }
   }

@@ -1,7 +1,4 @@
-/** Programs written against a release keep working: its operations, fields, error codes, exports and npm scripts still exist. */
-import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
-import { brotliDecompressSync } from 'node:zlib'
+/** Programs written against a release keep working: its operations, fields, error codes and npm scripts still exist. */
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { innerContracts, intranetOperations } from '#contract/intranet'
@@ -9,15 +6,8 @@ import { openapi } from '#contract/openapi'
 import type { Operation } from '#contract/operation'
 import project from '../../../package.json' with { type: 'json' }
 import { type ApiDocument, listBreakingChanges } from './breakingChanges.ts'
-import { knownDifferences } from './knownDifferences.ts'
 import { assertPublishedResponse, published } from './published.ts'
-import type { Snapshot } from './snapshot.ts'
-
-const releases = Object.entries(knownDifferences).map(([name, known]) => ({
-  name,
-  known,
-  released: JSON.parse(brotliDecompressSync(readFileSync(new URL(`./${name}.json.br`, import.meta.url))).toString()) as Snapshot,
-}))
+import { releases } from './releases.ts'
 
 describe.each(releases)('release $name', ({ known, released }) => {
   const apis = (['extranet', 'intranet'] as const).flatMap((zone) => {
@@ -33,21 +23,6 @@ describe.each(releases)('release $name', ({ known, released }) => {
   test('every npm script exists', () => {
     expect(released.scripts.filter((script) => !(script in project.scripts))).toEqual([])
   })
-})
-
-// In a child process, so that Node resolves the names as it does for an outside program. One process loads the code once for all releases.
-test('every # import of every release has its exports', { timeout: 170_000 }, () => {
-  const input = `for (const [release, exports] of ${JSON.stringify(releases.map(({ name, released }) => [name, released.exports]))})
-    for (const [from, names] of Object.entries(exports)) {
-      const exported = await import(from)
-      for (const name of names) if (!(name in exported)) console.log(release, from, name)
-    }`
-  for (const { released } of releases) expect(released.exports['#platform']).toContain('openHouse')
-  const missing = releases.flatMap(({ name, known }) =>
-    Object.entries(known.exports).flatMap(([from, names]) => names.map((each) => `${name} ${from} ${each}\n`)),
-  )
-  const options = { input, cwd: import.meta.dirname, encoding: 'utf8', timeout: 160_000 } as const
-  expect(execFileSync(process.execPath, ['--input-type=module'], options)).toBe(missing.join(''))
 })
 
 test('openapi.intranet.json is up to date; otherwise run npm run openapi', () => {

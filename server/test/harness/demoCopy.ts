@@ -15,10 +15,6 @@ import { reportProgress } from './watchdog.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    demo: {
-      /** The data folder of the templates, with their keys and stored files. */
-      dataDir: string
-    }
     /** Folder of the built pages. */
     dist: string
   }

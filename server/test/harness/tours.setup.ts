@@ -1,9 +1,9 @@
 /** Global setup that seeds the places of the demo's tours, once for all projects. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readdirSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
 import { provideServer } from './testServer.ts'
+
+const foldersInUse = new Set<string>()
 
 /**
  * Called by vitest.
@@ -12,21 +12,15 @@ import { provideServer } from './testServer.ts'
  */
 export default async function setup(project: TestProject, { inBackground = false } = {}): Promise<() => Promise<void>> {
   const stopServer = await provideServer(project, { inBackground })
-  const { template } = project.getProvidedContext()
-  const seeded = project.vitest.projects
-    .map((other) => other.getProvidedContext())
-    .find((other) => other.template === template && 'demo' in other)
-  if (seeded !== undefined) {
-    project.provide('demo', seeded.demo)
-    return stopServer
-  }
-  const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
+  const { dataDir } = project.getProvidedContext().demo
+  // The seed comes from another project, or from the cache.
+  if (foldersInUse.has(dataDir) || readdirSync(dataDir).length > 0) return stopServer
   const seeding = import('./demoTemplates.ts').then(({ seedTemplates }) => seedTemplates(project, dataDir, 'tours'))
+  foldersInUse.add(dataDir)
   const ended = seeding.catch((error: unknown) => inBackground && console.error(error))
-  const teardown = (): Promise<void> => ended.then(stopServer).finally(() => rm(dataDir, { recursive: true, force: true }))
+  const teardown = (): Promise<void> => ended.then(stopServer)
   try {
     if (!inBackground) await seeding
-    project.provide('demo', { dataDir })
     return teardown
   } catch (error) {
     await teardown()

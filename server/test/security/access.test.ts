@@ -317,7 +317,7 @@ describe('every operation', () => {
       const mismatches: string[] = []
       const { access } = operation
       await resetOutOfScopeLimit()
-      for (const { role, relation, expected } of expectations(operation)) {
+      const check = async ({ role, relation, expected }: Expectation) => {
         const params = buildPathParams(operation, testApp.node(relation).id, records.get(relation))
         const { status } = await probe(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
         const outcome = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
@@ -325,6 +325,11 @@ describe('every operation', () => {
         if (outcome !== expected || status === 500)
           mismatches.push(`${operation.id} for ${role} at ${relation}: ${outcome} (${status}), expected ${expected}`)
       }
+      // Different callers at the same time, which lets the server look up their sessions together.
+      for (const callers of Object.values(Object.groupBy(expectations(operation), ({ relation }) => relation)))
+        await (operation.stream === true || 'secret' in access || 'public' in access
+          ? inTurn(callers, check)
+          : Promise.all(callers.map(check)))
       expect.soft(mismatches).toEqual([])
     }
     expect(operations.length).toBeGreaterThan(40)
@@ -385,8 +390,18 @@ describe('every operation', () => {
 const pickPathParams = (operation: Operation, of: Records | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries({ ...of }).filter(([name]) => operation.path.includes(`:${name}`)))
 
+interface Expectation {
+  role: Role | 'NOBODY'
+  relation: Relation
+  expected: Outcome
+}
+
+async function inTurn<T>(items: T[], work: (item: T) => Promise<void>): Promise<void> {
+  for (const item of items) await work(item)
+}
+
 /** Yields the outcome that the contract declares for each role and relation. */
-function* expectations(operation: Operation): Generator<{ role: Role | 'NOBODY'; relation: Relation; expected: Outcome }> {
+function* expectations(operation: Operation): Generator<Expectation> {
   const { access } = operation
   // Without the secret, every role is rejected. cases.smoke.test.ts covers calls with a secret.
   if ('secret' in access) {

@@ -100,7 +100,10 @@ function splitWords(name: string): string {
 }
 
 /** The forbidden words in a name. */
-const findForbiddenWords = (name: string): string[] => forbiddenWords.filter((word) => ` ${splitWords(name)} `.includes(` ${word} `))
+function findForbiddenWords(name: string): string[] {
+  const words = ` ${splitWords(name)} `
+  return forbiddenWords.filter((word) => words.includes(` ${word} `))
+}
 
 /** The yearly assessment gives scores and points to units (docs/adr/0041-assessment.md). Scores of persons and ranks stay forbidden. */
 const unitScoreExceptions =

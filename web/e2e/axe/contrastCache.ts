@@ -56,10 +56,12 @@ export function installContrastCache(): void {
     const check = audit.checks[rule.id]
     if (!rule.id.startsWith('color-contrast') || check === undefined) continue
     const [{ matches }, { evaluate }] = [rule, check]
-    rule.matches = (element, ...rest) =>
-      [...element.childNodes].some((node) => node instanceof Text) && passed.has(keyOf(rule.id, element))
-        ? false
-        : matches(element, ...rest)
+    rule.matches = (element, ...rest) => {
+      const hasText = [...element.childNodes].some((node) => node instanceof Text)
+      // axe checks only elements with a text of their own, and form fields.
+      const needsCheck = hasText ? !passed.has(keyOf(rule.id, element)) : element.matches('input, select, textarea')
+      return needsCheck && matches(element, ...rest)
+    }
     check.evaluate = function (element, ...rest) {
       const key = keyOf(rule.id, element)
       if (passed.has(key)) return true

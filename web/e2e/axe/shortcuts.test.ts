@@ -1,4 +1,4 @@
-/** A text that has passed must not hide a similar one with too little contrast. */
+/** The shortcuts that make axe faster must not hide a violation. */
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runAxe } from '../axe.ts'
@@ -33,4 +33,20 @@ test.each([
 test('passing 4.5:1 does not count for 7:1', async () => {
   expect(await check('')).toEqual([])
   expect(await check('', 'color-contrast-enhanced')).toHaveLength(2)
+})
+
+test('a form field is checked, although it has no text of its own', async () => {
+  await page.setContent('<input value="text" style="color: #ccc; background: #fff">')
+  expect(await runAxe(page, { runOnly: { type: 'rule', values: ['color-contrast'] } })).toHaveLength(1)
+})
+
+test.each([
+  ['large and apart', '', []],
+  ['small and close', 'button { width: 12px; height: 12px } #b { left: 12px }', ['#a', '#b']],
+  ['large, but mostly covered', '#b { left: 10px }', ['#a']],
+])('the size of targets that are %s', async (_name, css, reported) => {
+  await page.setContent(`<style>button { position: absolute; top: 0; left: 0; width: 30px; height: 30px; padding: 0 } #b { left: 60px } ${css}</style>
+    <button id="a"></button><button id="b"></button>`)
+  const violations = await runAxe(page, { runOnly: { type: 'rule', values: ['target-size'] } })
+  expect(violations.map((line) => line.split(' ')[1])).toEqual(reported)
 })

@@ -7,8 +7,8 @@ import pg from 'pg'
 import { afterAll, expect, inject, test } from 'vitest'
 import { databaseUrl } from '#test-app'
 import { migrate, openPool, sql, transact } from '#platform'
-import { describeSchema, query } from '../../test/upgrade/inspect.ts'
-import type { MigrationFolder } from './migrate.ts'
+import { describeSchema, query } from './inspect.ts'
+import type { MigrationFolder } from '../../platform/db/migrate.ts'
 
 const createdDatabases: string[] = []
 const runAsAdmin = async (statement: string) => {
