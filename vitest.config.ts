@@ -30,6 +30,9 @@ const native: Options = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
 }
 
+/** These never wait, so a third worker would only import the contract once more. */
+const staticCheck: Options = { ...native, maxWorkers: 2 }
+
 const onServer: Options = {
   ...native,
   globalSetup: [setup('postgres')],
@@ -70,8 +73,8 @@ export default defineConfig({
   test: {
     sequence: { sequencer: PrioritySequencer },
     projects: [
-      project('gates', native, staticTests, withSuffix('slow')),
-      project('slow-gates', native, ['server/test/{static,compatibility}/*.slow.test.ts']),
+      project('gates', staticCheck, staticTests, withSuffix('slow')),
+      project('slow-gates', staticCheck, ['server/test/{static,compatibility}/*.slow.test.ts']),
       // This package imports its files without extensions, which Node cannot resolve.
       project(
         'pure',

@@ -22,6 +22,7 @@ import {
   setClock,
   transact,
 } from '#platform'
+import { withConnection } from '../postgres.ts'
 import { loadZone } from '../zoneModules.ts'
 import { fileCopyStrategy, databaseUrl, runStatement } from './harness/database.ts'
 import { registerMembers } from './drivers/membership.ts'
@@ -56,7 +57,11 @@ export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'):
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
   const template = zone === 'intranet' ? await (intranetTemplate ??= createIntranetTemplate()) : inject('template')
-  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
+  await withConnection(admin, async (client) => {
+    await client.query(`create database ${name} template ${template} ${fileCopyStrategy}`)
+    // With a few rows, planning costs more than execution. The stories keep the default, which plans a statement at least six times.
+    await client.query(`alter database ${name} set plan_cache_mode = force_generic_plan`)
+  })
   return {
     url: databaseUrl(admin, name),
     close: () => runStatement(admin, `drop database if exists ${name} with (force)`),

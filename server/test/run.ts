@@ -11,11 +11,11 @@ import { reportTimings } from './runner/timings.ts'
 
 const usage = `npm test [-- MODE] [--list] [FILTER…]
 
-(no mode)           quick static checks, unit, API and component tests with small simulations, and one browser story
+(no mode)           quick static checks, unit and API tests with small simulations, and one browser story
 --changed[=COMMIT]  quick static checks, and the tests that changes since COMMIT can affect (default: uncommitted changes)
 --all               all static checks and all tests, with simulations at full size
 --static            all static checks
---pages             the browser tests
+--pages             the component and browser tests
 --integration       the server's tests, for a second PostgreSQL (TEST_DATABASE_URL)
 --smoke             migrations, upgrades and a sample of the server's tests
 --list              print the test files, and run nothing
@@ -26,11 +26,11 @@ const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browser
 
 /** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the static tests, first. */
 const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
-  '': { projects: ['pure', 'server', 'component', 'browser-smoke'], checks: quickChecks },
+  '': { projects: ['pure', 'server', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
   '--all': { projects: [...allProjects, ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])], checks: allChecks },
   '--static': { projects: [], checks: allChecks },
-  '--pages': { projects: browserProjects },
+  '--pages': { projects: ['component', ...browserProjects] },
   // Deprecated: use `--pages`.
   '--long': { projects: browserProjects },
   '--integration': { projects: ['server', 'slow'] },
@@ -132,7 +132,7 @@ else if (selection.projects.length > 0) {
 }
 if (tally.passed + tally.failed.length === 0) tally.fail('no test ran', 'see npm test -- --help')
 if (checks !== undefined && modeName === '')
-  console.log('\n未运行 Not run: types, unused code, slow tests and the other stories; see npm test -- --help')
+  console.log('\n未运行 Not run: types, unused code, slow tests and the other tests of pages; see npm test -- --help')
 if (checks !== undefined && modeName === '--all')
   console.log('\n未运行 Not run: deploy/package.test.ts, which needs the npm registry; use npm run test:package')
 // A failed set-up can leave a handle open.

@@ -139,7 +139,7 @@ test('a declared value can be added without a migration, but not removed while r
   const extra = await createMigrationFolder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILLNESS', 'OTHER')), note text)`,
   })
-  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra: MigrationFolder, reason)])
+  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra, reason)])
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   const insertReason = (reason: string) => client.query('insert into extra.leave values ($1)', [reason])
@@ -160,7 +160,7 @@ test('a declared value can be added without a migration, but not removed while r
 test('a migration can rename a value despite the previous check', async () => {
   const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
   const extra = await createMigrationFolder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
-  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra: MigrationFolder, reason)])
+  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra, reason)])
   await withReasons('ILL', 'OTHER')
   const client = new pg.Client({ connectionString: url })
   await client.connect()
