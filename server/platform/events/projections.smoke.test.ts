@@ -324,20 +324,22 @@ test('projections skip irrelevant events together and miss no relevant ones', as
   )
 })
 
-// If each polled ten times a second, an idle app would run a hundred transactions a second.
-test('idle projections share one polling query', async () => {
-  const countIdleQueries = async (projections: Projection[]) => {
+// If each polled by itself, an idle app would run dozens of transactions a second.
+test('idle projections share one polling query, and poll less often than busy ones', async () => {
+  const countQueriesPerSecond = async (projections: Projection[]) => {
     let queries = 0
     const counting = { ...pool, connect: () => ((queries += 1), pool.connect()) }
     const running = runProjections(counting, projections, createLogger('error', { write: () => {} }), new Metrics(pool))
     // By then all projections have caught up.
     await expect.poll(() => queries).toBeGreaterThan(2 * projections.length)
     const before = queries
-    const until = Date.now() + 1000
-    await expect.poll(() => Date.now(), { interval: 50 }).toBeGreaterThan(until)
+    const from = Date.now()
+    await expect.poll(() => Date.now(), { interval: 50 }).toBeGreaterThan(from + 4000)
     await running.stop()
-    return queries - before
+    return (1000 * (queries - before)) / (Date.now() - from)
   }
-  const many = await countIdleQueries(Array.from({ length: 12 }, () => createTestProjection()))
-  expect(many).toBeLessThan(3 * (await countIdleQueries([createTestProjection()])))
+  const many = await countQueriesPerSecond(Array.from({ length: 12 }, () => createTestProjection()))
+  const one = await countQueriesPerSecond([createTestProjection()])
+  expect(many).toBeLessThan(3 * one)
+  expect(one, 'a busy projection polls ten times a second').toBeLessThan(7)
 })

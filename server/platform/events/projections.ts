@@ -182,7 +182,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
   const read = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
   const { last } = await read(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
   const names = projections.map(({ name }) => name)
-  for (let retryAfter = 10; ;) {
+  for (let attempt = 1; ; attempt += 1) {
     const behind = filterByName(projections, await transact(pool, (ctx) => ctx.query(withUnreadEventsSql(names, true)), { reads: true }))
     if (behind.length === 0) return
     // Wait until all events committed before the call are readable, so that unrelated transactions do not split the batch.
@@ -192,7 +192,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
     for (const projection of held ? [] : behind)
       if (!advanced.includes(projection) && (await stepProjection(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
-    else await sleep((retryAfter = Math.min(200, 1.5 * retryAfter)))
+    else await sleep(Math.min(200, 10 * attempt))
     if (Date.now() > until) throw new Error('an open transaction is blocking the projections')
   }
 }
