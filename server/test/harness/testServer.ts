@@ -30,7 +30,7 @@ interface TestServer extends RunningPostgres {
 
 const projectRoot = join(import.meta.dirname, '../../..')
 
-const hasFiles = (folder: string): boolean => readdirSync(folder).length > 0
+export const hasFiles = (folder: string): boolean => readdirSync(folder).length > 0
 
 /** The folder is deleted when the process exits, because Ctrl-C skips the teardown. */
 async function createTemporaryFolder(parent: string, prefix: string): Promise<string> {

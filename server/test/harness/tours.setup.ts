@@ -1,7 +1,6 @@
 /** Global setup that seeds the places of the demo's tours, once for all projects. */
-import { readdirSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
-import { provideServer } from './testServer.ts'
+import { hasFiles, provideServer } from './testServer.ts'
 
 const foldersInUse = new Set<string>()
 
@@ -14,7 +13,7 @@ export default async function setup(project: TestProject, { inBackground = false
   const stopServer = await provideServer(project, { inBackground })
   const { dataDir } = project.getProvidedContext().demo
   // The seed comes from another project, or from the cache.
-  if (foldersInUse.has(dataDir) || readdirSync(dataDir).length > 0) return stopServer
+  if (foldersInUse.has(dataDir) || hasFiles(dataDir)) return stopServer
   const seeding = import('./demoTemplates.ts').then(({ seedTemplates }) => seedTemplates(project, dataDir, 'tours'))
   foldersInUse.add(dataDir)
   const ended = seeding.catch((error: unknown) => inBackground && console.error(error))

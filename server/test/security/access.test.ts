@@ -325,7 +325,7 @@ describe('every operation', () => {
         if (outcome !== expected || status === 500)
           mismatches.push(`${operation.id} for ${role} at ${relation}: ${outcome} (${status}), expected ${expected}`)
       }
-      // Different callers at the same time, which lets the server look up their sessions together.
+      // Different callers at the same time, so that their waits for the database overlap.
       for (const callers of Object.values(Object.groupBy(expectations(operation), ({ relation }) => relation)))
         await (operation.stream === true || 'secret' in access || 'public' in access
           ? inTurn(callers, check)

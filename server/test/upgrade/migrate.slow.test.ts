@@ -5,18 +5,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
 import { afterAll, expect, inject, test } from 'vitest'
-import { databaseUrl } from '#test-app'
+import { databaseUrl, runStatement } from '#test-app'
 import { migrate, openPool, sql, transact } from '#platform'
 import { describeSchema, query } from './inspect.ts'
 
 type MigrationFolder = Parameters<typeof migrate>[1][number]
 
 const createdDatabases: string[] = []
-const runAsAdmin = async (statement: string) => {
-  const client = new pg.Client({ connectionString: inject('adminUrl') })
-  await client.connect()
-  await client.query(statement).finally(() => client.end())
-}
+const runAsAdmin = (statement: string) => runStatement(inject('adminUrl'), statement)
 
 async function createEmptyDatabase(owner?: string): Promise<string> {
   const name = `migrate_${randomBytes(5).toString('hex')}`
