@@ -155,14 +155,15 @@ const wrongSecretLimits = { record: 20, network: 600 }
 /**
  * Handles an operation authorized by one record's secret (`access.secret`). The work sees only that record and runs anonymously, even if a
  * user is signed in on the device.
- * @param find returns the id of the record in the URL if the secret matches
+ * @param find returns the id of the record in the URL if the secret matches. To pass more to `work`, it returns an object with that
+ * id as `record`: a second lookup could find another record than the one that `work` may see.
  * @throws DomainError NOT_FOUND, identical for a missing record and a wrong secret; TOO_MANY_ATTEMPTS
  */
-export function handleWithSecret<O extends Operation>(
+export function handleWithSecret<O extends Operation, Found extends string | { record: string } = string>(
   operation: O,
   { secrets }: { secrets: Secrets },
-  find: (ctx: Context, call: Call<O>, secret: string) => Promise<string | undefined>,
-  work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
+  find: (ctx: Context, call: Call<O>, secret: string) => Promise<Found | undefined>,
+  work: (ctx: Context, call: Call<O>, found: Found) => Promise<ReturnsOf<O>>,
 ): RouteHandler {
   return handle(operation, async (ctx, call) => {
     // Only the first path parameter identifies the record; the caller could vary the others freely.
@@ -172,12 +173,13 @@ export function handleWithSecret<O extends Operation>(
       ['secret', secrets.passing('network', call.network), wrongSecretLimits.network, 3600],
     ] as const
     for (const each of limits) await assertWithinRateLimit(ctx, ...each)
-    const record = await find(ctx, call, call.caller.secret ?? '')
-    if (record === undefined) {
+    const found = await find(ctx, call, call.caller.secret ?? '')
+    if (found === undefined) {
       for (const each of limits) await rateLimit(ctx, ...each)
       throw new DomainError('NOT_FOUND', { sentence: wrongSecretMessage })
     }
-    return ctx.as({ ...call.caller, account: null, post: null, purpose: null, record }, (part) => work(part, call))
+    const record = typeof found === 'string' ? found : found.record
+    return ctx.as({ ...call.caller, account: null, post: null, purpose: null, record }, (part) => work(part, call, found))
   })
 }
 

@@ -13,6 +13,7 @@ import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { nodeAnswer, type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { interleave } from '../../../test/harness/interleave.ts'
 import { runQueuedJobs } from '../../../test/harness/passTime.ts'
 import {
   reportRequest,
@@ -161,6 +162,17 @@ test('a withdrawal during a concurrent merge never returns 404', async () => {
     ])
     expect([200, 409]).toContain(status)
   }
+})
+
+test.each([
+  ['tracking still works', contract.followReport, 200],
+  ['a withdrawal is told to retry', contract.withdrawReport, 409],
+])('if a report is merged just after its token was checked, %s', async (_name, operation, status) => {
+  const [{ number: original }, submitted] = [await send('原来的'), await send('重复的')]
+  const request = () => testApp.stranger.ask(operation, submitted.token)
+  const merge = () => centre.take(submitted.id, 'duplicate', { original })
+  expect(await interleave(request, /from reports\.token/, merge)).toMatchObject({ status })
+  expect(await request()).toMatchObject({ status: 200 })
 })
 
 test("an erased reporter cannot be revealed, and erasure keeps a worker's photo in their other reports", async () => {

@@ -70,18 +70,11 @@ export function routes(services: Services): RouteHandler[] {
     operation: O,
     work: (ctx: Context, token: Token, call: Call<O>) => Promise<ReturnsOf<O>>,
   ): RouteHandler {
-    const find = (ctx: Context, { params, caller }: Call<O>) =>
-      findToken(ctx, (params as unknown as { tokenId: string }).tokenId, caller.secret ?? '')
-    return handleWithSecret(
-      operation,
-      services,
-      async (ctx, call) => (await find(ctx, call))?.caseId,
-      async (ctx, call) => {
-        const token = await find(ctx, call)
-        if (token === undefined) throw new DomainError('NOT_FOUND')
-        return work(ctx, token, call)
-      },
-    )
+    const find = async (ctx: Context, { params }: Call<O>, secret: string) => {
+      const token = await findToken(ctx, (params as unknown as { tokenId: string }).tokenId, secret)
+      return token && { record: token.caseId, token }
+    }
+    return handleWithSecret(operation, services, find, (ctx, call, { token }) => work(ctx, token, call))
   }
 
   return [
