@@ -17,6 +17,7 @@ import { holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { joinTestRoom } from '../../../test/drivers/rooms.ts'
 import { type AssessmentSessionParams, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/drivers/session.ts'
 import { handlePanelChange } from './sessions/lifecycle.ts'
+import { interleave } from '../../../test/harness/interleave.ts'
 
 let testApp: TestApp
 let office: Person, secretary: Person
@@ -284,6 +285,17 @@ test('settling needs a reason for each outlier and the current version; changes 
   await settleMarks(panel, params)
   const late = { ...changed, params: { ...params, changeId: randomUUID() } }
   expect(await fifth.refusal(contract.calibrateMark, late)).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('the chair can settle a mark that changed while the page was loading, if the page shows it', async () => {
+  const panel = [chair, second, third]
+  const { params } = await createEndedSession(panel)
+  for (const expert of panel) await giveAllMarks(expert, params, 8500)
+  const body = { code: '1', mark: 8400, reason: '看错了年份' }
+  const change = () => third.call(contract.calibrateMark, { params: { ...params, changeId: randomUUID() }, body })
+  const { calibration, version } = await interleave(() => readSession(chair, params), /from assessments\.step/, change)
+  expect(calibration?.changes).toMatchObject([{ to: 8400 }])
+  expect(await chair.ask(contract.settleSession, { params, body: { version } })).toMatchObject({ status: 200 })
 })
 
 test("the office can continue without an expert if enough remain, and that expert's late marks are rejected", async () => {

@@ -98,9 +98,14 @@ export const sessionRoutes = (services: Services): RouteHandler[] => [
       standing: gave ? ('GIVEN' as const) : seat.missed ? ('MISSED' as const) : ('AWAITED' as const),
     })),
   })),
-  handle(contract.getSeatedSession, async (ctx, { node, params }) =>
-    loadExpertView(ctx, await getOpenExpertSession(ctx, node, params.sessionId)),
-  ),
+  handle(contract.getSeatedSession, async (ctx, { node, params }) => {
+    const load = () => getOpenExpertSession(ctx, node, params.sessionId)
+    const view = await loadExpertView(ctx, await load())
+    if (view.state !== 'CALIBRATING') return view
+    // A mark that changed meanwhile would come with the earlier version, and the chair could not settle what the page shows.
+    const latest = await load()
+    return latest.session.version === view.version ? view : loadExpertView(ctx, latest)
+  }),
   handle(contract.putSessionStep, async (ctx, { node, params, body }) =>
     done(applySessionStep(ctx, services, await lockExpertSession(ctx, node, params.sessionId), params.stepId, body)),
   ),
