@@ -174,16 +174,15 @@ async function listDueDigests(ctx: Context, after: string | undefined): Promise<
   const today = new Date(
     Math.floor((ctx.now.getTime() + shanghaiOffsetMilliseconds) / dayMilliseconds) * dayMilliseconds - shanghaiOffsetMilliseconds,
   )
+  // No joins: with statistics from before a mass notification, the planner would nest three scans of the table.
   return ctx.query(sql<Digest>`
-    with chosen as (
-      select distinct n.account_id from platform.notification n
-      where n.digested_at is null and n.read_at is null and ${after === undefined ? sql`true` : sql`n.account_id > ${after}`}
-        and not exists (select from platform.notification_choice c where c.account_id = n.account_id and not c.digest)
-        and not exists (select from platform.notification d where d.account_id = n.account_id and d.digested_at >= ${today})
-      order by n.account_id limit ${digestBatchSize})
     select n.account_id, array_agg(n.id) as ids, (array_agg(jsonb_build_object('title', n.title, 'href', n.href) order by n.at desc))[1:20] as items
-    from platform.notification n join chosen on chosen.account_id = n.account_id
-    where n.digested_at is null and n.read_at is null group by n.account_id order by n.account_id`)
+    from platform.notification n
+    where n.digested_at is null and n.read_at is null and ${after === undefined ? sql`true` : sql`n.account_id > ${after}`}
+    group by n.account_id
+    having (select c.digest from platform.notification_choice c where c.account_id = n.account_id) is not false
+      and (select count(*) from platform.notification d where d.account_id = n.account_id and d.digested_at >= ${today}) = 0
+    order by n.account_id limit ${digestBatchSize}`)
 }
 
 async function recordDeliveries(ctx: Context, delivered: readonly (DeliveryResult & Digest)[]): Promise<void> {
