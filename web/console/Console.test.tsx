@@ -2,10 +2,12 @@
 import { fireEvent, screen, within } from '@testing-library/dom'
 import { describe, expect, test } from 'vitest'
 import * as cases from '#contract/core/cases'
+import { putKit } from '#contract/party-life/plans'
+import { putPack } from '#contract/party-life/study'
 import { demoId } from '#modules/directory/organisations'
 import { addDays, dayOf } from '#rules'
 import texts from '../shared/i18n/zh/console.json'
-import { press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
+import { fill, press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Console } from './Console.tsx'
 import { features } from './features.ts'
 import { registerFeatures } from './ui/navigation.ts'
@@ -72,6 +74,45 @@ test('the posts page finds agencies as well as party organisations', async () =>
 
 describe('concurrent edits', () => {
   const tomorrow = addDays(dayOf(new Date()), 1)
+
+  const township = demoId('committee', '532530102000')
+
+  /** Edits a record's title while `change` saves its second version, and then keeps the user's. @returns the conflict's rows */
+  async function editConcurrently(path: string, change: () => Promise<{ version: number }>) {
+    await render(`/console/o/${township}/${path}`, '周丽萍')
+    await press('修改')
+    await fill(/^(主题|标题)$/, '另一个名字')
+    expect(await change()).toMatchObject({ version: 2 })
+    await refetch()
+    const form = await findElement('.member-form')
+    const save = () => fireEvent.keyDown(form, { key: 's', ctrlKey: true })
+    save()
+    const rows = (await within(form).findAllByRole('row')).map(({ textContent }) => textContent)
+    await press('保留我的版本')
+    await expect.poll(() => form.textContent).not.toContain('保留我的版本')
+    save()
+    await expect.poll(() => form.isConnected).toBe(false)
+    return rows
+  }
+
+  test('the theme-day kit form shows a concurrent change', async () => {
+    const admin = await signInApi('周丽萍', 'COMMITTEE_ADMIN')
+    const params = { organisationId: township, kitId: crypto.randomUUID() }
+    const body = { month: tomorrow.slice(0, 7), title: '清洁家园', task: '扫水源地' }
+    await admin.call(putKit, { params, body })
+    const change = () => admin.call(putKit, { params, body: { ...body, task: '扫村口', version: 1 } })
+    expect(await editConcurrently(`year?kit=${params.kitId}`, change)).toContainEqual(expect.stringMatching(/扫村口/))
+  })
+
+  test('the study pack form shows a concurrent change', async () => {
+    const admin = await signInApi('周丽萍', 'COMMITTEE_ADMIN')
+    const params = { organisationId: township, packId: crypto.randomUUID() }
+    const part = { id: crypto.randomUUID(), kind: 'ARTICLE' as const, title: '第一课', text: '看天' }
+    const body = { title: '巡边', summary: '路上听', minutes: 30, expiresOn: null, parts: [part] }
+    await admin.call(putPack, { params, body })
+    const change = () => admin.call(putPack, { params, body: { ...body, parts: [{ ...part, text: '看人' }], version: 1 } })
+    expect(await editConcurrently(`study?pack=${params.packId}`, change)).toContainEqual(expect.stringMatching(/^内容.*看人/s))
+  })
 
   test('a case form reports a conflict when two users edit the same entry', async () => {
     const recorder = await signInApi('白云芬', 'RECORDER')

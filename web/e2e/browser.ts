@@ -27,9 +27,16 @@ const defaultFlags = [
   '--font-render-hinting=none',
 ]
 
-/** A test's pages live for seconds, so optimising their scripts and starting helper processes costs more CPU than it saves. Benchmarks keep both. */
-const cpuFlags =
-  process.env['VITEST'] === undefined ? [] : ['--js-flags=--no-turbofan --no-maglev --single-threaded-gc', '--in-process-gpu']
+const v8Flags = [
+  // A test's pages live for seconds, so optimising their scripts costs more CPU than it saves.
+  '--no-turbofan --no-maglev',
+  // A reused device keeps its compiled scripts, and collects garbage rarely and in one go. Sizes are in MB.
+  '--no-flush-bytecode --single-threaded-gc --no-incremental-marking',
+  '--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=256',
+]
+
+/** Benchmarks keep the browser's defaults. */
+const cpuFlags = process.env['VITEST'] === undefined ? [] : [`--js-flags=${v8Flags.join(' ')}`, '--in-process-gpu']
 
 /** `today` is the newest available Chromium. `old` is Chromium 92, as found on phones in villages. */
 export type BrowserAge = 'today' | 'old'

@@ -4,31 +4,24 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import type { BodyIn } from '#contract/operation'
+import { getGathering, putGathering } from '#contract/party-life/meetings'
+import { demoId } from '#modules/directory/organisations'
 import { addDays, dayOf } from '#rules'
+import { type Person, signInByName } from '../../server/test/harness/person.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
-import { callApi } from './phone.ts'
 
 let site: TestSite
 /** The second user, who makes concurrent changes through the API. */
-let recorder: Page
-let organisationId: string
+let recorder: Person
+const organisationId = demoId('branch', '隔界村')
 beforeAll(async () => {
   site = await createTestSite()
-  recorder = await site.openAs('白云芬', '/')
-  organisationId = (await callApi<{ member: { organisationId: string } }>(recorder, 'GET', '/me')).member.organisationId
+  recorder = await signInByName(site.app, '白云芬', 'RECORDER')
 })
 afterAll(() => site.close())
 
 const tomorrow = () => addDays(dayOf(new Date()), 1)
-
-interface GatheringDetail {
-  title: string
-  place: string
-  plannedStart: string
-  plannedEnd: string | null
-  hostId: string | null
-  version: number
-}
 
 /**
  * Plans a theme day for tomorrow evening.
@@ -36,17 +29,19 @@ interface GatheringDetail {
  */
 async function planGathering() {
   const id = crypto.randomUUID()
-  const path = `/organisations/${organisationId}/gatherings/${id}`
-  const first = {
+  const params = { organisationId, gatheringId: id }
+  const first: BodyIn<typeof putGathering> = {
     title: '修水渠',
     segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
     mode: 'ONSITE',
     place: '活动室',
     plannedStart: `${tomorrow()}T19:30:00+08:00`,
   }
-  await callApi(recorder, 'PUT', path, first)
-  const now = () => callApi<GatheringDetail>(recorder, 'GET', path)
-  return { id, now, change: async (part: object) => callApi(recorder, 'PUT', path, { ...first, ...part, version: (await now()).version }) }
+  await recorder.call(putGathering, { params, body: first })
+  const now = () => recorder.call(getGathering, { params })
+  const change = async (part: object) =>
+    recorder.call(putGathering, { params, body: { ...first, ...part, version: (await now()).version } })
+  return { id, now, change }
 }
 
 /**
@@ -121,52 +116,13 @@ test('the console plan form parses or rejects unfinished input on submit', async
   await expect.poll(now).toMatchObject({ place: '村委会', hostId: expect.any(String) as string })
 })
 
+// The merge needs the phone's outbox, which a component test lacks.
 test('the phone plan form merges changes that others made while it was open', async () => {
   const { id, now, change } = await planGathering()
-  const phone = await site.openAs('李阿普', '/')
-  await phone.goto(`${site.url}/meetings/${organisationId}/${id}/edit`)
+  const phone = await site.openAs('李阿普', `/meetings/${organisationId}/${id}/edit`)
   await phone.getByLabel('标题').fill('修上段水渠')
   await change({ place: '村委会' })
   await triggerRefetch(phone, id)
   await phone.getByRole('button', { name: '保存', exact: true }).click()
   await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '村委会' })
-})
-
-test('the theme-day kit and study pack forms show concurrent changes', async () => {
-  const page = await openConsole('周丽萍', '')
-  const { posts } = await callApi<{ posts: { organisationId: string }[] }>(page, 'GET', '/me')
-  const at = posts[0]?.organisationId ?? ''
-  const [kitId, packId] = [crypto.randomUUID(), crypto.randomUUID()]
-  const parts = [{ id: crypto.randomUUID(), kind: 'ARTICLE', title: '第一课', text: '看天' }]
-  const kit = { month: tomorrow().slice(0, 7), title: '清洁家园', task: '扫水源地' }
-  const pack = { title: '巡边', summary: '路上听', minutes: 30, expiresOn: null, parts }
-  const things = [
-    {
-      path: `/organisations/${at}/kits/${kitId}`,
-      first: kit,
-      second: { task: '扫村口' },
-      open: `/o/${at}/year?kit=${kitId}`,
-      differs: /扫村口/,
-    },
-    {
-      path: `/organisations/${at}/study-packs/${packId}`,
-      first: pack,
-      second: { parts: parts.map((part) => ({ ...part, text: '看人' })) },
-      open: `/o/${at}/study?pack=${packId}`,
-      differs: /^内容.*看人/,
-    },
-  ]
-  for (const { path, first, second, open, differs } of things) {
-    await callApi(page, 'PUT', path, first)
-    await page.goto(`${site.url}/console${open}`)
-    await page.getByRole('button', { name: '修改', exact: true }).click()
-    await page.getByLabel(/^(主题|标题)$/).fill('另一个名字')
-    const { version } = await callApi<{ version: number }>(page, 'PUT', path, { ...first, ...second, version: 1 })
-    expect(version).toBe(2)
-    await triggerRefetch(page, path.includes('kits') ? '/kits' : packId)
-    await page.keyboard.press('Control+s')
-    await page.getByRole('row', { name: differs }).waitFor()
-    await page.getByRole('button', { name: '保留我的版本' }).click()
-    await page.keyboard.press('Control+s')
-  }
 })

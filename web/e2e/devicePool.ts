@@ -28,7 +28,7 @@ interface Device {
   destroy(): Promise<void>
 }
 
-/** Each takes up to 300 MB. */
+/** Each takes up to 500 MB. */
 const maxIdlePerKind = 4
 
 /** Calls the listener with the result of each call of the named methods. */

@@ -1,6 +1,6 @@
 /** Runs the main procedure of each system from start to end. Each user takes the step from their task list. */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
 import { catchUp, setClock, sql, transact } from '#platform'
@@ -13,6 +13,11 @@ let site: TestSite
 const consolePages = new Map<string, Page>()
 beforeAll(async () => {
   site = await createTestSite()
+})
+// Frees the phones for the next test. The consoles stay open, because sign-ins are rate-limited.
+afterEach(async () => {
+  const consoles = [...consolePages.values()].map((page) => page.context())
+  for (const device of site.browser.contexts()) if (!consoles.includes(device)) await device.close()
 })
 afterAll(() => site.close())
 
@@ -43,9 +48,10 @@ async function backdateCases(days: number, procedure: string, name: string): Pro
 
 const checkFormPage = (page: Page, name: string) => lookedAt(page, `first-${name}`)
 
-/** Returns the user's console page, which is reused across tests. */
-async function getConsolePage(who: string): Promise<Page> {
-  const page = consolePages.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
+/** Loads a path on the user's console, which is reused across tests. */
+async function openConsole(who: string, path = ''): Promise<Page> {
+  await consolePages.get(who)?.goto(`${site.url}/console${path}`)
+  const page = consolePages.get(who) ?? (await site.openAs(who, `/console${path}`, { size: 'console' }))
   consolePages.set(who, page)
   return page
 }
@@ -55,8 +61,7 @@ async function getConsolePage(who: string): Promise<Page> {
  * @param kind the task's label on 工作台
  */
 async function takeStep(who: string, kind: string | RegExp, what: string, step: string, answers?: FormAnswers): Promise<Page> {
-  const page = await getConsolePage(who)
-  await page.goto(`${site.url}/console`)
+  const page = await openConsole(who)
   const lines = page.getByRole('listitem').filter({ hasText: kind })
   await lines.first().waitFor()
   const own = lines.filter({ hasText: what })
@@ -102,8 +107,7 @@ async function takeStepOnPhone(who: string, what: string, step: string, name: st
 
 /** Submits a new case from the page of its work area. */
 async function submitCase(who: string, path: string, answers: FormAnswers): Promise<Page> {
-  const page = await getConsolePage(who)
-  await page.goto(`${site.url}/console${path}`)
+  const page = await openConsole(who, path)
   await waitForLoaded(page)
   const form = page.locator('.beside-record form').first()
   await form.waitFor()
@@ -150,9 +154,8 @@ test('the demo has cases of each listed procedure in at least three counties', a
 
 test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 480_000 }, async () => {
   const title = '草果收购价每公斤涨了两元'
-  const writer = await getConsolePage('白云芬')
   // The address of the former plain form leads to the editor.
-  await writer.goto(`${site.url}/console/making?kind=article&new=yes`)
+  const writer = await openConsole('白云芬', '/making?kind=article&new=yes')
   await writer.getByRole('textbox', { name: '正文' }).fill('合作社今天起按新价收购，赶集天在村口过秤。带上身份证，当场付款，不打白条。')
   await writer.getByLabel('标题', { exact: true }).fill(title)
   await writer.getByLabel('栏目', { exact: true }).selectOption({ label: '便民提示' })
@@ -179,8 +182,7 @@ test('资讯: an article is written, reviewed by three others, published and rec
   await expect.poll(listed).toEqual(serviceTips)
   await phone.getByRole('link', { name: title }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
-  const desk = await getConsolePage('李阿普')
-  await desk.goto(`${site.url}/console/making?kind=article`)
+  const desk = await openConsole('李阿普', '/making?kind=article')
   await desk.getByRole('row').filter({ hasText: title }).click()
   const record = desk.locator('.beside-record')
   await record.getByRole('button', { name: '撤下', exact: true }).click()
@@ -229,7 +231,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
 test('指挥调度: a case that a program opened is graded, handled on site, closed and reviewed', { timeout: 480_000 }, async () => {
   const what = '进村的路边塌方，压住一辆三轮车'
   const answers = { what, where: '隔界村三组路口', kind: 'NATURAL', source: 'CALL', level: 'IV' }
-  const desk = await getConsolePage('罗小琴')
+  const desk = await openConsole('罗小琴')
   const path = `/organisations/${agencyId('532530102000')}/cases/${crypto.randomUUID()}`
   await callApi(desk, 'PUT', path, { procedure: 'event', version: 1, answers })
   await desk.goto(`${site.url}/console/incidents`)
@@ -303,8 +305,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   })
   await checkFormPage(desk, 'class')
   await takeStep('周丽萍', /培训需求.*：待答复/, need, '通知报名', { 培训班: subject })
-  const branch = await getConsolePage('李阿普')
-  await branch.goto(`${site.url}/console/news`)
+  const branch = await openConsole('李阿普', '/news')
   await branch.getByRole('row').filter({ hasText: subject }).click()
   await branch.getByRole('button', { name: '培训报名' }).click()
   await branch.locator('.beside-record form').getByText(subject).filter({ visible: true }).first().waitFor()
@@ -329,7 +330,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   await phone.context().close()
   await advanceDays(1)
   await takeStep('周丽萍', '待登记考勤', '盘文亮', '登记参训', {})
-  const holder = await getConsolePage('周丽萍')
+  const holder = consolePages.get('周丽萍') ?? expect.unreachable()
   await holder.locator('.beside-record').getByText('已参训（已计学时）').first().waitFor()
   await backdateCases(10, 'enrolment', '盘文亮')
   await holder.reload()
@@ -344,7 +345,7 @@ test('预约参观: a resident books a visit on a phone and the hall assigns a g
   await visitor.getByRole('link', { name: /马背上的文件袋/ }).click()
   await visitor.getByText('袋子是后来照原样缝的').waitFor()
   await checkFormPage(visitor, 'exhibit')
-  const desk = await getConsolePage('王海燕')
+  const desk = await openConsole('王海燕')
   await goToConsolePage(desk, '展品管理')
   await desk.getByRole('row').filter({ hasText: '马背上的文件袋' }).click()
   await desk.getByRole('img', { name: /参观二维码/ }).waitFor()
@@ -420,8 +421,7 @@ test("数据纠错: the township disputes a village's figure and the recorder co
   })
   await checkFormPage(desk, 'figure')
   await takeStep('白云芬', '数据纠错', figure, '登记更正', { 更正内容: '这个月主题党日的记录确认了' })
-  const phone = await site.openAs('周丽萍', '/')
-  await phone.goto(`${site.url}/services`)
+  const phone = await site.openAs('周丽萍', '/services')
   await phone.getByRole('link', { name: /数据纠错.*已更正/ }).click()
   await phone.getByRole('heading', { name: '已更正' }).waitFor()
   await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)

@@ -157,7 +157,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await syncStatusBar(phone).getByText('1 项已保存到本机').waitFor()
 
   // Meanwhile the secretary marks five members absent.
-  const secretary = await site.openAs('李阿普', '/')
+  const secretary = await site.openAs('李阿普', '/', { offline: false })
   await mark(secretary, 'ABSENT', roster.slice(0, 5))
   await phone.context().setOffline(false)
   await syncStatusBar(phone).getByText('1 项待查看').waitFor()
@@ -181,8 +181,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
 
 /** Regression: a return date before the departure was queued, then rejected, and the form was cleared without a message. */
 test('an invalid floating registration shows the error at the field and keeps the input', async () => {
-  const phone = await site.openAs('盘文亮', '/')
-  await phone.goto(`${site.url}/floating`)
+  const phone = await site.openAs('盘文亮', '/floating', { offline: false })
   await phone.getByRole('radio', { name: '省外' }).check()
   await phone.getByLabel('省份').selectOption({ label: '广东省' })
   await phone.getByLabel('外出日期').fill('2031-12-28')
@@ -196,8 +195,7 @@ test('an invalid floating registration shows the error at the field and keeps th
 test('after a truncated response, the command stays pending and is resent automatically', async () => {
   const proxy = await startFaultProxy(Number(new URL(site.url).port))
   try {
-    const phone = await site.open('/')
-    await phone.goto(`${proxy.url}/sign-in`)
+    const phone = await site.open(`${proxy.url}/sign-in`, { offline: false })
     await chooseDemoUser(phone, '白云芬')
     await phone.locator('.tabs').waitFor()
     const { path, page } = await beginLecture(phone, '信号断在半路的党课')

@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { readPdf } from '../../server/test/readers/pdf.ts'
 import { type TestSite, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
@@ -12,6 +12,10 @@ import { type TestSite, checkPage, createTestSite, goToConsolePage } from './tes
 let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
+})
+afterEach(() => {
+  consolePages.clear()
+  return site.closePages()
 })
 afterAll(() => site.close())
 
@@ -41,13 +45,20 @@ async function takeStep(page: Page, step: string, fill?: () => Promise<void>): P
   await page.getByText(`操作成功：${step}`).first().waitFor()
 }
 
+async function closeConsole(who: string): Promise<void> {
+  await consolePages.get(who)?.context().close()
+  consolePages.delete(who)
+}
+
 async function decide(item: string, officer: string, head: string, amount?: string): Promise<void> {
   const examining = await openTask(officer, `${item}：已受理`)
   await takeStep(examining, '审查', () => examining.getByRole('radio', { name: '是' }).check())
+  await closeConsole(officer)
   const deciding = await openTask(head, `${item}：待决定`)
   await deciding.getByRole('button', { name: '批准', exact: true }).waitFor()
   if (amount !== undefined) await checkPage(deciding, 'station-decision')
   await takeStep(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('金额').fill(amount))
+  await closeConsole(head)
 }
 
 async function downloadFile(page: Page, button: Locator): Promise<Buffer> {
@@ -119,6 +130,7 @@ test('one birth application passes two departments, yields a verifiable certific
   await checkPage(phone, 'station-certificate')
   expect(readPdf(certificate).text).toContain('李小禾')
   const [, address = ''] = /\/URI \(https?:\/\/[^/]+(.+?)\)/.exec(certificate.toString('latin1')) ?? []
+  await phone.context().close()
   const verifier = await site.open(address)
   await verifier.getByText('真实有效').waitFor()
   await checkPage(verifier, 'station-verified')
@@ -176,6 +188,7 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await counter.getByText('件待同步').waitFor({ state: 'detached' })
 
   await takeStep(await openTask('罗小琴', '高龄津贴：待受理'), '受理')
+  await closeConsole('罗小琴')
   await decide('高龄津贴', '杨丽红', '马国栋', '50')
   await openTask('盘秀英', '高龄津贴')
   await counter.getByRole('row').filter({ hasText: grandfather.name }).filter({ hasText: '高龄津贴' }).click()
@@ -187,6 +200,7 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   const log = await openByReceipt(mandate)
   await log.getByText(`申请：高龄津贴（${number}）`).first().waitFor()
   await checkPage(log, 'station-mandate')
+  await log.context().close()
   const home = await openByReceipt(proof)
   expect(readPdf(await downloadFile(home, home.getByRole('button', { name: '下载证照（PDF）' }))).text).toContain('孩子入园')
 })

@@ -34,5 +34,7 @@ export async function openFileFromRoster({ inner, office }: TestZones, name: str
   expect(text).toContain(`姓名${name}`)
   expect(text).toContain('2008.09--2012.07云南民族大学行政管理专业学习')
   expect(text).toMatch(/陈思远\d{4}-\d\d-\d\d/)
-  return { organisationId: office.id, cadreId: new URL(page.url()).searchParams.get('cadre') ?? '' }
+  const cadreId = new URL(page.url()).searchParams.get('cadre') ?? ''
+  await page.context().close()
+  return { organisationId: office.id, cadreId }
 }

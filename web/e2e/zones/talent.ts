@@ -69,6 +69,7 @@ export async function judgeOnIntranet({ inner }: TestZones): Promise<void> {
   await checkPage(office, 'talent-giving')
   await office.getByRole('button', { name: '提交评审' }).click()
   await office.getByRole('button', { name: '更换专家' }).waitFor()
+  await office.context().close()
 
   const reviewer = await openTask(inner, first, 'EXPERT', '去评审')
   await reviewer.locator('.beside-record').getByLabel('评审意见').selectOption('FOR')
@@ -77,6 +78,7 @@ export async function judgeOnIntranet({ inner }: TestZones): Promise<void> {
   await checkPage(reviewer, 'talent-reviewing')
   await reviewer.getByRole('button', { name: '提交意见' }).click()
   await reviewer.getByRole('row').filter({ hasText: '建议入选' }).waitFor()
+  await reviewer.context().close()
   for (const other of others)
     await reviewAll(await inner.named(other, 'EXPERT'), demoId('committee', '530000000000'), 'FOR', '基层需要这样的人。')
 
@@ -86,6 +88,7 @@ export async function judgeOnIntranet({ inner }: TestZones): Promise<void> {
   await head.getByRole('button', { name: '审定…' }).click()
   await head.locator('.ask button').first().click()
   await head.locator('.beside-record .facts').getByText('评审通过').waitFor()
+  await head.context().close()
 }
 
 /** Checks that the applicant sees the result but no reviewer details. The result must already be imported into the extranet. */

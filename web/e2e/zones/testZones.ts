@@ -37,7 +37,7 @@ export async function createTestZones(): Promise<TestZones> {
   const [outer, dist, app] = await Promise.all([
     createScenario(),
     buildPages('intranet'),
-    openYigongli(config, url).then(async (opened) => (await seedDemo(url, opened, modules, () => {}), opened)),
+    openYigongli(config, url).then(async (opened) => (await seedDemo(url, opened, modules, () => {}, 'tours'), opened)),
   ])
   await servePages(app.http, dist, 'intranet')
   await app.startWorker(false)
