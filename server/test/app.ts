@@ -22,7 +22,6 @@ import {
   setClock,
   transact,
 } from '#platform'
-import { withConnection } from '../postgres.ts'
 import { loadZone } from '../zoneModules.ts'
 import { fileCopyStrategy, databaseUrl, runStatement } from './harness/database.ts'
 import { registerMembers } from './drivers/membership.ts'
@@ -42,8 +41,6 @@ export interface TestDatabase {
   close(): Promise<void>
 }
 
-type PlanCacheMode = 'auto' | 'force_generic_plan'
-
 let intranetTemplate: Promise<string> | undefined
 
 /** Each worker migrates it once, on first use. @returns its name */
@@ -54,22 +51,12 @@ async function createIntranetTemplate(): Promise<string> {
   return name
 }
 
-/**
- * Opens a database. Call it in `beforeAll`, and `close` in `afterAll`.
- * @param planCacheMode PostgreSQL's setting. Production and the stories use `auto`, which plans a statement at least six times. With a few
- * rows, that costs more than executing it.
- */
-export async function createTestDatabase(
-  zone: AppOptions['zone'] = 'extranet',
-  planCacheMode: PlanCacheMode = 'force_generic_plan',
-): Promise<TestDatabase> {
+/** Opens a database. Call it in `beforeAll`, and `close` in `afterAll`. */
+export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'): Promise<TestDatabase> {
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
   const template = zone === 'intranet' ? await (intranetTemplate ??= createIntranetTemplate()) : inject('template')
-  await withConnection(admin, async (client) => {
-    await client.query(`create database ${name} template ${template} ${fileCopyStrategy}`)
-    await client.query(`alter database ${name} set plan_cache_mode = ${planCacheMode}`)
-  })
+  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
   return {
     url: databaseUrl(admin, name),
     close: () => runStatement(admin, `drop database if exists ${name} with (force)`),
@@ -111,14 +98,13 @@ export interface TestApp {
  * runs in the background until `app.startWorker()` is called.
  * @param tree organisations to create, parents first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and 省委 ›
  * 乙县委 › 乙镇党委 › 丙村党支部
- * @param options overrides of the app's options; `spoilt` skips the projection check on close, for tests that write to tables directly;
- * a test of query plans sets `planCacheMode: 'auto'`
+ * @param options overrides of the app's options; `spoilt` skips the projection check on close, for tests that write to tables directly
  */
 export async function createTestApp(
   tree: readonly TestOrganisation[] = smallTree,
-  options: Partial<AppOptions> & { spoilt?: true; planCacheMode?: PlanCacheMode } = {},
+  options: Partial<AppOptions> & { spoilt?: true } = {},
 ): Promise<TestApp> {
-  const database = await createTestDatabase(options.zone, options.planCacheMode)
+  const database = await createTestDatabase(options.zone)
   const { modules, operations } = await loadZone(options.zone ?? 'extranet')
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
   const messages: TestApp['messages'] = []

@@ -15,7 +15,7 @@ let pools: { app: Pool; jobs: Pool }
 let owner: pg.Client
 
 beforeAll(async () => {
-  database = await createTestDatabase('extranet', 'auto')
+  database = await createTestDatabase()
   pools = { app: openPool(database.url, 'app', 2), jobs: openPool(database.url, 'jobs', 2) }
   owner = clockedClient(database.url)
   await owner.connect()
