@@ -37,6 +37,7 @@ const seededModules = ['areas', 'organisations', 'agencies']
 function adaptForIntranet(module: Module): Module {
   const omittedKeys = [
     'seedHistory',
+    'seedTour',
     ...(seededModules.includes(module.name) ? [] : ['seed', 'seedPart']),
     ...(activeModules.includes(module.name) ? [] : ['tasks', 'jobs', 'projections', 'whileOpen', 'whileServing']),
   ]

@@ -40,7 +40,10 @@ export async function seedDemo(
         // The seeds fill the projections directly, so their events must not be processed again.
         await markEventsRead(ctx, app.projections)
         const [firstPart, ...laterParts] = extent === 'tours' ? await listDemoParts() : []
-        const laterSteps = extent === 'tours' ? [...laterParts, ...modules.filter((module) => module.seedHistory !== undefined)] : []
+        const laterSteps =
+          extent === 'tours'
+            ? [...listTourSteps(app, modules), ...laterParts, ...modules.filter((module) => module.seedHistory !== undefined)]
+            : []
         await ctx.query(
           insert(
             'identity.demo_history',
@@ -105,11 +108,29 @@ async function analyzeTables(ctx: Context, { tables }: Module): Promise<void> {
   for (const { table } of tables) await ctx.query(sql`analyze (skip_locked) ${sql.table(table)}`)
 }
 
+/** A step that is written only if `seedDemo` has listed it as pending. */
+const pendingStep = (name: string, write: (ctx: Context) => Promise<void>): Step => ({
+  name,
+  async write(ctx) {
+    // A second process waits at this row until the first one commits or rolls back.
+    const claim = sql`update identity.demo_history set is_done = true where module = ${name} and not is_done returning module`
+    if ((await ctx.find(claim)) === undefined) return false
+    await speedUpSeeding(ctx)
+    await write(ctx)
+    return true
+  },
+})
+
+const listTourSteps = ({ services }: App, modules: readonly Module[]): Step[] =>
+  modules
+    .filter((module) => module.seedTour !== undefined)
+    .map((module) => pendingStep(`${module.name}.tour`, async (ctx) => module.seedTour?.(ctx, services)))
+
 /** Planner statistics are updated after this many parts, and after the last. */
 const partsPerAnalyze = 16
 
 /**
- * Adds the parts of the province that `seedDemo` left out, while the app is in use.
+ * Adds the history of the tours, and then the parts of the province that `seedDemo` left out, while the app is in use.
  * @param signal rolls back the current part and returns; the next call continues with that part
  * @throws AggregateError naming the parts that failed, after trying all of them
  */
@@ -122,19 +143,13 @@ export async function seedDemoProvince(
 ): Promise<void> {
   const [, ...parts] = await listDemoParts()
   const seeding = modules.filter((module) => module.seedPart !== undefined)
-  const steps = parts.map((part, n): Step => ({
-    name: part.name,
-    async write(ctx) {
-      // A second process waits at this row until the first one commits or rolls back.
-      const claim = sql`update identity.demo_history set is_done = true where module = ${part.name} and not is_done returning module`
-      if ((await ctx.find(claim)) === undefined) return false
-      await speedUpSeeding(ctx)
+  const steps = parts.map((part, n) =>
+    pendingStep(part.name, async (ctx) => {
       for (const module of seeding) await module.seedPart?.(ctx, app.services, part)
       if ((parts.length - 1 - n) % partsPerAnalyze === 0) for (const module of seeding) await analyzeTables(ctx, module)
-      return true
-    },
-  }))
-  await runSteps(url, app, steps, onProgress, signal)
+    }),
+  )
+  await runSteps(url, app, [...listTourSteps(app, modules), ...steps], onProgress, signal)
 }
 
 /** The module that counts the others' records. Its history runs last, and again after any other module's. */

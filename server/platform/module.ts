@@ -123,4 +123,6 @@ export interface Module {
   seedPart?(ctx: Context, services: Services, part: DemoPart): Promise<void>
   /** Adds a year of demo records once, in the background, after every part has committed. */
   seedHistory?(ctx: Context, services: Services): Promise<void>
+  /** The part of `seedHistory` that a guided tour needs. It is the first background step, so it sees only what `seed` wrote. */
+  seedTour?(ctx: Context, services: Services): Promise<void>
 }

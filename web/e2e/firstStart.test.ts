@@ -31,6 +31,7 @@ test('a secretary confirms a meeting while the province loads, and an interrupte
     await phone.getByRole('button', { name: '确认', exact: true }).click()
     await phone.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
     await phone.getByRole('button', { name: '归档', exact: true }).waitFor()
+    await expect.poll(() => written.length).toBeGreaterThan(1)
     await expect.poll(() => progress.getAttribute('value')).not.toBe('0')
   } finally {
     interrupt.abort()
@@ -41,8 +42,24 @@ test('a secretary confirms a meeting while the province loads, and an interrupte
   const before = written.length
   const afterOnePart = new AbortController()
   await seedDemoProvince(site.databaseUrl, site.app, modules, (part) => afterOnePart.abort(written.push(part)), afterOnePart.signal)
-  expect(written).toEqual(parts.slice(0, before + 1).map(({ name }) => name))
+  expect(written).toEqual(['assessments.tour', ...parts.slice(0, before).map(({ name }) => name)])
   await assertProjectionsConsistent(site.app)
+
+  // The tour 远程年终考核 does not wait for the province.
+  const expert = await site.openAs('起玉平', '/console', { size: 'console' })
+  await expert.getByRole('link', { name: '进入考核会' }).first().waitFor()
+  await expert.context().close()
+
+  const screen = await site.openAs('王海燕', '/screen', { size: 'screen', theme: 'dark' })
+  const alarm = await screen.getByText('处置中').last().boundingBox()
+  expect((await screen.locator('.demo-progress').boundingBox())?.y).toBeGreaterThan((alarm?.y ?? NaN) + (alarm?.height ?? NaN))
+  await saveScreenshot(screen, 'demo-loading-screen')
+  await screen.context().close()
+
+  await phone.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
+  await phone.reload()
+  expect((await progress.boundingBox())?.width).toBeGreaterThan(100)
+  await checkPage(phone, 'demo-loading-elder')
 
   const desk = await site.openAs('杨志强', '/console', { size: 'console' })
   await desk.setViewportSize({ width: 390, height: 800 })

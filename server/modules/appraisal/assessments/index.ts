@@ -45,5 +45,6 @@ export const assessments: Module = {
   jobs: () => [sessionReminderJob],
   projections: [createMovePathsProjection('assessments', tablesWithPath), memberNamesProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedTour: lazySeed(async () => (await import('./demo/history.ts')).seedTour),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -14,12 +14,27 @@ import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
 import { formGuestPanels, formPanels } from './panels.ts'
 import { holdPastSessions, scheduleSessions, scheduleUpcomingSessions } from './sessions.ts'
 
+const currentYear = (ctx: Context): number => Number(dayOf(ctx.now).slice(0, 4))
+
+/** The highway bureau's assessment, which the tour 远程年终考核 shows. */
+export const seedTour = (ctx: Context, services: Services): Promise<void> => seedAssessments(ctx, services, [demoId('highways')])
+
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  const committees = await findNodes(ctx, [...featuredCommitteeIds, demoId('committee', '532530000000')])
+  await seedAssessments(
+    ctx,
+    services,
+    committees.flatMap(({ id, parentId }) => [id, parentId ?? id]),
+  )
+  await publishBranchSchemes(ctx, services, currentYear(ctx))
+}
+
+/** Skips the offices that already have an assessment this year. */
+async function seedAssessments(ctx: Context, services: Services, officeIds: string[]): Promise<void> {
   const day = (n: number) => addDays(dayOf(ctx.now), n)
-  const year = Number(day(0).slice(0, 4))
+  const year = currentYear(ctx)
   const offices = await ctx.query(sql<{ id: string }>`
-    select unnest(array[o.id, o.parent_id]) as id from organisations.organisation o
-    where o.id = any(${[...featuredCommitteeIds, demoId('committee', '532530000000')]}::uuid[])
+    select unnest(${officeIds}::uuid[]) as id
     except select organisation_id from assessments.assessment where year = ${year}`)
   for (const node of await findNodes(
     ctx,
@@ -46,7 +61,6 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       voterIds: [],
     })
   }
-  await publishBranchSchemes(ctx, services, year)
 }
 
 /** Publishes a scheme for each demo user's branch whose superior has none yet. */
