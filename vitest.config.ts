@@ -30,8 +30,8 @@ const native: Options = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
 }
 
-/** These never wait, so a third worker would only import the contract once more. */
-const staticCheck: Options = { ...native, maxWorkers: 2 }
+/** These never wait, so a third worker would only import the contract once more. Vitest needs a group for each number of workers. */
+const staticCheck: Options = { ...native, maxWorkers: 2, sequence: { groupOrder: 3 } }
 
 const onServer: Options = {
   ...native,

@@ -61,6 +61,7 @@ if (modeName === '' || modeName === '--changed') {
   process.env['SEED'] ??= '20260301'
 }
 
+const tally = new Tally()
 const gateProjects = modeName === '' && filters.length === 0 ? ['gates'] : ['gates', 'slow-gates']
 const withGates = (projects: string[]): string[] => (mode.checks === undefined ? projects : [...gateProjects, ...projects])
 const onlyFiles = (projects: string[], files: string[]): RunOptions => ({
@@ -77,6 +78,7 @@ async function applyFilters(projects: string[]): Promise<string[]> {
     const message = `此模式下没有路径含 ${filter} 的测试 / no test of this mode has ${filter} in its path`
     if (modeName === '--changed') exitWith(2, `${message}; for a commit, write --changed=${filter}`)
     console.error(message)
+    tally.skipped.push(message)
     return []
   })
 }
@@ -122,7 +124,6 @@ if (args.includes('--list')) {
   exitWith(0, [...gates, ...(await listTestFiles(selection))].sort().join('\n'))
 }
 
-const tally = new Tally()
 if (checks !== undefined) await runStaticChecks(checks, tally)
 if (checks !== undefined && tally.failed.length === 0) await runTests({ projects: gateProjects }, tally)
 if (tally.failed.length > 0) console.log('\n静态检查未通过，未运行其余测试 / A static check failed, so the other tests did not run.')

@@ -50,6 +50,17 @@ test('an incomplete entry restores nothing', () => {
   expect(readdirSync(targets.data)).toEqual([])
 })
 
+test.each([
+  ['changed', () => write('cache/key/data/cluster/table', 'rubs')],
+  ['deleted', () => rmSync(join(root, 'cache/key/data/cluster/table'))],
+])('an entry with a %s file restores nothing', (_name, damage) => {
+  write('source/cluster/table', 'rows')
+  openCache('key').save({ data: join(root, 'source') })
+  damage()
+  const data = emptyFolder()
+  expect([openCache('key').restore({ data }), readdirSync(data)]).toEqual([false, []])
+})
+
 test('a failure to save is printed and leaves no entry', () => {
   using printed = vi.spyOn(console, 'error').mockReturnValue()
   openCache('key').save({ data: join(root, 'missing') })

@@ -1,7 +1,20 @@
 /** Keeps the migrated and seeded test server between runs, so that a change to a page or a test does not wait for both again. */
 import { createHash, randomUUID } from 'node:crypto'
-import { chmodSync, chownSync, copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 
 const inputFolders = ['server', 'contract', 'pass', 'procedures', 'rules', 'witness', 'web/shared/illustrations']
 
@@ -38,6 +51,14 @@ function copyFolder(from: string, to: string): void {
   }
 }
 
+/** Covers the names and contents of everything below a folder. */
+function checksumOf(folder: string): number {
+  return readdirSync(folder, { withFileTypes: true }).reduce((sum, entry) => {
+    const path = join(folder, entry.name)
+    return sum + crc32(`${entry.name} ${entry.isDirectory() ? checksumOf(path) : crc32(readFileSync(path))}`)
+  }, 0)
+}
+
 /** Holds one entry, which is a set of named folders. Several runs may use it at the same time. */
 export class FolderCache {
   readonly #folder: string
@@ -48,14 +69,17 @@ export class FolderCache {
     this.#key = key
   }
 
-  /** Fills the given empty folders. @returns false, and leaves them empty, if there is no entry for the key */
+  /** Fills the given empty folders. @returns false, and leaves them empty, if there is no intact entry for the key */
   restore(targets: Record<string, string>): boolean {
     const entry = join(this.#folder, this.#key)
     if (!existsSync(entry)) return false
     try {
       const { ino } = statSync(entry)
       for (const [name, target] of Object.entries(targets)) copyFolder(join(entry, name), target)
-      if (statSync(entry).ino === ino) return true
+      const isIntact = Object.entries(targets).every(
+        ([name, target]) => readFileSync(join(entry, `${name}.checksum`), 'utf8') === String(checksumOf(target)),
+      )
+      if (isIntact && statSync(entry).ino === ino) return true
     } catch {
       // Another run has replaced the entry during the copy.
     }
@@ -71,7 +95,11 @@ export class FolderCache {
       // Renamed first, so that no run sees a partly deleted entry.
       if (existsSync(this.#folder)) renameSync(this.#folder, staging)
       rmSync(staging, { recursive: true, force: true })
-      for (const [name, source] of Object.entries(sources)) copyFolder(source, join(staging, this.#key, name))
+      for (const [name, source] of Object.entries(sources)) {
+        const copy = join(staging, this.#key, name)
+        copyFolder(source, copy)
+        writeFileSync(`${copy}.checksum`, String(checksumOf(copy)))
+      }
       renameSync(staging, this.#folder)
     } catch (error) {
       console.error(`The test server was not cached: ${(error as Error).message}`)

@@ -85,11 +85,19 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     return [path, ...readers]
   }
 
-  return (changed) => {
-    if (changed.some((path) => affectsEveryTest.test(path))) return tests.map(({ path }) => path)
-    const hasDeletion = changed.some((path) => !existsSync(join(root, path)))
-    const brokenImporters = hasDeletion ? importersOf('nowhere') : []
-    const reached = reach([...changed.flatMap(codeAround), ...brokenImporters], importersOf)
+  /** Tests beside a file that name it without importing it, to run it in another process. */
+  const testsNaming = (file: string): string[] =>
+    tests
+      .map(({ path }) => path)
+      .filter(
+        (path) =>
+          posix.dirname(path) === posix.dirname(file) && readFileSync(join(root, path), 'utf8').includes(`'./${posix.basename(file)}'`),
+      )
+
+  function selectFor(changed: string): string[] {
+    if (affectsEveryTest.test(changed)) return tests.map(({ path }) => path)
+    const brokenImporters = existsSync(join(root, changed)) ? [] : importersOf('nowhere')
+    const reached = reach([...codeAround(changed), ...testsNaming(changed), ...brokenImporters], importersOf)
     const code = reached.filter((path) => !isTest(path))
     const featuresIn = (folder: string) => new Set(code.filter((path) => path.startsWith(folder)).flatMap((path) => featureOf(path) ?? []))
     const [modules, pages] = [featuresIn('server/'), featuresIn('web/')]
@@ -98,7 +106,7 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
     const needsEveryStory =
       code.some((path) => affectsEveryStory.test(path)) ||
       (hasPageChange && !stories.some(({ features }) => features.some((feature) => pages.has(feature))))
-    const hasServerChange = code.some((path) => /^(server\/(?!test\/)|bin\/)/.test(path))
+    const hasServerChange = code.some((path) => /^(server\/(?!test\/)|bin\/|contract\/)/.test(path))
     const isAffected = ({ path, features }: (typeof tests)[number]): boolean => {
       if (reached.includes(path) || features.some((feature) => modules.has(feature))) return true
       if (!usesPages(path)) return hasServerChange && crossCuttingTests.test(path)
@@ -107,5 +115,12 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
       return needsEveryStory || features.some((feature) => pages.has(feature))
     }
     return tests.filter(isAffected).map(({ path }) => path)
+  }
+
+  // File by file, because a page that no story names selects every story, whatever else has changed.
+  return (changed) => {
+    const selected = new Set<string>()
+    for (const file of changed) if (selected.size < tests.length) for (const path of selectFor(file)) selected.add(path)
+    return [...selected]
   }
 }

@@ -1,6 +1,6 @@
 /** Which files each mode runs, and in which order. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -10,7 +10,11 @@ import { sortTestFiles } from './sequencer.ts'
 
 const root = join(import.meta.dirname, '../../..')
 const select = createTestSelector(root)
-const allTests = globSync('{bench,contract,deploy,pass,procedures,rules,server,web,witness}/**/*.test.{ts,tsx}', { cwd: root }).sort()
+/** Also those with a name or place that no project takes. */
+const allTests = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root, encoding: 'utf8' })
+  .split('\0')
+  .filter((path) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(path) && existsSync(join(root, path)))
+  .sort()
 
 test('--all runs every test file once, except the one that needs the npm registry', () => {
   const listed = execFileSync(process.execPath, ['server/test/run.ts', '--all', '--list'], {
@@ -41,10 +45,27 @@ test.each([
   ['docs/pass/dcql.json', ['pass/interop'], ['dues/dues']],
   ['docs/data-dictionary.md', ['schema/dictionary'], ['dues/dues']],
   ['deploy/monitoring/alerts.yml', ['cluster/render'], ['dues/dues']],
+  ['contract/portal/intranetAuditActions.ts', ['security/intranetAccess'], ['rules/']],
+  ['server/test/runner/tally.ts', ['runner/runTests'], ['dues/dues']],
   ['README.md', [], ['.test.']],
 ])('a change to %s selects %j and not %j', (changed, wanted, unwanted) => {
   const selected = select([changed])
   expect([...wanted, ...unwanted].filter((part) => selected.some((path) => path.includes(part)))).toEqual(wanted)
+})
+
+test('a second change keeps the tests of the first', () => {
+  const [first, second] = ['web/intranet/roster/RosterPage.tsx', 'web/console/directory/holidays/ScheduleForm.tsx']
+  expect(select([first, second])).toEqual(expect.arrayContaining([...select([first]), 'web/e2e/two-zones.test.ts']))
+})
+
+test('filters can select a static test and a unit test together, and the last lines name one that matches nothing', () => {
+  const filters = ['static/lockFile', 'contract/characters', 'holidyas']
+  const { stdout } = spawnSync(process.execPath, ['server/test/run.ts', ...filters], {
+    cwd: root,
+    env: { NO_COLOR: '1' },
+    encoding: 'utf8',
+  })
+  expect(stdout).toMatch(/Test Files +2 passed.*holidyas.* passed, 0 failed, 1 skipped/s)
 })
 
 test('a deleted file selects the tests that still import it', () => {
