@@ -24,8 +24,10 @@ async function exitWithHelp() {
   const command = [...commands].find(([, [path]]) => `${path}.ts` === script)
   if (command === undefined) return
   const [name, [, usage, description]] = command
-  if (['--help', '-h'].includes(args[0])) await import('./bin/yigongli.mjs')
-  else console.log(`  npm run ${name}${usage === '' ? '' : ` -- ${usage}`}\n      ${description}`)
+  if (['--help', '-h'].includes(args[0])) {
+    await import('./bin/yigongli.mjs')
+    console.log('源码目录中请用 / In a checkout, use: npm run COMMAND -- ARGUMENTS')
+  } else console.log(`  npm run ${name}${usage === '' ? '' : ` -- ${usage}`}\n      ${description}`)
   process.exit(0)
 }
 

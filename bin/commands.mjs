@@ -22,6 +22,13 @@ export const commands = new Map([
   ['audit:verify', ['server/cli/verify-audit', '', '核对审计记录 / verify the audit log']],
   ['witness', ['witness/main', '', '运行审计见证服务 / run the audit witness']],
   ['rebuild', ['server/cli/rebuild', 'PROJECTION', '重建汇总数据 / rebuild a projection']],
-  ['import:check', ['server/cli/check-import', 'KIND FILE [REGISTER]', '检查待导入的表格 / check a spreadsheet without importing it']],
+  [
+    'import:check',
+    [
+      'server/cli/check-import',
+      'KIND FILE [REGISTER]',
+      '检查待导入的表格，不带参数时列出 KIND / check a spreadsheet without importing it; no arguments lists the kinds',
+    ],
+  ],
   ['package:read', ['server/cli/read-package', 'FILE', '读取内外网交换包 / read an exchange package']],
 ])

@@ -37,7 +37,6 @@ const projections = new Set(
 /** Files that define a script's arguments, besides those in its command line. */
 const argumentFiles: Record<string, RegExp> = {
   start: /^bin\//,
-  test: /^server\/test\/runner\//,
   keys: /^server\/platform\/.*\/key\w*\.ts$/,
 }
 
@@ -59,14 +58,17 @@ function acceptsArguments(script: string, words: string[]): boolean {
 
 function findUnknownCommands(markdown: string): string[] {
   const commands = markdown.matchAll(
-    /(?:npm (?:run (?:--silent )?|(?=start|test))|(?:npx |`|\/yigongli\/)(yigongli) )([a-z][\w:]*)([^`#&|\n]*)/g,
+    /(?:npm (?:run (?:--silent |-s )?|(?=start|test))|(?:npx |`|\/yigongli\/)(yigongli) )([a-z][\w:-]*)([^`#&|\n]*)/g,
   )
   return [...commands]
     .filter(
       ([, program, name = '', rest = '']) =>
-        (program !== undefined && !subcommands.has(name)) || !acceptsArguments(name, rest.replaceAll(/(["']).*?\1/g, '').split(/[\s[\]]+/)),
+        // Without `--`, npm takes a flag for itself.
+        (program === undefined ? /^ --[a-z]/.test(rest) : !subcommands.has(name)) ||
+        !acceptsArguments(name, rest.replaceAll(/(["']).*?\1/g, '').split(/[\s[\]]+/)),
     )
     .map(([command]) => command)
+    .concat(matches(markdown, /\bnode ((?:bench|bin|deploy|server|web)\/[\w./-]+)/g).filter((path) => !exists(path)))
 }
 
 const chinesePhrase = /\p{Script=Han}+/gu
@@ -136,6 +138,11 @@ const checks: { kind: string; find: (markdown: string, doc: string) => string[];
     find: findUnknownCommands,
     mistakes: [
       'npm run missing',
+      'npm run -s missing',
+      'npm run backup-now',
+      'npm test --changed',
+      'npm test -- --others',
+      'node server/cli/missing.ts',
       'npx yigongli bench',
       'npm run backup -- --missing',
       'npm run rebuild -- duties.states',
