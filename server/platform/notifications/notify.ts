@@ -181,7 +181,7 @@ async function listDueDigests(ctx: Context, after: string | undefined): Promise<
     where n.digested_at is null and n.read_at is null and ${after === undefined ? sql`true` : sql`n.account_id > ${after}`}
     group by n.account_id
     having (select c.digest from platform.notification_choice c where c.account_id = n.account_id) is not false
-      and (select count(*) from platform.notification d where d.account_id = n.account_id and d.digested_at >= ${today}) = 0
+      and (select bool_or(d.digested_at >= ${today}) from platform.notification d where d.account_id = n.account_id) is not true
     order by n.account_id limit ${digestBatchSize}`)
 }
 
