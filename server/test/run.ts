@@ -76,7 +76,8 @@ async function applyFilters(projects: string[]): Promise<string[]> {
     const matches = matchFilter(files, filter, modeName === '')
     if (matches.length > 0) return matches
     const message = `此模式下没有路径含 ${filter} 的测试 / no test of this mode has ${filter} in its path`
-    if (modeName === '--changed') exitWith(2, `${message}; for a commit, write --changed=${filter}`)
+    if (modeName === '--changed' && value === undefined) exitWith(2, `${message}; for a commit, write --changed=${filter}`)
+    if (modeName === '--changed' || args.includes('--list')) exitWith(2, message)
     console.error(message)
     tally.skipped.push(message)
     return []

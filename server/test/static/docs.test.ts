@@ -56,10 +56,12 @@ function acceptsArguments(script: string, words: string[]): boolean {
   })
 }
 
-function findUnknownCommands(markdown: string): string[] {
-  const commands = markdown.matchAll(
-    /(?:npm (?:run (?:--silent |-s )?|(?=start|test))|(?:npx |`|\/yigongli\/)(yigongli) )([a-z][\w:-]*)([^`#&|\n]*)/g,
-  )
+function findUnknownCommands(markdown: string, doc: string): string[] {
+  // The package is not published, so this works only after the steps of the install guide.
+  if (!doc.startsWith('docs/install') && markdown.includes('npx yigongli')) return ['npx yigongli']
+  const commands = markdown
+    .replaceAll('\\\n', ' ')
+    .matchAll(/(?:npm (?:run (?:--silent |-s )?|(?=start|test))|(?:npx |`|\/yigongli\/)(yigongli) )([a-z][\w:-]*)([^`#&|\n]*)/g)
   return [...commands]
     .filter(
       ([, program, name = '', rest = '']) =>
@@ -143,7 +145,9 @@ const checks: { kind: string; find: (markdown: string, doc: string) => string[];
       'npm test --changed',
       'npm test -- --others',
       'node server/cli/missing.ts',
-      'npx yigongli bench',
+      'npx yigongli',
+      '`yigongli bench`',
+      'npm run backup -- \\\n--missing',
       'npm run backup -- --missing',
       'npm run rebuild -- duties.states',
       'npm run bench -- --only lists,missing',
