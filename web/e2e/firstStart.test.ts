@@ -6,7 +6,7 @@ import { modules } from '../../server/modules.ts'
 import { seedDemoProvince } from '../../server/seed.ts'
 import { runStatement } from '../../server/test/harness/database.ts'
 import { assertProjectionsConsistent } from '../../server/test/harness/projectionConsistency.ts'
-import { checkPage, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
+import { checkPage, createTestSite, goToConsolePage, saveScreenshot, type TestSite } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -49,6 +49,14 @@ test('a secretary confirms a meeting while the province loads, and an interrupte
   const expert = await site.openAs('起玉平', '/console', { size: 'console' })
   await expert.getByRole('link', { name: '进入考核会' }).first().waitFor()
   await expert.context().close()
+
+  const visitor = await site.open('/console', { size: 'console' })
+  await visitor.locator('.tour-cards').getByRole('button', { name: '在外务工的流动党员' }).click()
+  await visitor.getByRole('button', { name: '3 陈国安' }).click()
+  await goToConsolePage(visitor, '流动党员')
+  await visitor.getByRole('row', { name: /张绍明/ }).waitFor()
+  await checkPage(visitor, 'demo-loading-tour')
+  await visitor.context().close()
 
   const screen = await site.openAs('王海燕', '/screen', { size: 'screen', theme: 'dark' })
   const alarm = await screen.getByText('处置中').last().boundingBox()
