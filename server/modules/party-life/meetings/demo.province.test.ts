@@ -223,7 +223,7 @@ test('each demo user has an account with the advertised post', async () => {
     '杨志强 ORG_DEPARTMENT',
     '赵建军 COMMITTEE_ADMIN',
     expect.stringMatching(/ BRANCH_SECRETARY$/),
-    ...Array.from({ length: 4 }, () => expect.stringMatching(/ MEMBER$/)),
+    ...Array.from({ length: 4 }, () => expect.stringMatching(/ EXPERT$/)),
     '李阿香 -',
     '罗小琴 CASE_OFFICER',
     '普建民 CASE_OFFICER',
