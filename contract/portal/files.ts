@@ -5,6 +5,9 @@ import { Id, idParams, line } from '../schemas.ts'
 
 export const File = z.object({ id: Id, name: z.string(), mediaType: z.string(), bytes: z.int(), sha256: z.string() })
 
+/** For the `accept` attribute of a file input whose upload has `allow: 'office'`. */
+export const officeExtensions = '.docx,.doc,.wps,.xlsx,.xls,.et'
+
 export const putFile = operation({
   id: 'files.putFile',
   method: 'PUT',
@@ -12,7 +15,10 @@ export const putFile = operation({
   summary: { zh: '上传文件', en: 'Upload a file' },
   access: { self: true },
   params: idParams('fileId'),
-  query: z.strictObject({ name: line(120) }),
+  query: z.strictObject({
+    name: line(120),
+    allow: z.enum(['office']).optional().describe('`office` also accepts Word and Excel files without macros'),
+  }),
   bodyType: 'bytes',
   bodyLimit: 20 * 1024 * 1024,
   returns: File,

@@ -17,6 +17,7 @@ import { registerOrphansOnce } from './diskScan.ts'
 import { DiskStorage } from './diskStorage.ts'
 import { encryptFile } from './encryption.ts'
 import { encryptedFolder, fileSubfolders, plainFolder, storedFileKey } from './layout.ts'
+import { findOfficeDownloadName } from './officeFormats.ts'
 import { discardKeys, removeDueKey, reserveKey, takeDueKeys } from './pendingKeys.ts'
 import type { S3Storage } from './s3Storage.ts'
 import { sanitizeFile } from './sanitize.ts'
@@ -82,10 +83,11 @@ export class Files {
   /**
    * Validates an upload and stores it, outside any transaction.
    * @param accountId the future owner; only `anonymousOwner` makes a difference
+   * @param options `allowsOffice` also accepts Word and Excel files, which are stored unchanged
    * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE, BUSY
    */
-  async prepare(upload: Buffer, accountId = systemOwner): Promise<PreparedFile> {
-    const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner)
+  async prepare(upload: Buffer, accountId = systemOwner, options: { allowsOffice?: boolean } = {}): Promise<PreparedFile> {
+    const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner, options.allowsOffice)
     if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw anonymousFileTypeError()
     const sha256 = createHash('sha256').update(content).digest('hex')
     const prepared = { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
@@ -133,10 +135,11 @@ export class Files {
     await ctx.query(sql`
       insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
     if (key !== undefined) await this.#saveKey(ctx, sha256, key)
+    const fileName = findOfficeDownloadName(name, mediaType) ?? name
     await ctx.query(sql`
       insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
-      values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${name}, ${mediaType}, ${bytes})`)
-    return { id, name, mediaType, bytes, sha256 }
+      values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${fileName}, ${mediaType}, ${bytes})`)
+    return { id, name: fileName, mediaType, bytes, sha256 }
   }
 
   /** Stores a generated file of any type, without holding it in memory. Call it outside any transaction. @throws DomainError BUSY */
@@ -235,11 +238,12 @@ export class Files {
   }
 
   async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<Omit<FileOnDisk, 'path'> & { storageKey: string }> {
-    const { accountId, keySealed, ...rest } = await ctx.get(sql<
-      Omit<FileOnDisk, 'path' | 'key'> & { accountId: string; keySealed: Buffer | null }
+    const { accountId, keySealed, name, ...row } = await ctx.get(sql<
+      Omit<FileOnDisk, 'path' | 'key'> & { accountId: string; name: string; keySealed: Buffer | null }
     >`
-      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id, (select key_sealed from platform.blob b where b.sha256 = f.sha256)
+      select encode(sha256, 'hex') as sha256, name, bytes, media_type, account_id, (select key_sealed from platform.blob b where b.sha256 = f.sha256)
       from platform.file f where ${condition}`)
+    const rest = { ...row, downloadName: findOfficeDownloadName(name, row.mediaType) }
     if (!isAnonymousOwner(accountId)) return { storageKey: storedFileKey(rest.sha256), ...rest }
     if (keySealed === null) return { storageKey: storedFileKey(rest.sha256, plainFolder), ...rest }
     return { storageKey: storedFileKey(rest.sha256, encryptedFolder), key: Buffer.from(this.#secrets.open(keySealed), 'base64'), ...rest }

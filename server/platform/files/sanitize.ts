@@ -3,6 +3,7 @@ import { loadSharp } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { StripResult } from './mediaMetadata.ts'
+import { attachmentFormats, findOfficeFormat, hasMacros } from './officeFormats.ts'
 import { WorkerThread } from '../load/workerThread.ts'
 
 const maxPixels = 50_000_000
@@ -46,10 +47,33 @@ const fileTypeError = () =>
     },
   })
 
+const attachmentTypeError = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '不支持该文件格式。请上传 Word、Excel、PDF、图片或音视频文件；设有密码或由其他系统导出的文档，请另存为无密码的 .docx 或 .xlsx。',
+      en: 'Unsupported file type. Upload a Word, Excel, PDF, picture, audio or video file. Save a protected or exported document as .docx or .xlsx without a password.',
+    },
+  })
+
+/** The media type of a Word or Excel file. @throws DomainError FILE_TYPE_REFUSED if it has macros, which would reach every reader */
+function findOfficeMediaType(upload: Buffer): string | undefined {
+  const format = findOfficeFormat(upload)
+  if (format === undefined) return undefined
+  if (!hasMacros(upload)) return attachmentFormats[format]?.mediaType
+  throw new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '文件含有宏，请另存为 .docx 或 .xlsx 后上传。',
+      en: 'The file contains macros. Save it as .docx or .xlsx and upload that.',
+    },
+  })
+}
+
 /** Strips location, device and author metadata from audio or video. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
-async function stripMediaMetadata(upload: Buffer): Promise<{ mediaType: string; content: Buffer }> {
+async function stripMediaMetadata(upload: Buffer, typeError: () => DomainError): Promise<{ mediaType: string; content: Buffer }> {
   const rewritten = await mediaWorker.ask(upload)
-  if (rewritten === 'FORMAT') throw fileTypeError()
+  if (rewritten === 'FORMAT') throw typeError()
   if (rewritten !== 'BROKEN') return { ...rewritten, content: Buffer.from(rewritten.content.buffer) }
   throw new DomainError('FILE_NOT_READABLE', {
     status: 400,
@@ -88,10 +112,14 @@ async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdg
 }
 
 /** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
-export async function sanitizeFile(upload: Buffer, isAnonymous: boolean): Promise<{ mediaType: string; content: Buffer }> {
+export async function sanitizeFile(
+  upload: Buffer,
+  isAnonymous: boolean,
+  allowsOffice = false,
+): Promise<{ mediaType: string; content: Buffer }> {
   assertNoTransaction('a file')
-  const mediaType = sniffMediaType(upload)
-  if (mediaType === undefined) return stripMediaMetadata(upload)
+  const mediaType = sniffMediaType(upload) ?? (allowsOffice ? findOfficeMediaType(upload) : undefined)
+  if (mediaType === undefined) return stripMediaMetadata(upload, allowsOffice ? attachmentTypeError : fileTypeError)
   // A small PNG can become a very large one.
   if (isAnonymous && mediaType.startsWith('image/'))
     return {

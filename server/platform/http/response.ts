@@ -31,7 +31,7 @@ export function createResponseBuffer(
       },
       kept(stored, name) {
         file = stored
-        downloadName = name
+        downloadName = name ?? stored.downloadName
       },
       headers: (values) => void Object.assign(headers, values),
       noContent() {

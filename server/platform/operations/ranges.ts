@@ -16,6 +16,8 @@ export interface FileOnDisk {
   mediaType: string
   /** The content hash, used as `ETag`. */
   sha256: string
+  /** Set for Word and Excel files, which every route sends as downloads. */
+  downloadName?: string | undefined
   /** Present if the file at `path` is encrypted. */
   key?: Buffer
   /** Streams the stored bytes from the storage. Default: reads `path` from disk. */

@@ -17,7 +17,7 @@ export function fileRoutes({ files }: Services): RouteHandler[] {
         const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
         const existing = await within((ctx) => files.find(ctx, fileId, sent))
         if (existing !== undefined) return existing
-        const prepared = await files.prepare(bytes)
+        const prepared = await files.prepare(bytes, undefined, { allowsOffice: query.allow === 'office' })
         return within((ctx) => files.put(ctx, fileId, query.name, prepared))
       },
       uploadLimit,

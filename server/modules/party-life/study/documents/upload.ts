@@ -1,21 +1,13 @@
-/** Stores an uploaded PDF or presentation as a PDF with a picture of each page. */
+/** Stores an uploaded PDF, Word file or presentation as a PDF with a picture of each page. */
 import { hash, randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { Part } from '#contract/party-life/study'
-import { type Context, DomainError, insert, type RunInTransaction, type Services, sql, validationError } from '#platform'
+import { type Context, convertToPdf, DomainError, insert, type RunInTransaction, type Services, sql } from '#platform'
 import { renderPages } from './pages.ts'
-import { convertSlidesToPdf, findSlidesFilter } from './slides.ts'
 
 function toPdf(bytes: Buffer): Promise<Buffer> {
   if (bytes.subarray(0, 1024).includes('%PDF-')) return Promise.resolve(bytes.subarray(bytes.indexOf('%PDF-')))
-  const filter = findSlidesFilter(bytes)
-  if (filter !== undefined) return convertSlidesToPdf(bytes, filter)
-  throw validationError(
-    'FILE_TYPE_REFUSED',
-    'body.file',
-    '仅支持 PDF 和幻灯片（.pptx、.ppt、.odp）。其他文件或设有密码的文件，请另存为 PDF 后上传。',
-    'Only PDF and slides (.pptx, .ppt, .odp) are accepted. Save other or password-protected files as PDF.',
-  )
+  return convertToPdf(bytes, 'body.file')
 }
 
 /** Renders a PDF's pages to the storage. @returns a function that records them in a transaction */

@@ -1,0 +1,51 @@
+/** Needs Debian's libreoffice-writer. */
+import { once } from 'node:events'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
+import sharp from 'sharp'
+import { expect, onTestFinished, test } from 'vitest'
+import { createRtf, saveWithLibreOffice } from '../../test/fixtures/officeFiles.ts'
+import { hasLibreOffice } from '../../test/services/libreOffice.ts'
+import { convertToPdf, convertWordToDocx, isLegacyWordFile } from './libreOffice.ts'
+
+test.skipIf(!hasLibreOffice)('a .doc becomes a .docx with its text', async () => {
+  const doc = saveWithLibreOffice(createRtf('防汛通知'), 'rtf', 'doc')
+  const docx = await convertWordToDocx(doc)
+  expect([doc, docx].map(isLegacyWordFile)).toEqual([true, false])
+  expect(strFromU8(unzipSync(docx)['word/document.xml']!)).toContain('防汛通知')
+})
+
+test.skipIf(!hasLibreOffice)('linked pictures and texts are not loaded from the disk or the network', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'linked-'))
+  const picture = await sharp({ create: { width: 37, height: 23, channels: 3, background: '#c33' } })
+    .png()
+    .toBuffer()
+  await writeFile(join(folder, 'a.png'), picture)
+  await writeFile(join(folder, 'a.txt'), 'LinkedText')
+  const requests: unknown[] = []
+  const server = createServer((request, response) => {
+    requests.push(request.url)
+    response.end(picture)
+  }).listen(0, '127.0.0.1')
+  onTestFinished(async () => {
+    server.close()
+    await rm(folder, { recursive: true })
+  })
+  await once(server, 'listening')
+  const fields = [
+    `INCLUDEPICTURE "file://${folder}/a.png" \\\\d`,
+    `INCLUDEPICTURE "http://127.0.0.1:${(server.address() as AddressInfo).port}/a.png" \\\\d`,
+    `INCLUDETEXT "file://${folder}/a.txt"`,
+  ]
+  const rtf = createRtf(`通知${fields.map((field) => `{\\field{\\*\\fldinst ${field}}{\\fldrslt }}`).join('')}`)
+  const parts = unzipSync(await convertWordToDocx(rtf))
+  expect(strFromU8(parts['word/document.xml']!)).toContain('通知')
+  expect.soft(strFromU8(parts['word/document.xml']!)).not.toContain('LinkedText')
+  expect.soft(Object.keys(parts).filter((path) => path.includes('media/'))).toEqual([])
+  expect.soft((await convertToPdf(rtf)).includes('/Width 37')).toBe(false)
+  expect(requests).toEqual([])
+})

@@ -1,0 +1,82 @@
+/** Converts Word files and slides with LibreOffice, if it is installed. */
+import { execFile } from 'node:child_process'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import { assertNoTransaction } from '../db/transact.ts'
+import { FairQueue } from '../load/fairQueue.ts'
+import { validationError } from '../runtime/errors.ts'
+import { findOfficeFormat, type OfficeFormat } from './officeFormats.ts'
+
+const timeoutMilliseconds = 120_000
+/** A conversion takes a core and about 250 MB. Two run at once. All callers count as one client, so eight may wait. */
+const queue = new FairQueue(2, 32, 2)
+
+/** Turns off macros, and links to other files or addresses, which an upload could use to read the server's disk. */
+const settings = `<?xml version="1.0" encoding="UTF-8"?>
+<oor:items xmlns:oor="http://openoffice.org/2001/registry">
+<item oor:path="/org.openoffice.Office.Common/Security/Scripting"><prop oor:name="DisableMacrosExecution"><value>true</value></prop></item>
+<item oor:path="/org.openoffice.Office.Common/Security/Scripting"><prop oor:name="BlockUntrustedRefererLinks"><value>true</value></prop></item>
+</oor:items>`
+
+/** Import filters. A fixed filter rules out the other formats that LibreOffice knows. */
+const wordFilters = { docx: 'MS Word 2007 XML', doc: 'MS Word 97', rtf: 'Rich Text Format' }
+const importFilters: Partial<Record<OfficeFormat, string>> = {
+  ...wordFilters,
+  pptx: 'Impress MS PowerPoint 2007 XML',
+  ppt: 'MS PowerPoint 97',
+  odp: 'impress8',
+}
+
+async function runLibreOffice(content: Buffer, importFilter: string, extension: string, exportFilter: string): Promise<Buffer> {
+  const folder = await mkdtemp(join(tmpdir(), 'yigongli-office-'))
+  try {
+    await mkdir(join(folder, 'user'))
+    await writeFile(join(folder, 'user', 'registrymodifications.xcu'), settings)
+    await writeFile(join(folder, 'upload'), content)
+    const profile = `-env:UserInstallation=${pathToFileURL(folder).href}`
+    const flags = [profile, '--headless', `--infilter=${importFilter}`, '--convert-to', `${extension}:${exportFilter}`, 'upload']
+    await promisify(execFile)('soffice', flags, { cwd: folder, timeout: timeoutMilliseconds })
+    return await readFile(join(folder, `upload.${extension}`))
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
+}
+
+async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): Promise<Buffer> {
+  assertNoTransaction('a document')
+  const label = target === 'pdf' ? 'PDF' : '.docx'
+  const refuse = (code: string, zh: string, en: string) =>
+    validationError(code, field, `${zh}。请在 Office 或 WPS 中另存为 ${label} 后上传。`, `${en}. Save it as ${label} and upload that.`)
+  const format = findOfficeFormat(content)
+  const filter = format && importFilters[format]
+  if (format === undefined || filter === undefined)
+    throw refuse('FILE_TYPE_REFUSED', '不支持该文件格式，或文件设有密码', 'The file has an unsupported type or a password')
+  const pdfFilter = format in wordFilters ? 'writer_pdf_Export' : 'impress_pdf_Export'
+  return queue.run('all', () =>
+    runLibreOffice(content, filter, target, target === 'pdf' ? pdfFilter : wordFilters.docx).catch((error: NodeJS.ErrnoException) => {
+      throw error.syscall === 'spawn soffice'
+        ? refuse('FILE_TYPE_REFUSED', '服务器未安装 LibreOffice，无法转换该文件', 'The server has no LibreOffice to convert this file')
+        : refuse(
+            'FILE_NOT_READABLE',
+            '文件转换失败，可能已损坏或设有密码',
+            'The file could not be converted. It may be damaged or have a password',
+          )
+    }),
+  )
+}
+
+/** Whether the content is a .doc or .wps file, or RTF, which is often saved as .doc. False for a .docx under any name. */
+export const isLegacyWordFile = (content: Buffer): boolean => ['doc', 'rtf'].includes(findOfficeFormat(content) ?? '')
+
+/**
+ * Converts a file that passes `isLegacyWordFile`. Call it on the main thread, outside any transaction.
+ * @param field the input that an error names
+ * @throws DomainError FILE_TYPE_REFUSED without LibreOffice; FILE_NOT_READABLE if the conversion fails or takes over two minutes; BUSY
+ */
+export const convertWordToDocx = (content: Buffer, field = 'body'): Promise<Buffer> => convert(content, 'docx', field)
+
+/** Converts a Word file or slides. It is called and fails like `convertWordToDocx`; any other file gets FILE_TYPE_REFUSED. */
+export const convertToPdf = (content: Buffer, field = 'body'): Promise<Buffer> => convert(content, 'pdf', field)
