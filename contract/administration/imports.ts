@@ -47,6 +47,9 @@ export type RowProblem = z.output<typeof RowProblem>
 /** Days after the upload on which an import's cells, results and undo data are deleted. Its counts stay in the history. */
 export const importRetentionDays = 30
 
+/** The last row that a user can choose as the header. */
+export const maxHeaderLine = 200
+
 /** The largest file that can be uploaded, in bytes. */
 export const maxImportBytes = 30 * 1024 * 1024
 
@@ -116,7 +119,7 @@ const ImportSheet = z.object({
   note: Sentence.nullable(),
   /** Rows below the header that are not empty. */
   rows: z.int(),
-  /** Row numbers of the header. */
+  /** Row numbers of the header; 0 if the file has none. */
   header: z.object({ firstLine: z.int(), lastLine: z.int() }),
   /** By field key, the value for rows that have none, such as the branch that the sheet is named after. */
   defaults: z.record(z.string(), z.string()),
@@ -163,6 +166,7 @@ const importers = [
 /** Only the uploader finds an import. Reading its rows and each step also need `importPermissions[kind]` at its target. */
 const access = { may: 'import:records', within: 'post', expect: Object.fromEntries(importers.map((role) => [role, ['own']])) } as const
 const params = idParams('importId')
+const headerLineHint = 'The row number of the header, if it was not found rightly; 0 for a sheet without one.'
 const kindQuery = {
   kind: z.enum(importKinds),
   variant: line(60).optional().describe('For `registers`, the code of the register. For `personnel`: positions, cadres or servants.'),
@@ -227,6 +231,11 @@ export const getImportMapping = operation({
   summary: { zh: '查看文件的全部工作表、列及其匹配', en: 'Get every sheet and column of the file, with its mapping' },
   access,
   params,
+  /** With `headerLine`, proposes the columns of that sheet anew. Nothing is stored. */
+  query: z.object({
+    sheet: z.coerce.number().int().min(0).default(0).describe('The position of the sheet that `headerLine` is for, from 0.'),
+    headerLine: z.coerce.number().int().min(0).max(maxHeaderLine).optional().describe(headerLineHint),
+  }),
   /** Identity and mobile numbers are masked. `notices` names each sheet, column and row that the confirmed mapping leaves out. */
   returns: z.object({ sheets: z.array(ImportSheet), notices: z.array(Sentence) }),
   fails: ['WRONG_STATE'],
@@ -247,6 +256,7 @@ export const putImportMapping = operation({
           used: z.boolean(),
           fields: z.array(line(80).nullable()).max(256),
           defaults: z.record(z.string().max(80), text(200)).optional(),
+          headerLine: z.int().min(0).max(maxHeaderLine).optional().describe(headerLineHint),
         }),
       )
       .max(1000),
@@ -283,7 +293,11 @@ export const putImportRow = operation({
   access,
   params: z.strictObject({ importId: Id, rowId: z.coerce.number().int().min(0).max(100_000_000) }),
   /** `cells` has the new text by field key; fields that it does not name stay as they are. */
-  body: z.strictObject({ cells: z.record(z.string().max(80), text(4000)).default({}), skipped: z.boolean().default(false) }),
+  body: z.strictObject({
+    cells: z.record(z.string().max(80), text(4000)).default({}),
+    skipped: z.boolean().default(false),
+    confirmed: z.boolean().optional().describe('The user has compared the row with the file, which ends the doubts about its reading.'),
+  }),
   returns: ImportDetail,
   fails: ['WRONG_STATE'],
 })

@@ -35,6 +35,7 @@ export async function putRow(ctx: Context, services: Services, id: string, rowId
   if (chunk === undefined || row === undefined) throw new DomainError('NOT_FOUND')
   for (const [key, text] of Object.entries(body.cells)) row.corrections = { ...row.corrections, [key]: text.trim() }
   row.skipped = body.skipped
+  row.confirmed = body.confirmed ?? row.confirmed
   await writeChunk(ctx, services.secrets, { ...chunk, edited: true }, 'unchecked', { rows })
   ctx.happened('imports.row.corrected', node, record.id)
   return startStep(ctx, record, { state: 'CHECKING', version: record.version + 1 })

@@ -28,6 +28,8 @@ export interface RowEdits {
   /** Text by field key; takes the place of the field's cell. */
   corrections?: Record<string, string> | undefined
   skipped?: boolean | undefined
+  /** The user has compared the row with the file. */
+  confirmed?: boolean | undefined
 }
 
 /** A data row after column mapping. */
@@ -35,6 +37,8 @@ export interface StoredRow extends RowEdits {
   line: number
   /** Text by field key. */
   cells: Readonly<Record<string, string>>
+  /** The reader's doubts. */
+  problems?: readonly RowProblem[] | undefined
   /** The text of the columns that are not imported, in their order, for the workbook of failed rows. */
   unmapped: string[]
 }

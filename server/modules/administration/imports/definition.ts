@@ -24,6 +24,8 @@ export interface ImportField {
   options?: readonly string[]
   /** Identity and mobile numbers, which are masked in the stored result once the import has run. */
   sensitive?: boolean
+  /** Free text: a number or date is read as the spreadsheet program displays it, such as 0.5% or 7月1日. */
+  asShown?: boolean
 }
 
 /** A data row after column mapping. */
@@ -33,6 +35,8 @@ export interface SourceRow {
   line: number
   /** Trimmed text by field key. A field without a column is absent, an empty cell is ''. A date cell is YYYY-MM-DD. */
   cells: Readonly<Record<string, string>>
+  /** The reader's doubts about this row. */
+  problems?: readonly RowProblem[] | undefined
 }
 
 export interface ParsedRow<Value> {
@@ -48,6 +52,10 @@ export interface ImportFormat<Value> {
   /** Names the template, if the name of the kind is too general. */
   title?: Words
   fields: readonly ImportField[]
+  /** A text or Word file may hold questions instead of a table. */
+  acceptsQuestionText?: boolean
+  /** Proposes a field key or null for each column of a sheet without known headings, from its first rows. */
+  guessColumns?: (rows: string[][]) => (string | null)[] | undefined
   /** Parses and validates one row. @param today YYYY-MM-DD in Asia/Shanghai */
   parse(row: SourceRow, today: string): ParsedRow<Value>
   /** Returns the natural key of a record. A later row with the same key fails as a duplicate. */

@@ -16,6 +16,7 @@ export {
   isBlank,
   matchOption,
   normalizeName,
+  parseAmount,
   parseDate,
   parseIdentityNumber,
   parseYesNo,
@@ -25,10 +26,12 @@ export {
 export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */
 export { checkFile, type FileCheck, limitExceeded } from './fileCheck.ts'
-export { readSheets } from './readSheets.ts'
-export { readWorkbook } from './spreadsheet/read.ts'
+export { readSheets, readWorkbookInWorker } from './readSheets.ts'
+export { parseEducation } from './spreadsheet/education.ts'
+export { findHeader, headerAround, HeadingMatcher, headingsOf } from './spreadsheet/headers.ts'
+export { decodeText, readWorkbook } from './spreadsheet/read.ts'
 export { listZipEntries, type ZipEntry } from './spreadsheet/zip.ts'
-export { columnName, fileError, limits, type Row, type Sheet } from './spreadsheet/workbook.ts'
+export { columnName, fileError, limits, type Row, type Sheet, shownText } from './spreadsheet/workbook.ts'
 
 export const imports: Module = {
   name: 'imports',

@@ -2,10 +2,9 @@
 import { parentPort } from 'node:worker_threads'
 import type { RowEdits, StoredRow } from './chunks.ts'
 import type { ImportField } from './definition.ts'
-import { inSlices, pack, unpack } from './pack.ts'
-import type { SourcePart } from './readFile.worker.ts'
+import { inSlices, pack } from './pack.ts'
+import { unpackSheets } from './sourceParts.ts'
 import { applyMapping, type Notice, type SheetMapping } from './spreadsheet/tables.ts'
-import type { Sheet } from './spreadsheet/workbook.ts'
 
 export interface MapInput {
   /** Packed `SourcePart`s, in order. */
@@ -33,17 +32,6 @@ export interface MappedChunk {
 /** With `unknownTitles`, the caller must add their values to `titles` and run the worker again. */
 export type MapOutput = { chunks: MappedChunk[]; notices: Notice[] } | { unknownTitles: string[] }
 
-function unpackSheets(parts: readonly string[]): Sheet[] {
-  const sheets: Sheet[] = []
-  for (const packed of parts) {
-    const { index, ...part } = unpack(packed) as SourcePart
-    const sheet = sheets[index]
-    if (sheet === undefined) sheets[index] = part
-    else sheet.rows.push(...part.rows)
-  }
-  return sheets
-}
-
 function map({ parts, fields, titles, mapping, edits, chunkRows }: MapInput): MapOutput {
   const unknownTitles = new Set<string>()
   const withTitles = fields.map((field) => {
@@ -63,9 +51,9 @@ function map({ parts, fields, titles, mapping, edits, chunkRows }: MapInput): Ma
     const originals = new Map(sheet.rows.map(({ line, cells }) => [line, cells]))
     const columns = mapping[index]?.columns ?? []
     for (const slice of inSlices(mapped.rows, chunkRows)) {
-      const rows = slice.map(({ line, cells }): StoredRow => {
+      const rows = slice.map(({ line, cells, problems }): StoredRow => {
         const unmapped = (originals.get(line) ?? []).filter((_, column) => columns[column] === null)
-        return { line, cells, unmapped, ...edits.get(`${index} ${line}`) }
+        return { line, cells, problems, unmapped, ...edits.get(`${index} ${line}`) }
       })
       const edited = slice.some(({ line }) => edits.has(`${index} ${line}`))
       chunks.push({ sheet: index, rowCount: rows.length, edited, packed: pack(rows) })

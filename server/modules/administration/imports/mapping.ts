@@ -5,6 +5,7 @@ import { type Context, DomainError, type Services, sql, type RunInTransaction, v
 import { startStep } from './actions.ts'
 import { listChunks, maxChunkRows, readChunk, sealJson } from './chunks.ts'
 import type { ImportField } from './definition.ts'
+import { withHeaders } from './describeSheet.ts'
 import { definitions } from './kinds/index.ts'
 import type { MapInput, MapOutput } from './mapRows.worker.ts'
 import { assertState, type Layout, openOwnImport, toDetail } from './records.ts'
@@ -103,8 +104,8 @@ function assertRowCount(rows: number, maxRows = Infinity): void {
 async function readEdits(ctx: Context, { secrets }: Services, importId: string): Promise<MapInput['edits']> {
   const edits: MapInput['edits'] = new Map()
   for (const chunk of await listChunks(ctx, importId)) {
-    for (const { line, corrections, skipped } of chunk.edited ? await readChunk(ctx, secrets, chunk, 'rows') : [])
-      if (corrections !== undefined || skipped === true) edits.set(`${chunk.sheet} ${line}`, { corrections, skipped })
+    for (const { line, corrections, skipped, confirmed } of chunk.edited ? await readChunk(ctx, secrets, chunk, 'rows') : [])
+      if (corrections !== undefined || skipped || confirmed) edits.set(`${chunk.sheet} ${line}`, { corrections, skipped, confirmed })
   }
   return edits
 }
@@ -131,7 +132,10 @@ export async function putMapping(within: RunInTransaction, services: Services, i
     return opened
   }
   const { version, definition, fields, sheets, ...stored } = await within(async (ctx) => {
-    const { record, sheets: before } = await open(ctx)
+    const opened = await open(ctx)
+    const { record } = opened
+    const headerLines = body.sheets.map(({ headerLine }) => headerLine)
+    const before = await withHeaders(ctx, secrets, opened, headerLines)
     const kind = definitions[record.kind]
     const format = kind.format(record.variant)
     const mapped = validateMapping(format.fields, before, body)

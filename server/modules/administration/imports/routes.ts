@@ -2,6 +2,7 @@ import { readAmendmentFile } from '#contract/public-services/catalogue'
 import * as contract from '#contract/administration/imports'
 import { type Call, type Context, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { cancel, commit, dismiss, putRow, undo } from './actions.ts'
+import { withHeaders } from './describeSheet.ts'
 import { readItemWorkbook } from './kinds/itemsWorkbook.ts'
 import { listRows } from './listRows.ts'
 import { putMapping } from './mapping.ts'
@@ -36,8 +37,11 @@ export function routes(services: Services): RouteHandler[] {
     handleInSteps(readAmendmentFile, ({ body }) => readItemWorkbook(body), workerLimit),
     handle(contract.listImports, (ctx, { query }) => listOwnImports(ctx, services, query)),
     handle(contract.getImport, (ctx, { params }) => detail(ctx, getOwnImport(ctx, params.importId))),
-    handle(contract.getImportMapping, async (ctx, { params }) => {
-      const { record, node, sheets, notices } = await openOwnImport(ctx, services, params.importId)
+    handle(contract.getImportMapping, async (ctx, { params, query }) => {
+      const opened = await openOwnImport(ctx, services, params.importId)
+      const { record, node, notices } = opened
+      const headerLines = opened.sheets.map((_, index) => (index === query.sheet ? query.headerLine : undefined))
+      const sheets = await withHeaders(ctx, services.secrets, opened, headerLines)
       ctx.audit({ operation: 'imports.getMapping', county: node.county, subjectId: record.id, rows: sheets.length })
       return { sheets, notices }
     }),

@@ -29,11 +29,15 @@ export function sheetAt(sheets: readonly ImportSheet[], index: number): ImportSh
   return sheet
 }
 
+/** A doubt of the reader ends when the user confirms the row or corrects what it is about. */
+const listOpenDoubts = ({ problems = [], corrections, confirmed }: StoredRow): RowProblem[] =>
+  problems.filter(({ field }) => !confirmed && (corrections === undefined || (field !== null && !(field in corrections))))
+
 /** Parses a row. A field that the parser shows no value for keeps the file's text, so that a failed row can be recognised. */
 export function parseStoredRow({ ctx, services, format }: Step, sheet: ImportSheet, row: StoredRow): ParsedRow<unknown> {
   const cells = cellsOf(row)
   try {
-    const parsed = parseRow(format, { sheet: sheet.name, line: row.line, cells }, dayOf(ctx.now))
+    const parsed = parseRow(format, { sheet: sheet.name, line: row.line, cells, problems: listOpenDoubts(row) }, dayOf(ctx.now))
     return parsed.value === undefined ? { ...parsed, display: { ...cells, ...parsed.display } } : parsed
   } catch (error) {
     return { value: undefined, display: cells, problems: [wholeRowError(explainError(error, services))] }

@@ -1,7 +1,7 @@
 /** The upload: reads the file, stores its cells sealed, and proposes a column mapping. */
 import { hash } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
-import type { ImportDetail, ImportKind, ImportSheet } from '#contract/administration/imports'
+import type { ImportDetail, ImportKind } from '#contract/administration/imports'
 import {
   domainError,
   type Context,
@@ -14,13 +14,11 @@ import {
   validationError,
 } from '#platform'
 import { sealJson } from './chunks.ts'
-import type { ImportField } from './definition.ts'
+import { describeSheet } from './describeSheet.ts'
 import { definitions } from './kinds/index.ts'
-import type { ReadInput, ReadOutput, SheetHead } from './readFile.worker.ts'
+import { prepareSource } from './prepareSource.ts'
+import type { ReadInput, ReadOutput } from './readFile.worker.ts'
 import { authorizeImport, getOwnImport, type ImportRecord, type Layout, toDetail } from './records.ts'
-import { maskNumber } from './rows.ts'
-import { findReasonToSkip } from './spreadsheet/notices.ts'
-import { proposeMapping, summarizeSheets } from './spreadsheet/tables.ts'
 import { guideSheet } from './workbooks.ts'
 import { runInWorker } from './worker.ts'
 
@@ -33,31 +31,6 @@ interface Upload {
   kind: ImportKind
   variant: string | null
   fileName: string
-}
-
-const guideNote = { zh: '模板自带的填写说明，无需导入。', en: 'The guide of the template; it has no data.' }
-
-function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: readonly ImportField[]): ImportSheet {
-  const workbook = { sheets: [head] }
-  const [mapping] = proposeMapping(workbook, fields)
-  if (mapping === undefined) throw new Error('the reader proposed no mapping for a sheet')
-  const above = head.rows.filter(({ line }) => line <= mapping.lastLine)
-  const columns = (summarizeSheets(workbook, [mapping])[0]?.columns ?? []).map(({ heading, samples }, column) => ({
-    heading,
-    field: mapping.columns[column] ?? null,
-    filled: (filled[column] ?? 0) - above.filter(({ cells }) => (cells[column] ?? '') !== '').length,
-    samples: samples.map((sample) => sample.replaceAll(/\d{11,}X?/gi, maskNumber)),
-  }))
-  const rows = rowCount - above.length
-  return {
-    name: head.name,
-    used: mapping.use && rows > 0,
-    note: isGuide ? guideNote : (findReasonToSkip(head) ?? null),
-    rows,
-    header: { firstLine: mapping.firstLine, lastLine: mapping.lastLine },
-    columns,
-    defaults: mapping.defaults,
-  }
 }
 
 /** Finds the import that an earlier, identical request has stored. @throws DomainError ID_TAKEN */
@@ -98,7 +71,7 @@ export async function upload(
       '文件中没有内容，请填写后重新上传。',
       'The file is empty. Fill it in and upload it again.',
     )
-  const { fields } = definitions[kind].format(variant)
+  const format = definitions[kind].format(variant)
   const fileHash = hash('sha256', content, 'buffer')
   const repeated = await within(async (ctx) => {
     await authorizeImport(ctx, services, kind, variant, node)
@@ -108,12 +81,12 @@ export async function upload(
   })
   if (repeated !== undefined) return repeated
 
-  const input: ReadInput = { bytes: content, fileName: readAs, acceptsQuestionText: kind === 'questions', guide: guideSheet }
+  const input: ReadInput = { ...(await prepareSource(format, content)), fileName: readAs, guide: guideSheet }
   const read = await runInWorker<ReadOutput>(new URL('./readFile.worker.ts', import.meta.url), input)
   if ('refusal' in read) throw validationError('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
   const layout: Layout = { sheets: [], notices: [] }
   for (const sheet of read.sheets) {
-    layout.sheets.push(describeSheet(sheet, fields))
+    layout.sheets.push(describeSheet(sheet, format))
     await setImmediate()
   }
 

@@ -27,7 +27,7 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
   const isField = (key: string | null) => detail.fields.some((field) => field.key === key)
   function save(event: SyntheticEvent) {
     event.preventDefault()
-    saving.run({ params: { importId: detail.id, rowId: row.id }, body: { cells } }).then(onClose, () => {})
+    saving.run({ params: { importId: detail.id, rowId: row.id }, body: { cells, confirmed: true } }).then(onClose, () => {})
   }
   return (
     <form className="import-editor" onSubmit={save}>

@@ -167,6 +167,7 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
 export const questionsFormat = (usage: NewQuestion['usage']): ImportFormat<NewQuestion> => ({
   fields,
   parse: (row) => parse(row, usage),
+  acceptsQuestionText: true,
   keyOf: (question) => fingerprintOf(question).toString('hex'),
   duplicateHint: { zh: '题干和选项都相同的试题只保留一道。', en: 'Keep only one question with this text and these options.' },
 })

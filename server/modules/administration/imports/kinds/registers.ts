@@ -23,7 +23,8 @@ import { putRegisterRows, type RegisterRow, registerToKeep, undoRegisterRows } f
 import type { ImportDefinition, ImportField, ImportRun, ParsedRow, RowResult, SourceRow } from '../definition.ts'
 import { dateError, isBlank, parseDate, parseMobile, parseYesNo, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { TitleField } from '../spreadsheet/tables.ts'
-import { organisationInTitle, parseEducation } from './rosterFormatValues.ts'
+import { parseEducation } from '../spreadsheet/education.ts'
+import { organisationInTitle } from './rosterFormatValues.ts'
 
 /** The keys of the columns that every register has. No field of a register begins with an underscore. */
 const [unitKey, untilKey, versionKey] = ['_unit', '_until', '_version']

@@ -16,16 +16,9 @@ import {
   rowError,
   rowWarning,
 } from '../spreadsheet/cells.ts'
+import { parseEducation } from '../spreadsheet/education.ts'
 import { rosterFields } from './rosterFormatFields.ts'
-import {
-  parseEducation,
-  parseEthnicity,
-  parseGender,
-  parseMembership,
-  parseStage,
-  shortBranchName,
-  splitPhones,
-} from './rosterFormatValues.ts'
+import { parseEthnicity, parseGender, parseMembership, parseStage, shortBranchName, splitPhones } from './rosterFormatValues.ts'
 
 /**
  * One member, with the field names of the member API. An absent field means that the file says nothing (no column, an empty cell or a

@@ -1,14 +1,7 @@
 /** The ways in which offices write the coded values, telephone numbers and branch names of a roster. */
-import { educations, ethnicities } from '#contract/codes'
+import { ethnicities } from '#contract/codes'
 import { genders, memberships, stages } from '#contract/directory/members'
-import type { Vocabulary } from '#contract/vocabulary'
-import { compact, isBlank, matchOption, parseLandline, parseMobile } from '../spreadsheet/cells.ts'
-
-/** Parses a coded value. 彝族, 07, 7 and "07 彝族" all give the same code. */
-function parseCode<Code extends string>(text: string, codes: Vocabulary<Code>, synonyms: Readonly<Record<string, NoInfer<Code>>> = {}) {
-  const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(compact(text)) ?? []
-  return word === '' ? codes.find((code) => code === digits || code === `0${digits}`) : matchOption(word, codes, synonyms)
-}
+import { compact, isBlank, parseCode, parseLandline, parseMobile } from '../spreadsheet/cells.ts'
 
 export const parseGender = (text: string) => parseCode(text, genders, { 男性: '1', 女性: '2', M: '1', F: '2' })
 
@@ -31,32 +24,6 @@ export const parseStage = (text: string) =>
   })
 
 export const parseMembership = (text: string) => parseCode(text, memberships, { 正常党籍: 'NORMAL', 在籍: 'NORMAL', 停止: 'SUSPENDED' })
-
-/** The first that matches counts: 大学专科 is a junior college. Party school and in-service courses count at their level. 大学普通班 (1970 to 1976) counts as university. */
-const educationLevels: readonly (readonly [RegExp, string])[] = [
-  [/博士/, '11'],
-  [/硕士|研究生/, '14'],
-  [/中专|中等专|中师|中职/, '41'],
-  [/大专|专科|高职/, '31'],
-  [/本科|大学|大普|学士/, '21'],
-  [/职高|职业高中/, '44'],
-  [/技校|技工|中技/, '47'],
-  [/高中/, '61'],
-  [/初中/, '71'],
-  [/小学|高小|初小/, '81'],
-  [/文盲|未上学|不识字|私塾/, '90'],
-]
-
-/** Parses an education level. @returns a code of GB/T 4658 */
-export function parseEducation(text: string): string | undefined {
-  const plain = compact(text)
-  // The second digit of a code says whether the course was finished.
-  if (/^[1-9]\d$/.test(plain)) return plain
-  const exact = parseCode(plain, educations, { 小学以下: '90' })
-  // 初中及以下 and 高中/中专 name several levels.
-  if (exact !== undefined || /以[上下]|[/或]/.test(plain)) return exact
-  return educationLevels.find(([pattern]) => pattern.test(plain))?.[1]
-}
 
 interface PhoneNumber {
   kind: 'phone' | 'landline' | 'masked' | 'unknown'

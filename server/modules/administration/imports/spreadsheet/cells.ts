@@ -1,7 +1,7 @@
 /** Parsers for the text of one cell, and builders of row problems. Pure: shared by every kind of import. */
 import type { RowProblem } from '#contract/administration/imports'
 import type { Vocabulary, Words } from '#contract/vocabulary'
-import { checkIdentityNumber, isDay } from '#rules'
+import { checkIdentityNumber, isDay, parseYuanToFen } from '#rules'
 
 /** Builds an error, which prevents the row from being stored. @param field key of the field, or null for the whole row */
 export const rowError = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
@@ -62,6 +62,21 @@ export function dateError(field: string, text: string): RowProblem {
     `无法识别日期“${text}”。请按年、月、日的顺序填写，年份写4位，如 1985-03-12。`,
     `"${text}" is not a clear date. Enter year, month and day with a four-digit year, such as 1985-03-12.`,
   )
+}
+
+/**
+ * Reads an amount in 元: ¥1,200.50, +30, -¥30.00, 30元, and the accountant's negative forms (30.00) and 30.00-.
+ * @returns signed 分; undefined for anything else, also for '' and for a fraction of a 分
+ */
+export function parseAmount(text: string): number | undefined {
+  if (text.length > 100) return undefined
+  const plain = compact(text)
+    .replaceAll(/^['`]|¥|CNY|RMB|人民币/gi, '')
+    .replace(/^[−–]/, '-')
+    .replace(/^\((.*)\)$|^(.*)-$/, '-$1$2')
+  const [, sign, whole = '', part = ''] = /^([+-]?)(\d{1,3}(?:,\d{3})+|\d+|(?=\.\d))(?:[.。](\d{0,2})0*)?(?:元整?)?$/.exec(plain) ?? []
+  const fen = sign === undefined ? undefined : parseYuanToFen(`${Number(whole.replaceAll(',', ''))}.${part}`)
+  return fen && sign === '-' ? -fen : fen
 }
 
 /** Removes the spaces that align two-character names, and writes the dot of minority names as U+00B7. */
@@ -154,4 +169,14 @@ export function matchOption<Code extends string>(
   }
   const key = optionKey(text)
   return (index.get(key) as Code | undefined) ?? Object.entries(synonyms).find(([name]) => optionKey(name) === key)?.[1]
+}
+
+/** Parses a coded value. 彝族, 07, 7 and "07 彝族" all give the same code. */
+export function parseCode<Code extends string>(
+  text: string,
+  codes: Vocabulary<Code>,
+  synonyms: Readonly<Record<string, NoInfer<Code>>> = {},
+): Code | undefined {
+  const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(compact(text)) ?? []
+  return word === '' ? codes.find((code) => code === digits || code === `0${digits}`) : matchOption(word, codes, synonyms)
 }

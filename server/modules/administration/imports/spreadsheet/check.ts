@@ -1,7 +1,8 @@
 /** Reads and checks a file with the proposed column mapping, as far as that is possible without a database. */
 import type { ImportFormat } from '../definition.ts'
+import { prepareSource } from '../prepareSource.ts'
+import { readSource } from '../readSource.ts'
 import { rowError } from './cells.ts'
-import { readWorkbook } from './read.ts'
 import { applyMapping, type Notice, parseRow, proposeMapping } from './tables.ts'
 
 export interface FileCheck<Value = unknown> {
@@ -17,8 +18,9 @@ export async function checkFile<Value>(
   fileName: string,
   today: string,
 ): Promise<FileCheck<Value>> {
-  const workbook = await readWorkbook(bytes, fileName)
-  const source = applyMapping(workbook, format.fields, proposeMapping(workbook, format.fields))
+  const prepared = await prepareSource(format, Buffer.from(bytes))
+  const workbook = await readSource(prepared.bytes, fileName, prepared)
+  const source = applyMapping(workbook, format.fields, proposeMapping(workbook, format.fields, format))
   const result: FileCheck<Value> = { rows: [], problems: source.notices.map((notice) => ({ ...notice, field: null })) }
   const seen = new Map<string, { sheet: string; line: number }>()
   for (const row of source.rows) {

@@ -110,6 +110,16 @@ export function headerAround(sheet: Sheet, matcher: HeadingMatcher, index: numbe
   return { firstLine: rows[first]?.line ?? 1, lastLine: rows[last]?.line ?? 1 }
 }
 
+/** Returns the header that includes a line. An empty line, or line 0, is a header without headings. */
+export function headerAt(sheet: Sheet, matcher: HeadingMatcher, line: number): Header {
+  const index = sheet.rows.findIndex((row) => row.line === line)
+  return index < 0 ? { firstLine: line, lastLine: line } : headerAround(sheet, matcher, index)
+}
+
+/** Checks whether a supposed header has a number or a date in a cell of its own, as records do. */
+export const holdsValues = (sheet: Sheet, { firstLine }: Header): boolean =>
+  sheet.rows.find(({ line }) => line === firstLine)?.cells.some((text) => /^\d[\d./-]*X?$/i.test(text)) ?? false
+
 /**
  * Finds the header: the first row that matches about as many fields as the best row. If no heading is known, uses the first row with
  * the most values.

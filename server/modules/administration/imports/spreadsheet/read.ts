@@ -1,7 +1,7 @@
 /** Reads a spreadsheet file by its content, whatever its extension says. */
 import { DomainError } from '#platform/errors'
 import { readCsv } from './csv.ts'
-import { damagedFile, fileError, limitExceeded, limits, type Workbook, WorkbookBuilder } from './workbook.ts'
+import { damagedFile, fileError, limitExceeded, limits, type ReadOptions, type Workbook, WorkbookBuilder } from './workbook.ts'
 import { readXls } from './xls.ts'
 import { readXlsx } from './xlsx.ts'
 
@@ -49,10 +49,10 @@ async function readText(text: string, name: string, builder: WorkbookBuilder): P
  * @param fileName names the only sheet of a CSV file
  * @throws DomainError INVALID (field `body.file`) for a file that is empty, damaged, protected by a password or past `limits`
  */
-export async function readWorkbook(content: Uint8Array, fileName: string): Promise<Workbook> {
+export async function readWorkbook(content: Uint8Array, fileName: string, options?: ReadOptions): Promise<Workbook> {
   if (content.length > limits.fileBytes) throw limitExceeded('fileBytes')
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.length)
-  const builder = new WorkbookBuilder()
+  const builder = new WorkbookBuilder(options)
   const signature = bytes.toString('hex', 0, 4)
   try {
     if (signature === '504b0304') await readXlsx(bytes, builder)

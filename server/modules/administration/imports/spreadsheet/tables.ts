@@ -1,10 +1,10 @@
 /** From a workbook to rows: propose a column mapping, apply it, and report everything that is not imported. */
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, endsInZeros, hasRoundedNumbers, rowError } from './cells.ts'
-import { findHeader, type Header, headerAround, HeadingMatcher, headingsOf } from './headers.ts'
+import { findHeader, type Header, headerAround, headerAt, HeadingMatcher, headingsOf, holdsValues } from './headers.ts'
 import * as notices from './notices.ts'
 import type { Notice } from './notices.ts'
-import { missingResult, type Row, type Sheet, type Workbook } from './workbook.ts'
+import { missingResult, type Row, type Sheet, shownText, type Workbook } from './workbook.ts'
 
 /** How one sheet is read. Plain JSON, which the user may change. */
 export interface SheetMapping extends Header {
@@ -52,12 +52,35 @@ function valuesInTitles(fields: readonly ImportField[], columns: SheetMapping['c
 const missingFields = (fields: readonly ImportField[], { columns, defaults }: Pick<SheetMapping, 'columns' | 'defaults'>) =>
   fields.filter(({ key, required }) => required === true && !columns.includes(key) && !defaults[key])
 
+interface ProposalOptions {
+  guessColumns?: ImportFormat<unknown>['guessColumns']
+  /** The row that the user chose as the header; 0 for none. */
+  headerLine?: number | undefined
+}
+
+const noHeader: Header = { firstLine: 0, lastLine: 0 }
+
+function proposeColumns(
+  sheet: Sheet,
+  matcher: HeadingMatcher,
+  { guessColumns, headerLine }: ProposalOptions,
+): Header & Pick<SheetMapping, 'columns'> {
+  const header = headerLine === undefined ? findHeader(sheet, matcher) : headerAt(sheet, matcher, headerLine)
+  const columns = matcher.assign(headingsOf(sheet, header, widthOf(sheet)))
+  const known = columns.filter((key) => key !== null).length
+  if (known > 1 || sheet.generated) return { ...header, columns }
+  const first = sheet.rows.filter(({ line }) => line > (headerLine ?? 0)).slice(0, 50)
+  const guessed = guessColumns?.(first.map((row) => row.cells.map((_, column) => shownText(row, column))))
+  // A first record that is taken for the header would be lost, whereas a header that is taken for a record fails in the preview.
+  const isRecord = headerLine === undefined && (guessed !== undefined || (known === 0 && holdsValues(sheet, header)))
+  return { ...(isRecord ? noHeader : header), columns: guessed === undefined ? columns : columns.map((_, n) => guessed[n] ?? null) }
+}
+
 /** Proposes a column mapping. @returns one mapping per sheet, in the order of the workbook */
-export function proposeMapping(workbook: Workbook, fields: readonly ImportField[]): SheetMapping[] {
+export function proposeMapping(workbook: Workbook, fields: readonly ImportField[], options: ProposalOptions = {}): SheetMapping[] {
   const matcher = new HeadingMatcher(fields)
   return workbook.sheets.map((sheet) => {
-    const header = findHeader(sheet, matcher)
-    const columns = matcher.assign(headingsOf(sheet, header, widthOf(sheet)))
+    const { columns, ...header } = proposeColumns(sheet, matcher, options)
     const titles = sheet.rows.filter(({ line }) => line < header.firstLine).flatMap(textsOf)
     const defaults = valuesInTitles(fields, columns, [...titles.toReversed(), sheet.name])
     const use =
@@ -76,7 +99,7 @@ export function summarizeSheets(workbook: Workbook, mapping: readonly SheetMappi
     const first = body.slice(0, 200)
     const columns = headingsOf(sheet, header, widthOf(sheet)).map((parts, column) => ({
       heading: parts.join(' / '),
-      samples: first.flatMap(({ cells }) => (cells[column] ? [cells[column].slice(0, 60)] : [])).slice(0, 3),
+      samples: first.flatMap((row) => shownText(row, column).slice(0, 60) || []).slice(0, 3),
     }))
     return { sheet: sheet.name, hidden: sheet.hidden, rowCount: body.length, columns }
   })
@@ -95,11 +118,16 @@ function isRemark(row: Row, mergedLines: ReadonlySet<number>): boolean {
   return mergedLines.has(row.line) && textsOf(row).length === 1
 }
 
-function cellsOf(row: Row, columns: SheetMapping['columns'], dateKeys: ReadonlySet<string>, previous: SourceRow | undefined) {
+function cellsOf(
+  row: Row,
+  columns: SheetMapping['columns'],
+  { dateKeys, shownKeys }: Record<'dateKeys' | 'shownKeys', ReadonlySet<string>>,
+  previous: SourceRow | undefined,
+) {
   const cells: Record<string, string> = {}
   for (const [column, key] of columns.entries()) {
     if (key === null) continue
-    const text = row.cells[column] ?? ''
+    const text = shownKeys.has(key) ? shownText(row, column) : (row.cells[column] ?? '')
     if (row.ambiguous?.includes(column) && dateKeys.has(key)) cells[key] = `${text}或${text}0`
     else cells[key] = text.length <= 2 && dittoMark.test(text) ? (previous?.cells[key] ?? text) : text
   }
@@ -111,6 +139,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
   const matcher = new HeadingMatcher(fields)
   const width = widthOf(sheet)
   const dateKeys = new Set(fields.filter(({ heading }) => /日期|时间|年月|哪天/.test(heading.zh)).map(({ key }) => key))
+  const shownKeys = new Set(fields.filter(({ asShown }) => asShown).map(({ key }) => key))
   const mergedLines = new Set(sheet.merges.filter(({ left, right }) => right - left >= 2).map(({ top }) => top))
   const found: Notice[] = []
   const skipped: Row[] = []
@@ -129,7 +158,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
 
     // A header that is repeated on each printed page, or that starts another table.
     const leading = row.cells.slice(0, 4).filter((text) => text.length > 1 && matcher.match(text).length > 0)
-    if (leading.length > 0 && 2 * matcher.count(row) > textsOf(row).length && matcher.count(row) > 1) {
+    if (!sheet.generated && leading.length > 0 && 2 * matcher.count(row) > textsOf(row).length && matcher.count(row) > 1) {
       const isSame = row.cells.join('\t') === headerRow?.cells.join('\t')
       const header = isSame
         ? { firstLine: row.line, lastLine: row.line + mapping.lastLine - mapping.firstLine }
@@ -146,7 +175,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
     const texts = textsOf(row)
     const titled = texts.length <= 3 ? valuesInTitles(fields, columns, texts.slice(0, 1)) : {}
     const isTitle = Object.keys(titled).length > 0 && (texts.length === 1 || isRemark(row, mergedLines))
-    if (isTitle || isRemark(row, mergedLines)) {
+    if (!sheet.generated && (isTitle || isRemark(row, mergedLines))) {
       // A title starts a section; a signature such as 填报单位：… ends one.
       if (isTitle && texts.length === 1) {
         defaults = { ...defaults, ...titled }
@@ -166,16 +195,18 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
       if (texts.length > 1 || !/^\d+$/.test(texts[0] ?? '')) skipped.push(row)
       continue
     }
-    const cells = cellsOf(row, columns, dateKeys, previous)
+    const cells = cellsOf(row, columns, { dateKeys, shownKeys }, sheet.generated ? undefined : previous)
     for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
     if (isRounded && endsInZeros(cells.identityNumber ?? ''))
       cells.identityNumber = Number(cells.identityNumber).toExponential(14).toUpperCase()
     previous = { sheet: sheet.name, line: row.line, cells }
+    if (row.problems !== undefined) previous.problems = row.problems
     rows.push(previous)
     if (row.hidden) hidden.push(row.line)
   }
 
   return [
+    ...(sheet.notices ?? []).map((message): Notice => ({ severity: 'warning', sheet: sheet.name, line: null, message })),
     ...notices.defaultsUsed(sheet, fields, mapping.defaults, null),
     ...[...unused.values()].map((entry) => notices.unusedColumn(sheet, entry, serialHeading.test(compact(entry.heading)))),
     ...found,
@@ -213,7 +244,7 @@ export function applyMapping(
 
 const errorValue = /^#(N\/A|NULL!|DIV\/0!|VALUE!|REF!|NAME\?|NUM!|SPILL!|CALC!|ERR!|#{3,})$/
 
-/** Rejects cells that contain a formula error, then calls `format.parse`. Use this instead of calling `parse` directly. */
+/** Calls `format.parse`, and adds the reader's doubts and the cells that hold a formula error. Use this instead of calling `parse` directly. */
 export function parseRow<Value>(format: ImportFormat<Value>, row: SourceRow, today: string): ParsedRow<Value> {
   const parsed = format.parse(row, today)
   const errors = Object.entries(row.cells)
@@ -227,7 +258,8 @@ export function parseRow<Value>(format: ImportFormat<Value>, row: SourceRow, tod
           )
         : rowError(key, `该单元格是错误值 ${text}，请填写正确的内容。`, `The cell holds the error ${text}. Enter the value.`),
     )
-  if (errors.length === 0) return parsed
+  if (errors.length === 0 && !row.problems?.length) return parsed
   const others = parsed.problems.filter(({ field }) => !errors.some((error) => error.field === field))
-  return { value: undefined, display: parsed.display, problems: [...errors, ...others] }
+  const problems = [...errors, ...(row.problems ?? []), ...others]
+  return { value: problems.some(({ severity }) => severity === 'error') ? undefined : parsed.value, display: parsed.display, problems }
 }

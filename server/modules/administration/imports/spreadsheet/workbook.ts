@@ -1,4 +1,6 @@
 /** A workbook as text, whatever format it came in, and the limits on its size. */
+import type { RowProblem } from '#contract/administration/imports'
+import type { Words } from '#contract/vocabulary'
 import { type DomainError, validationError } from '#platform/errors'
 
 /** Size limits for one file. Only non-empty rows and cells count, summed over all sheets. */
@@ -19,6 +21,27 @@ export interface Row {
   hidden?: true
   /** Columns that hold a number such as 1985.1, which may have been typed as 1985.10. */
   ambiguous?: number[]
+  /** With `withShown`: by column, the displayed text of a number or date, where it differs from `cells`. */
+  shown?: Record<number, string>
+  /** With `withShown`: by column, the HH:MM:SS of a date that has a time. */
+  times?: Record<number, string>
+  /** The reader's doubts. An error holds the row back until the user has corrected or confirmed it. */
+  problems?: RowProblem[]
+}
+
+/** Returns a cell as the spreadsheet program displays it. @param column from 0 */
+export const shownText = ({ cells, shown }: Row, column: number): string => shown?.[column] ?? cells[column] ?? ''
+
+/** Content of a cell that its text does not show. The text keeps a `struck` cell, and lacks the struck part of a `partlyStruck` one. */
+export interface Annotation {
+  kind: 'struck' | 'partlyStruck' | 'comment' | 'picture'
+  line: number
+  column: number
+}
+
+export interface ReadOptions {
+  /** Fills `Row.shown` and `Row.times`, which costs time and memory in a large file. */
+  withShown?: boolean
 }
 
 /** Lines count from 1 and columns from 0; both ends are included. */
@@ -35,6 +58,11 @@ export interface Sheet {
   /** The rows that have a value, in order. A cell that is merged downwards has its text in each of them. */
   rows: Row[]
   merges: Merge[]
+  annotations?: Annotation[]
+  /** Parts of the file that the reader did not use. */
+  notices?: Words[]
+  /** A reader has built this table, so every row below its header is data. */
+  generated?: boolean
 }
 
 export interface Workbook {
@@ -93,6 +121,11 @@ export class WorkbookBuilder {
   readonly #sheets: Sheet[] = []
   #rows = 0
   #cells = 0
+  readonly withShown: boolean
+
+  constructor({ withShown = false }: ReadOptions = {}) {
+    this.withShown = withShown
+  }
 
   addSheet(name: string, hidden = false): Sheet {
     if (this.#sheets.length === limits.sheets) throw limitExceeded('sheets')
@@ -147,6 +180,11 @@ export class WorkbookBuilder {
     for (let index = start + 1, row = rows[index]; row !== undefined && row.line <= bottom; row = rows[++index]) {
       // A value that the merge hides is replaced: the user sees only the first.
       this.#write(row, left, text)
+      for (const detail of ['shown', 'times'] as const) {
+        const value = first?.[detail]?.[left]
+        if (value === undefined) delete row[detail]?.[left]
+        else (row[detail] ??= {})[left] = value
+      }
       if (first?.ambiguous?.includes(left)) (row.ambiguous ??= []).push(left)
     }
   }

@@ -1,0 +1,1 @@
+export const prepareQuestionFile = (content: Buffer): Promise<Buffer> => Promise.resolve(content)
