@@ -37,6 +37,7 @@ export {
   type StoredFile,
   anonymousOwner,
 } from './files/files.ts'
+export { convertToPdf, convertWordToDocx, isLegacyWordFile } from './files/libreOffice.ts'
 export { renderPdfPages } from './files/pdfPages.ts'
 export { openBucket } from './files/bucket.ts'
 export { encryptedFolder, fileSubfolders, storedFileKey, storedFilePath } from './files/layout.ts'
