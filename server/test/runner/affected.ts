@@ -7,7 +7,7 @@ import { join, posix } from 'node:path'
 import { filesBelow, importsOf } from '../static/importGraph.ts'
 import { isStory } from './sequencer.ts'
 
-const sourceFolders = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', 'web', 'bench', 'deploy', 'bin']
+const sourceFolders = ['rules', 'procedures', 'pass', 'docx', 'witness', 'contract', 'server', 'web', 'bench', 'deploy', 'bin']
 /** Lists of all features. A change to one feature does not spread through them. */
 const registries = /^(server\/(modules|intranet)|contract\/(index|intranet)|web\/\w+\/features)\.ts$/
 const affectsEveryTest = /^(package(-lock)?\.json|tsconfig\.json|vitest\.config\.ts|start\.mjs|server\/test\/harness\/.*(?<!\.test)\.ts)$/

@@ -71,7 +71,7 @@ test('filters can select a static test and a unit test together, and the last li
 test('a deleted file selects the tests that still import it', () => {
   const folder = mkdtempSync(join(tmpdir(), 'yigongli-selection-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  for (const name of 'rules procedures pass witness contract server web bench deploy bin'.split(' ')) mkdirSync(join(folder, name))
+  for (const name of 'rules procedures pass docx witness contract server web bench deploy bin'.split(' ')) mkdirSync(join(folder, name))
   writeFileSync(join(folder, 'pass/user.test.ts'), `import '../rules/gone.ts'`)
   writeFileSync(join(folder, 'pass/other.test.ts'), '')
   expect(createTestSelector(folder)(['rules/moved.ts'])).toEqual(['pass/user.test.ts'])

@@ -36,7 +36,7 @@ export function createDocx(blocks: string[], png: Uint8Array = new Uint8Array())
     '_rels/.rels': relationships(['main', 'officeDocument', 'word/document.xml']),
     'word/_rels/document.xml.rels': relationships(['picture', 'image', 'media/1.png']),
     'word/document.xml': `<w:document ${namespaces}><w:body>${blocks.join('')}</w:body></w:document>`,
-    'word/numbering.xml': `<w:numbering ${namespaces}><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:numFmt w:val="decimal"/></w:lvl>
+    'word/numbering.xml': `<w:numbering ${namespaces}><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:start w:val="1"/><w:numFmt w:val="decimal"/><w:lvlText w:val="%1."/></w:lvl>
       </w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
   }
   const files = Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, strToU8(xml)]))

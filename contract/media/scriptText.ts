@@ -1,0 +1,12 @@
+const plain = '0123456789+-−=()n., '
+const characters = { superscript: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾ⁿ., ', subscript: '₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎ₙ., ' }
+
+/** Writes raised or lowered text as plain text with the same meaning: 10⁴, CO₂, or 2^(k+1) where Unicode lacks the characters. */
+export function scriptText(text: string, script: 'superscript' | 'subscript'): string {
+  // Reference marks, signs and ordinal endings cannot be mistaken for a part of the number before them.
+  if (/^(?:[[［〔【①-⑳]|(?:st|nd|rd|th|TM)\s?$)/.test(text)) return text
+  const converted = Array.from(text.normalize('NFKC'), (character) => characters[script][plain.indexOf(character)])
+  if (!converted.includes(undefined)) return converted.join('')
+  if (!/[\p{L}\p{N}]/u.test(text)) return text
+  return `${script === 'superscript' ? '^' : '_'}${converted.length === 1 ? text : `(${text})`}`
+}

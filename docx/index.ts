@@ -1,0 +1,7 @@
+/** Reads Word files, in the browser and on the server. See README.md. */
+export { maxDocxMegabytes } from './archive.ts'
+export type * from './model.ts'
+export { readDocxBlocks } from './read.ts'
+export { decodeSymbols } from './symbols.ts'
+export { readEquationField } from './equations.ts'
+export { blockText, inlineText, numberPrefix } from './text.ts'
