@@ -154,6 +154,7 @@ export {
   loadQrcode,
   loadSharp,
 } from './runtime/libraries.ts'
+export { type CellValue, streamXlsx, type TableColumn, type TableSheet, writeXlsx } from './files/xlsx.ts'
 export { isDay, isId } from './runtime/inputPatterns.ts'
 export { assertState } from './runtime/stateGuard.ts'
 export { chooseHiddenCells, mayShowCount } from './runtime/smallCellSuppression.ts'

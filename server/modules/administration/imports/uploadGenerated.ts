@@ -1,10 +1,9 @@
 /** Starts an import from a table that the server has built from other files. Its columns are known, so the user skips the mapping. */
+import { csvDialects, toCsv } from '#contract/csv'
 import type { RunInTransaction, Services } from '#platform'
 import { putMapping } from './mapping.ts'
 import { openOwnImport } from './records.ts'
 import { upload } from './upload.ts'
-
-const quote = (text: string): string => `"${text.replaceAll('"', '""')}"`
 
 /**
  * Uploads the rows and starts their check.
@@ -17,7 +16,7 @@ export async function uploadGeneratedTable(
   request: Parameters<typeof upload>[2],
   rows: readonly (readonly string[])[],
 ): Promise<void> {
-  const csv = `\uFEFF${rows.map((cells) => cells.map(quote).join(',')).join('\r\n')}\r\n`
+  const csv = toCsv(rows, csvDialects.verbatim)
   const { id, state } = await upload(within, services, request, Buffer.from(csv), 'lrmx.csv')
   if (state !== 'MAPPING') return
   const proposed = await within((ctx) => openOwnImport(ctx, services, id))

@@ -1,26 +1,25 @@
 /** The workbooks that users download: the template, and the failed rows. */
 import { type ImportKind, importKinds, type ImportSheet } from '#contract/administration/imports'
-import { domainError, type Context, type Services } from '#platform'
-import { listChunks, maxChunkRows, readChunk, type StoredRow } from './chunks.ts'
+import { domainError, type Context, type Services, type TableColumn, type TableSheet, writeXlsx } from '#platform'
+import { listChunks, readChunk, type StoredRow } from './chunks.ts'
 import type { ImportField } from './definition.ts'
 import { definitions } from './kinds/index.ts'
-import { inSlices, pack } from './pack.ts'
 import { assertState, openOwnImport } from './records.ts'
 import { cellsOf } from './rows.ts'
 import { HeadingMatcher } from './spreadsheet/headers.ts'
 import { columnName } from './spreadsheet/workbook.ts'
-import { runInWorker } from './worker.ts'
-import type { OutputColumn, OutputSheet } from './writeWorkbook.worker.ts'
 
 export const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 export interface Download {
   name: string
-  sheets: OutputSheet[]
+  sheets: TableSheet[]
 }
 
-export async function writeWorkbook(sheets: readonly OutputSheet[]): Promise<Buffer> {
-  return Buffer.from(await runInWorker<Uint8Array>(new URL('./writeWorkbook.worker.ts', import.meta.url), sheets))
+/** Writes sheets with grey headings. Every cell is text, so nothing becomes a formula, number or date. */
+export function writeWorkbook(sheets: readonly TableSheet[]): Promise<Buffer> {
+  const shade = (column: TableColumn) => ({ ...column, headingStyle: { fill: 'F2F2F2', ...column.headingStyle } })
+  return writeXlsx(sheets.map((sheet) => ({ ...sheet, columns: sheet.columns.map(shade) })))
 }
 
 /** The second sheet of a template. The upload recognises it by its name and first cell, and does not count it as data. */
@@ -32,12 +31,12 @@ const widthOf = (heading: string): number => Math.min(40, Math.max(14, heading.l
 export function planTemplate(kind: ImportKind, variant: string | null): Download {
   const { fields, title } = definitions[kind].format(variant)
   // A list that is written into the validation holds only 255 characters, so the options stand in the guide sheet, from column D on.
-  const columns = fields.map(({ heading, required = false, hint, options = [], sensitive }, index): OutputColumn => {
+  const columns = fields.map(({ heading, required = false, hint, options = [], sensitive }, index): TableColumn => {
     const lastColumn = columnName(2 + options.length)
     return {
       heading: required ? `${heading.zh}*` : heading.zh,
       width: sensitive === true ? 24 : widthOf(heading.zh),
-      isRequired: required,
+      headingStyle: required ? { colour: 'C8161D' } : {},
       ...(hint === undefined ? {} : { prompt: hint.zh }),
       ...(options.length === 0 ? {} : { list: `'${guideSheet.name}'!$D$${index + 2}:$${lastColumn}$${index + 2}` }),
     }
@@ -58,8 +57,8 @@ export function planTemplate(kind: ImportKind, variant: string | null): Download
   return {
     name: `${zh}导入模板${variant === null || title !== undefined ? '' : `_${variant}`}.xlsx`,
     sheets: [
-      { name: zh, columns, packedRows: [] },
-      { name: guideSheet.name, columns: guideColumns, packedRows: [pack(guide)] },
+      { name: zh, columns, rows: [] },
+      { name: guideSheet.name, columns: guideColumns, rows: guide },
     ],
   }
 }
@@ -67,19 +66,13 @@ export function planTemplate(kind: ImportKind, variant: string | null): Download
 const lineColumn = { heading: '原行号', width: 8 }
 const reasonColumn = { heading: '失败原因', width: 80 }
 
-/**
- * Makes a valid sheet name. Excel allows 31 characters in the name of a sheet, and none of `* ? : \ / [ ]`. A CSV file's sheet may
- * have any name.
- */
-const toSheetName = (name: string): string => name.replaceAll(/[*?:\\/[\]]|^'|'$/g, '_').slice(0, 31) || 'Sheet1'
-
 interface FailedRow {
   row: StoredRow
   reason: string
 }
 
 /** Plans the original columns with corrections in place, then the fields that had no column, the row number and the reason. */
-function planFailedSheet(sheet: ImportSheet, fields: readonly ImportField[], failed: readonly FailedRow[]): OutputSheet {
+function planFailedSheet(sheet: ImportSheet, fields: readonly ImportField[], failed: readonly FailedRow[]): TableSheet {
   const matcher = new HeadingMatcher(fields)
   const unmapped = sheet.columns.filter(({ field }) => field === null)
   const withField = ({ key }: ImportField, heading: string) => ({ heading, textOf: (row: StoredRow) => cellsOf(row)[key] })
@@ -97,11 +90,9 @@ function planFailedSheet(sheet: ImportSheet, fields: readonly ImportField[], fai
     .map((field) => withField(field, field.heading.zh))
   const columns = [...original, ...added]
   return {
-    name: toSheetName(sheet.name),
+    name: sheet.name,
     columns: [...columns.map(({ heading }) => ({ heading, width: Math.max(22, widthOf(heading)) })), lineColumn, reasonColumn],
-    packedRows: inSlices(failed, maxChunkRows).map((slice) =>
-      pack(slice.map(({ row, reason }) => [...columns.map(({ textOf }) => textOf(row) ?? ''), String(row.line), reason])),
-    ),
+    rows: failed.values().map(({ row, reason }) => [...columns.map(({ textOf }) => textOf(row) ?? ''), String(row.line), reason]),
   }
 }
 
@@ -117,7 +108,7 @@ export async function planFailedRows(ctx: Context, services: Services, id: strin
   const chunks = (await listChunks(ctx, record.id)).filter(({ counts }) => (counts.failed ?? 0) > 0)
   if (chunks.length === 0)
     throw domainError('WRONG_STATE', '本次导入没有失败的行，无需下载。', 'This import has no failed rows to download.')
-  const planned: OutputSheet[] = []
+  const planned: TableSheet[] = []
   for (const [index, sheet] of sheets.entries()) {
     const failed: FailedRow[] = []
     for (const chunk of chunks.filter((each) => each.sheet === index)) {

@@ -1,6 +1,6 @@
 /** An answer as an Excel workbook or a CSV file. Both have one row per combination of values, so that they can be sorted and pivoted. */
-import { stringify } from 'csv-stringify/sync'
 import type exceljs from 'exceljs'
+import { csvDialects, toCsv } from '#contract/csv'
 import {
   changeOf,
   describeComparison,
@@ -13,7 +13,7 @@ import {
   totalLabelOf,
 } from '#contract/data/figures'
 import { type Answer, comparisons, type Figure, type MetricInfo } from '#contract/data/question'
-import { assertNoTransaction, type LocalizedText, loadExceljs } from '#platform'
+import { type LocalizedText, writeXlsx } from '#platform'
 
 type Language = keyof LocalizedText
 type Cell = string | number
@@ -94,37 +94,28 @@ export function addNotesSheet(book: exceljs.Workbook, name: string, lines: reado
 }
 
 /** Names are written as text cells, so that none can become a formula. */
-export async function writeWorkbook(answer: Answer, title: string, language: Language): Promise<Buffer> {
-  assertNoTransaction('a workbook')
-  const { Workbook } = loadExceljs()
-  const book = new Workbook()
+export function writeWorkbook(answer: Answer, title: string, language: Language): Promise<Buffer> {
   const columns = columnsOf(answer, language)
-  const sheet = book.addWorksheet({ zh: '数据', en: 'Data' }[language], {
-    views: [{ state: 'frozen', ySplit: 1 }],
-    pageSetup: { paperSize: 9, fitToPage: true, fitToWidth: 1, fitToHeight: 0, printTitlesRow: '1:1' },
-  })
-  sheet.columns = columns.map(({ heading, format }) => ({
-    header: heading,
-    width: format === '@' ? 26 : 20,
-    style: { numFmt: format, alignment: { horizontal: format === '@' ? 'left' : 'right', wrapText: true } },
-  }))
-  sheet.getRow(1).font = { bold: true }
-  for (const row of answer.rows) {
-    const added = sheet.addRow(columns.map((column) => column.cell(row)))
-    if (row.keys.includes(null)) added.font = { bold: true }
-  }
-  addNotesSheet(book, { zh: '说明', en: 'Notes' }[language], [title, ...describeAnswer(answer, language)])
-  return Buffer.from(await book.xlsx.writeBuffer())
+  const [names, figures] = [{ width: 26, horizontal: 'left' } as const, { width: 20, horizontal: 'right' } as const]
+  const notes = [title, ...describeAnswer(answer, language)].map((line) => [line])
+  return writeXlsx([
+    {
+      name: { zh: '数据', en: 'Data' }[language],
+      columns: columns.map(({ heading, format }) => ({ heading, format, wraps: true, ...(format === '@' ? names : figures) })),
+      rows: answer.rows.map((row) => columns.map((column) => column.cell(row))),
+      isBoldRow: (index) => answer.rows[index]?.keys.includes(null) === true,
+      orientation: 'portrait',
+    },
+    { name: { zh: '说明', en: 'Notes' }[language], columns: [{ width: 110, wraps: true, vertical: 'top' }], rows: notes },
+  ])
 }
 
-/** Writes UTF-8 with a byte order mark, which Excel needs for Chinese. A share is a number from 0 to 1. */
+/** A share is a number from 0 to 1. */
 export function writeCsv(answer: Answer, language: Language): Buffer {
   const columns = columnsOf(answer, language)
   const period = describePeriod(answer, language)
-  const rows = answer.rows.map((row) => [...columns.map((column) => column.cell(row)), period])
+  const round = (cell: Cell) => (typeof cell === 'number' ? Number(cell.toFixed(4)) : cell)
+  const rows = answer.rows.map((row) => [...columns.map((column) => round(column.cell(row))), period])
   const headings = [...columns.map(({ heading }) => heading), { zh: '统计时间', en: 'Period' }[language]]
-  // Only text is escaped: the library's own option would also turn negative numbers into text.
-  const string = (text: string) => (/^[=+\-@\t\r＝＋－＠]/.test(text) ? `'${text}` : text)
-  const number = (value: number) => String(Number(value.toFixed(4)))
-  return Buffer.from(stringify([headings, ...rows], { bom: true, record_delimiter: 'windows', cast: { string, number } }))
+  return Buffer.from(toCsv([headings, ...rows], csvDialects.openData))
 }

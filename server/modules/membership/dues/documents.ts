@@ -1,4 +1,5 @@
 /** Dues downloads: receipt, yearly report for the notice board, Excel ledger and bank transfer file. None of them shows a dues base. */
+import { csvDialects, toCsv } from '#contract/csv'
 import { entryKinds, uses, ways } from '#contract/membership/dues'
 import { centred, type Column, formatDay, excel, fileName, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
 import { type Context, type Node, sql } from '#platform'
@@ -164,10 +165,9 @@ export function writeBankFile(
     日期: on,
     用途: `上缴党费 ${number}`,
   }
-  const row = (texts: readonly string[]) =>
-    `${texts.map((text) => `"${text.replace(/^[=+\-@\s]+/, '').replaceAll('"', '""')}"`).join(',')}\r\n`
+  const values = Object.values(cells).map((text) => text.replace(/^[=+\-@\s]+/, ''))
   return {
-    content: Buffer.from(`\u{FEFF}${row(Object.keys(cells))}${row(Object.values(cells))}`),
+    content: Buffer.from(toCsv([Object.keys(cells), values], csvDialects.verbatim)),
     name: fileName([organisationName, '上缴党费', number], 'csv'),
     mediaType: 'text/csv; charset=utf-8',
   }

@@ -1,8 +1,5 @@
 /** Exports the service catalogue (事项目录) to Excel, in the format that the import reads. */
-import { PassThrough } from 'node:stream'
-import { buffer } from 'node:stream/consumers'
-import { setImmediate } from 'node:timers/promises'
-import { assertNoTransaction, loadExceljs } from '#platform'
+import { type TableSheet, writeXlsx } from '#platform'
 import {
   getItemSheetColumns,
   type Item,
@@ -19,41 +16,21 @@ const instructions = [
   '同一材料、同一问题在各事项中须使用相同代码。英文留空时默认使用中文。',
 ]
 
-/** 4,760 items make 33,000 rows, so the export streams and yields to the event loop after this many items. */
-const itemsPerYield = 20
-
 /** @param today YYYY-MM-DD */
-export async function writeCatalogueWorkbook(items: readonly Item[], today: string): Promise<Buffer> {
-  assertNoTransaction('the catalogue')
-  const stream = new PassThrough()
-  const content = buffer(stream)
-  const exceljs = loadExceljs()
-  const book = new exceljs.stream.xlsx.WorkbookWriter({ stream, useStyles: true, useSharedStrings: true })
-  book.creator = '一公里 Yigongli'
-  for (const part of itemSectionNames) {
+export function writeCatalogueWorkbook(items: readonly Item[], today: string): Promise<Buffer> {
+  const style = { vertical: 'top', wraps: true, headingStyle: { fill: 'EDF2F0' } } as const
+  const sheets = itemSectionNames.map((part): TableSheet => {
     const columns = getItemSheetColumns(part)
-    const sheet = book.addWorksheet(itemSections[part].name.zh, { views: [{ state: 'frozen', xSplit: 2, ySplit: 1 }] })
-    // Text format preserves the leading zeros of codes.
-    const style = { numFmt: '@', alignment: { vertical: 'top', wrapText: true } } as const
-    sheet.columns = columns.map(({ head, isWide }) => ({ header: head, width: isWide ? 40 : Math.max(20, 2 * head.length + 4), style }))
-    sheet.autoFilter = { from: { row: 1, column: 1 }, to: { row: 1, column: columns.length } }
-    sheet.getRow(1).font = { bold: true }
-    sheet.getRow(1).fill = { type: 'pattern', pattern: 'solid', fgColor: { argb: 'FFEDF2F0' } }
-    for (const [n, item] of items.entries()) {
-      for (const { cells } of itemSectionToRows(item, part)) {
-        const row = sheet.addRow(columns.map(({ key }) => cells[key] ?? null))
-        // exceljs caches styles by object identity. A copy per cell would be several times slower.
-        row.eachCell({ includeEmpty: true }, (cell) => (cell.style = style))
-        row.commit()
-      }
-      if (n % itemsPerYield === 0) await setImmediate()
+    return {
+      name: itemSections[part].name.zh,
+      columns: columns.map(({ head, isWide }) => ({ ...style, heading: head, width: isWide ? 40 : Math.max(20, 2 * head.length + 4) })),
+      rows: items
+        .values()
+        .flatMap((item) => itemSectionToRows(item, part).map(({ cells }) => columns.map(({ key }) => cells[key] ?? null))),
+      frozenColumns: 2,
+      hasFilter: true,
     }
-    sheet.commit()
-  }
-  const notes = book.addWorksheet('说明')
-  notes.columns = [{ width: 120, style: { alignment: { wrapText: true } } }]
-  for (const line of [`事项目录　${today}　共 ${items.length} 项`, ...instructions, '', ...describeAllowedValues()]) notes.addRow([line])
-  notes.commit()
-  await book.commit()
-  return content
+  })
+  const notes = [`事项目录　${today}　共 ${items.length} 项`, ...instructions, '', ...describeAllowedValues()]
+  return writeXlsx([...sheets, { name: '说明', columns: [{ width: 120, wraps: true }], rows: notes.map((line) => [line]) }])
 }

@@ -2,16 +2,16 @@
  * Excel ledgers (台账) generated from the records: one row per record, typed dates and numbers, a frozen header with filters, and no macros
  * or formulas.
  */
+import type { Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { type Context, type Node, assertNoTransaction, loadExceljs } from '#platform'
+import { type CellValue, type Context, type Node, streamXlsx } from '#platform'
 import { type CompiledCondition, answerToCell, getColumnHeader, type Register, unitHeader, untilHeader, versionHeader } from '#procedures'
 import type { RegisterEntry } from '#modules/directory/registers'
 import { floatStateLabels, gatheringKinds } from '#rules'
 import { dayOfMoment, type Gathering, kindsOf, removeDigitSpacing, formatClockTime } from './format.ts'
 import { type BranchYear, type Duty, listYearDuties, type FloatingRow, gatheringAt, listYearGatherings, listBranchYears } from './year.ts'
-
-type CellValue = string | number | Date | null
 
 /** A column of a sheet. */
 export interface Column<Row> {
@@ -110,30 +110,7 @@ export async function workbook<Row>(
   rows: readonly Row[],
   about: readonly string[],
 ): Promise<Buffer> {
-  assertNoTransaction('a ledger')
-  const { Workbook } = loadExceljs()
-  const book = new Workbook()
-  book.creator = '一公里 Yigongli'
-  const sheet = book.addWorksheet(sheetName, {
-    views: [{ state: 'frozen', ySplit: 1 }],
-    pageSetup: { paperSize: 9, orientation: 'landscape', fitToPage: true, fitToWidth: 1, fitToHeight: 0, printTitlesRow: '1:1' },
-  })
-  sheet.columns = columns.map(({ head, width, format }) => ({
-    header: head,
-    width,
-    // Text format stops Excel from reading a cell as a formula.
-    style: { numFmt: format ?? '@', alignment: { vertical: 'top', wrapText: width > 30 } },
-  }))
-  const head = sheet.getRow(1)
-  head.font = { bold: true }
-  head.alignment = { vertical: 'middle', horizontal: 'center' }
-  head.fill = { type: 'pattern', pattern: 'solid', fgColor: { argb: 'FFEDF2F0' } }
-  for (const row of rows) sheet.addRow(columns.map((column) => column.value(row)))
-  sheet.autoFilter = { from: { row: 1, column: 1 }, to: { row: 1, column: columns.length } }
-  const notes = book.addWorksheet('说明')
-  notes.getColumn(1).width = 90
-  for (const line of about) notes.addRow([line])
-  return Buffer.from(await book.xlsx.writeBuffer())
+  return writeSheet({ sheetName, columns, about: () => [...about] }, rows)
 }
 
 /** A sheet without its rows, shared by the direct download and the export job. */
@@ -144,8 +121,29 @@ export interface SheetLayout<Row> {
   about(rows: number): string[]
 }
 
-const writeSheet = <Row>(layout: SheetLayout<Row>, rows: readonly Row[]): Promise<Buffer> =>
-  workbook(layout.sheetName, layout.columns, rows, layout.about(rows.length))
+/** Streams a ledger as .xlsx. @param maxRows data rows per sheet; further rows continue on the next sheet */
+export function streamWorkbook<Row>(
+  layout: SheetLayout<Row>,
+  batches: AsyncIterator<readonly Row[]> | Iterator<readonly Row[]>,
+  maxRows?: number,
+): Readable {
+  let total = 0
+  async function* rows() {
+    for (let batch = await batches.next(); batch.done !== true; batch = await batches.next()) {
+      total += batch.value.length
+      for (const row of batch.value) yield layout.columns.map((column) => column.value(row))
+    }
+  }
+  function* notes() {
+    for (const line of layout.about(total)) yield [line]
+  }
+  const style = { vertical: 'top', headingStyle: { horizontal: 'center', vertical: 'center', wraps: false, fill: 'EDF2F0' } } as const
+  const columns = layout.columns.map(({ head, width, format }) => ({ ...style, heading: head, width, format, wraps: width > 30 }))
+  const sheet = { name: layout.sheetName, columns, rows: rows(), hasFilter: true, orientation: 'landscape' } as const
+  return streamXlsx([sheet, { name: '说明', columns: [{ width: 90 }], rows: notes() }], maxRows)
+}
+
+const writeSheet = <Row>(layout: SheetLayout<Row>, rows: readonly Row[]): Promise<Buffer> => buffer(streamWorkbook(layout, [rows].values()))
 
 const sourceNote = '数据由平台自动汇总，如需更正，请在原记录中办理。'
 

@@ -1,6 +1,6 @@
 /** Open data on public reports: CSV, GeoJSON, a data dictionary and RSS feeds. */
 import { setImmediate as others } from 'node:timers/promises'
-import { stringify } from 'csv-stringify/sync'
+import { csvDialects, toCsv, toCsvLines } from '#contract/csv'
 import { actsAsCounty } from '#modules/directory/areas'
 import { numberInParts } from '#contract/core/cases'
 import * as contract from '#contract/public-services/partners'
@@ -16,7 +16,7 @@ const maxRows = 100_000
 const maxFeedItems = 50
 
 /** The files and their dictionary are made from this one list. */
-const columns: [name: string, of: (report: PublicReport) => unknown, zh: string, en: string][] = [
+const columns: [name: string, of: (report: PublicReport) => string | number | null, zh: string, en: string][] = [
   [
     'number',
     (r) => numberInParts(r.number),
@@ -42,20 +42,10 @@ const columns: [name: string, of: (report: PublicReport) => unknown, zh: string,
 ]
 
 const csvType = 'text/csv; charset=utf-8'
-/** Excel needs the byte order mark to read Chinese. */
-const csvOf = (header: string[], rows: object[], isFirst = true) =>
-  Buffer.from(
-    stringify(rows, {
-      columns: header,
-      header: isFirst,
-      bom: isFirst,
-      escape_formulas: true,
-      record_delimiter: 'windows',
-      quoted_match: /[\r\n;\t]/,
-    }),
-  )
+const { openData: dialect } = csvDialects
 
 const names = columns.map(([name]) => name)
+const valuesOf = (report: PublicReport) => columns.map(([, of]) => of(report))
 const cellsOf = (report: PublicReport) => Object.fromEntries(columns.map(([name, of]) => [name, of(report)]))
 const featureOf = (report: PublicReport) => ({
   type: 'Feature',
@@ -86,12 +76,10 @@ export const openDataRoutes: RouteHandler[] = [
       await ctx.get(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)
       const rows = await readPublic(ctx, sql`r.county = ${county} and ${isOfMonth(ctx, month)}`, maxRows)
       const name = `reports-${county}-${month}.${ending}`
-      if (ending === 'csv')
-        return answer.bytes(
-          Buffer.concat([csvOf(names, []), ...(await serializeInBatches(rows, (batch) => csvOf(names, batch.map(cellsOf), false)))]),
-          csvType,
-          name,
-        )
+      if (ending === 'csv') {
+        const lines = await serializeInBatches(rows, (batch) => Buffer.from(toCsvLines(batch.map(valuesOf), dialect)))
+        return answer.bytes(Buffer.concat([Buffer.from(toCsv([names], dialect)), ...lines]), csvType, name)
+      }
       const features = await serializeInBatches(rows, (batch) => batch.map((report) => JSON.stringify(featureOf(report))).join())
       answer.bytes(Buffer.from(`{"type":"FeatureCollection","features":[${features.join()}]}`), 'application/geo+json', name)
     },
@@ -99,11 +87,12 @@ export const openDataRoutes: RouteHandler[] = [
   ),
   handle(contract.getOpenDictionary, async (_ctx, { answer }) => {
     const rows = [
-      ...columns.map(([column, , zh, en]) => ({ column, zh, en })),
+      ...columns.map(([column, , zh, en]) => ({ column, code: '', zh, en })),
       ...categories.map(({ code, words }) => ({ column: 'category', code, ...words })),
       ...Object.entries(findProcedure('report')?.states ?? {}).map(([code, { words }]) => ({ column: 'state', code, ...words })),
     ]
-    answer.bytes(csvOf(['column', 'code', 'zh', 'en'], rows), csvType, 'reports-dictionary.csv')
+    const lines = rows.map(({ column, code, zh, en }) => [column, code, zh, en])
+    answer.bytes(Buffer.from(toCsv([['column', 'code', 'zh', 'en'], ...lines], dialect)), csvType, 'reports-dictionary.csv')
   }),
   handle(contract.getReportFeed, async (ctx, { params: { code }, origin, answer, caller: { language } }) => {
     const { name } = await ctx.get(sql<{ name: string }>`

@@ -14,10 +14,10 @@ import {
   sql,
   toDomainError,
 } from '#platform'
+import { streamWorkbook } from '../ledgers.ts'
 import type { ExportSource } from './kinds.ts'
 import { type Attempt, removeParts, writeParts } from './parts.ts'
 import { type ExportRequest, openAsRequester, requestColumns } from './requester.ts'
-import { streamWorkbook } from './workbookStream.ts'
 
 /** Rows per transaction. Formatting them blocks the event loop, so keep it small. */
 const batchSize = 1000

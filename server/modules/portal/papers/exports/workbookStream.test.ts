@@ -2,8 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
 import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
-import type { SheetLayout } from '../ledgers.ts'
-import { streamWorkbook } from './workbookStream.ts'
+import { type SheetLayout, streamWorkbook } from '../ledgers.ts'
 
 type Cell = string | number | Date | null
 
