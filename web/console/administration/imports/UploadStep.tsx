@@ -33,7 +33,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
         <span className="quiet">{t('imports.upload.ownFile')}</span>
       </div>
       <Upload.Dragger
-        accept={kind === 'questions' ? '.xlsx,.xls,.csv,.txt,.gift' : '.xlsx,.xls,.csv'}
+        accept={kind === 'questions' ? '.xlsx,.xls,.csv,.docx,.doc,.wps,.txt,.md,.gift' : '.xlsx,.xls,.csv'}
         showUploadList={false}
         hasControlInside={false}
         disabled={uploading.busy}
@@ -46,7 +46,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
           <InboxOutlined aria-hidden />
         </p>
         <p className="ant-upload-text">{t(uploading.busy ? 'imports.upload.reading' : 'imports.upload.choose')}</p>
-        <p className="quiet">{t('imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
+        <p className="quiet">{t(kind === 'questions' ? 'imports.upload.questionLimits' : 'imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
       </Upload.Dragger>
       {kind === 'questions' && (
         <>
