@@ -119,6 +119,8 @@ const ImportSheet = z.object({
   note: Sentence.nullable(),
   /** Rows below the header that are not empty. */
   rows: z.int(),
+  /** The table was built from a text or from several sheets, so its header cannot be chosen. */
+  generated: z.boolean().optional(),
   /** Row numbers of the header; 0 if the file has none. */
   header: z.object({ firstLine: z.int(), lastLine: z.int() }),
   /** By field key, the value for rows that have none, such as the branch that the sheet is named after. */

@@ -34,6 +34,7 @@ export function describeSheet(
     used: mapping.use && rows > 0,
     note: isGuide ? guideNote : (findReasonToSkip(head) ?? null),
     rows,
+    generated: head.generated,
     header: { firstLine: mapping.firstLine, lastLine: mapping.lastLine },
     columns,
     defaults: mapping.defaults,

@@ -142,6 +142,32 @@ describe('column mapping', () => {
     expect(notices).toMatch(/封面.*未导入.*爱好.*未导入/)
   })
 
+  test('a file without headings keeps its first row, and the user can choose the header', async () => {
+    const person = await signIn()
+    const params = { importId: (await upload(person, newRows(3))).id }
+    const propose = async (query = {}) => (await person.call(imports.getImportMapping, { params, query })).sheets[0]
+    expect(await propose()).toMatchObject({ rows: 3, header: { firstLine: 0 } })
+    expect(await propose({ headerLine: 1 })).toMatchObject({ rows: 2, columns: [{ filled: 2 }, {}, { heading: '甲村党支部' }, {}] })
+    for (const [headerLine, lines] of [
+      [2, [3]],
+      [0, [1, 2, 3]],
+    ] as const) {
+      const sheets = [{ used: true, headerLine, fields: ['name', 'identityNumber', 'branch', 'joinedOn'] }]
+      await person.call(imports.putImportMapping, { params, body: { sheets, acknowledgeUnused: false } })
+      expect((await readImport(testApp, person, params.importId)).rows).toMatchObject(lines.map((line) => ({ line, outcome: 'added' })))
+    }
+  })
+
+  test('a doubtful row is held back until the user confirms it', async () => {
+    const person = await signIn()
+    const [doubtful = [], clear = []] = newRows(2)
+    const file = Buffer.from([[...headings, '爱好'], [...doubtful, '"象棋'], clear].join('\n'))
+    const { id, outcomes } = await previewFile(testApp, person, roster(file))
+    expect(outcomes).toEqual(['failed', 'added'])
+    await person.call(imports.putImportRow, { params: { importId: id, rowId: 0 }, body: { confirmed: true } })
+    expect((await readImport(testApp, person, id)).outcomes).toEqual(['added', 'added'])
+  })
+
   test('a title between the rows gives the branch of the rows below it', async () => {
     const [first = [], second = []] = newRows(2).map((row) => row.toSpliced(2, 1))
     const file = [['甲村党支部'], headings.toSpliced(2, 1), first, ['乙村党支部'], second]

@@ -1,13 +1,18 @@
 /** Every sheet and column of the file with the field that it goes into. Content that is left out must be acknowledged. */
 import { Alert, Button, Checkbox, Input, Table } from 'antd'
 import { useState } from 'react'
-import { getImportMapping, type ImportDetail, type ImportSheet, putImportMapping } from '#contract/administration/imports'
+import { getImportMapping, type ImportDetail, type ImportSheet, maxHeaderLine, putImportMapping } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DiscardButton } from './parts.tsx'
+
+/** `headerLine` is set once the user has chosen the header. */
+type EditedSheet = ImportSheet & { headerLine?: number }
+
+const headerLines = Array.from({ length: maxHeaderLine }, (_, n) => String(n + 1))
 
 interface MappingProps {
   detail: ImportDetail
@@ -21,14 +26,26 @@ export function MappingStep(props: MappingProps) {
 
 function MappingForm({ detail, proposed, onCancelled }: MappingProps & { proposed: ImportSheet[] }) {
   const t = useT()
-  const [sheets, setSheets] = useState(proposed)
+  const [sheets, setSheets] = useState<EditedSheet[]>(proposed)
   const unused = useUnusedParts(sheets)
   // The acknowledgement holds for exactly the list that the user saw.
   const [acknowledged, setAcknowledged] = useState<string>()
   const acknowledgeUnused = acknowledged === unused.join()
   const saving = useAction(putImportMapping)
+  const proposing = useAction(getImportMapping)
+  const change = (index: number, changed: Partial<EditedSheet>) =>
+    setSheets((all) => all.map((each, n) => (n === index ? { ...each, ...changed } : each)))
+  async function chooseHeader(sheet: number, headerLine: number) {
+    const again = (await proposing.run({ params: { importId: detail.id }, query: { sheet, headerLine } })).sheets[sheet]
+    change(sheet, { ...again, used: again?.rows !== 0, headerLine })
+  }
   function save() {
-    const mapping = sheets.map(({ used, columns, defaults }) => ({ used, defaults, fields: columns.map(({ field }) => field) }))
+    const mapping = sheets.map(({ used, columns, defaults, headerLine }) => ({
+      used,
+      defaults,
+      headerLine,
+      fields: columns.map(({ field }) => field),
+    }))
     saving.run({ params: { importId: detail.id }, body: { sheets: mapping, acknowledgeUnused } }).catch(() => {})
   }
   return (
@@ -38,7 +55,8 @@ function MappingForm({ detail, proposed, onCancelled }: MappingProps & { propose
           key={sheet.name}
           sheet={sheet}
           fields={detail.fields}
-          onChange={(changed) => setSheets(sheets.map((each, n) => (n === index ? changed : each)))}
+          onChange={(changed) => change(index, changed)}
+          onChooseHeader={(line) => void chooseHeader(index, line).catch(() => {})}
         />
       ))}
       {unused.length > 0 && (
@@ -60,7 +78,7 @@ function MappingForm({ detail, proposed, onCancelled }: MappingProps & { propose
           }
         />
       )}
-      <FormError problem={saving.problem} />
+      <FormError problem={saving.problem ?? proposing.problem} />
       <div className="buttons">
         <Button type="primary" loading={saving.busy} onClick={save}>
           {t('imports.mapping.confirm')}
@@ -75,15 +93,16 @@ interface SheetMappingProps {
   sheet: ImportSheet
   fields: ImportDetail['fields']
   onChange: (sheet: ImportSheet) => void
+  onChooseHeader: (line: number) => void
 }
 
-function SheetMapping({ sheet, fields, onChange }: SheetMappingProps) {
+function SheetMapping({ sheet, fields, onChange, onChooseHeader }: SheetMappingProps) {
   const t = useT()
   const { name, used, rows, note, header, columns, defaults } = sheet
   const fieldOf = (key: string | null) => fields.find((field) => field.key === key)
   const hasColumn = (key: string) => columns.some(({ field }) => field === key)
   const missing = fields.filter(({ key, required }) => required && !hasColumn(key) && (defaults[key] ?? '') === '')
-  const withDefault = fields.filter(({ key, required }) => key in defaults || (required && !hasColumn(key)))
+  const withDefault = fields.filter(({ key, required }) => used && (key in defaults || (required && !hasColumn(key))))
   /** A field has one column, so choosing it here takes it from another. */
   const mapColumn = (index: number, key: string | null) =>
     onChange({
@@ -105,8 +124,19 @@ function SheetMapping({ sheet, fields, onChange }: SheetMappingProps) {
           title={t('imports.mapping.missing', { fields: missing.map(({ heading }) => t(heading)).join(t('imports.comma')) })}
         />
       )}
-      {used && withDefault.length > 0 && (
+      {(used || (rows === 0 && columns.length > 0)) && (
         <div className="import-choices">
+          {!sheet.generated && (
+            <Field label={t('imports.mapping.header')}>
+              <NativeSelect
+                value={header.firstLine === 0 ? '' : String(header.firstLine)}
+                none={t('imports.mapping.noHeader')}
+                options={headerLines.slice(0, header.lastLine + rows + 10)}
+                nameOf={(line) => t('imports.mapping.line', { line })}
+                onChoose={(line) => onChooseHeader(Number(line ?? 0))}
+              />
+            </Field>
+          )}
           {withDefault.map(({ key, heading }) => (
             <Field key={key} label={t('imports.mapping.default', { field: t(heading) })} hint={t('imports.mapping.defaultHint')}>
               <Input
@@ -126,7 +156,7 @@ function SheetMapping({ sheet, fields, onChange }: SheetMappingProps) {
           pagination={false}
           dataSource={shown}
           columns={[
-            { title: t('imports.mapping.heading', { line: header.firstLine }), width: '18%', render: (_, column) => nameOf(column) },
+            { title: t('imports.mapping.heading'), width: '18%', render: (_, column) => nameOf(column) },
             { title: t('imports.mapping.samples'), ellipsis: true, render: (_, { samples }) => samples.join(t('imports.comma')) },
             {
               title: t('imports.mapping.field'),

@@ -1,5 +1,5 @@
 /** The rows of a preview or result: filter, search and pages. */
-import { Pagination, Radio, Table, type TableColumnsType } from 'antd'
+import { Alert, Button, Pagination, Radio, Table, type TableColumnsType } from 'antd'
 import { type ReactNode, useState } from 'react'
 import {
   type ImportDetail,
@@ -53,6 +53,18 @@ export function RowsTable({ detail, renderActions }: RowsTableProps) {
   ]
   return (
     <>
+      {detail.state === 'READY' && counts.warned > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          title={t('imports.preview.warned', { rows: counts.warned })}
+          action={
+            <Button size="small" onClick={() => setChosen({ filter: 'warned', q: '', page: 1 })}>
+              {t('imports.preview.showWarned')}
+            </Button>
+          }
+        />
+      )}
       <div className="buttons">
         <Radio.Group
           aria-label={t('imports.rows.outcome')}

@@ -95,6 +95,14 @@ test('imported organisations have missed nothing, an expired term is due, and no
   expect((await department.call(listHappenings, { params: { organisationId: top().id }, query: {} })).items).toEqual([])
 })
 
+test('a year alone does not replace a stored founding month', async () => {
+  const again = await load([
+    ['党组织名称', '上级党组织', '成立日期'],
+    ['南科村党支部', '金水河镇党委', '1952年'],
+  ])
+  expect(again.rows).toMatchObject([{ outcome: 'unchanged', display: { establishedOn: '1952-03' } }])
+})
+
 test('the same rows again change nothing, also in another order', async () => {
   const again = await load([...list.slice(0, 1), ...list.slice(1).toReversed()])
   expect(again.outcomes).toEqual(Array.from({ length: 7 }, () => 'unchanged'))

@@ -105,7 +105,7 @@ function toImportField([key, field]: [string, Field<CompiledCondition>]): Import
     required: field.optional !== true,
     ...(field.type === 'some of' ? { hint: { zh: `可多选，用顿号分隔：${options.join('、')}`, en: `Any of: ${options.join('、')}` } } : {}),
     ...(field.type === 'one of' || field.type === 'yes/no' ? { options } : {}),
-    ...(field.telephone === true ? { sensitive: true } : {}),
+    ...(field.telephone === true ? { sensitive: true } : { asShown: field.type === 'text' }),
   }
 }
 
@@ -119,6 +119,7 @@ function parseDay(key: string, text: string, problems: RowProblem[]): string {
 }
 
 function parseAnswer(key: string, field: Field<CompiledCondition>, text: string, problems: RowProblem[]): unknown {
+  if (field.type === 'number' && field.optional === true && /^[-—/]+$/.test(text)) return undefined
   if (field.type === 'day') return isBlank(text) ? undefined : parseDay(key, text, problems)
   if (field.type === 'year') return parseDate(text)?.slice(0, 4) ?? toHalfWidth(text).replace(/年$/, '')
   if (field.telephone === true) return isBlank(text) ? undefined : (parseMobile(text) ?? parseCellAnswer(field, text))

@@ -1,7 +1,7 @@
 import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
-import { parseDate } from '../spreadsheet/cells.ts'
+import { parseAmount, parseDate } from '../spreadsheet/cells.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { parseRow } from '../spreadsheet/tables.ts'
 import { parseTitles } from './postsTitles.ts'
@@ -27,6 +27,20 @@ test.each([
   ['1985-02-30', undefined],
 ])('the date %s is read as %s', (text, date) => {
   expect(parseDate(text)).toBe(date)
+})
+
+test.each([
+  ['¥1,200.50', 120_050],
+  ['-￥30.00', -3000],
+  ['(30.00)', -3000],
+  ['30元整', 3000],
+  ['.5', 50],
+  ['10,50', undefined],
+  ['0.005', undefined],
+  ['1.5万元', undefined],
+  ['-', undefined],
+])('the amount %s is read as %s 分', (text, fen) => {
+  expect(parseAmount(text)).toBe(fen)
 })
 
 test.each<[Record<string, string>, object]>([
@@ -134,8 +148,22 @@ test('no row is lost below a repeated first header row, or between stray quotati
   const top = '姓名,身份证号,联系电话,'
   const { rows } = await checkCsv([top, ',,手机号,固定电话', `测一,${first}`, top, `测二,${second}`])
   expect(rows.map(({ name }) => name)).toEqual(['测一', '测二'])
-  const stray = checkCsv(['姓名,身份证号,备注', `测一,${first},"在外`, `测二,${second},`, `测三,${third},务工"`])
-  await expect(stray).rejects.toMatchObject({ sentence: { zh: '第 2 行的引号不成对，请修改后重新上传。' } })
+  const stray = await checkCsv(['姓名,身份证号,备注', `测一,${first},"在外`, `测二,${second},`, `测三,${third},务工"`])
+  expect(stray.rows.map(({ name }) => name)).toEqual(['测二', '测三'])
+  expect(stray.problems).toContainEqual(expect.objectContaining({ line: 2, severity: 'error' }))
+})
+
+test.each([
+  ['an unclosed quotation mark', `"测一,${first},`, ''],
+  ['a quotation mark that a later cell closes', `"测一,${first},`, '"在外"'],
+  ['half a character', Buffer.concat([Buffer.from('测一').subarray(0, 5), Buffer.from(`,${first},`)]), '长期在外'.repeat(20)],
+])('a row with %s fails alone', async (_, broken, remark) => {
+  const file = Buffer.concat(
+    ['姓名,身份证号,备注\n', broken, `\n测二,${second},${remark}\n测三,${third},`].map((part) => Buffer.from(part)),
+  )
+  const { rows, problems } = await checkFile(rosterFormat, file, 'a.csv', today)
+  expect(rows.map(({ name }) => name)).toEqual(['测二', '测三'])
+  expect(problems).toContainEqual(expect.objectContaining({ line: 2, severity: 'error' }))
 })
 
 test('a sheet of deceased members is left out with the reason', async () => {

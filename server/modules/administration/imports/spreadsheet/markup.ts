@@ -1,6 +1,6 @@
 /** Reads the HTML tables and "XML Spreadsheet 2003" files that older systems export under the name .xls. */
 import { fromHtml } from 'hucre'
-import { generalFormat, setNumber } from './numbers.ts'
+import { generalFormat, type NumberFormat, numberFormat, setNumber, toDayCount } from './numbers.ts'
 import { cleanText, damagedFile, limitExceeded, limits, type Sheet, type WorkbookBuilder } from './workbook.ts'
 import { decodeXml, parseXml } from './xml.ts'
 
@@ -46,6 +46,25 @@ export function readHtml(html: string, name: string, builder: WorkbookBuilder): 
   }
 }
 
+/** The ids of the built-in number formats that this format writes by name. */
+const namedFormats = new Map(
+  Object.entries({
+    'General Number': 0,
+    Fixed: 2,
+    Standard: 4,
+    Currency: 7,
+    Percent: 10,
+    Scientific: 11,
+    'Short Date': 14,
+    'Medium Date': 15,
+    'Long Date': 31,
+    'General Date': 22,
+    'Short Time': 20,
+    'Medium Time': 18,
+    'Long Time': 21,
+  }),
+)
+
 export async function readXmlSpreadsheet(xml: string, builder: WorkbookBuilder): Promise<void> {
   if (countMatches(xml, /<\/(ss:)?Row>/g) > limits.rows) throw limitExceeded('rows')
   let sheet: Sheet | undefined
@@ -56,12 +75,18 @@ export async function readXmlSpreadsheet(xml: string, builder: WorkbookBuilder):
   let inComment = false
   let type: string | undefined
   let value = ''
+  let styleId: string | undefined
+  const formats = new Map<string | undefined, NumberFormat>()
   const bytes = Buffer.from(xml)
   const chunks = Array.from({ length: Math.ceil(bytes.length / 65_536) }, (_, n) => bytes.subarray(n * 65_536, (n + 1) * 65_536))
   await parseXml(chunks, {
     open(name, attributes) {
       const get = (key: string) => attributes()[`ss:${key}`] ?? attributes()[key]
-      if (name === 'Worksheet') {
+      if (name === 'Style') styleId = get('ID')
+      else if (name === 'NumberFormat') {
+        const code = decodeXml(get('Format') ?? '')
+        formats.set(styleId, numberFormat(namedFormats.get(code) ?? 0, namedFormats.has(code) ? undefined : code))
+      } else if (name === 'Worksheet') {
         sheet = builder.addSheet(decodeXml(get('Name') ?? ''))
         line = 0
       } else if (name === 'Row') {
@@ -69,6 +94,7 @@ export async function readXmlSpreadsheet(xml: string, builder: WorkbookBuilder):
         nextColumn = 0
         hidden = get('Hidden') === '1'
       } else if (name === 'Cell') {
+        styleId = get('StyleID')
         column = Number(get('Index') ?? nextColumn + 1) - 1
         const merge = {
           top: line,
@@ -92,10 +118,12 @@ export async function readXmlSpreadsheet(xml: string, builder: WorkbookBuilder):
       if (sheet === undefined) return
       if (name === 'Visible') sheet.hidden = value.includes('Hidden')
       if (name !== 'Data' || inComment) return
-      const row =
-        type === 'Number' && value.trim() !== '' && Number.isFinite(Number(value))
-          ? setNumber(builder, sheet, { line, column, value: Number(value), format: generalFormat, date1904: false })
-          : builder.setCell(sheet, line, column, cleanText(type === 'DateTime' ? value.slice(0, 10) : value))
+      const number = type === 'DateTime' ? toDayCount(value) : type === 'Number' && value.trim() !== '' ? Number(value) : NaN
+      const styled = formats.get(styleId) ?? generalFormat
+      const format = type === 'DateTime' && styled.kind === 'number' ? numberFormat(14) : styled
+      const row = Number.isFinite(number)
+        ? setNumber(builder, sheet, { line, column, value: number, format, date1904: false })
+        : builder.setCell(sheet, line, column, cleanText(value))
       if (hidden && row !== undefined) row.hidden = true
     },
   })

@@ -40,7 +40,7 @@ const excerpt = (text: string) =>
     .slice(0, 40)
     .join('')
 
-const listOf = (lines: readonly number[]) => lines.slice(0, 200).join(', ') + (lines.length > 200 ? ' …' : '')
+const listOf = (lines: readonly (number | string)[]) => lines.slice(0, 200).join(', ') + (lines.length > 200 ? ' …' : '')
 
 const notCurrent =
   /^(\d{4}年度?)?(已?(故|去世|死亡|转出|出党|开除|离职|撤销)(党员|人员|党组织|名单|$)|(入党)?积极分子|发展对象|入党申请人)|作废/
@@ -151,3 +151,13 @@ export const hiddenRows = (sheet: Sheet, lines: readonly number[]): Notice[] =>
           `${lines.length} hidden or filtered rows are imported too: ${listOf(lines)}. Delete them from the file if they are not wanted.`,
         ),
       ]
+
+const objectNames = { comment: { zh: '批注', en: 'comments' }, picture: { zh: '图片或文本框', en: 'pictures or text boxes' } }
+
+/** Lists the cells that have a comment, a picture or a text box. */
+export const unreadObjects = (sheet: Sheet): Notice[] =>
+  Object.entries(objectNames).flatMap(([kind, { zh, en }]) => {
+    const found = sheet.annotations?.filter((annotation) => annotation.kind === kind) ?? []
+    const cells = listOf([...new Set(found.map(({ line, column }) => columnName(column) + line))])
+    return cells === '' ? [] : warning(sheet, null, `中的${zh}未导入：${cells}。`, `${en} are not imported: ${cells}.`)
+  })

@@ -1,6 +1,7 @@
 /** Numeric cells as text. A date is a number too: only its format says so (ECMA-376 part 1, §18.8.30). */
 import { createRequire } from 'node:module'
 import type * as numfmt from 'numfmt'
+import type { Font } from './richText.ts'
 import { cleanText, type Row, type Sheet, type WorkbookBuilder } from './workbook.ts'
 
 /** `code` is '' for the formats General and Text. */
@@ -96,6 +97,20 @@ function numberText(value: number, format: NumberFormat, date1904: boolean): str
 }
 
 export const isYearDotOne = (text: string): boolean => text.length === 6 && /^(19|20)\d\d\.1$/.test(text)
+
+/** What a cell's style says about its content. */
+export interface CellStyle {
+  format: NumberFormat
+  font?: Font | undefined
+}
+
+export const defaultStyle: CellStyle = { format: generalFormat }
+
+/** Converts an ISO 8601 date, with or without a time, to Excel's day count. @returns NaN for other text */
+export function toDayCount(iso: string): number {
+  const days = (Date.parse(`${iso.slice(0, 10)}T${iso.slice(11, 19) || '00:00'}Z`) - Date.UTC(1899, 11, 30)) / dayMs
+  return days >= 1 && days < 61 ? days - 1 : days
+}
 
 interface NumericCell {
   line: number

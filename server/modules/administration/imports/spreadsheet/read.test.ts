@@ -4,6 +4,7 @@ import { strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { DomainError } from '#platform'
 import { limits, readWorkbook } from './read.ts'
+import { applyMapping, proposeMapping } from './tables.ts'
 
 const cellsOf = async (bytes: Uint8Array) => (await readWorkbook(bytes, 'a.xls')).sheets[0]?.rows.map(({ cells }) => cells)
 const refusalOf = (bytes: Uint8Array) =>
@@ -82,6 +83,15 @@ test.each([
   ])
 })
 
+test('the numbers of a column in 万元 keep that unit', async () => {
+  const fields = ['名称', '收费'].map((key) => ({ key, heading: { zh: key, en: key } }))
+  const workbook = await readWorkbook(Buffer.from('名称,收费（万元）\n甲,1.5\n乙,免费'), 'a.csv')
+  expect(applyMapping(workbook, fields, proposeMapping(workbook, fields)).rows.map(({ cells }) => cells['收费'])).toEqual([
+    '1.5万元',
+    '免费',
+  ])
+})
+
 describe('refusals', () => {
   test('a file past a limit is refused with that limit', { timeout: 60_000 }, async () => {
     expect(await refusalOf(Buffer.alloc(limits.fileBytes + 1))).toContain('larger than 30 MB')
@@ -102,7 +112,7 @@ describe('refusals', () => {
   test('an empty, cut, unclosed or protected file is refused with the cause', async () => {
     expect(await refusalOf(Buffer.alloc(0))).toContain('empty')
     expect(await refusalOf(rawXlsx('').subarray(0, 200))).toContain('damaged')
-    expect(await refusalOf(Buffer.from('a,b\n"1,2\n3,4'))).toContain('Row 2 has an unmatched quotation mark')
+    expect(await refusalOf(Buffer.from(`a,b,c\n${'1,2,"3\n1,2,3"\n'.repeat(21)}`))).toContain('Row 42 has an unmatched quotation mark')
     const xls = await readFile(new URL('./sample.xls', import.meta.url))
     // The record after the first becomes FilePass.
     xls.writeUInt16LE(0x2f, xls.indexOf(Buffer.from('090810000006', 'hex')) + 20)

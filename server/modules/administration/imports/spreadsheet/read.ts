@@ -1,4 +1,5 @@
 /** Reads a spreadsheet file by its content, whatever its extension says. */
+import { isUtf8 } from 'node:buffer'
 import { DomainError } from '#platform/errors'
 import { readCsv } from './csv.ts'
 import { damagedFile, fileError, limitExceeded, limits, type ReadOptions, type Workbook, WorkbookBuilder } from './workbook.ts'
@@ -19,14 +20,18 @@ function encodingsOf(bytes: Buffer): string[] {
   return ['utf-8', 'gb18030']
 }
 
-/** Decodes UTF-8, UTF-16 or GBK. @throws DomainError INVALID */
+/** Decodes UTF-8, UTF-16 or GBK. A rare broken character becomes U+FFFD. @throws DomainError INVALID */
 export function decodeText(bytes: Buffer): string {
+  // A system that cuts long texts by bytes leaves half a character. `parseRow` refuses the rows that have one.
   for (const encoding of encodingsOf(bytes)) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-    } catch {
-      // Not in this encoding; try the next.
-    }
+    const text = new TextDecoder(encoding).decode(bytes)
+    const broken = text.length - text.replaceAll('\uFFFD', '').length
+    if (
+      broken === 0 ||
+      (encoding === 'utf-8' && isUtf8(bytes)) ||
+      50 * broken < text.length - text.replaceAll(/[\u4E00-\u9FFF]+/g, '').length
+    )
+      return text
   }
   throw fileError(
     '无法识别文件内容。请上传 .xlsx、.xls 文件，或 GBK、UTF-8 编码的 CSV 文件。',
@@ -56,7 +61,7 @@ export async function readWorkbook(content: Uint8Array, fileName: string, option
   const signature = bytes.toString('hex', 0, 4)
   try {
     if (signature === '504b0304') await readXlsx(bytes, builder)
-    else if (signature === 'd0cf11e0') await readXls(bytes, builder)
+    else if (signature === 'd0cf11e0') readXls(bytes, builder)
     else await readText(decodeText(bytes), fileName.replace(/\.\w+$/, ''), builder)
   } catch (error) {
     // The parsers report bad input with errors of many classes.

@@ -1,10 +1,11 @@
 /** From a workbook to rows: propose a column mapping, apply it, and report everything that is not imported. */
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { compact, endsInZeros, hasRoundedNumbers, rowError } from './cells.ts'
+import { findCellError, listAnnotationWarnings } from './cellProblems.ts'
+import { compact, endsInZeros, hasRoundedNumbers } from './cells.ts'
 import { findHeader, type Header, headerAround, headerAt, HeadingMatcher, headingsOf, holdsValues } from './headers.ts'
 import * as notices from './notices.ts'
 import type { Notice } from './notices.ts'
-import { missingResult, type Row, type Sheet, shownText, type Workbook } from './workbook.ts'
+import { type Row, type Sheet, shownText, type Workbook } from './workbook.ts'
 
 /** How one sheet is read. Plain JSON, which the user may change. */
 export interface SheetMapping extends Header {
@@ -134,6 +135,17 @@ function cellsOf(
   return cells
 }
 
+/** Lists the fields whose column counts in another unit, as 收费（万元） does. Its numbers get that unit, so that 1.5 is never read as 1.5 元. */
+const listScaledUnits = (
+  fields: readonly ImportField[],
+  columns: SheetMapping['columns'],
+  headings: readonly string[][],
+): [key: string, unit: string][] =>
+  fields.flatMap(({ key, heading }) => {
+    const unit = /[(/:]([千万亿][元人个件份册户]?)\)?$/.exec(compact(headings[columns.indexOf(key)]?.join('') ?? ''))?.[1]
+    return unit === undefined || heading.zh.includes(unit) ? [] : [[key, unit]]
+  })
+
 /** Appends the data rows of one sheet to `rows`. */
 function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetMapping, rows: SourceRow[]): Notice[] {
   const matcher = new HeadingMatcher(fields)
@@ -141,6 +153,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
   const dateKeys = new Set(fields.filter(({ heading }) => /日期|时间|年月|哪天/.test(heading.zh)).map(({ key }) => key))
   const shownKeys = new Set(fields.filter(({ asShown }) => asShown).map(({ key }) => key))
   const mergedLines = new Set(sheet.merges.filter(({ left, right }) => right - left >= 2).map(({ top }) => top))
+  const annotations = Map.groupBy(sheet.annotations ?? [], ({ line }) => line)
   const found: Notice[] = []
   const skipped: Row[] = []
   const hidden: number[] = []
@@ -148,6 +161,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
   const unused = new Map<string, { column: number; heading: string; count: number }>()
   let { columns, defaults, lastLine } = mapping
   let headings = headingsOf(sheet, mapping, width)
+  let units = listScaledUnits(fields, columns, headings)
   let previous: SourceRow | undefined
   const isRounded = hasRoundedNumbers(sheet.rows.map(({ cells }) => cells[mapping.columns.indexOf('identityNumber')] ?? ''))
   const headerRow = sheet.rows.find(({ line }) => line === mapping.firstLine)
@@ -165,6 +179,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
         : headerAround(sheet, matcher, index)
       headings = headingsOf(sheet, isSame ? mapping : header, width)
       columns = isSame ? mapping.columns : matcher.assign(headings)
+      units = listScaledUnits(fields, columns, headings)
       // Only the first row of a taller header may have been repeated.
       lastLine = isSame ? Math.min(header.lastLine, headerAround(sheet, matcher, index).lastLine) : header.lastLine
       if (isSame) skipped.push(row)
@@ -196,11 +211,13 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
       continue
     }
     const cells = cellsOf(row, columns, { dateKeys, shownKeys }, sheet.generated ? undefined : previous)
+    for (const [key, unit] of units) if (/^[\d.,]+$/.test(cells[key] ?? '')) cells[key] += unit
     for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
     if (isRounded && endsInZeros(cells.identityNumber ?? ''))
       cells.identityNumber = Number(cells.identityNumber).toExponential(14).toUpperCase()
     previous = { sheet: sheet.name, line: row.line, cells }
-    if (row.problems !== undefined) previous.problems = row.problems
+    if (row.problems !== undefined || annotations.has(row.line))
+      previous.problems = [...(row.problems ?? []), ...listAnnotationWarnings(annotations.get(row.line) ?? [], columns)]
     rows.push(previous)
     if (row.hidden) hidden.push(row.line)
   }
@@ -211,6 +228,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
     ...[...unused.values()].map((entry) => notices.unusedColumn(sheet, entry, serialHeading.test(compact(entry.heading)))),
     ...found,
     ...notices.skippedRows(sheet, skipped),
+    ...notices.unreadObjects(sheet),
     ...notices.hiddenRows(sheet, hidden),
   ]
 }
@@ -228,7 +246,7 @@ export function applyMapping(
   const keys = new Set(fields.map(({ key }) => key))
   const rows: SourceRow[] = []
   const found = workbook.sheets.flatMap((sheet, index): Notice[] => {
-    if (sheet.rows.length === 0) return []
+    if (sheet.rows.length === 0) return notices.unreadObjects(sheet)
     const given = mapping[index]
     if (given === undefined) return [notices.unusedSheet(sheet, [])]
     const columns = given.columns.map((key) => (key !== null && keys.has(key) ? key : null))
@@ -242,22 +260,10 @@ export function applyMapping(
   return { rows, notices: rows.length > 0 || found.some(({ severity }) => severity === 'error') ? found : [...found, notices.noRows()] }
 }
 
-const errorValue = /^#(N\/A|NULL!|DIV\/0!|VALUE!|REF!|NAME\?|NUM!|SPILL!|CALC!|ERR!|#{3,})$/
-
-/** Calls `format.parse`, and adds the reader's doubts and the cells that hold a formula error. Use this instead of calling `parse` directly. */
+/** Calls `format.parse`, and adds the reader's doubts and the errors of single cells. Use this instead of calling `parse` directly. */
 export function parseRow<Value>(format: ImportFormat<Value>, row: SourceRow, today: string): ParsedRow<Value> {
   const parsed = format.parse(row, today)
-  const errors = Object.entries(row.cells)
-    .filter(([, text]) => text.startsWith('#') && (text === missingResult || errorValue.test(text)))
-    .map(([key, text]) =>
-      text === missingResult
-        ? rowError(
-            key,
-            '该单元格的公式没有保存计算结果。请用 Excel 或 WPS 打开并保存后重新上传，或直接填写内容。',
-            'The formula in this cell was saved without its result. Open and save the file in Excel or WPS, or enter the value.',
-          )
-        : rowError(key, `该单元格是错误值 ${text}，请填写正确的内容。`, `The cell holds the error ${text}. Enter the value.`),
-    )
+  const errors = Object.entries(row.cells).flatMap(([key, text]) => findCellError(key, text) ?? [])
   if (errors.length === 0 && !row.problems?.length) return parsed
   const others = parsed.problems.filter(({ field }) => !errors.some((error) => error.field === field))
   const problems = [...errors, ...(row.problems ?? []), ...others]

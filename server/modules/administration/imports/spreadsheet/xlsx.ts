@@ -3,8 +3,10 @@
  * and hidden rows, and their other readers need over a gigabyte for a prefecture's roster.
  */
 import { posix } from 'node:path'
-import { generalFormat, type NumberFormat, numberFormat, setNumber } from './numbers.ts'
+import { type CellStyle, defaultStyle, numberFormat, setNumber, toDayCount } from './numbers.ts'
+import { annotate, flattenCell, type RichText } from './richText.ts'
 import { cleanText, damagedFile, limitExceeded, limits, missingResult, type Sheet, type WorkbookBuilder } from './workbook.ts'
+import { isTrue, readSharedStrings, readStyles, StringReader, unescapeCell } from './xlsxStyles.ts'
 import { decodeXml, parseXml } from './xml.ts'
 import { listZipEntries, type ZipEntry } from './zip.ts'
 
@@ -12,16 +14,10 @@ type Entries = ReadonlyMap<string, ZipEntry>
 
 interface Shared {
   builder: WorkbookBuilder
-  strings: readonly string[]
-  formats: readonly NumberFormat[]
+  strings: readonly RichText[]
+  styles: readonly CellStyle[]
   date1904: boolean
 }
-
-const isTrue = (value: string | undefined) => value === '1' || value === 'true'
-
-/** Decodes a cell's text. Control characters are written as _x000D_. */
-const cellText = (text: string) =>
-  cleanText(text.includes('_x') ? text.replaceAll(/_x([\da-f]{4})_/gi, (_, hex: string) => String.fromCodePoint(parseInt(hex, 16))) : text)
 
 /** Returns the column of a reference such as AB12, from 0. */
 function columnOf(reference: string): number {
@@ -39,57 +35,19 @@ function getEntry(entries: Entries, path: string | undefined): ZipEntry {
 async function readRelationships(entries: Entries, part: string): Promise<{ id: string; type: string; path: string }[]> {
   const folder = posix.dirname(part)
   const found: { id: string; type: string; path: string }[] = []
-  await parseXml(getEntry(entries, posix.join(folder, '_rels', `${posix.basename(part)}.rels`)).chunks(), {
+  const entry = entries.get(posix.join(folder, '_rels', `${posix.basename(part)}.rels`).toLowerCase())
+  if (entry === undefined) return []
+  await parseXml(entry.chunks(), {
     open(name, attributes) {
       if (name !== 'Relationship') return
       const { Id = '', Type = '', Target = '' } = attributes()
+      // A sheet can have a link in every row.
+      if (/\/(hyperlink|image|ctrlProp|control)$/.test(Type)) return
       found.push({ id: Id, type: posix.basename(Type), path: posix.resolve('/', folder, decodeXml(Target)).slice(1) })
       if (found.length > 2 * limits.sheets) throw limitExceeded('sheets')
     },
   })
   return found
-}
-
-async function readSharedStrings(entry: ZipEntry): Promise<string[]> {
-  const strings: string[] = []
-  let text = ''
-  let inText = false
-  let inPhonetic = false
-  await parseXml(entry.chunks(), {
-    open(name) {
-      if (name === 'si') text = ''
-      else if (name === 'rPh') inPhonetic = true
-      inText = name === 't' && !inPhonetic
-    },
-    text(part) {
-      if (inText) text += part
-    },
-    close(name) {
-      inText = false
-      if (name === 'rPh') inPhonetic = false
-      else if (name === 'si' && strings.push(cellText(text)) > limits.cells) throw limitExceeded('cells')
-    },
-  })
-  return strings
-}
-
-async function readFormats(entry: ZipEntry): Promise<NumberFormat[]> {
-  const codes = new Map<number, string>()
-  const ids: number[] = []
-  let section = ''
-  await parseXml(entry.chunks(), {
-    open(name, attributes) {
-      if (name === 'numFmts' || name === 'cellXfs') section = name
-      else if (name === 'numFmt' && section === 'numFmts')
-        codes.set(Number(attributes().numFmtId), decodeXml(attributes().formatCode ?? ''))
-      else if (name === 'xf' && section === 'cellXfs' && ids.push(Number(attributes().numFmtId)) > 1_000_000) throw damagedFile()
-    },
-    close(name) {
-      if (name === section) section = ''
-    },
-  })
-  const formats = new Map([...new Set(ids)].map((id) => [id, numberFormat(id, codes.get(id))]))
-  return ids.map((id) => formats.get(id) ?? generalFormat)
 }
 
 /** Counts rows that have a value without parsing, so that too long a file is refused at once. */
@@ -118,7 +76,7 @@ async function countRows(entry: ZipEntry, stopAfter: number): Promise<number> {
   return count
 }
 
-async function readSheet(entry: ZipEntry, sheet: Sheet, { builder, strings, formats, date1904 }: Shared): Promise<void> {
+async function readSheet(entry: ZipEntry, sheet: Sheet, { builder, strings, styles, date1904 }: Shared): Promise<void> {
   let line = 0
   let column = -1
   let hidden = false
@@ -127,16 +85,24 @@ async function readSheet(entry: ZipEntry, sheet: Sheet, { builder, strings, form
   let value: string | undefined
   let hasFormula = false
   let inValue = false
-  let inPhonetic = false
+  let inline: RichText | undefined
+  const inlineReader = new StringReader()
 
   function writeCell() {
-    if (!value)
+    const { format, font } = styles[style] ?? defaultStyle
+    if (!value && inline === undefined)
       return hasFormula && (value === undefined || type !== 'str') ? builder.setCell(sheet, line, column, missingResult) : undefined
-    if ((type ?? 'n') === 'n' && value.trim() !== '' && Number.isFinite(Number(value)))
-      return setNumber(builder, sheet, { line, column, value: Number(value), format: formats[style] ?? generalFormat, date1904 })
-    const text = type === 's' ? strings[Number(value)] : type === 'b' ? (isTrue(value) ? 'TRUE' : 'FALSE') : cellText(value)
-    if (text === undefined) throw damagedFile()
-    return builder.setCell(sheet, line, column, type === 'd' ? text.slice(0, 10) : text)
+    const number = !value?.trim() ? NaN : type === 'd' ? toDayCount(value) : (type ?? 'n') === 'n' ? Number(value) : NaN
+    if (Number.isFinite(number)) {
+      if (font?.struck) annotate(sheet, { kind: 'struck', line, column })
+      const asDate = type === 'd' && { format: format.kind === 'number' ? numberFormat(14) : format, date1904: false }
+      return setNumber(builder, sheet, { line, column, value: number, format, date1904, ...asDate })
+    }
+    const content =
+      inline ??
+      (type === 's' ? strings[Number(value)] : type === 'b' ? (isTrue(value) ? 'TRUE' : 'FALSE') : cleanText(unescapeCell(value ?? '')))
+    if (content === undefined) throw damagedFile()
+    return builder.setCell(sheet, line, column, flattenCell(sheet, line, column, content, font))
   }
 
   await parseXml(entry.chunks(), {
@@ -146,9 +112,9 @@ async function readSheet(entry: ZipEntry, sheet: Sheet, { builder, strings, form
         column = r === undefined ? column + 1 : columnOf(r)
         type = t
         style = Number(s ?? 0)
-        value = undefined
+        value = inline = undefined
         hasFormula = false
-      } else if (name === 'v' || (name === 't' && !inPhonetic)) {
+      } else if (name === 'v') {
         inValue = true
         value ??= ''
       } else if (name === 'row') {
@@ -157,24 +123,54 @@ async function readSheet(entry: ZipEntry, sheet: Sheet, { builder, strings, form
         column = -1
         hidden = isTrue(row.hidden)
       } else if (name === 'f') hasFormula = true
-      else if (name === 'rPh') inPhonetic = true
       else if (name === 'mergeCell') {
         const [, left = '', top, right = '', bottom] = /^([A-Z]+)(\d+):([A-Z]+)(\d+)$/.exec(attributes().ref ?? '') ?? []
         if (top !== undefined) sheet.merges.push({ top: Number(top), bottom: Number(bottom), left: columnOf(left), right: columnOf(right) })
         if (sheet.merges.length > limits.cells / 4) throw limitExceeded('cells')
-      }
+      } else inlineReader.open(name, attributes)
     },
     text(part) {
       if (inValue) value += part
+      else inlineReader.text(part)
     },
     close(name) {
       inValue = false
-      if (name === 'rPh') inPhonetic = false
+      inlineReader.close(name)
+      if (name === 'is') inline = inlineReader.take()
       if (name !== 'c') return
       const row = writeCell()
       if (hidden && row !== undefined) row.hidden = true
     },
   })
+}
+
+/** Annotates the cells that have a comment, or in which a picture or a text box starts. @param unread parts that no sheet has used yet */
+async function readAnnotations(unread: Map<string, ZipEntry>, sheetPath: string, sheet: Sheet): Promise<void> {
+  for (const { type, path } of await readRelationships(unread, sheetPath)) {
+    const entry = type === 'comments' || type === 'drawing' ? unread.get(path.toLowerCase()) : undefined
+    if (entry === undefined) continue
+    unread.delete(path.toLowerCase())
+    const anchor = { line: 1, column: 0 }
+    let inStart = false
+    let value = ''
+    await parseXml(entry.chunks(), {
+      open(name, attributes) {
+        value = ''
+        inStart ||= name === 'from'
+        if (name !== 'comment') return
+        const { ref = '' } = attributes()
+        annotate(sheet, { kind: 'comment', line: Number(ref.replace(/^\D+/, '')), column: columnOf(ref) })
+      },
+      text: (part) => void (value += part),
+      close(name) {
+        if (name === 'from') inStart = false
+        else if (inStart && name === 'col') anchor.column = Number(value)
+        else if (inStart && name === 'row') anchor.line = Number(value) + 1
+        else if (type === 'drawing' && (name === 'pic' || (name === 't' && value.trim() !== '')))
+          annotate(sheet, { kind: 'picture', ...anchor })
+      },
+    })
+  }
 }
 
 export async function readXlsx(bytes: Buffer, builder: WorkbookBuilder): Promise<void> {
@@ -206,8 +202,12 @@ export async function readXlsx(bytes: Buffer, builder: WorkbookBuilder): Promise
   const findPart = (type: string) => entries.get(related.find((part) => part.type === type)?.path.toLowerCase() ?? '')
   const [stringsPart, stylesPart] = [findPart('sharedStrings'), findPart('styles')]
   const strings = stringsPart === undefined ? [] : await readSharedStrings(stringsPart)
-  const formats = stylesPart === undefined ? [] : await readFormats(stylesPart)
-  for (const { sheet, entry } of sheets) await readSheet(entry, sheet, { builder, strings, formats, date1904 })
+  const styles = stylesPart === undefined ? [] : await readStyles(stylesPart)
+  const unread = new Map(entries)
+  for (const { sheet, entry } of sheets) {
+    await readSheet(entry, sheet, { builder, strings, styles, date1904 })
+    await readAnnotations(unread, entry.path, sheet)
+  }
 }
 
 function checkSize(entries: Entries): Entries {

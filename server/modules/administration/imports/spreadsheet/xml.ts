@@ -2,9 +2,11 @@
 import { Parser } from 'saxen'
 import { damagedFile } from './workbook.ts'
 
+export type Attributes = () => Readonly<Record<string, string | undefined>>
+
 export interface XmlHandlers {
   /** Handles an opening tag. @param attributes raw values: pass names through `decodeXml` */
-  open(name: string, attributes: () => Readonly<Record<string, string | undefined>>): void
+  open(name: string, attributes: Attributes): void
   text?(text: string): void
   close?(name: string): void
 }
