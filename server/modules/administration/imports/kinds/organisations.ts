@@ -43,11 +43,15 @@ interface Planned {
   write?: Undo & { entry: Entry }
 }
 
+const knownFoundingDate = ({ establishedOn, establishedPrecision }: ReturnType<typeof toFounding>): string =>
+  establishedOn.slice(0, { DAY: 10, MONTH: 7, YEAR: 4, UNKNOWN: 0 }[establishedPrecision])
+
 function basicsAfter(row: OrganisationRow, { stored, areaCode, sector }: Entry): Basics {
   const before = stored === undefined ? { ...toFounding(null), particulars: {}, orgCode: null } : basicsOf(stored)
   return {
     ...before,
-    ...(row.establishedOn === null ? {} : toFounding(row.establishedOn)),
+    // A year or a month does not replace a stored day within it.
+    ...(knownFoundingDate(before).startsWith(row.establishedOn ?? '') ? {} : toFounding(row.establishedOn)),
     areaCode,
     sector,
     particulars: { ...before.particulars, ...row.particulars },
@@ -95,7 +99,7 @@ function displayOf(entry: Entry, basics: Basics, term: OpeningTerm | null, areas
     kind: organisationKinds.words[entry.kind].zh,
     sector: sectors.words[basics.sector].zh,
     area: areas.describe(basics.areaCode),
-    establishedOn: basics.establishedOn.slice(0, { DAY: 10, MONTH: 7, YEAR: 4, UNKNOWN: 0 }[basics.establishedPrecision]) || '不详',
+    establishedOn: knownFoundingDate(basics) || '不详',
     ...(term === null ? {} : { termSeq: String(term.seq), termStartOn: term.startOn, termEndOn: term.nominalEndOn }),
   }
 }
