@@ -39,12 +39,25 @@ export const QuestionResponse = z.array(text(5000)).max(10)
 
 export const isChoice = (type: QuestionType): boolean => type === 'SINGLE' || type === 'MULTIPLE'
 
-/** Ignores case, spaces, full-width forms and a closing full stop. */
-const normalize = (answer: string): string =>
-  answer
+/**
+ * Ignores case, spaces, full-width forms, quotes, title marks and closing punctuation. Signs that change a number stay, so 1.5 and 15
+ * differ, as do 10² and 102. An answer that is only punctuation is compared as it is.
+ */
+function normalize(answer: string): string {
+  const plain = answer
+    .replace(/(\d)([²³¹⁰⁴-⁹⁻])/g, '$1^$2')
     .normalize('NFKC')
     .toLowerCase()
-    .replace(/\s|[。.]\s*$/g, '')
+    .replace(/\s/g, '')
+  const words = plain
+    .replace(/[、;]/g, ',')
+    .replace(/[—–−]/g, '-')
+    .replace(/[•・]/g, '·')
+    .replace(/^<+([^<>]+)>+$|^\(([^(),]+)\)$/, '$1$2')
+    .replace(/[《》〈〉「」『』【】“”‘’"']/g, '')
+    .replace(/[。.,:?]{1,6}$|([\u4E00-\u9FFF]|[a-z]{2})!{1,3}$/, '$1')
+  return words || plain
+}
 
 /**
  * Returns the share of the question's marks that a response earns, from 0 to 1. A choice must be entirely right; each blank earns its own
