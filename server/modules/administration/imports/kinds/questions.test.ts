@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listBankQuestions } from '#contract/party-life/questionbank'
 import { createTestApp, type TestApp } from '#test-app'
 import { importFile, type ImportInput, undoFile } from '../../../../test/drivers/importFile.ts'
-import { readQuestionText } from '../questionText/read.ts'
+import { checkFile } from '../spreadsheet/check.ts'
 import { questionsFormat } from './questionsFormat.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -16,14 +16,12 @@ afterAll(() => testApp.close())
 const format = questionsFormat('EXAM')
 const parseCells = (cells: Record<string, string>) => format.parse({ cells } as Parameters<typeof format.parse>[0], '2026-01-01')
 
-/** Returns each question of a text, or its first problem. */
-function parseText(text: string) {
-  const [header, ...rows] = readQuestionText(Buffer.from(text), 'a.txt')?.sheets[0]?.rows ?? []
-  const keys = header?.cells.map((name) => format.fields.find(({ heading }) => heading.zh === name)?.key) ?? []
-  return rows.map(({ cells }) => {
-    const { value, problems } = parseCells(Object.fromEntries(keys.map((key, n) => [key, cells[n]])))
-    return value ?? problems[0]?.message.zh
-  })
+const checkText = (text: string) => checkFile(format, Buffer.from(text), 'a.txt', '2026-01-01')
+
+/** Returns the questions of a text, then the errors of those that failed. */
+async function parseText(text: string) {
+  const { rows, problems } = await checkText(text)
+  return [...rows, ...problems.filter(({ severity }) => severity === 'error').map(({ message }) => message.zh)]
 }
 
 const options = { optionA: '甲', optionB: '乙', optionC: '丙', optionD: '丁' }
@@ -42,7 +40,7 @@ test.each([
   expect(parseCells({ stem: '题', key }).value).toMatchObject({ type: 'TRUE_FALSE', key: [letter] })
 })
 
-test('numbered text from Word keeps its sections, inline keys and explanations', () => {
+test('numbered text from Word keeps its sections, inline keys and explanations', async () => {
   const text = `党务知识测试
 一、单项选择题（每题2分）
 1．预备期为（B）。
@@ -57,7 +55,7 @@ B、年
 三、填空题
 4. 三会一课中的课指____，每年至少讲____次。
 答案：党课；1|一`
-  expect(parseText(text)).toMatchObject([
+  expect(await parseText(text)).toMatchObject([
     { type: 'SINGLE', stem: '预备期为（　）。', options: ['半年', '一年', '两年'], key: ['B'] },
     { type: 'SINGLE', options: ['月', '年'], key: ['A'], explanation: '按月交纳。' },
     { type: 'TRUE_FALSE', key: ['B'] },
@@ -69,33 +67,38 @@ test.each([
   ['lost numbers', '甲题\nA. 一\nB. 二\n答案：B\n解析：因为。\n乙题\nA. 一\nB. 二\n答案：A'],
   ['small letters', '第1题 甲题\na) 一\nb) 二\n答案：B\n第2题 乙题\na) 一\nb) 二\n答案：A'],
   ['the keys at the end', '1. 甲题\nA. 一 B. 二\n2. 乙题\nA. 一 B. 二\n参考答案\n1.B 2.A'],
-])('a text with %s gives the same questions', (_name, text) => {
-  expect(parseText(text)).toMatchObject([
+])('a text with %s gives the same questions', async (_name, text) => {
+  expect(await parseText(text)).toMatchObject([
     { stem: '甲题', options: ['一', '二'], key: ['B'] },
     { stem: '乙题', options: ['一', '二'], key: ['A'] },
   ])
 })
 
 test.each([
-  ['1. 题\nA.甲 C.丙\nB.乙 D.丁\n答案：B', '第1行的试题，选项未按'],
-  ['1. 题\nA. 甲\nB. 乙\nD. 丁\n答案：B', '第1行的试题，选项未按'],
+  ['1. 题\nA. 甲\nB. 乙\nD. 丁\n答案：B', '选项C为空'],
+  ['1. 题\nA. 甲\nB. 乙\nB. 丁\n答案：B', '出现了两次'],
   ['1. 哪个对（A）\nA. 甲\nB. 乙\n答案：B', '两个不同的答案'],
-  ['1. 甲\n答案：对\n解析：因为。\n（2）乙\n答案：错\n3. 丙\n答案：对', '第5行是同一道题的第二个答案'],
-])('a text that could be misread is refused with its line: %#', (text, message) => {
-  expect(() => parseText(text)).toThrow(
-    expect.objectContaining({ sentence: expect.objectContaining({ zh: expect.stringContaining(message) }) }),
-  )
+  ['1. 甲\n答案：对\n答案：错', '两个不同的答案'],
+  ['1. 宗旨是____。\n答案：为人民\n服务', '第3行“服务”未计入'],
+  ['1. 根据上述材料，甲有责任。\n答案：对', '材料'],
+])('a question that could be misread fails with its line, and the next one is read: %#', async (text, message) => {
+  expect(await checkText(`${text}\n2. 丙\n答案：对`)).toMatchObject({
+    rows: [{ stem: '丙' }],
+    problems: expect.arrayContaining([
+      expect.objectContaining({ line: 1, severity: 'error', message: expect.objectContaining({ zh: expect.stringContaining(message) }) }),
+    ]),
+  })
 })
 
-test('Aiken is read with or without blank lines', () => {
+test('Aiken is read with or without blank lines', async () => {
   const text = 'Which river is red?\r\nA. Honghe\r\nB. Nujiang\r\nANSWER: A\r\nWhich is a lake?\r\nA) Ailao\r\nB) Dianchi\r\nANSWER: B\r\n'
-  expect(parseText(text)).toMatchObject([
+  expect(await parseText(text)).toMatchObject([
     { stem: 'Which river is red?', options: ['Honghe', 'Nujiang'], key: ['A'] },
     { stem: 'Which is a lake?', options: ['Ailao', 'Dianchi'], key: ['B'] },
   ])
 })
 
-test('GIFT is read with titles, weights, feedback and escapes, and an unsupported type is named', () => {
+test('GIFT is read with titles, weights, feedback and escapes, and an unsupported type is named', async () => {
   const text = String.raw`// A comment
 $CATEGORY: top/Rivers
 
@@ -108,7 +111,7 @@ The capital is {=Kunming =昆明} today.
 Describe your village. {}
 
 Match these. {=a -> 1 =b -> 2}`
-  expect(parseText(text)).toMatchObject([
+  expect(await parseText(text)).toMatchObject([
     { type: 'TRUE_FALSE', stem: 'Is 1 = 1?', key: ['A'], topic: 'Rivers' },
     { type: 'MULTIPLE', stem: 'Pick two.', options: ['Tea', 'Rice', 'Ice'], key: ['A', 'B'], explanation: 'Both grow here.' },
     { type: 'FILL_IN', stem: 'The capital is ____ today.', key: ['Kunming|昆明'] },

@@ -1,106 +1,128 @@
-/** The columns of a question sheet, and how its keys are read. */
+/** The columns of a question sheet, and the checks on a row. */
 import type { RowProblem } from '#contract/administration/imports'
 import { questionUsages } from '#contract/party-life/questionbank'
 import { findQuestionProblem, isChoice, optionLetters, QuestionContent, type QuestionType, questionTypes } from '#contract/party-life/quiz'
 import { fingerprintOf, type NewQuestion } from '#modules/party-life/questionbank'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { compact, rowError } from '../spreadsheet/cells.ts'
+import { guessColumns, keyHeadings, stemHeadings } from '../questionText/columns.ts'
+import { tooManyOptions } from '../questionText/doubts.ts'
+import { takeInlineKey } from '../questionText/inlineKey.ts'
+import { splitOptionCell, splitOptions } from '../questionText/options.ts'
+import { pictureMark } from '../questionText/question.ts'
+import { countBlanks, parseKeyLetters, parseTruth, parseTypeHeading } from '../questionText/syntax.ts'
+import { compact, isBlank, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import type { TitleField } from '../spreadsheet/tables.ts'
+import { inferType, parseKey } from './questionsKeys.ts'
 
 const letters = optionLetters.split('')
+const optionPrefixes = ['选项', '答案', '备选答案', '备选项', '选择', 'option', 'option_', 'opt', 'choice', 'choice_', 'answer', 'answer_']
 const typeNames = questionTypes.map((type) => questionTypes.words[type].zh)
 
-const fields: readonly ImportField[] = [
+const fields: readonly (ImportField | TitleField)[] = [
   {
     key: 'type',
     heading: { zh: '题型', en: 'Type' },
-    synonyms: ['题目类型', '试题类型', '类型'],
+    synonyms: ['题目类型', '试题类型', '类型', '题类', 'Question type', 'question_type'],
+    fromTitle: parseTypeHeading,
     hint: { zh: '不填则按选项和答案判断', en: 'Inferred from the options and the answer when empty' },
     options: typeNames,
   },
-  { key: 'stem', heading: { zh: '题干', en: 'Question' }, synonyms: ['题目', '试题', '题目内容', '试题内容', '问题'], required: true },
+  { key: 'stem', heading: { zh: '题干', en: 'Question' }, synonyms: stemHeadings, required: true },
   ...letters.map((letter, n) => ({
     key: `option${letter}`,
     heading: { zh: `选项${letter}`, en: `Option ${letter}` },
-    synonyms: [letter, `${letter}选项`, `答案${letter}`, `选项${n + 1}`],
+    synonyms: [
+      ...['', '选项', '项', '项目', '答案'].map((suffix) => letter + suffix),
+      ...optionPrefixes.flatMap((prefix) => [letter, n + 1, '一二三四五六七八九十'.charAt(n)].map((name) => `${prefix}${name}`)),
+    ],
   })),
   {
     key: 'key',
     heading: { zh: '答案', en: 'Answer' },
-    synonyms: ['正确答案', '参考答案', '标准答案'],
+    synonyms: keyHeadings,
     required: true,
     hint: {
       zh: '选择题如 ABD；判断题填对或错；填空题各空用分号分隔，同一空的多个答案用 | 分隔',
       en: 'ABD for choices; 对 or 错; blanks separated by semicolons, and alternatives by |',
     },
   },
-  { key: 'explanation', heading: { zh: '解析', en: 'Explanation' }, synonyms: ['答案解析', '试题解析', '题目解析'] },
-  { key: 'topic', heading: { zh: '专题', en: 'Topic' }, synonyms: ['知识点', '分类', '章节', '所属专题'] },
+  {
+    key: 'explanation',
+    heading: { zh: '解析', en: 'Explanation' },
+    synonyms: ['答案解析', '试题解析', '题目解析', '解释', 'Analysis', 'Feedback', 'Rationale'],
+  },
+  { key: 'topic', heading: { zh: '专题', en: 'Topic' }, synonyms: ['知识点', '分类', '章节', '所属专题', 'Category', 'Chapter'] },
   {
     key: 'usage',
     heading: { zh: '用途', en: 'Usage' },
     hint: { zh: '练习题连同答案向党员公开；考试题仅用于考试', en: 'Members see practice questions with their answers' },
     options: questionUsages.map((usage) => questionUsages.words[usage].zh),
   },
+  {
+    key: 'options',
+    heading: { zh: '全部选项', en: 'All options' },
+    synonyms: ['选项', '备选项', '备选答案', '试题选项', '题目选项', '选项内容', '答案选项', '可选项', '选择项', 'Option', 'Choices'],
+    hint: {
+      zh: '选项未分列时填写，如“A.半年 B.一年”或“半年|一年”',
+      en: 'Instead of one column per option: “A. Tea B. Rice” or “Tea|Rice”',
+    },
+  },
 ]
 
 const typePatterns: readonly [QuestionType, RegExp][] = [
-  ['MULTIPLE', /^(多选|多项|不定项|multiple)/i],
-  ['SINGLE', /^(单选|单项|single)/i],
-  ['TRUE_FALSE', /^(判断|是非|true)/i],
-  ['FILL_IN', /^(填空|fill)/i],
-  ['ESSAY', /^(简答|问答|论述|essay)/i],
+  ['MULTIPLE', /^(多选|多项|不定项|复选|multi|checkbox)/i],
+  ['SINGLE', /^(单选|单项|single|radio|sc$)/i],
+  ['TRUE_FALSE', /^(判断|是非|true|judg|bool|t\/?f$)/i],
+  ['FILL_IN', /^(填空|fill|blank)/i],
+  ['ESSAY', /^(简答|问答|论述|名词解释|essay|short)/i],
 ]
 
-/** Returns `A` for true, `B` for false. */
-function parseTruth(text: string): string | undefined {
-  const word = compact(text).replace(/(。|\.|\uFE0F)$/, '')
-  if (/^(对|正确|是|√|✓|✔|v|t|true|y|yes)$/i.test(word)) return 'A'
-  return /^(错|错误|不对|不正确|否|×|✗|✘|✕|x|f|false|n|no)$/i.test(word) ? 'B' : undefined
+/** These names leave the type open. In English, a multiple-choice question may have one answer. */
+const openType = /^((选择|案例|案例分析|材料分析|辨析|计算)题?|(multiple[-_]?)?choice|mcq?)?$/i
+
+/** Reads the options from their columns, from one cell, or from the end of the stem. `options` is undefined if a cell cannot be split. */
+function readOptions(cells: SourceRow['cells']): { stem: string; options: string[] | undefined } {
+  const { stem = '', options: joined = '', key = '', type = '' } = cells
+  const listed = letters.map((letter) => cells[`option${letter}`] ?? '')
+  const filled = listed.slice(0, listed.findLastIndex((option) => option !== '') + 1)
+  if (filled.length === 0 && isBlank(joined)) {
+    const isChoiceKey = (key === '' || parseKeyLetters(key) !== undefined) && !/^[判填简问论]/.test(type)
+    const { before, options, hasRepeat } = splitOptions(stem)
+    return isChoiceKey && !hasRepeat ? { stem: before, options } : { stem, options: [] }
+  }
+  const split = isBlank(joined) ? [] : splitOptionCell(joined)
+  if (split === undefined && filled.length < 2) return { stem, options: undefined }
+  // A correction of one option replaces that part of the cell.
+  const options = Array.from({ length: Math.max(filled.length, split?.length ?? 0) }, (_, n) => filled[n] || (split?.[n] ?? ''))
+  const bare = options.map((option, n) => option.replace(new RegExp(`^[(（]?${letters[n]}\\s*[.．、:：)）]\\s*(?=\\S)`), ''))
+  // In `A、B两类` the letter is part of the text.
+  const areLettered = bare.every((text, n) => text === '' || text !== options[n])
+  return { stem, options: bare.map((text, n) => (areLettered || !/^[A-Z]/.test(text) ? text : (options[n] ?? ''))) }
 }
 
-/** Reads `ABD`, `a,b,d` and `Ａ、Ｂ、Ｄ`, or the text of one option. Other text is returned as it is, and then names no option. */
-function parseLetters(text: string, options: readonly string[]): string[] {
-  const typed = compact(text)
-    // A remark, as in C（见条例）.
-    .replace(/(?<=^[A-J,、]+)\([^A-J]*\)。?$/i, '')
-    .replaceAll(/[,、;|/.。()]/g, '')
-    .toUpperCase()
-  const areLetters = /^[A-Z]+$/.test(typed)
-  const namesOptions = areLetters && typed.split('').every((letter) => letters.slice(0, options.length).includes(letter))
-  const truth = parseTruth(text)
-  const named = options.findIndex((option) => compact(option) === compact(text) || (truth !== undefined && parseTruth(option) === truth))
-  if (named >= 0 && !namesOptions) return [optionLetters.charAt(named)]
-  return areLetters ? typed.split('').toSorted() : [text]
-}
+/** Also finds pictures in Markdown and in a WPS cell. */
+const hasPicture = (text: string) => text.includes(pictureMark) || /!\[[^[\]]{0,100}\]\(|DISPIMG\(/.test(text)
 
-const countBlanks = (stem: string): number => stem.match(/[_＿]{2,}|[(（]\s*[)）]/g)?.length ?? 0
-
-function parseBlanks(text: string, stem: string): string[] {
-  const split = (separator: RegExp) => text.split(separator).flatMap((part) => part.trim().replaceAll('｜', '|') || [])
-  const count = countBlanks(stem)
-  return [/[;；\n]/, /[、,，]/, /\s+/].map(split).find((parts) => parts.length === count) ?? (count === 1 ? [text] : split(/[;；\n]/))
-}
-
-function inferType(stem: string, options: readonly string[], key: string): QuestionType {
-  if (options.length > 0) return parseLetters(key, options).length > 1 ? 'MULTIPLE' : 'SINGLE'
-  if (parseTruth(key) !== undefined && !/[_＿]{2}/.test(stem)) return 'TRUE_FALSE'
-  // Letters without options are a choice question that lost its options.
-  if (/^[A-J]+$/.test(key)) return 'SINGLE'
-  return countBlanks(stem) > 0 ? 'FILL_IN' : 'ESSAY'
-}
-
-function parseKey(type: QuestionType, text: string, stem: string, options: readonly string[]): string[] {
-  if (text === '') return []
-  if (isChoice(type)) return parseLetters(text, options)
-  if (type !== 'TRUE_FALSE') return type === 'FILL_IN' ? parseBlanks(text, stem) : [text]
-  // A sheet may list 对 and 错 as options, in either order, and give a letter.
-  const letter = compact(text).toUpperCase()
-  return [parseTruth(text) ?? parseTruth(options[letters.indexOf(letter)] ?? '') ?? letter]
+function findPictureProblems({ stem, options, key, explanation }: QuestionContent): RowProblem[] {
+  if ([stem, ...options, ...key].some(hasPicture))
+    return [
+      rowError('stem', '试题不能包含图片或公式，请将其改写为文字。', 'A question cannot hold a picture or formula. Replace it with text.'),
+    ]
+  return hasPicture(explanation) || /<img |[如见看][下上左右]?图(?![书纸片像形])|(?<!以)[下上]图[中所是为，]|图中所示/.test(stem)
+    ? [
+        rowWarning(
+          'stem',
+          '本题引用了图片，图片不会导入，请确认没有图片也能作答。',
+          'The question refers to a picture, which is not imported. Check that it can be answered.',
+        ),
+      ]
+    : []
 }
 
 function findContentProblem(content: QuestionContent, typedKey: string): RowProblem | undefined {
   const { type, stem, options, key } = content
   if (stem === '') return rowError('stem', '请填写题干。', 'Enter the question.')
+  if (options.length > letters.length) return tooManyOptions
   const gap = options.indexOf('')
   if (gap >= 0)
     return rowError(
@@ -128,13 +150,29 @@ function findContentProblem(content: QuestionContent, typedKey: string): RowProb
 }
 
 function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): ParsedRow<NewQuestion> {
-  const { type: typeName = '', stem = '', key: typedKey = '', explanation = '', topic = '', usage: usageName = '' } = cells
+  const { type: typeName = '', explanation = '', topic = '', usage: usageName = '' } = cells
   const refuse = (problem: RowProblem) => ({ value: undefined, display: { ...cells }, problems: [problem] })
-  const listed = letters.map((letter) => (cells[`option${letter}`] ?? '').replace(new RegExp(`^${letter}\\s*[.．、]\\s*(?=\\S)`), ''))
-  const options = listed.slice(0, listed.findLastIndex((option) => option !== '') + 1)
-  const type = /^(选择题?)?$/.test(typeName)
+  const read = readOptions(cells)
+  if (read.options === undefined)
+    return refuse(
+      rowError(
+        'options',
+        '无法区分各个选项，请写成“A.半年 B.一年”，或用 | 分隔。',
+        'The options cannot be told apart. Write “A. Tea B. Rice”, or separate them with |.',
+      ),
+    )
+  const written = { type: typeName, stem: read.stem, options: read.options, key: cells.key ?? '', problems: [] }
+  // Some programs export the answers of a fill-in or essay question as its options.
+  if (
+    /^[填简问论名]/.test(typeName) &&
+    written.options.length > 0 &&
+    parseKeyLetters(written.key) === optionLetters.slice(0, written.options.length)
+  )
+    [written.key, written.options] = [written.options.join('；'), []]
+  const { stem, options, key: typedKey, problems } = { ...written, ...(written.key === '' ? takeInlineKey(written) : {}) }
+  const type = openType.test(compact(typeName))
     ? inferType(stem, options, typedKey)
-    : typePatterns.find(([, pattern]) => pattern.test(compact(typeName)))?.[0]
+    : typePatterns.find(([, pattern]) => pattern.test(parseTypeHeading(typeName) ?? compact(typeName)))?.[0]
   if (type === undefined)
     return refuse(
       rowError(
@@ -153,19 +191,38 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
           : undefined
   if (usage === undefined) return refuse(rowError('usage', '用途请填写“练习题”或“考试题”。', 'Enter 练习题 or 考试题.'))
   if (topic.length > 40) return refuse(rowError('topic', '专题名称最多40个字，请缩短。', 'Shorten the topic to 40 characters.'))
-  const key = parseKey(type, typedKey, stem, options)
-  const content = { type, stem, options: type === 'TRUE_FALSE' ? [] : options, key, explanation }
-  const problem = findContentProblem(content, typedKey)
+  const { key, warning } = parseKey(type, typedKey, stem, options)
+  const listsTruth = type === 'TRUE_FALSE' && options.every((option) => isBlank(option) || parseTruth(option) !== undefined)
+  const content = { type, stem, options: listsTruth ? [] : options, key, explanation }
+  const doubts = [...problems, ...(warning === undefined ? [] : [warning]), ...findPictureProblems(content)]
+  if (type === 'ESSAY' && typeName === '' && typedKey === '')
+    doubts.push(
+      rowWarning(
+        'key',
+        '本行没有题型、选项和答案，已按简答题处理，请核对。',
+        'The row has no type, options or answer, and was read as an essay. Check it.',
+      ),
+    )
+  const problem = doubts.find(({ severity }) => severity === 'error') ?? findContentProblem(content, typedKey)
   if (problem !== undefined) return refuse(problem)
   const shownKey = type === 'TRUE_FALSE' ? (key[0] === 'A' ? '对' : '错') : key.join(isChoice(type) ? '' : '；')
   const shownOptions = Object.fromEntries(options.map((option, n) => [`option${letters[n]}`, option]))
-  const display = { ...cells, ...shownOptions, type: questionTypes.words[type].zh, usage: questionUsages.words[usage].zh, key: shownKey }
-  return { value: { ...content, topic, usage }, display, problems: [] }
+  const display = {
+    ...cells,
+    ...shownOptions,
+    stem,
+    options: '',
+    type: questionTypes.words[type].zh,
+    usage: questionUsages.words[usage].zh,
+    key: shownKey,
+  }
+  return { value: { ...content, topic, usage }, display, problems: doubts }
 }
 
 /** @param usage of the rows that name none */
 export const questionsFormat = (usage: NewQuestion['usage']): ImportFormat<NewQuestion> => ({
-  fields,
+  fields: fields.map((field) => ({ ...field, asShown: true })),
+  guessColumns,
   parse: (row) => parse(row, usage),
   acceptsQuestionText: true,
   keyOf: (question) => fingerprintOf(question).toString('hex'),

@@ -1,5 +1,6 @@
 /** Reads Moodle's GIFT format (https://docs.moodle.org/en/GIFT_format). Unsupported types become rows that fail with their name. */
 import { newQuestion, type TextQuestion } from './question.ts'
+import { parseLabel } from './syntax.ts'
 
 /** While parsing, an escaped character is replaced by a noncharacter, which no text contains. */
 const escapable = String.raw`~=#{}:\n`
@@ -76,8 +77,11 @@ function readBlock(block: string): Partial<TextQuestion> {
   return { stem, explanation: plain(feedback), ...readAnswers(body.trim(), plain) }
 }
 
-export const isGift = (text: string): boolean =>
-  /\{\s*(?:[=~#}]|(?:T|F|TRUE|FALSE)\s*[#}])/i.test(text) && !/^(?:ANSWER|答案)\s*[:：]/m.test(text)
+/** Braces alone prove nothing: a question about programming has them too. */
+export const isGift = (lines: readonly string[]): boolean =>
+  /\{\s*(?:[=~#}]|(?:T|F|TRUE|FALSE)\s*[#}])/i.test(lines.join('\n')) &&
+  !lines.some((text) => parseLabel(text)?.label === 'key') &&
+  lines.filter((text) => /^[AB][.．、]/.test(text)).length < lines.filter((text) => text.includes('{')).length
 
 export function readGift(lines: readonly string[]): TextQuestion[] {
   const questions: TextQuestion[] = []

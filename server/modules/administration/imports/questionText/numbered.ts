@@ -1,165 +1,246 @@
-/** Reads numbered questions as pasted from Word, and Moodle's Aiken format, which is the same without numbers. */
-import { fileError } from '../spreadsheet/workbook.ts'
-import { newQuestion, type TextQuestion } from './question.ts'
+/** Reads questions as people write them, with or without numbers. This covers Moodle's Aiken format. */
+import * as doubts from './doubts.ts'
+import { Draft } from './draft.ts'
+import { takeInlineKey } from './inlineKey.ts'
+import { readKeyList, startsKeyList } from './keyList.ts'
+import { classifyLines, type Line } from './lines.ts'
+import { splitOptions } from './options.ts'
+import { newQuestion, type TextLine, type TextQuestion } from './question.ts'
+import { countBlanks, endsSentence, type ItemNumber, joinLines, parseTruth, parseTypeHeading } from './syntax.ts'
 
-const typeNames = '单选|单项选择|多选|多项选择|不定项选择|选择|判断|是非|填空|简答|问答|论述'
-const headingPattern = new RegExp(`^(?:第?[一二三四五六七八九十]+(?:部分)?\\s*[、.．:：]?\\s*)?(${typeNames})题\\s*(?:$|[(（:：,，。共])`)
-const typeLabelPattern = new RegExp(`^[(（【\\[](${typeNames})题?[)）】\\]]\\s*`)
-const numberPattern = /^(?:第\s*(?=[\d０-９]+\s*题))?([\d０-９]{1,5})\s*(?:(?<=第.+)题\s*[.．、:：]?|题\s*[.．、:：]|[.．、)）\t])\s*/
-const labelPattern =
-  /^(?:[【[]((?:正确|参考|标准)?答案|(?:答案|试题)?解析)[】\]]\s*[:：]?|((?:正确|参考|标准)?答案|答|ANSWER|(?:答案|试题)?解析)\s*[:：])\s*/i
-const optionPattern = /(?:^|(?<![A-Za-z]))[(（]?([A-JＡ-Ｊ])\s?[.．、)）:：]/g
-const inlineKeyPattern = /[(（]\s*([A-JＡ-Ｊ][A-JＡ-Ｊ,，、 ]{0,20}|[对错√×✓✔✗✘Xx]|正确|错误)\s*[)）]/
+const passagePattern =
+  /^(?:[(（]?[一二三四五六七八九十]{1,2}[、)）])?[【[(（]?(?:(?:材料|案例|背景资料|背景材料)[\d一二三四五六七八九十]{0,2}(?:[】\]:： ]|$)|请?(?:阅读|根据)(?:以下|下列|下面的?)?(?:材料|案例|资料|短文))|共用题干|(?:回答|完成)第? ?\d{1,5} ?[-~～—至、] ?\d{1,5} ?题/
+const endsWithTruth = (text: string) => /[(（]\s*(?:[对错√×✓✔✗✘X]|正确|错误)\s*[)）]。?$/.test(text.slice(-20))
 
-/** Splits a line such as `A.1个月 B.3个月`. Only the letter that comes next starts an option. @param count the options read so far */
-function splitOptions(text: string, count: number): { before: string; options: string[] } {
-  const starts: RegExpExecArray[] = []
-  for (const match of text.matchAll(optionPattern))
-    if ((match[1] ?? '').normalize('NFKC').codePointAt(0) === 65 + count + starts.length) starts.push(match)
-  const options = starts.map((match, n) => text.slice(match.index + match[0].length, starts[n + 1]?.index).trim())
-  return { before: text.slice(0, starts[0]?.index).trim(), options }
+/** A text that the questions after it share. */
+interface Passage {
+  lines: TextLine[]
+  /** The number of its last question, if it names one. */
+  last?: number | undefined
+  /** It is a numbered item, and its questions are (1), (2) and so on. */
+  hasSubQuestions?: boolean
+  /** Set by its first question. */
+  text?: string
 }
-
-/** Moves a key that is written into the stem's brackets, as in （B）, to its place. */
-function withInlineKey(question: TextQuestion): TextQuestion {
-  const key = inlineKeyPattern.exec(question.stem)?.[1]?.trim()
-  if (key === undefined || (question.key !== '' && question.options.length === 0)) return question
-  const lettersOf = (text: string) =>
-    text
-      .normalize('NFKC')
-      .toUpperCase()
-      .replaceAll(/[^A-J]/g, '')
-  if (question.key !== '' && lettersOf(question.key) !== lettersOf(key))
-    throw fileError(
-      `第${question.line}行的试题有两个不同的答案：括号内为“${key}”，另写有“${question.key}”，请只保留一个。`,
-      `The question on line ${question.line} has two answers, “${key}” and “${question.key}”. Keep one.`,
-    )
-  return { ...question, key: question.key || key, stem: question.stem.replace(inlineKeyPattern, '（　）') }
-}
-
-/** @throws DomainError INVALID if an option's text contains a later option, as happens with two columns or a skipped letter */
-function assertOptionsInOrder({ line, options }: TextQuestion): void {
-  const hasLaterLetter = (option: string, n: number) =>
-    [...option.matchAll(/\s[(（]?([A-J])[.．、)）]/g)].some(([, letter = '']) => letter.charCodeAt(0) > 65 + n)
-  if (options.some(hasLaterLetter))
-    throw fileError(
-      `第${line}行的试题，选项未按 A、B、C 的顺序排列，请调整。`,
-      `Put the options of the question on line ${line} in the order A, B, C.`,
-    )
-}
-
-const keyListPattern = /\d{1,5}\s*[.．、:：]\s*([A-JＡ-Ｊ]+|[对错√×✓✔✗✘X]|正确|错误)[\s,，;；]*/g
-
-/** Finds a list such as `1.A 2.BC 3.对` under a last heading 答案. @returns the index of that heading, and the keys in order */
-function findKeyList(lines: readonly string[]): { start: number; keys: string[] } | undefined {
-  const start = lines.findLastIndex((text) => /^(参考|标准)?答案[:：]?$/.test(text))
-  const rest = lines
-    .slice(start + 1)
-    .filter((text) => !headingPattern.test(text))
-    .join(' ')
-  const keys = [...rest.matchAll(keyListPattern)].map(([, key = '']) => key)
-  return start >= 0 && keys.length > 0 && rest.replaceAll(keyListPattern, '').trim() === '' ? { start, keys } : undefined
-}
-
-const append = (text: string, more: string): string => (text === '' ? more : `${text}\n${more}`)
 
 class Reader {
-  readonly questions: TextQuestion[] = []
-  readonly #isNumbered: boolean
-  #current: TextQuestion | undefined
-  /** The part of the current question that a further line continues. */
-  #part: 'stem' | 'options' | 'key' | 'explanation' = 'stem'
-  #sectionType = ''
-  #number = 0
-  #isAfterBlank = false
+  readonly #drafts: Draft[] = []
+  readonly #unused: TextLine[]
+  readonly #lines: readonly Line[]
+  #current: Draft | undefined
+  #passage: Passage | undefined
+  #section = { type: '', isInChapter: false }
+  #topic = ''
+  /** How many questions stand before the last list of answers. */
+  #listed = 0
+  /** How many questions in a row have had no line with an answer. */
+  #waiting = 0
+  /** Numbers have no dot after them, as in `1党员……`. */
+  readonly #hasBareNumbers: boolean
 
-  constructor(isNumbered: boolean) {
-    this.#isNumbered = isNumbered
-  }
-
-  /** @param isBeforeOptions the next line starts with option A */
-  read(text: string, line: number, isBeforeOptions: boolean): void {
-    const heading = headingPattern.exec(text)?.[1]
-    if (heading !== undefined) [this.#sectionType, this.#current] = [`${heading}题`, undefined]
-    else if (text !== '') this.#readContent(text, line, isBeforeOptions)
-    this.#isAfterBlank = text === ''
-  }
-
-  #readContent(text: string, line: number, isBeforeOptions: boolean): void {
-    const label = labelPattern.exec(text)
-    // Word leaves out automatic numbers when it copies.
-    const isUnnumberedStem = isBeforeOptions && this.#part !== 'stem'
-    if (label === null && (isUnnumberedStem || this.#startsQuestion(text))) return this.#start(text, line)
-    const question = this.#current
-    // The title of the paper.
-    if (question === undefined) return
-    if (label !== null) {
-      this.#part = label[0].includes('解析') ? 'explanation' : 'key'
-      if (this.#part === 'key' && question.key !== '')
-        throw fileError(
-          `第${line}行是同一道题的第二个答案，请以“1.”“2.”的形式给每道题编号。`,
-          `Line ${line} is a second answer to one question. Number each question as 1., 2. and so on.`,
-        )
-      const [first = '', explanation] = text.slice(label[0].length).split(/\s*(?:【解析】|解析[:：])\s*/)
-      question[this.#part] = append(question[this.#part], first)
-      if (explanation !== undefined) [question.explanation, this.#part] = [explanation, 'explanation']
-    } else if (this.#part === 'key' || this.#part === 'explanation') question[this.#part] = append(question[this.#part], text)
-    else this.#readStemOrOptions(question, text)
-  }
-
-  #startsQuestion(text: string): boolean {
-    const number = this.#numberOf(text)
-    const hasLongText = this.#part === 'explanation' || (this.#part === 'key' && this.#current?.options.length === 0)
-    // A model answer or an explanation can have numbered points of its own.
-    if (this.#isNumbered)
-      return number !== undefined && (this.#current === undefined || !hasLongText || number === this.#number + 1 || this.#isAfterBlank)
-    if (this.#current === undefined || this.#part === 'key') return true
-    return this.#isAfterBlank && this.#part !== 'stem' && splitOptions(text, this.#current.options.length).before !== ''
-  }
-
-  #numberOf(text: string): number | undefined {
-    const digits = numberPattern.exec(text)?.[1]
-    return digits === undefined ? undefined : Number(digits.normalize('NFKC'))
-  }
-
-  #start(text: string, line: number): void {
-    this.#number = this.#numberOf(text) ?? 0
-    const rest = this.#isNumbered ? text.replace(numberPattern, '') : text
-    const label = typeLabelPattern.exec(rest)?.[1]
-    this.#current = newQuestion(line, { type: label === undefined ? this.#sectionType : `${label}题` })
-    this.#part = 'stem'
-    this.questions.push(this.#current)
-    this.#readStemOrOptions(this.#current, rest.replace(typeLabelPattern, ''))
-  }
-
-  #readStemOrOptions(question: TextQuestion, text: string): void {
-    const [content = '', key] = text.split(/\s*(?:正确|参考)?答案[:：]\s*/)
-    const split = splitOptions(content, question.options.length)
-    // A single letter inside a sentence is not an option.
-    const { before, options } = split.before !== '' && split.options.length < 2 ? { before: content, options: [] } : split
-    if (before !== '' && this.#part === 'stem') question.stem = append(question.stem, before)
-    else if (before !== '') question.options.push(append(question.options.pop() ?? '', before))
-    question.options.push(...options)
-    if (options.length > 0) this.#part = 'options'
-    if (key !== undefined) [question.key, this.#part] = [key, 'key']
-  }
-}
-
-/** @throws DomainError INVALID with the line, where the text could be misread */
-export function readNumbered(source: readonly string[]): TextQuestion[] {
-  const keyList = findKeyList(source)
-  const lines = source
-    .slice(0, keyList?.start)
-    .map((text) => text.replace(/^[a-j](?=[.．、)）]\s*\S(?!\.))/, (letter) => letter.toUpperCase()))
-  const count = (pattern: RegExp) => lines.filter((text) => pattern.test(text)).length
-  const reader = new Reader(count(numberPattern) * 2 > count(/^(ANSWER|答案)\s*[:：]/i))
-  for (const [index, text] of lines.entries()) reader.read(text, index + 1, /^[(（]?[AＡ]\s?[.．、)）]/.test(lines[index + 1] ?? ''))
-  const { questions } = reader
-  questions.forEach(assertOptionsInOrder)
-  if (keyList !== undefined && keyList.keys.length !== questions.length)
-    throw fileError(
-      `共${questions.length}道题，文末却有${keyList.keys.length}个答案，请核对。`,
-      `There are ${questions.length} questions, but ${keyList.keys.length} answers at the end.`,
+  constructor(source: readonly TextLine[]) {
+    const { lines, unused } = classifyLines(source)
+    this.#lines = lines
+    this.#unused = unused
+    const stems = lines.filter(
+      ({ kind, leadsTo }) => (kind === 'plain' || kind === 'number') && (leadsTo === 'options' || leadsTo === 'key'),
     )
-  return questions.map((question, n) => withInlineKey({ ...question, key: keyList?.keys[n] ?? question.key }))
+    const bare = stems.flatMap(({ number }) => (number?.style === 'weak' ? [number.value] : []))
+    this.#hasBareNumbers = 4 * bare.filter((value, n) => value - 1 === bare[n - 1]).length > stems.length
+  }
+
+  read(): { questions: TextQuestion[]; unused: TextLine[] } {
+    const lines = this.#lines
+    for (let index = 0, line = lines[0]; line !== undefined; line = lines[index]) {
+      if (this.#drafts.length > this.#listed && startsKeyList(lines, index, this.#waiting)) {
+        this.#close()
+        const questions = this.#drafts.slice(this.#listed).map(({ question }) => question)
+        index = readKeyList(lines, index, questions, this.#unused)
+        this.#listed = this.#drafts.length
+        this.#waiting = 0
+      } else this.#readLine(line, lines[++index])
+    }
+    this.#close()
+    this.#setPassage(undefined)
+    return { questions: this.#drafts.map(complete), unused: this.#unused }
+  }
+
+  #close(): void {
+    this.#current?.finish()
+    this.#current = undefined
+  }
+
+  #setPassage(passage: Passage | undefined): void {
+    if (this.#passage?.text === undefined) for (const line of this.#passage?.lines ?? []) this.#unused.push(line)
+    this.#passage = passage
+  }
+
+  #readLine(line: Line, next: Line | undefined): void {
+    const current = this.#current
+    const { kind } = line
+    if (kind === 'key') this.#waiting = 0
+    if (kind === 'section' || kind === 'chapter' || kind === 'type') this.#readHeading(line, next)
+    else if (kind === 'topic' && current !== undefined && line.rest.length <= 40) current.question.topic = line.rest
+    else if (kind === 'topic') this.#unused.push(line)
+    else if (this.#startsPassage(line)) {
+      this.#close()
+      const last = /[-~～—至、] ?(\d{1,5}) ?题/.exec(line.text)?.[1]
+      this.#setPassage({ lines: [line], last: last === undefined ? undefined : Number(last) })
+    } else if (
+      current?.part === 'stem' &&
+      current.style === 'plain' &&
+      /^[(（]1[)）]/.test(line.text) &&
+      !/[(（]2[)）]/.test(line.text) &&
+      line.leadsTo === 'options'
+    ) {
+      this.#drafts.pop()
+      this.#setPassage({ lines: [{ line: current.question.line, text: joinLines(current.body) }], hasSubQuestions: true })
+      this.#start(line)
+    } else if (this.#startsQuestion(line, next)) this.#start(line)
+    else if (this.#passage !== undefined && this.#passage.text === undefined) this.#passage.lines.push(line)
+    else if (current?.add(line) !== true) this.#unused.push(line)
+  }
+
+  #readHeading(line: Line, next: Line | undefined): void {
+    const current = this.#current
+    const type = line.kind === 'type' ? line.rest : parseTypeHeading(line.text)
+    const isInside = ['options', 'option', 'key', 'explanation'].includes(next?.kind ?? '')
+    if (
+      current !== undefined &&
+      type !== undefined &&
+      (line.kind === 'type' ? isInside || (this.#section.type === '' && !line.isAfterBlank) : current.body.length === 0)
+    )
+      current.question.type = type
+    else if (isInside) {
+      // A page header has a space after 第二章; a sentence has none.
+      const isTitle = /题|\s/.test(line.text)
+      this.#readLine({ ...line, kind: 'plain', isTitle }, next)
+    } else {
+      this.#close()
+      this.#setPassage(undefined)
+      if (type !== undefined) this.#section = { type, isInChapter: this.#topic !== '' }
+      else if (line.text !== this.#topic) {
+        if (this.#section.isInChapter) this.#section.type = ''
+        if (this.#drafts.at(-1)?.question.topic !== this.#topic && this.#topic !== '') this.#unused.push(line)
+        else this.#topic = line.text.slice(0, 40)
+      }
+    }
+  }
+
+  #startsPassage(line: Line): boolean {
+    if (line.kind !== 'plain' || line.leadsTo !== 'number' || !passagePattern.test(line.text)) return false
+    if (this.#current === undefined) return this.#passage === undefined || this.#passage.text !== undefined
+    return this.#current.part !== 'stem' || endsWithTruth(this.#current.previous.text)
+  }
+
+  /** Returns a line's number, unless its digits start the sentence. */
+  #numberOf({ number, text }: Line): ItemNumber | undefined {
+    if (number?.style !== 'weak') return number
+    const previous = this.#drafts.at(-1)?.question.number
+    const expected = [
+      ...(previous === undefined ? [] : [previous + 1]),
+      ...(this.#current === undefined || this.#hasBareNumbers ? [1] : []),
+    ]
+    if (!this.#hasBareNumbers)
+      return expected.includes(number.value) && (previous !== undefined || /^1[.． ]/.test(text)) ? number : undefined
+    // `71921年……` is question 7.
+    const value = number.value > 99 ? expected.find((each) => each !== number.value && text.startsWith(String(each))) : undefined
+    return value === undefined || expected.includes(number.value)
+      ? number
+      : { value, style: 'weak', rest: text.slice(String(value).length) }
+  }
+
+  #startsQuestion(line: Line, next: Line | undefined): boolean {
+    const current = this.#current
+    if (line.kind === 'stem') return current?.part !== 'stem' || current.previous.kind === 'stem'
+    if (line.kind !== 'number' && line.kind !== 'plain') return false
+    const hasOwnParts =
+      line.leadsTo === 'options' ||
+      (line.leadsTo === 'key' && current?.hasKey !== false) ||
+      (line.text.length > 6 && endsWithTruth(line.text)) ||
+      (current?.isInProse !== true && splitOptions(line.text).options.length > 1)
+    const number = this.#numberOf(line)
+    if (number !== undefined) return current === undefined || startsAtNumber(current, line, number, hasOwnParts)
+    if (current?.isWaiting || (line.isTitle && (line.remaining !== 'none' || current?.hasKey === false))) return false
+    if (current?.part === 'stem') {
+      const { text } = current.previous
+      const isAnswered = endsWithTruth(text) || (parseTruth(text) !== undefined && parseTruth(line.text) === undefined)
+      return isAnswered && (hasOwnParts || current.style === undefined)
+    }
+    if (line.text.length > 6 && (endsWithTruth(line.text) || (next?.kind === 'plain' && parseTruth(next.text) !== undefined))) return true
+    if (!hasOwnParts)
+      return (
+        current?.style === undefined &&
+        !current?.isInProse &&
+        countBlanks(line.text) > 0 &&
+        line.leadsTo !== 'number' &&
+        line.leadsTo !== 'section' &&
+        line.leadsTo !== 'option'
+      )
+    if (next?.kind === 'plain' && this.#numberOf(next) !== undefined) return false
+    if (line.remaining === 'none' || countBlanks(line.text) > 0 || /[？?]$/.test(line.text)) return true
+    return line.remaining === 'lines' && (line.isAfterBlank || current === undefined || (current.part === 'key' && !current.isInProse))
+  }
+
+  #start(line: Line): void {
+    const number = this.#numberOf(line)
+    const question = newQuestion(line.line, { type: this.#section.type, topic: this.#topic, number: number?.value })
+    if (number === undefined && line.kind === 'plain') {
+      // Without a number, a title and the first line of a stem look alike.
+      const before = this.#current?.previous
+      if (line.remaining !== 'none' && line.text.length < 20 && !endsSentence(line.text)) question.problems.push(doubts.lineJoined(line))
+      else if (before?.kind === 'plain' && !line.isAfterBlank && !endsSentence(before.text))
+        question.problems.push(doubts.lineLeftOut(before))
+    }
+    this.#close()
+    this.#current = new Draft(question, line, number?.rest ?? line.rest)
+    this.#drafts.push(this.#current)
+    this.#waiting++
+    if (this.#passage?.hasSubQuestions && number?.style !== 'bracket') this.#setPassage(undefined)
+    const passage = this.#passage
+    if (passage === undefined) return
+    this.#current.passage = passage.text ??= joinLines(passage.lines.map(({ text }) => text)).slice(0, maxPassageLength)
+    if (passage.last === undefined && !passage.hasSubQuestions) question.problems.push(doubts.passageAdded)
+    if ((number?.value ?? 0) >= (passage.last ?? Infinity)) this.#setPassage(undefined)
+  }
 }
+
+/** Longer than a stem may be, so a passage that is cut here fails its rows. */
+const maxPassageLength = 2500
+
+/** Tells a new question from a numbered point or a wrapped line. @param hasOwnParts options or a key follow that `current` cannot own */
+function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnParts: boolean): boolean {
+  const isSameStyle = (number.style === 'bracket') === (current.style === 'bracket')
+  const isNext = isSameStyle && number.value - 1 === current.question.number
+  const isPoint = number.value === current.point + 1
+  if (current.part === 'stem') {
+    if (number.style === 'weak') return isNext && endsSentence(current.previous.text)
+    if (!isSameStyle || !isPoint) return isSameStyle
+    return endsWithTruth(current.previous.text) || (number.value === 1 && hasOwnParts && !/2[.．、]/.test(line.text))
+  }
+  if (hasOwnParts) return true
+  if (current.part === 'options')
+    return (
+      number.style === 'plain' ||
+      ((isNext || (isSameStyle && number.style === 'bracket')) && line.leadsTo !== 'option' && line.leadsTo !== 'key')
+    )
+  if (!current.isInProse && !current.isWaiting) return isSameStyle || !isPoint
+  return (
+    isSameStyle &&
+    ((isNext && !isPoint && number.style !== 'weak') ||
+      countBlanks(line.text) > 0 ||
+      ((isNext || !isPoint) && /[？?]$/.test(line.text)) ||
+      splitOptions(line.text).options.length > 2)
+  )
+}
+
+function complete({ question: read, emphasized, passage }: Draft): TextQuestion {
+  const question = { ...read, ...takeInlineKey(read, emphasized) }
+  if (passage !== '') question.stem = `${passage}\n${question.stem}`
+  else if (/^.{0,6}(?:上述|以上|上面的?)(?:材料|案例|资料)|^.?[接承]上题/.test(question.stem)) question.problems.push(doubts.passageMissing)
+  if (question.key === '' && question.type === '' && question.options.length === 0) question.problems.push(doubts.noKey)
+  return question
+}
+
+/** Returns the questions of a text, and every line that is no part of one. A doubtful question has `problems`. */
+export const readNumbered = (source: readonly TextLine[]): { questions: TextQuestion[]; unused: TextLine[] } => new Reader(source).read()

@@ -1,3 +1,5 @@
+import type { RowProblem } from '#contract/administration/imports'
+
 /** A question as it was written in a text file, before its cells are validated. */
 export interface TextQuestion {
   /** The line on which it starts, from 1. */
@@ -9,6 +11,10 @@ export interface TextQuestion {
   key: string
   explanation: string
   topic: string
+  /** The number that the text gives it. */
+  number?: number | undefined
+  /** The reader's doubts. An error holds the question back until the user has checked it. */
+  problems: RowProblem[]
 }
 
 export const newQuestion = (line: number, values: Partial<TextQuestion>): TextQuestion => ({
@@ -19,5 +25,18 @@ export const newQuestion = (line: number, values: Partial<TextQuestion>): TextQu
   key: '',
   explanation: '',
   topic: '',
+  problems: [],
   ...values,
 })
+
+/** A line of a text file, a paragraph of a Word file, or a table row with tabs between its cells. */
+export interface TextLine {
+  /** From 1. */
+  line: number
+  text: string
+  /** The passages that are bold, underlined or coloured. */
+  emphasized?: string[]
+}
+
+/** Stands in the text for a picture or a formula, which a question cannot hold. */
+export const pictureMark = '[图片]'

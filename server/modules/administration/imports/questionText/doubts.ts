@@ -1,0 +1,73 @@
+/** What the preview says about a doubtful question. An error holds the row back; a warning does not. */
+import type { RowProblem } from '#contract/administration/imports'
+import { rowError, rowWarning } from '../spreadsheet/cells.ts'
+import type { TextLine } from './question.ts'
+
+/** Shortens a text for a message. */
+export const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40).toWellFormed()}…` : text)
+
+/** Two places give different keys. */
+export const twoKeys = (one: string, other: string): RowProblem =>
+  rowError(
+    'key',
+    `本题有两个不同的答案：“${excerpt(one)}”和“${excerpt(other)}”，请核对题干和答案。`,
+    `The question has two answers, “${excerpt(one)}” and “${excerpt(other)}”. Check its text and answer.`,
+  )
+
+/** A line was added to a question to which it may not belong. */
+export const lineJoined = ({ line, text }: TextLine): RowProblem =>
+  rowWarning(
+    null,
+    `第${line}行“${excerpt(text)}”已计入本题，如不属于本题请删除。`,
+    `Line ${line}, “${excerpt(text)}”, was read as part of this question. Remove it if it is not.`,
+  )
+
+/** A line was left out of a question to which it may belong. */
+export const lineLeftOut = ({ line, text }: TextLine): RowProblem =>
+  rowWarning(
+    null,
+    `第${line}行“${excerpt(text)}”未计入本题，如属于本题请补上。`,
+    `Line ${line}, “${excerpt(text)}”, was left out. Add it if it is part of this question.`,
+  )
+
+export const repeatedOption = rowError(
+  'optionA',
+  '同一个选项字母出现了两次，可能是字母有误或两道题连在一起，请核对选项。',
+  'An option letter occurs twice: it is mistyped, or two questions have run together. Check the options.',
+)
+export const tooManyOptions = rowError('optionA', '本题超过10个选项，请删减。', 'The question has more than 10 options. Remove some.')
+export const noKey = rowError(
+  'key',
+  '未找到本题的答案。如确为试题，请填写题型和答案。',
+  'No answer was found. If this is a question, enter its type and answer.',
+)
+export const unmatchedKey = rowError(
+  'key',
+  '答案列表中的题号或答案个数与试题对不上，请填写本题的答案。',
+  'The numbers in the list of answers do not match the questions. Enter the answer.',
+)
+export const keyByPosition = rowError(
+  'key',
+  '答案列表的题号与试题不一致，已按先后顺序对应，请核对答案。',
+  'The list of answers is numbered differently and was matched in order. Check the answer.',
+)
+export const keyFromEmphasis = rowWarning(
+  'key',
+  '答案取自加粗、下划线或彩色的文字，请核对。',
+  'The answer was taken from bold, underlined or coloured text. Check it.',
+)
+export const keyFromBrackets = rowWarning(
+  'key',
+  '答案取自题干中的括号或横线，请核对题干和答案。',
+  'The answer was taken from brackets or blanks in the question. Check both.',
+)
+export const passageAdded = rowWarning(
+  'stem',
+  '已将前面的材料加入题干，如与本题无关请删除。',
+  'The passage above was added to the question. Remove it if it does not apply.',
+)
+export const passageMissing = rowError(
+  'stem',
+  '本题引用了前面的材料，请将材料补入题干。',
+  'The question refers to a passage above it. Add the passage to its text.',
+)

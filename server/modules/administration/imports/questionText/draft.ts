@@ -1,0 +1,154 @@
+/** The lines of one question while it is read. Decides which part a line continues. */
+import * as doubts from './doubts.ts'
+import type { Line } from './lines.ts'
+import { splitOptions } from './options.ts'
+import type { TextQuestion } from './question.ts'
+import { countBlanks, endsSentence, isClosedKey, isSameKey, type ItemNumber, joinLines, parseTruth, takeTypeLabel } from './syntax.ts'
+
+/** A shorter line is unlikely to have been wrapped. */
+const wrappedLength = 20
+
+export class Draft {
+  readonly question: TextQuestion
+  readonly style: ItemNumber['style'] | undefined
+  /** The stem and the options. */
+  readonly body: string[] = []
+  readonly emphasized: string[] = []
+  readonly #key: string[] = []
+  readonly #explanation: string[] = []
+  /** The part that a further line continues. */
+  part: 'stem' | 'options' | 'key' | 'explanation' = 'stem'
+  /** The number of the last point of a list in this part. */
+  point = 0
+  /** A text that several questions share. */
+  passage = ''
+  previous: Line
+  #hasOptions = false
+  #blanks = 0
+  #hasOutline = false
+
+  /** @param text the first line without its number */
+  constructor(question: TextQuestion, first: Line, text: string) {
+    this.question = question
+    this.style = question.number === undefined ? undefined : first.number?.style
+    this.previous = first
+    this.#addBody(first, text)
+  }
+
+  get hasKey(): boolean {
+    return this.#key.length > 0
+  }
+
+  /** The last label or number has no text yet. */
+  get isWaiting(): boolean {
+    return (this.part === 'key' ? this.#key : this.part === 'explanation' ? this.#explanation : this.body).length === 0
+  }
+
+  /** In a model answer or an explanation, which may have paragraphs and numbered points. */
+  get isInProse(): boolean {
+    if (this.part !== 'key') return this.part === 'explanation'
+    return /^[简问论名辨]/.test(this.question.type) || (!this.#hasOptions && !this.#isFillIn && !isClosedKey(this.#key[0] ?? ''))
+  }
+
+  get #isFillIn(): boolean {
+    return !this.#hasOptions && (this.question.type.startsWith('填空') || this.#blanks > 0) && parseTruth(this.#key[0] ?? '') === undefined
+  }
+
+  /** Adds a line. @returns false if it is no part of this question */
+  add(line: Line): boolean {
+    const isUsed = line.kind === 'key' || line.kind === 'explanation' ? this.#addLabelled(line, line.kind) : this.#addText(line)
+    if (isUsed) this.previous = line
+    if (isUsed && line.kind === 'number') this.point = line.number?.value ?? 0
+    this.#hasOutline ||= isUsed && /^[(（]?一[、)）]/.test(line.rest)
+    return isUsed
+  }
+
+  #addBody(line: Line, text: string): true {
+    if (text !== '') this.body.push(text)
+    this.emphasized.push(...(line.emphasized ?? []))
+    this.#blanks += countBlanks(text)
+    if (line.kind.startsWith('option') || splitOptions(text).options.length > 0) [this.part, this.#hasOptions] = ['options', true]
+    return true
+  }
+
+  #addLabelled(line: Line, part: 'key' | 'explanation'): true {
+    const [key] = this.#key
+    if (part === 'key' && key !== undefined) {
+      if (!isSameKey(key, line.rest)) this.question.problems.push(doubts.twoKeys(key, line.rest))
+      if (line.line === this.previous.line && this.part === 'explanation') this.#explanation.push(line.text)
+      return true
+    }
+    this.part = part
+    this.point = /^[(（]?1[.．、)）]/.test(line.rest) ? 1 : 0
+    if (line.rest !== '') (part === 'key' ? this.#key : this.#explanation).push(line.rest)
+    return true
+  }
+
+  #addText(line: Line): boolean {
+    const isOption = line.kind.startsWith('option')
+    const isInBody = this.part === 'stem' || this.part === 'options'
+    // The key may stand before the options.
+    if (isOption && (isInBody || (this.part === 'key' && isClosedKey(this.#key[0] ?? '')))) return this.#addBody(line, line.rest)
+    const isWrapped = !line.isAfterBlank && this.previous.text.length >= wrappedLength && !this.previous.text.endsWith('。')
+    const isInside = ['options', 'option', 'key', 'explanation'].includes(line.leadsTo ?? '')
+    if (line.isTitle && line.kind === 'plain' && !this.isWaiting && !this.#hasOutline) {
+      const startsOutline = /^[(（]?一[、)）]/.test(line.text) && line.remaining !== 'none' && (this.isInProse || this.part === 'stem')
+      if (!startsOutline) return isInside || (isWrapped && this.isInProse) ? this.#leaveOut(line) : false
+    }
+    if (!isInBody) return this.#addToAnswer(line, isWrapped)
+    if (this.part === 'stem') {
+      const isStray =
+        !isInside && line.kind === 'plain' && endsSentence(this.previous.text) && !endsSentence(line.text) && !isClosedKey(line.text)
+      return isStray && !this.isWaiting ? this.#leaveOut(line) : this.#addBody(line, line.text)
+    }
+    if (/^.[.．、]?$/.test(this.previous.text)) return this.#addBody(line, line.text)
+    if (!isInside && !isWrapped) return this.#leaveOut(line)
+    if (!isWrapped || !isInside) this.question.problems.push(doubts.lineJoined(line))
+    return this.#addBody(line, line.text)
+  }
+
+  #addToAnswer(line: Line, isWrapped: boolean): boolean {
+    const lines = this.part === 'key' ? this.#key : this.#explanation
+    if (this.isInProse && !this.isWaiting) {
+      const isStray = line.kind === 'plain' && line.remaining === 'none' && !isWrapped && !endsSentence(line.text)
+      if (isStray && line.isAfterBlank && lines.length === 1) return this.#leaveOut(line)
+      if (isStray) this.question.problems.push(doubts.lineJoined(line))
+    } else if (!this.isWaiting) {
+      if (!this.#isFillIn && !isClosedKey(line.text) && line.kind !== 'option') return false
+      const isNextBlank = /[；;、，,|]$/.test(this.previous.text) || /^(?:第.空|[(（]\d[)）]|[②-⑩])/.test(line.text)
+      // The line may be the rest of a wrapped key, without which every learner would be marked wrong.
+      if (!isNextBlank) return this.#leaveOut(line, line.isAfterBlank ? 'warning' : 'error')
+    }
+    lines.push(line.text)
+    return true
+  }
+
+  #leaveOut(line: Line, severity: 'warning' | 'error' = 'warning'): false {
+    this.question.problems.push({ ...doubts.lineLeftOut(line), severity })
+    return false
+  }
+
+  /** Writes the lines into `question`. */
+  finish(): void {
+    const { question } = this
+    question.key = joinLines(this.#key)
+    question.explanation = joinLines(this.#explanation)
+    const lastTwo = this.body
+      .slice(1)
+      .slice(-2)
+      .map((text) => parseTruth(text.replace(/^(?:true|false)\. /i, '')))
+    const listsTruth = lastTwo.join('') === 'AB'
+    const text = this.body.slice(0, listsTruth ? -2 : undefined).join('\n')
+    const split = splitOptions(text)
+    // A statement or an essay may speak of A and B.
+    const isSentence =
+      (/^[判填简问论]/.test(question.type) || /^[对错√×正]/.test(question.key)) &&
+      !/\n[(（]?A/.test(text) &&
+      !split.options.every(parseTruth)
+    const { type, rest } = takeTypeLabel(joinLines((isSentence ? text : split.before).split('\n')))
+    question.type = type ?? (listsTruth ? '判断题' : question.type)
+    question.stem = rest.replace(/^(?:题目|题干|问)[:：]\s*/, '')
+    question.options = isSentence ? [] : split.options
+    if (split.hasRepeat && !isSentence) question.problems.push(doubts.repeatedOption)
+  }
+}

@@ -1,0 +1,172 @@
+/** Classifies the lines of a text, and sets aside rules, page numbers and page headers. */
+import { compact } from '../spreadsheet/cells.ts'
+import { splitOptions } from './options.ts'
+import type { TextLine } from './question.ts'
+import {
+  countBlanks,
+  endsSentence,
+  isClosedKey,
+  type ItemNumber,
+  type Label,
+  parseLabel,
+  parseNumber,
+  parseTypeHeading,
+  splitAtLabels,
+  takeTypeLabel,
+} from './syntax.ts'
+
+/** `options` is the line with option A, and `section` a heading that names a type. */
+type LineKind = Label | 'option' | 'number' | 'section' | 'chapter' | 'plain'
+
+export interface Line extends TextLine {
+  kind: LineKind
+  /** The text without its label. */
+  rest: string
+  number: ItemNumber | undefined
+  isAfterBlank: boolean
+  /** Looks like a title, though it may be a part of a sentence. */
+  isTitle: boolean
+  /** The kind of the next line that is not plain text. */
+  leadsTo: LineKind | undefined
+  /** The plain text between this line and that one: none, more of this paragraph, or a further paragraph. */
+  remaining: 'none' | 'lines' | 'paragraph'
+}
+
+const rulePattern = /^[-=*~_—–－─━═＝·•#+|: ]{3,}$|^[—–─━]{2}$|^```\w*$/
+const pagePattern =
+  /^(?:[^。]{0,40}第\d+页[,/(]?共\d+页\)?|(?:共\d+页,?)?[-—]*第\d+(?:\/\d+)?页[-—]*|[-—·]+\d+[-—·]+|page\d+(?:(?:of|\/)\d+)?)$/i
+const chapterPattern =
+  /^(?:第 ?[\d一二三四五六七八九十百]{1,4} ?(?:[章节讲篇编课套]|部分|单元)|(?:专题|模块|单元|Chapter|Unit|Part) ?[\d一二三四五六七八九十]{1,3})[^。？?；，]{0,34}$/i
+const titlePattern =
+  /^[(（]?[一二三四五六七八九十]{1,3}[、.．)）]|^【.*】$|^[-=*—]{2}.*[-=*—]{2}$|^附件|题库|试卷|(?:试|习|竞赛)题|(?:测试|测验)$|内部资料|版权所有/
+const optionStart = /^[(（【[]?([A-KＡ-Ｋ]|[a-j](?!\.[a-z]\.)) ?[.．、)）】\]:：]/
+
+function removeMarkdown(source: TextLine): TextLine {
+  const emphasized = [...(source.emphasized ?? [])]
+  const text = source.text
+    .replaceAll(/(?<![\w*)])\*\*([^\s*][^*]*)\*\*/g, (_all, bold: string) => {
+      emphasized.push(bold)
+      return bold
+    })
+    .replace(/^#{1,6} +/, '')
+    .replace(/^(\d+)\\\./, '$1.')
+    .replace(/^\|(.*)\|$/, (_all, row: string) =>
+      row
+        .split('|')
+        .map((cell) => cell.trim())
+        .join('\t'),
+    )
+    .trim()
+  const item = text.replace(/^[-*+>•○●] +(?:\[[ x]\] )?/, '')
+  if (!optionStart.test(item) && parseLabel(item) === undefined) return { ...source, text, emphasized }
+  return { ...source, text: /^. \[x\]/.test(text) ? `${item}√` : item, emphasized }
+}
+
+/** Moves a type or an answer's brackets behind the number, as in `（√）1.……`. */
+function putNumberFirst(text: string): string {
+  const prefix = /^[(（【[]([^()（）【】[\]]{0,12})[)）】\]]/.exec(text)
+  const number = prefix === null ? undefined : parseNumber(text.slice(prefix[0].length).trim())
+  if (prefix === null || number?.style !== 'plain') return text
+  if (takeTypeLabel(prefix[0]).type !== undefined) return `${number.value}. ${prefix[0]}${number.rest}`
+  return /^\s*[√×对错✓✔✗✘X]?\s*$/.test(prefix[1] ?? '') ? `${number.value}. ${number.rest}${prefix[0]}` : text
+}
+
+function kindOf(text: string, next: string, previous: Line | undefined): LineKind {
+  if (parseTypeHeading(text) !== undefined) return 'section'
+  if (chapterPattern.test(text) && countBlanks(text) === 0) return 'chapter'
+  if ((parseNumber(text)?.style ?? 'weak') !== 'weak') return 'number'
+  const letter = optionStart.exec(text)?.[1]
+  const isBeforeOptions = /^[(（]?A[.．、)）]/.test(next)
+  if (isBeforeOptions && previous?.kind !== 'options') return 'plain'
+  if (letter !== undefined) return /[AＡa]/.test(letter) ? 'options' : 'option'
+  if (text.startsWith('A') && splitOptions(`${text}\n${next}`).before === '') return 'options'
+  return /^[B-J](?![A-Za-z])./.test(text) && previous?.kind.startsWith('option') ? 'option' : 'plain'
+}
+
+/** Finds page numbers without words: 1, 2, 3 or 1/9, 2/9, on lines of their own and far apart. */
+function findPageNumbers(lines: readonly Line[]): Line[] {
+  const seen = new Map<number, Line>()
+  return lines.flatMap((line, index) => {
+    if (!/^\d{1,4}(?: ?\/ ?\d{1,4})?$/.test(line.text) || lines[index - 1]?.rest === '' || /^.[.．、]$/.test(lines[index - 1]?.text ?? ''))
+      return []
+    const page = Number.parseInt(line.text)
+    const previous = seen.get(page - 1)
+    seen.set(page, line)
+    return previous !== undefined && line.line - previous.line > 10 ? [previous, line] : []
+  })
+}
+
+/** Finds a text that recurs, and that stands between two questions at least once or beside a page number twice. */
+function findPageHeaders(lines: readonly Line[], pageLines: ReadonlySet<number>): Line[] {
+  const groups = new Map<string, { members: Line[]; evidence: number }>()
+  for (const [index, line] of lines.entries()) {
+    if (
+      line.kind !== 'plain' ||
+      line.text.length < 4 ||
+      /[。？?：:]$/.test(line.text) ||
+      countBlanks(line.text) > 0 ||
+      isClosedKey(line.text)
+    )
+      continue
+    if (line.text.includes('答案') || line.text.includes('\t') || !/\p{sc=Han}{3}|www|http/u.test(line.text)) continue
+    const [previous, next] = [lines[index - 1], lines[index + 1]]
+    const group = groups.get(compact(line.text)) ?? { members: [], evidence: 0 }
+    const isAfterQuestion = previous === undefined || (previous.kind === 'key' && isClosedKey(previous.rest))
+    if (isAfterQuestion && ['number', 'section', 'chapter', undefined].includes(next?.kind)) group.evidence += 2
+    if (pageLines.has(line.line - 1) || pageLines.has(line.line + 1)) group.evidence++
+    group.members.push(line)
+    groups.set(compact(line.text), group)
+  }
+  return [...groups.values()].flatMap(({ members, evidence }) => (members.length > 1 && evidence > 1 ? members : []))
+}
+
+function lookAhead(lines: readonly Line[]): void {
+  let next: Line | undefined
+  for (const line of lines.toReversed()) {
+    if (next?.kind === 'plain') {
+      line.leadsTo = next.leadsTo
+      line.remaining = next.isAfterBlank || next.remaining === 'paragraph' ? 'paragraph' : 'lines'
+    } else line.leadsTo = next?.kind === 'topic' || next?.kind === 'type' || next?.kind === 'chapter' ? next.leadsTo : next?.kind
+    next = line
+  }
+}
+
+/** Returns the lines with content, cut at their labels, and those that only lay out the page. */
+export function classifyLines(source: readonly TextLine[]): { lines: Line[]; unused: TextLine[] } {
+  const unused: TextLine[] = []
+  const pageLines = new Set<number>()
+  const parts: Pick<Line, keyof TextLine | 'isAfterBlank' | 'isTitle'>[] = []
+  let isAfterBlank = false
+  for (const original of source) {
+    const line = removeMarkdown(original)
+    const last = parts.at(-1)?.text ?? ''
+    const isWrappedBlank = /^_{3,12}$/.test(line.text) && parseNumber(last) !== undefined && !endsSentence(last)
+    const isRule = rulePattern.test(original.text) && !isWrappedBlank
+    const isPage = line.text.length < 80 && pagePattern.test(compact(line.text)) && !optionStart.test(line.text)
+    if (isPage) pageLines.add(line.line)
+    if (isRule || isPage) unused.push(original)
+    else if (line.text !== '')
+      for (const text of splitAtLabels(putNumberFirst(line.text))) {
+        const isTitle =
+          text.length <= 60 &&
+          !/[。？?；，]/.test(text) &&
+          countBlanks(text) === 0 &&
+          (/^#+ /.test(original.text) || titlePattern.test(text))
+        parts.push({ ...line, text, isAfterBlank, isTitle })
+      }
+    if (!isPage) isAfterBlank = isRule || line.text === ''
+  }
+  const all: Line[] = []
+  for (const [index, part] of parts.entries()) {
+    const { label, rest = part.text } = parseLabel(part.text) ?? {}
+    const kind = label ?? kindOf(part.text, parts[index + 1]?.text ?? '', all.at(-1))
+    if (kind === 'other') unused.push(part)
+    else all.push({ ...part, kind, rest, number: parseNumber(part.text), leadsTo: undefined, remaining: 'none' })
+  }
+  const pageNumbers = findPageNumbers(all)
+  for (const { line } of pageNumbers) pageLines.add(line)
+  const layout = new Set([...pageNumbers, ...findPageHeaders(all, pageLines)])
+  const lines = all.filter((line) => !layout.has(line))
+  lookAhead(lines)
+  return { lines, unused: [...unused, ...layout] }
+}
