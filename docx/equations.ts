@@ -50,7 +50,7 @@ function linear(element: XmlElement | undefined): string {
 }
 
 function sequence(element: XmlElement): string {
-  if (/^(m|eqArr|acc|bar|borderBox|groupChr|limLow|limUpp|phant|sPre|sym|drawing|object)$/.test(element.name)) return unreadable
+  if (/^(m|eqArr|acc|bar|borderBox|groupChr|limLow|limUpp|phant|sPre|sym|fldChar|drawing|object)$/.test(element.name)) return unreadable
   if (childrenOf(element, 'rPr').some((each) => isOn(findChild(each, 'vanish')) || isOn(findChild(each, 'strike')))) return unreadable
   const parts = element.children.map((child) => ({ name: child.name, text: linear(child) })).filter(({ text }) => text !== '')
   // Without brackets, 1½ would read as 11/2.

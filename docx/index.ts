@@ -2,6 +2,6 @@
 export { maxDocxMegabytes } from './archive.ts'
 export type * from './model.ts'
 export { readDocxBlocks } from './read.ts'
-export { decodeSymbols } from './symbols.ts'
-export { readEquationField } from './equations.ts'
+export { computeField, readText } from './fields.ts'
+export { formatNumber } from './numberFormats.ts'
 export { blockText, inlineText, numberPrefix } from './text.ts'

@@ -9,6 +9,8 @@ import type { RunStyle } from './styles.ts'
 import { contentOf, findChild, isTrue, rawText, type XmlElement } from './xml.ts'
 
 const maxFieldDepth = 50
+/** In half points. */
+const minExponentRise = 5
 const characters = new Map(Object.entries({ tab: '\t', ptab: '\t', br: '\n', cr: '\n', noBreakHyphen: '-' }))
 const formatKeys = ['bold', 'italic', 'underline', 'strike', 'script', 'color', 'highlight', 'href'] as const
 const canJoin = (a: DocxText, b: DocxText) => !a.ruby && !b.ruby && formatKeys.every((key) => a[key] === b[key])
@@ -19,6 +21,7 @@ export class RunReader {
   readonly #context: Context
   readonly #styles: readonly XmlElement[]
   #lastUnused: DocxUnused | undefined
+  #baseline = Infinity
 
   constructor(context: Context, paragraphStyles: readonly XmlElement[]) {
     this.#context = context
@@ -33,6 +36,7 @@ export class RunReader {
     if (name === 'oMath') return this.#addEquation(element)
     if (name === 'r') {
       const style = this.#context.styles.ofRun(element, this.#styles)
+      this.#detectExponent(findChild(element, 't')?.text, style)
       for (const child of element.children) this.#readRunChild(child, { ...style, format: { ...style.format, ...outer } })
       return
     }
@@ -44,6 +48,13 @@ export class RunReader {
       this.read(child, href === undefined ? outer : { ...outer, href: href + anchor })
     }
     if (field && rawText(element) === '' && !findChild(element, 'r', 'drawing')) this.#add(computeField(field))
+  }
+
+  /** Files that were converted from PDF raise an exponent by its position instead of marking it. */
+  #detectExponent(text: string | undefined, { position, format }: RunStyle): void {
+    if (text === undefined) return
+    if (position > 0 && position - this.#baseline >= minExponentRise && /^[\d+−-]{1,3} ?$/.test(text)) format.script ??= 'superscript'
+    else this.#baseline = position
   }
 
   #addEquation(element: XmlElement): void {
@@ -121,7 +132,7 @@ export class RunReader {
 
   #add(inlines: DocxInline[], { format = {}, isHidden = false }: Partial<RunStyle> = {}): void {
     const { fields, hasBackground } = this.#context
-    const unfinished = fields.findLast((field) => !field.isSeparated)
+    const unfinished = fields.filter((field) => !field.isSeparated).at(-1)
     const isWhiteOnWhite = format.color === 'FFFFFF' && !format.highlight && !hasBackground
     for (const inline of inlines) {
       const text = inline.type === 'text' ? inline.text : undefined

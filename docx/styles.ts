@@ -9,6 +9,8 @@ export interface RunStyle {
   isHidden: boolean
   isUpperCase: boolean
   font: string
+  /** Above the baseline, in half points. */
+  position: number
 }
 
 /** Returns the element at `path` in the first of `sources` that has it. */
@@ -70,6 +72,12 @@ export class Styles {
       ...(/^(?!000000)[\dA-F]{6}$/.test(color) && { color }),
       ...((!/^(none|white)$/.test(valueOf(find('highlight')) ?? 'none') || isShaded(find('shd'))) && { highlight: true }),
     }
-    return { format, isHidden: toggle('vanish'), isUpperCase: toggle('caps'), font: find('rFonts')?.attributes['ascii'] ?? '' }
+    return {
+      format,
+      position: Number(valueOf(find('position')) ?? 0),
+      isHidden: toggle('vanish'),
+      isUpperCase: toggle('caps'),
+      font: find('rFonts')?.attributes['ascii'] ?? '',
+    }
   }
 }

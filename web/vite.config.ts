@@ -119,7 +119,7 @@ const workers = [
 ] as const
 
 /** Large libraries for streaming, editing and uploading, none of which works without a network. */
-const onlineOnlyLibraries = /[\\/]node_modules[\\/](hls\.js|@tiptap|prosemirror-[\w-]+|mammoth|tus-js-client)[\\/]/
+const onlineOnlyLibraries = /[\\/]node_modules[\\/](hls\.js|@tiptap|prosemirror-[\w-]+|tus-js-client)[\\/]/
 
 /** Injects each service worker's precache list: its page and every script and style that the page can use offline. */
 const precacheList: Plugin = {

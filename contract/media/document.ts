@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { Id, line, text } from '../schemas.ts'
+import { scriptText } from './scriptText.ts'
 
 /**
  * `depth` counts nested nodes: a list in a list in a table cell has 9 with its text. `depth` and `nodes` keep a document within the
@@ -14,8 +15,18 @@ export const maxCaptionLength = 200
 export const maxSpan = 100
 export const linkPattern = /^https?:\/\/[^\s/]\S{0,1990}$/
 
-export type RichMark = { type: 'bold' | 'italic' | 'underline' } | { type: 'link'; attrs: { href: string } }
-export type RichInline = { type: 'text'; text: string; marks?: RichMark[] } | { type: 'hardBreak' }
+const plainMarks = ['bold', 'italic', 'underline', 'strike', 'superscript', 'subscript'] as const
+
+export type RichMark =
+  | { type: (typeof plainMarks)[number] }
+  | { type: 'link'; attrs: { href: string } }
+  /** The pronunciation above the text, such as pinyin. */
+  | { type: 'ruby'; attrs: { text: string } }
+export type RichInline =
+  | { type: 'text'; text: string; marks?: RichMark[] }
+  | { type: 'hardBreak' }
+  /** Stands in a draft for a part of a Word file that could not be imported. See `findOpenNotice`. */
+  | { type: 'notice'; attrs: { text: string } }
 /** Text without an alignment starts at the left. */
 export type Alignment = 'center' | 'right' | 'justify'
 export type RichListItem = { type: 'listItem'; content: RichBlock[] }
@@ -40,7 +51,8 @@ export type RichDocument = { type: 'doc'; content: RichBlock[] }
 export type RichNode = RichDocument | RichBlock | RichListItem | RichRow | RichCell | RichInline
 
 const Mark = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.enum(['bold', 'italic', 'underline']) }),
+  z.strictObject({ type: z.enum(plainMarks) }),
+  z.strictObject({ type: z.literal('ruby'), attrs: z.strictObject({ text: text(maxCaptionLength) }) }),
   z.strictObject({
     type: z.literal('link'),
     attrs: z.strictObject({
@@ -50,8 +62,9 @@ const Mark = z.discriminatedUnion('type', [
 ])
 
 export const RichInline: z.ZodType<RichInline, RichInline> = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('text'), text: z.string().min(1), marks: z.array(Mark).max(4).optional() }),
+  z.strictObject({ type: z.literal('text'), text: z.string().min(1), marks: z.array(Mark).max(8).optional() }),
   z.strictObject({ type: z.literal('hardBreak') }),
+  z.strictObject({ type: z.literal('notice'), attrs: z.strictObject({ text: line(120) }) }),
 ])
 
 const inlines = z.array(RichInline).optional()
@@ -113,7 +126,7 @@ const depthOf = (node: RichNode): number => childrenOf(node).reduce((deepest, ch
 /** Describes the first of `documentLimits` that the document exceeds, with the remedy. */
 export function findExceededLimit(document: RichDocument): { zh: string; en: string } | undefined {
   const { characters, nodes, depth, files, assets } = documentLimits
-  if (documentText(document).length > characters)
+  if (documentText(document, { isRaw: true }).length > characters)
     return { zh: `正文超过 ${characters} 字，请分篇发布`, en: `The text exceeds ${characters} characters; split the article` }
   if (descendantsOf(document).length > nodes)
     return { zh: '段落或单元格过多，请将大表格作为附件上传', en: 'Too many paragraphs or cells; attach large tables as files' }
@@ -126,12 +139,38 @@ export function findExceededLimit(document: RichDocument): { zh: string; en: str
   return undefined
 }
 
-/** Returns the plain text, with captions: one line for each paragraph or table row, and a tab between cells. */
-export function documentText(node: RichNode): string {
-  if (node.type === 'text') return node.text
+/** Describes the first import notice, with the remedy. A document that has one must not be published. */
+export function findOpenNotice(document: RichDocument): { zh: string; en: string } | undefined {
+  const nodes = descendantsOf(document)
+  const notices = nodes.filter((node) => node.type === 'notice')
+  if (notices[0] === undefined) return undefined
+  const texts = nodes.slice(0, nodes.indexOf(notices[0])).map((node) => (node.type === 'text' ? documentText(node) : ''))
+  const place = Array.from(texts.join('')).slice(-12).join('') + notices[0].attrs.text
+  return {
+    zh: `正文有 ${notices.length} 处“未导入”标记，第一处：“${place}”。请对照原文补充内容，再删除标记。`,
+    en: `The text still has import notices (${notices.length}), first at “${place}”. Add the missing content, then delete each notice.`,
+  }
+}
+
+function markedText({ text: plain, marks = [] }: Extract<RichInline, { type: 'text' }>): string {
+  const types = marks.map(({ type }) => type)
+  const script = types.find((type) => type === 'superscript' || type === 'subscript')
+  if (types.includes('strike')) return ''
+  return script ? scriptText(plain, script) : plain
+}
+
+/**
+ * Returns the plain text, with captions and list numbers: one line for each paragraph or table row, and a tab between cells.
+ * Struck-out text and pinyin are left out, and a power is written as 10⁴.
+ * @param isRaw returns the typed characters, whatever their marks and without list numbers
+ */
+export function documentText(node: RichNode, { isRaw = false }: { isRaw?: boolean } = {}): string {
+  if (node.type === 'text') return isRaw ? node.text : markedText(node)
   if (node.type === 'hardBreak') return '\n'
   if (node.type === 'image') return node.attrs.caption ?? ''
-  const parts = childrenOf(node).map(documentText)
+  const parts = childrenOf(node).map((child) => documentText(child, { isRaw }))
+  if (node.type === 'orderedList' && !isRaw)
+    return parts.flatMap((part, index) => (part === '' ? [] : [`${(node.attrs?.start ?? 1) + index}. ${part}`])).join('\n')
   if (node.type === 'paragraph' || node.type === 'heading') return parts.join('')
   if (node.type === 'tableRow') return parts.join('\t')
   return parts.filter((part) => part.trim() !== '').join('\n')

@@ -204,6 +204,22 @@ export const getDraftFile = operation({
   fails: ['NOT_FOUND'],
 })
 
+export const maxConvertedMegabytes = 20
+
+/** Needs LibreOffice on the server. Nothing is stored. */
+export const convertWordFile = operation({
+  id: 'news.convertWordFile',
+  method: 'POST',
+  path: `${newsPath}/word-conversions`,
+  summary: { zh: '将 .doc 或 .wps 文件转换为 .docx', en: 'Convert a .doc or .wps file to .docx' },
+  access: acting,
+  params: idParams('organisationId'),
+  bodyType: 'bytes',
+  bodyLimit: maxConvertedMegabytes * 1024 * 1024,
+  returns: z.unknown(),
+  fails: ['FILE_NOT_READABLE', 'FILE_TYPE_REFUSED', 'TOO_LARGE'],
+})
+
 /** The first revision in the list is the one under review or published. */
 export const listRevisions = operation({
   id: 'news.listRevisions',

@@ -10,3 +10,10 @@ export function scriptText(text: string, script: 'superscript' | 'subscript'): s
   if (!/[\p{L}\p{N}]/u.test(text)) return text
   return `${script === 'superscript' ? '^' : '_'}${converted.length === 1 ? text : `(${text})`}`
 }
+
+/** Writes the powers of numbers in words, because a voice may read 10⁴ as 104. */
+export const spellPowers = (text: string): string =>
+  text.replaceAll(
+    /(\d)(⁻?)([⁰¹²³⁴-⁹ⁿ]+)/g,
+    (_, base: string, minus: string, power: string) => `${base}的${minus && '负'}${power.normalize('NFKC')}次方`,
+  )

@@ -70,10 +70,10 @@ export async function publishArticle(site: TestSite): Promise<{ id: string; titl
       paragraph(title, '<w:jc w:val="center"/>'),
       paragraph('转移路线', '<w:pStyle w:val="Heading1"/>'),
       paragraph('听到锣声后，沿村道向高处转移。'),
-      picture('转移路线图'),
+      picture('转移路线图', 'b="50000"'),
       table([['安置点'], ['一组', '村委会'], ['二组', '小学操场']]),
     ],
-    await createPng(2400, 900),
+    await createPng(2400, 1800),
   )
   const writer = await site.openAs('白云芬', '/console/making', { size: 'console' })
   await writer.getByRole('button', { name: '新建资讯' }).click()

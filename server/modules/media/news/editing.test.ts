@@ -1,18 +1,22 @@
 /** Drafts, revisions and their reviews: readers get exactly what was reviewed. */
+import { spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase, openCase, takeStep } from '#contract/core/cases'
 import { getShown } from '#contract/core/publicCases'
-import { type RichDocument, textToDocument } from '#contract/media/document'
+import { type RichDocument, type RichInline, textToDocument } from '#contract/media/document'
 import { getArticle, getArticleFile, listFeed } from '#contract/media/news'
 import * as contract from '#contract/media/newsEditing'
 import { getPlayback } from '#contract/media/playback'
+import { putFile } from '#contract/portal/files'
 import { listMyTasks } from '#contract/portal/tasks'
+import { blockText, readDocxBlocks } from '#docx'
 import { seedAsset } from '#modules/media/library'
 import { sql, transact } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
 import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/drivers/news.ts'
+import { createRtf, createZipWithParts } from '../../../test/fixtures/officeFiles.ts'
 import { readLatestDocument } from '../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
@@ -83,7 +87,7 @@ test('a draft takes only the author’s files, which reviewers load before reade
   const articleId = await desk.submit({ document: illustrated(fileId) })
   const widthAt = async (url: string, headers = {}) => {
     const response = await testApp.app.http.inject({ url: `/api${url}`, headers })
-    return response.statusCode === 200 ? (await sharp(response.rawPayload).metadata()).width : response.statusCode
+    return response.statusCode === 200 ? (await sharp(response.body as Buffer).metadata()).width : response.statusCode
   }
   const draftFiles = `/organisations/${desk.organisationId}/news/drafts/${articleId}/files`
   expect(await widthAt(`${draftFiles}/${fileId}?size=medium`, desk.reviewers.final.headers)).toBe(1080)
@@ -216,4 +220,58 @@ test('the backfill makes earlier articles and disclosures searchable, and opens 
   const { version, content } = await desk.author.call(contract.getDraft, { params: desk.paramsOf(inReview) })
   await desk.publish({ ...content, title: '草果收购' }, inReview, version)
   expect(await read(inReview)).toMatchObject({ title: '草果收购', document: { content: [{ type: 'paragraph' }, { attrs: { fileId } }] } })
+})
+
+const withInlines = (...content: RichInline[]): RichDocument => ({ type: 'doc', content: [{ type: 'paragraph', content }] })
+
+test('the summary and the search keep powers and leave out struck text', async () => {
+  const document = withInlines(
+    { type: 'text', text: '300', marks: [{ type: 'strike' }] },
+    { type: 'text', text: '500元，3×10' },
+    { type: 'text', text: '4', marks: [{ type: 'superscript' }] },
+    { type: 'text', text: '吨CO' },
+    { type: 'text', text: '2', marks: [{ type: 'subscript' }] },
+    { type: 'text', text: '勐', marks: [{ type: 'ruby', attrs: { text: 'měng' } }] },
+    { type: 'text', text: '腊' },
+  )
+  const id = await desk.publish({ document })
+  expect(await read(id)).toMatchObject({ document, summary: '500元，3×10⁴吨CO₂勐腊' })
+  const search = async (q: string) => (await desk.author.call(listFeed, { query: { q } })).items
+  for (const word of ['10⁴', 'CO2', '勐腊']) expect(await search(word)).toMatchObject([{ id }])
+  for (const word of ['300500', '104']) expect(await search(word)).toEqual([])
+})
+
+test('a draft with an import notice is saved but cannot be submitted', async () => {
+  const id = randomUUID()
+  const document = withInlines({ type: 'text', text: '见下图' }, { type: 'notice', attrs: { text: '【未导入：图表】' } })
+  await desk.author.call(contract.putDraft, saving(id, 0, { document }))
+  const refusal = await desk.author.refusal(contract.submitDraft, { params: desk.paramsOf(id), body: { version: 1 } })
+  expect(JSON.stringify(refusal)).toContain('见下图【未导入：图表】')
+})
+
+test.each([
+  ['申请表.docx', 'word/document.xml'],
+  ['名单.xlsx', 'xl/workbook.xml'],
+])('a reader downloads the attachment %s unchanged', async (name, part) => {
+  const [fileId, body] = [randomUUID(), createZipWithParts('[Content_Types].xml', part)]
+  await desk.author.call(putFile, { params: { fileId }, query: { name, allow: 'office' }, body })
+  const articleId = await desk.publish({ document: { type: 'doc', content: [{ type: 'attachment', attrs: { fileId, name } }] } })
+  const response = await testApp.stranger.ask(getArticleFile, { params: { articleId, fileId }, query: { size: 'medium' } })
+  expect(response.body).toEqual(body)
+})
+
+test('a conversion is refused for another organisation, and for a file that is not from Word', async () => {
+  const request = { params: { organisationId: desk.organisationId }, body: Buffer.from('text') }
+  const outsider = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
+  expect([403, 404]).toContain((await outsider.refusal(contract.convertWordFile, request)).status)
+  expect((await desk.author.refusal(contract.convertWordFile, request)).code).toBe('FILE_TYPE_REFUSED')
+})
+
+test.skipIf(spawnSync('soffice', ['--version']).status !== 0)('an old Word file is converted for the editor', async () => {
+  const response = await desk.author.ask(contract.convertWordFile, {
+    params: { organisationId: desk.organisationId },
+    body: createRtf('防汛通知'),
+  })
+  const result = readDocxBlocks(response.body as Buffer)
+  expect('blocks' in result && result.blocks.map(blockText)).toEqual(['防汛通知'])
 })

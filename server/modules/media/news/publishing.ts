@@ -84,7 +84,7 @@ async function publish(ctx: Context, detail: CaseDetail, owner: Node, { text, su
     revision: listSubmissions(detail).length,
     organisationId: owner.id,
     summary: summary.trim() || truncate(text.replaceAll(/\s+/g, ' ').trim(), excerptLength),
-    searchText: [publication.title, summary, text].join('\n'),
+    searchText: [publication.title, summary, text, ...withPlainSubscripts(text)].join('\n'),
     publishedAt: timeOf(entriesInCurrentState(life)[0] ?? { on: openedOn }),
   }
   const placement = { itemId: id, organisationId: owner.id, county: owner.county, channelId: publication.channelId }
@@ -173,3 +173,11 @@ export const backfillJob = (services: Services): Job => ({
     )
   },
 })
+
+/** Repeats the lines that have subscripts, because readers type CO2 to find CO₂. */
+function withPlainSubscripts(text: string): string[] {
+  return text
+    .split('\n')
+    .filter((line) => /[₀-₉]/.test(line))
+    .map((line) => line.replaceAll(/[₀-₉]/g, (digit) => digit.normalize('NFKC')))
+}

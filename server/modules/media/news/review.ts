@@ -1,6 +1,6 @@
 /** Sends a draft to the three reviews of its `article` case, and recalls an article. */
 import { randomUUID } from 'node:crypto'
-import { documentAssetIds, documentText } from '#contract/media/document'
+import { documentAssetIds, documentText, findOpenNotice } from '#contract/media/document'
 import type * as contract from '#contract/media/newsEditing'
 import type { BodyOf } from '#contract/operation'
 import { applyStep, assertStepAllowed, createCaseWithHistory, performStep, readOfficeCase } from '#modules/core/cases'
@@ -19,6 +19,8 @@ const invalid = (field: keyof Content, zh: string, en: string) => validationErro
 function assertComplete(content: Content, now: Date): void {
   const { title, document, channelId, hasConsent, publishAt, expiresOn } = content
   if (title.trim() === '') throw invalid('title', '请填写标题。', 'Enter a title.')
+  const notice = findOpenNotice(document)
+  if (notice !== undefined) throw invalid('document', notice.zh, notice.en)
   const hasFiles = fileIdsOf({ ...content, coverFileId: null }).length + documentAssetIds(document).length > 0
   if (documentText(document).trim() === '' && !hasFiles) throw invalid('document', '请填写正文。', 'Enter the text.')
   if (channelId === 'PEOPLE' && !hasConsent) throw invalid('hasConsent', '未经本人同意，不得发布。', 'Consent is required to publish.')

@@ -1,6 +1,6 @@
 import * as reading from '#contract/media/news'
 import * as editing from '#contract/media/newsEditing'
-import { DomainError, done, handle, handleInSteps, type RouteHandler, type Services, sql } from '#platform'
+import { convertWordToDocx, DomainError, done, handle, handleInSteps, type RouteHandler, type Services, sql } from '#platform'
 import { listOwnChannels, listReaderChannels, putOwnChannels } from './channels.ts'
 import { type Content, fileIdsOf } from './content.ts'
 import { deleteDraft, getDraft, getRevision, isArticleWithin, listDrafts, listRevisions, putDraft } from './drafts.ts'
@@ -11,6 +11,8 @@ import { deletePlacement, listPlacements, putPlacement } from './placements.ts'
 import { recallArticle, submitDraft } from './review.ts'
 import { decideSubmission, listSubmissions, putSubmission } from './submissions.ts'
 import { writeRssFeed, writeSharePage } from './syndication.ts'
+
+const docxMediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 const editingRoutes = (services: Services): RouteHandler[] => [
   handle(editing.listDrafts, (ctx, { node, query }) => listDrafts(ctx, node, query)),
@@ -31,6 +33,10 @@ const editingRoutes = (services: Services): RouteHandler[] => [
   handleInSteps(editing.getDraftFile, async ({ node, params: { articleId, fileId }, query, answer }, within) => {
     const hasFile = sql`select from news.article a where ${isArticleWithin(node, articleId)} and ${fileId}::uuid = any(a.file_ids)`
     answer.kept(...(await openArticleFile(services, within, { fileId, ...query }, (ctx) => ctx.get(hasFile))))
+  }),
+  handleInSteps(editing.convertWordFile, async ({ body, answer }) => answer.bytes(await convertWordToDocx(body), docxMediaType), {
+    atOnce: 1,
+    mostWaiting: 4,
   }),
   handle(editing.listRevisions, async (ctx, { node, params }) => ({ items: await listRevisions(ctx, node, params.articleId) })),
   handle(editing.getRevision, (ctx, { node, params }) => getRevision(ctx, node, params.articleId, params.number)),

@@ -1,6 +1,6 @@
 /** Finds the differences between two documents: first by block, then by character within the blocks that differ. */
 import { diffArrays, diffChars } from 'diff'
-import type { RichBlock, RichDocument, RichNode } from '#contract/media/document'
+import { documentText, type RichBlock, type RichDocument, type RichMark, type RichNode } from '#contract/media/document'
 import { same } from '#contract/portal/merge'
 
 export interface TextPart {
@@ -43,11 +43,19 @@ export function compareDocuments(before: RichDocument, after: RichDocument): Pas
 
 const describeAll = (nodes: readonly RichNode[] = [], separator = '\n'): string => nodes.map(describe).join(separator)
 
+function describeMark(mark: RichMark, text: string): string {
+  if (mark.type === 'link') return ` <${mark.attrs.href}>`
+  if (mark.type === 'ruby') return `(${mark.attrs.text})`
+  return mark.type === 'strike' ? `~~${text}~~` : ''
+}
+
 /** Unlike `documentText`, it names files and link addresses, which a reviewer must check too. */
 function describe(node: RichNode): string {
   switch (node.type) {
     case 'text':
-      return node.text + (node.marks ?? []).map((mark) => (mark.type === 'link' ? ` <${mark.attrs.href}>` : '')).join('')
+      return documentText(node) + (node.marks ?? []).map((mark) => describeMark(mark, node.text)).join('')
+    case 'notice':
+      return node.attrs.text
     case 'hardBreak':
       return '\n'
     case 'horizontalRule':

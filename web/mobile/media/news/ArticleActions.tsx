@@ -2,6 +2,7 @@
 import { type ReactElement, type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
 import { documentText } from '#contract/media/document'
+import { spellPowers } from '#contract/media/scriptText'
 import { type getArticle, listFavourites, putFavourite } from '#contract/media/news'
 import type { ReturnsOf } from '#contract/operation'
 import { isKiosk, loadLocal, saveLocal } from '../../../shared/device.ts'
@@ -37,7 +38,7 @@ interface ArticleActionsProps {
 export function ArticleActions({ article, size, onSize }: ArticleActionsProps): ReactElement {
   const t = useT()
   const { id, title, summary, correctionNote, shareUrl } = article
-  const reading = useReadAloud([title, correctionNote, documentText(article.document)].join('\n'))
+  const reading = useReadAloud([title, correctionNote, spellPowers(documentText(article.document))].join('\n'))
   const [isChoosingSize, setChoosingSize] = useState(false)
   const [message, setMessage] = useState<ReactNode>()
 

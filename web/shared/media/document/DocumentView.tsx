@@ -58,12 +58,20 @@ function Block({ block, loadFile }: { block: RichBlock; loadFile: LoadFile }): R
 
 function renderInline(inline: RichInline, index: number): ReactNode {
   if (inline.type === 'hardBreak') return <br key={index} />
+  if (inline.type === 'notice') return <mark key={index}>{inline.attrs.text}</mark>
   return (inline.marks ?? []).reduce<ReactNode>((text, mark) => renderMark(mark, text, index), inline.text)
 }
 
-const markElements = { bold: 'strong', italic: 'em', underline: 'u' } as const
+const markElements = { bold: 'strong', italic: 'em', underline: 'u', strike: 's', superscript: 'sup', subscript: 'sub' } as const
 
 function renderMark(mark: RichMark, text: ReactNode, key: number): ReactNode {
+  if (mark.type === 'ruby')
+    return (
+      <ruby key={key}>
+        {text}
+        <rt>{mark.attrs.text}</rt>
+      </ruby>
+    )
   if (mark.type !== 'link') {
     const Element = markElements[mark.type]
     return <Element key={key}>{text}</Element>

@@ -84,7 +84,7 @@ function ArticleEditor({ params, opened, isRestored, session, loadFile }: OpenDr
     <div className="page article-editor" ref={page}>
       <div className="toolbar">
         <Link href={newsPath}>{t('newsroom.back')}</Link>
-        <span className="quiet">{t('newsroom.characters', { count: documentText(content.document).length })}</span>
+        <span className="quiet">{t('newsroom.characters', { count: documentText(content.document, { isRaw: true }).length })}</span>
         <span role="status">
           {(version > 0 || status.state !== 'saved') && (
             <StatusBadge tone={statusTones[status.state]}>{t(`newsroom.save.${status.state}`)}</StatusBadge>

@@ -4,6 +4,7 @@ import { EditorContent, useEditor } from '@tiptap/react'
 import { Alert, Button } from 'antd'
 import { useState } from 'react'
 import type { RichDocument } from '#contract/media/document'
+import { officeExtensions } from '#contract/portal/files'
 import { useT } from '../../../../shared/i18n.ts'
 import '../../../../shared/media/document/document.css'
 import type { LoadFile } from '../../../../shared/media/document/Picture.tsx'
@@ -16,7 +17,6 @@ import { toDocument } from './toDocument.ts'
 import { Toolbar } from './Toolbar.tsx'
 
 interface RichEditorProps extends Omit<InsertTarget, 'editor'> {
-  organisationId: string
   /** Read once. Change the `key` to load another document. */
   initial: RichDocument
   onChange: (document: RichDocument) => void
@@ -54,7 +54,7 @@ export function RichEditor({ organisationId, initial, onChange, loadFile, addFil
   /** Earlier messages stay, so that the next paste does not hide a missing picture. */
   async function insert(work: (target: InsertTarget) => Promise<string[]>): Promise<void> {
     setInserting(true)
-    const added = await work({ editor, addFile, offerTitle }).catch(() => [t('newsroom.insertFailed')])
+    const added = await work({ editor, organisationId, addFile, offerTitle }).catch(() => [t('newsroom.insertFailed')])
     setProblems((earlier) => [...new Set([...earlier, ...added])])
     setInserting(false)
   }
@@ -89,7 +89,7 @@ export function RichEditor({ organisationId, initial, onChange, loadFile, addFil
         <FileButton
           type="text"
           icon={<PaperClipOutlined aria-hidden />}
-          accept=".pdf"
+          accept={`.pdf,${officeExtensions}`}
           onFiles={([file]) => void insert((target) => insertAttachment(target, file))}
         >
           {t('newsroom.add.attachment')}

@@ -10,6 +10,7 @@ import type { ComponentType, ReactNode } from 'react'
 import { linkPattern, maxCaptionLength, type RichBlock } from '#contract/media/document'
 import { useT } from '../../../../shared/i18n.ts'
 import { type LoadFile, Picture } from '../../../../shared/media/document/Picture.tsx'
+import { inlineExtensions } from './inlineExtensions.ts'
 
 const idPattern = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
 
@@ -112,12 +113,12 @@ export const createExtensions = (loadFile: LoadFile): Extensions => [
   StarterKit.configure({
     code: false,
     codeBlock: false,
-    strike: false,
     heading: { levels: [2, 3, 4] },
     link: { openOnClick: false, defaultProtocol: 'https', isAllowedUri: (url) => linkPattern.test(url) },
   }),
   Alignment,
   TableKit,
+  ...inlineExtensions,
   referenceNode('image', { fileId: String, name: String, alt: String, caption: String, width: Number, height: Number }, (props) => (
     <ImageView {...props} loadFile={loadFile} />
   )),

@@ -1,25 +1,31 @@
 /** Brings pasted HTML, Word files, pictures and attachments into the editor, and reports what it could not take over. */
 import { type Editor, isNodeSelection } from '@tiptap/core'
+import { officeExtensions } from '#contract/portal/files'
+import type { DocxNotice, DocxPicture, DocxUnused, PictureTransform } from '#docx'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { cleanHtml, textBefore } from './cleanHtml.ts'
+import { docxToHtml } from './docxToHtml.ts'
 import type { LocalFile } from './draftSession.ts'
 import { dataUrlToBlob, readRtfPictures, shrinkPicture } from './pictures.ts'
+import { readDocx } from './readDocx.ts'
 
 /** The limit of `files.putFile`. */
 const maxAttachmentMegabytes = 20
 const maxTitleLength = 60
+const maxExcerptLength = 200
 
 export interface InsertTarget {
   editor: Editor
+  organisationId: string
   addFile: (file: LocalFile) => void
   /** Offers the first line of an imported file as the article's title. Returns whether it was taken. */
   offerTitle: (title: string) => boolean
 }
 
 /** Shrinks a picture and adds it to the draft's files. Returns the attributes of its node, or undefined if it cannot be decoded. */
-export async function addPicture(source: Blob, name: string, addFile: InsertTarget['addFile']) {
-  const picture = await shrinkPicture(source)
+export async function addPicture(source: Blob, name: string, addFile: InsertTarget['addFile'], transform?: PictureTransform) {
+  const picture = await shrinkPicture(source, transform)
   if (picture === undefined) return undefined
   const { blob, width, height } = picture
   const file = { id: newId(), name: `${shorten(name.replace(/\.\w+$/, ''))}.${blob.type === 'image/png' ? 'png' : 'jpg'}`, blob }
@@ -32,13 +38,25 @@ const shorten = (name: string): string => Array.from(name).slice(-100).join('')
 /**
  * Inserts HTML at the cursor. Only embedded pictures are taken over: neither the page nor the server fetches an outside address.
  * @param rtf the clipboard's RTF, which has the pictures of Word and WPS
- * @returns a message for each picture or video that was left out
+ * @returns messages about what was left out
  */
-export function insertHtml(target: InsertTarget, html: string, rtf = ''): Promise<string[]> {
-  return insertBody(target, cleanHtml(html), readRtfPictures(rtf))
+export async function insertHtml(target: InsertTarget, html: string, rtf = ''): Promise<string[]> {
+  const { body, unused } = cleanHtml(html)
+  const [images, pictures] = [body.querySelectorAll('img[src^="file:"]'), readRtfPictures(rtf)]
+  // With unequal counts, a picture could land in the wrong place.
+  if (images.length === pictures.length) for (const [index, image] of images.entries()) image.setAttribute('data-picture', String(index))
+  return [...(await insertBody(target, body, pictures)), ...describeUnused(unused)]
 }
 
-async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, rtfPictures: Blob[] = []): Promise<string[]> {
+/** Returns one message for each kind of unused text. */
+const describeUnused = (unused: readonly DocxUnused[]): string[] =>
+  [...new Set(unused.map(({ kind }) => kind))].map((kind) => {
+    const characters = Array.from(unused.flatMap((each) => (each.kind === kind ? [each.text] : [])).join(' / '))
+    const text = characters.slice(0, maxExcerptLength).join('') + (characters.length > maxExcerptLength ? '…' : '')
+    return translate(`newsroom.unused.${kind}`, { text })
+  })
+
+async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, pictures: readonly DocxPicture[]): Promise<string[]> {
   const problems: string[] = []
   const placeOf = (element: Element) => {
     const text = Array.from(textBefore(element, body)).slice(-12).join('')
@@ -47,16 +65,16 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
   // WeChat loads pictures late: `src` is a placeholder until then.
   const addressOf = (image: HTMLElement) => image.dataset['src'] ?? image.getAttribute('src') ?? ''
   const images = [...body.querySelectorAll('img')]
-  const localImages = images.filter((image) => addressOf(image).startsWith('file:'))
   for (const [index, image] of images.entries()) {
     const [address, number] = [addressOf(image), index + 1]
-    // With unequal counts, a picture could land in the wrong place.
-    const fromRtf = rtfPictures.length === localImages.length ? rtfPictures[localImages.indexOf(image)] : undefined
-    const source = address.startsWith('data:') ? dataUrlToBlob(address) : fromRtf
-    const attributes = source && (await addPicture(source, translate('newsroom.pictureName', { number }), addFile))
+    const picture = pictures[Number(image.dataset['picture'])]
+    const stored = picture && new Blob([new Uint8Array(picture.bytes)], { type: picture.mediaType })
+    const source = address.startsWith('data:') ? dataUrlToBlob(address) : stored
+    const attributes = source && (await addPicture(source, translate('newsroom.pictureName', { number }), addFile, picture?.transform))
     if (attributes === undefined) {
-      const reason = source === undefined ? (localImages.includes(image) ? 'local' : 'outside') : 'format'
+      const reason = source === undefined ? (address.startsWith('file:') ? 'local' : 'outside') : 'format'
       problems.push(translate(`newsroom.missed.${reason}`, { number, place: placeOf(image) }))
+      if (reason !== 'outside') image.insertAdjacentHTML('afterend', '<p><mark data-notice="picture"></mark></p>')
       image.remove()
       continue
     }
@@ -69,6 +87,9 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
     problems.push(translate('newsroom.missed.media', { place: placeOf(embedded) }))
     embedded.remove()
   }
+  const notices = body.querySelectorAll<HTMLElement>('mark[data-notice]')
+  for (const notice of notices) notice.textContent = translate(`newsroom.notice.${notice.dataset['notice'] as DocxNotice['kind']}`)
+  if (notices.length > 0) problems.push(translate('newsroom.missed.notices', { number: notices.length }))
   if (!editor.isDestroyed) {
     editor.view.pasteHTML(body.innerHTML)
     moveBelowSelectedBlock(editor)
@@ -78,19 +99,21 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
 
 /** Inserts a Word file at the cursor. Returns messages about what was left out. */
 export async function insertDocx(target: InsertTarget, file: File): Promise<string[]> {
-  const { readDocx, maxDocxMegabytes } = await import('./readDocx.ts')
-  const result = await readDocx(file)
-  if ('problem' in result) return [translate(`newsroom.docx.${result.problem}`, { name: file.name, megabytes: maxDocxMegabytes })]
-  const body = cleanHtml(result.html)
+  const result = await readDocx(file, target.organisationId)
+  if (typeof result === 'string') return [result]
+  const pictures: DocxPicture[] = []
+  const { body } = cleanHtml(docxToHtml(result.blocks, pictures))
   const first = body.firstElementChild
-  if (first === null) return [translate('newsroom.docx.empty', { name: file.name })]
+  if (first === null) return [translate('newsroom.docx.empty', { name: file.name }), ...describeUnused(result.unused)]
   const title = first.textContent.trim()
   const isOnlyHeading = first.matches('h2') && body.querySelectorAll('h2').length === 1
-  if ((isOnlyHeading || first.matches('[data-align=center]')) && title.length <= maxTitleLength && target.offerTitle(title)) first.remove()
-  return insertBody(target, body)
+  // A title is plain text.
+  const fitsTitle = title.length <= maxTitleLength && !first.querySelector('s, sup, sub, mark, [data-ruby]')
+  if ((isOnlyHeading || first.matches('[data-align=center]')) && fitsTitle && target.offerTitle(title)) first.remove()
+  return [...(await insertBody(target, body, pictures)), ...describeUnused(result.unused)]
 }
 
-/** Inserts pictures, PDF attachments and Word files at the cursor. Returns a message for each file that was left out. */
+/** Inserts pictures, attachments and the text of Word files at the cursor. Returns a message for each file that was left out. */
 export async function insertFiles(target: InsertTarget, files: readonly File[]): Promise<string[]> {
   const problems: string[] = []
   for (const file of files)
@@ -106,11 +129,13 @@ async function insertFile(target: InsertTarget, file: File): Promise<string[]> {
   return []
 }
 
-/** Inserts a PDF file for readers to download. Returns a message if it is refused. */
+/** Inserts a PDF, Word or Excel file for readers to download. Returns a message if it is refused. */
 export async function insertAttachment({ editor, addFile }: InsertTarget, file: File): Promise<string[]> {
   const values = { name: file.name, megabytes: maxAttachmentMegabytes }
   if (/^(audio|video)\//.test(file.type)) return [translate('newsroom.file.media', values)]
-  if ((await file.slice(0, 5).text()) !== '%PDF-') return [translate('newsroom.file.type', values)]
+  // The server checks the content of an Office file.
+  const isOfficeFile = file.size > 0 && officeExtensions.split(',').some((extension) => file.name.toLowerCase().endsWith(extension))
+  if (!isOfficeFile && (await file.slice(0, 5).text()) !== '%PDF-') return [translate('newsroom.file.type', values)]
   if (file.size > maxAttachmentMegabytes * 1024 * 1024) return [translate('newsroom.file.tooLarge', values)]
   const attachment = { id: newId(), name: shorten(file.name), blob: file }
   addFile(attachment)

@@ -43,7 +43,7 @@ export async function openDraft(accountId: string, params: OpenDraft['params'], 
   const transport: DraftTransport = {
     get,
     put: (version, content) => call(putDraft, { params, body: { version, content } }),
-    upload: ({ id, name, blob }) => call(putFile, { params: { fileId: id }, query: { name }, body: blob }),
+    upload: ({ id, name, blob }) => call(putFile, { params: { fileId: id }, query: { name, allow: 'office' }, body: blob }),
     backUp: createBackupWriter({ accountId, ...params }, backup),
   }
   // If a colleague has deleted the draft, its backup starts a new one.

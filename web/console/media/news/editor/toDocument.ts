@@ -25,6 +25,7 @@ const storedAttributes: Record<string, Record<string, Convert>> = {
   tableHeader: { colspan: span, rowspan: span },
   image: { fileId: id, name, alt: caption, caption, width: pixels, height: pixels },
   attachment: { fileId: id, name, bytes: integer(0, Number.MAX_SAFE_INTEGER) },
+  notice: { text: name },
   media: { assetId: id, title: text(200) },
 }
 
@@ -32,7 +33,8 @@ const storedAttributes: Record<string, Record<string, Convert>> = {
 const visibleCharacter = /[\t\n]|[^\p{Cc}\p{Default_Ignorable_Code_Point}\ufff9-\ufffb\ufffe\uffff]/u
 
 function convertMarks(marks: JSONContent['marks'] = []): NonNullable<JSONContent['marks']> {
-  return marks.flatMap(({ type, attrs }) => {
+  return marks.flatMap(({ type, attrs }): NonNullable<JSONContent['marks']> => {
+    if (type === 'ruby') return [{ type, attrs: { text: caption(attrs?.['text']) ?? '' } }]
     if (type !== 'link') return [{ type }]
     const href = String(attrs?.['href'])
     return linkPattern.test(href) ? [{ type, attrs: { href } }] : []
