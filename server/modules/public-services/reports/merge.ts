@@ -1,11 +1,10 @@
 /** Merges a duplicate into another report without losing its urgency or its text. */
-import { holds, type Role } from '#contract/roles'
+import { holds, roleNames } from '#contract/roles'
 import { type CaseDetail, isAccused, readCaseDetail, redactForReader } from '#modules/core/cases'
-import { type Context, notifyAll, notifyUrgently, sql, update, validationError } from '#platform'
+import { type Context, listPostHolders, notifyAll, notifyUrgently, sql, update, validationError } from '#platform'
 import { calculateDueDate, calculateDueTime, endsAtExactTime, type TimeLimit } from '#procedures'
 import { getCategorySettings } from '#procedures/reports'
 import { dayOf } from '#rules'
-import { isCurrentPost } from './places.ts'
 import { getRoutingRules } from './routingRules.ts'
 import { hasNumber, selectReports, type StoredReport, unfixedStates } from './row.ts'
 import { collectReporterContent } from './timeline.ts'
@@ -40,11 +39,10 @@ export async function wouldBeDelayed(ctx: Context, category: string, original: S
 }
 
 async function notifyHandlers(ctx: Context, { id, number, holderId }: StoredReport, duplicate: StoredReport): Promise<void> {
-  const posts = await ctx.query(sql<{ accountId: string; role: Role }>`
-    select p.account_id, p.role from platform.post p where p.node_id = ${holderId} and ${isCurrentPost}`)
-  const handlers = new Set(posts.filter(({ role }) => holds(role, 'take:case', true)).map(({ accountId }) => accountId))
+  const roles = roleNames.filter((role) => holds(role, 'take:case', true))
+  const handlers = holderId === null ? [] : await listPostHolders(ctx, holderId, roles)
   const { unit } = await getTimeLimit(ctx, duplicate.county, duplicate.category)
-  await (unit === 'hours' ? notifyUrgently : notifyAll)(ctx, [...handlers], {
+  await (unit === 'hours' ? notifyUrgently : notifyAll)(ctx, handlers, {
     kind: 'reports.merged',
     title: { zh: `随手拍（尾号${number.slice(-4)}）：有新的合并件`, en: `Report (…${number.slice(-4)}): another report was merged in` },
     body: { zh: '请查看问题描述，一并办理。', en: 'Read its description and handle both.' },
