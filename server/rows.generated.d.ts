@@ -2598,6 +2598,8 @@ declare module './platform/db/rows.ts' {
     'payments.statement_line': {
       id: string
       entryId: string
+      timeOfDay: string | null
+      referenceHash: string | null
     }
     'analytics.analysis': {
       id: string

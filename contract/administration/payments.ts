@@ -191,9 +191,25 @@ export const statementLineStates = vocabulary({
 
 const StatementMatch = z.object({ memberId: Id, until: Month })
 
+/** Tells equal transfers of one day apart. Send it back with the booking, so that later files are compared with it. */
+const TransferIdentity = z.object({
+  time: z
+    .string()
+    .regex(/^\d\d:\d\d(:\d\d)?$/)
+    .optional(),
+  referenceHash: z
+    .string()
+    .regex(/^[\da-f]{16}$/)
+    .optional(),
+})
+const TransferFen = z.int().min(1).max(1_000_000_000)
+
 export const StatementLine = z.object({
   /** The same transfer has the same id in every file. */
   id: Id,
+  ...TransferIdentity.shape,
+  /** Empty for a text file. */
+  sheet: z.string(),
   /** Row number in the file. */
   line: z.int(),
   on: Day,
@@ -221,9 +237,39 @@ export const matchStatement = operation({
     lines: z.array(StatementLine),
     /** The number of outgoing payments, which are left out. */
     debits: z.int(),
-    /** Rows that could not be read. */
-    skipped: z.array(z.object({ line: z.int(), why: Sentence })),
+    /** Incoming rows that are left out or could not be read. */
+    skipped: z.array(
+      z.object({
+        sheet: z.string(),
+        line: z.int(),
+        text: z.string(),
+        why: Sentence,
+        /** The readable values of a row that can be corrected. */
+        draft: z.object({ on: Day.optional(), payer: z.string(), fen: z.int().optional() }).optional(),
+      }),
+    ),
+    /** The other unused sheets, columns and rows, and balances or totals that do not add up. */
+    notices: z.array(z.object({ sheet: z.string(), isWarning: z.boolean(), message: Sentence })),
   }),
+  fails: clerkErrors,
+})
+
+export const correctStatement = operation({
+  id: 'payments.correctStatement',
+  method: 'POST',
+  path: `${ledgerPath}/statement/corrections`,
+  summary: { zh: '修改银行流水中的行并重新匹配（不入账）', en: 'Match a bank statement again with corrected rows, without booking' },
+  access: ledgerAccess,
+  params: idParams('organisationId'),
+  body: z.strictObject({
+    /** The file in Base64. It is sent again because the server does not store it. */
+    file: text(7_000_000),
+    corrections: z
+      .array(z.strictObject({ sheet: text(200), line: z.int().min(1), on: Day, payer: line(100), fen: TransferFen }))
+      .max(maxStatementLines),
+  }),
+  bodyLimit: 8 * 1024 * 1024,
+  returns: matchStatement.returns,
   fails: clerkErrors,
 })
 
@@ -236,7 +282,7 @@ export const bookStatement = operation({
   params: idParams('organisationId'),
   body: z.strictObject({
     items: z
-      .array(z.strictObject({ id: Id, on: Day, fen: z.int().min(1).max(1_000_000_000), ...StatementMatch.shape }))
+      .array(z.strictObject({ id: Id, on: Day, fen: TransferFen, ...StatementMatch.shape, ...TransferIdentity.shape }))
       .min(1, '请选择要入账的流水 / select the lines to book')
       .max(200, '每次最多入账 200 笔 / book at most 200 lines at once'),
     /** The reason for accepting payments later than the rule allows. */

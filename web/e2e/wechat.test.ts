@@ -112,13 +112,16 @@ test('inside WeChat, a member links the account, signs in with it, pays, and dow
   await page.context().close()
 })
 
-test('a clerk imports a bank statement on the phone and books the matched line', async () => {
+test('a clerk imports a bank statement on the phone, corrects a row and books the matched line', async () => {
   const page = await open(clerk, '/dues/book?part=people')
   const name = await page.locator('button.dues-line', { hasNotText: '交至' }).locator('span').first().innerText()
   await button(page, '流水').click()
   const today = dayOf(new Date())
-  const buffer = Buffer.from(`交易日期,对方户名,贷方金额,附言\n${today},${name},10.00,党费\n${today},某某商行,300.00,货款`)
+  const buffer = Buffer.from(`交易日期,对方户名,贷方金额,附言\n${today},${name},10.00,党费\n今天,某某商行,300.00,货款`)
   await page.getByLabel('银行流水文件').setInputFiles({ name: '明细.csv', mimeType: 'text/csv', buffer })
+  await page.getByText('修改第 3 行').click()
+  await page.getByLabel('交易日期').fill(today)
+  await button(page, '重新匹配').click()
   await page.getByText('付款人不是本支部党员').waitFor()
   await checkPage(page, 'integrations-statement')
   await button(page, /^确认入账 1 笔/).click()

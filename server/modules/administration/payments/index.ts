@@ -26,7 +26,7 @@ export const payments: Module = {
       open: 'no payers; written by notifications',
       values: { kind: billDifferenceKinds },
     },
-    { table: 'payments.statement_line', placement: 'local', open: 'ids only' },
+    { table: 'payments.statement_line', placement: 'local', open: 'ids, hashes and times only' },
   ],
   handlers: routes,
   hooks: [

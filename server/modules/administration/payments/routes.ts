@@ -1,5 +1,5 @@
 import * as contract from '#contract/administration/payments'
-import { readSheets } from '#modules/administration/imports'
+import type { ReturnsOf } from '#contract/operation'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { requireClerk } from '#modules/membership/dues'
 import {
@@ -12,13 +12,15 @@ import {
   type JsonText,
   type Node,
   type RouteHandler,
+  type RunInTransaction,
   type Services,
 } from '#platform'
 import { describeMerchants, runMerchantTest, saveMerchant } from './merchants.ts'
 import { checkOrder, placeOrder, receiveNotification } from './orders.ts'
 import { loadReconciliation, markResolved } from './reconciliation.ts'
-import { bookTransfers, matchTransfers } from './statement/match.ts'
-import { readStatement } from './statement/read.ts'
+import { bookTransfers, previewStatement } from './statement/match.ts'
+import { openStatement, readStatement } from './statement/read.ts'
+import type { Correction } from './statement/transactions.ts'
 
 const asWechatPayFailure: ErrorFormatter = ({ status, sentence }) => ({
   status,
@@ -31,6 +33,19 @@ async function requireBranchClerk(ctx: Context, node: Node): Promise<void> {
   if ((await requireClerk(ctx, node)).collects) return
   throw domainError('KIND_NOT_APPLICABLE', '银行流水由支部党费管理员导入。', 'A branch’s dues clerk imports bank statements.')
 }
+
+async function previewFile(
+  within: RunInTransaction,
+  branch: Node,
+  file: unknown,
+  corrections: readonly Correction[] = [],
+): Promise<ReturnsOf<typeof contract.matchStatement>> {
+  await within((ctx) => requireBranchClerk(ctx, branch))
+  const statement = readStatement(await openStatement(file), corrections)
+  return within((ctx) => previewStatement(ctx, branch, statement))
+}
+
+const previewLimits = { atOnce: 2, mostWaiting: 20 }
 
 export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listMerchants, (ctx, { node }) => {
@@ -61,14 +76,11 @@ export const routes = (services: Services): RouteHandler[] => [
     await requireClerk(ctx, node)
     return done(markResolved(ctx, node, body))
   }),
+  handleInSteps(contract.matchStatement, ({ node, body }, within) => previewFile(within, node, body), previewLimits),
   handleInSteps(
-    contract.matchStatement,
-    async ({ node, body }, within) => {
-      await within((ctx) => requireBranchClerk(ctx, node))
-      const { transfers, ...rest } = readStatement((await readSheets(body, 'statement')).values(), node.id)
-      return { lines: await within((ctx) => matchTransfers(ctx, node, transfers)), ...rest }
-    },
-    { atOnce: 2, mostWaiting: 20 },
+    contract.correctStatement,
+    ({ node, body }, within) => previewFile(within, node, Buffer.from(body.file, 'base64'), body.corrections),
+    previewLimits,
   ),
   handle(contract.bookStatement, async (ctx, { node, body }) => {
     await requireBranchClerk(ctx, node)

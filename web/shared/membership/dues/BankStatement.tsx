@@ -1,6 +1,6 @@
 /** 银行流水: the clerk uploads the bank's statement, checks the matches and books them. */
 import { type ReactElement, useState } from 'react'
-import { bookStatement, matchStatement, statementLineStates } from '#contract/administration/payments'
+import { bookStatement, correctStatement, matchStatement, statementLineStates } from '#contract/administration/payments'
 import type { ReturnsOf } from '#contract/operation'
 import { calculatePaymentDue } from '#rules'
 import { call } from '../../client.ts'
@@ -9,6 +9,7 @@ import { useLanguage, useT } from '../../i18n.ts'
 import { useAsyncAction } from '../../query.ts'
 import { type LedgerProps, payerName } from './ledger.ts'
 import { DuesErrorMessage, DuesField, DuesForm } from './parts.tsx'
+import { type Correction, StatementLeftOut } from './StatementLeftOut.tsx'
 import { months, useWhen, yuan } from './translations.ts'
 
 type Statement = ReturnsOf<typeof matchStatement>
@@ -16,24 +17,26 @@ type Line = Statement['lines'][number]
 
 const maxAtOnce = 200
 
+const toBase64 = async (file: File): Promise<string> =>
+  btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCodePoint(byte)).join(''))
+
+const rowKey = ({ sheet, line }: Line): string => `${sheet} ${line}`
+
 export function BankStatement({ book, organisationId }: LedgerProps): ReactElement {
   const t = useT()
   const when = useWhen()
   const params = { organisationId }
-  const [loaded, setLoaded] = useState<Statement & { file: File }>()
-  /** The chosen member by line id. */
+  const [loaded, setLoaded] = useState<Statement & { file: File; corrections: Correction[] }>()
+  /** The chosen member by row; '' if the clerk unticked it. A correction can change the ids of equal lines. */
   const [choices, setChoices] = useState<Record<string, string>>({})
   const [result, setResult] = useState<ReturnsOf<typeof bookStatement>>()
-  async function match(file: File, unticked: readonly string[] = []): Promise<void> {
-    const statement = await call(matchStatement, { params, body: file })
-    setLoaded({ ...statement, file })
-    const sure = statement.lines.filter(({ id, state }) => state === 'MATCHED' && !unticked.includes(id)).slice(0, maxAtOnce)
-    setChoices(
-      Object.fromEntries([
-        ...unticked.map((id) => [id, ''] as const),
-        ...sure.map(({ id, matches }) => [id, matches[0]?.memberId ?? ''] as const),
-      ]),
-    )
+  async function match(file: File, corrections: Correction[] = [], keptChoices: Record<string, string> = {}): Promise<void> {
+    const statement = await (corrections.length === 0
+      ? call(matchStatement, { params, body: file })
+      : call(correctStatement, { params, body: { file: await toBase64(file), corrections } }))
+    setLoaded({ ...statement, file, corrections })
+    const sure = statement.lines.filter((line) => line.state === 'MATCHED' && keptChoices[rowKey(line)] !== '').slice(0, maxAtOnce)
+    setChoices({ ...Object.fromEntries(sure.map((line) => [rowKey(line), line.matches[0]?.memberId ?? ''])), ...keptChoices })
   }
   const reading = useAsyncAction(async (file: File) => {
     setLoaded(undefined)
@@ -41,9 +44,15 @@ export function BankStatement({ book, organisationId }: LedgerProps): ReactEleme
     await match(file)
   })
   const lines = loaded?.lines ?? []
-  const items = lines.flatMap(({ id, on, fen, matches }) =>
-    matches.filter(({ memberId }) => memberId === choices[id]).map((chosen) => ({ id, on, fen, ...chosen })),
-  )
+  const items = lines.flatMap((line) => {
+    const { id, on, fen, time, referenceHash, matches } = line
+    return matches
+      .filter(({ memberId }) => memberId === choices[rowKey(line)])
+      .map((chosen) => ({ id, on, fen, time, referenceHash, ...chosen }))
+  })
+  const unticked = Object.fromEntries(Object.entries(choices).filter(([, memberId]) => memberId === ''))
+  const toConfirm = new Set(lines.filter(({ state }) => state === 'TO_CONFIRM').map(rowKey))
+  const confirmed = Object.fromEntries(Object.entries(choices).filter(([key]) => toConfirm.has(key)))
   const payerOf = (memberId: string) => book.people.find((payer) => payer.memberId === memberId)
   const isAnyLate = items.some(
     ({ memberId, until, on }) => calculatePaymentDue(payerOf(memberId)?.months ?? [], until, { ...when, on }).late !== null,
@@ -75,31 +84,29 @@ export function BankStatement({ book, organisationId }: LedgerProps): ReactEleme
         </div>
       )}
       {loaded !== undefined && (
+        <StatementLeftOut
+          statement={loaded}
+          onCorrect={(correction) => match(loaded.file, [...loaded.corrections, correction], { ...confirmed, ...unticked })}
+        />
+      )}
+      {loaded !== undefined && (
         <DuesForm
           act={t('dues.statement.book', { count: items.length, amount: yuan(items.reduce((sum, { fen }) => sum + fen, 0)) })}
           ready={items.length > 0}
           send={async (field) => {
             setResult(await call(bookStatement, { params, body: { items, reason: field('reason') || undefined } }))
-            await match(
-              loaded.file,
-              Object.keys(choices).filter((id) => choices[id] === ''),
-            )
+            await match(loaded.file, loaded.corrections, unticked)
           }}
         >
           <p>{t('dues.statement.summary', { count: lines.length, debits: loaded.debits })}</p>
-          {loaded.skipped.map(({ line, why }) => (
-            <p key={line} className="late">
-              {t('dues.statement.row', { line, why: t(why) })}
-            </p>
-          ))}
           <ul className="dues-lines">
             {lines.map((line) => (
               <StatementRow
                 key={line.id}
                 line={line}
                 book={book}
-                chosen={choices[line.id]}
-                onChoose={(memberId) => setChoices({ ...choices, [line.id]: memberId })}
+                chosen={choices[rowKey(line)]}
+                onChoose={(memberId) => setChoices({ ...choices, [rowKey(line)]: memberId })}
               />
             ))}
           </ul>
@@ -116,7 +123,12 @@ interface StatementRowProps extends Pick<LedgerProps, 'book'> {
   onChoose: (memberId: string) => void
 }
 
-function StatementRow({ line: { on, payer, memo, fen, state, matches, why }, book, chosen, onChoose }: StatementRowProps): ReactElement {
+function StatementRow({
+  line: { sheet, line, on, time, payer, memo, fen, state, matches, why },
+  book,
+  chosen,
+  onChoose,
+}: StatementRowProps): ReactElement {
   const t = useT()
   const language = useLanguage()
   return (
@@ -125,9 +137,14 @@ function StatementRow({ line: { on, payer, memo, fen, state, matches, why }, boo
         <span>
           {payer} <span className={state === 'MATCHED' || state === 'BOOKED' ? 'ok' : 'wait'}>{t(statementLineStates.words[state])}</span>
           <small className="quiet">
-            {formatDate(on, language)} {memo}
+            {formatDate(on, language)} {time} {memo}
           </small>
-          {why !== null && <small>{t(why)}</small>}
+          {why !== null && (
+            <small>
+              {sheet && t('dues.statement.sheet', { sheet })}
+              {t('dues.statement.row', { line, why: t(why) })}
+            </small>
+          )}
         </span>
         <b>{yuan(fen)}</b>
       </div>

@@ -1,28 +1,21 @@
 /** Matches bank transfers to a branch's members by name and amount, and books those that the clerk confirms. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
-import type { bookStatement, StatementLine } from '#contract/administration/payments'
+import type { bookStatement, matchStatement, StatementLine } from '#contract/administration/payments'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { normalizeName } from '#modules/administration/imports'
 import { collectDues, type DuesAccount, listBranchAccounts } from '#modules/membership/dues'
 import { advisoryLock, type Context, DomainError, type LocalizedText, type Node, put, sql } from '#platform'
 import { addDays, addMonths, calculatePaymentDue, dayOf, formatFenAsYuan, formatMonthRange, ruleInteger } from '#rules'
-import type { Transfer } from './read.ts'
+import { type IdentifiedTransfer, identifyTransfers, isNotReversed, loadBookings } from './ids.ts'
+import type { Statement, Transfer } from './read.ts'
+import { reasons } from './reasons.ts'
 
 type Line = z.output<typeof StatementLine>
 type Verdict = Pick<Line, 'state' | 'matches' | 'why'>
 
 /** An entry of the same amount within this many days of a transfer may be that transfer. */
 const duplicateDays = 15
-
-const isNotReversed = sql`not exists (select from dues.entry x where x.reverses = e.id)`
-
-/** The ids of the lines that have an entry which was not reversed. */
-async function findBookedLines(ctx: Context, ids: readonly string[]): Promise<Set<string>> {
-  const rows = await ctx.query(sql<{ id: string }>`
-    select l.id from payments.statement_line l join dues.entry e on e.id = l.entry_id where l.id = any(${ids}::uuid[]) and ${isNotReversed}`)
-  return new Set(rows.map(({ id }) => id))
-}
 
 /** Some banks hide part of a name: `*小明`. */
 function hasName(payer: string, name: string): boolean {
@@ -88,10 +81,9 @@ function findDoubt(
 }
 
 /** Matches the transfers in order of date, so that a member's second transfer pays the months after the first. Stores nothing. */
-export async function matchTransfers(ctx: Context, branch: Node, transfers: readonly Transfer[]): Promise<Line[]> {
+async function matchTransfers(ctx: Context, branch: Node, transfers: readonly IdentifiedTransfer[]): Promise<Line[]> {
   const accounts = await listBranchAccounts(ctx, branch)
   const ids = transfers.map(({ id }) => id)
-  const booked = await findBookedLines(ctx, ids)
   const otherEntries = await ctx.query(sql<{ memberId: string; fen: number; on: string; isImported: boolean }>`
     select e.member_id, e.fen::float8, e.on_day as "on", l.id is not null as is_imported
     from dues.entry e left join payments.statement_line l on l.entry_id = e.id
@@ -100,8 +92,9 @@ export async function matchTransfers(ctx: Context, branch: Node, transfers: read
   const today = dayOf(ctx.now)
   const maxMonths = ruleInteger('FEE-TIMES', 'monthsBack', { on: today, at: branch.county })
 
-  function judge(transfer: Transfer): Verdict {
-    if (booked.has(transfer.id)) return { state: 'BOOKED', matches: [], why: null }
+  function judge(transfer: IdentifiedTransfer): Verdict {
+    if (transfer.bookedFen > transfer.fen) return { state: 'BOOKED', matches: [], why: reasons.overbooked }
+    if (transfer.bookedFen > 0) return { state: 'BOOKED', matches: [], why: transfer.doubt === reasons.reversal ? reasons.reversal : null }
     if (transfer.on > today || transfer.on < addMonths(today, -maxMonths))
       return {
         state: 'UNMATCHED',
@@ -149,7 +142,33 @@ export async function matchTransfers(ctx: Context, branch: Node, transfers: read
   ctx.audit({ operation: 'payments.matchStatement', county: branch.county, subjectId: branch.id, rows: transfers.length })
   return transfers
     .toSorted((a, b) => a.on.localeCompare(b.on) || a.line - b.line)
-    .map(({ doubt, ...line }) => ({ ...line, ...judge({ ...line, doubt }) }))
+    .map((transfer) => {
+      const { id, sheet, line, on, time, referenceHash, payer, memo, fen, doubt } = transfer
+      const { state, matches, why } = judge(transfer)
+      // The clerk may record an unmatched line by hand, so another reason must not hide the doubt.
+      const hasBoth = state !== 'BOOKED' && doubt !== undefined && why !== null && why !== doubt
+      const allReasons = hasBoth ? { zh: `${why.zh}${doubt.zh}`, en: `${why.en} ${doubt.en}` } : why
+      return { id, sheet, line, on, time, referenceHash, payer, memo, fen, state, matches, why: allReasons }
+    })
+}
+
+/** Compares a statement with the members and the ledger. Warns of transfers that were booked and then refunded. */
+export async function previewStatement(
+  ctx: Context,
+  branch: Node,
+  { transfers, notices, ...rest }: Statement,
+): Promise<ReturnsOf<typeof matchStatement>> {
+  const identified = await identifyTransfers(ctx, branch.id, transfers)
+  const { zh, en } = reasons.overbooked
+  const warnings = identified
+    .filter(({ fen, bookedFen }) => fen === 0 && bookedFen > 0)
+    .map(({ sheet, line, payer }) => ({
+      sheet,
+      isWarning: true,
+      message: { zh: `第 ${line} 行（${payer}）：${zh}`, en: `Row ${line} (${payer}): ${en}` },
+    }))
+  const received = identified.filter(({ fen }) => fen > 0)
+  return { ...rest, lines: await matchTransfers(ctx, branch, received), notices: [...warnings, ...notices] }
 }
 
 /** Books each line as a transfer on its day. A line that is booked already, or that the dues rules refuse, is passed over with the reason. */
@@ -159,14 +178,12 @@ export async function bookTransfers(
   { items, reason }: BodyOf<typeof bookStatement>,
 ): Promise<ReturnsOf<typeof bookStatement>> {
   await advisoryLock(ctx, `statement of ${branch.id}`)
-  const booked = await findBookedLines(
-    ctx,
-    items.map(({ id }) => id),
-  )
+  const ids = items.map(({ id }) => id)
+  const booked = new Set((await loadBookings(ctx, ids)).keys())
   const result: ReturnsOf<typeof bookStatement> = { booked: [], passedOver: [] }
 
   /** @returns why the line was not booked */
-  async function book({ id, on, ...item }: (typeof items)[number]): Promise<LocalizedText | undefined> {
+  async function book({ id, on, time, referenceHash, ...item }: (typeof items)[number]): Promise<LocalizedText | undefined> {
     if (booked.has(id)) return { zh: '该笔流水已入账，未重复登记。', en: 'This line is already booked.' }
     // If the clerk left out an earlier transfer of this member, this one pays the earlier months.
     const [account] = await listBranchAccounts(ctx, branch, [item.memberId])
@@ -177,7 +194,9 @@ export async function bookTransfers(
     )
     const [entry] = collected.booked
     if (entry === undefined) return collected.passedOver[0]?.why
-    await ctx.query(put('payments.statement_line', ['id'], { id, entryId: entry.entryId }))
+    await ctx.query(
+      put('payments.statement_line', ['id'], { id, entryId: entry.entryId, timeOfDay: time ?? null, referenceHash: referenceHash ?? null }),
+    )
     booked.add(id)
     return undefined
   }

@@ -1,11 +1,11 @@
 /** Bank statements of a branch whose members each owe 10 元 a month since April 2026. */
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { bookStatement, matchStatement } from '#contract/administration/payments'
+import { bookStatement, correctStatement, matchStatement } from '#contract/administration/payments'
 import { getAccount } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { type Node, setClock, sql } from '#platform'
+import { hashOf, type Node, setClock, sql, uuidFromHash } from '#platform'
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues } from '../../../../test/drivers/dues.ts'
 
 const names = ['李春花', '王伟', '王伟', '赵小明', '周红', '阿依·古丽']
@@ -36,7 +36,11 @@ const verdicts = ({ lines }: Statement) => lines.map(({ state, matches }) => `${
 const book = ({ lines }: Statement) =>
   clerk.call(bookStatement, {
     params: params(),
-    body: { items: lines.flatMap(({ id, on, fen, matches: [first] }) => (first ? { id, on, fen, ...first } : [])) },
+    body: {
+      items: lines.flatMap(({ id, on, fen, time, referenceHash, matches: [first] }) =>
+        first ? { id, on, fen, time, referenceHash, ...first } : [],
+      ),
+    },
   })
 
 test('a member’s transfers pay consecutive months, are booked once, and can be booked again after a reversal', async () => {
@@ -173,7 +177,73 @@ test('an unreadable row is named, and a missing column or too many lines refuse 
   await expect(match(csv(...Array.from({ length: 2001 }, () => '2026-06-03,周红,10')))).rejects.toThrow('超过 2000 笔')
 })
 
+test('a corrected row gives the same line as a corrected file', async () => {
+  const file = csv('6月3日,阿依·古丽,10')
+  expect((await match(file)).skipped).toMatchObject([{ sheet: '', text: '6月3日 阿依·古丽 10', draft: { payer: '阿依·古丽', fen: 1000 } }])
+  const corrections = [{ sheet: '', line: 2, on: '2026-06-03', payer: '阿依·古丽', fen: 1000 }]
+  const body = { file: Buffer.from(file).toString('base64'), corrections }
+  expect(await clerk.call(correctStatement, { params: params(), body })).toEqual(await match(csv('2026-06-03,阿依·古丽,10')))
+})
+
 test('only the branch’s clerk may read or book a statement', async () => {
   const recorder = await testApp.signIn('RECORDER', branch)
   expect((await recorder.refusal(matchStatement, { params: params(), body: Buffer.from(csv()) })).code).toBe('NOT_THE_CLERK')
+})
+
+const wechatHeader = '交易时间,交易类型,交易对方,收/支,金额(元),当前状态,交易单号'
+const wechat = (...rows: string[]) => [wechatHeader, ...rows].join('\n')
+const states = ({ lines }: Statement) => lines.map(({ state }) => state)
+
+test('a transfer on two sheets with the same time and reference is offered once', async () => {
+  const file = new exceljs.Workbook()
+  const row = [new Date('2026-06-03T09:30:15Z'), '转账', '阿依·古丽', '收入', 10, '已收钱', '10005001']
+  for (const name of ['六月', '二季度']) file.addWorksheet(name).addRows([wechatHeader.split(','), row])
+  expect(await match(Buffer.from(await file.xlsx.writeBuffer()))).toMatchObject({
+    lines: [{ sheet: '六月', fen: 1000, time: '09:30:15', state: 'MATCHED' }],
+    skipped: [{ sheet: '二季度', line: 2, why: { zh: expect.stringContaining('“六月”第 2 行') } }],
+  })
+})
+
+test('a refunded transfer and a withdrawal in a WeChat bill are left out', async () => {
+  const file = wechat(
+    '2026-06-03 09:00:00,转账,周红,收入,¥10.00,已全额退款,10005001',
+    '2026-06-03 10:00:00,零钱提现,某银行,/,¥50.00,提现已到账,10005002',
+  )
+  expect(await match(file)).toMatchObject({ lines: [], skipped: [{ line: 2 }, { line: 3 }] })
+})
+
+test.each([
+  ['the column 取出金额', '交易日期,对方户名,存入金额,取出金额'],
+  ['a header of two rows', '交易日期,对方户名,发生额,\n,,贷方,借方'],
+])('%s separates money in from money out', async (_name, header) => {
+  expect(await match(`${header}\n20260603,阿依·古丽,10,\n20260604,某公司,,5`)).toMatchObject({
+    lines: [{ state: 'MATCHED' }],
+    debits: 1,
+    skipped: [],
+  })
+})
+
+test('equal transfers in separate files are told apart by their time, in whatever order they come again', async () => {
+  const [morning, evening] = ['2026-06-07 09:00:00,转账,阿依·古丽,收入,10,已收钱', '2026-06-07 19:00:00,转账,阿依·古丽,收入,10,已收钱']
+  await book(await match(wechat(morning)))
+  expect(states(await match(wechat(evening, morning)))).toEqual(['MATCHED', 'BOOKED'])
+  const second = await match(wechat(evening))
+  expect(states(second)).toEqual(['TO_CONFIRM'])
+  expect((await book(second)).booked).toHaveLength(1)
+  expect(states(await match(wechat(evening)))).toEqual(['BOOKED'])
+  expect(states(await match(csv('2026-06-07,阿依·古丽,10', '2026-06-07,阿依·古丽,10')))).toEqual(['BOOKED', 'BOOKED'])
+  expect((await match(wechat(evening.replace('已收钱', '已全额退款')))).notices[0]?.message.zh).toContain('冲销')
+  expect((await match(wechat(evening.replace('已收钱', '已退款(¥4.00)')))).lines[0]?.why?.zh).toContain('冲销')
+})
+
+test('a transfer that an earlier release booked keeps its id when the row before it is left out', async () => {
+  const idAt = (position: number) => uuidFromHash(hashOf([branch.id, '2026-06-08', '赵小明', 1000, position]))
+  const bookAt = (position: number, until: string) =>
+    book({ lines: [{ id: idAt(position), on: '2026-06-08', fen: 1000, matches: [{ memberId: ids[3], until }] }] } as Statement)
+  const row = '2026-06-08 10:00:00,转账,赵小明,收入,10,已收钱,10005002'
+  await bookAt(1, '2026-05')
+  for (const before of ['2026-06-08 09:00:00,转账,赵小明,收入,10,已全额退款,10005001', row])
+    expect((await match(wechat(before, row))).lines).toMatchObject([{ id: idAt(1), state: 'BOOKED', why: null }])
+  await bookAt(0, '2026-06')
+  expect((await match(wechat(row, row))).lines[0]?.why?.zh).toContain('冲销')
 })

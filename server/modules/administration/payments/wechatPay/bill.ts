@@ -22,6 +22,8 @@ export function parseBill(text: string): BillLine[] {
     // A product name may contain a comma, so the separator includes the backtick.
     const cells = line.slice(1).split(',`')
     const cell = (...columns: string[]) => cells[columns.map((column) => names.indexOf(column)).find((index) => index >= 0) ?? -1] ?? ''
+    // Another status must not pass as a refund, nor another currency as yuan.
+    if (!/^(SUCCESS|REFUND|REVOKED)$/.test(cell('交易状态')) || !/^(CNY)?$/.test(cell('货币种类'))) throw new WechatPayError('badBill')
     const isRefund = cell('交易状态') !== 'SUCCESS'
     // 应结订单金额 is less than 订单金额 if a coupon was used. Older bills have only 总金额.
     const fen = parseYuanToFen(isRefund ? cell('申请退款金额', '退款金额') : cell('订单金额', '总金额'))

@@ -1,0 +1,50 @@
+/** Why a row of a statement is left out, or needs the clerk's confirmation. */
+import type { LocalizedText } from '#platform'
+import { formatFenAsYuan } from '#rules'
+
+export const reasons = {
+  date: { zh: '交易日期无法识别，应形如 2026-03-05。', en: 'The date cannot be read. Write it like 2026-03-05.' },
+  amount: { zh: '金额无法识别，应形如 30.00。', en: 'The amount cannot be read. Write it like 30.00.' },
+  failed: { zh: '交易未成功，不导入。', en: 'The transaction did not succeed, and is left out.' },
+  currency: { zh: '币种不是人民币，不导入。', en: 'The currency is not renminbi, so the row is left out.' },
+  refunded: { zh: '已全额退款，不导入。', en: 'It was refunded in full, and is left out.' },
+  neutral: { zh: '提现、充值等不计收支的交易，不导入。', en: 'Withdrawals, top-ups and other neutral transactions are left out.' },
+  interest: { zh: '利息不是党员交纳的党费，不导入。', en: 'Interest is not a member’s dues, and is left out.' },
+  direction: { zh: '文件未标明收支方向，请确认这是一笔收入。', en: 'The file does not say that this money came in. Check it.' },
+  bothSides: { zh: '该行同时有收入和支出金额，请核实。', en: 'The row has both an incoming and an outgoing amount. Check it.' },
+  reversal: { zh: '该笔交易可能已冲正或退回，请核实。', en: 'This transaction may have been reversed or returned. Check it.' },
+  hidden: { zh: '该行或所在工作表已隐藏，请确认是否入账。', en: 'The row or its sheet is hidden. Confirm that it should be booked.' },
+  shifted: {
+    zh: '该行的列数多于表头，内容可能错位，请核对金额。',
+    en: 'The row has more cells than the header, so they may have shifted. Check the amount.',
+  },
+  merged: {
+    zh: '金额与上一行是同一个合并单元格，请确认不是同一笔。',
+    en: 'The amount is merged with the row above. Check that it is another payment.',
+  },
+  balance: { zh: '金额与余额的变动不符，请核实。', en: 'The amount differs from the change of the balance. Check it.' },
+  overbooked: {
+    zh: '该笔已退款或重复入账，已登记的金额多于实收，请核实后冲销。',
+    en: 'More was booked than received, because of a refund or a duplicate. Check and reverse the entry.',
+  },
+} satisfies Record<string, LocalizedText>
+
+/** For a status that is known neither as a success nor as a failure. */
+export const unknownStatus = (status: string): LocalizedText => ({
+  zh: `交易状态为“${status}”，请确认款项已到账。`,
+  en: `The status is "${status}". Check that the money arrived.`,
+})
+
+/** @param fen the refunded part */
+export const partlyRefunded = (fen: number): LocalizedText => ({
+  zh: `已退款${formatFenAsYuan(fen)}元，所列为扣除退款后的金额，请核实。`,
+  en: `${formatFenAsYuan(fen)} yuan was refunded and is deducted here. Check it.`,
+})
+
+/** Names the row that another row repeats. @param sheet '' for a text file */
+export function repeats(sheet: string, line: number, isSure: boolean): LocalizedText {
+  const [zh, en] = [`${sheet && `工作表“${sheet}”`}第 ${line} 行`, `row ${line}${sheet && ` of sheet "${sheet}"`}`]
+  return isSure
+    ? { zh: `与${zh}是同一笔交易，不重复导入。`, en: `This is the same transaction as ${en}, and is left out.` }
+    : { zh: `可能与${zh}重复，请确认不是同一笔。`, en: `This may repeat ${en}. Check that it is another payment.` }
+}

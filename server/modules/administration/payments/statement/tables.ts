@@ -1,0 +1,67 @@
+/** Cuts a sheet into tables. A header may be repeated on each page, or change where another export was pasted below. */
+import { compact, isBlank, parseAmount, type Row, type Sheet } from '#modules/administration/imports'
+import { listMissing, readHeader, type StatementHeader } from './columns.ts'
+
+export interface Table extends StatementHeader {
+  sheet: Sheet
+  rows: Row[]
+  /** The unit and the currency that a title above the header states, or ''. */
+  unit: string
+  currency: string
+}
+
+export interface Layout {
+  tables: Table[]
+  /** Titles, account details, totals and notes, each with the table above it. */
+  remarks: { row: Row; table: Table | undefined }[]
+  /** Rows that look like transactions, but have no usable header above them. */
+  orphans: Row[]
+  /** The required columns that the most complete header lacks. */
+  missing: string[]
+}
+
+/** Returns a cell without the mark that makes Excel keep it as text. */
+export const cellOf = ({ cells }: Row, column: number): string => (cells[column] ?? '').slice(0, 500).replace(/^['`]/, '')
+
+/** Returns the start of a row as one text. */
+export const textOf = ({ cells }: Row): string => cells.filter(Boolean).join(' ').slice(0, 300).toWellFormed()
+
+const totalLabel = /^.{0,6}(合计|总计|小计|累计|笔数|打印|期[初末]余额|承前|上期结[转余])/
+
+function isTransaction(row: Row, { columns: { date, payer, credit, debit, amount } }: Table): boolean {
+  const [day, name] = [cellOf(row, date), compact(cellOf(row, payer))]
+  const amounts = [credit, debit, amount].map((column) => cellOf(row, column)).filter((text) => !isBlank(text))
+  if (/^\d{4}[^计]*$/.test(day)) return !/^(本.)?[合小总]计$/.test(name) && (amounts.length > 0 || !isBlank(name))
+  if (row.cells.some((cell) => totalLabel.test(compact(cell))) || /^\D+[:：]/.test(day)) return false
+  return amounts.some((text) => parseAmount(text) !== undefined) || (!isBlank(name) && (amounts.length > 0 || /\d/.test(day)))
+}
+
+const startsWithDate = (cell: string) => /^20\d\d[-/.年]?[01]?\d[-/.月]?\d\d?(日|\s|$)/.test(cell)
+
+/** Assigns every row of a sheet to a header, a table, the remarks or the orphans. */
+export function findTables(sheet: Sheet): Layout {
+  const layout: Layout = { tables: [], remarks: [], orphans: [], missing: listMissing() }
+  const merges = Map.groupBy(sheet.merges, ({ top }) => top)
+  const stated = { unit: '', currency: '' }
+  let table: Table | undefined
+  for (const [index, row] of sheet.rows.entries()) {
+    if (row.line <= (table?.lastLine ?? 0)) continue
+    const rows = sheet.rows.slice(index, index + 3)
+    const header = readHeader({ ...sheet, rows, merges: rows.flatMap(({ line }) => merges.get(line) ?? []) })
+    if (header !== undefined) {
+      const missing = listMissing(header.columns)
+      if (missing.length < layout.missing.length) layout.missing = missing
+      table = missing.length === 0 ? { ...header, ...stated, sheet, rows: [] } : undefined
+      if (table === undefined) layout.remarks.push({ row, table })
+      else layout.tables.push(table)
+    } else if (table !== undefined && isTransaction(row, table)) table.rows.push(row)
+    else if (row.cells.length > 2 && row.cells.some(startsWithDate) && !/日期|时间|[合小总]计/.test(textOf(row))) layout.orphans.push(row)
+    else {
+      const text = row.cells.filter(Boolean).map(compact).join(' ').slice(0, 300)
+      stated.unit = /单位[: ]+(?:人民币)?([万千]?元|分)(?!\p{L})/u.exec(text)?.[1] ?? stated.unit
+      stated.currency = /(?:币种|币别|货币)[: ]+\[?(人民币|\p{Script=Han}{1,4}[元币镑铢盾]|[A-Z]{3})/u.exec(text)?.[1] ?? stated.currency
+      layout.remarks.push({ row, table })
+    }
+  }
+  return layout
+}

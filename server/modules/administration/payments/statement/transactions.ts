@@ -1,0 +1,166 @@
+/** Reads each row of a table on its own: its values, its direction, and whether the money arrived and stayed. */
+import type { correctStatement } from '#contract/administration/payments'
+import type { BodyOf } from '#contract/operation'
+import { compact, isBlank, normalizeName, parseAmount, parseDate, parseYesNo, type Row } from '#modules/administration/imports'
+import { hashOf, type LocalizedText } from '#platform'
+import { partlyRefunded, reasons, unknownStatus } from './reasons.ts'
+import { cellOf, type Table } from './tables.ts'
+
+export type Correction = BodyOf<typeof correctStatement>['corrections'][number]
+
+export interface Transaction {
+  table: Table
+  row: Row
+  on: string | undefined
+  /** HH:MM or HH:MM:SS. */
+  time: string | undefined
+  referenceHash: string | undefined
+  payer: string
+  memo: string
+  /** Before refunds; negative for money that left the account. */
+  fen: number | undefined
+  refundedFen: number
+  balance: number | undefined
+  isReversal: boolean
+  /** Why the row is not offered for booking. */
+  leftOut: LocalizedText | undefined
+  /** Why the clerk must confirm the row. */
+  doubt: LocalizedText | undefined
+}
+
+const yuanPerUnit: Record<string, number> = { 万元: 10_000, 千元: 1000, 分: 0.01 }
+const foreignCurrency = /美元|港[元币]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP|[$€£]/
+const reversalWords = /冲正|冲销|冲账|抹账|红冲|撤销|退回|退汇|退款|退还|退费|退.{0,4}党费/
+const failure = /失败|撤销|关闭|处理中|未成功|不成功|取消|作废|过期|拒收|[待未](付款|支付)|fail|closed|cancel/i
+const success =
+  /^((交易|支付|转账|收款|入账|处理|充值)?已?(成功|完成)|正常|已(存入.{0,6}|收[钱款入]|[到入记转]账|支付|结算)|[未无]退款|success|completed)$/i
+
+/** Reads an amount in the unit of its heading or of the table. @returns signed 分; undefined for a blank or unreadable cell */
+export function readFen({ names, unit }: Table, row: Row, column: number): number | undefined {
+  const text = cellOf(row, column).replace(/[(（]已.*/s, '')
+  if (isBlank(text)) return undefined
+  const factor = yuanPerUnit[/[万千]?元|分(?=\)|$)/.exec(names[column] ?? '')?.[0] ?? unit]
+  const number = Number(text.replaceAll(/,(?=\d{3})/g, ''))
+  if (factor === undefined || text.endsWith('元')) return parseAmount(text)
+  return parseAmount(String(Number((number * factor).toPrecision(15))))
+}
+
+/** The column that holds the amount of an incoming transfer. */
+export const creditColumn = ({ columns: { credit, amount } }: Table): number => (credit >= 0 ? credit : amount)
+
+/** Some banks write the account number into the same cell, and Alipay adds the login. */
+const readPayer = (text: string): string =>
+  normalizeName(
+    text
+      .replace(/\([\w.*@+-]{6,}\)$/, '')
+      .replaceAll(/\/?\d[\d*]{5,}\/?/g, '')
+      .trim() || text,
+  )
+    .slice(0, 100)
+    .toWellFormed()
+
+function readTime(row: Row, column: number, isTimeOnly: boolean): string | undefined {
+  const text = row.times?.[column] ?? cellOf(row, column).replace(/^20\d{6}/, ' ')
+  const [, hour, minute, second = '00'] =
+    /(\d\d?):(\d\d)(?::(\d\d))?/.exec(text) ?? (isTimeOnly ? /^ *(\d\d?)(\d\d)(\d\d)$/ : /^ +(\d\d)(\d\d)(\d\d)$/).exec(text) ?? []
+  // Excel drops the seconds when it saves a CSV file, and midnight stands for no time at all.
+  const time = hour && `${hour.padStart(2, '0')}:${minute}${second === '00' ? '' : `:${second}`}`
+  return time === '00:00' ? undefined : time
+}
+
+/** Placeholders, masked numbers and numbers that Excel has rounded do not identify a transaction. */
+function hashReference(cell: string): string | undefined {
+  const text = compact(cell).replaceAll('"', '').replace(/^0+/, '')
+  return isBlank(text) || /\*|^[\d.]+E\+\d+$|^\d{15}0{3,}$/i.test(text) ? undefined : hashOf(text).toString('hex', 0, 8)
+}
+
+/** Returns what the row's words say about a positive amount. @param hasSigns outgoing amounts of this layout are negative */
+function readDirection({ columns, names }: Table, row: Row, hasSigns: boolean): 'in' | 'out' | 'neutral' | undefined {
+  const [word, kind] = [compact(cellOf(row, columns.direction)), compact(cellOf(row, columns.kind))]
+  if (/^(借|支|付|出|取|转出|往|D)/i.test(word)) return 'out'
+  if (/^(\/$|不计|中性|其[他它])/.test(word) || /^(零钱(提现|充值|通转出)|转入零钱通)/.test(kind)) return 'neutral'
+  if (columns.credit >= 0 || /^(贷|收|入|存|进|转入|来|C|\+)/i.test(word) || cellOf(row, columns.amount).includes('+')) return 'in'
+  if (columns.direction >= 0) return hasSigns ? 'in' : undefined
+  if (/(支出|转出|支取|取出|汇出|往账)$/.test(kind)) return 'out'
+  return hasSigns || /^(付|汇款|[缴交][款费])/.test(names[columns.payer] ?? '') || /(收入|转入|存入|汇入|来账)$/.test(kind)
+    ? 'in'
+    : undefined
+}
+
+/** A refund stands in its own column, in the status, or in brackets after the amount. */
+function readRefund(table: Table, row: Row, statuses: readonly string[], fen: number): number {
+  const stated = /已(?:部分)?退款[(:]?(¥?[\d,.]+)/.exec(statuses.join(' '))?.[1]
+  const refund = stated === undefined ? readFen(table, row, table.columns.refund) : parseAmount(stated)
+  return Math.abs(refund || (statuses.some((status) => /^(对方)?已?全额退款|^(对方)?已退[款还回]$/.test(status)) ? fen : 0))
+}
+
+function isForeign(table: Table, row: Row): boolean {
+  const own = compact(cellOf(row, table.columns.currency))
+  const name = isBlank(own) ? table.currency : own
+  const column = creditColumn(table)
+  return foreignCurrency.test(`${table.names[column]} ${cellOf(row, column)}`) || !/人民币|CNY|RMB|^(156|0*1|元|)$/i.test(name)
+}
+
+const readMemo = ({ columns }: Table, row: Row): string =>
+  [...new Set(columns.memos.map((column) => cellOf(row, column)).filter((text) => !isBlank(text)))].join(' ').slice(0, 200).toWellFormed()
+
+const mentionsReversal = (table: Table, row: Row): boolean =>
+  reversalWords.test(`${readMemo(table, row)} ${cellOf(row, table.columns.kind)}`)
+
+/** Checks whether a table gives the direction by a sign. A reversal is negative in any table, so it proves nothing. */
+export const usesSigns = (table: Table): boolean =>
+  table.rows.some((row) => (readFen(table, row, table.columns.amount) ?? 0) < 0 && !mentionsReversal(table, row))
+
+const firstReason = (...checks: (LocalizedText | false)[]) => checks.find((reason) => reason !== false)
+
+/** Reads one row. @param correction replaces the date, the payer and the amount; every check still applies */
+export function readTransaction(table: Table, row: Row, hasSigns: boolean, correction: Correction | undefined): Transaction {
+  const { columns } = table
+  const date = correction?.on ?? parseDate(cellOf(row, columns.date).replace(/^(20\d{6}) ?\d\d:?\d\d:?\d\d$/, '$1'))
+  const on = date?.length === 10 ? date : undefined
+  const amountText = compact(cellOf(row, creditColumn(table)))
+  const [credit, debit] = [correction?.fen ?? readFen(table, row, creditColumn(table)), readFen(table, row, columns.debit)]
+  const direction = readDirection(table, row, hasSigns)
+  const isDebitOnly = debit !== undefined && (credit === undefined ? isBlank(amountText) : credit === 0)
+  const amount = isDebitOnly ? debit : credit
+  const fen = amount !== undefined && (isDebitOnly || direction === 'out') ? -Math.abs(amount) : amount
+  const statuses = [...columns.statuses.map((column) => compact(cellOf(row, column))), /\((已[^)]*)/.exec(amountText)?.[1] ?? '']
+  const unknown = statuses.find((status) => !isBlank(status) && !success.test(status))
+  const refundedFen = readRefund(table, row, statuses, fen ?? 0)
+  const flag = cellOf(row, columns.reversal)
+  const isFlagged = !isBlank(flag) && parseYesNo(flag) !== false && !/^(正常|未)/.test(flag)
+  const isNegativeCredit = (credit ?? 0) < 0 && (columns.credit >= 0 || /^(贷|收)/.test(cellOf(row, columns.direction)))
+  const isReversal = isFlagged || isNegativeCredit || mentionsReversal(table, row)
+  return {
+    table,
+    row,
+    on,
+    time: readTime(row, columns.date, false) ?? readTime(row, columns.time, columns.time !== columns.date),
+    referenceHash: hashReference(cellOf(row, columns.reference)),
+    payer: readPayer(correction?.payer ?? cellOf(row, columns.payer)),
+    memo: readMemo(table, row),
+    fen,
+    refundedFen,
+    balance: readFen(table, row, columns.balance),
+    isReversal,
+    leftOut: firstReason(
+      statuses.some((status) => failure.test(status) && !status.includes('退款')) && reasons.failed,
+      isForeign(table, row) && reasons.currency,
+      direction === 'neutral' && reasons.neutral,
+      /^(活期|存款|账户|批量|季度){0,2}(结息|利息)(收入|存入|入账)?$/.test(cellOf(row, columns.kind)) && reasons.interest,
+      on === undefined && reasons.date,
+      fen === undefined && reasons.amount,
+      refundedFen > 0 && refundedFen >= (fen ?? 0) && reasons.refunded,
+    ),
+    doubt: firstReason(
+      refundedFen > 0 && partlyRefunded(refundedFen),
+      isReversal && reasons.reversal,
+      unknown !== undefined && unknownStatus(unknown.slice(0, 30).toWellFormed()),
+      direction === undefined && reasons.direction,
+      Boolean(credit && debit) && reasons.bothSides,
+      // An amount such as 1,200.00 without quotation marks moves the cells after it.
+      row.cells.length > table.names.length && /^\d+(\.\d+)?$/.test(cellOf(row, creditColumn(table) + 1)) && reasons.shifted,
+      (table.sheet.hidden || row.hidden === true) && reasons.hidden,
+    ),
+  }
+}
