@@ -101,7 +101,6 @@ export {
   parseSheetAnswers,
   type Cell,
   answerToCell,
-  parseDateText,
   getColumnHeader,
   splitRowsIntoBatches,
   toHalfWidth,
@@ -113,5 +112,7 @@ export {
   untilHeader,
   versionHeader,
 } from './engine/spreadsheet.ts'
+/** @public */
+export { parseDateText } from './engine/spreadsheet.ts'
 export * from './deprecated.ts'
 export { languages } from './engine/languages.ts'

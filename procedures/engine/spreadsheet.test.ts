@@ -71,3 +71,19 @@ test('imports exported and typed coordinates exactly, and uses smaller batches f
   expect(splitRowsIntoBatches(Array.from({ length: 15 }, () => rows).flat(), 500).map((part) => part.length)).toEqual([19, 11])
   expect(splitRowsIntoBatches(rows, 1)).toHaveLength(2)
 })
+
+test('reads dates and amounts as the imports do', () => {
+  const fields = {
+    day: { type: 'day', words: { zh: '日期', en: 'Day' } },
+    price: { type: 'money', words: { zh: '金额', en: 'Price' } },
+  } as const
+  const { rows } = parseSheetAnswers(fields, [
+    ['日期', '金额'],
+    ['二〇二五年三月一日', '¥1,200.50元'],
+    ['19853', 1 / 3],
+  ])
+  expect(rows.map(({ answers }) => answers)).toEqual([
+    { day: '2025-03-01', price: 120_050 },
+    { day: '19853', price: 33 },
+  ])
+})

@@ -1,4 +1,5 @@
 /** Excel export and import of registers. Both use one column per field, with the labels that users see. */
+import { compact, parseAmount, parseDate } from '#rules'
 import type { CompiledCondition } from './compiledCondition.ts'
 import { type Answers, isMember } from './form.ts'
 import { formatCoordinates, parseCoordinates } from './geometry.ts'
@@ -42,17 +43,12 @@ export function cellToText(cell: Cell | undefined): string {
 }
 
 /** Converts full-width characters to half-width and removes whitespace. */
-export const toHalfWidth = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
+export const toHalfWidth = (text: string): string => compact(text)
 
-/** Converts 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日 or 20260301, with an optional time, to YYYY-MM-DD. Returns other text unchanged. */
+/** Converts a full date that `parseDate` reads to YYYY-MM-DD. Returns other text unchanged. */
 export function parseDateText(text: string): string {
-  const plain = toHalfWidth(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?$/, ''))
-  // A date pasted into a text column appears as an Excel serial number.
-  if (/^[1-5]\d{4}(\.\d{1,10})?$/.test(plain))
-    return new Date(Date.UTC(1899, 11, 30 + Math.floor(Number(plain)))).toISOString().slice(0, 10)
-  const [, year, month = '', day = ''] =
-    /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?$/.exec(plain) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(plain) ?? []
-  return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
+  const date = parseDate(text)
+  return date?.length === 10 ? date : text
 }
 
 /** Matches the usual ways to write "no end date". */
@@ -68,7 +64,9 @@ export function parseCellAnswer({ type, telephone, options = {} }: Field<Compile
   if (type === 'yes/no') return { 是: true, true: true, 否: false, false: false }[text.toLowerCase()] ?? text
   if (type === 'number' || type === 'money') {
     const number = Number(toHalfWidth(text).replaceAll(/,(?=\d{3}\b)/g, ''))
-    return !Number.isFinite(number) ? text : type === 'money' ? Math.round(number * 100) : number
+    if (type === 'number') return Number.isFinite(number) ? number : text
+    // A formula may leave a fraction of a 分.
+    return parseAmount(text) ?? (Number.isFinite(number) ? Math.round(number * 100) : text)
   }
   if (type === 'spot' || type === 'outline') return parseCoordinates(type, text)
   const keyOf = (label: string) => Object.entries(options).find(([key, { zh, en }]) => [key, zh, en].includes(label))?.[0] ?? label
