@@ -1760,6 +1760,9 @@ declare module './platform/db/rows.ts' {
       rowsSealed: Buffer
       onDay: string
       byName: string
+      importId: string | null
+      previousSealed: Buffer | null
+      previousUpload: unknown
     }
     'statistics.person': {
       county: string

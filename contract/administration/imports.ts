@@ -8,6 +8,7 @@ import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Versi
 export const importKinds = vocabulary({
   organisations: { zh: '党组织', en: 'Organisations' },
   roster: { zh: '党员名册', en: 'Member roster' },
+  national: { zh: '全国系统名册', en: 'National roster' },
   posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   staff: { zh: '机构工作人员', en: 'Agency staff' },
@@ -24,6 +25,7 @@ export type ImportKind = (typeof importKinds)[number]
 export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   organisations: 'change:organisation',
   roster: 'import:member',
+  national: 'import:member',
   posts: 'propose:post',
   agencies: 'manage:installation',
   staff: 'manage:installation',
@@ -33,6 +35,13 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   questions: 'publish:study',
   personnel: 'keep:personnel',
 }
+
+/** The variant of `items` for the bureau that keeps the catalogue: it has an effective date and needs a second person's approval. */
+export const amendmentVariant = 'amendment'
+
+/** Returns the permission that a kind needs, unless its variant needs another. */
+export const getImportPermission = (kind: ImportKind, variant: string | null | undefined): Permission =>
+  kind === 'items' && variant === amendmentVariant ? 'change:agency' : importPermissions[kind]
 
 /** One finding about a row. An `error` keeps the row from being stored; a `warning` does not. */
 export const RowProblem = z.object({
@@ -165,13 +174,17 @@ const importers = [
   'PERSONNEL_HEAD',
 ] as const satisfies Role[]
 
-/** Only the uploader finds an import. Reading its rows and each step also need `importPermissions[kind]` at its target. */
+/** Only the uploader finds an import. Reading its rows and each step also need `getImportPermission` at its target. */
 const access = { may: 'import:records', within: 'post', expect: Object.fromEntries(importers.map((role) => [role, ['own']])) } as const
 const params = idParams('importId')
 const headerLineHint = 'The row number of the header, if it was not found rightly; 0 for a sheet without one.'
 const kindQuery = {
   kind: z.enum(importKinds),
-  variant: line(60).optional().describe('For `registers`, the code of the register. For `personnel`: positions, cadres or servants.'),
+  variant: line(60)
+    .optional()
+    .describe(
+      'For `registers`, the code of the register. For `personnel`: positions, cadres or servants. For `items`, optionally amendment.',
+    ),
 }
 
 export const getImportTemplate = operation({
@@ -202,7 +215,7 @@ export const uploadImport = operation({
   bodyType: 'bytes',
   bodyLimit: maxImportBytes,
   returns: ImportDetail,
-  fails: ['TOO_LARGE', 'QUOTA_FULL', 'ID_TAKEN', 'KIND_NOT_APPLICABLE'],
+  fails: ['TOO_LARGE', 'QUOTA_FULL', 'ID_TAKEN', 'KIND_NOT_APPLICABLE', 'TOO_MANY_RECORDS'],
 })
 
 export const listImports = operation({
@@ -296,7 +309,7 @@ export const putImportRow = operation({
   params: z.strictObject({ importId: Id, rowId: z.coerce.number().int().min(0).max(100_000_000) }),
   /** `cells` has the new text by field key; fields that it does not name stay as they are. */
   body: z.strictObject({
-    cells: z.record(z.string().max(80), text(4000)).default({}),
+    cells: z.record(z.string().max(80), text(32_767)).default({}),
     skipped: z.boolean().default(false),
     confirmed: z.boolean().optional().describe('The user has compared the row with the file, which ends the doubts about its reading.'),
   }),

@@ -33,7 +33,10 @@ export type NationalItem = (typeof nationalItems)[number]
 /** The fields that a spreadsheet may change. Status, identity and branch change only by an official document. */
 export const plainItems = ['name', 'gender', 'ethnicity', 'bornOn', 'education', 'work', 'phone', 'landline', 'address'] as const
 
-/** Row limits: for a compared spreadsheet, and for one batch of an import. */
+/** The most people in one comparison, on either side. */
+export const maxComparedPeople = 80_000
+
+/** Row limits of one request to `putNationalRoster` and to `putRosterSheet`. */
 export const mostNationalRows = { compared: 5000, written: 200 }
 
 /** `cells` holds the raw values in the order of `items`. They are joined by tabs because a request may contain at most 50,000 values. */
@@ -44,6 +47,11 @@ const spreadsheetSchema = (maxRows: number) =>
   z.strictObject({ items: z.array(z.enum(nationalItems)).max(nationalItems.length), rows: z.array(Row).min(1).max(maxRows) })
 
 const params = idParams('organisationId')
+const uploadAccess = {
+  may: 'import:member',
+  within: 'organisationId',
+  expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'], BRANCH_SECRETARY: ['own', 'child'] },
+} as const
 const nationalRosterPath = '/organisations/:organisationId/national-roster'
 
 /** Returns a workbook with masked identity and mobile numbers. For more than 50,000 people, use `putRosterExport`. */
@@ -90,6 +98,7 @@ export const putRosterSheet = operation({
     zh: '按表格批量登记党员（可试运行）',
     en: 'Import members from a spreadsheet, with an optional dry run',
   },
+  replacedBy: 'imports.upload',
   access: putMember.access,
   params,
   /** `trial` is a dry run: nothing is stored. */
@@ -106,7 +115,8 @@ export const putNationalRoster = operation({
   method: 'PUT',
   path: nationalRosterPath,
   summary: { zh: '上传全国系统名册用于核对（覆盖上一份）', en: 'Upload the national roster for comparison, replacing the previous one' },
-  access: putMember.access,
+  replacedBy: 'imports.upload',
+  access: uploadAccess,
   bodyLimit: 4 * 1024 * 1024,
   params,
   body: spreadsheetSchema(mostNationalRows.compared),
@@ -120,7 +130,8 @@ export const readNationalRoster = operation({
   method: 'POST',
   path: `${nationalRosterPath}/file`,
   summary: { zh: '读取全国系统名册文件（.xlsx、.xls 或 CSV）', en: 'Read a file of the national roster (.xlsx, .xls or CSV)' },
-  access: putMember.access,
+  replacedBy: 'imports.upload',
+  access: uploadAccess,
   bodyType: 'bytes',
   bodyLimit: 4 * 1024 * 1024,
   params,
@@ -138,7 +149,7 @@ export const dropNationalRoster = operation({
   method: 'DELETE',
   path: nationalRosterPath,
   summary: { zh: '删除上传的全国系统名册', en: 'Delete the uploaded national roster' },
-  access: putMember.access,
+  access: uploadAccess,
   params,
   returns: Done,
 })

@@ -47,13 +47,13 @@ export {
   formatWorkbookError,
   parseItemRows,
   type ItemRow,
-  splitItemsIntoBatches,
   locateItemField,
-  parseItemSheets,
   itemToRows,
   itemSectionToRows,
   describeAllowedValues,
 } from './itemWorkbook.ts'
+/** @public @deprecated The import kind `items` reads the workbook. */
+export { parseItemSheets, splitItemsIntoBatches } from './itemWorkbook.ts'
 export { applyItemChanges, type ItemChanges, toItemSummary } from './itemSummary.ts'
 export { typoCorrectionSteps } from './typoCorrection.ts'
 export * from './deprecated.ts'

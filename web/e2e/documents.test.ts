@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { addDays, dayOf } from '#rules'
 import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
@@ -83,21 +84,31 @@ function setCell(workbook: exceljs.Workbook, row: number, head: string, value: s
 test('an Excel amendment of an item is rejected if unlawful, and otherwise approved by a second head', async () => {
   const page = await site.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
   const workbook = await downloadWorkbook(page, '导出 Excel')
-  await page.getByRole('button', { name: '从 Excel 导入' }).click()
+  await page.getByRole('button', { name: '导入服务事项' }).click()
   setCell(workbook, 2, '承诺时限', '99个工作日')
   await uploadWorkbook(page, workbook, '事项.xlsx')
-  await page.getByText(/不能长于法定时限/).waitFor()
-  setCell(workbook, 2, '承诺时限', '5个工作日')
-  await uploadWorkbook(page, workbook, '事项.xlsx')
-  await page.getByLabel('依据文件').fill('云政务发〔2026〕12号')
+  await page.getByRole('textbox', { name: '生效日期' }).fill(addDays(dayOf(new Date()), 2))
+  await page.getByRole('textbox', { name: '依据文件' }).fill('云政务发〔2026〕12号')
+  await page.getByRole('button', { name: '开始校验' }).click()
+  await page
+    .getByRole('row', { name: /不能长于法定时限/ })
+    .getByRole('button', { name: /^修改/ })
+    .click()
+  const limit = page.getByRole('dialog').getByLabel('承诺时限')
+  await limit.fill('5个工作日')
+  await limit.press('Enter')
+  await page.getByRole('row', { name: /改为“5个工作日”/ }).waitFor()
+  await page.getByRole('dialog').waitFor({ state: 'hidden' })
   await checkPage(page, 'catalogue-trial')
-  await page.getByRole('button', { name: /^提交/ }).click()
+  await page.getByRole('button', { name: /^确认导入/ }).click()
   await page.getByText(/已提交 1 项/).waitFor()
   const other = await site.openAs('和春梅', '/console', { size: 'console' })
   const task = other.getByRole('region', { name: '待办事项' }).getByRole('listitem').filter({ hasText: '调整事项目录' })
   await task.getByRole('link', { name: '去办理' }).first().click()
   await other.getByRole('button', { name: '同意并办理' }).click()
   await other.getByText('暂无待复核事项').waitFor()
+  await page.reload()
+  await page.getByRole('status').getByText('已导入', { exact: true }).waitFor()
   await other.goto(`${site.url}/console/catalogue?item=service.old-age-allowance`)
   await other.getByText(/云政务发〔2026〕12号/).waitFor()
   expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')

@@ -54,6 +54,8 @@ export interface ImportFormat<Value> {
   fields: readonly ImportField[]
   /** A text or Word file may hold questions instead of a table. */
   acceptsQuestionText?: boolean
+  /** The file may be the catalogue's detailed workbook, whose sheets are joined into one table. */
+  acceptsItemSheets?: boolean
   /** Proposes a field key or null for each column of a sheet without known headings, from its first rows. */
   guessColumns?: (rows: string[][]) => (string | null)[] | undefined
   /** Parses and validates one row. @param today YYYY-MM-DD in Asia/Shanghai */

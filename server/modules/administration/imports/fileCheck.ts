@@ -9,10 +9,11 @@ export { limitExceeded, limits } from './spreadsheet/workbook.ts'
 export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null) => Promise<ImportFormat<unknown>>>> = {
   organisations: async () => (await import('./kinds/organisationsFormat.ts')).organisationsFormat,
   roster: async () => (await import('./kinds/rosterFormatDerived.ts')).rosterImportFormat,
+  national: async () => (await import('./kinds/nationalFormat.ts')).nationalFormat,
   posts: async () => (await import('./kinds/postsFormat.ts')).postsFormat,
   agencies: async () => (await import('./kinds/agenciesFormat.ts')).agenciesFormat,
   staff: async () => (await import('./kinds/staffFormat.ts')).staffFormat,
-  items: async () => (await import('./kinds/itemsFormat.ts')).itemsFormat,
+  items: async (variant) => (await import('./kinds/itemsDetailsFormat.ts')).getItemsFormat(variant),
   'past-cases': async () => (await import('./kinds/pastCasesFormat.ts')).pastCasesFormat,
   questions: async (variant) => (await import('./kinds/questions.ts')).questionsImport.format(variant),
   personnel: async (variant) => (await import('./kinds/personnel.ts')).personnelImport.format(variant),

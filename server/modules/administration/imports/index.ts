@@ -1,6 +1,7 @@
 /** Imports 数据导入: one flow for every spreadsheet that is loaded into the platform. */
 import { lazySeed, type Module } from '#platform'
 import { jobs } from './jobs.ts'
+import { rosterReader } from './kinds/national.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { tasks } from './tasks.ts'
@@ -37,6 +38,7 @@ export const imports: Module = {
   name: 'imports',
   tables,
   handlers: routes,
+  hooks: [rosterReader],
   jobs,
   tasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

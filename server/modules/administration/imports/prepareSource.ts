@@ -5,7 +5,7 @@ import type { SourceOptions } from './readSource.ts'
 
 /** Returns the bytes and options for `readSource`. @throws DomainError if the file needs a conversion that fails */
 export async function prepareSource(format: ImportFormat<unknown>, content: Buffer): Promise<SourceOptions & { bytes: Buffer }> {
-  const { fields, acceptsQuestionText = false } = format
+  const { fields, acceptsQuestionText = false, acceptsItemSheets = false } = format
   const bytes = acceptsQuestionText ? await prepareQuestionFile(content) : content
-  return { bytes, acceptsQuestionText, withShown: fields.some(({ asShown }) => asShown) }
+  return { bytes, acceptsQuestionText, acceptsItemSheets, withShown: fields.some(({ asShown }) => asShown) }
 }

@@ -6,9 +6,14 @@ import type { ReadOptions, Workbook } from './spreadsheet/workbook.ts'
 /** Plain data, because it is sent to a worker thread. */
 export interface SourceOptions extends ReadOptions {
   acceptsQuestionText?: boolean
+  acceptsItemSheets?: boolean
 }
 
 /** @throws DomainError INVALID for a file that cannot be read */
 export async function readSource(bytes: Uint8Array, fileName: string, options: SourceOptions): Promise<Workbook> {
+  if (options.acceptsItemSheets) {
+    const { joinItemSheets } = await import('./kinds/itemsSheets.ts')
+    return joinItemSheets(await readWorkbook(bytes, fileName, options))
+  }
   return (options.acceptsQuestionText ? await readQuestionText(bytes, fileName) : undefined) ?? readWorkbook(bytes, fileName, options)
 }

@@ -3,7 +3,7 @@ import {
   type ImportDetail,
   type ImportKind,
   importKinds,
-  importPermissions,
+  getImportPermission,
   importRetentionDays,
   type ImportSheet,
   type ImportState,
@@ -73,7 +73,7 @@ export async function authorizeImport(
   node: Node,
 ): Promise<void> {
   const { post } = ctx
-  const permission = importPermissions[kind]
+  const permission = getImportPermission(kind, variant)
   // Every other kind of record is owned by the extranet.
   const isInZone = (kind === 'personnel') === (zone === 'intranet')
   if (!isInZone || !reaches(post, node) || !holds(post.role, permission, post.node.id === node.id)) {

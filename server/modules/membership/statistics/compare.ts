@@ -2,76 +2,45 @@
  * Roster comparison (名册核对): compares an uploaded national roster with the current records. No other feature reads the upload, so
  * differences never block work.
  */
-import { differenceKinds, type listDifferences, type putNationalRoster, type takeItem } from '#contract/membership/national'
+import { setImmediate } from 'node:timers/promises'
+import { differenceKinds, type listDifferences, maxComparedPeople, type takeItem } from '#contract/membership/national'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
-import {
-  domainError,
-  type Context,
-  DomainError,
-  type Node,
-  put,
-  Scope,
-  type LocalizedText,
-  type Services,
-  sql,
-  invalidCursor,
-} from '#platform'
+import { domainError, type Context, DomainError, type Node, Scope, type LocalizedText, type Services, sql, invalidCursor } from '#platform'
 import { dayOf } from '#rules'
-import { findIdentityNumberProblem, parseRosterSheet, type SheetRow, formatItemValue } from './cells.ts'
+import { findIdentityNumberProblem, getRosterReader, type SheetRow, formatItemValue } from './cells.ts'
 import {
-  findRowBranch,
   canImportValue,
-  differingItems,
-  listBranches,
+  conflictingItems,
   listRosterRecords,
   type Match,
   createRowMatcher,
   type RosterRecord,
   saveRosterRecord,
 } from './records.ts'
+import { assertComparable, hasNationalRoster } from './upload.ts'
 
 type Differences = ReturnsOf<typeof listDifferences>
 type Difference = Differences['items'][number]
 
-export async function deleteRoster(ctx: Context, node: Node): Promise<void> {
-  await ctx.query(sql`delete from statistics.national where ${new Scope(node.path).covers(sql`path`)}`)
-}
-
-/** Stores each row under its member's branch, or else the branch it names, so that a secretary sees their part of a committee's upload. */
-export async function uploadRoster(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putNationalRoster>): Promise<void> {
-  const rows = parseRosterSheet(sheet)
-  const [match, branches] = [createRowMatcher(await listRosterRecords(ctx, services, node)), await listBranches(ctx, node)]
-  const nodes = new Map([...branches, node].map((each) => [each.id, each]))
-  const rowsByNode = Map.groupBy(
-    rows,
-    (row) => nodes.get(match(row).file?.branch.id ?? findRowBranch(branches, node, row)?.id ?? '')?.id ?? node.id,
-  )
-  const parts = [...nodes.values()].map(({ county, id, path }) => {
-    const rowsSealed = services.secrets.seal(JSON.stringify(rowsByNode.get(id) ?? []))
-    return { county, organisationId: id, path, rowsSealed, onDay: dayOf(ctx.now), byName: ctx.account.name }
-  })
-  await deleteRoster(ctx, node)
-  await ctx.query(put('statistics.national', ['county', 'organisationId'], parts))
-  ctx.happened('statistics.national.uploaded', node, node.id, { rows: rows.length })
-}
-
 type UploadedRow = SheetRow & Match & Pick<Difference, 'organisationId' | 'organisationName'>
 
 async function loadRosterAndRecords(ctx: Context, services: Services, node: Node) {
+  if (!(await hasNationalRoster(ctx, node))) return { parts: [], files: [], rows: [] }
+  await assertComparable(ctx, node)
   const parts = await ctx.query(sql<{ organisationId: string; organisationName: string; sealed: Buffer; on: string; byName: string }>`
     select n.organisation_id, ${nameOf(sql`n.organisation_id`)} as organisation_name, n.rows_sealed as sealed, n.on_day as "on", n.by_name
     from statistics.national n where ${new Scope(node.path).covers(sql`n.path`)} order by n.on_day, n.path`)
-  const files = parts.length === 0 ? [] : await listRosterRecords(ctx, services, node)
+  const files = await listRosterRecords(ctx, services, node, maxComparedPeople)
   const match = createRowMatcher(files)
-  const rows = parts.flatMap(({ sealed, organisationId, organisationName }) =>
-    (JSON.parse(services.secrets.open(sealed)) as SheetRow[]).map((row): UploadedRow => ({
-      ...row,
-      ...match(row),
-      organisationId,
-      organisationName,
-    })),
-  )
+  const rows: UploadedRow[] = []
+  for (const { sealed, organisationId, organisationName } of parts) {
+    for (const stored of JSON.parse(services.secrets.open(sealed)) as SheetRow[]) {
+      // The release that stored the row may have read fewer spellings.
+      const row = stored.unread.length === 0 ? stored : { ...stored, ...getRosterReader(ctx).readCells(stored.values, dayOf(ctx.now)) }
+      if (rows.push(Object.assign(row, match(row), { organisationId, organisationName })) % 1000 === 0) await setImmediate()
+    }
+  }
   return { parts, files, rows }
 }
 
@@ -101,7 +70,7 @@ const memberFields = ({ id, values, branch }: RosterRecord) => ({
 })
 
 function fieldDifference(file: RosterRecord, row: UploadedRow, note: LocalizedText | null): Difference {
-  const fields = differingItems(file, row).map((item) => ({
+  const fields = conflictingItems(file, row).map((item) => ({
     item,
     here: formatItemValue(item, file.values[item]),
     there: formatItemValue(item, row.values[item] ?? ''),
@@ -111,12 +80,12 @@ function fieldDifference(file: RosterRecord, row: UploadedRow, note: LocalizedTe
 }
 
 function nationalOnlyDifference(
-  { line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: UploadedRow,
+  { sheet = '', line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: UploadedRow,
   note: LocalizedText,
 ): Difference {
   const identityMasked = formatItemValue('identityNumber', identityNumber).zh
   return {
-    key: `${organisationId}.${line}`,
+    key: `${organisationId}.${line}${sheet && `.${sheet}`}`,
     kind: 'ONLY_THERE',
     memberId: null,
     name,
@@ -195,6 +164,6 @@ export async function acceptNationalValue(
   if (row === undefined || file === undefined) throw new DomainError('NOT_FOUND')
   if (value === undefined || !canImportValue(row, item) || formatItemValue(item, value).zh !== there)
     throw domainError('STALE_VERSION', '上传的名册已变更，请刷新后查看。', 'The uploaded roster has changed. Refresh the page.')
-  if (file.values[item] !== value)
+  if (conflictingItems(file, row).includes(item))
     await saveRosterRecord(ctx, services, file.branch.id, file.id, { ...file.values, [item]: value }, file.version)
 }

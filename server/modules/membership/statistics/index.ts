@@ -7,6 +7,9 @@ import { fullRosterExport, rosterExport } from './rosterExport.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
+export { rosterReaderHook, type SheetRow as NationalRow } from './cells.ts'
+export { assertComparable, hasNationalRoster, restoreNationalRoster, storeNationalRoster } from './upload.ts'
+
 export const statistics: Module = {
   name: 'statistics',
   tables,

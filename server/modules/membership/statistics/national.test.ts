@@ -7,6 +7,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
 import { withApproval } from '../../../test/drivers/approvals.ts'
+import { buildWorkbook, importFile, undoFile } from '../../../test/drivers/importFile.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 import { readSheetCells, type RosterRow, buildRosterUpload } from '../../../test/drivers/statistics.ts'
 
@@ -209,4 +210,67 @@ test('differences are listed per field from current records, and people with the
 
   await secretary.call(national.dropNationalRoster, { params: paramsFor('甲村党支部') })
   expect(await differences(committee, '甲镇党委')).toEqual({ said: [], same: 1 })
+})
+
+const bornIn1981 = (n: number) => `53253019810715${n}${checkCharacter(`53253019810715${n}`)}`
+const officeRoster = [
+  ['姓名', '身份证号', '所在支部', '民族', '出生年月', '文化程度', '入党时间', '转正时间', '联系方式', '住址'],
+  ['刀 兰', bornIn1981(302), '乙村支部', '傣', '1981年7月', '党校大专', '二〇〇五年七月', '', '0873-5220000', '无'],
+  ['普忠', bornIn1981(303), '乙村', '', '1981.07', '博士', '2005.7.9', '2006.7', '13900000303', '甲镇乙村13号'],
+]
+
+/** Returns the number of equal members in 乙村党支部, and each differing field. */
+async function compareBranch(who: Person) {
+  const { items, same } = await who.call(national.listDifferences, { params: paramsFor('乙村党支部') })
+  return { same, fields: items.flatMap(({ fields }) => fields.map(({ there, canTake }) => `${there.zh} ${canTake}`)) }
+}
+
+test('a workbook compares as the same after its import, also through the deprecated routes', async () => {
+  const [into, params] = [testApp.node('甲镇党委'), paramsFor('甲镇党委')]
+  expect((await importFile(testApp, committee, { kind: 'roster', into, file: officeRoster })).outcomes).toEqual(['added', 'added'])
+  for (const who of [committee, await testApp.signIn('ORG_DEPARTMENT', '甲县委')]) {
+    const { items, rows } = await who.call(national.readNationalRoster, { params, body: await buildWorkbook(officeRoster) })
+    await who.call(national.putNationalRoster, { params, body: { items, rows } })
+    expect(await compareBranch(who)).toEqual({ same: 2, fields: [] })
+    await who.call(national.dropNationalRoster, { params })
+  }
+})
+
+test('the county imports a national roster; a less precise value is no difference and replaces nothing; undo restores the last', async () => {
+  const county = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const upload = (file: string[][]) => importFile(testApp, county, { kind: 'national', into: testApp.node('甲县委'), file })
+  const first = await upload(officeRoster)
+  expect(await compareBranch(county)).toEqual({ same: 2, fields: [] })
+
+  const second = await upload([
+    ['姓名', '身份证号', '出生年月', '学历', '入党时间', '联系方式', '住址'],
+    ['刀兰', bornIn1981(302), '1981年8月', '火星', '2005-07-20', '5220000', ''],
+    ['普忠', bornIn1981(303), '', '研究生', '2005年7月', '', '乙村'],
+  ])
+  expect(second.outcomes).toEqual(['added', 'added'])
+  expect(second.rows[0]?.problems).toContainEqual(expect.objectContaining({ severity: 'warning', field: 'education' }))
+  expect(await compareBranch(county)).toEqual({ same: 1, fields: ['1981-08 false', '火星 false'] })
+  for (const [name, item, there] of [
+    ['刀兰', 'bornOn', '1981-08'],
+    ['普忠', 'address', '乙村'],
+    ['普忠', 'education', '硕士研究生'],
+  ] as const) {
+    const before = await recordOf(name)
+    await committee.ask(national.takeItem, { params: { ...paramsFor('甲镇党委'), memberId: before.id }, body: { item, there } })
+    expect(await recordOf(name)).toEqual(before)
+  }
+
+  expect((await undoFile(testApp, county, first.id)).outcomes).toEqual(['kept', 'kept'])
+  expect((await undoFile(testApp, county, second.id)).outcomes).toEqual(['undone', 'undone'])
+  expect(await compareBranch(county)).toEqual({ same: 2, fields: [] })
+  await undoFile(testApp, county, first.id)
+  expect((await county.call(national.listDifferences, { params: paramsFor('甲县委') })).uploaded).toBeNull()
+})
+
+test('a roster that says only 研究生 keeps a stored doctorate', async () => {
+  const file = [
+    ['姓名', '身份证号', '学历'],
+    ['普忠', bornIn1981(303), '在职研究生'],
+  ]
+  expect((await importFile(testApp, committee, { kind: 'roster', into: testApp.node('甲镇党委'), file })).outcomes).toEqual(['unchanged'])
 })

@@ -1,4 +1,5 @@
 /** Loads member records as national roster fields, matches spreadsheet rows to them, and finds the fields that differ. */
+import { setImmediate } from 'node:timers/promises'
 import { MemberInput } from '#contract/directory/members'
 import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
 import { nameDots, writeMember } from '#modules/directory/members'
@@ -7,7 +8,7 @@ import { domainError, type Context, DomainError, type Node, pageBy, type RawBuil
 import { toHalfWidth } from '#procedures'
 import { maskIdentity, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
-import { formatItemNames, findIdentityNumberProblem, type SheetRow, parseCell, type RosterValues } from './cells.ts'
+import { dateItems, formatItemNames, findIdentityNumberProblem, type SheetRow, type RosterValues } from './cells.ts'
 
 export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
   /** The full name on the official seal, the name with its locality, and the short name. */
@@ -86,7 +87,10 @@ const decryptRecord = (
 export async function listRosterRecords(ctx: Context, services: Services, node: Node, limit = 10_000): Promise<RosterRecord[]> {
   const rows = await queryRecords(ctx, new Scope(node.path).covers(sql`m.path`), limit + 1)
   if (rows.length > limit) throw tooManyRecordsError(limit)
-  return rows.map((row) => decryptRecord(services, row))
+  const records: RosterRecord[] = []
+  // Decrypting a county's numbers at once would hold up other requests.
+  for (const row of rows) if (records.push(decryptRecord(services, row)) % 1000 === 0) await setImmediate()
+  return records
 }
 
 /** Counts the members at or below an organisation whom the national system lists. */
@@ -113,7 +117,8 @@ export async function listListedRecordsAfter(
 }
 
 const dots = new RegExp(`[${nameDots}]`, 'g')
-const nameAndBirthdayKey = ({ name = '', bornOn = '' }: Partial<RosterValues>) => `${toHalfWidth(name.replaceAll(dots, ''))} ${bornOn}`
+const nameAndBirthMonthKey = ({ name = '', bornOn = '' }: Partial<RosterValues>) =>
+  `${toHalfWidth(name.replaceAll(dots, ''))} ${bornOn.slice(0, 7)}`
 
 export interface Match {
   /** The record that matches the full identity number, or a masked number (as exported) plus the name and a date. */
@@ -128,41 +133,60 @@ export interface Match {
  */
 function filterByDates(namesakes: readonly RosterRecord[], row: Partial<RosterValues>): readonly RosterRecord[] {
   const givenItems = (['bornOn', 'joinedOn'] as const).filter((item) => row[item])
-  const fitting = givenItems.map((item) => namesakes.filter(({ values }) => values[item] === row[item]))
+  const fitting = givenItems.map((item) => namesakes.filter(({ values }) => values[item].startsWith(row[item] ?? '')))
   return givenItems.length === 0 ? namesakes : (fitting.find(({ length }) => length === 1) ?? [])
 }
 
 export function createRowMatcher(records: readonly RosterRecord[]): (row: SheetRow) => Match {
   const byNumber = Map.groupBy(records, ({ values }) => values.identityNumber)
   const byMask = Map.groupBy(records, ({ values }) => `${maskIdentity(values.identityNumber)} ${values.name}`)
-  const byLikeness = Map.groupBy(records, ({ values }) => nameAndBirthdayKey(values))
+  const byLikeness = Map.groupBy(records, ({ values }) => nameAndBirthMonthKey(values))
   return ({ values }) => {
     const { identityNumber = '', name } = values
     const found = byNumber.get(identityNumber) ?? filterByDates(byMask.get(`${identityNumber} ${name}`) ?? [], values)
     // A damaged number may by chance belong to another person.
     const matches = found.filter((file) => file.values.name === name || findIdentityNumberProblem(identityNumber) === undefined)
-    return { file: matches.length === 1 ? matches[0] : undefined, alike: byLikeness.get(nameAndBirthdayKey(values)) ?? [] }
+    const alike = (byLikeness.get(nameAndBirthMonthKey(values)) ?? []).filter((file) => file.values.bornOn.startsWith(values.bornOn ?? ''))
+    return { file: matches.length === 1 ? matches[0] : undefined, alike }
   }
 }
 
-function isSame(file: RosterRecord, item: NationalItem, sheetValue: string): boolean {
-  const localValue = file.values[item]
-  if (item === 'branch') return hasName(file.branch, sheetValue)
-  if (item === 'identityNumber' || item === 'phone')
-    return sheetValue === localValue || sheetValue === (item === 'phone' ? maskPhone : maskIdentity)(localValue)
-  if (item === 'landline' && sheetValue === (parseCell(item, localValue) ?? localValue)) return true
-  if (item === 'isLost' || item === 'isAway') return localValue === (sheetValue || 'no')
-  return toHalfWidth(localValue.replaceAll(dots, '·')) === toHalfWidth(sheetValue.replaceAll(dots, '·'))
+const comparable = (text: string) => toHalfWidth(text.replaceAll(dots, '·'))
+const digitsOf = (landline: string) => toHalfWidth(landline).replaceAll(/\D/g, '').replace(/^0/, '')
+
+/** An empty cell agrees with any value, and a month with each of its days. */
+function isSame({ values, branch }: RosterRecord, row: SheetRow, item: NationalItem): boolean {
+  const [here, there = ''] = [values[item], row.values[item]]
+  if (there === '' || there === here) return true
+  if (item === 'branch') return row.branchId === branch.id || hasName(branch, there)
+  if (item === 'identityNumber') return there === maskIdentity(here)
+  if (item === 'phone') return there === maskPhone(here) || there === values.landline
+  // The area code may be left out.
+  if (item === 'landline' && digitsOf(there).length >= 7) return digitsOf(here).endsWith(digitsOf(there))
+  if (item === 'education' && row.isDegreeUnknown) return here[0] === there[0]
+  if (dateItems.has(item)) return here.slice(0, 7) === there
+  return comparable(here) === comparable(there)
 }
 
-export const differingItems = (file: RosterRecord, { values }: SheetRow): NationalItem[] =>
-  nationalItems.filter((item) => values[item] !== undefined && !isSame(file, item, values[item]))
+export const differingItems = (file: RosterRecord, row: SheetRow): NationalItem[] =>
+  nationalItems.filter((item) => !isSame(file, row, item))
 
-/** Checks whether a cell may overwrite the record. An empty cell or a masked phone number may not. */
+/** Lists the differing fields that cannot both be true. A part of the stored address can, and so can a day of the stored month. */
+export const conflictingItems = (file: RosterRecord, row: SheetRow): NationalItem[] =>
+  differingItems(file, row).filter((item) => {
+    const [here, there = ''] = [file.values[item], row.values[item]]
+    if (file.monthOnly[item] === here) return here.slice(0, 7) !== there.slice(0, 7)
+    // The spaces keep 3号 from matching 13号.
+    const place = (text: string) => comparable(text).replaceAll(/\d+/g, ' $& ')
+    return !((item === 'address' || item === 'flowDestination') && place(here).includes(place(there)))
+  })
+
+/** Checks whether a cell may overwrite the record. An empty cell, a month or a masked phone number may not. */
 export const canImportValue = ({ values, unread }: SheetRow, item: NationalItem): boolean =>
   (plainItems as readonly string[]).includes(item) &&
   !unread.includes(item) &&
   values[item] !== '' &&
+  !(item === 'bornOn' && values.bornOn?.length === 7) &&
   !(item === 'phone' && values.phone?.includes('*'))
 
 /**

@@ -2,11 +2,13 @@ import * as national from '#contract/membership/national'
 import * as contract from '#contract/membership/statistics'
 import { excel, fileName, handleExportStart, handlePaper } from '#modules/portal/papers'
 import { done, handle, preferStandby, type RouteHandler, handleAuditedRead, type Services } from '#platform'
+import { parseRosterSheet } from './cells.ts'
 import * as compare from './compare.ts'
 import { requestCount, lockStatisticsYear } from './lock.ts'
 import { titleOf, writeExcel, writePdf } from './documents.ts'
 import { fullRosterExport, prepareRosterExport, rosterExport } from './rosterExport.ts'
 import { importRoster } from './sheet.ts'
+import { deleteNationalRoster, storeNationalRoster } from './upload.ts'
 import { getYear, listNames, notCountedError } from './year.ts'
 
 /** Concurrency limits for requests that may take a second or more. */
@@ -50,10 +52,14 @@ export const routes = (services: Services): RouteHandler[] => [
     async (ctx, { node, body }) => ({ verdicts: await importRoster(ctx, services, node, body) }),
     slowRequestLimits,
   ),
-  handle(national.putNationalRoster, (ctx, { node, body }) => done(compare.uploadRoster(ctx, services, node, body)), slowRequestLimits),
+  handle(
+    national.putNationalRoster,
+    (ctx, { node, body }) => done(storeNationalRoster(ctx, services, node, parseRosterSheet(ctx, body), null)),
+    slowRequestLimits,
+  ),
   handle(national.dropNationalRoster, (ctx, { node }) => {
     ctx.happened('statistics.national.dropped', node, node.id)
-    return done(compare.deleteRoster(ctx, node))
+    return done(deleteNationalRoster(ctx, node))
   }),
   handleAuditedRead(national.listDifferences, services, (ctx, { node, query }) =>
     compare.listRosterDifferences(ctx, services, node, query),

@@ -51,7 +51,7 @@ async function addMember(
 }
 
 async function updateMember(ctx: Context, services: Services, file: RosterRecord, row: SheetRow): Promise<RowResult> {
-  const differing = differingItems(file, row).filter((item) => row.values[item] !== '')
+  const differing = differingItems(file, row)
   if (differing.length === 0) return { verdict: 'same', why: null }
   if (differing.includes('name') && differing.includes('bornOn'))
     throw rowError({
@@ -106,7 +106,7 @@ export async function importRoster(
   node: Node,
   sheet: BodyOf<typeof putRosterSheet>,
 ): Promise<RowResult[]> {
-  const rows = parseRosterSheet(sheet)
+  const rows = parseRosterSheet(ctx, sheet)
   const [match, branches] = [createRowMatcher(await listRosterRecords(ctx, services, node)), await listBranches(ctx, node)]
   const verdicts: RowResult[] = []
   const seen = new Map<string | undefined, number>()

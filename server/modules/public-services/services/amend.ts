@@ -13,7 +13,14 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { findDepartmentDocuments, itemsOn, lintItem, lintSharedQuestions, getItemVersions } from '#procedures/definitions'
+import {
+  findDepartmentDocuments,
+  isPartOfLifeEvent,
+  itemsOn,
+  lintItem,
+  lintSharedQuestions,
+  getItemVersions,
+} from '#procedures/definitions'
 import {
   describeNewItem,
   groupRowsByItem,
@@ -41,7 +48,7 @@ const maxDaysAhead = 366
  * Checks that the caller's office manages the catalogue. There is one catalogue per installation (GB/T 39554.2-2020).
  * @throws DomainError KIND_NOT_APPLICABLE
  */
-async function assertManagesCatalogue(ctx: Context, node: Node): Promise<void> {
+export async function assertManagesCatalogue(ctx: Context, node: Node): Promise<void> {
   const keeper = await findCatalogueOffice(ctx)
   if (keeper?.id === node.id && ctx.post.node.id === node.id) return
   throw domainError(
@@ -51,20 +58,27 @@ async function assertManagesCatalogue(ctx: Context, node: Node): Promise<void> {
   )
 }
 
-/** Validates the items against the table rather than the cache, because another process may just have written a version. */
-async function validateItems(ctx: Context, rows: readonly ItemRow[], from: string): Promise<ValidatedItem[]> {
+/** Groups the rows of a request by item. @throws DomainError INVALID for too many items */
+function groupRequestRows(rows: readonly ItemRow[]): ItemRow[][] {
   const items = groupRowsByItem(rows)
   if (items.length > contract.mostItems) {
     throw validationError('INVALID', 'body.rows', `一次最多${contract.mostItems}个事项。`, `At most ${contract.mostItems} items at a time.`)
   }
+  return items
+}
+
+/** Validates the rows of each item against the table rather than the cache, because another process may just have written a version. */
+export async function validateItems(ctx: Context, items: readonly (readonly ItemRow[])[], from: string): Promise<ValidatedItem[]> {
   const codes = items.map(([row]) => row?.cells['code'] ?? '')
   const stored = await ctx.query(sql<{ item: Item }>`
     select distinct on (code) item from services.version where code = any(${codes}::text[]) order by code, version desc`)
+  const storedByCode = new Map(stored.map(({ item }) => [item.code, item]))
   const reads = items.map(parseItemRows)
   const catalogue = itemsOn(from)
   const documentsOnFile = findDepartmentDocuments(catalogue)
   const submitted = reads.flatMap((read) => ('content' in read ? { ...read.content, version: 0, from } : []))
-  const nextCatalogue = [...submitted, ...catalogue.filter(({ code }) => !codes.includes(code))]
+  const partsOf = (all: readonly Item[]) => all.filter(({ code }) => isPartOfLifeEvent(code))
+  const lifeEventParts = [...partsOf(submitted), ...partsOf(catalogue).filter(({ code }) => !codes.includes(code))]
   return items.map((itemRows, n): ValidatedItem => {
     const code = codes[n] ?? ''
     const first = itemRows.find(({ part }) => part === 'item') ?? itemRows[0]
@@ -72,13 +86,13 @@ async function validateItems(ctx: Context, rows: readonly ItemRow[], from: strin
     const refused = (faults: WorkbookError[]): ValidatedItem => ({ ...about, verdict: 'wrong', faults })
     const read = reads[n] ?? { faults: [] }
     if ('faults' in read) return refused(read.faults)
-    const latest = stored.find(({ item }) => item.code === code)?.item ?? getItemVersions(code).find(({ version }) => version === 1)
+    const latest = storedByCode.get(code) ?? getItemVersions(code).find(({ version }) => version === 1)
     const next: Item = { ...read.content, version: (latest?.version ?? 0) + 1, from }
     const difference = latest === undefined ? describeNewItem(next) : describeItemChanges(latest, next)
     if (latest !== undefined && difference.length === 0) return { ...about, verdict: 'same' }
     if (latest?.version !== read.version)
       return refused([{ ...locateItemField(itemRows, 'version'), says: describeVersionMismatch(latest, read.version) }])
-    const faults = [...lintItem(next, documentsOnFile), ...lintSharedQuestions(next, nextCatalogue)].map(({ field, at, says }) => ({
+    const faults = [...lintItem(next, documentsOnFile), ...lintSharedQuestions(next, lifeEventParts)].map(({ field, at, says }) => ({
       ...locateItemField(itemRows, at === undefined ? field : `${field}.${at}`),
       says,
     }))
@@ -109,7 +123,9 @@ function describeVersionMismatch(latest: Item | undefined, sheetVersion: number 
 /** Validates an amendment without saving it. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
 export async function tryAmendment(ctx: Context, node: Node, rows: readonly ItemRow[]): Promise<Verdict[]> {
   await assertManagesCatalogue(ctx, node)
-  return (await validateItems(ctx, rows, addDays(dayOf(ctx.now), 1))).map(({ next: _next, latest: _latest, ...verdict }) => verdict)
+  return (await validateItems(ctx, groupRequestRows(rows), addDays(dayOf(ctx.now), 1))).map(
+    ({ next: _next, latest: _latest, ...verdict }) => verdict,
+  )
 }
 
 /** Saves an amendment after approval. Idempotent. @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
@@ -127,13 +143,14 @@ export async function putAmendment(
     select code, version, content_hash as hash from services.version where amendment_id = ${id} order by code`)
   if (checkIdempotency(before[0], {}, { hash }) !== undefined) return { items: before.map(({ code, version }) => ({ code, version })) }
   const { from, source, rows } = input
-  const validated = await validateItems(ctx, rows, from)
+  const validated = await validateItems(ctx, groupRequestRows(rows), from)
   const fault = validated.flatMap(({ faults }) => faults.map(formatWorkbookError))[0]
   if (fault !== undefined) throw validationError('INVALID', 'body.rows', fault.zh, fault.en)
   const changed = validated.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
   if (changed.length === 0)
     throw validationError('INVALID', 'body.rows', '所提交事项与目录一致，无需修改。', 'No changes from the current catalogue.')
-  assertValidStartDate(from, dayOf(ctx.now), changed)
+  const dateFault = findStartDateFault(from, dayOf(ctx.now), changed)
+  if (dateFault !== undefined) throw validationError('INVALID', 'body.from', dateFault.zh, dateFault.en)
   const items = changed.map(({ next }) => next).toSorted((a, b) => (a.code < b.code ? -1 : 1))
   await requireApproval(ctx, services, {
     operation: contract.putAmendment,
@@ -155,23 +172,19 @@ export async function putAmendment(
  * Validates the start date. A version may start on the same day as a pending one and replaces it, so mistakes can be fixed before they take
  * effect. Only a suspension or cancellation may start before a pending version.
  */
-function assertValidStartDate(from: string, today: string, changed: readonly ValidatedItem[]): void {
-  if (from <= today || from > addDays(today, maxDaysAhead)) {
-    throw validationError(
-      'INVALID',
-      'body.from',
-      '生效日期应在明天至一年内。',
-      'The effective date must be between tomorrow and one year from now.',
-    )
-  }
+export function findStartDateFault(
+  from: string,
+  today: string,
+  changed: readonly Pick<ValidatedItem, 'latest' | 'next'>[],
+): LocalizedText | undefined {
+  if (from <= today || from > addDays(today, maxDaysAhead))
+    return { zh: '生效日期应在明天至一年内。', en: 'The effective date must be between tomorrow and one year from now.' }
   const later = changed.find(({ latest, next }) => next?.status === 'IN_USE' && latest !== undefined && latest.from > from)?.latest
-  if (later === undefined) return
-  throw validationError(
-    'INVALID',
-    'body.from',
-    `“${later.name.zh}”已有${formatDayWithYear(later.from).zh}生效的版本，新版本不能早于该日期。`,
-    `“${later.name.en}” has a version effective ${later.from}. A new version cannot start earlier.`,
-  )
+  if (later === undefined) return undefined
+  return {
+    zh: `“${later.name.zh}”已有${formatDayWithYear(later.from).zh}生效的版本，新版本不能早于该日期。`,
+    en: `“${later.name.en}” has a version effective ${later.from}. A new version cannot start earlier.`,
+  }
 }
 
 /** Describes every change for the approver. */

@@ -21,11 +21,11 @@ import { cacheItemsOnCommit } from './versions.ts'
 /** Serialises amendments until the transaction ends. */
 export const lockCatalogue = (ctx: Context) => advisoryLock(ctx, 'amending the catalogue')
 
-/** Returns the latest version of every non-example item by code. It reads the table, because another process may just have written one. */
-export async function listLatestItems(ctx: Context): Promise<Map<string, Item>> {
+/** Returns the latest version of every item by code. It reads the table, because another process may just have written one. */
+export async function listLatestItems(ctx: Context, { withExamples = false } = {}): Promise<Map<string, Item>> {
   const stored = await ctx.query(sql<{ item: Item }>`select distinct on (code) item from services.version order by code, version desc`)
   const all = [...itemsOn(dayOf(ctx.now)), ...stored.map(({ item }) => item)]
-  return new Map(all.filter(({ example }) => example !== true).map((item) => [item.code, item]))
+  return new Map(all.filter(({ example }) => withExamples || example !== true).map((item) => [item.code, item]))
 }
 
 /** Finds a stored or built-in version of an item. */

@@ -12,6 +12,7 @@ import { routes } from './routes.ts'
 import { seniorCardHooks } from './seniorCard.ts'
 import { startItemCache } from './versions.ts'
 
+export { assertManagesCatalogue, findStartDateFault, validateItems } from './amend.ts'
 export { getServiceReadiness } from './directory.ts'
 export { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from './editItems.ts'
 export { common as commonItems, searchLatestItems } from './find.ts'

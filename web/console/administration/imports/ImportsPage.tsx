@@ -1,6 +1,6 @@
 /** 数据导入: choose what to import and where, go through the flow, and see earlier imports. The choices stand in the address. */
 import { Button, Card } from 'antd'
-import { getImport, type ImportKind, importKinds, importPermissions } from '#contract/administration/imports'
+import { amendmentVariant, getImport, type ImportKind, importKinds, importPermissions } from '#contract/administration/imports'
 import { getOrganisation } from '#contract/directory/organisations'
 import { listRegisters } from '#contract/directory/registers'
 import { isAgency } from '#contract/roles'
@@ -14,6 +14,7 @@ import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
+import { useManagingAgencyId } from '../../public-services/services/catalogue/useManagingAgencyId.ts'
 import { History } from './History.tsx'
 import { useMayImport } from './ImportButton.tsx'
 import { ImportFlow } from './ImportFlow.tsx'
@@ -54,7 +55,8 @@ function NewImport() {
   const may = usePermission()
   const mayImport = useMayImport()
   const ownId = post?.organisationId ?? ''
-  const kinds = importKinds.filter((each) => mayImport(each, ownId))
+  const itemsVariant = useManagingAgencyId() === undefined ? undefined : amendmentVariant
+  const kinds = importKinds.filter((each) => mayImport(each, ownId, itemsVariant))
   const kind = kinds.find((each) => each === address.get('kind')) ?? kinds[0]
   const side = isAgency({ kind: post?.organisationKind ?? '' }) ? 'agencies' : 'party'
   const registers = (useOperation(listRegisters, {}, { enabled: kind === 'registers' }).data?.items ?? []).filter(
@@ -94,7 +96,12 @@ function NewImport() {
       {kind === 'registers' && register === undefined ? (
         <Empty text={t('imports.chooseRegister')} />
       ) : (
-        <ImportFlow key={`${kind} ${register?.code}`} kind={kind} organisationId={organisationId} variant={register?.code} />
+        <ImportFlow
+          key={`${kind} ${register?.code}`}
+          kind={kind}
+          organisationId={organisationId}
+          variant={kind === 'items' ? itemsVariant : register?.code}
+        />
       )}
     </Card>
   )

@@ -1,23 +1,19 @@
 /** Roster comparison (名册核对): differences from the national roster, by person and field. */
 import { Button } from 'antd'
-import { useState } from 'react'
 import {
   differenceKinds,
   dropNationalRoster,
   listDifferences,
   nationalItems,
   type plainItems,
-  putNationalRoster,
-  readNationalRoster,
   takeItem,
 } from '#contract/membership/national'
 import type { ReturnsOf } from '#contract/operation'
-import { call } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
+import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
-import { SpreadsheetInput } from '../../ui/field/SpreadsheetInput.tsx'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
@@ -91,16 +87,9 @@ function useColumns(organisationId: string): Column<Difference>[] {
 function RosterUpload({ organisationId, uploaded }: { organisationId: string; uploaded: Differences['uploaded'] }) {
   const t = useT()
   const language = useLanguage()
-  const canEdit = usePermission()('write:member')
+  const canUpload = usePermission()('import:member')
   const dropping = useAction(dropNationalRoster)
-  const [notices, setNotices] = useState<ReturnsOf<typeof readNationalRoster>['notices']>([])
   const params = { organisationId }
-  const putting = useAsyncAction(async (file: File) => {
-    setNotices([])
-    const { items, rows, notices: found } = await call(readNationalRoster, { params, body: file })
-    await call(putNationalRoster, { params, body: { items, rows } })
-    setNotices(found)
-  })
 
   return (
     <section className="stack">
@@ -109,24 +98,17 @@ function RosterUpload({ organisationId, uploaded }: { organisationId: string; up
           ? t('statistics.national.uploaded', { name: uploaded.byName, day: formatDate(uploaded.on, language) })
           : t('statistics.national.how')}
       </p>
-      {canEdit && (
-        <SpreadsheetInput isNext={!uploaded} disabled={putting.busy} onFile={(file) => void putting.run(file).catch(() => {})}>
+      {canUpload && (
+        <div className="buttons">
+          <ImportButton kind="national" organisationId={organisationId} />
           {uploaded && (
             <Button type="link" onClick={() => void dropping.run({ params }).catch(() => {})}>
               {t('statistics.national.drop')}
             </Button>
           )}
-        </SpreadsheetInput>
+        </div>
       )}
-      {uploaded && notices.length > 0 && (
-        <details>
-          <summary>{t('statistics.national.notices', { number: notices.length })}</summary>
-          {notices.map((notice) => (
-            <p key={notice.zh}>{t(notice)}</p>
-          ))}
-        </details>
-      )}
-      <FormError problem={putting.problem ?? dropping.problem} />
+      <FormError problem={dropping.problem} />
     </section>
   )
 }

@@ -3,6 +3,7 @@ import type { ImportKind } from '#contract/administration/imports'
 import type { ImportDefinition } from '../definition.ts'
 import { agenciesImport } from './agencies.ts'
 import { itemsImport } from './items.ts'
+import { nationalImport } from './national.ts'
 import { organisationsImport } from './organisations.ts'
 import { pastCasesImport } from './pastCases.ts'
 import { personnelImport } from './personnel.ts'
@@ -16,6 +17,7 @@ import { staffImport } from './staff.ts'
 export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   organisations: organisationsImport,
   roster: rosterImport,
+  national: nationalImport,
   posts: postsImport,
   agencies: agenciesImport,
   staff: staffImport,

@@ -4,16 +4,20 @@ import type { RowProblem } from '#contract/administration/imports'
 import { isCatchAll } from '#procedures/definitions'
 import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
-import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
+import { compact, isBlank, matchOption, parseAmount, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesMatters.ts'
 
 /** The values of one row. An empty cell gives no value. */
 export type ItemListRow = ItemChanges & { department: string }
 
+/** A fee or a limit is read as a number, which the cell may show rounded. */
+const freeTextKeys = new Set(['name', 'basicCode', 'department', 'papers', 'conditions', 'basis', 'about'])
+
 const field = (key: string, zh: string, en: string, synonyms: string[], more: Partial<ImportField> = {}): ImportField => ({
   key,
   heading: { zh, en },
   synonyms,
+  ...(freeTextKeys.has(key) && { asShown: true }),
   ...more,
 })
 
@@ -36,6 +40,7 @@ const fields = [
     '责任部门',
     '责任单位',
     '部门',
+    '主管领域',
   ]),
   field('level', '行使层级', 'Level', ['办理层级', '实施层级', '层级'], {
     options: itemLevels.map((level) => itemLevels.words[level].zh),
@@ -247,8 +252,8 @@ const free = { feeFen: 0, feeRates: '' }
 function parseFee(text: string): typeof free | undefined {
   const plain = compact(text).replaceAll(/(?<=\d),(?=\d{3})/g, '')
   if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return free
-  const amount = /^(?:每[件次证本人张])?¥?(\d{1,7}(?:\.\d{1,2})?)元?(?:\/[件次证本人张])?$/.exec(plain)?.[1]
-  if (amount !== undefined) return { feeFen: Math.round(Number(amount) * 100), feeRates: '' }
+  const amount = parseAmount(plain.replaceAll(/^每[件次证本人张]|\/[件次证本人张]$/g, ''))
+  if (amount !== undefined) return amount >= 0 && amount < 1e9 ? { feeFen: amount, feeRates: '' } : undefined
   if (text.length > 500) return undefined
   const amounts = Array.from(plain.matchAll(/([\d.]+)(万?)元/g), ([, yuan, large]) => Math.round(Number(yuan) * (large ? 1e6 : 100)))
   const feeFen = amounts.find((fen) => fen > 0 && fen < 1e9)

@@ -48,12 +48,13 @@ function assumptionsFor(row: Row, today: string) {
 }
 
 function toEntry(row: Row, run: ImportRun, directory: PlaceDirectory, today: string): RosterEntry {
-  const { branch: shortName, branchAsWritten, partyPost: _partyPost, columns: _columns, derived, ...values } = row
+  const { branch: shortName, branchAsWritten, partyPost: _partyPost, columns: _columns, derived, isDegreeUnknown = false, ...values } = row
   const name = branchAsWritten ?? shortName
   const ownBranch = holdsMembers(run.node.kind) ? run.node : null
   const assumed = Object.fromEntries(assumptionsFor(row, today).map(({ field, value }) => [field, value]))
   return {
     values,
+    isDegreeUnknown,
     branch: name === undefined ? ownBranch : directory.find(name, 'branch', ({ kind }) => holdsMembers(kind)),
     defaults: { ...derived, ...assumed, ...(row.lostContactSince !== undefined && { contact: 'LOST_CONTACT' }) },
   }

@@ -277,7 +277,8 @@ function displayOf(
   return display
 }
 
-function parse(row: SourceRow, today: string): ParsedRow<RosterRow> {
+/** Reads as much of a row as is readable. @param today YYYY-MM-DD in Asia/Shanghai */
+export function readRosterRow(row: SourceRow, today: string): Omit<ParsedRow<never>, 'value'> & { draft: Draft } {
   const draft: Draft = {}
   const problems: RowProblem[] = []
   readTexts(row, draft, problems)
@@ -286,8 +287,13 @@ function parse(row: SourceRow, today: string): ParsedRow<RosterRow> {
   readPhones(row, draft, problems)
   readIdentity(row, draft, problems)
   checkContradictions(draft, problems)
+  return { draft, display: displayOf(row, draft, problems), problems }
+}
+
+function parse(row: SourceRow, today: string): ParsedRow<RosterRow> {
+  const { draft, display, problems } = readRosterRow(row, today)
   const isValid = problems.every(({ severity }) => severity !== 'error')
-  return { value: isValid ? (draft as RosterRow) : undefined, display: displayOf(row, draft, problems), problems }
+  return { value: isValid ? (draft as RosterRow) : undefined, display, problems }
 }
 
 export const rosterFormat: ImportFormat<RosterRow> = {

@@ -1,17 +1,12 @@
-/** Reads a file of the national roster for the comparison, with the headings of the roster import. It stores nothing. */
-import { mostNationalRows, type NationalItem, nationalItems, type readNationalRoster } from '#contract/membership/national'
+/** Reads a file of the national roster for the deprecated operation `readNationalRoster`. It stores nothing. */
+import { mostNationalRows, nationalItems, type readNationalRoster } from '#contract/membership/national'
 import type { ReturnsOf } from '#contract/operation'
 import { readWorkbook } from '../spreadsheet/read.ts'
 import { applyMapping, proposeMapping } from '../spreadsheet/tables.ts'
 import { fileError } from '../spreadsheet/workbook.ts'
-import { rosterFields } from './rosterFormatFields.ts'
+import { fieldKeyOf, maxCellLength, nationalFormat } from './nationalFormat.ts'
 
-const fieldKeys: Partial<Record<NationalItem, string>> = { isLost: 'contact', isAway: 'mobility' }
-const keyOf = (item: NationalItem) => fieldKeys[item] ?? item
-const fields = rosterFields.filter(({ key }) => nationalItems.some((item) => keyOf(item) === key))
-
-/** No item is longer, and a row stays within what `putNationalRoster` takes. */
-const maxCellLength = 200
+const { fields } = nationalFormat
 
 /** Reads a national roster file. @throws DomainError INVALID for a file that cannot be read, is no roster, or has too many rows */
 export async function readNationalFile(content: unknown): Promise<ReturnsOf<typeof readNationalRoster>> {
@@ -24,15 +19,18 @@ export async function readNationalFile(content: unknown): Promise<ReturnsOf<type
     )
   const max = mostNationalRows.compared
   if (rows.length > max)
-    throw fileError(`一次最多核对 ${max} 行，请按下级党委拆分。`, `At most ${max} rows are compared. Split the file by committee.`)
-  const items = nationalItems.filter((item) => rows.some(({ cells }) => keyOf(item) in cells))
+    throw fileError(
+      `一次最多核对 ${max} 行，更大的名册请在“数据导入”中上传。`,
+      `At most ${max} rows are compared. Upload a larger roster under Data import.`,
+    )
+  const items = nationalItems.filter((item) => rows.some(({ cells }) => fieldKeyOf(item) in cells))
   // The comparison tells rows apart by their number, so later sheets count on from the first.
   let line = 0
   return {
     items,
     rows: rows.map((row) => ({
       line: (line = Math.max(line + 1, row.line)),
-      cells: items.map((item) => (row.cells[keyOf(item)] ?? '').replaceAll(/\s+/g, ' ').slice(0, maxCellLength)).join('\t'),
+      cells: items.map((item) => (row.cells[fieldKeyOf(item)] ?? '').replaceAll(/\s+/g, ' ').slice(0, maxCellLength)).join('\t'),
     })),
     notices: notices.map(({ message }) => message),
   }

@@ -26,6 +26,8 @@ export interface RosterEntry {
   branch: Node | RowProblem | null
   /** Defaults for a new member's missing values. */
   defaults?: Partial<RosterValues>
+  /** The row gives only the level of education (研究生), so a stored degree of that level stays. */
+  isDegreeUnknown?: boolean
 }
 
 export type PlainFields = Pick<MemberFields, (typeof plainItems)[number]>
@@ -122,12 +124,13 @@ const needsApprovalWarning = (field: string) =>
     'This member has an account or a seat, so the change needs the superior’s agreement and was not made. Make it in the member’s record.',
   )
 
-function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSeated: boolean, today: string): Plan {
+function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: StoredMember, isSeated: boolean, today: string): Plan {
   const differing = new Map(
     nonEmptyEntries(values).filter(
       ([field, value]) => field !== 'identityNumber' && field !== 'branchSince' && differs(stored, field, value),
     ),
   )
+  if (isDegreeUnknown && stored.education[0] === values.education?.[0]) differing.delete('education')
   if (differing.has('name') && differing.has('bornOn'))
     return failed(
       error(

@@ -1,7 +1,7 @@
 /** The last step of a catalogue amendment: its effective date and authorising document. The amendment then waits for a second approver. */
-import { type ReactNode, useState } from 'react'
-import { mostItemRows, mostItems, putAmendment } from '#contract/public-services/catalogue'
-import { type ItemRow, splitItemsIntoBatches } from '#procedures/services'
+import { useState } from 'react'
+import { putAmendment } from '#contract/public-services/catalogue'
+import type { ItemRow } from '#procedures/services'
 import { addDays } from '#rules'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
@@ -13,27 +13,23 @@ import { useToday } from '../../../ui/field/today.ts'
 
 interface CatalogueAmendmentFormProps {
   agencyId: string
-  /** The rows of each item that gets a new version. */
-  items: readonly ItemRow[][]
+  /** The rows of the item that gets a new version. */
+  rows: ItemRow[]
   act: string
-  onLeave?: () => void
-  children?: ReactNode
+  onLeave: () => void
 }
 
-export function CatalogueAmendmentForm({ agencyId, items, act, onLeave, children }: CatalogueAmendmentFormProps) {
+export function CatalogueAmendmentForm({ agencyId, rows, act, onLeave }: CatalogueAmendmentFormProps) {
   const t = useT()
-  const [batches] = useState(() => splitItemsIntoBatches(items, mostItems, mostItemRows).map((rows) => ({ amendmentId: newId(), rows })))
+  // The id is fixed, so a retry creates no duplicate request.
+  const [amendmentId] = useState(() => newId())
   const draft = useDraft('amendment', { from: addDays(useToday(), 1), source: '' })
-  /** Each batch is approved separately. Its id is fixed, so a retry creates no duplicate request. */
   const sending = useAsyncAction(async (values: typeof draft.value) => {
-    for (const [n, { amendmentId, rows }] of batches.entries()) {
-      await call(putAmendment, { params: { agencyId, amendmentId }, body: { ...values, rows } }).catch((error: unknown) => {
-        if (!(error instanceof Problem) || error.code !== 'AGREEMENT_NEEDED') throw error
-        // Use a short message, because the server's message repeats every change that the page already shows.
-        if (n === batches.length - 1)
-          throw new Problem(error.code, error.status, t('catalogue.waits', { n: items.length, day: values.from }))
-      })
-    }
+    await call(putAmendment, { params: { agencyId, amendmentId }, body: { ...values, rows } }).catch((error: unknown) => {
+      if (!(error instanceof Problem) || error.code !== 'AGREEMENT_NEEDED') throw error
+      // Use a short message, because the server's message repeats every change that the page already shows.
+      throw new Problem(error.code, error.status, t('catalogue.waits', { n: 1, day: values.from }))
+    })
   })
   return (
     <Form
@@ -48,9 +44,7 @@ export function CatalogueAmendmentForm({ agencyId, items, act, onLeave, children
       onSend={sending.run}
       submitLabel={act}
       follows={[t('catalogue.two'), t('catalogue.running')]}
-      {...(onLeave && { onLeave })}
-    >
-      {children}
-    </Form>
+      onLeave={onLeave}
+    />
   )
 }

@@ -1,29 +1,21 @@
-/** Service catalogue (事项目录): all service items. The detail pane shows one item or imports a workbook. */
+/** Service catalogue (事项目录): all service items. The detail pane shows one item. */
 import { Button } from 'antd'
 import { getCatalogueBook } from '#contract/public-services/catalogue'
-import { getServedArea } from '#contract/directory/directory'
+import { amendmentVariant } from '#contract/administration/imports'
 import { listItems } from '#contract/public-services/services'
 import { callForFile } from '../../../../shared/client.ts'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useFileDownload } from '../../../../shared/download.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
-import { usePermission } from '../../../ui/permissions.ts'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
 import { ItemRecord, LifeEventDetail } from './ItemRecord.tsx'
-import { ItemWorkbookImport } from './ItemWorkbookImport.tsx'
+import { useManagingAgencyId } from './useManagingAgencyId.ts'
 import './translations.ts'
-
-/** Returns the post's agency id if that agency manages the catalogue and the user is its head. */
-function useManagingAgencyId(): string | undefined {
-  const { post } = useSession()
-  const isHead = usePermission()('change:agency')
-  const keeperId = useOperation(getServedArea, {}, { enabled: isHead }).data?.catalogueKeeperId
-  return isHead && keeperId === post?.organisationId ? keeperId : undefined
-}
 
 export function CataloguePage() {
   const t = useT()
@@ -44,9 +36,9 @@ export function CataloguePage() {
       columns={columns}
       idOf={({ code }) => code}
       hasOwnExport
-      renderActions={(open) => (
+      renderActions={() => (
         <>
-          {keeperId !== undefined && <Button onClick={() => open('sheet', 'yes')}>{t('console.registers.sheetIn')}</Button>}
+          {keeperId !== undefined && <ImportButton kind="items" variant={amendmentVariant} organisationId={keeperId} />}
           <Button loading={workbook.taking !== undefined} onClick={() => workbook.take('book')}>
             {t('console.registers.sheetOut')}
           </Button>
@@ -64,8 +56,6 @@ export function CataloguePage() {
             ),
           }
         },
-        sheet: () =>
-          keeperId !== undefined && { title: t('console.registers.sheetIn'), wide: true, body: <ItemWorkbookImport agencyId={keeperId} /> },
       }}
     >
       <FormError problem={workbook.problem} />

@@ -131,9 +131,7 @@ function StatusActions({ agencyId, rows }: { agencyId: string; rows: ItemDetail[
   const [next, setNext] = useState<(typeof itemStatuses)[number]>()
   if (next !== undefined) {
     const changed = rows.map((row) => (row.part === 'item' ? { ...row, cells: { ...row.cells, status: next } } : row))
-    return (
-      <CatalogueAmendmentForm agencyId={agencyId} items={[changed]} act={t(`catalogue.to.${next}`)} onLeave={() => setNext(undefined)} />
-    )
+    return <CatalogueAmendmentForm agencyId={agencyId} rows={changed} act={t(`catalogue.to.${next}`)} onLeave={() => setNext(undefined)} />
   }
   return (
     <div className="buttons">
