@@ -5,8 +5,8 @@ import { useLanguage } from './i18n.ts'
 /** Slightly slower than normal speech. */
 const rate = 0.9
 
-/** Splits text into sentences, because some voices stop partway through a long text. */
-const splitSentences = (text: string) => text.split(/(?<=[。！？；.!?])\s*|\n+/).filter((sentence) => sentence.trim() !== '')
+/** Splits text into sentences, because some voices stop partway through a long text. A decimal point ends none. */
+const splitSentences = (text: string) => text.split(/(?<=[。！？；!?]|\.(?!\d))\s*|\n+/).filter((sentence) => sentence.trim() !== '')
 
 /** Returns the speaking state and a toggle, or undefined if the device has no speech synthesis. */
 export function useReadAloud(text: string): { speaking: boolean; toggle: () => void } | undefined {

@@ -87,7 +87,7 @@ test('a draft takes only the author’s files, which reviewers load before reade
   const articleId = await desk.submit({ document: illustrated(fileId) })
   const widthAt = async (url: string, headers = {}) => {
     const response = await testApp.app.http.inject({ url: `/api${url}`, headers })
-    return response.statusCode === 200 ? (await sharp(response.body as Buffer).metadata()).width : response.statusCode
+    return response.statusCode === 200 ? (await sharp(response.rawPayload).metadata()).width : response.statusCode
   }
   const draftFiles = `/organisations/${desk.organisationId}/news/drafts/${articleId}/files`
   expect(await widthAt(`${draftFiles}/${fileId}?size=medium`, desk.reviewers.final.headers)).toBe(1080)

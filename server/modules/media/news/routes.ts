@@ -34,10 +34,14 @@ const editingRoutes = (services: Services): RouteHandler[] => [
     const hasFile = sql`select from news.article a where ${isArticleWithin(node, articleId)} and ${fileId}::uuid = any(a.file_ids)`
     answer.kept(...(await openArticleFile(services, within, { fileId, ...query }, (ctx) => ctx.get(hasFile))))
   }),
-  handleInSteps(editing.convertWordFile, async ({ body, answer }) => answer.bytes(await convertWordToDocx(body), docxMediaType), {
-    atOnce: 1,
-    mostWaiting: 4,
-  }),
+  handleInSteps(
+    editing.convertWordFile,
+    async ({ body, answer }) => answer.bytes(await convertWordToDocx(body as unknown as Buffer), docxMediaType),
+    {
+      atOnce: 1,
+      mostWaiting: 4,
+    },
+  ),
   handle(editing.listRevisions, async (ctx, { node, params }) => ({ items: await listRevisions(ctx, node, params.articleId) })),
   handle(editing.getRevision, (ctx, { node, params }) => getRevision(ctx, node, params.articleId, params.number)),
   handle(editing.listOwnChannels, (ctx, { node }) => listOwnChannels(ctx, node)),

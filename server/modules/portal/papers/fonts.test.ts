@@ -20,3 +20,7 @@ test('two characters with one glyph each keep their code in their own document',
     expect(readPdf(await buffer(pdf)).text.trim()).toBe(character)
   }
 })
+
+test('powers and subscripts that the font lacks are printed with ordinary digits', async () => {
+  expect((await fonts()).spelt('10⁴ 10¹⁵ CO₂')).toBe('10⁴ 10^(15) CO2')
+})

@@ -61,6 +61,12 @@ const wordBullets: Record<number, string> = {
   ...Object.fromEntries(Array.from({ length: 10 }, (_, n) => [0xf081 + n, String.fromCodePoint(0x2460 + n)])), // ① to ⑩
 }
 
+/** The font has no subscripts, and of the superscripts only ¹ to ⁴. */
+const spellScripts = (text: string) =>
+  text
+    .replaceAll(/[⁰¹²³⁴-ⁿ]+/g, (power) => (/^[¹²³⁴]+$/.test(power) ? power : `^(${power.normalize('NFKC')})`))
+    .replaceAll(/[₀-₎ₙ]+/g, (index) => index.normalize('NFKC'))
+
 let cachedFonts: Promise<Fonts> | undefined
 
 /** Loads both weights (about 30 MB in total) and caches them. */
@@ -80,7 +86,7 @@ export function fonts(): Promise<Fonts> {
       return name === undefined ? undefined : { name, font: () => unpack(readFileSync(join(subsetFolder, name))) }
     }
     const spelt = (text: string) =>
-      text.replaceAll(/[\p{L}\p{So}\p{Co}\p{Cn}]/gu, (letter) => {
+      spellScripts(text).replaceAll(/[\p{L}\p{So}\p{Co}\p{Cn}]/gu, (letter) => {
         const point = letter.codePointAt(0) ?? 0
         return common.hasGlyphForCodePoint(point) || sliceWith(letter)
           ? letter

@@ -1,6 +1,7 @@
 /** Shows an article with adjustable text size and a read-aloud button. */
 import { useState } from 'react'
 import type { RichDocument } from '#contract/media/document'
+import { spellPowers } from '#contract/media/scriptText'
 import { saveLocal, loadLocal } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { DocumentView } from '../../../shared/media/document/DocumentView.tsx'
@@ -30,7 +31,7 @@ export function Article({ part, loadFile = noFile }: ArticleProps) {
   return (
     <section className="card article" data-size={size} aria-label={part.title}>
       <div className="acts">
-        <ReadAloud text={part.text.replaceAll(/^## /gm, '')} />
+        <ReadAloud text={spellPowers(part.text.replaceAll(/^## /gm, ''))} />
         <Choice
           label={t('mobile.study.textSize')}
           quiet
