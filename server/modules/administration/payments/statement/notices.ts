@@ -34,7 +34,8 @@ const listBreaks = (rows: readonly Transaction[]): Transaction[] =>
 export function listBalanceBreaks(rows: readonly Transaction[]): Transaction[] {
   const moved = rows.filter(movesMoney)
   const [forward, backward] = [listBreaks(moved), listBreaks(moved.toReversed())]
-  const order = (moved[0]?.on ?? '').localeCompare(moved.at(-1)?.on ?? '') || forward.length - backward.length
+  const days = moved.flatMap(({ on }) => on ?? [])
+  const order = (days[0] ?? '').localeCompare(days.at(-1) ?? '') || forward.length - backward.length
   return order > 0 ? backward : forward
 }
 

@@ -47,6 +47,7 @@ test.each([
   ['a currency in the title', [`币 种：,美元;${bank};${day},10;币种：人民币;${bank};${day},20`], '20'],
   ['a currency in the heading', [`日期,对方户名,收入(美元);${day},10`], ''],
   ['an amount that the balance contradicts', [`${bank};${day},10,,,50;2026-06-04,周红,20,,,30`], '10 20?'],
+  ['a running balance that ends in an unreadable date', [`${bank};${day},10,,,50;${day},20,,,70;昨天,周红,5,,,75`], '10 20'],
   ['a header that changes', [`${bank};${day},10;日期,对方户名,支出,收入;${day},20;${day},,30`], '10 30'],
   ['a second table without income', [`${bank};${day},10;日期,收款人,付款额;${day},20`], '10'],
   ['headings in two languages', [`交易日期 Date,对方户名 Name,收入 In;${day},10`], '10'],

@@ -26,7 +26,7 @@ export const cellOf = ({ cells }: Row, column: number): string => (cells[column]
 /** Returns the start of a row as one text. */
 export const textOf = ({ cells }: Row): string => cells.filter(Boolean).join(' ').slice(0, 300).toWellFormed()
 
-const totalLabel = /^.{0,6}(合计|总计|小计|累计|笔数|打印|期[初末]余额|承前|上期结[转余])/
+const totalLabel = /^.{0,6}(合计|总计|小计|累计|笔数|打印|期[初末]余额|承前|上期结[转余]|total)/i
 
 function isTransaction(row: Row, { columns: { date, payer, credit, debit, amount } }: Table): boolean {
   const [day, name] = [cellOf(row, date), compact(cellOf(row, payer))]
