@@ -80,6 +80,9 @@ export class HeadingMatcher {
   }
 }
 
+/** A to D head the options of a question, but are also its keys and sometimes its options. */
+const isLetter = (text: string): boolean => /^[A-Z]$/i.test(text)
+
 /** Checks whether two adjacent rows belong to one header. */
 function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | undefined, lower: Row | undefined): boolean {
   if (
@@ -97,7 +100,9 @@ function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | unde
   // Group headings above a complete row of headings.
   if (merges.some(({ left, right }) => right > left) && matcher.count(lower) > matcher.count(upper)) return true
   // Without merges, as in CSV, the lower row is empty or the same below most headings.
-  const headed = upper.cells.flatMap((text, column) => (matcher.match(text).length > 0 ? [[text, lower.cells[column] ?? '']] : []))
+  const headed = upper.cells.flatMap((text, column) =>
+    !isLetter(text) && matcher.match(text).length > 0 ? [[text, lower.cells[column] ?? '']] : [],
+  )
   return headed.length > 0 && 2 * headed.filter(([above, below]) => below === '' || below === above).length >= headed.length
 }
 
@@ -126,7 +131,7 @@ export const holdsValues = (sheet: Sheet, { firstLine }: Header): boolean =>
  */
 export function findHeader(sheet: Sheet, matcher: HeadingMatcher): Header {
   const rows = sheet.rows.slice(0, searchedRows)
-  const known = rows.map((row) => matcher.count(row))
+  const known = rows.map((row) => (row.cells.some((text) => !isLetter(text) && matcher.match(text).length > 0) ? matcher.count(row) : 0))
   const scores = known.some((count) => count > 1) ? known : rows.map((row) => row.cells.filter((text) => text !== '').length)
   const best = Math.max(...scores)
   const index = scores.findIndex((score) => score >= 0.7 * best)

@@ -92,6 +92,12 @@ test('the numbers of a column in 万元 keep that unit', async () => {
   ])
 })
 
+test('a first row that repeats the headings A to D is data', async () => {
+  const fields = ['题干', 'A', 'B', 'C', 'D', '答案'].map((key) => ({ key, heading: { zh: key, en: key } }))
+  const workbook = await readWorkbook(Buffer.from('题干,A,B,C,D,答案\n夜盲缺哪种维生素,A,B,C,D,A'), 'a.csv')
+  expect(applyMapping(workbook, fields, proposeMapping(workbook, fields)).rows).toMatchObject([{ line: 2 }])
+})
+
 describe('refusals', () => {
   test('a file past a limit is refused with that limit', { timeout: 60_000 }, async () => {
     expect(await refusalOf(Buffer.alloc(limits.fileBytes + 1))).toContain('larger than 30 MB')

@@ -63,13 +63,14 @@ const noHeader: Header = { firstLine: 0, lastLine: 0 }
 
 function proposeColumns(
   sheet: Sheet,
+  fields: readonly ImportField[],
   matcher: HeadingMatcher,
   { guessColumns, headerLine }: ProposalOptions,
 ): Header & Pick<SheetMapping, 'columns'> {
   const header = headerLine === undefined ? findHeader(sheet, matcher) : headerAt(sheet, matcher, headerLine)
   const columns = matcher.assign(headingsOf(sheet, header, widthOf(sheet)))
   const known = columns.filter((key) => key !== null).length
-  if (known > 1 || sheet.generated) return { ...header, columns }
+  if (sheet.generated || (known > 1 && fields.some(({ key, required }) => required && columns.includes(key)))) return { ...header, columns }
   const first = sheet.rows.filter(({ line }) => line > (headerLine ?? 0)).slice(0, 50)
   const guessed = guessColumns?.(first.map((row) => row.cells.map((_, column) => shownText(row, column))))
   // A first record that is taken for the header would be lost, whereas a header that is taken for a record fails in the preview.
@@ -81,7 +82,7 @@ function proposeColumns(
 export function proposeMapping(workbook: Workbook, fields: readonly ImportField[], options: ProposalOptions = {}): SheetMapping[] {
   const matcher = new HeadingMatcher(fields)
   return workbook.sheets.map((sheet) => {
-    const { columns, ...header } = proposeColumns(sheet, matcher, options)
+    const { columns, ...header } = proposeColumns(sheet, fields, matcher, options)
     const titles = sheet.rows.filter(({ line }) => line < header.firstLine).flatMap(textsOf)
     const defaults = valuesInTitles(fields, columns, [...titles.toReversed(), sheet.name])
     const use =
