@@ -73,6 +73,11 @@ test.each([
   expect(readStatement([sheetOf(text)]).transfers).toMatchObject([{ on: '2026-06-03', payer: '周红', fen: 1000 }])
 })
 
+test('a struck-out row and a row with an unmatched quotation mark need confirmation', async () => {
+  expect(offered([{ ...sheetOf(`${bank};${day},10;${day},20`), annotations: [{ kind: 'struck', line: 2, column: 2 }] }])).toBe('10? 20')
+  expect(offered((await readWorkbook(Buffer.from(`${bank}\n${day},10,,,,"党费\n${day},20`), '')).sheets)).toBe('10? 20')
+})
+
 test('unused sheets, columns and rows are named, and so are wrong totals', () => {
   const sheets = [`收入：2笔 30.00元;日期,对方户名,收入,支出,网点;${day},10,,城关;${day},,5;${day},,6;${day},0;合计,,30`, `${day},10`]
   expect(readStatement(sheets.map(sheetOf)).notices.map(({ sheet, message }) => `${sheet} ${message.zh}`)).toEqual(

@@ -62,6 +62,9 @@ function readSheet(
   const [transactions, breaks] = [tables.flat(), tables.flatMap(listBalanceBreaks)]
   for (const each of breaks) each.doubt ??= reasons.balance
   markMergedAmounts(sheet, transactions)
+  // A picture is the bank's seal or logo.
+  const annotated = new Set(sheet.annotations?.filter(({ kind }) => kind !== 'picture').map(({ line }) => line))
+  for (const each of transactions) if (annotated.has(each.row.line)) each.doubt ??= reasons.annotated
   return { transactions, notices: listNotices(sheet, layout, transactions, breaks), missing: layout.missing }
 }
 

@@ -15,9 +15,10 @@ export const reasons = {
   reversal: { zh: '该笔交易可能已冲正或退回，请核实。', en: 'This transaction may have been reversed or returned. Check it.' },
   hidden: { zh: '该行或所在工作表已隐藏，请确认是否入账。', en: 'The row or its sheet is hidden. Confirm that it should be booked.' },
   shifted: {
-    zh: '该行的列数多于表头，内容可能错位，请核对金额。',
-    en: 'The row has more cells than the header, so they may have shifted. Check the amount.',
+    zh: '该行的列数多于表头或引号不成对，内容可能错位，请核对金额。',
+    en: 'The row has too many cells or an unmatched quotation mark, so its cells may have shifted. Check the amount.',
   },
+  annotated: { zh: '该行有删除线或批注，请对照原文件核实。', en: 'The row is struck out or has a comment. Check it in the file.' },
   merged: {
     zh: '金额与上一行是同一个合并单元格，请确认不是同一笔。',
     en: 'The amount is merged with the row above. Check that it is another payment.',

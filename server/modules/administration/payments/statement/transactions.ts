@@ -160,6 +160,7 @@ export function readTransaction(table: Table, row: Row, hasSigns: boolean, corre
       Boolean(credit && debit) && reasons.bothSides,
       // An amount such as 1,200.00 without quotation marks moves the cells after it.
       row.cells.length > table.names.length && /^\d+(\.\d+)?$/.test(cellOf(row, creditColumn(table) + 1)) && reasons.shifted,
+      row.problems !== undefined && reasons.shifted,
       (table.sheet.hidden || row.hidden === true) && reasons.hidden,
     ),
   }
