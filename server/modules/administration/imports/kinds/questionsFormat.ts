@@ -150,7 +150,7 @@ function findContentProblem(content: QuestionContent, typedKey: string): RowProb
 }
 
 function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): ParsedRow<NewQuestion> {
-  const { type: typeName = '', explanation = '', topic = '', usage: usageName = '' } = cells
+  const { type: typeName = '', topic = '', usage: usageName = '' } = cells
   const refuse = (problem: RowProblem) => ({ value: undefined, display: { ...cells }, problems: [problem] })
   const read = readOptions(cells)
   if (read.options === undefined)
@@ -161,7 +161,14 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
         'The options cannot be told apart. Write “A. Tea B. Rice”, or separate them with |.',
       ),
     )
-  const written = { type: typeName, stem: read.stem, options: read.options, key: cells.key ?? '', problems: [] }
+  const written = {
+    type: typeName,
+    stem: read.stem,
+    options: read.options,
+    key: cells.key ?? '',
+    explanation: cells.explanation ?? '',
+    problems: [],
+  }
   // Some programs export the answers of a fill-in or essay question as its options.
   if (
     /^[填简问论名]/.test(typeName) &&
@@ -169,7 +176,10 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     parseKeyLetters(written.key) === optionLetters.slice(0, written.options.length)
   )
     [written.key, written.options] = [written.options.join('；'), []]
-  const { stem, options, key: typedKey, problems } = { ...written, ...(written.key === '' ? takeInlineKey(written) : {}) }
+  const { stem, options, key: typedKey, explanation, problems } = { ...written, ...takeInlineKey(written) }
+  const isMissingOptions = options.length === 0 && (typeName.startsWith('选择') || (/^[简问论]/.test(typeName) && /^[A-J]$/.test(typedKey)))
+  if (isMissingOptions)
+    return refuse(rowError('optionA', '未找到本题的选项，请填写选项或核对题型。', 'No options were found. Enter them, or check the type.'))
   const type = openType.test(compact(typeName))
     ? inferType(stem, options, typedKey)
     : typePatterns.find(([, pattern]) => pattern.test(parseTypeHeading(typeName) ?? compact(typeName)))?.[0]
@@ -194,13 +204,18 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
   const { key, warning } = parseKey(type, typedKey, stem, options)
   const listsTruth = type === 'TRUE_FALSE' && options.every((option) => isBlank(option) || parseTruth(option) !== undefined)
   const content = { type, stem, options: listsTruth ? [] : options, key, explanation }
-  const doubts = [...problems, ...(warning === undefined ? [] : [warning]), ...findPictureProblems(content)]
+  // The user could not confirm an error from here, and brackets may hold something other than a key.
+  const doubts = [
+    ...problems.map((each): RowProblem => ({ ...each, severity: 'warning' })),
+    ...(warning === undefined ? [] : [warning]),
+    ...findPictureProblems(content),
+  ]
   if (type === 'ESSAY' && typeName === '' && typedKey === '')
     doubts.push(
       rowWarning(
         'key',
-        '本行没有题型、选项和答案，已按简答题处理，请核对。',
-        'The row has no type, options or answer, and was read as an essay. Check it.',
+        '没有题型、选项和答案的行按简答题处理，请核对。',
+        'A row without type, options or answer is read as an essay. Check it.',
       ),
     )
   const problem = doubts.find(({ severity }) => severity === 'error') ?? findContentProblem(content, typedKey)
@@ -211,6 +226,7 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     ...cells,
     ...shownOptions,
     stem,
+    explanation,
     options: '',
     type: questionTypes.words[type].zh,
     usage: questionUsages.words[usage].zh,

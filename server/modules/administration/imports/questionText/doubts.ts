@@ -61,6 +61,11 @@ export const keyFromBrackets = rowWarning(
   '答案取自题干中的括号或横线，请核对题干和答案。',
   'The answer was taken from brackets or blanks in the question. Check both.',
 )
+export const keyFromText = rowWarning(
+  'key',
+  '问句后面的文字已作为参考答案，请核对题干和答案。',
+  'The text after the question was read as its model answer. Check both.',
+)
 export const passageAdded = rowWarning(
   'stem',
   '已将前面的材料加入题干，如与本题无关请删除。',

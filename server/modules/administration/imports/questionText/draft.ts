@@ -117,7 +117,7 @@ export class Draft {
       if (!this.#isFillIn && !isClosedKey(line.text) && line.kind !== 'option') return false
       const isNextBlank = /[；;、，,|]$/.test(this.previous.text) || /^(?:第.空|[(（]\d[)）]|[②-⑩])/.test(line.text)
       // The line may be the rest of a wrapped key, without which every learner would be marked wrong.
-      if (!isNextBlank) return this.#leaveOut(line, line.isAfterBlank ? 'warning' : 'error')
+      if (!isNextBlank) return this.#leaveOut(line, line.isAfterBlank || this.previous.rest.length < 3 ? 'warning' : 'error')
     }
     lines.push(line.text)
     return true
@@ -149,6 +149,8 @@ export class Draft {
     question.type = type ?? (listsTruth ? '判断题' : question.type)
     question.stem = rest.replace(/^(?:题目|题干|问)[:：]\s*/, '')
     question.options = isSentence ? [] : split.options
+    // A section ends without a heading, or with one that names no known type.
+    if (type === undefined && question.options.length > 2 && /^[判填]/.test(question.type)) question.type = ''
     if (split.hasRepeat && !isSentence) question.problems.push(doubts.repeatedOption)
   }
 }

@@ -2,12 +2,12 @@
 import { compact } from '../spreadsheet/cells.ts'
 import { keyFromBrackets, keyFromEmphasis, twoKeys } from './doubts.ts'
 import type { TextQuestion } from './question.ts'
-import { countBlanks, isSameKey, parseKeyLetters, parseTruth } from './syntax.ts'
+import { countBlanks, isSameKey, joinLines, parseKeyLetters, parseTruth } from './syntax.ts'
 
-type Question = Pick<TextQuestion, 'type' | 'stem' | 'options' | 'key' | 'problems'>
+type Question = Pick<TextQuestion, 'type' | 'stem' | 'options' | 'key' | 'explanation' | 'problems'>
 
 const bracketPattern = /[(（【[]([^()（）【】[\]]{1,200})[)）】\]]|(?<![_a-z])_+([^_，。]{1,40})_+/g
-const trailingKey = /(?<=[。？?)）\t\n：]|\s\s) ?([A-J]{1,10}|[对错√×✓✔✗✘TX]|正确|错误)$/
+const trailingKey = /(?<=[。？?)）\t\n：]|\s\s) ?([A-J]{1,10}|[对错√×✓✔✗✘TX]|正确|错误)$|([√×✓✔✗✘])$/
 const tickPattern = /(?<=.)(?:[(（【[](?:正确答案|答案|√)[)）】\]]|[√✓✔✅])$/
 
 const contentOf = (match: RegExpExecArray) => (match[1] ?? match[2] ?? '').trim()
@@ -21,10 +21,12 @@ function findKeyBrackets({ stem, options, key }: Question): RegExpExecArray[] {
   const found = brackets.filter((match) => {
     const content = contentOf(match)
     // A unit or a function, as in dB（A） and f(x).
-    if (/(?:dB|分贝|安培|\b[fgP])$/i.test(textBefore(match))) return false
+    if (/(?:dB|分贝|安培|(?:[是为]|\d)安|\b[fgP])$/i.test(textBefore(match))) return false
     if (hasBlank && !(isAtEnd(match) && /[。？?.)）_]$/.test(textBefore(match)))) return false
     if (isTrueFalse && parseTruth(content) !== undefined) return match.index === 0 || isAtEnd(match) || /[√×对错]/.test(content)
     const letters = parseKeyLetters(content) ?? ''
+    // An abbreviation, such as （DBA）.
+    if (/^[A-J]+$/.test(content) && content !== letters && !isAtEnd(match)) return false
     return options.length > 0 && letters !== '' && (isAtEnd(match) || letters.charCodeAt(letters.length - 1) < 65 + options.length)
   })
   if (found.length > 0 || key !== '') return found
@@ -59,6 +61,13 @@ function readEmphasis({ type, stem, options }: Question, emphasized: readonly st
  */
 export function takeInlineKey(question: Question, emphasized: readonly string[] = []): Partial<Question> {
   const { type, stem, options, key, problems } = question
+  // A correction follows the key, as in `错误，应为一年`.
+  const [, truth, correction] = /^(正确|错误|[对错√×])[，。,\s(（](.+)$/s.exec(key) ?? []
+  if (truth !== undefined && (type === '' || type.startsWith('判断')) && !stem.includes('__'))
+    return {
+      key: truth,
+      explanation: joinLines([/^.{1,2}[(（]/.test(key) ? key.slice(truth.length) : (correction ?? ''), question.explanation]),
+    }
   const ticked = lettersWhere(options.map((option) => tickPattern.test(option) && parseTruth(option) === undefined))
   if (ticked !== '') {
     const conflict = key === '' || isSameKey(key, ticked) ? [] : [twoKeys(ticked, key)]

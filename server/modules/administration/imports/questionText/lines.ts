@@ -32,13 +32,13 @@ export interface Line extends TextLine {
   remaining: 'none' | 'lines' | 'paragraph'
 }
 
-const rulePattern = /^[-=*~_—–－─━═＝·•#+|: ]{3,}$|^[—–─━]{2}$|^```\w*$/
+const rulePattern = /^[-=*~_—–－─━═＝·•#+@★☆|: ]{3,}$|^[—–─━]{2}$|^```\w*$/
 const pagePattern =
   /^(?:[^。]{0,40}第\d+页[,/(]?共\d+页\)?|(?:共\d+页,?)?[-—]*第\d+(?:\/\d+)?页[-—]*|[-—·]+\d+[-—·]+|page\d+(?:(?:of|\/)\d+)?)$/i
 const chapterPattern =
   /^(?:第 ?[\d一二三四五六七八九十百]{1,4} ?(?:[章节讲篇编课套]|部分|单元)|(?:专题|模块|单元|Chapter|Unit|Part) ?[\d一二三四五六七八九十]{1,3})[^。？?；，]{0,34}$/i
 const titlePattern =
-  /^[(（]?[一二三四五六七八九十]{1,3}[、.．)）]|^【.*】$|^[-=*—]{2}.*[-=*—]{2}$|^附件|题库|试卷|(?:试|习|竞赛)题|(?:测试|测验)$|内部资料|版权所有/
+  /^[(（]?[一二三四五六七八九十]{1,3}[、.．)）]|^【.*】$|^[-=*—]{2}.*[-=*—]{2}$|^[-=]{4}|^附件|题库|试卷|(?:试|习|竞赛)题|(?:测试|测验)$|内部资料|版权所有/
 const optionStart = /^[(（【[]?([A-KＡ-Ｋ]|[a-j](?!\.[a-z]\.)) ?[.．、)）】\]:：]/
 
 function removeMarkdown(source: TextLine): TextLine {
@@ -73,6 +73,7 @@ function putNumberFirst(text: string): string {
 
 function kindOf(text: string, next: string, previous: Line | undefined): LineKind {
   if (parseTypeHeading(text) !== undefined) return 'section'
+  if (/^\d{1,3}\.\d ?分$/.test(text) && !previous?.kind.startsWith('option') && previous?.kind !== 'key') return 'other'
   if (chapterPattern.test(text) && countBlanks(text) === 0) return 'chapter'
   if ((parseNumber(text)?.style ?? 'weak') !== 'weak') return 'number'
   const letter = optionStart.exec(text)?.[1]

@@ -31,6 +31,7 @@ class Reader {
   #passage: Passage | undefined
   #section = { type: '', isInChapter: false }
   #topic = ''
+  #topicLine = 0
   /** How many questions stand before the last list of answers. */
   #listed = 0
   /** How many questions in a row have had no line with an answer. */
@@ -62,12 +63,17 @@ class Reader {
     }
     this.#close()
     this.#setPassage(undefined)
+    this.#closeTopic()
     return { questions: this.#drafts.map(complete), unused: this.#unused }
   }
 
   #close(): void {
     this.#current?.finish()
     this.#current = undefined
+  }
+
+  #closeTopic(): void {
+    if ((this.#drafts.at(-1)?.question.line ?? 0) < this.#topicLine) this.#unused.push({ line: this.#topicLine, text: this.#topic })
   }
 
   #setPassage(passage: Passage | undefined): void {
@@ -104,7 +110,8 @@ class Reader {
   #readHeading(line: Line, next: Line | undefined): void {
     const current = this.#current
     const type = line.kind === 'type' ? line.rest : parseTypeHeading(line.text)
-    const isInside = ['options', 'option', 'key', 'explanation'].includes(next?.kind ?? '')
+    const isUnfinished = current?.part === 'stem' && !endsSentence(current.previous.text)
+    const isInside = ['options', 'option', 'key', 'explanation'].includes((isUnfinished ? line.leadsTo : next?.kind) ?? '')
     if (
       current !== undefined &&
       type !== undefined &&
@@ -121,8 +128,9 @@ class Reader {
       if (type !== undefined) this.#section = { type, isInChapter: this.#topic !== '' }
       else if (line.text !== this.#topic) {
         if (this.#section.isInChapter) this.#section.type = ''
-        if (this.#drafts.at(-1)?.question.topic !== this.#topic && this.#topic !== '') this.#unused.push(line)
-        else this.#topic = line.text.slice(0, 40)
+        this.#closeTopic()
+        this.#topic = line.text.slice(0, 40)
+        this.#topicLine = line.line
       }
     }
   }
@@ -160,8 +168,17 @@ class Reader {
       (line.text.length > 6 && endsWithTruth(line.text)) ||
       (current?.isInProse !== true && splitOptions(line.text).options.length > 1)
     const number = this.#numberOf(line)
+    if (number?.rest === '' && line.remaining === 'none' && (line.leadsTo === 'number' || next === undefined)) return false
+    // A point in a list has no blank of its own.
+    const whole = next?.kind === 'plain' ? line.text + next.text : line.text
+    const isRestart = number?.value === 1 && number.style === current?.style && current.part === 'stem' && countBlanks(whole) > 0
+    if (isRestart && countBlanks(current.previous.text) > 0) return true
     if (number !== undefined) return current === undefined || startsAtNumber(current, line, number, hasOwnParts)
-    if (current?.isWaiting || (line.isTitle && (line.remaining !== 'none' || current?.hasKey === false))) return false
+    if (
+      (current?.isWaiting && current.part !== 'explanation') ||
+      (line.isTitle && (line.remaining !== 'none' || current?.hasKey === false))
+    )
+      return false
     if (current?.part === 'stem') {
       const { text } = current.previous
       const isAnswered = endsWithTruth(text) || (parseTruth(text) !== undefined && parseTruth(line.text) === undefined)
@@ -179,6 +196,9 @@ class Reader {
       )
     if (next?.kind === 'plain' && this.#numberOf(next) !== undefined) return false
     if (line.remaining === 'none' || countBlanks(line.text) > 0 || /[？?]$/.test(line.text)) return true
+    // The explanation above is complete, and this line runs on into the last one before the options.
+    if (line.remaining === 'lines' && next?.remaining === 'none' && current?.previous.text.endsWith('。') && !endsSentence(line.text))
+      return true
     return line.remaining === 'lines' && (line.isAfterBlank || current === undefined || (current.part === 'key' && !current.isInProse))
   }
 
@@ -214,7 +234,8 @@ function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnPa
   const isNext = isSameStyle && number.value - 1 === current.question.number
   const isPoint = number.value === current.point + 1
   if (current.part === 'stem') {
-    if (number.style === 'weak') return isNext && endsSentence(current.previous.text)
+    if (number.style === 'weak' || (/^\d+、\d/.test(line.text) && /[第、，]$/.test(current.previous.text)))
+      return isNext && endsSentence(current.previous.text)
     if (!isSameStyle || !isPoint) return isSameStyle
     return endsWithTruth(current.previous.text) || (number.value === 1 && hasOwnParts && !/2[.．、]/.test(line.text))
   }
@@ -236,6 +257,10 @@ function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnPa
 
 function complete({ question: read, emphasized, passage }: Draft): TextQuestion {
   const question = { ...read, ...takeInlineKey(read, emphasized) }
+  const [, asked, answer = ''] = /^(.{2,200}?(?:[？?]|。(?=\s)|(?=\n)))(.{10,})$/s.exec(question.stem) ?? []
+  // A model answer without a label would otherwise be shown to learners.
+  if (/^[简问论名]/.test(question.type) && question.key === '' && asked !== undefined && !/[？?]$/.test(answer))
+    Object.assign(question, { stem: asked, key: answer.trim(), problems: [...question.problems, doubts.keyFromText] })
   if (passage !== '') question.stem = `${passage}\n${question.stem}`
   else if (/^.{0,6}(?:上述|以上|上面的?)(?:材料|案例|资料)|^.?[接承]上题/.test(question.stem)) question.problems.push(doubts.passageMissing)
   if (question.key === '' && question.type === '' && question.options.length === 0) question.problems.push(doubts.noKey)

@@ -13,14 +13,15 @@ interface Marker {
 }
 
 const markerPattern =
-  /(?:[(（【[]|(?<![A-Za-z])|(?<=[a-z])(?=[B-J][.．、]))([A-KＡ-Ｋa-j])(?: ?([)）】\]][.．、]?|[.．、:：])|[,，-]?(?![A-Za-z]))/g
+  /(?:[(（【[]|(?<![A-Za-z])|(?<=[a-z])(?=[B-J][.．、]))([A-KＡ-Ｋa-j])(?: ?([)）】\]][.．、]?|[.．、:：](?: ?\.(?=[\u4E00-\u9FFF]))?)|[,，-]?(?![A-Za-z]))/g
 
 function listMarkers(text: string): Marker[] {
   return [...text.matchAll(markerPattern)].flatMap(({ 0: all, 1: letter = '', 2: delimiter = '', index }): Marker[] => {
     const before = text[index - 1] ?? '\n'
     const place = before === '\n' ? 'line' : /[\s|｜;；]/.test(before) ? 'spaced' : 'glued'
     if (delimiter === '' && !all.startsWith(letter)) return []
-    // A key with spaces inside its brackets.
+    // A key in brackets: it ends a sentence, or has spaces inside them.
+    if (/^[(（].*[)）]$/.test(all) && /^(?:[。？，]|\n[(（]?A)/.test(text.slice(index + all.length, index + all.length + 3))) return []
     if (place === 'spaced' && /[(（]\s+$/.test(text.slice(Math.max(0, index - 9), index))) return []
     const code = letter.normalize('NFKC').toUpperCase().charCodeAt(0)
     return [{ letter: code - 65, start: index, end: index + all.length, place, delimiter, isLowerCase: /[a-j]/.test(letter) }]

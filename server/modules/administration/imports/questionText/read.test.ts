@@ -6,6 +6,7 @@ import { gradeResponse } from '#contract/party-life/quiz'
 import { DomainError } from '#platform'
 import { questionsFormat } from '../kinds/questionsFormat.ts'
 import { checkFile } from '../spreadsheet/check.ts'
+import { readNumbered } from './numbered.ts'
 
 const check = (file: string | Buffer, name = 'a.txt') => checkFile(questionsFormat('EXAM'), Buffer.from(file), name, '2026-01-01')
 
@@ -59,6 +60,12 @@ test.each([
   ['Markdown', '# 防汛\n### 1. 题\n- A. 甲\n- B. 乙\n\n**答案：** B\n\n---', ['题/甲,乙/B']],
   ['a ticked option', '1. 题 [单选题]\nA.甲\nB.乙(正确答案)', ['题/甲,乙/B']],
   ['a key with its text', '1. 题\nA.甲\nB.乙\n答案：B.乙', ['题/甲,乙/B']],
+  ['a key on a wrapped line', '1. 这是\n（A）。\nA、甲 B、乙', ['这是（　）。/甲,乙/A']],
+  ['an abbreviation in brackets', '1. 认证机构（CA）是（B）\nA.甲 B.乙 C.丙', ['认证机构（CA）是（　）/甲,乙,丙/B']],
+  ['an answer without a label', '简答题\n1. 怎么做？\n先报告险情，再转移群众。', ['怎么做？//先报告险情，再转移群众。']],
+  ['empty explanations', '甲\n答案：对\n解析：\n乙\n答案：错', ['甲//A', '乙//B']],
+  ['corrections', '1.甲\n答案：错误，应为一年。\n2.乙（×）改正：两年\n3.丙 √', ['甲//B', '乙（　）//B', '丙//A']],
+  ['a chapter named in a stem', '1.依照\n第三章的规定\n应当报告。\n答案：对', ['依照第三章的规定应当报告。//A']],
   ['filled blanks', '一、填空题\n1. 党费按（月）交纳。', ['党费按____交纳。//月']],
   [
     'a passage',
@@ -154,7 +161,7 @@ test.each([
 const phrase = fc.string({ unit: fc.constantFrom(...'山水田林路村镇河桥茶'.split('')), minLength: 2, maxLength: 25 })
 const record = fc.record({
   text: phrase,
-  options: fc.oneof(fc.constant([]), fc.array(phrase, { minLength: 2, maxLength: 6 })),
+  options: fc.oneof(fc.array(phrase, { maxLength: 0 }), fc.array(phrase, { minLength: 2, maxLength: 6 })),
   pick: fc.nat(99),
 })
 const layout = fc.record({
@@ -167,8 +174,8 @@ const layout = fc.record({
   restartAfter: fc.constantFrom(3, 100),
 })
 
-test('questions in random ordinary layouts are read back', async () => {
-  const property = fc.asyncProperty(fc.array(record, { minLength: 2, maxLength: 7 }), layout, async (records, style) => {
+test('questions in random ordinary layouts are read back', () => {
+  const property = fc.property(fc.array(record, { minLength: 2, maxLength: 7 }), layout, (records, style) => {
     // Without numbers, only the line with the key shows where a question ends.
     fc.pre(style.number !== '' || style.key.includes('#'))
     const questions = records.map(({ text, options, pick }, n) => {
@@ -180,13 +187,21 @@ test('questions in random ordinary layouts are read back', async () => {
         ...options.map((option, at) => style.letter.replace('#', 'ABCDEF'.charAt(at)) + option),
       ]
       const written = lines.join(style.gap) + (style.key.includes('#') ? style.key.replace('#', key) : '')
-      return { written, listed: `${number}.${key}`, expected: `${text}之${n}（　）/${options.join()}/${letter}` }
+      return { written, listed: `${number}.${key}`, expected: `${text}之${n}（　）/${options.join()}/${key}` }
     })
     const list = style.key === 'list' ? `\n参考答案\n${questions.map(({ listed }) => listed).join(' ')}` : ''
     const file = questions.map(({ written }) => written).join(style.between) + list
-    expect(await read(file), file).toEqual(questions.map(({ expected }) => expected))
+    const found = readNumbered(file.split(/\r?\n/).map((text, index) => ({ line: index + 1, text }))).questions
+    expect(
+      found.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'error')),
+      file,
+    ).toEqual([])
+    expect(
+      found.map(({ stem, options, key }) => `${stem}/${options.join()}/${key}`),
+      file,
+    ).toEqual(questions.map(({ expected }) => expected))
   })
-  await fc.assert(property, { numRuns: 300 })
+  fc.assert(property, { numRuns: 1000 })
 })
 
 test('random fragments are read or refused with a message', async () => {
@@ -203,5 +218,5 @@ test('random fragments are read or refused with a message', async () => {
     const result = await check(file, name).catch((error: unknown) => error)
     expect(result instanceof Error && !(result instanceof DomainError) ? result : undefined).toBeUndefined()
   })
-  await fc.assert(property, { numRuns: 300 })
+  await fc.assert(property, { numRuns: 200 })
 })

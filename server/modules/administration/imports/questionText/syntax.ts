@@ -51,14 +51,14 @@ export function parseNumber(text: string): ItemNumber | undefined {
 }
 
 const labelNames = {
-  other: '(?:我的|你的|您的|学生|考生)答案|难易程度|难易度|难度|分值|分数|得分',
+  other: '(?:我的|你的|您的|学生|考生)答案|难易程度|难易度|难度|能力水平|分值|分数|得分',
   explanation: '(?:答案|试题|题目)?解析|答案解释|Explanation',
   key: '(?:正确|参考|标准|本题|试题)?答案(?:要点|[是为])?|正确选项|(?:Correct )?Answer',
   topic: '知识点|考点',
   type: '题型',
 }
 /** These are labels only at the start of a line. */
-const leadingNames = { key: '答', explanation: '详解|依据|出处', stem: '题目|题干|问题|问|Question', options: '选项' }
+const leadingNames = { key: '答', explanation: '详解|依据|出处|[改更]正', stem: '题目|题干|问题|问|Question', options: '选项' }
 export type Label = keyof typeof labelNames | keyof typeof leadingNames
 
 const labelled = (names: string) => `(?:[【[〖](?:${names})[:：]?[】\\]〗] ?[:：]?|(?:${names}) ?[:：])`
@@ -67,7 +67,7 @@ const labels = [...Object.entries(labelNames), ...Object.entries(leadingNames)].
 )
 const keyWithoutColon = new RegExp(`^(?:${labelNames.key})`, 'i')
 const innerLabel = new RegExp(
-  `[(（【[]?${labelled(`${labelNames.explanation}|${labelNames.key}`)}|(?<=^|\\s)${labelled(`${labelNames.other}|${labelNames.topic}`)}`,
+  `(?<=[？?。] ?)答[:：]|(?<=[)）] ?)[改更]正[:：]|[(（【[]?${labelled(`${labelNames.explanation}|${labelNames.key}`)}|(?<=^|\\s)${labelled(`${labelNames.other}|${labelNames.topic}`)}`,
   'gi',
 )
 
@@ -130,8 +130,8 @@ export function joinLines(lines: readonly string[]): string {
   const joined = parts.map((text, n) => {
     const last = parts[n - 1]?.slice(-1)
     if (last === undefined) return text
-    const isPoint = /^(?:[①-⑳]|第.空|[(（]?[\dA-J一二三四五六七八九十]{1,2}[.．、)）](?!\d))/.test(text)
-    return !isPoint && !/[。？！：；?:;]/.test(last) && /[\p{sc=Han}，、。（）]/u.test(last + text.charAt(0)) ? text : `\n${text}`
+    const isPoint = /^(?:[①-⑳]|第.空|[(（]?[\dA-J一二三四五六七八九十]{1,2}[.．、)）](?![\d。？]))/.test(text)
+    return !isPoint && !/[。？！：；?:;]/.test(last) && /[\p{sc=Han}，、。；（）]/u.test(last + text.charAt(0)) ? text : `\n${text}`
   })
   return joined.join('')
 }
