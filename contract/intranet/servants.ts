@@ -20,6 +20,8 @@ const Servant = z.object({
   offices: z.array(z.string()),
   grade: Sentence.nullable(),
   registeredOn: Day,
+  /** True if an import gave no date, so that `registeredOn` is only the latest possible day. */
+  isRegistrationUndated: z.boolean(),
   /** End of probation, for a recruit who has no grade yet. */
   trialUntil: Day.nullable(),
   /**

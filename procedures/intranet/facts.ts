@@ -111,6 +111,8 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
     sanction: choiceField('处分', 'Sanction', { ...sanctionNames, EXPULSION: say('开除', 'Expulsion from public service') }),
     by: textField('批准机关', 'Imposed by'),
     reason: textField('事由', 'Reason', optional),
+    formText: textField('导入的原文', 'Imported wording', optional),
+    undated,
   },
   KIN: {
     relation: textField('称谓', 'Relation'),
@@ -142,7 +144,7 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
     about: textField('事项（严禁填写涉密内容）', 'Subject (no classified information)'),
     finding: textField('结论', 'Finding', optional),
   },
-  EXPERIENCE: { text: textField('学习、挂职等经历', 'Study, secondment or other experience') },
+  EXPERIENCE: { text: textField('学习、挂职等经历', 'Study, secondment or other experience'), undated },
   TRAINING: {
     name: textField('培训名称', 'Course'),
     type: choiceField('培训类别', 'Kind', trainingTypes.words),

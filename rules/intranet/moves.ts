@@ -28,8 +28,8 @@ export interface Seat {
 export interface Holder {
   id: string
   name: string
-  /** Current and former offices. `seatId` is null for an office elsewhere. `until` is the last day. */
-  offices: readonly { seatId: string | null; rung: number; from: string; until: string | null }[]
+  /** Current and former offices. `seatId` is null for an office elsewhere. `until` is the last day. An undated one began by `from`. */
+  offices: readonly { seatId: string | null; rung: number; from: string; until: string | null; isUndated?: boolean }[]
   /** Ids of the close relatives named in this person's file. A mention in either person's file is enough. */
   kin: readonly string[]
   /** Place of origin, as written in the file. */
@@ -214,6 +214,15 @@ function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFin
     ]
   const first = addYears(since, years)
   if (when.on >= first) return found
+  if (offices.some(({ from, isUndated }) => from === since && isUndated === true))
+    return [
+      ...found,
+      [
+        'YEARS',
+        `${name}任现层次职务的起始时间不详，无法核定是否满${years}年`,
+        `${name} has no start date at this level on file, so the ${years} years of service cannot be verified`,
+      ],
+    ]
   const days = countDaysInclusive(when.on, first) - 1
   return [
     ...found,
@@ -233,7 +242,10 @@ function checkTenure(holder: Holder, to: Seat | undefined, leaves: readonly Seat
   )
   const early = leaves.filter(
     ({ id, leads }) =>
-      leads && currentOffices(holder, when.on).some(({ seatId, from }) => seatId === id && when.on < addYears(from, least)),
+      leads &&
+      currentOffices(holder, when.on).some(
+        ({ seatId, from, isUndated }) => seatId === id && isUndated !== true && when.on < addYears(from, least),
+      ),
   )
   return [
     ...(hasServed && to?.leads === true

@@ -51,8 +51,10 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
     setLinkedId(entry?.entryId ?? null)
     setKinName(entry?.name)
   }
+  const isUnusedImportField = (key: string) =>
+    (kind === 'SANCTION' || kind === 'EXPERIENCE') && ['formText', 'undated'].includes(key) && before?.answers[key] === undefined
   const form: Form<CompiledCondition> = {
-    ...Object.fromEntries(Object.entries(kindFields).filter(([key]) => !(key in derivedAnswers))),
+    ...Object.fromEntries(Object.entries(kindFields).filter(([key]) => !(key in derivedAnswers) && !isUnusedImportField(key))),
     // Use free text, because archives go back further than the few years that the year picker offers.
     ...(kindFields['year'] && { year: { ...kindFields['year'], type: 'text' } }),
     ...(kind === 'REGISTRATION' &&
@@ -71,9 +73,12 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
 
   function send(values: Answers) {
     const valueOf = (key: string) => (values[key] ?? null) as string | null
+    const getsStart = before?.answers['undated'] !== undefined && valueOf('from') !== from
     const body = {
       kind,
-      answers: Object.fromEntries(Object.entries({ ...values, ...derivedAnswers }).filter(([key]) => key in kindFields)),
+      answers: Object.fromEntries(
+        Object.entries({ ...values, ...derivedAnswers }).filter(([key]) => key in kindFields && !(key === 'undated' && getsStart)),
+      ),
       from: valueOf('from') ?? from ?? today,
       until: valueOf('until'),
       positionId: kind === 'OFFICE' ? linkedId : null,

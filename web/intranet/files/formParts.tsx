@@ -83,8 +83,11 @@ export const periodFactKinds: readonly FactKind[] = [
 
 export const formatDottedDate = (day: string): string => day.replaceAll('-', '.')
 
-export const formatFactPeriod = ({ kind, from, until }: Pick<Fact, 'kind' | 'from' | 'until'>): string =>
-  periodFactKinds.includes(kind) ? `${formatDottedDate(from)} – ${formatDottedDate(until ?? '')}` : formatDottedDate(from)
+/** Shows an unknown start as a question mark, because the stored day is only a placeholder. */
+export function formatFactPeriod({ kind, from, until, answers }: Pick<Fact, 'kind' | 'from' | 'until' | 'answers'>): string {
+  const start = answers['undated'] === undefined ? formatDottedDate(from) : '?'
+  return periodFactKinds.includes(kind) ? `${start} – ${formatDottedDate(until ?? '')}` : start
+}
 
 interface FilePickerButtonProps {
   accept?: string

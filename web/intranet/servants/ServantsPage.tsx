@@ -185,7 +185,7 @@ function ServantDetail({ servant, onCase }: { servant: Servant; onCase: (caseId:
           [t('servants.unit'), units.nameOf(servant.unitId)],
           offices.length > 0 && [t('servants.office'), offices.join('，')],
           [t('servants.grade'), grade && t(grade)],
-          [t('servants.registeredOn'), formatDate(servant.registeredOn, language)],
+          !servant.isRegistrationUndated && [t('servants.registeredOn'), formatDate(servant.registeredOn, language)],
           [t('servants.retires'), retires && t(retires.sentence)],
         ]}
       />

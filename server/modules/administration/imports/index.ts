@@ -28,7 +28,7 @@ export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */
 export { checkFile, type FileCheck, limitExceeded } from './fileCheck.ts'
 export { readSheets, readWorkbookInWorker } from './readSheets.ts'
-export { parseEducation } from './spreadsheet/education.ts'
+export { isInServiceEducation, parseEducation } from './spreadsheet/education.ts'
 export { findHeader, headerAround, HeadingMatcher, headingsOf } from './spreadsheet/headers.ts'
 export { decodeText, readWorkbook } from './spreadsheet/read.ts'
 export { listZipEntries, type ZipEntry } from './spreadsheet/zip.ts'

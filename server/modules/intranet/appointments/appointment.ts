@@ -7,6 +7,7 @@ import {
   listCadreFacts,
   getFile,
   includesOwnOrKinFile,
+  isUnitOnly,
   readCadreFileAudited,
 } from '#modules/intranet/cadres'
 import { type StepHooks, loadListedAnswers, type CaseDetail } from '#modules/core/cases'
@@ -102,7 +103,9 @@ function checkMove(
 }
 
 function officesToLeave({ now }: Staffing, motion: Answers): Answers {
-  const titles = now(selectedId(motion, 'candidate'), 'OFFICE').map(({ answers }) => textOf(answers['title']))
+  const titles = now(selectedId(motion, 'candidate'), 'OFFICE')
+    .map(({ answers }) => textOf(answers['title']))
+    .filter((title) => !isUnitOnly(title))
   return motion['keeps'] === true || titles.length === 0 ? {} : { leaves: titles.join('、') }
 }
 

@@ -4,7 +4,13 @@ import type { RosterRow } from '#contract/intranet/roster'
 import { type Block, wordMediaType, writeDocument } from '#modules/data/reporting'
 import {
   exportApprovalForm,
+  type Fact,
+  findUnit,
   type FormRenderer,
+  isLevelOnly,
+  isUnitOnly,
+  listCadreFacts,
+  unitNameIn,
   ownFileError,
   queryRoster,
   readCadreFileAudited,
@@ -12,7 +18,7 @@ import {
 } from '#modules/intranet/cadres'
 import { fileName } from '#modules/portal/papers'
 import { type Call, type Context, domainError, type Node, type Services } from '#platform'
-import { formatDayWithYear } from '#rules'
+import { addDays, formatDayWithYear } from '#rules'
 import { type BatchCase, loadBatch } from './batches.ts'
 import { selectedId } from './choices.ts'
 import { proposalOf } from './form.ts'
@@ -105,20 +111,42 @@ function decisionText(one: BatchCase): string {
   return `${name}同志任${toHold}${trial && `（试用期至${formatDay(trial)}）`}${toLeave === '' || toLeave.endsWith('干部') ? '' : `，免去其${toLeave}职务`}`
 }
 
+/** Lists the offices that a move has ended. A civil servant who had none leaves the unit of their registration. */
+function listFormerPlaces(one: BatchCase, facts: readonly Fact[]): Fact[] {
+  const since = answerOf(one, 'since')
+  const own = facts.filter(
+    (fact) => fact.cadreId === one.cadreId && fact.from <= since && (fact.until ?? since) >= addDays(since, -1) && !isLevelOnly(fact),
+  )
+  const ended = own.filter(({ kind, until, answers }) => {
+    const title = textOf(answers['title'])
+    return kind === 'OFFICE' && until !== null && until <= since && (one.toLeave.includes(title) || isUnitOnly(title))
+  })
+  const hadOffice = ended.length > 0 || own.some(({ kind, from }) => kind === 'OFFICE' && from < since)
+  return hadOffice ? ended : own.filter(({ kind }) => kind === 'REGISTRATION')
+}
+
 /** Writes one notice per document number, because promotions wait for their public notice and are issued later. */
 async function noticesOf(ctx: Context, office: Node, cases: readonly BatchCase[]): Promise<{ title: string; blocks: Block[] }[]> {
   const { seats, units } = await loadSeats(ctx, office)
+  const facts = await listCadreFacts(
+    ctx,
+    office,
+    ['OFFICE', 'REGISTRATION'],
+    cases.map(({ cadreId }) => cadreId),
+  )
+  const unitNameOf = ({ unitId, answers: { title } }: Fact) =>
+    (units.find(({ id }) => id === unitId) ?? findUnit(textOf(title), units)?.unit)?.name ?? unitNameIn(textOf(title))
   return [...Map.groupBy(cases, ({ document }) => document ?? '')].map(([document, group]) => {
     const positionIds = new Set(group.map(({ detail }) => selectedId(detail.life.answers, 'position')))
-    const addressees = units.filter(
-      (unit) =>
-        seats.some(({ id, unitId }) => unitId === unit.id && positionIds.has(id)) ||
-        group.some(({ toLeave }) => toLeave.includes(unit.name)),
+    const former = group.flatMap((one) => listFormerPlaces(one, facts).map(unitNameOf)).filter(Boolean)
+    const recorded = units.filter(
+      (unit) => former.includes(unit.name) || seats.some(({ id, unitId }) => unitId === unit.id && positionIds.has(id)),
     )
+    const addressees = [...new Set([...recorded.map(({ name }) => name), ...former])]
     const days = (key: string) => [...new Set(group.map((one) => answerOf(one, key)))].toSorted().map(formatDay)
     const blocks: Block[] = [
       { line: document, align: 'center' },
-      { line: `${addressees.map(({ name }) => name).join('、') || '各有关单位'}：`, align: 'left' },
+      { line: `${addressees.join('、') || '各有关单位'}：`, align: 'left' },
       { paragraph: `经${days('decidedOn').join('、')}会议研究决定：` },
       ...group.map((one, n) => ({ paragraph: `${decisionText(one)}${n === group.length - 1 ? '。' : '；'}` })),
       { paragraph: '请按有关法律和章程的规定办理。' },

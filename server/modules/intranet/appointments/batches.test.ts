@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { analyzeLeadership, getEstablishment, simulateMoves } from '#contract/intranet/appointments'
 import * as batches from '#contract/intranet/batches'
 import { searchCadres } from '#contract/intranet/roster'
+import { getYearlySheet } from '#contract/intranet/servants'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
@@ -127,4 +128,33 @@ test('a swap, a promotion and a removal go through one meeting to their notice',
   expect(await subject.call(batches.getBatch, { params })).toMatchObject({ withheld: 1, items: { length: 3 } })
   expect((await subject.refusal(batches.getBatchPaper, { params, query: { paper: 'MEETING' } })).code).toBe('OWN_FILE')
   expect((await officer.refusal(batches.putBatch, motion(move('杨建国')))).fields).toMatchObject([{ path: 'body.moves.0.cadreId' }])
+})
+
+test('a person imported with a short unit name and no dates is assessed for last year, and the notice reaches their former unit', async () => {
+  const file = [
+    ['姓名', '性别', '民族', '出生年月', '现任职务', '进入方式', '奖惩情况'],
+    ['何志刚', '男', '汉', '1980-05', '县审计局副局长', '录用', ''],
+    ['钱卫东', '男', '汉', '1981-05', '县审计局副局长', '', '经县监委批准，给予政务记大过处分'],
+  ]
+  await importFile(testApp, officer, { kind: 'personnel', variant: 'cadres', into: testApp.node('甲县委'), file })
+  for (const { name, id } of (await officer.call(searchCadres, { params: office, query: { purpose: 'KEEPING' } })).items) ids.set(name, id)
+  const sheet = await officer.call(getYearlySheet, { params: { ...office, unitId: ids.get('甲县审计局') ?? '', year: 2025 } })
+  expect.soft(sheet.items.find(({ name }) => name === '何志刚')).toMatchObject({ why: null })
+  const { findings } = await officer.call(simulateMoves, { params: office, body: { moves: [move('钱卫东', '勐拉镇党委书记')] } })
+  expect
+    .soft(findings.map(({ weight, sentence }) => `${weight} ${sentence.zh}`).toSorted())
+    .toEqual([expect.stringMatching(/^ASKS.*起始时间不详/), expect.stringMatching(/^BARS.*处分/)])
+
+  const request = motion(move('何志刚', '勐拉镇副镇长'))
+  const { params } = request
+  await officer.call(batches.putBatch, request)
+  const caseId = (await officer.call(batches.getBatch, { params })).items[0]?.caseId ?? ''
+  await takeCadreStep(officer, { ...office, caseId }, 'inspectAtOnce', answers.inspect)
+  await takeCadreStep(head, { ...office, caseId }, 'decide', answers.decide)
+  await officer.call(batches.takeBatchStep, {
+    params: { ...params, stepId: randomUUID() },
+    body: { step: 'issue', answers: { document: '甲干任〔2026〕2号', talkedBy: '罗文英' }, items: [{ caseId, answers: {} }] },
+  })
+  const { body } = await officer.ask(batches.getBatchPaper, { params, query: { paper: 'NOTICE' } })
+  expect(readWord(body as Buffer)).toContain('\n甲县审计局、勐拉镇：')
 })

@@ -45,7 +45,7 @@ async function loadDescriber(ctx: Context, call: Call<typeof analyzeLeadership>,
   const today = staffing.when.on
   return ({ id, seat, since }: Tenure) => {
     const { name = '', sex = 'MALE' } = files.get(id) ?? {}
-    const { bornOn, ethnicity, joinedOn } = staffing.particulars(id)
+    const { bornOn, ethnicity, joinedOn, otherParty } = staffing.particulars(id)
     const retiresAs = sex === 'MALE' ? 'MAN' : seat.rung >= rankOfLevel('COUNTY_DEPUTY') ? 'SENIOR_WOMAN' : 'WOMAN'
     return {
       id,
@@ -57,7 +57,7 @@ async function loadDescriber(ctx: Context, call: Call<typeof analyzeLeadership>,
       retiresIn: bornOn === undefined ? null : retirementOf(textOf(bornOn), retiresAs).month,
       education: educationIndexOf((education.get(id) ?? []).filter(({ until }) => (until ?? today) <= today)),
       isMinority: ethnicity === undefined ? null : ethnicity !== '01',
-      isMember: joinedOn !== undefined,
+      isMember: joinedOn !== undefined || /^(中共|中国共产党|共产)?(正式|预备)?党员$/.test(textOf(otherParty)),
     }
   }
 }

@@ -1,6 +1,6 @@
 /** The pre-appointment notice (任前公示) and its publication period. It is the only text of an appointment that leaves the intranet. */
 import { randomUUID } from 'node:crypto'
-import { readCadreFileAudited } from '#modules/intranet/cadres'
+import { isUnitOnly, readCadreFileAudited } from '#modules/intranet/cadres'
 import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { ethnicities } from '#contract/codes'
 import { sexes } from '#contract/intranet/personnel'
@@ -38,7 +38,8 @@ export async function publishNotice(
     sexes.words[sex].zh,
     ethnicity && ethnicities.words[ethnicity]?.zh,
     born && `${born.slice(0, 4)}年${Number(born.slice(5, 7))}月生`,
-    currentTitles.length > 0 && `现任${currentTitles.join('、')}`,
+    currentTitles.length > 0 &&
+      (currentTitles.every(isUnitOnly) ? `现在${currentTitles.join('、')}工作` : `现任${currentTitles.join('、')}`),
     `拟任${[answers['position']].find(isChosen)?.name}`,
   ]
   const text = `${who.filter(Boolean).join('，')}。公示期为公布次日起${noticeDays(today, county)}个工作日，如有意见，请在公示期内反映：${contact}。`

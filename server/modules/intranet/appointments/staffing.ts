@@ -5,7 +5,8 @@ import {
   findExpulsion,
   listCadreFacts,
   listCadreFiles,
-  listSanctions,
+  isUndated,
+  listPromotionBars,
   isOwnOrKinFile,
   createKinResolver,
   listUnitsAndPositions,
@@ -30,7 +31,7 @@ export const isActiveOn =
 const shortAreaName = (area: string): string => area.replace(/(?<=..)(.{1,3}族.*|镇|乡|街道|县|市|区|州)$/u, '')
 
 function sanctionsOfHolder(facts: readonly Fact[]): Pick<Holder, 'sanctionUntil' | 'partySanctions'> {
-  const sanctions = listSanctions(facts)
+  const sanctions = listPromotionBars(facts)
   const administrativeEnds = sanctions.flatMap(({ isParty, until }) => (isParty ? [] : until))
   return { sanctionUntil: administrativeEnds.toSorted().at(-1), partySanctions: sanctions.filter(({ isParty }) => isParty) }
 }
@@ -82,6 +83,7 @@ export async function loadStaffing(ctx: Context, office: Node) {
       rung: rankOfLevel(answers['level']),
       from,
       until,
+      isUndated: isUndated({ answers }),
     })),
     kin: now(id, 'KIN').flatMap(resolveKin),
     home: ['nativePlace', 'birthPlace'].map((key) => textOf(particulars(id)[key])).join(' '),

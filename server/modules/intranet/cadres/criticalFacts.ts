@@ -22,7 +22,7 @@ export const preservesParticulars = (old: FactContent, next: FactContent): boole
   )
 
 /** Returns the index of the fact's level. A smaller index is a higher level. */
-const levelIndex = ({ answers }: FactContent) => levels.findIndex((level) => level === answers['level'])
+export const levelIndexOf = ({ answers }: Pick<Fact, 'answers'>): number => levels.findIndex((level) => level === answers['level'])
 
 /** Checks whether a new fact would supersede an existing one, or add to the seniority or rank that it gives, without editing it. */
 export function overridesFact(next: FactContent, old: FactContent, today: string): boolean {
@@ -37,6 +37,6 @@ export function overridesFact(next: FactContent, old: FactContent, today: string
     return next.answers['outcome'] === 'EXCELLENT' && isCurrent(old) && String(next.answers['year']) >= old.from.slice(0, 4)
   if (!statusKinds.includes(next.kind)) return false
   if (isCurrent(next)) return isSameKind || next.answers['level'] !== 'STAFF'
-  if (next.kind === 'OFFICE') return isSameKind && isCurrent(old) && next.from < old.from && levelIndex(next) <= levelIndex(old)
+  if (next.kind === 'OFFICE') return isSameKind && isCurrent(old) && next.from < old.from && levelIndexOf(next) <= levelIndexOf(old)
   return isSameKind && next.from <= (old.until ?? next.from) && old.from <= (next.until ?? old.from)
 }

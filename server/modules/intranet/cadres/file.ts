@@ -19,7 +19,7 @@ import {
   validationError,
 } from '#platform'
 import type { Answers } from '#procedures'
-import { addDays } from '#rules'
+import { isUndated, lastsUntil } from './factDates.ts'
 
 export type Cadre = z.output<typeof contract.Cadre>
 export type Fact = z.output<typeof contract.CadreFact>
@@ -167,9 +167,9 @@ export const listCadreFacts = (ctx: Context, office: Node, kinds: readonly FactK
 export function findPostStart(office: Fact, offices: readonly Fact[]): string | null {
   const isSamePost = ({ positionId, answers }: Fact) =>
     office.positionId === null ? answers['title'] === office.answers['title'] : positionId === office.positionId
-  if (office.answers['undated'] !== undefined) return null
+  if (isUndated(office)) return null
   return offices.reduceRight(
-    (since, fact) => (isSamePost(fact) && fact.from < since && addDays(fact.until ?? since, 1) >= since ? fact.from : since),
+    (since, fact) => (isSamePost(fact) && fact.from < since && lastsUntil(fact.until, since) ? fact.from : since),
     office.from,
   )
 }

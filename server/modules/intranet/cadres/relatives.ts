@@ -1,15 +1,19 @@
 /** Matches the relatives named in a file to their own files. */
+import { normalizeName } from '#modules/administration/imports'
 import type { Cadre, Fact } from './file.ts'
+import { isSameDate } from './factDates.ts'
 
 /**
  * Returns a function that maps a `KIN` fact to file ids. An unlinked relative matches every file with that name, unless the dates of birth
  * differ.
  */
 export function createKinResolver(files: readonly Cadre[], birthdayOf: (cadreId: string) => unknown): (kin: Fact) => string[] {
-  const byName = Map.groupBy(files, ({ name }): unknown => name)
+  const byName = Map.groupBy(files, ({ name }) => normalizeName(name))
   return ({ kinId, answers: { name, bornOn } }) =>
     kinId === null
-      ? (byName.get(name) ?? []).flatMap(({ id }) => (bornOn === undefined || (birthdayOf(id) ?? bornOn) === bornOn ? [id] : []))
+      ? (byName.get(normalizeName(String(name))) ?? []).flatMap(({ id }) =>
+          typeof bornOn !== 'string' || isSameDate((birthdayOf(id) as string | undefined) ?? bornOn, bornOn) ? [id] : [],
+        )
       : [kinId]
 }
 

@@ -5,6 +5,7 @@ import { addDays, formatDayWithYear } from '#rules'
 import { grades, limitOutcomes, resolveSanction, type Sanction, type SanctionName } from '#rules/grades'
 import type { Fact } from './file.ts'
 import { parseSanctions } from './sanctionText.ts'
+import { isUndated } from './factDates.ts'
 
 export type DatedFact = Pick<Fact, 'kind' | 'from' | 'until' | 'answers'>
 
@@ -14,11 +15,26 @@ interface SanctionConflict {
   message: LocalizedText
 }
 
-/** Lists the `SANCTION` facts, and the other sanctions that `REMARK` facts name. 开除 has no period; see `findExpulsion`. */
+const resolveFact = ({ kind, from, until, answers }: DatedFact): Sanction[] =>
+  kind === 'SANCTION' && answers['sanction'] !== 'EXPULSION' ? [resolveSanction(answers['sanction'] as SanctionName, from, until)] : []
+
+/** Lists the imported sanctions without a month, each with its latest possible period. */
+export const listUndatedSanctions = (facts: readonly DatedFact[]): Sanction[] =>
+  facts
+    .filter(isUndated)
+    .flatMap(resolveFact)
+    .map(({ words, ...sanction }) => ({
+      ...sanction,
+      barsFormerLevel: false,
+      words: { zh: `时间不详的${words.zh}`, en: `${words.en} of unknown date` },
+    }))
+
+/** Lists the sanctions that stop a promotion procedure. An undated one does too, but it limits no rating and no other fact. */
+export const listPromotionBars = (facts: readonly DatedFact[]): Sanction[] => [...listSanctions(facts), ...listUndatedSanctions(facts)]
+
+/** Lists the dated `SANCTION` facts, and the other sanctions that `REMARK` facts name. 开除 has no period; see `findExpulsion`. */
 export function listSanctions(facts: readonly DatedFact[]): Sanction[] {
-  const entered = facts.flatMap(({ kind, from, until, answers }) =>
-    kind === 'SANCTION' && answers['sanction'] !== 'EXPULSION' ? resolveSanction(answers['sanction'] as SanctionName, from, until) : [],
-  )
+  const entered = facts.filter((fact) => !isUndated(fact)).flatMap(resolveFact)
   const isEntered = ({ name, from }: Sanction) => entered.some((one) => one.name === name && one.from.startsWith(from.slice(0, 7)))
   const mentioned = facts.flatMap(({ kind, answers }) =>
     kind === 'REMARK' && answers['about'] === 'REWARDS' ? parseSanctions(String(answers['text'])) : [],

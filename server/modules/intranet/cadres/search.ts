@@ -114,8 +114,8 @@ export async function importLrmx(
       '表中姓名或性别有误，请在编辑器中更正后导入。',
       'The name or sex is invalid. Correct it in the editor first.',
     )
-  const result = extractFacts(form, today, establishment)
-  result.notes.unshift(monthsOnlyNote)
+  const { facts, notes } = extractFacts(form, today, establishment)
+  const result = { name: form.name, facts: facts.map(({ assumed: _assumed, ...fact }) => fact), notes: [monthsOnlyNote, ...notes] }
   const person = { name: form.name, sex, memberId: null } as const
   await within(async (ctx) => {
     if (await fileExists(ctx, node.county, cadreId)) return void (query.trial ?? (await putFile(ctx, node, cadreId, person)))

@@ -6,6 +6,7 @@ import { domainError, type Context, advisoryLock, type Node, type LocalizedText,
 import { loadHeadMatcher } from './approvals.ts'
 import { type Cadre, listCadreFacts, listCadreFiles, includesOwnOrKinFile, ownFileError } from './file.ts'
 import { logCadreListAccess } from './auditedRead.ts'
+import { isSameDate } from './factDates.ts'
 
 type FileIdentity = Pick<Cadre, 'id' | 'name' | 'memberId'>
 
@@ -15,10 +16,6 @@ export const comparableName = (name: string) =>
     .normalize('NFKC')
     .replaceAll(/\(.*?\)|\P{L}|\p{Default_Ignorable_Code_Point}/gu, '')
     .toLowerCase()
-
-/** Imported forms give only the month, stored as its first day. Such a date matches any day of that month. */
-export const isSameBirth = (one: string, other: string) =>
-  one === other || (one.slice(0, 7) === other.slice(0, 7) && [one, other].some((day) => day.endsWith('-01')))
 
 /**
  * Returns the other files with this name, and rejects duplicates.
@@ -35,7 +32,7 @@ export async function checkNamesakes(ctx: Context, office: Node, person: FileIde
   )
   if (typeof bornOn !== 'string' || possibleDuplicates.length === 0) return namesakes
   const particulars = await listCadreFacts(ctx, office, ['PARTICULARS'], possibleDuplicates)
-  if (!particulars.some(({ answers }) => isSameBirth(String(answers['bornOn']), bornOn))) return namesakes
+  if (!particulars.some(({ answers }) => isSameDate(String(answers['bornOn']), bornOn))) return namesakes
   await logCadreListAccess(ctx, office, 'KEEPING', ['BASIC'], null)
   const zh = `${person.name}已建档（姓名和出生日期相同），不可重复建档。请在列表中查看；无法查看的，请由其他人员办理。`
   const en = `${person.name} has a file already (same name and birthday), and nobody has two. Find it in the list; if it is not there, leave it to a colleague.`

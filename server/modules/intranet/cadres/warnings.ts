@@ -4,7 +4,7 @@ import { listRecordWarnings } from '#rules'
 import { findRemovalDue } from './departures.ts'
 import { listFactWarnings } from './factRules.ts'
 import type { Cadre } from './file.ts'
-import { type DatedFact, formatSanctionPeriod, listSanctionConflicts, listSanctions } from './sanctions.ts'
+import { type DatedFact, formatSanctionPeriod, listSanctionConflicts, listSanctions, listUndatedSanctions } from './sanctions.ts'
 
 /** An imported month is stored as its first day, so that day stands for the whole month. */
 const toKnownDate = (day: unknown): string | undefined => (typeof day === 'string' ? day.replace(/-01$/, '') : undefined)
@@ -20,6 +20,12 @@ export function listFileWarnings(
   return [
     ...listRecordWarnings({ identityNumber, gender, bornOn: toKnownDate(bornOn), joinedOn: toKnownDate(joinedOn) }),
     ...periods.map(({ zh, en }) => ({ zh: `处于${zh}，不得晋升职务、职级。`, en: `${en}: no promotion in office or grade.` })),
+    ...listUndatedSanctions(facts)
+      .filter(({ until }) => today <= until)
+      .map(({ words }) => ({
+        zh: `可能仍处于${words.zh}，暂不得晋升。请补录处分日期。`,
+        en: `${words.en}: no promotion for now. Enter the date of the sanction.`,
+      })),
     ...listSanctionConflicts(facts).map(({ message }) => message),
     ...listFactWarnings(facts, today),
     ...[findRemovalDue(facts, today) ?? []].flat(),

@@ -1,5 +1,5 @@
 /** Renders the civil servant registration form (公务员登记表) from the file. */
-import { readCadreFileAudited, listUnitsAndPositions } from '#modules/intranet/cadres'
+import { type Fact, isLevelOnly, isUndated, readCadreFileAudited, listUnitsAndPositions } from '#modules/intranet/cadres'
 import { levels, sexes } from '#contract/intranet/personnel'
 import { type Cell, centred, fileName, fonts, PdfDocument } from '#modules/portal/papers'
 import { domainError, type Context, type Node, type Services } from '#platform'
@@ -10,6 +10,7 @@ import { latestFact, leadingOffices, optionsOf, personAsOf, factText, probationE
 const title = '公务员登记表'
 /** Formats a date as 2019.03, the style of such forms. */
 const formatMonth = (day: string | null | undefined) => day?.slice(0, 7).replace('-', '.') ?? ''
+const formatStart = (fact: Fact) => (isUndated(fact) ? '' : formatMonth(fact.from))
 const cells = (...texts: string[]): Cell[] => texts.map((text, n) => (n % 2 === 0 ? centred(text, true) : { text }))
 
 export async function exportRegistrationForm(ctx: Context, services: Services, office: Node, cadreId: string) {
@@ -29,16 +30,18 @@ export async function exportRegistrationForm(ctx: Context, services: Services, o
     (fact && optionsOf(fact.kind, key)[factText(fact, key)]?.zh) ?? ''
   const lines = (kinds: readonly string[], line: (fact: (typeof facts)[number]) => string) =>
     facts
-      .filter(({ kind }) => kinds.includes(kind))
+      .filter((fact) => kinds.includes(fact.kind) && !isLevelOnly(fact))
       .map(line)
       .join('\n')
   const level = levels.find((each) => leadingOffices(person).some((officeFact) => factText(officeFact, 'level') === each))
+  const isRouteUnknown = isUndated(registration) && factText(registration, 'way') === 'OTHER'
+  const remarks = facts.filter((fact) => factText(fact, 'about') === 'REWARDS' && factText(fact, 'text') !== '无')
   const short = [
     cells('姓名', person.name, '性别', sexes.words[person.sex].zh),
     cells('出生年月', formatMonth(particular('bornOn')), '民族', optionLabel(latestFact(person, 'PARTICULARS'), 'ethnicity')),
     cells('籍贯', particular('nativePlace'), '入党时间', formatMonth(particular('joinedOn'))),
     cells('参加工作时间', formatMonth(particular('workingSince')), '所在机关', unitName(person.unitId)),
-    cells('进入机关时间', formatMonth(registration.from), '进入方式', optionLabel(registration, 'way')),
+    cells('进入机关时间', formatStart(registration), '进入方式', isRouteUnknown ? '' : optionLabel(registration, 'way')),
     cells('职务层次', level ? levels.words[level].zh : '', '职级', person.grade ? grades[person.grade].zh : ''),
   ]
   const long = [
@@ -53,12 +56,17 @@ export async function exportRegistrationForm(ctx: Context, services: Services, o
       '简历',
       lines(
         ['OFFICE', 'GRADE'],
-        (fact) => `${formatMonth(fact.from)}—${formatMonth(fact.until)}　${factText(fact, 'title') || optionLabel(fact, 'grade')}`,
+        (fact) => `${formatStart(fact)}—${formatMonth(fact.until)}　${factText(fact, 'title') || optionLabel(fact, 'grade')}`,
       ),
     ),
     cells(
       '奖惩情况',
-      lines(['REWARD', 'SANCTION'], (fact) => `${formatMonth(fact.from)}　${factText(fact, 'name') || optionLabel(fact, 'sanction')}`),
+      [
+        lines(['REWARD', 'SANCTION'], (fact) => `${formatStart(fact)}　${factText(fact, 'name') || optionLabel(fact, 'sanction')}`),
+        ...remarks.map((fact) => factText(fact, 'text')),
+      ]
+        .filter(Boolean)
+        .join('\n'),
     ),
     cells(
       '年度考核',

@@ -1,5 +1,5 @@
 /** The list of civil servants (always sorted by name), the office's tasks, and the choice providers for people and units. */
-import { logCadreListAccess, isOwnOrKinFile, listUnitsAndPositions } from '#modules/intranet/cadres'
+import { logCadreListAccess, isOwnOrKinFile, listUnitsAndPositions, isUndated } from '#modules/intranet/cadres'
 import type { ChoiceProvider } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { quarters } from '#contract/intranet/personnel'
@@ -20,6 +20,7 @@ import {
   loadStaffAsOf,
   probationEndDate,
   pendingUnfitAction,
+  hasStartedBy,
 } from './people.ts'
 
 /** Lists the files that the caller may handle, sorted by name. */
@@ -57,6 +58,7 @@ export async function listOfficeServants(ctx: Context, office: Node, unitId: str
         offices: person.offices.map((officeFact) => factText(officeFact, 'title')),
         grade: person.grade && grades[person.grade],
         registeredOn: person.registration?.from ?? staff.on,
+        isRegistrationUndated: person.registration !== undefined && isUndated(person.registration),
         trialUntil: probationEndDate(person, staff.at),
         next: { grade: to && grades[to], from, lines, room },
         unfit: pendingUnfitAction(person),
@@ -162,8 +164,9 @@ export const tasks: TaskSource = async (ctx) => {
   return found
 }
 
-const needsAssessment = ({ outcomes, registration, offices }: Person, year: number) =>
-  outcomes[year] === undefined && [registration, ...offices].some((fact) => fact !== undefined && fact.from <= `${year}-12-31`)
+const needsAssessment = ({ outcomes, registration, offices, facts }: Person, year: number) =>
+  outcomes[year] === undefined &&
+  [registration, ...offices].some((fact) => fact !== undefined && hasStartedBy(fact, facts, `${year}-12-31`))
 
 const toChoices = (office: Node, rows: readonly { id: string; name: string }[]) =>
   rows.map(({ id, name }) => ({ entryId: id, name, organisationId: office.id, organisationName: office.name }))

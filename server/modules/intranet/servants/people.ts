@@ -7,11 +7,14 @@ import {
   createKinResolver,
   listUnitsAndPositions,
   findHomeUnitId,
-  listSanctions,
+  isLevelOnly,
+  isUndated,
+  lastsUntil,
+  listPromotionBars,
+  namesRecruit,
 } from '#modules/intranet/cadres'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { factForms, civilServantProcedures } from '#procedures/intranet'
-import { addDays } from '#rules'
 import {
   type Grade,
   type Outcome,
@@ -59,8 +62,17 @@ export const leadingOffices = ({ offices }: Person): Fact[] => offices.filter((o
 export const quarterlyFactsOf = ({ facts }: Person, year: number): Fact[] =>
   facts.filter((fact) => fact.kind === 'QUARTERLY' && factText(fact, 'year') === String(year))
 
+/** An undated fact reaches back to the end of the previous one of its kind, or else to the start of the person's work. */
+export function hasStartedBy(fact: Fact, all: readonly Fact[], on: string): boolean {
+  if (fact.from <= on || !isUndated(fact)) return fact.from <= on
+  const isEarlier = (other: Fact) => other.kind === fact.kind && other.from < fact.from && !isLevelOnly(other)
+  return all.every((other) => factText(other, 'workingSince') <= on && !(isEarlier(other) && (other.until ?? on) >= on))
+}
+
 export function personAsOf(file: Cadre, all: readonly Fact[], on: string): Person {
-  const facts = all.filter(({ kind, from }) => from <= on || ['ASSESSMENT', 'QUARTERLY', 'PARTICULARS', 'REMARK'].includes(kind))
+  const facts = all.filter(
+    (fact) => hasStartedBy(fact, all, on) || ['ASSESSMENT', 'QUARTERLY', 'PARTICULARS', 'REMARK'].includes(fact.kind),
+  )
   const current = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind && (fact.until ?? on) >= on)
   const [registration, graded, offices] = [current('REGISTRATION').at(-1), current('GRADE').at(-1), current('OFFICE')]
   const unitId = findHomeUnitId(registration, offices)
@@ -92,8 +104,10 @@ export function listKinInUnit({ people, on }: Staff, person: Person, unitId: str
 }
 
 /** Returns the last day of a recruit's probation. Null for others, and once the recruit has had a grade or a leading office. */
-export function probationEndDate({ registration, facts }: Person, at: string): string | null {
+export function probationEndDate({ registration, facts, offices }: Person, at: string): string | null {
   if (registration === undefined || factText(registration, 'way') !== 'RECRUITED') return null
+  // A roster also says 录用 of people who were recruited long ago.
+  if (isUndated(registration) && !offices.some((office) => namesRecruit(factText(office, 'title')))) return null
   const since = facts.filter(({ until }) => until === null || until >= registration.from)
   const isPlaced = since.some((fact) => fact.kind === 'GRADE' || (fact.kind === 'OFFICE' && factText(fact, 'level') !== 'STAFF'))
   return isPlaced ? null : recruitProbationEnd(registration.from, at)
@@ -102,10 +116,7 @@ export function probationEndDate({ registration, facts }: Person, at: string): s
 /** Returns the date since which the person has held this level continuously. A move between offices of the same level does not reset it. */
 function levelSince({ facts }: Person, office: Fact): string {
   const sameLevel = facts.filter((fact) => fact.kind === 'OFFICE' && factText(fact, 'level') === factText(office, 'level'))
-  return sameLevel.reduceRight(
-    (since, { from, until }) => (from < since && (until === null || addDays(until, 1) >= since) ? from : since),
-    office.from,
-  )
+  return sameLevel.reduceRight((since, { from, until }) => (from < since && lastsUntil(until, since) ? from : since), office.from)
 }
 
 const currentRanks = (person: Person) => [
@@ -114,7 +125,7 @@ const currentRanks = (person: Person) => [
 ]
 
 export const promotionProspect = (person: Person, on: string) =>
-  calculatePromotionEligibility({ held: currentRanks(person), outcomes: person.outcomes, holds: listSanctions(person.facts) }, on)
+  calculatePromotionEligibility({ held: currentRanks(person), outcomes: person.outcomes, holds: listPromotionBars(person.facts) }, on)
 
 /**
  * Describes the action required if the latest assessment is unfit (不称职). After a single unfit year, a later grade or office shows that
@@ -124,7 +135,7 @@ export function pendingUnfitAction(person: Person): LocalizedText | null {
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
   if (person.outcomes[year] !== 'UNFIT') return null
   const again = person.outcomes[year - 1] === 'UNFIT'
-  const isLowered = [person.graded, ...person.offices].some((fact) => fact !== undefined && fact.from > `${year}-12-31`)
+  const isLowered = [person.graded, ...person.offices].some((fact) => fact !== undefined && !isUndated(fact) && fact.from > `${year}-12-31`)
   return isLowered && !again ? null : describeUnfitConsequence(again)
 }
 

@@ -1,5 +1,5 @@
 /** Civil servant statistics (公务员统计) for reporting to superiors, computed from the files as of a given date. */
-import { logCadreListAccess } from '#modules/intranet/cadres'
+import { logCadreListAccess, sortEducation } from '#modules/intranet/cadres'
 import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
 import type { Context, Node, LocalizedText } from '#platform'
@@ -66,7 +66,8 @@ export async function calculateStatistics(ctx: Context, office: Node, on: string
   ])
   const bandOf = (born: string) =>
     ageBands.filter((maxAge) => on < addYears(born, maxAge + 1)).map((maxAge) => `to ${maxAge}`)[0] ?? 'older'
-  const educationOf = (person: Person) => factText(latestFact(person, 'EDUCATION'), 'education')
+  const educationOf = (person: Person) =>
+    factText(sortEducation(person.facts.filter(({ kind }) => kind === 'EDUCATION')).at(-1), 'education')
   const educations = Object.fromEntries(
     servants
       .map(educationOf)
@@ -134,7 +135,7 @@ export async function exportStatistics(ctx: Context, office: Node, on: string) {
   const rows = tables.flatMap((each) => each.rows.map((figures) => ({ ...figures, of: each.words })))
   const about = [
     `${office.name}　公务员统计　截至${formatDayWithYear(on).zh}`,
-    '数据来源于档案。年龄按统计日周岁计算，学历以最新登记为准。增减数与上年末相比，不含本级机关间转任。',
+    '数据来源于档案。年龄按统计日周岁计算，学历以登记的最高学历为准。增减数与上年末相比，不含本级机关间转任。',
     await logCadreListAccess(ctx, office, 'GRADE', [], '公务员统计'),
   ]
   return async () => ({

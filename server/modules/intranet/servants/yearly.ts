@@ -1,5 +1,5 @@
 /** A unit's yearly assessment (年度考核) as one sheet: the people on it, the outcomes allowed for each, and the cap on 优秀. */
-import { logCadreListAccess, getFile, listSanctions } from '#modules/intranet/cadres'
+import { logCadreListAccess, getFile, isUndated, listSanctions } from '#modules/intranet/cadres'
 import { quarters } from '#contract/intranet/personnel'
 import type { ReturnsOf } from '#contract/operation'
 import type { getYearlySheet } from '#contract/intranet/servants'
@@ -15,7 +15,7 @@ import {
   limitOutcomes,
 } from '#rules/grades'
 import { selectedId, type Evaluator, answerError, joinMessages } from './decide.ts'
-import { findOpenSheetCase, quarterlyFactsOf, optionsOf, type Person, factText, loadStaffAsOf } from './people.ts'
+import { findOpenSheetCase, quarterlyFactsOf, optionsOf, type Person, factText, loadStaffAsOf, probationEndDate } from './people.ts'
 
 const outcomes = optionsOf('ASSESSMENT', 'outcome')
 const lowerOutcomes: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
@@ -26,7 +26,8 @@ const lowerOutcomes: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
  */
 function allowedOutcomes(person: Person, year: number, at: string) {
   const { registration } = person
-  if (registration && factText(registration, 'way') === 'RECRUITED' && recruitProbationEnd(registration.from, at) > `${year}-12-31`)
+  const isStartUsable = registration && (!isUndated(registration) || probationEndDate(person, at) !== null)
+  if (isStartUsable && factText(registration, 'way') === 'RECRUITED' && recruitProbationEnd(registration.from, at) > `${year}-12-31`)
     return { may: ['UNDETERMINED'], why: { zh: '试用期内，只写评语，不定等次', en: 'On probation: not rated' } }
   const limit = limitOutcomes(listSanctions(person.facts), year)
   const quarterly = quarterlyFactsOf(person, year).map((fact) => factText(fact, 'outcome'))

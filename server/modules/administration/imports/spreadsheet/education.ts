@@ -23,7 +23,14 @@ export function parseEducation(text: string): string | undefined {
   // The second digit of a code says whether the course was finished.
   if (/^[1-9]\d$/.test(plain)) return plain
   const exact = parseCode(plain, educations, { 小学以下: '90' })
-  // 初中及以下 and 高中/中专 name several levels.
-  if (exact !== undefined || /以[上下]|[/或]/.test(plain)) return exact
-  return educationLevels.find(([pattern]) => pattern.test(plain))?.[1]
+  // 初中及以下 and 高中/中专 name several levels, but 大学/学士 names one.
+  if (exact !== undefined || /以[上下]/.test(plain)) return exact
+  const [code, another] = new Set(
+    plain.split(/[/或]/).flatMap((part) => educationLevels.find(([pattern]) => pattern.test(part))?.[1] ?? []),
+  )
+  return another === undefined ? code : undefined
 }
+
+/** Checks whether an education says that it was not full-time, as 党校大专 and 本科（函授） do. */
+export const isInServiceEducation = (text: string): boolean =>
+  /在职|党校|函授|自考|电大|夜大|成人|业余|网络教育|非全日制/.test(text) && !/(?<!非)全日制/.test(text)

@@ -5,6 +5,7 @@ import type { FactKind } from '#contract/intranet/personnel'
 import type { Fact } from '../file.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
 import type { Paper } from './papers.ts'
+import { isLevelOnly } from '../factDates.ts'
 
 type Missing = ReturnsOf<typeof getArchive>['missing'][number]
 
@@ -30,7 +31,7 @@ export function listMissingPapers(facts: readonly Fact[], papers: readonly Paper
     const [paperClass, titleOf] = requiredDocuments[fact.kind] ?? []
     // A diploma is dated at the end of the studies. Non-leading offices need no appointment form.
     const on = fact.kind === 'EDUCATION' ? (fact.until ?? fact.from) : fact.from
-    if (paperClass === undefined || titleOf === undefined || on > today || fact.answers['level'] === 'STAFF') return []
+    if (paperClass === undefined || titleOf === undefined || on > today || fact.answers['level'] === 'STAFF' || isLevelOnly(fact)) return []
     return [{ class: paperClass, title: titleOf(factTextGetter(fact)).slice(0, 100), factId: fact.id, on }]
   })
   return [...alwaysRequired, ...requiredByFacts]

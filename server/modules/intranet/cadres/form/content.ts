@@ -68,6 +68,9 @@ export interface Relative {
 /** Stands for a required answer that an imported form leaves empty. Exports leave it empty again. */
 export const unknownText = '不详'
 
+/** A source's statement that there is nothing to report. */
+export const noneText = '无'
+
 export const isMonth = (text: string): boolean => /^(19|20)\d\d-(0[1-9]|1[0-2])$/.test(text)
 
 /** Formats a month in the official style, 1975.03. Returns other text unchanged. */

@@ -1,4 +1,5 @@
 /** Converts between a form and the text of its `.lrmx` elements, whose names are in pinyin. */
+import { normalizeName, parseDate } from '#modules/administration/imports'
 import { isDay } from '#rules'
 import { normalizeCadreName } from '../relatives.ts'
 import { parseCareer, parseMonth } from './career.ts'
@@ -72,9 +73,9 @@ export function fromElements(elements: Elements, today: string): ApprovalForm {
     school: text(`${name}_XueLi_BiYeYuanXiaoXi`),
     degreeSchool: text(`${name}_XueWei_BiYeYuanXiaoXi`),
   })
-  const filledOn = text('TianBiaoShiJian').replace(/^(\d{4})\D?(\d\d)\D?(\d\d)$/, '$1-$2-$3')
+  const filledOn = parseDate(text('TianBiaoShiJian')) ?? ''
   return {
-    name: normalizeCadreName(text('XingMing')),
+    name: normalizeName(normalizeCadreName(text('XingMing'))),
     sex: text('XingBie'),
     bornIn: parseMonth(text('ChuShengNianYue')),
     ethnicity: text('MinZu'),
@@ -96,7 +97,7 @@ export function fromElements(elements: Elements, today: string): ApprovalForm {
     reason: text('RenMianLiYou'),
     kin: parseRelatives(text('JiaTingChengYuan')).map(([relation = '', name = '', born = '', politics = '', work = '']) => ({
       relation,
-      name: normalizeCadreName(name),
+      name: normalizeName(normalizeCadreName(name)),
       bornIn: parseMonth(born),
       politics,
       work,

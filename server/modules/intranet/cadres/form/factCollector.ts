@@ -7,7 +7,13 @@ import { isDay } from '#rules'
 import type { Fact } from '../file.ts'
 import { isMonth } from './content.ts'
 
-export type ImportedFact = Pick<Fact, 'kind' | 'from' | 'until' | 'answers' | 'unitId' | 'positionId'>
+export interface ImportedFact extends Pick<Fact, 'kind' | 'from' | 'until' | 'answers' | 'unitId' | 'positionId'> {
+  /** The answers, or `from`, that the source does not state itself. They replace no stored value. */
+  assumed?: readonly string[]
+}
+
+/** The answer of a fact whose source gives no start. */
+export const undated = { undated: 'UNKNOWN' }
 
 /** Converts a month to its first day. Returns a day unchanged, and an empty string for other text. */
 export const firstDayOf = (date: string): string => (isMonth(date) ? `${date}-01` : isDay(date) ? date : '')
@@ -21,16 +27,21 @@ export class FactCollector {
     this.today = today
   }
 
+  /** Adds a note for the preview. */
+  note(zh: string, en: string): void {
+    this.notes.push({ zh, en })
+  }
+
   /** Adds a fact if it is valid. @returns the reason why it is not */
   tryAdd(kind: FactKind, answers: Answers, more: Partial<ImportedFact> = {}): LocalizedText | undefined {
-    const { from = this.today, until = null, unitId = null, positionId = null } = more
+    const { from = this.today, until = null, unitId = null, positionId = null, assumed = [] } = more
     const fault = Object.entries(factForms[kind])
       .map(([key, field]) => validateAnswer(key, field, answers, { today: this.today }))
       .find(Boolean)
     if (fault !== undefined) return fault
     if (!isDay(from) || (until ?? from) < from) return { zh: '起止时间有误', en: 'The dates are not valid' }
     if (from > this.today && kind !== 'ASSESSMENT') return { zh: '起始时间晚于今天', en: 'It starts after today' }
-    this.facts.push({ kind, from, until, unitId, positionId, answers: pickVisibleAnswers(factForms[kind], answers) })
+    this.facts.push({ kind, from, until, unitId, positionId, assumed, answers: pickVisibleAnswers(factForms[kind], answers) })
     return undefined
   }
 

@@ -2,9 +2,13 @@
 import { levels, sexes } from '#contract/intranet/personnel'
 import { factForms } from '#procedures/intranet'
 import { addDays } from '#rules'
+import { sortEducation } from '../education.ts'
+import { isLevelOnly, isUndated } from '../factDates.ts'
 import type { Cadre, Fact as StoredFact } from '../file.ts'
 import { isCareerNote, schoolNameOf } from './career.ts'
-import { type ApprovalForm, type CareerLine, formatCareerPeriod, type Schooling, unknownText } from './content.ts'
+import { type ApprovalForm, type CareerLine, formatCareerPeriod, noneText, type Schooling, unknownText } from './content.ts'
+import { isUnitOnly } from './titleText.ts'
+import { listSanctionMentions } from '../sanctionText.ts'
 
 type Fact = Pick<StoredFact, 'kind' | 'from' | 'until' | 'answers' | 'unitId'> & { unitName?: string | undefined }
 
@@ -39,8 +43,11 @@ export const registrationsAsOffices = (facts: readonly Fact[], units: readonly {
     const next = facts.find(({ kind, until }) => kind === 'OFFICE' && (until ?? fact.from) >= fact.from)
     const hasUndatedOffice = facts.some(({ kind, answers }) => kind === 'OFFICE' && answers['undated'] !== undefined)
     if (!unit || hasUndatedOffice || (next !== undefined && next.from <= fact.from)) return fact
+    // A roster gives the day of the first registration with today's unit, so it does not say where the person worked then.
+    const isUnitKnown = fact.answers['paper'] !== undefined || facts.some(({ kind, from }) => kind === 'REGISTRATION' && from < fact.from)
+    if (next !== undefined && !isUnitKnown) return fact
     const [until = null] = [fact.until ?? [], next ? addDays(next.from, -1) : []].flat().toSorted()
-    return { ...fact, kind: 'OFFICE', until, answers: { title: `${unit.name}干部` } }
+    return { ...fact, kind: 'OFFICE', until, answers: { title: `${unit.name}干部`, undated: fact.answers['undated'] } }
   })
 
 /** @param file the file with its facts, oldest first; facts that start after `today` are ignored */
@@ -68,6 +75,8 @@ export function buildApprovalForm(
     factsOfKind('REMARK').flatMap((fact) =>
       fact.answers['about'] === about ? [`${factTextGetter(fact)('text').replace(/。$/, '')}。`] : [],
     )
+  const conduct = new Set([...facts.flatMap(formatRewardOrSanction), ...remarks('REWARDS')])
+  const statesNone = conduct.delete(`${noneText}。`)
   return {
     name: file.name,
     sex: sexes.words[file.sex].zh,
@@ -86,7 +95,7 @@ export function buildApprovalForm(
     toHold: '',
     toLeave: '',
     career: careerOf(facts),
-    rewards: [...facts.flatMap(formatRewardOrSanction), ...remarks('REWARDS')].join('') || '无',
+    rewards: [...conduct].join('') || (statesNone ? noneText : ''),
     assessments: [
       ...assessed.map(([year, fact]) => `${year}年年度考核${factTextGetter(fact)('outcome')}。`),
       ...remarks('ASSESSMENTS'),
@@ -133,6 +142,7 @@ function formatCurrentPost(current: readonly Fact[]): string {
     )
   })
   const grade = factTextGetter(current.findLast(({ kind }) => kind === 'GRADE'))('grade')
+  if (posts.length === 1 && posts.every(isUnitOnly)) return `${posts.join('')}${grade}`
   return posts.length === 0 ? grade && `${registration?.unitName ?? ''}${grade}` : [...posts, grade].filter(Boolean).join('，')
 }
 
@@ -140,9 +150,9 @@ function formatCurrentPost(current: readonly Fact[]): string {
 const relationOrder = (relation: string) =>
   [/^(妻子?|丈夫|配偶)$/, /^(儿子|女儿|[长次][子女])$/, /^[父母]亲$/, /^/].findIndex((pattern) => pattern.test(relation))
 
-/** Returns the latest education of this type (full-time or in-service), and the latest degree, which may be from another school. */
+/** Returns the highest education of this type (full-time or in-service), and the highest degree, which may be from another school. */
 function schoolingOf(facts: readonly Fact[], way: string): Schooling {
-  const all = facts.filter(({ answers }) => answers['way'] === way)
+  const all = sortEducation(facts.filter(({ answers }) => answers['way'] === way))
   const [last, degree] = [factTextGetter(all.at(-1)), factTextGetter(all.findLast(({ answers }) => answers['degree'] !== undefined))]
   const degreeSchool = last('degreeSchool') || degree('degreeSchool') || (degree('school') === last('school') ? '' : degree('school'))
   return { education: last('education'), school: last('school'), degree: degree('degree'), degreeSchool }
@@ -162,7 +172,8 @@ function careerOf(facts: readonly Fact[]): CareerLine[] {
   const entries = facts.flatMap((fact) => {
     const period = { from: monthOf(fact.from), until: monthOf(fact.until) }
     const school = factTextGetter(fact)('school')
-    if (fact.answers['undated'] !== undefined) return []
+    if (fact.kind === 'EXPERIENCE' && isUndated(fact)) return [{ from: '', until: '', text: textOf(fact) }]
+    if (isUndated(fact) || isLevelOnly(fact)) return []
     if (written.includes(fact)) return [{ ...period, text: textOf(fact) }]
     if (fact.kind !== 'EDUCATION' || school === '' || isDescribed(fact, school)) return []
     const text = `${school}学习`
@@ -179,5 +190,15 @@ function careerOf(facts: readonly Fact[]): CareerLine[] {
 function formatRewardOrSanction(fact: Fact): string[] {
   const answer = factTextGetter(fact)
   if (fact.kind === 'REWARD') return [`${formatChineseMonth(fact.from)}，经${answer('by')}批准，获${answer('name')}。`]
-  return fact.kind === 'SANCTION' ? [`${formatChineseMonth(fact.from)}，经${answer('by')}批准，受${answer('sanction')}处分。`] : []
+  if (fact.kind !== 'SANCTION') return []
+  const clauses = [
+    !isUndated(fact) && formatChineseMonth(fact.from),
+    answer('by') && `经${answer('by')}批准`,
+    `受${answer('sanction')}处分`,
+  ]
+  // The imported sentence is repeated until the sanction or its date is corrected.
+  const isAsImported = listSanctionMentions(answer('formText')).some(
+    ({ name, date }) => name === fact.answers['sanction'] && (isUndated(fact) || monthOf(date) === monthOf(fact.from)),
+  )
+  return [`${isAsImported ? answer('formText') : clauses.filter(Boolean).join('，')}。`]
 }

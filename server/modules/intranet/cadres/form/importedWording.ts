@@ -4,6 +4,7 @@
  */
 import { type Context, type Node, put, sql } from '#platform'
 import type { Elements } from './elements.ts'
+import { noneText } from './content.ts'
 
 export interface ImportedWording {
   original: Elements
@@ -19,13 +20,25 @@ const proposalElements = ['NiRenZhiWu', 'NiMianZhiWu', 'RenMianLiYou']
  * the imported author and date when anything changes.
  */
 export function restoreWording(current: Elements, { original, derived }: ImportedWording): Elements {
-  const isUnchanged = (name: string) => current[name] === derived[name]
+  // Wordings from earlier releases have 无 for a file without rewards.
+  const isUnchanged = (name: string) =>
+    current[name] === derived[name] || (name === 'JiangChengQingKuang' && current[name] === '' && derived[name] === noneText)
   const isSameForm = Object.keys(derived).every((name) => authorElements.includes(name) || isUnchanged(name))
   const isSameProposal = ['XianRenZhiWu', ...proposalElements].every(isUnchanged)
   const kept = Object.entries(original).filter(([name]) =>
     authorElements.includes(name) ? isSameForm : proposalElements.includes(name) ? isSameProposal : isUnchanged(name),
   )
   return { ...current, ...Object.fromEntries(kept) }
+}
+
+/** Keeps the stored wording of the elements that a later form leaves blank, apart from the proposal and its author. */
+export function mergeWording(stored: ImportedWording, next: ImportedWording): ImportedWording {
+  const isKept = (name: string) => stored.original[name] && !next.original[name] && ![...authorElements, ...proposalElements].includes(name)
+  const merge = (key: keyof ImportedWording) => ({
+    ...next[key],
+    ...Object.fromEntries(Object.entries(stored[key]).filter(([name]) => isKept(name))),
+  })
+  return { original: merge('original'), derived: merge('derived') }
 }
 
 export const findImportedWording = (ctx: Context, { county }: Node, cadreId: string): Promise<ImportedWording | undefined> =>

@@ -1,6 +1,7 @@
 /** Reads and writes `.lrmx`, the XML format of 任免审批表编辑器 that offices use to exchange forms. */
 import Builder from 'fast-xml-builder'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
+import { decodeText } from '#modules/administration/imports'
 import { validationError } from '#platform'
 import type { ApprovalForm } from './content.ts'
 import { type Elements, formatRelatives, fromElements, parseRelatives, relativeElements, toElements } from './elements.ts'
@@ -9,7 +10,7 @@ import { encodePortrait } from './portrait.ts'
 /** Apart from the photo, a form has only a few thousand characters. */
 export const maxLrmxBytes = 8 * 1024 * 1024
 const maxElements = 1000
-const maxTextLength = 10_000
+export const maxTextLength = 10_000
 
 /** Writes elements as `.lrmx`. The watermark goes in an XML comment, which the editor ignores. */
 export function writeLrmx({ Version, ...elements }: Elements, photo: Buffer | undefined, watermark: string): Buffer {
@@ -34,15 +35,11 @@ const unreadableError = (zh: string, en: string) =>
 
 /** Editors save as UTF-8 or UTF-16, older ones as GBK. */
 function decode(bytes: Buffer): string {
-  const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ['utf-16le'] : ['utf-8', 'gb18030']
-  for (const encoding of encodings) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-    } catch {
-      // Try the next encoding.
-    }
+  try {
+    return decodeText(bytes)
+  } catch {
+    throw unreadableError('无法识别文件编码。', 'The file encoding is not recognised.')
   }
-  throw unreadableError('无法识别文件编码。', 'The file encoding is not recognised.')
 }
 
 type XmlNode = Record<string, unknown>

@@ -3,6 +3,7 @@ import type { listUnits } from '#contract/intranet/cadres'
 import { levels } from '#contract/intranet/personnel'
 import type { ReturnsOf } from '#contract/operation'
 import { type Grade, grades } from '#rules/grades'
+import { isAbbreviation, namesPost, splitArea, splitPosts, splitTitle, startsWithArea, unitNameIn, withoutBrackets } from './titleText.ts'
 
 export type Establishment = ReturnsOf<typeof listUnits>
 export type Unit = Establishment['units'][number]
@@ -14,20 +15,26 @@ export interface NamedOffice {
   level: Level
   unitId: string | null
   positionId: string | null
+  /** The name of the unit, if the title spells it differently. */
+  matchedUnit?: string
 }
 
 const gradeByName = new Map(Object.entries(grades).map(([grade, { zh }]) => [zh as string, grade as Grade]))
-const gradePattern = new RegExp(`[、，,；;\\s]*[（(]?(${[...gradeByName.keys()].join('|')})[）)]?`)
+const gradeNames = [...gradeByName.keys()].join('|')
+const gradePattern = new RegExp(`[、，,；;/\\s]{0,9}(?:[（(](?:${gradeNames})[）)]|${gradeNames})`, 'g')
 
-/** Separates the grade (职级) from a title, and drops a former post (原副部长，现任……). */
+/** Separates the grade (职级) from a title, and drops a former post (原副部长，现任……). Of several grades, the last counts. */
 export function splitGrade(text: string): { title: string; grade: Grade | undefined } {
-  const current = text.replace(/原[^，,]+[，,]\s*现任?/, '')
-  return { title: current.replace(gradePattern, '').trim(), grade: gradeByName.get(gradePattern.exec(text)?.[1] ?? '') }
+  const current = text.replace(/原[^，,]{1,60}[，,]\s*现任?/, '')
+  return {
+    title: current.replaceAll(gradePattern, '').trim(),
+    grade: gradeByName.get(current.match(new RegExp(gradeNames, 'g'))?.at(-1) ?? ''),
+  }
 }
 
 /** Reads a level in the wordings that offices use: 乡科级副职, 副科级, 副科. */
 export function parseLevel(text: string): Level | undefined {
-  const [, half, tier] = /(正|副)(科|处|县|厅)(?:级|$)/.exec(text) ?? []
+  const [, half, tier] = /(正|副)(科|处|县|厅)(?:级|[）)]|$)/.exec(text) ?? []
   const prefix = { 科: 'TOWNSHIP', 处: 'COUNTY', 县: 'COUNTY', 厅: 'BUREAU' }[tier ?? '']
   if (prefix !== undefined) return `${prefix}_${half === '正' ? 'CHIEF' : 'DEPUTY'}` as Level
   return levels.find((level) => text.includes(levels.words[level].zh))
@@ -40,7 +47,9 @@ const highest = (found: readonly Level[]): Level => levels.find((level) => found
 
 /** Removes the words that name the organ rather than the post: 人民政府镇长 is 镇长. */
 const barePost = (post: string): string =>
-  post.replaceAll(/[（(].*?[）)]|\s/g, '').replace(/^(人民政府|政府|办事处|党工委|党委|党组)?(代理|代(?=.长))?/, '')
+  withoutBrackets(post)
+    .replaceAll(/\s/g, '')
+    .replace(/^(人民政府|政府|办事处|党工委|党委|党组)?(代理|代(?=.长))?/, '')
 
 /** Derives the level of a leader's post from the level of the unit's head. */
 export function levelInUnit(post: string, head: Level): Level {
@@ -55,46 +64,49 @@ export function levelInUnit(post: string, head: Level): Level {
 
 /** Derives the level of a title in a unit that the office has not recorded. Only the common titles of a county are known. */
 function guessLevel(title: string): Level {
-  const [, countyPost] = /县(?:委|人民政府|政府)?(副?县长|副?书记|常委)(?![^、，（(])/.exec(title) ?? []
+  const [, countyPost] = /(?:县(?:委|人民政府|政府)?|^(?=副?县长))(副?县长|副?书记|常委)(?![^、，（(])/.exec(title) ?? []
   if (countyPost !== undefined) return levelInUnit(countyPost, 'COUNTY_CHIEF')
-  const [, place = '', posts = ''] = /^(.*?(?:局(?!长)|镇(?![长雄康沅])|乡(?![长村])|街道))(.+)$/.exec(title) ?? []
+  const [, place = '', posts = ''] = /^(.*?(?:局(?!长)|镇(?![长雄康沅])|乡(?![长村])|街道|委.{2,4}部(?!长)))(.+)$/.exec(title) ?? []
   const head = /州/.test(place) && !/[县市区镇乡]/.test(place) ? 'COUNTY_CHIEF' : 'TOWNSHIP_CHIEF'
   return highest(splitPosts(posts).map((post) => levelInUnit(post, head)))
 }
 
-const splitPosts = (text: string): string[] =>
-  text
-    .replaceAll(/[（(].*?[）)]/g, '')
-    .split(/[、，,；;\s]|兼任?/)
-    .filter(Boolean)
-
-const areaPrefix = /^(中共)?(.*?(自治县|县|区|市)|.*?州)(委(?!员))?/
+/** Checks whether the text before a unit's name is the unit's own area, or names none. */
+function isOwnArea(before: string, area: string): boolean {
+  const place = before.replaceAll(/^中共|委$/g, '')
+  return /^[县区市]?$/.test(place) || (/[县区市]$/.test(place) && place.includes(area.replaceAll(/^中共|委$/g, '').slice(0, 2)))
+}
 
 /**
- * Finds the unit that a title starts with. 县财政局 and 财政局 match 金平县财政局, but 绿春县财政局 and 州财政局 do not.
+ * Finds the unit that a title starts with. 县财政局 and 财政局 match 金平县财政局, but 绿春县财政局 and 州财政局 do not. An abbreviation matches if it
+ * fits only one unit.
  * @returns also the text after the unit's name
  */
-export function findUnit(title: string, units: readonly Unit[]): { unit: Unit; rest: string } | undefined {
-  const matches = units.flatMap((unit) => {
-    const [prefix = ''] = areaPrefix.exec(unit.name) ?? []
-    const core = unit.name.slice(prefix.length).replace(/(?<=[镇乡])人民政府$|(?<=街道)办事处$/, '')
+export function findUnit(title: string, units: readonly Unit[]): { unit: Unit; rest: string; isAbbreviated?: true } | undefined {
+  const named = units.map((unit) => ({ unit, ...splitArea(unit.name) }))
+  const matches = named.flatMap(({ unit, area, core }) => {
     const name = title.includes(unit.name) || core.length < 2 ? unit.name : core
     const at = title.indexOf(name)
-    if (at < 0) return []
-    const before = title.slice(0, at).replace(/^中共|委$/, '')
-    const area = prefix.replace(/^中共/, '').slice(0, 2)
-    const isOwnArea =
-      name === unit.name && prefix !== '' ? true : /^[县区市]?$/.test(before) || (/[县区市]$/.test(before) && before.includes(area))
-    return isOwnArea ? [{ unit, rest: title.slice(at + name.length), length: name.length }] : []
+    const isMatch = at >= 0 && ((name === unit.name && area !== '') || isOwnArea(title.slice(0, at), area))
+    return isMatch ? [{ unit, rest: title.slice(at + name.length), end: at + name.length, length: name.length }] : []
   })
-  return matches.toSorted((a, b) => b.length - a.length)[0]
+  // 甲县委组织部 ends later than 甲县委.
+  const [exact] = matches.toSorted((a, b) => b.end - a.end || b.length - a.length)
+  if (exact !== undefined) return exact
+  const name = unitNameIn(title)
+  const written = splitArea(name)
+  const [only, another] = named.filter(({ area, core }) => isOwnArea(written.area, area) && isAbbreviation(written.core, core))
+  return only && another === undefined ? { unit: only.unit, rest: title.slice(name.length), isAbbreviated: true } : undefined
 }
 
 /** Reads the part of a title that lies in one unit. Each position that it names becomes an office. */
 function readPart(title: string, { units, positions }: Establishment): NamedOffice[] {
   const found = findUnit(title, units)
   if (found === undefined) return [{ title, level: parseLevel(title) ?? guessLevel(title), unitId: null, positionId: null }]
-  const { unit, rest } = found
+  const { unit } = found
+  const inUnit = { unitId: unit.id, ...(found.isAbbreviated && { matchedUnit: unit.name }) }
+  // 财政局长 uses one character for both the unit and the post.
+  const rest = found.rest.startsWith('长') ? title.slice(-found.rest.length - 1) : found.rest
   // A person on secondment (挂职) fills no place.
   const own = title.includes('挂职') ? [] : positions.filter(({ unitId, abolishedOn }) => unitId === unit.id && abolishedOn === null)
   const posts = splitPosts(rest)
@@ -107,27 +119,38 @@ function readPart(title: string, { units, positions }: Establishment): NamedOffi
   const [main, ...others] = seats.toSorted((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level))
   if (main === undefined) {
     const level = parseLevel(title) ?? highest(posts.map((post) => levelInUnit(post, unit.level)))
-    return [{ title: rest === '' ? `${title}干部` : title, level, unitId: unit.id, positionId: null }]
+    return [{ title, level, ...inUnit, positionId: null }]
   }
-  const mainPosts = posts.filter((post) => (positionOf(post) ?? main) === main)
+  // A head whose position is not recorded must not pass as the deputy that they also are.
+  const unrecorded = whole
+    ? []
+    : posts.filter((post) => positionOf(post) === undefined && highest([main.level, levelInUnit(post, unit.level)]) !== main.level)
+  const mainPosts = posts.filter((post) => (positionOf(post) ?? main) === main && !unrecorded.includes(post))
   return [
     {
-      title: others.length === 0 ? title : `${title.slice(0, -rest.length)}${mainPosts.join('、')}`,
+      title: others.length + unrecorded.length === 0 ? title : `${title.slice(0, -rest.length)}${mainPosts.join('、')}`,
       level: parseLevel(title) ?? main.level,
-      unitId: unit.id,
+      ...inUnit,
       positionId: main.id,
     },
     ...others.map(({ id, name, level }) => ({ title: `${unit.name}${name}`, level, unitId: unit.id, positionId: id })),
+    ...unrecorded.map((post) => ({
+      title: `${unit.name}${post}`,
+      level: levelInUnit(post, unit.level),
+      unitId: unit.id,
+      positionId: null,
+    })),
   ]
 }
 
-/** Lists the offices in a title without a grade, the main one first. A new office starts where the title names another known unit. */
+/** Lists the offices in a title without a grade, in their order. A new office starts where the title names a post in another unit. */
 export function readTitle(title: string, establishment: Establishment): NamedOffice[] {
   const parts: string[] = []
-  for (const piece of title.split(/(?<=[、，,；;\n])/)) {
-    const startsUnit = findUnit(piece.replace(/^\s*兼任?/, ''), establishment.units) !== undefined
-    if (parts.length === 0 || startsUnit) parts.push(piece.replace(/^\s*兼任?/, ''))
+  for (const piece of splitTitle(title)) {
+    const bare = piece.replace(/^(兼任?|[现调转升改担历]?任|在)/, '').replace(/(?<=[局镇乡部])担?任/, '')
+    const namesUnit = startsWithArea(bare) || /[局镇乡]$/.test(unitNameIn(bare)) || findUnit(bare, establishment.units) !== undefined
+    if (parts.length === 0 || (namesUnit && namesPost(bare) && !/^(分管|协助|主持|负责)/.test(bare))) parts.push(bare)
     else parts.push(`${parts.pop()}${piece}`)
   }
-  return parts.flatMap((part) => readPart(part.replaceAll('\n', '').replace(/[、，,；;。\s]+$/, ''), establishment))
+  return parts.flatMap((part) => readPart(part.replace(/[、，,；;。]{1,3}$/, ''), establishment))
 }

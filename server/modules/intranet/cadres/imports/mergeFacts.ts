@@ -4,11 +4,16 @@ import { factKinds } from '#contract/intranet/personnel'
 import type { LocalizedText } from '#platform'
 import { factForms } from '#procedures/intranet'
 import { addDays } from '#rules'
-import { unknownText } from '../form/content.ts'
+import { grades } from '#rules/grades'
+import { educationIndexOf, educationRankOf } from '../education.ts'
+import { isLevelOnly, isSameDate, isUndated } from '../factDates.ts'
+import { noneText, unknownText } from '../form/content.ts'
 import type { ImportedFact } from '../form/factCollector.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
+import { isUnitOnly } from '../form/titleText.ts'
 import { listSanctions } from '../sanctions.ts'
-import { isSameBirth as isSameDate } from '../uniqueness.ts'
+import { covers, patchFact } from './patchFact.ts'
+import { findPoorerReason, trimLevelYears } from './poorerOffices.ts'
 
 export interface FileFact extends ImportedFact {
   id: string
@@ -25,78 +30,127 @@ export interface FactChange {
   after: FileFact
 }
 
-const isUndated = ({ answers }: ImportedFact): boolean => answers['undated'] !== undefined
 const monthOf = ({ from }: ImportedFact): string => from.slice(0, 7)
 
-/** @param isStrict a reworded title does not count */
+const isSameStart = (stored: ImportedFact, next: ImportedFact): boolean =>
+  !isUndated(stored) && !isUndated(next) && monthOf(stored) === monthOf(next)
+
+/** Checks whether the answer of one fact is a shorter form of the other's, or unknown. */
+function isCompatible(stored: ImportedFact, next: ImportedFact, key: string): boolean {
+  const [was, is] = [factTextGetter(stored)(key), factTextGetter(next)(key)]
+  return was === '' || is === '' || covers(was, is) || covers(is, was)
+}
+
+function isSameOffice(stored: FileFact, next: ImportedFact, today: string, isStrict: boolean): boolean {
+  const isSameMonth = isSameStart(stored, next)
+  const isSameTitle = stored.answers['title'] === next.answers['title']
+  if (isLevelOnly(next)) return isSameTitle
+  if (isLevelOnly(stored)) return !isStrict && isSameMonth && stored.answers['level'] === next.answers['level']
+  const isSamePost = isSameTitle || (next.positionId !== null && next.positionId === stored.positionId)
+  const isSameUnit = stored.unitId === null || next.unitId === null || stored.unitId === next.unitId
+  const gainsPost =
+    isUndated(stored) && next.unitId !== null && stored.unitId === next.unitId && isUnitOnly(String(stored.answers['title']))
+  // A dated entry without a post is followed by a later post, not replaced by it.
+  const isPromoted = isUnitOnly(String(stored.answers['title'])) && !isUndated(stored) && !isUndated(next) && next.from > stored.from
+  const isReworded =
+    (stored.positionId === null || next.positionId === null) &&
+    isSameUnit &&
+    (isSameMonth || gainsPost || (!isPromoted && isCompatible(stored, next, 'title')))
+  return (
+    (isSamePost || (isReworded && !isStrict)) &&
+    (isSameMonth || ((stored.until ?? today) >= today && (next.until === null || (isSamePost && isUndated(stored) && !isStrict))))
+  )
+}
+
+function isSameEducation(stored: FileFact, next: ImportedFact, isStrict: boolean): boolean {
+  const tier = educationIndexOf([stored])
+  const isSameLevel =
+    tier === educationIndexOf([next]) &&
+    (isCompatible(stored, next, 'education') || (tier !== null && educationRankOf(stored) === educationRankOf(next)))
+  if (stored.answers['way'] === next.answers['way'])
+    return isSameLevel || (!isStrict && [stored, next].some(({ answers }) => answers['education'] === unknownText))
+  const isKindAssumed = next.answers['way'] === 'FULL_TIME' ? next.assumed?.includes('way') === true : isUndated(stored)
+  return !isStrict && isSameLevel && isKindAssumed && isCompatible(stored, next, 'school')
+}
+
+/** @param isStrict a reworded text does not count */
 function isSameFact(stored: FileFact, next: ImportedFact, today: string, isStrict = false): boolean {
   const agree = (...keys: string[]) => keys.every((key) => stored.answers[key] === next.answers[key])
-  const isSameMonth = !isUndated(stored) && !isUndated(next) && monthOf(stored) === monthOf(next)
-  const isCurrent = (stored.until ?? today) >= today
   switch (next.kind) {
-    case 'OFFICE': {
-      const isSamePost = agree('title') || (next.positionId !== null && next.positionId === stored.positionId)
-      const [was, is] = [String(stored.answers['title']), String(next.answers['title'])]
-      const isReworded = (stored.positionId === null || next.positionId === null) && (was.includes(is) || is.includes(was) || isSameMonth)
-      return (
-        (isSamePost || (isReworded && !isStrict)) &&
-        (isSameMonth || (isCurrent && (next.until === null || (isSamePost && isUndated(stored)))))
-      )
-    }
+    case 'OFFICE':
+      return isSameOffice(stored, next, today, isStrict)
     case 'GRADE':
       return agree('grade')
     case 'REGISTRATION':
-      return isCurrent
+      return (stored.until ?? today) >= today
     case 'EDUCATION':
-      return (
-        agree('way') &&
-        (agree('education') || agree('school') || [stored, next].some(({ answers }) => answers['education'] === unknownText))
-      )
+      return isSameEducation(stored, next, isStrict)
     case 'ASSESSMENT':
       return agree('of', 'year')
     case 'KIN':
       return agree('name') && (agree('relation') || next.answers['name'] !== unknownText)
     case 'REWARD':
+      return isSameStart(stored, next) && (agree('name') || (!isStrict && isCompatible(stored, next, 'name')))
     case 'SANCTION':
-      return isSameMonth && agree('name', 'sanction')
+      return agree('sanction') && (isSameStart(stored, next) || (!isStrict && (mayBeDatedBy(stored, next) || mayBeDatedBy(next, stored))))
+    case 'EXPERIENCE':
+      return agree('text') || (!isStrict && isSameStart(stored, next) && isCompatible(stored, next, 'text'))
     default:
-      return agree('text')
+      return agree('text', 'about')
   }
 }
 
-/** Returns the stored fact with what the import adds. A month does not replace a day in it, nor an unknown value a known one. */
-function patch(stored: FileFact, next: ImportedFact, all: readonly FileFact[]): FileFact {
-  const unitId = next.unitId ?? stored.unitId
-  if (next.kind === 'REGISTRATION')
-    return {
-      ...stored,
-      ...(isUndated(stored) && !isUndated(next) && { from: next.from, answers: next.answers }),
-      unitId: stored.unitId ?? unitId,
-    }
-  const isNews = ([key, value]: [string, unknown]) => {
-    const [old, isDay] = [stored.answers[key], factForms[next.kind][key]?.type === 'day']
-    if (key === 'undated' || value === unknownText || (key === 'level' && value === 'STAFF' && next.positionId === null)) return false
-    if (typeof old !== 'string') return true
-    // A roster has both school fields of a form in one cell.
-    if (key === 'school') return !`${old}${factTextGetter(stored)('degreeSchool')}`.includes(String(value).replace('；', ''))
-    return isDay ? !String(value).endsWith('-01') || !isSameDate(old, String(value)) : !(key === 'title' && old.includes(String(value)))
-  }
-  const { undated, ...answers } = { ...stored.answers, ...Object.fromEntries(Object.entries(next.answers).filter(isNews)) }
-  const takesDates = ['OFFICE', 'GRADE', 'EDUCATION', 'EXPERIENCE'].includes(next.kind) && !isUndated(next)
-  // A post that the file splits into several entries keeps their dates.
-  const isSplit = all.some(
-    (fact) => fact !== stored && fact.kind === 'OFFICE' && next.kind === 'OFFICE' && fact.until !== null && monthOf(fact) === monthOf(next),
-  )
-  const from = takesDates && !isSplit && (isUndated(stored) || monthOf(stored) !== monthOf(next)) ? next.from : stored.from
-  const until = stored.until ?? (takesDates ? next.until : null)
-  return {
-    ...stored,
-    answers: takesDates || undated === undefined ? answers : { ...answers, undated },
-    from: (until ?? from) < from ? stored.from : from,
-    until,
-    unitId,
-    positionId: next.positionId ?? stored.positionId,
-  }
+/** Checks whether an undated sanction may be the other one: it is not earlier, and its text names no other year. */
+function mayBeDatedBy(sanction: ImportedFact, { from }: ImportedFact): boolean {
+  const text = factTextGetter(sanction)('formText')
+  return isUndated(sanction) && from <= sanction.from && (!/\d{4}年/.test(text) || text.includes(from.slice(0, 4)))
+}
+
+const currentOf = <F extends ImportedFact>(facts: readonly F[], kind: string, today: string): F[] =>
+  facts.filter((fact) => fact.kind === kind && (fact.until ?? today) >= today)
+const gradeIndexOf = ({ answers }: ImportedFact): number => Object.keys(grades).indexOf(String(answers['grade']))
+
+/** Checks whether an imported current post or grade is older than the file's. A lower grade without a date counts as older. */
+function isOutdated(next: ImportedFact, stored: readonly FileFact[], today: string): boolean {
+  const current = currentOf(stored, next.kind, today)
+  const isSame = (fact: FileFact) =>
+    isSameFact(fact, next, today) ||
+    fact.answers['title'] === (next.answers['title'] ?? null) ||
+    (next.positionId !== null && fact.positionId === next.positionId)
+  if (current.some(isSame)) return false
+  const same = stored.findLast((fact) => fact.kind === next.kind && !isLevelOnly(fact) && isSame(fact))
+  if (isUndated(next)) return same !== undefined || current.some((fact) => gradeIndexOf(fact) < gradeIndexOf(next))
+  const latest = [same?.until ?? '', ...current.flatMap((fact) => (isUndated(fact) ? [] : [fact.from]))].toSorted().at(-1) ?? ''
+  return monthOf(next) < latest.slice(0, 7) || (same !== undefined && isSameFact(same, next, today))
+}
+
+const outdatedNote = {
+  zh: '表中的现任职务或职级早于档案的记载，这部分未导入。',
+  en: 'The current post or grade in this row is older than the file’s, so that part is left out.',
+}
+
+/** Leaves out the imported facts that are older or poorer than the file's, and says why. */
+function selectFacts(stored: readonly FileFact[], imported: readonly ImportedFact[], today: string) {
+  const outdated = ['OFFICE', 'GRADE'].flatMap((kind) => currentOf(imported, kind, today)).filter((next) => isOutdated(next, stored, today))
+  const notes: LocalizedText[] = outdated.length > 0 ? [outdatedNote] : []
+  const hasLeft = outdated.length > 0 && stored.some(({ kind }) => kind === 'REGISTRATION')
+  const hasConduct = stored.some(({ kind }) => kind === 'REWARD' || kind === 'SANCTION')
+  const remarked = listSanctions(stored.filter(({ kind }) => kind === 'REMARK'))
+  const accepted = imported.flatMap((next) => {
+    const isRemarked = remarked.some(({ name, from }) => name === next.answers['sanction'] && isSameDate(from, next.from))
+    if (
+      isRemarked ||
+      outdated.includes(next) ||
+      (next.kind === 'REGISTRATION' && hasLeft) ||
+      (hasConduct && next.answers['text'] === noneText)
+    )
+      return []
+    if (isLevelOnly(next)) return trimLevelYears(next, [...stored, ...imported]) ?? []
+    const reason = findPoorerReason(next, stored, today)
+    if (reason !== undefined) notes.push(reason)
+    return reason === undefined ? next : []
+  })
+  return { accepted, notes }
 }
 
 const contentOf = ({ from, until, unitId, positionId, answers }: FileFact): string =>
@@ -104,65 +158,59 @@ const contentOf = ({ from, until, unitId, positionId, answers }: FileFact): stri
 
 /**
  * Plans the changes to a file.
- * @returns also `isOutdated`, if the import names an older current post or grade than the file; that part is left out
+ * @returns also a note for each part that is left out or assumed
  */
 export function mergeFacts(
   cadreId: string,
   stored: readonly FileFact[],
   imported: readonly ImportedFact[],
   today: string,
-): { changes: FactChange[]; isOutdated: boolean } {
+): { changes: FactChange[]; notes: LocalizedText[] } {
   const changes: FactChange[] = []
   const matched = new Set<FileFact>()
-  const currentOf = <F extends ImportedFact>(facts: readonly F[], kind: string) =>
-    facts.filter((fact) => fact.kind === kind && (fact.until ?? today) >= today)
-  const outdated = (['OFFICE', 'GRADE'] as const).flatMap((kind) =>
-    currentOf(imported, kind).filter((next) => {
-      const same = stored.findLast(
-        (fact) => fact.kind === kind && (isSameFact(fact, next, today) || fact.answers['title'] === (next.answers['title'] ?? null)),
-      )
-      if (same !== undefined && (same.until ?? today) >= today) return false
-      const latest =
-        [same?.until ?? '', ...currentOf(stored, kind).flatMap((fact) => (isUndated(fact) ? [] : [fact.from]))].toSorted().at(-1) ?? ''
-      return isUndated(next)
-        ? same !== undefined
-        : monthOf(next) < latest.slice(0, 7) || (same !== undefined && isSameFact(same, next, today))
-    }),
-  )
-  const hasLeft = outdated.length > 0 && stored.some(({ kind }) => kind === 'REGISTRATION')
-  const remarked = listSanctions(stored.filter(({ kind }) => kind === 'REMARK'))
-  const isRemarked = (next: ImportedFact) => remarked.some(({ name, from }) => name === next.answers['sanction'] && from === next.from)
-  const accepted = imported.filter((next) => !isRemarked(next) && !outdated.includes(next) && !(next.kind === 'REGISTRATION' && hasLeft))
+  const { accepted, notes } = selectFacts(stored, imported, today)
+  // A named post replaces years at a level only if the import accounts for all of them.
+  const stillNeeded = stored.filter((fact) => isLevelOnly(fact) && trimLevelYears(fact, accepted) !== undefined)
+  const isFree = (fact: FileFact, next: ImportedFact) => !matched.has(fact) && (isLevelOnly(next) || !stillNeeded.includes(fact))
   const matches = new Map<ImportedFact, FileFact>()
+  // A stored post that the import divides keeps its start, which may have a day.
+  const byStart = accepted.toSorted((a, b) => a.from.localeCompare(b.from))
   // Exact matches come first, so that the posts of a person with several are not swapped.
   for (const isStrict of [true, false])
-    for (const next of accepted.filter((each) => !matches.has(each))) {
-      const same = stored.findLast((fact) => fact.kind === next.kind && !matched.has(fact) && isSameFact(fact, next, today, isStrict))
+    for (const next of byStart.filter((each) => !matches.has(each))) {
+      const same = stored.findLast((fact) => fact.kind === next.kind && isFree(fact, next) && isSameFact(fact, next, today, isStrict))
       if (same !== undefined) matched.add(same)
       if (same !== undefined) matches.set(next, same)
     }
   for (const next of accepted) {
     const before = matches.get(next)
+    const { assumed: _assumed, ...content } = next
     const after =
       before === undefined
-        ? { ...next, id: randomUUID(), cadreId, kinId: null, decided: false, isSettled: false }
-        : patch(before, next, stored)
+        ? { ...content, id: randomUUID(), cadreId, kinId: null, decided: false, isSettled: false }
+        : patchFact(before, next, stored)
     // A procedure's decision is more reliable than a form, which may only end it.
-    const kept = before?.decided === true ? { ...before, until: after.until } : after
+    const kept = before?.decided === true ? { ...before, until: before.until ?? after.until } : after
     if (before === undefined || contentOf(before) !== contentOf(kept)) changes.push({ before, after: kept })
   }
   for (const kind of ['OFFICE', 'GRADE']) {
     const [successor] = currentOf(
       changes.flatMap(({ before, after }) => (before ? [] : [after])),
       kind,
+      today,
     )
-    for (const before of successor === undefined ? [] : currentOf(stored, kind).filter((fact) => !matched.has(fact))) {
+    for (const before of successor === undefined ? [] : currentOf(stored, kind, today).filter((fact) => !matched.has(fact))) {
       const until = addDays(successor?.from ?? today, -1)
+      if (successor !== undefined && isUndated(successor))
+        notes.push({
+          zh: '缺少新职务或职级的起始时间，原有的暂记至导入前一日，请补录。',
+          en: 'The new post or grade has no start, so the former one ends on the day before the import. Enter the date.',
+        })
       // A fact without a known start may turn out to have ended before the day of its import.
       changes.push({ before, after: { ...before, from: before.from > until ? until : before.from, until } })
     }
   }
-  return { changes, isOutdated: outdated.length > 0 }
+  return { changes, notes }
 }
 
 /** Describes a change for the preview and for the approver. */

@@ -14,7 +14,7 @@ import {
   saveFactHistory,
   spellName,
 } from '../file.ts'
-import { findImportedWording, type ImportedWording, saveImportedWording } from '../form/importedWording.ts'
+import { findImportedWording, type ImportedWording, mergeWording, saveImportedWording } from '../form/importedWording.ts'
 import { findPortrait, savePortrait } from '../form/portrait.ts'
 import { refreshSummaries } from '../roster/summary.ts'
 import { requireImportApproval } from './approval.ts'
@@ -79,7 +79,7 @@ async function storePerson(ctx: Context, run: ImportRun, write: PersonWrite, sor
   for (const { before, after } of changes) if (before !== undefined) await rewriteFact(ctx, office, after)
   if (wording !== undefined) {
     if (!undo.isNew) undo.wording = (await findImportedWording(ctx, office, cadreId)) ?? null
-    await saveImportedWording(ctx, office, cadreId, wording)
+    await saveImportedWording(ctx, office, cadreId, undo.wording ? mergeWording(undo.wording, wording) : wording)
   }
   const staged = await (write.photo === undefined
     ? undefined

@@ -18,9 +18,10 @@ const field = (
   heading: { zh, en },
   synonyms,
   ...(element !== '' && { element }),
+  asShown: more.options === undefined && more.sensitive === undefined,
   ...more,
 })
-const month = { hint: { zh: '如1985.03或1985-03-12', en: 'Such as 1985.03 or 1985-03-12' } }
+const month = { asShown: false, hint: { zh: '如1985.03或1985-03-12', en: 'Such as 1985.03 or 1985-03-12' } }
 
 export const personFields: readonly PersonField[] = [
   field('name', 'XingMing', '姓名', 'Name', ['干部姓名'], { required: true }),
@@ -97,13 +98,20 @@ export const personFields: readonly PersonField[] = [
     '在职毕业院校',
   ]),
   field('laterDegreeSchool', 'ZaiZhiJiaoYu_XueWei_BiYeYuanXiaoXi', '在职学位授予院校及专业', 'School and subject of the in-service degree'),
-  field('career', 'JianLi', '简历', 'Career', ['工作简历', '主要经历'], {
+  field('career', 'JianLi', '简历', 'Career', ['工作简历', '主要经历', '个人简历', '工作经历'], {
     hint: { zh: '每段一行，如“2015.03--2020.06 某镇副镇长”', en: 'One line per entry, such as 2015.03--2020.06 某镇副镇长' },
   }),
-  field('rewards', 'JiangChengQingKuang', '奖惩情况', 'Rewards and sanctions'),
-  field('assessments', 'NianDuKaoHeJieGuo', '年度考核结果', 'Annual assessments', ['年度考核', '近三年考核结果'], {
-    hint: { zh: '如“2024年优秀，2025年称职”', en: 'Such as 2024年优秀，2025年称职' },
-  }),
+  field('rewards', 'JiangChengQingKuang', '奖惩情况', 'Rewards and sanctions', ['奖惩', '奖惩记录', '处分情况', '受处分情况']),
+  field(
+    'assessments',
+    'NianDuKaoHeJieGuo',
+    '年度考核结果',
+    'Annual assessments',
+    ['年度考核', '近三年考核结果', '近三年年度考核结果', '年度考核情况', '考核结果'],
+    {
+      hint: { zh: '如“2024年优秀，2025年称职”', en: 'Such as 2024年优秀，2025年称职' },
+    },
+  ),
 ]
 
 export const formFields: readonly PersonField[] = [
@@ -117,7 +125,7 @@ export const formFields: readonly PersonField[] = [
   field('reason', 'RenMianLiYou', '任免理由', 'Grounds'),
   field('submittedBy', 'ChengBaoDanWei', '呈报单位', 'Submitted by'),
   field('filledBy', 'TianBiaoRen', '填表人', 'Filled in by'),
-  field('filledOn', 'TianBiaoShiJian', '填表时间', 'Filled in on'),
+  field('filledOn', 'TianBiaoShiJian', '填表时间', 'Filled in on', [], month),
   field('photo', '', '照片', 'Photo'),
   field('otherElements', '', '其他内容', 'Other elements'),
   field('damage', '', '文件问题', 'Problem with the file'),

@@ -7,6 +7,7 @@ import {
   dateError,
   type ImportFormat,
   isBlank,
+  isInServiceEducation,
   matchOption,
   normalizeName,
   parseDate,
@@ -19,8 +20,9 @@ import { parseMonth } from '../form/career.ts'
 import type { Placement } from '../form/careerFacts.ts'
 import type { ApprovalForm } from '../form/content.ts'
 import { type Elements, fromElements } from '../form/elements.ts'
-import { isElementName } from '../form/lrmx.ts'
+import { isElementName, maxTextLength } from '../form/lrmx.ts'
 import { splitGrade } from '../form/titles.ts'
+import { isUnitOnly, joinUnitAndPost, namesRecruit } from '../form/titleText.ts'
 import { findOptionCode } from '../form/toFacts.ts'
 import { formFields, personFields, unreadablePhoto } from './peopleFields.ts'
 import { cellReader, parseLevelCell } from './positionsFormat.ts'
@@ -51,7 +53,7 @@ const parseStatus = (text: string): boolean | undefined =>
         ? false
         : undefined
 
-const OtherElements = z.record(z.string().refine(isElementName), z.string().max(10_000))
+const OtherElements = z.record(z.string().refine(isElementName), z.string().max(maxTextLength))
 
 function parseOtherElements(text: string): Elements | undefined {
   try {
@@ -63,17 +65,48 @@ function parseOtherElements(text: string): Elements | undefined {
 
 /** Completes the cells of a roster, which may give the unit, the degree and the subject in other columns than a form does. */
 function joinRosterCells(cells: Cells): Cells {
-  const joined = Object.fromEntries(Object.entries(cells).map(([key, text]) => [key, isBlank(text) ? '' : text]))
+  const joined = Object.fromEntries(Object.entries(cells).map(([key, text]) => [key, isBlank(text) && key !== 'rewards' ? '' : text]))
   const { school = '', major = '' } = joined
   if (!school.includes(major)) joined['school'] = `${school}${major.replace(/(专业)?$/, '专业')}`
   for (const [education, degree] of [
     ['education', 'degree'],
     ['laterEducation', 'laterDegree'],
   ] as const) {
-    const [, level, title] = /^(\S+?)[\s，,、/]+(\S*[学硕博]士\S*)$/.exec(joined[education] ?? '') ?? []
+    const [, level, title] = /^(\S{1,20}?)[\s，,、/（(]{1,9}([^\s（(]{0,20}[学硕博]士(?:学位)?)[）)]?$/.exec(joined[education] ?? '') ?? []
     if (level !== undefined && !joined[degree]) Object.assign(joined, { [education]: level, [degree]: title })
   }
+  const { education = '', degree = '' } = joined
+  if (isInServiceEducation(education) && !joined['laterEducation'] && !joined['laterSchool'] && !joined['laterDegree'])
+    Object.assign(joined, {
+      laterEducation: education,
+      laterDegree: degree,
+      laterSchool: joined['school'] ?? '',
+      education: '',
+      degree: '',
+      school: '',
+    })
+  // Rosters note a recruit's probation in any of these columns.
+  for (const key of ['grade', 'level', 'status']) {
+    const { [key]: text = '', post = '' } = joined
+    if (!namesRecruit(text) && text !== '未定级') continue
+    if (namesRecruit(text) && !namesRecruit(post))
+      joined['post'] = post === '' || isUnitOnly(post) ? `${post}${text}` : `${post}（${text}）`
+    if (key === 'status' ? parseStatus(text) === undefined : splitGrade(text).grade === undefined) joined[key] = ''
+  }
   return joined
+}
+
+function readPost({ unit = '', post = '' }: Cells, problems: RowProblem[]): string {
+  const joined = joinUnitAndPost(unit.replaceAll(/\s/g, ''), post)
+  if (joined === undefined)
+    problems.push(
+      rowWarning(
+        'unit',
+        `职务中写的单位与“${unit}”不同，按职务记载，请核对。`,
+        `The post names another unit than “${unit}”, and is stored as written. Check it.`,
+      ),
+    )
+  return joined ?? post
 }
 
 /** A roster must have a valid number. A form keeps whatever it has, so that nothing is lost. */
@@ -141,7 +174,6 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     ...Object.fromEntries(mapped),
     ...read('otherElements', parseOtherElements, '原有内容或留空', 'its original text or nothing'),
   }
-  const [unit, post] = [text('unit').replaceAll(/\s/g, ''), text('post').replaceAll(/[ \u3000]/g, '')]
   // The form's field for joining the party also takes the name of another party.
   const joinedOn = /^\D+$/.test(text('joinedOn'))
     ? text('joinedOn')
@@ -157,7 +189,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     bornIn: bornOn ?? '',
     joinedPartyIn: joinedOn || text('politics'),
     beganWorkIn: isForm ? (parseDate(text('workingSince')) ?? text('workingSince')) : (date('workingSince') ?? ''),
-    holds: post.includes(unit.replace(/^.*?[县区市](?=..)/, '')) && post !== '' ? post : `${unit}${post}`,
+    holds: readPost(cells, problems),
     identityNumber: identity?.value ?? number,
   }
   const placement: Placement = {
@@ -214,6 +246,15 @@ export const peopleFormat = (variant: PersonnelImportVariant): ImportFormat<Pers
   keyOf: ({ key }) => key,
   parse(row, today) {
     const { file = '', damage = '' } = row.cells
+    const [tooLong] = Object.entries(row.cells).find(([key, text]) => key !== 'otherElements' && text.length > maxTextLength) ?? []
+    if (tooLong !== undefined)
+      return {
+        value: undefined,
+        display: { damage: '' },
+        problems: [
+          rowError(tooLong, `内容超过${maxTextLength}字，请精简。`, `The text has more than ${maxTextLength} characters. Shorten it.`),
+        ],
+      }
     if (damage === '') return parsePerson(row, today, variant)
     const [zh = '', en = zh] = damage.split('\n')
     return { value: undefined, display: { damage: '' }, problems: [rowError(null, `${file}：${zh}`, `${file}: ${en}`)] }

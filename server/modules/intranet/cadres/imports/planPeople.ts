@@ -14,8 +14,9 @@ import { overridesFact, preservesParticulars } from '../criticalFacts.ts'
 import { type Cadre, isOwnOrKinFile, listCadreFacts, ownFileError } from '../file.ts'
 import type { ImportedWording } from '../form/importedWording.ts'
 import { extractFacts, wordingOf } from '../form/toFacts.ts'
+import { isSameDate } from '../factDates.ts'
 import { findFactViolation, withPositionLevel } from '../factRules.ts'
-import { comparableName, isSameBirth } from '../uniqueness.ts'
+import { comparableName } from '../uniqueness.ts'
 import { countHolders, listUnitsAndPositions } from '../units.ts'
 import { listFileWarnings } from '../warnings.ts'
 import { isProtected, lockFacts } from '../write.ts'
@@ -105,7 +106,7 @@ function findFile({ byName, byNumber }: Office, { form, hasValidNumber }: Person
   const bornOn = form.bornIn.length === 7 ? `${form.bornIn}-01` : form.bornIn
   return (
     (hasValidNumber ? byNumber.get(form.identityNumber ?? '') : undefined) ??
-    namesakes.find((file) => isSameBirth(String(particularsOf(file)?.['bornOn']), bornOn)) ??
+    namesakes.find((file) => isSameDate(String(particularsOf(file)?.['bornOn']), bornOn)) ??
     namesakes.find((file) => particularsOf(file) === undefined)
   )
 }
@@ -181,11 +182,6 @@ function listDoubts(office: Office, { form }: PersonRow, isNew: boolean, changes
   ]
 }
 
-const outdatedNote = {
-  zh: '表中的现任职务或职级早于档案的记载，这部分未导入。',
-  en: 'The current post or grade in this row is older than the file’s, so that part is left out.',
-}
-
 function planPerson(office: Office, row: PersonRow): PlannedPerson {
   const { form, sex, placement, elements, photo } = row
   const { today } = office
@@ -198,7 +194,7 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
     file.facts.flatMap(({ kind, from, answers }) => (kind === 'GRADE' && !answers['undated'] ? [[String(answers['grade']), from]] : [])),
   )
   const { facts, notes } = extractFacts({ ...form, ethnicity }, today, office.establishment, { ...placement, knownGrades })
-  const { changes, isOutdated } = mergeFacts(file.id, file.facts, facts, today)
+  const { changes, notes: mergeNotes } = mergeFacts(file.id, file.facts, facts, today)
   const effective = (fact: FileFact) => withPositionLevel(fact, office.establishment.positions)
   const [bar] = changes.flatMap(({ before, after }) => {
     const others = file.facts.filter((fact) => fact !== before)
@@ -227,7 +223,8 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
     ...doubts,
     // The format has already compared the row with its own identity number.
     ...listFileWarnings({ sex, facts: merged, identityNumber: row.hasValidNumber ? undefined : file.identityNumber }, today),
-    ...(isOutdated ? [outdatedNote] : notes),
+    ...mergeNotes,
+    ...notes,
     ...(needsApproval ? [{ zh: '本行须经负责人同意。', en: 'This row needs the head’s approval.' }] : []),
   ]
 

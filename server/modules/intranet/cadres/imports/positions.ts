@@ -1,6 +1,6 @@
 /** Imports units and positions (编制职数). They are matched by name, and the roster keeps the order of the file for new ones. */
 import { randomUUID } from 'node:crypto'
-import { levels } from '#contract/intranet/personnel'
+import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type ImportDefinition, type RowResult, rowError, rowWarning } from '#modules/administration/imports'
 import { advisoryLock, type Context, insert, type Node, sql, update } from '#platform'
 import { officeColumns } from '../file.ts'
@@ -115,7 +115,11 @@ function planRowsOfUnit(office: Node, rows: readonly PositionRow[], all: Establi
             ]
           : []),
       ],
-      display: position ? { level: levels.words[position.level].zh, places: String(position.places) } : {},
+      display: {
+        unitKind: unitKinds.words[unit.kind].zh,
+        unitLevel: levels.words[unit.level].zh,
+        ...(position && { level: levels.words[position.level].zh, places: String(position.places) }),
+      },
       review: changes.length > 0 ? { summary, subjectIds: [] } : undefined,
     }
   })

@@ -22,6 +22,7 @@ export const levelNames = levels.map((level) => levels.words[level].zh)
 const fields: ImportField[] = [
   {
     key: 'unit',
+    asShown: true,
     heading: { zh: '单位名称', en: 'Unit' },
     synonyms: ['单位', '机构名称', '部门'],
     required: true,
@@ -49,6 +50,7 @@ const fields: ImportField[] = [
   },
   {
     key: 'position',
+    asShown: true,
     heading: { zh: '职位名称', en: 'Position' },
     synonyms: ['职位', '职务', '职务名称', '领导职务', '岗位名称'],
     hint: { zh: '不含单位名称，如“副局长”', en: 'Without the name of the unit, such as 副局长' },

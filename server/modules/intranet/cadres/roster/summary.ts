@@ -1,5 +1,5 @@
 /** Keeps `cadres.summary` current: one row per file with the values that the roster shows and searches. */
-import { educationTiers, type FactKind, levels } from '#contract/intranet/personnel'
+import { type FactKind, levels } from '#contract/intranet/personnel'
 import { advisoryLock, type Context, type Node, put, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type Cadre, type Fact, findPostStart, listCadreFacts, officeColumns } from '../file.ts'
@@ -8,6 +8,8 @@ import { formatCareerPeriod, formatDottedMonth, type Schooling } from '../form/c
 import { buildApprovalForm, factTextGetter, registrationsAsOffices } from '../form/fromFacts.ts'
 import type { Establishment } from '../form/titles.ts'
 import { listUnitsAndPositions } from '../units.ts'
+import { levelIndexOf } from '../criticalFacts.ts'
+import { educationIndexOf } from '../education.ts'
 
 const kinds: readonly FactKind[] = [
   'PARTICULARS',
@@ -25,15 +27,6 @@ const kinds: readonly FactKind[] = [
 ]
 const filesPerBatch = 1000
 
-/** Returns the index in `educationTiers` of the highest education among these facts, or null if none is recognised. */
-export function educationIndexOf(facts: readonly Pick<Fact, 'answers'>[]): number | null {
-  const patterns = [/中专|中师|高中|初中|小学|中技|技校|职高/, /大专|专科|高职/, /大学(?!专科)|本科|学士/, /研究生|硕士|博士/]
-  const found = facts.map(({ answers }) => patterns.findLastIndex((pattern) => pattern.test(String(answers['education']))))
-  const index = Math.min(educationTiers.length - 1, Math.max(-1, ...found))
-  return index < 0 ? null : index
-}
-
-const levelIndexOf = ({ answers }: Fact): number => levels.findIndex((level) => level === answers['level'])
 const startOf = (fact: Fact | undefined): string | null => (fact === undefined || fact.answers['undated'] !== undefined ? null : fact.from)
 const formatSchooling = ({ education, degree }: Schooling): string => [education, degree].filter(Boolean).join('，')
 /** The second school field of a form often holds only the department and subject. */

@@ -1,0 +1,46 @@
+/** Finds the imported offices that say less than the file, or than the rest of their row. */
+import type { LocalizedText } from '#platform'
+import { levelIndexOf } from '../criticalFacts.ts'
+import { isLevelOnly, isSameDate, isUndated, lastsUntil } from '../factDates.ts'
+import type { ImportedFact } from '../form/factCollector.ts'
+import { isUnitOnly } from '../form/titleText.ts'
+import { endsTogether } from './patchFact.ts'
+
+const lacksPost = (title: string): boolean => isUnitOnly(title) || /(干部|工作)$/.test(title)
+const datedOffices = (facts: readonly ImportedFact[]) => facts.filter((fact) => fact.kind === 'OFFICE' && !isUndated(fact))
+
+/** Shortens years at a level to the part for which `facts` have no office. @returns undefined if none is left */
+export function trimLevelYears(years: ImportedFact, facts: readonly ImportedFact[]): ImportedFact | undefined {
+  const offices = datedOffices(facts).filter((fact) => fact !== years && levelIndexOf(fact) <= levelIndexOf(years))
+  let { from } = years
+  for (const office of offices.toSorted((a, b) => a.from.localeCompare(b.from))) {
+    if (!lastsUntil(from, office.from)) break
+    if (office.until === null || lastsUntil(office.until, years.until ?? '')) return undefined
+    if (office.until > from) from = office.until
+  }
+  return { ...years, from }
+}
+
+/** Says why an imported office is left out, if the file has more detail. */
+export function findPoorerReason(next: ImportedFact, stored: readonly ImportedFact[], today: string): LocalizedText | undefined {
+  if (next.kind !== 'OFFICE' || isLevelOnly(next)) return undefined
+  const [title, { until }] = [String(next.answers['title']), next]
+  if (until === null) {
+    const current = stored.filter((fact) => fact.kind === 'OFFICE' && (fact.until ?? today) >= today)
+    const hasPost = current.some(({ unitId, answers }) => (next.unitId ?? unitId) === unitId && !lacksPost(String(answers['title'])))
+    return hasPost && lacksPost(title) && current.every(({ answers }) => answers['title'] !== title)
+      ? {
+          zh: `“${title}”未写明职务，保留档案中的现任职务。已不再担任的，请办理免职。`,
+          en: `“${title}” names no post, so the post on file stays. If it has ended, start a removal.`,
+        }
+      : undefined
+  }
+  const within = datedOffices(stored).filter((fact) => !isLevelOnly(fact) && fact.from >= next.from && fact.from < until)
+  const first = within.filter(({ from }) => isSameDate(from, next.from))
+  return first.length > 0 && within.length > first.length && first.every((fact) => fact.until !== null && !endsTogether(fact, next))
+    ? {
+        zh: `档案对“${title}”这段时间的记载更详细，保留档案的记载。`,
+        en: `The file has more detail on the period of “${title}”, so its entries stay.`,
+      }
+    : undefined
+}
