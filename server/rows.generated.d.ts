@@ -2676,6 +2676,7 @@ declare module './platform/db/rows.ts' {
       columns: unknown
       savedAt: string
       version: number
+      rowUnits: unknown
     }
     'reporting.reply': {
       requestId: string

@@ -7,7 +7,14 @@ import { vocabulary } from '../vocabulary.ts'
 import { analystAccess as access, questionErrors } from './analytics.ts'
 import { Filter, Key, MonthRange, questionLimits, unitDimensions } from './question.ts'
 
-export const formLimits = { bytes: 1024 * 1024, unpackedBytes: 10 * 1024 * 1024, columns: 60, rows: 2000, perUnit: 100 } as const
+export const formLimits = {
+  bytes: 1024 * 1024,
+  unpackedBytes: 10 * 1024 * 1024,
+  columns: 60,
+  rows: 2000,
+  perUnit: 100,
+  previewedRows: 200,
+} as const
 
 export const getBriefing = operation({
   id: 'reporting.getBriefing',
@@ -28,13 +35,56 @@ export const columnKinds = vocabulary({
   KEPT: { zh: '保持原样（含公式）', en: 'Left as it is (formulas too)' },
 })
 
+/** These refer to the last month of the report's period. */
+export const columnPeriods = vocabulary({
+  SELECTED: { zh: '所选月份', en: 'The chosen months' },
+  THIS_MONTH: { zh: '本月', en: 'This month' },
+  LAST_MONTH: { zh: '上月', en: 'Last month' },
+  THIS_QUARTER: { zh: '本季度', en: 'This quarter' },
+  LAST_QUARTER: { zh: '上季度', en: 'Last quarter' },
+  THIS_YEAR: { zh: '本年累计', en: 'Year to date' },
+  LAST_YEAR: { zh: '上年全年（上年末）', en: 'Last year (or its end)' },
+  ALL_TIME: { zh: '历年累计（近10年）', en: 'Last 10 years' },
+})
+export type ColumnPeriod = (typeof columnPeriods)[number]
+
+export const columnFigures = vocabulary({
+  VALUE: { zh: '本期数', en: 'Value' },
+  YEAR_EARLIER: { zh: '上年同期', en: 'A year earlier' },
+  YEAR_CHANGE: { zh: '同比增幅', en: 'Growth on a year earlier' },
+  YEAR_DIFFERENCE: { zh: '同比增减数', en: 'Difference from a year earlier' },
+  PREVIOUS_CHANGE: { zh: '环比增幅', en: 'Growth on the previous period' },
+  PREVIOUS_DIFFERENCE: { zh: '环比增减数', en: 'Difference from the previous period' },
+})
+export type ColumnFigure = (typeof columnFigures)[number]
+
+export const columnScales = vocabulary({
+  ONE: { zh: '不换算', en: 'Not scaled' },
+  THOUSAND: { zh: '千', en: 'Thousands' },
+  TEN_THOUSAND: { zh: '万', en: 'Ten thousands' },
+  MILLION: { zh: '百万', en: 'Millions' },
+  HUNDRED_MILLION: { zh: '亿', en: 'Hundred millions' },
+})
+
+/** An omitted option keeps its stored value. Without `period`, `figure` or `scale`, the form's own words decide; null returns to them. */
 export const FormColumn = z.strictObject({
   heading: text(200),
   kind: z.enum(columnKinds),
   /** Required for the kind `METRIC`. */
   binding: z.strictObject({ subject: Key, metric: Key, filters: z.array(Filter).max(questionLimits.filters) }).nullable(),
+  period: z.enum(columnPeriods).nullish(),
+  figure: z.enum(columnFigures).nullish(),
+  scale: z.enum(columnScales).nullish(),
+  /** Only its empty cells are filled. */
+  keepsEntries: z.boolean().optional(),
+  /** The user has checked a doubtful reading. */
+  isConfirmed: z.boolean().optional(),
 })
 export type FormColumn = z.output<typeof FormColumn>
+
+/** The user's choice for a row of the sheet: a key from the preview's `units`, or null to leave the row alone. */
+const RowUnit = z.strictObject({ line: z.int().min(1).max(formLimits.rows), unit: line(40).nullable() })
+export type RowUnit = z.output<typeof RowUnit>
 
 export const ReportForm = z.object({
   id: Id,
@@ -89,6 +139,7 @@ export const putForm = operation({
     title: line(60),
     level: z.enum(unitDimensions),
     columns: z.array(FormColumn).max(formLimits.columns),
+    rowUnits: z.array(RowUnit).max(formLimits.rows).optional(),
     version: Version,
   }),
   returns: ReportForm,
@@ -117,6 +168,47 @@ export const fillForm = operation({
   body: z.union([z.strictObject({ period: MonthRange }), z.strictObject({ requestId: Id })]),
   returns: z.unknown(),
   fails: ['NOT_FOUND', ...questionErrors],
+})
+
+/** Something that is doubtful or stays empty. `column` counts from 0, and `sheet` names a sheet that can become a form of its own. */
+const FormNotice = z.object({ message: Sentence, column: z.int().optional(), line: z.int().optional(), sheet: z.string().optional() })
+export type FormNotice = z.output<typeof FormNotice>
+
+const FormPreview = z.object({
+  notices: z.array(FormNotice),
+  /** For each column, the metric, period and unit that fill it. */
+  readings: z.array(Sentence.nullable()),
+  /** `isNamed`: the form lists this row itself, so its unit can be chosen. */
+  rows: z.array(z.object({ line: z.int(), isNamed: z.boolean(), unit: z.string().nullable(), cells: z.array(z.string()) })),
+  /** The added rows that only the file has. */
+  omittedRows: z.int(),
+  units: z.array(z.object({ key: z.string(), name: z.string() })),
+  rowUnits: z.array(RowUnit),
+})
+export type FormPreview = z.output<typeof FormPreview>
+
+export const previewForm = operation({
+  id: 'reporting.previewForm',
+  method: 'POST',
+  path: `${formPath}/previews`,
+  summary: { zh: '预览填表结果和待核对事项', en: 'Preview a filled form, with everything that is doubtful or empty' },
+  access,
+  params: formParams,
+  body: z.strictObject({ period: MonthRange }),
+  returns: FormPreview,
+  fails: ['NOT_FOUND', ...questionErrors],
+})
+
+export const copyFormSheet = operation({
+  id: 'reporting.copyFormSheet',
+  method: 'PUT',
+  path: `${formPath}/source`,
+  summary: { zh: '把表样的其他工作表另存为报表模板', en: 'Create a form from another sheet of an uploaded form' },
+  access,
+  params: formParams,
+  body: z.strictObject({ sourceId: Id, sheet: line(100) }),
+  returns: ReportForm,
+  fails: ['NOT_FOUND', 'ID_TAKEN', 'QUOTA_FULL'],
 })
 
 /** A number with at most two decimals. */

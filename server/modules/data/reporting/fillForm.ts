@@ -1,86 +1,82 @@
 /** Writes a computed table into the office's own workbook, keeping its layout and the order of the units that it lists. */
 import type exceljs from 'exceljs'
-import type { FormColumn } from '#contract/data/reporting'
-import { addNotesSheet } from '#modules/data/analytics'
-import type { FormTable, TableRow } from './formTable.ts'
+import { figureLabels, formatPeriod } from '#contract/data/figures'
+import { type FormColumn, formLimits, type FormNotice, type FormPreview, type RowUnit } from '#contract/data/reporting'
+import { columnName, compact, readWorkbook, type Sheet } from '#modules/administration/imports'
+import { addNotesSheet, type Asker } from '#modules/data/analytics'
+import { planColumns } from './columnPlans.ts'
+import { isAnnotation, readLayout } from './formLayout.ts'
+import { computeTable, type FormTable, type TableRow, type TableSource } from './formTable.ts'
 import { insertRows, rewriteFormulas } from './insertRows.ts'
-import { isAnnotation, loadWorkbook } from './readForm.ts'
+import { matchRows, type NamedRow, placeOf } from './matchRows.ts'
+import { readTime, resolveTime } from './periods.ts'
+import { listsUnits, loadWorkbook } from './readForm.ts'
+import { previewText, textOf, writeFigures } from './writeFigures.ts'
 
 export interface Template {
   workbook: Buffer
   sheet: string
   headerEnd: number
+  rowUnits: RowUnit[]
 }
 
-const plain = (text: string) => text.normalize('NFKC').replaceAll(/\s/g, '')
-const isTotal = (text: string) => /^((全[省州市县区镇乡])?(合计|总计|汇总)|全[省州市县区镇乡]|total)$/i.test(plain(text))
-const textOf = (cell: exceljs.Cell) => (cell.master.value === null ? '' : cell.master.text.trim())
+const notice = (zh: string, en: string): FormNotice => ({ message: { zh, en } })
 
 /** The rows between the headings and the notes below the table. */
 interface Body {
-  /** Names by row number. */
-  named: Map<number, string>
+  named: NamedRow[]
   blank: number[]
   total: number | undefined
+  /** The rows that add up only some units. */
+  subtotals: number[]
 }
 
-function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: number): Body {
-  const body: Body = { named: new Map(), blank: [], total: undefined }
+function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: number, { scope, rows }: FormTable): Body {
+  const [named, blank, totals, subtotals]: [NamedRow[], number[], number[], number[]] = [[], [], [], []]
+  const office = placeOf(scope)
+  const isTotal = (text: string) =>
+    /^((全[省州市县区镇乡])?([合总共]计|汇总)|全[省州市县区镇乡]|total)(\([^不除]*\))?$/i.test(placeOf(text).replace(office, ''))
+  const isOfficeListed = rows.some(({ name }) => placeOf(name) === office)
+  const width = sheet.columnCount
   for (let line = headerEnd + 1; line <= sheet.rowCount; line += 1) {
-    const texts = Array.from({ length: sheet.columnCount }, (_, n) => textOf(sheet.getCell(line, n + 1)))
-    const name = texts[unitColumn] ?? ''
+    const texts = Array.from({ length: width }, (_, n) => textOf(sheet.getCell(line, n + 1)))
+    const [name = '', labels] = [texts[unitColumn], texts.slice(0, unitColumn + 1).map(compact)]
     if (isAnnotation(texts.find((text) => text !== '') ?? '')) break
-    if (texts.slice(0, unitColumn + 1).some(isTotal)) body.total ??= line
-    else if (texts.slice(0, unitColumn + 1).some((text) => /^(示?例|样例|小计)/.test(plain(text)))) continue
-    else if (name !== '') body.named.set(line, name)
+    if (labels.some((text) => /^(示?例|样例)/.test(text))) continue
+    if (labels.some((text) => /小计/.test(text))) subtotals.push(line)
+    else if (labels.some(isTotal)) totals.push(line)
+    else if (!/^[.…]*$/.test(name)) named.push({ line, name, context: labels.slice(0, -1) })
+    else blank.push(line)
+  }
+  // Yearbooks put the total in a row that is named after the whole area.
+  const own =
+    totals.length > 0 || isOfficeListed ? undefined : named.find(({ name }) => placeOf(name) === office && /[省州市县区镇乡道]$/.test(name))
+  // Among several totals, only one that differs from the others is that of the whole table.
+  const labelOf = (line: number) => compact(textOf(sheet.getCell(line, unitColumn + 1)))
+  const total = own?.line ?? (totals.length === 1 ? totals[0] : totals.find((line) => /总计|全/.test(labelOf(line))))
+  return {
+    named: named.filter((row) => row !== own),
     // Empty rows below a total at the bottom are only a gap before the notes.
-    else if (body.total === undefined || body.total === headerEnd + 1) body.blank.push(line)
-  }
-  return body
-}
-
-/** Finds the row of each unit that the form names. A name that fits no unit or several is left alone. */
-function matchUnits(named: ReadonlyMap<number, string>, rows: readonly TableRow[]): Map<TableRow, number> {
-  const byAlias = Map.groupBy(
-    rows.flatMap((row) => [...new Set(row.aliases.map(plain))].map((alias) => ({ alias, row }))),
-    ({ alias }) => alias,
-  )
-  const lines = new Map<TableRow, number>()
-  for (const [line, name] of named) {
-    const [found, ...others] = byAlias.get(plain(name)) ?? []
-    if (found !== undefined && others.length === 0 && !lines.has(found.row)) lines.set(found.row, line)
-  }
-  return lines
-}
-
-function writeCells(sheet: exceljs.Worksheet, line: number, cells: TableRow['cells'], { formats }: FormTable): void {
-  for (const [column, value] of cells) {
-    const cell = sheet.getCell(line, column + 1)
-    if (cell.master !== cell) continue
-    // Cells share their style objects, so the style is replaced and not changed.
-    cell.style = { ...cell.style, numFmt: formats.get(column) ?? 'General' }
-    cell.value = value
+    blank: blank.filter((line) => total === undefined || total === headerEnd + 1 || line < total),
+    total,
+    subtotals: [...subtotals, ...totals.filter((line) => line !== total)],
   }
 }
 
-/** Fills a form. Units that it does not list go into its empty rows, and further rows are added as needed. */
-export async function fillWorkbook(template: Template, columns: readonly FormColumn[], table: FormTable): Promise<Buffer> {
-  const book = await loadWorkbook(template.workbook)
-  const sheet = book.getWorksheet(template.sheet)
-  if (sheet === undefined) throw new Error('the stored form has lost its sheet')
+/** Gives every unit a row. Units that the form does not list go into its empty rows, and further rows are added as needed. */
+function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readonly FormColumn[], table: FormTable) {
   const columnOf = (kind: FormColumn['kind']) => columns.findIndex((each) => each.kind === kind)
   const [unitColumn, serialColumn] = [Math.max(0, columnOf('UNIT')), columnOf('SERIAL')]
-  const { named, blank, total } = readBody(sheet, template.headerEnd, unitColumn)
-  const lines = matchUnits(named, table.rows)
-  const unknownNames = [...named].flatMap(([line, name]) => ([...lines.values()].includes(line) ? [] : [name]))
-  const unlisted = table.rows.filter((row) => !lines.has(row))
+  const { named, blank, total, subtotals } = readBody(sheet, template.headerEnd, unitColumn, table)
+  const { lines, unlisted, notices } = matchRows(named, table.rows, template.rowUnits)
+  const namedLines = named.map(({ line }) => line)
 
-  const slots = [...named.keys(), ...blank]
-  const last = slots.length > 0 ? Math.max(...slots) : template.headerEnd
+  const slots = [...namedLines, ...blank]
+  const last = slots.length > 0 ? Math.max(...slots, ...subtotals) : template.headerEnd
   // A total that the form lacks goes below every unit, so the last row is new unless an empty one is left there.
-  const spare = blank.slice(unlisted.length).filter((line) => line > Math.max(0, ...named.keys()))
+  const spare = blank.slice(unlisted.length).filter((line) => line > Math.max(0, ...namedLines, ...subtotals))
   const added = Math.max(0, unlisted.length - blank.length) + (total === undefined && spare.length === 0 ? 1 : 0)
-  if (added > 0) insertRows(sheet, last, added, slots.length > 0)
+  if (added > 0) insertRows(sheet, last, added, slots.includes(last))
   const free = [...blank, ...Array.from({ length: added }, (_, n) => last + 1 + n)]
   for (const [n, row] of unlisted.entries()) {
     lines.set(row, free[n] ?? 0)
@@ -89,20 +85,137 @@ export async function fillWorkbook(template: Template, columns: readonly FormCol
   const totalLine = total === undefined ? (spare[0] ?? last + added) : total > last ? total + added : total
   if (total === undefined) sheet.getCell(totalLine, unitColumn + 1).value = '合计'
 
-  for (const [row, line] of lines) writeCells(sheet, line, row.cells, table)
-  writeCells(sheet, totalLine, table.totals, table)
-  const numbered = [...new Set([...named.keys(), ...lines.values()])].toSorted((a, b) => a - b)
+  const numbered = [...new Set([...namedLines, ...lines.values()])].toSorted((a, b) => a - b)
   if (serialColumn >= 0)
     for (const line of free) if (!sheet.getCell(line, serialColumn + 1).isMerged) sheet.getCell(line, serialColumn + 1).value = null
   if (serialColumn >= 0) for (const [n, line] of numbered.entries()) sheet.getCell(line, serialColumn + 1).value = n + 1
 
+  const names =
+    unlisted
+      .slice(0, 20)
+      .map(({ name }) => name)
+      .join('、') + (unlisted.length > 20 ? '…' : '')
+  if (named.length > 0 && unlisted.length > 0)
+    notices.push(
+      notice(
+        `表中未列出的 ${unlisted.length} 个单位已补入：${names}`,
+        `Rows were added for units that the form does not list (${unlisted.length}): ${names}`,
+      ),
+    )
+  if (subtotals.length > 0)
+    notices.push(
+      notice(
+        `第 ${subtotals.join('、')} 行是小计，保持原样。请在表样中用公式计算。`,
+        `Subtotals are left as they are (row ${subtotals.join(', ')}). Compute them with formulas in the form.`,
+      ),
+    )
+  const shown = [...namedLines, ...subtotals, ...free.slice(0, Math.min(unlisted.length, formLimits.previewedRows)), totalLine]
+  return {
+    units: new Map([...lines].map(([row, line]) => [line, row])),
+    totalLine,
+    namedLines,
+    notices,
+    shown,
+    omittedRows: Math.max(0, unlisted.length - formLimits.previewedRows),
+  }
+}
+
+function describeOtherSheet(sheet: Sheet): FormNotice {
+  const isForm = !sheet.hidden && listsUnits(readLayout(sheet))
+  return {
+    ...notice(`工作表“${sheet.name}”保持原样，未予填写。`, `Sheet “${sheet.name}” is left as it is.`),
+    ...(isForm && { sheet: sheet.name }),
+  }
+}
+
+function describeEmptyColumns({ columns, replies }: TableSource, { totals }: FormTable): FormNotice[] {
+  return columns.flatMap(({ kind, heading }, column) => {
+    const [zh, en] = [`${columnName(column)} 列“${heading}”`, `Column ${columnName(column)} “${heading}”`]
+    if (kind === 'ASKED' && replies === undefined)
+      return {
+        column,
+        ...notice(
+          `${zh}未予填写：没有对应的平台指标。请选择指标，或请下级填报。`,
+          `${en} is left empty: it has no metric. Bind it, or ask the units.`,
+        ),
+      }
+    if (totals.get(column) !== figureLabels.noData.zh) return []
+    return {
+      column,
+      ...notice(
+        `${zh}暂无数据：本期没有记录，或对比期记录不全、天数不够。`,
+        `${en} has no data: its period has no records, or the compared one is incomplete or shorter.`,
+      ),
+    }
+  })
+}
+
+/** Warns of a text such as 2026年3月统计表 above the figures of other months. */
+function checkTitle(title: string, { period }: TableSource): FormNotice[] {
+  const { time, isBareYear } = readTime(compact(title.slice(0, 200)))
+  if (time === undefined) return []
+  const { from, until } = resolveTime(time, period)
+  if (isBareYear ? period.until.startsWith(until.slice(0, 4)) : from === period.from && until === period.until) return []
+  return [
+    notice(
+      `表样写有“${title}”，所选时间为${formatPeriod(period, 'zh')}，请核对。`,
+      `The form says “${title}”, but the chosen period is ${formatPeriod(period, 'en')}. Check it.`,
+    ),
+  ]
+}
+
+/** Fills a form. The preview and the notes sheet list everything that is doubtful or stays empty. @throws DomainError as `answerQuestion` does */
+export async function fillWorkbook(
+  asker: Asker,
+  template: Template,
+  source: TableSource,
+): Promise<{ book: exceljs.Workbook; preview: FormPreview }> {
+  const { columns, period } = source
+  const { sheets } = await readWorkbook(template.workbook, '')
+  const own = sheets.find(({ name }) => name === template.sheet.trim())
+  const layout = own && readLayout(own)
+  const { plans, notices: columnNotices } = planColumns(columns, layout, period)
+  const table = await computeTable(asker, source, plans)
+  const book = await loadWorkbook(template.workbook)
+  const sheet = book.getWorksheet(template.sheet)
+  if (sheet === undefined) throw new Error('the stored form has lost its sheet')
+  // The stored end of the header may leave out a row of headings or units.
+  const headerEnd = Math.max(template.headerEnd, layout?.headerEnd ?? 0)
+  const { units, totalLine, namedLines, shown, omittedRows, ...placed } = placeRows(sheet, { ...template, headerEnd }, columns, table)
   // The stored results of formulas are those of the empty form.
   rewriteFormulas(book, (formula) => formula)
   book.calcProperties.fullCalcOnLoad = true
-  const warning = unknownNames.length === 0 ? [] : [`以下名称在平台中未找到或不唯一，未予填写：${unknownNames.join('、')}`]
+  const figures = new Map<number, TableRow['cells']>([...units].map(([line, { cells }]) => [line, cells])).set(totalLine, table.totals)
+  const notices = [
+    ...placed.notices,
+    ...[layout?.title ?? '', ...(layout?.notes ?? []).filter((text) => /^(统计|报告|报表|所属|截[至止]).{0,3}:/.test(text))].flatMap(
+      (text) => checkTitle(text, source),
+    ),
+    ...columnNotices,
+    ...describeEmptyColumns(source, table),
+    ...writeFigures(sheet, figures, columns, table),
+    ...sheets.filter((each) => each !== own && each.rows.length > 0).map(describeOtherSheet),
+  ]
   const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find(
     (name) => book.getWorksheet(name) === undefined,
   )
-  addNotesSheet(book, notesName ?? '', [...warning, ...table.notes])
-  return Buffer.from(await book.xlsx.writeBuffer())
+  const readings = [...plans].map(([column, { description }]) => `${columnName(column)} 列：${description.zh}`)
+  addNotesSheet(book, notesName ?? '', [...notices.map(({ message }) => message.zh), ...table.notes, ...readings])
+  const rows = shown
+    .toSorted((a, b) => a - b)
+    .map((line) => ({
+      line,
+      isNamed: namedLines.includes(line),
+      unit: units.get(line)?.key ?? null,
+      cells: columns.map((_, column) => previewText(sheet.getCell(line, column + 1))),
+    }))
+  const preview = {
+    notices,
+    readings: columns.map((_, column) => plans.get(column)?.description ?? null),
+    rows,
+    omittedRows,
+    units: namedLines.length === 0 ? [] : table.rows.map(({ key, name }) => ({ key, name })),
+    rowUnits: template.rowUnits,
+  }
+  return { book, preview }
 }

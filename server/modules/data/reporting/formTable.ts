@@ -1,15 +1,31 @@
 /** Computes the content of a form: one row per unit, and the totals. */
-import { figureLabels } from '#contract/data/figures'
-import { type Answer, type DimensionValue, type MonthRange, Question, type UnitDimension } from '#contract/data/question'
+import { changeOf, figureLabels } from '#contract/data/figures'
+import {
+  type Answer,
+  type DimensionValue,
+  type Figure,
+  type MetricInfo,
+  type MonthRange,
+  Question,
+  type UnitDimension,
+} from '#contract/data/question'
 import type { FormColumn } from '#contract/data/reporting'
 import { isAgency } from '#contract/roles'
-import { answerQuestion, type Asker, assertSubjectsReady, describeAnswer, excelFormats, getSubject, toCell } from '#modules/data/analytics'
+import {
+  answerQuestion,
+  type Asker,
+  assertSubjectsReady,
+  describeAnswer,
+  describeMetric,
+  excelFormats,
+  getSubject,
+  toCell,
+} from '#modules/data/analytics'
 import { sql } from '#platform'
+import type { ColumnPlan } from './columnPlans.ts'
+import { type NamedUnit, placeOf } from './matchRows.ts'
 
-export interface TableRow {
-  name: string
-  /** Names under which a form may list the unit. */
-  aliases: string[]
+export interface TableRow extends NamedUnit {
   /** By column index. */
   cells: Map<number, string | number>
 }
@@ -20,6 +36,8 @@ export interface FormTable {
   /** Excel number formats by column index. */
   formats: Map<number, string>
   notes: string[]
+  /** The name of the office whose units are listed. */
+  scope: string
 }
 
 export interface TableSource {
@@ -42,26 +60,56 @@ function keyUnits({ dimensions, trail }: Answer): Map<string, DimensionValue> {
   return keyed
 }
 
-/** @throws DomainError as `answerQuestion` does */
-export async function computeTable(asker: Asker, { level, columns, period, replies }: TableSource): Promise<FormTable> {
-  const ask = (subject: string, metric: string, filters: Question['filters'] = []) =>
-    answerQuestion(asker, Question.parse({ subject, metrics: [metric], dimensions: [level], filters, period }))
+const comparisonOf = ({ figure }: ColumnPlan) => (figure === 'VALUE' ? undefined : figure.startsWith('YEAR') ? 'lastYear' : 'previous')
+
+/** Returns the figure that a column asks for, in its unit. It is not rounded, so that the form's own sums stay right. */
+function cellOf(figure: Figure, plan: ColumnPlan, metric: MetricInfo): string | number {
+  const comparison = comparisonOf(plan)
+  let { value } = figure
+  if (comparison !== undefined) {
+    const earlier = figure[comparison] ?? null
+    if (plan.figure === 'YEAR_EARLIER') value = earlier
+    else if (plan.figure.endsWith('CHANGE')) value = changeOf(figure, comparison, metric)
+    else value = value === null || earlier === null ? null : value - earlier
+  }
+  return toCell({ ...figure, value: value === null || plan.divisor === 1 ? value : Number((value / plan.divisor).toPrecision(14)) }, 'zh')
+}
+
+function formatOf({ divisor, figure }: ColumnPlan, { format }: MetricInfo): string {
+  if (divisor !== 1) return divisor < 1 ? '0.0' : '#,##0.00'
+  return excelFormats[figure.endsWith('CHANGE') ? 'percent' : format]
+}
+
+/** @param plans by column index @throws DomainError as `answerQuestion` does */
+export async function computeTable(
+  asker: Asker,
+  { level, columns, period, replies }: TableSource,
+  plans: ReadonlyMap<number, ColumnPlan>,
+): Promise<FormTable> {
+  const ask = (subject: string, metric: string, more: Partial<Question> = {}) =>
+    answerQuestion(asker, Question.parse({ subject, metrics: [metric], dimensions: [level], period, ...more }))
   const [baseSubject, baseMetric] = isAgency(asker.node) ? (['services', 'opened'] as const) : (['organisations', 'organisations'] as const)
   const needed = new Set([baseSubject, ...columns.flatMap(({ binding }) => binding?.subject ?? [])])
   await asker.within((ctx) => assertSubjectsReady(ctx, asker, [...needed].map(getSubject)))
 
-  const units = keyUnits(await ask(baseSubject, baseMetric))
+  const base = await ask(baseSubject, baseMetric)
+  const units = keyUnits(base)
   const cells = new Map<string, TableRow['cells']>()
   const setCell = (key: string, column: number, cell: string | number) =>
     cells.set(key, (cells.get(key) ?? new Map<number, string | number>()).set(column, cell))
   // The office's own records, and those of no listed unit, get a row only if there are any.
   const listed = new Set([...units.keys()].filter((key) => (key !== 'own' && key !== '') || units.size === 1))
   const emptyCells: TableRow['cells'] = new Map()
-  const table: FormTable = { rows: [], totals: new Map(), formats: new Map(), notes: [] }
-  for (const [column, { binding }] of columns.entries()) {
-    if (binding === null) continue
-    const answer = await ask(binding.subject, binding.metric, binding.filters)
-    const figures = new Map(answer.rows.map(({ keys, figures: [figure] }) => [keys[0], toCell(figure ?? { value: null }, 'zh')]))
+  const table: FormTable = { rows: [], totals: new Map(), formats: new Map(), notes: [], scope: base.trail.at(-1)?.name ?? '' }
+  for (const [column, plan] of plans) {
+    const [{ binding }, comparison] = [plan, comparisonOf(plan)]
+    const metric = describeMetric(getSubject(binding.subject), binding.metric)
+    const answer = await ask(binding.subject, binding.metric, {
+      filters: binding.filters,
+      period: plan.period,
+      compare: comparison ? [comparison] : [],
+    })
+    const figures = new Map(answer.rows.map(({ keys, figures: [figure] }) => [keys[0], cellOf(figure ?? { value: null }, plan, metric)]))
     for (const [key, value] of keyUnits(answer)) {
       const cell = figures.get(value.key) ?? 0
       setCell(key, column, cell)
@@ -70,8 +118,8 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
       if (!units.has(key)) units.set(key, value)
     }
     table.totals.set(column, figures.get(null) ?? 0)
-    table.formats.set(column, excelFormats[answer.metrics[0]?.format ?? 'count'])
-    emptyCells.set(column, answer.metrics[0]?.isAdditive ? 0 : figureLabels.noData.zh)
+    table.formats.set(column, formatOf(plan, metric))
+    emptyCells.set(column, metric.isAdditive && comparison === undefined ? 0 : figureLabels.noData.zh)
     table.notes.push(...describeAnswer(answer, 'zh'))
   }
 
@@ -93,20 +141,18 @@ export async function computeTable(asker: Asker, { level, columns, period, repli
 
   const codes = [...units.values()].flatMap(({ areaCode }) => areaCode ?? [])
   const areas = await asker.within((ctx) =>
-    ctx.query(
-      sql<{
-        code: string
-        names: string[]
-      }>`select code, array[name, short_name] as names from areas.area where code = any(${codes}::text[])`,
-    ),
+    ctx.query(sql<{ code: string; names: string[]; parents: string[] }>`
+      select code, array[name, short_name] as names, array(select p.short_name from areas.area p where p.code = any(a.above)) as parents
+      from areas.area a where code = any(${codes}::text[])`),
   )
-  const areaNames = new Map(areas.map(({ code, names }) => [code, names]))
+  const areaByCode = new Map(areas.map((area) => [area.code, area]))
   for (const [key, { label, parent, areaCode = '' }] of units) {
     if (!listed.has(key)) continue
     // A unit that the other tree does not have, such as a company's committee, has no cases.
     const own = new Map([...emptyCells, ...(cells.get(key) ?? [])])
     const name = parent === undefined ? label.zh : `${label.zh}（${parent}）`
-    table.rows.push({ name, aliases: [name, label.zh, ...(areaNames.get(areaCode) ?? [])], cells: own })
+    const { names = [], parents = parent === undefined ? [] : [placeOf(parent)] } = areaByCode.get(areaCode) ?? {}
+    table.rows.push({ key: key || 'others', name, aliases: [name, label.zh, ...names], parents, cells: own })
   }
   // Each query has its own time; the first is the earliest.
   const firstAsOf = table.notes.find((note) => note.startsWith('数据截至'))

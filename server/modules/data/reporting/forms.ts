@@ -1,12 +1,16 @@
 /** Stores an office's forms and their bindings. Everyone who reads figures at that office can use and change them. */
+import { isDeepStrictEqual } from 'node:util'
 import { cut } from '#contract/characters'
 import { Question } from '#contract/data/question'
-import { formLimits, type putForm as putOperation, type ReportForm } from '#contract/data/reporting'
+import { type FormColumn, formLimits, type putForm as putOperation, type ReportForm } from '#contract/data/reporting'
 import type { BodyOf } from '#contract/operation'
 import { columnName } from '#modules/administration/imports'
 import { createInterpreter, planQuestion, resolveScope } from '#modules/data/analytics'
 import { checkIdempotency, type Context, domainError, DomainError, insert, type Node, sql, update, validationError } from '#platform'
-import { type ParsedForm, proposeColumns } from './readForm.ts'
+import { dayOf } from '#rules'
+import type { Template } from './fillForm.ts'
+import { proposeColumns } from './proposeColumns.ts'
+import type { ParsedForm } from './readForm.ts'
 
 const selectForms = ({ id }: Node) =>
   sql`select id, title, file_name, level, columns, saved_at, version from reporting.form where node_id = ${id}`
@@ -17,6 +21,11 @@ export const listForms = (ctx: Context, node: Node): Promise<ReportForm[]> =>
 /** @throws DomainError NOT_FOUND */
 export const getForm = (ctx: Context, node: Node, id: string): Promise<ReportForm> =>
   ctx.get(sql<ReportForm>`${selectForms(node)} and id = ${id}`)
+
+/** @throws DomainError NOT_FOUND */
+export const getTemplate = (ctx: Context, node: Node, id: string): Promise<Template & { fileName: string }> =>
+  ctx.get(sql<Template & { fileName: string }>`
+    select workbook, sheet, header_end, row_units, file_name from reporting.form where node_id = ${node.id} and id = ${id}`)
 
 /** Saves an uploaded form with proposed bindings. @throws DomainError INVALID, ID_TAKEN, QUOTA_FULL */
 export async function createForm(
@@ -37,7 +46,7 @@ export async function createForm(
       `A unit can keep ${formLimits.perUnit} forms. Delete one first.`,
     )
   const { workbook, sheet, headerEnd, title = file.name.replace(/(?<=.)\.\w+$/, '') } = parsed
-  const proposal = proposeColumns(parsed, await createInterpreter(ctx, node))
+  const proposal = proposeColumns(parsed, await createInterpreter(ctx, node), Number(dayOf(ctx.now).slice(0, 4)))
   const row = {
     id,
     nodeId: node.id,
@@ -76,6 +85,13 @@ async function assertValidColumns(ctx: Context, node: Node, columns: ReportForm[
   }
 }
 
+/** Keeps the options that the input omits. A confirmation holds only for the metric and heading that were confirmed. */
+function mergeColumn(stored: FormColumn | undefined, input: FormColumn): FormColumn {
+  const column = { ...stored, ...input, binding: input.kind === 'METRIC' ? input.binding : null }
+  const isSame = column.heading === stored?.heading && isDeepStrictEqual(column.binding, stored.binding)
+  return column.isConfirmed && !isSame ? { ...column, isConfirmed: false } : column
+}
+
 /** @throws DomainError NOT_FOUND, INVALID, STALE_VERSION */
 export async function putForm(
   ctx: Context,
@@ -84,11 +100,10 @@ export async function putForm(
   { version, ...input }: BodyOf<typeof putOperation>,
 ): Promise<ReportForm> {
   const before = await ctx.get(sql<ReportForm>`${selectForms(node)} and id = ${id} for update`)
-  const content = {
-    ...input,
-    columns: input.columns.map((column) => ({ ...column, binding: column.kind === 'METRIC' ? column.binding : null })),
-  }
-  if (checkIdempotency(before, {}, content, version) !== undefined) return before
+  const { rowUnits } = await getTemplate(ctx, node, id)
+  const columns = input.columns.map((column, n) => mergeColumn(before.columns[n], column))
+  const content = { ...input, columns, rowUnits: input.rowUnits ?? rowUnits }
+  if (checkIdempotency({ ...before, rowUnits }, {}, content, version) !== undefined) return before
   if (content.columns.length !== before.columns.length)
     throw columnsError(
       `该模板有 ${before.columns.length} 列。如需增减列，请重新上传。`,

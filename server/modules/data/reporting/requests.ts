@@ -28,7 +28,7 @@ import {
 import { findProcedure } from '#procedures/definitions'
 import { addDays, dayOf } from '#rules'
 import { getForm } from './forms.ts'
-import { bindingFor } from './readForm.ts'
+import { listComputable } from './proposeColumns.ts'
 
 /** Late replies are accepted for this long. */
 const graceDays = 14
@@ -118,8 +118,7 @@ export async function putRequest(
       '该报表各列均可由平台自动填写，无需下级填报。请直接生成报表。',
       'The platform can fill every column, so nothing needs to be asked. Fill the form instead.',
     )
-  const interpret = await createInterpreter(ctx, node)
-  const known = asked.filter((heading) => bindingFor(heading, interpret) !== null)
+  const known = listComputable(columns, await createInterpreter(ctx, node))
   if (known.length > 0)
     throw domainError(
       'WRONG_STATE',

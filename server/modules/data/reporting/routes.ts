@@ -1,15 +1,17 @@
 import { hash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import { formatPeriod } from '#contract/data/figures'
+import type { MonthRange } from '#contract/data/question'
 import * as contract from '#contract/data/reporting'
 import type { BodyOf } from '#contract/operation'
-import { exportLimit, resolvePeriod } from '#modules/data/analytics'
+import { exportLimit, resolvePeriod, toMonthText } from '#modules/data/analytics'
 import { excel, fileName } from '#modules/portal/papers'
-import { type Context, DomainError, done, handle, handleInSteps, type Node, type RouteHandler, type Services, sql } from '#platform'
+import { type Context, DomainError, done, handle, handleInSteps, hashOf, type Node, type RouteHandler, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { writeBriefing } from './briefing.ts'
-import { fillWorkbook, type Template } from './fillForm.ts'
-import { createForm, deleteForm, getForm, listForms, putForm } from './forms.ts'
-import { computeTable, type TableSource } from './formTable.ts'
+import { fillWorkbook } from './fillForm.ts'
+import { createForm, deleteForm, getForm, getTemplate, listForms, putForm } from './forms.ts'
+import type { TableSource } from './formTable.ts'
 import { readForm } from './readForm.ts'
 import { getOwnRequest, getReplies, getReply, listRequests, putReply, putRequest } from './requests.ts'
 import { wordMediaType } from './wordDocument.ts'
@@ -17,14 +19,28 @@ import { wordMediaType } from './wordDocument.ts'
 /** Loads a form, with the period and columns of a request if one is named. @throws DomainError NOT_FOUND, INVALID */
 async function loadForFilling(ctx: Context, node: Node, formId: string, body: BodyOf<typeof contract.fillForm>) {
   const form = await getForm(ctx, node, formId)
-  const template = await ctx.get(sql<Template>`select workbook, sheet, header_end from reporting.form where id = ${formId}`)
+  const template = await getTemplate(ctx, node, formId)
+  const untilToday = (period: MonthRange) => ({ ...period, until: toMonthText(resolvePeriod(period, dayOf(ctx.now), 'body.period').until) })
   if ('period' in body) {
-    resolvePeriod(body.period, dayOf(ctx.now), 'body.period')
-    return { title: form.title, template, source: { ...form, period: body.period } satisfies TableSource }
+    return { title: form.title, template, source: { ...form, period: untilToday(body.period) } satisfies TableSource }
   }
   const request = await getOwnRequest(ctx, node, body.requestId)
   if (request.formId !== formId) throw new DomainError('NOT_FOUND')
-  return { title: form.title, template, source: { ...request, replies: await getReplies(ctx, node, request) } satisfies TableSource }
+  // Corrections that were made in the preview after the request apply to it too.
+  const columns = request.columns.map((column, n) => {
+    const current = form.columns[n]
+    return current?.binding && isDeepStrictEqual(current.binding, column.binding) ? current : column
+  })
+  return {
+    title: form.title,
+    template,
+    source: {
+      ...request,
+      columns,
+      period: untilToday(request.period),
+      replies: await getReplies(ctx, node, request),
+    } satisfies TableSource,
+  }
 }
 
 export function routes(services: Services): RouteHandler[] {
@@ -53,13 +69,33 @@ export function routes(services: Services): RouteHandler[] {
       },
       exportLimit,
     ),
+    handleInSteps(
+      contract.copyFormSheet,
+      async ({ node, params, body }, within) => {
+        const { workbook, fileName: name } = await within((ctx) => getTemplate(ctx, node, body.sourceId))
+        const parsed = await readForm(workbook, name, body.sheet)
+        return within((ctx) =>
+          createForm(ctx, node, params.formId, { name, sourceHash: hashOf(body) }, { ...parsed, title: parsed.title ?? body.sheet }),
+        )
+      },
+      exportLimit,
+    ),
+    handleInSteps(
+      contract.previewForm,
+      async ({ node, params, body }, within) => {
+        const { template, source } = await within((ctx) => loadForFilling(ctx, node, params.formId, body))
+        return (await fillWorkbook({ within, dataDir, files, node }, template, source)).preview
+      },
+      exportLimit,
+    ),
     handle(contract.putForm, (ctx, { node, params, body }) => putForm(ctx, node, params.formId, body)),
     handle(contract.deleteForm, (ctx, { node, params }) => done(deleteForm(ctx, node, params.formId))),
     handleInSteps(
       contract.fillForm,
       async ({ node, params, body, answer }, within) => {
         const { title, template, source } = await within((ctx) => loadForFilling(ctx, node, params.formId, body))
-        const content = await fillWorkbook(template, source.columns, await computeTable({ within, dataDir, files, node }, source))
+        const { book } = await fillWorkbook({ within, dataDir, files, node }, template, source)
+        const content = Buffer.from(await book.xlsx.writeBuffer())
         await within(audit(contract.fillForm.id, node))
         answer.bytes(content, excel, fileName([title, formatPeriod(source.period, 'zh')], 'xlsx'))
       },

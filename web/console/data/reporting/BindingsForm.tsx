@@ -14,7 +14,7 @@ import { completeFilters, FiltersField } from '../analytics/FiltersField.tsx'
 import { WithModel } from '../analytics/WithModel.tsx'
 
 /** Returns a column's letters, up to ZZ. @param index from 0 */
-const columnName = (index: number): string =>
+export const columnName = (index: number): string =>
   (index < 26 ? '' : String.fromCodePoint(64 + Math.floor(index / 26))) + String.fromCodePoint(65 + (index % 26))
 
 export function BindingsForm({

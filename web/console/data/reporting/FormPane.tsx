@@ -14,10 +14,12 @@ import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { MonthRangeField, useYearSoFar } from '../analytics/PeriodField.tsx'
+import { FormPreview } from './FormPreview.tsx'
 import { RequestProgress } from './RequestProgress.tsx'
 import { useReportDownload } from './useReportDownload.ts'
 
-export function FormPane({ form: { id: formId, fileName, columns }, onBind }: { form: ReportForm; onBind: () => void }): ReactElement {
+export function FormPane({ form, onBind }: { form: ReportForm; onBind: (formId: string) => void }): ReactElement {
+  const { id: formId, fileName, columns } = form
   const t = useT()
   const [period, setPeriod] = useState(useYearSoFar())
   const [requestId, setRequestId] = useState<string>()
@@ -43,7 +45,7 @@ export function FormPane({ form: { id: formId, fileName, columns }, onBind }: { 
         <span role="status">{download.progress}</span>
       </div>
       <div className="buttons">
-        <Button onClick={onBind}>{t('reporting.bind')}</Button>
+        <Button onClick={() => onBind(formId)}>{t('reporting.bind')}</Button>
         {headings('ASKED') !== '' && (
           <Button onClick={() => setRequestId(newIdFor(`figureRequest.${formId}`))}>{t('reporting.request.new')}</Button>
         )}
@@ -76,6 +78,7 @@ export function FormPane({ form: { id: formId, fileName, columns }, onBind }: { 
       {requests.map((request, n) => (
         <RequestProgress key={request.id} request={request} isOpenAtFirst={n === 0} />
       ))}
+      <FormPreview key={formId} form={form} period={period} onBind={onBind} />
     </div>
   )
 }

@@ -65,7 +65,7 @@ export function ReportFormsPage(): ReactElement {
       panes={{
         form(id, open) {
           const form = find(id)
-          return form && { title: form.title, wide: true, body: <FormPane form={form} onBind={() => open('bind', id)} /> }
+          return form && { title: form.title, wide: true, body: <FormPane form={form} onBind={(formId) => open('bind', formId)} /> }
         },
         bind(id, open) {
           const form = find(id)

@@ -1,5 +1,5 @@
 /** Loads answers, and waits while a subject's facts are being built. */
-import { useQuery } from '@tanstack/react-query'
+import { useQuery, type UseQueryOptions } from '@tanstack/react-query'
 import { answerQuestion, notReadyCode } from '#contract/data/analytics'
 import type { Answer, Question } from '#contract/data/question'
 import { Problem } from '../../client.ts'
@@ -9,8 +9,8 @@ const retryMilliseconds = 1500
 
 const isNotReady = (error: unknown): error is Problem => error instanceof Problem && error.code === notReadyCode
 
-export interface AnswerRequest {
-  data: Answer | undefined
+export interface AnswerRequest<Data = Answer> {
+  data: Data | undefined
   error: Problem | null
   /** Says how far the facts are built, while they are. */
   progress: string | undefined
@@ -18,9 +18,12 @@ export interface AnswerRequest {
   dataUpdatedAt: number
 }
 
-export function useAnswer(question: Question): AnswerRequest {
+export const useAnswer = (question: Question): AnswerRequest => useWhenReady(queryOptionsFor(answerQuestion, { body: { question } }))
+
+/** Runs a query, and repeats it until the facts that it needs are built. */
+export function useWhenReady<Data>(options: UseQueryOptions<Data, Problem>): AnswerRequest<Data> {
   const { data, error, failureReason, refetch, dataUpdatedAt } = useQuery({
-    ...queryOptionsFor(answerQuestion, { body: { question } }),
+    ...options,
     retry: (failures, problem) => problem.code === notReadyCode || ((problem.status === 503 || problem.code === 'OFFLINE') && failures < 2),
     retryDelay: retryMilliseconds,
   })

@@ -13,7 +13,10 @@ const forms = {
     title: '基层党建工作情况统计表',
     headings: '序号 单位 党支部数 党员总数 其中女党员 35岁以下党员 主题党日次数 参会率 走访困难群众户数 备注'.split(' '),
   },
-  agency: { title: '便民服务工作情况统计表', headings: '序号 单位 受理件数 办结件数 平均办理天数 少跑次数 政策宣传场次 备注'.split(' ') },
+  agency: {
+    title: '便民服务工作情况统计表',
+    headings: '序号 单位 受理件数 本月办结 本年累计办结 平均办理天数 少跑次数 节约办事成本（万元） 政策宣传场次 备注'.split(' '),
+  },
 }
 
 async function drawForm({ title, headings }: typeof forms.party): Promise<Buffer> {

@@ -1,0 +1,170 @@
+import { randomUUID } from 'node:crypto'
+import exceljs from 'exceljs'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as contract from '#contract/data/reporting'
+import type { BodyIn } from '#contract/operation'
+import { readWorkbook } from '#modules/administration/imports'
+import { setClock, sql, writeXlsx } from '#platform'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { withFacts } from '../../../test/drivers/analytics.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
+import { seedOffices } from '../../../test/fixtures/offices.ts'
+
+const county = '532530'
+const tree = [
+  { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
+  { name: '金平县委', kind: 'LOCAL_COMMITTEE', above: '省委', county },
+  { name: '金水河镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county, areaCode: '532530102000' },
+  { name: '铜厂乡党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county, areaCode: '532530202000' },
+  { name: '甲村党支部', kind: 'BRANCH', above: '铜厂乡党委', county },
+] as const
+const duesInYuan = { '2024-06': 5, '2025-02': 900, '2025-05': 100, '2026-01': 2133.5, '2026-04': 112.5, '2026-05': 227 }
+const [january, may] = [
+  { from: '2026-01', until: '2026-01' },
+  { from: '2026-05', until: '2026-05' },
+]
+const dues = { subject: 'dues', metric: 'paid', filters: [] }
+let testApp: TestApp
+let officer: Person
+
+beforeAll(async () => {
+  setClock(new Date('2026-07-20T10:00:00+08:00'))
+  testApp = await createTestApp(tree)
+  await seedOffices(testApp)
+  officer = await testApp.signIn('ORG_DEPARTMENT', '金平县委')
+  const [secretary, branch] = [await testApp.signIn('COMMITTEE_ADMIN', '铜厂乡党委'), testApp.node('甲村党支部')]
+  await registerMembers(secretary, branch, 5, { branchSince: '2020-01-01' })
+  for (const [month, yuan] of Object.entries(duesInYuan))
+    await testApp.inside((ctx) =>
+      ctx.query(sql`
+        insert into dues.entry (county, id, organisation_id, path, organisation_name, kind, on_day, fen, member_id, account_id, by_name, content_hash)
+        select county, gen_random_uuid(), organisation_id, path, '', 'DUES', ${`${month}-10`}, ${(yuan * 100) / 5}, id, id, '', '' from members.member`),
+    )
+  await registerMembers(secretary, branch, 2, { branchSince: '2026-05-01', gender: '2' })
+})
+afterAll(() => testApp.close())
+
+const uploadBytes = (body: Buffer) =>
+  officer.call(contract.uploadForm, { params: { formId: randomUUID() }, query: { name: '表.xlsx' }, body })
+
+/** @param rows cells are separated by a bar, and formulas start with = */
+async function upload(...rows: string[]) {
+  const book = new exceljs.Workbook()
+  book
+    .addWorksheet('表')
+    .addRows(rows.map((row) => row.split('|').map((text) => (text.startsWith('=') ? { formula: text.slice(1) } : text))))
+  return uploadBytes(Buffer.from(await book.xlsx.writeBuffer()))
+}
+const save = ({ id: formId, title, level, columns, version }: contract.ReportForm, change: Partial<BodyIn<typeof contract.putForm>>) =>
+  officer.call(contract.putForm, { params: { formId }, body: { title, level, columns, version, ...change } })
+const changeColumns = (form: contract.ReportForm, change: Partial<contract.FormColumn>) =>
+  save(form, { columns: form.columns.map((column, n) => (n === 0 ? column : { ...column, ...change })) })
+const preview = ({ id: formId }: contract.ReportForm) =>
+  withFacts<contract.FormPreview>(testApp.app, () => officer.ask(contract.previewForm, { params: { formId }, body: { period: may } }))
+
+/** Returns the cells as Excel shows them. `figures` are those of 铜厂乡. */
+async function fill({ id: formId }: contract.ReportForm, period = may) {
+  const bytes = await withFacts<Buffer>(testApp.app, () => officer.ask(contract.fillForm, { params: { formId }, body: { period } }))
+  const sheets = (await readWorkbook(bytes, '表.xlsx', { withShown: true })).sheets.map(({ rows }) =>
+    rows.map(({ cells, shown }) => cells.map((text, n) => shown?.[n] ?? text).join('|')),
+  )
+  const [rows = []] = sheets
+  return {
+    bytes,
+    rows,
+    figures: rows
+      .find((row) => row.includes('铜厂'))
+      ?.split('|')
+      .slice(1)
+      .join('|'),
+    notes: sheets.at(-1)?.join('\n'),
+  }
+}
+
+test.each([
+  [['|单位：万元', '乡镇|党费收入|党员数'], '0.21|5'],
+  [['填报单位：万人村   金额单位：千元', '乡镇|党费收入|党员数'], '2.13|5'],
+  [['单位：人、万元', '乡镇|党费收入|党员数'], '0.21|5'],
+  [['乡镇|党费收入', '铜厂乡', '注：本表金额以万元为单位。'], '0.21'],
+  [['单位：万元', '乡镇|党费收入（元）|党费收入/亿元|党员数（万人）'], '2,133.50|0.00002|0.001'],
+  [['乡镇|党费收入（单位：万元）'], '0.21'],
+  [['乡镇|党费收入|党员数', '|万元|人'], '0.21|5'],
+  [['乡镇|党费收入', '|（万元）'], '0.21'],
+])('figures are in the unit that the form names: %j', async (rows, expected) => {
+  expect((await fill(await upload(...rows), january)).figures).toBe(expected)
+})
+
+test.each([
+  [['乡镇|党费收入|', '|本月|本年累计'], '227.00|2,473.00'],
+  [['|本月||上月|', '乡镇|党费|党员数|党费|党员数'], '227.00|7|112.50|5'],
+  [['党费收缴情况月报表', '乡镇|本月|本年累计'], '227.00|2,473.00'],
+  [['乡镇|本季度党费|1—4月党费|累计党费|历年累计党费|2025年2月党费|一季度党费'], '339.50|2,246.00|2,473.00|3,478.00|900.00|2,133.50'],
+  [['乡镇|本月党费|上年同期|同比|本年累计|上年同期|同比增长（%）|同比增减额'], '227.00|100.00|127.0%|2,473.00|1,000.00|147.3|1,473.00'],
+  [['乡镇|本月党员数|上月党员数|环比'], '7|5|40.0%'],
+  [['填报单位|县委|填报时间', '乡镇|党员数|其中：女|占比|其中：男|党费千元'], '7|2||5|0.23'],
+  [['乡镇|本月党费（千元）|本年累计'], '0.23|2.47'],
+  [['乡镇|上年末党员数|本月末党员数|比上月增减|女党员占比（%）'], '5|7|2|28.6'],
+  [['乡镇|本月党员数|其中：女|上月党员数|其中：女'], '7|2|5|0'],
+  [['乡镇|发展党员数|其中女党员|少数民族'], '0|0'],
+  [['乡镇|困难党员数|其中：女党员'], ''],
+  [['乡镇|流动党员||', '|总数|女党员|正式党员'], '0|0'],
+  [['乡镇|主题党日||', '|次数|人数|参会人次'], '0'],
+])('each column has its own period and conditions: %j', async (rows, expected) => {
+  expect((await fill(await upload(...rows))).figures).toBe(expected)
+})
+
+test('a column that was bound by hand follows its heading, and stays empty if the heading cannot be followed', async () => {
+  const form = await changeColumns(await upload('乡镇|本月|本年累计|其中：补交|本周|6月'), { kind: 'METRIC', binding: dues })
+  const { figures, notes } = await fill(form)
+  expect(figures).toBe('227.00|2,473.00')
+  expect(notes).toMatch(/D 列.*未予填写[^]*E 列.*未予填写[^]*F 列.*未予填写/)
+})
+
+test('a row with a short name is filled, and no second row is added', async () => {
+  const { rows } = await fill(await upload('乡镇|党员数', '金平县', '铜厂', '2. 金 水 河', '单位负责人  填表人'))
+  expect(rows.slice(1)).toEqual(['金平县|7', '铜厂|7', '2. 金 水 河|0', '单位负责人  填表人'])
+})
+
+test('a total keeps its formula, and has its result', async () => {
+  const { bytes } = await fill(await upload('乡镇|党员数', '铜厂乡', '合计：|=SUM(B2:B2)'))
+  const [sheet] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets
+  expect(sheet?.getCell('B4').value).toEqual({ formula: 'SUM(B2:B3)', result: 7 })
+})
+
+test('the units are told the unit of an amount that they are asked for', async () => {
+  const { columns } = await upload('单位：万元', '乡镇|村集体经济收入|走访户数')
+  expect(columns.map(({ kind, heading }) => `${kind} ${heading}`)).toEqual(['UNIT 乡镇', 'ASKED 村集体经济收入（万元）', 'ASKED 走访户数'])
+})
+
+describe('the preview', () => {
+  test('leaves a column with two possible units empty until one is chosen, and an older client keeps the choice', async () => {
+    const form = await upload('单位：元、万元', '乡镇|党费收入', '铜厂乡', '金水河镇')
+    expect(await preview(form)).toMatchObject({ notices: [{ column: 1 }], rows: [{ cells: ['铜厂乡', ''] }, {}, {}] })
+    const chosen = await save(await changeColumns(form, { scale: 'THOUSAND', period: 'THIS_YEAR' }), { columns: form.columns, title: '新' })
+    expect(await preview(chosen)).toMatchObject({ notices: [], rows: [{ cells: ['铜厂乡', '2.47'] }, {}, {}] })
+    expect((await fill(await changeColumns(chosen, { scale: null }))).figures).toBe('')
+  })
+
+  test('lists a doubtful name, whose unit can be chosen', async () => {
+    const form = await upload('乡镇|党员数', '铜厂村', '金水河镇')
+    const { notices, rows, units } = await preview(form)
+    expect([notices.map(({ line }) => line), rows.map(({ cells }) => cells.join())]).toEqual([[2], ['铜厂村,', '金水河镇,0', '合计,7']])
+    await save(form, { rowUnits: [{ line: 2, unit: units.find(({ name }) => name === '铜厂乡党委')?.key ?? '' }] })
+    expect([(await fill(form)).figures, (await preview(form)).notices]).toEqual(['7', []])
+  })
+
+  test('lists replaced entries, which can be kept, and a missing figure replaces none', async () => {
+    const form = await upload('乡镇|党员数|参会率', '铜厂乡|9|95%')
+    expect(await fill(form)).toMatchObject({ figures: '7|95%', notes: expect.stringContaining('9 → 7') as string })
+    expect((await fill(await changeColumns(form, { keepsEntries: true }))).figures).toBe('9|95%')
+  })
+
+  test('lists the other sheets, each of which can become a form', async () => {
+    const sheets = { 封面: ['项目', '内容'], 党员: ['乡镇', '党员数'], 党费: ['乡镇', '党费收入'] }
+    const form = await uploadBytes(await writeXlsx(Object.entries(sheets).map(([name, row]) => ({ name, columns: [], rows: [row] }))))
+    expect((await preview(form)).notices.map(({ sheet }) => sheet)).toEqual([undefined, '党费'])
+    const input = (sheet: string) => ({ params: { formId: randomUUID() }, body: { sourceId: form.id, sheet } })
+    expect((await officer.call(contract.copyFormSheet, input('党费'))).columns[1]?.binding).toEqual(dues)
+    expect((await officer.refusal(contract.copyFormSheet, input('封面'))).status).toBe(400)
+  })
+})
