@@ -7,7 +7,7 @@ import { isOffice, maxPeoplePerDay } from '#contract/roles'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
-import { type Call, handle, type RouteHandler } from './handle.ts'
+import { type Call, type ConcurrencyLimit, handle, type RouteHandler } from './handle.ts'
 import { hashOf } from '../runtime/hash.ts'
 
 const quotaExceededError = () =>
@@ -58,15 +58,20 @@ export function handleAuditedRead<O extends Operation>(
   { demo }: { demo: boolean },
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
   countPeople: (response: ReturnsOf<O>, ctx: Context, call: Call<O>) => number | undefined = countItems,
+  limit?: ConcurrencyLimit,
 ): RouteHandler {
-  return handle(operation, async (ctx, call) => {
-    const response = await work(ctx, call)
-    const people = isOffice(ctx.post.role) ? countPeople(response, ctx, call) : undefined
-    if (people === undefined) return response
-    ctx.audit({ operation: operation.id, county: call.node.county, subjectId: call.node.id, rows: people })
-    if (!demo) await enforceReadQuota(ctx, operation, call, people)
-    return response
-  })
+  return handle(
+    operation,
+    async (ctx, call) => {
+      const response = await work(ctx, call)
+      const people = isOffice(ctx.post.role) ? countPeople(response, ctx, call) : undefined
+      if (people === undefined) return response
+      ctx.audit({ operation: operation.id, county: call.node.county, subjectId: call.node.id, rows: people })
+      if (!demo) await enforceReadQuota(ctx, operation, call, people)
+      return response
+    },
+    limit,
+  )
 }
 
 function countItems(response: unknown): number {

@@ -61,8 +61,12 @@ export const routes = (services: Services): RouteHandler[] => [
     ctx.happened('statistics.national.dropped', node, node.id)
     return done(deleteNationalRoster(ctx, node))
   }),
-  handleAuditedRead(national.listDifferences, services, (ctx, { node, query }) =>
-    compare.listRosterDifferences(ctx, services, node, query),
+  handleAuditedRead(
+    national.listDifferences,
+    services,
+    (ctx, { node, query }) => compare.listRosterDifferences(ctx, services, node, query),
+    ({ items }) => items.length,
+    slowRequestLimits,
   ),
   handle(national.takeItem, (ctx, { node, params, body }) => done(compare.acceptNationalValue(ctx, services, node, params.memberId, body))),
 ]
