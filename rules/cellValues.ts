@@ -20,6 +20,7 @@ export const withArabicDigits = (text: string): string =>
  * @returns YYYY-MM-DD, or YYYY-MM for a date that gives only the month; undefined for anything else, also for ''
  */
 export function parseDate(text: string): string | undefined {
+  if (text.length > 100) return undefined
   const plain = withArabicDigits(compact(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?(\s?[AP]M|\+08:?00)?$/i, ''))).replace(/^'/, '')
   // A date that is pasted into a text column shows as its day count. 19853 could also be March 1985, so it is not read.
   if (/^[1-5]\d{4}(\.\d+)?$/.test(plain))

@@ -27,7 +27,9 @@ export {
 export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */
 export { checkFile, type FileCheck, limitExceeded } from './fileCheck.ts'
-export { readSheets, readWorkbookInWorker } from './readSheets.ts'
+export { readWorkbookInWorker } from './readSheets.ts'
+/** @public @deprecated Use `readWorkbookInWorker`. */
+export { readSheets } from './readSheets.ts'
 export { isInServiceEducation, parseEducation } from './spreadsheet/education.ts'
 export { findHeader, headerAround, HeadingMatcher, headingsOf } from './spreadsheet/headers.ts'
 export { decodeText, readWorkbook } from './spreadsheet/read.ts'

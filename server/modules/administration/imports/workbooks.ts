@@ -29,7 +29,8 @@ const widthOf = (heading: string): number => Math.min(40, Math.max(14, heading.l
 
 /** Plans the empty template of a kind. @throws DomainError INVALID for an unknown variant */
 export function planTemplate(kind: ImportKind, variant: string | null): Download {
-  const { fields, title } = definitions[kind].format(variant)
+  const { fields: all, title } = definitions[kind].format(variant)
+  const fields = all.filter(({ generated }) => !generated)
   // A list that is written into the validation holds only 255 characters, so the options stand in the guide sheet, from column D on.
   const columns = fields.map(({ heading, required = false, hint, options = [], sensitive }, index): TableColumn => {
     const lastColumn = columnName(2 + options.length)

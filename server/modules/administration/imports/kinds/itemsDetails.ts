@@ -26,6 +26,7 @@ export const flatFieldKeys: Readonly<Record<string, string>> = {
 /** Returns the field that holds the details of a section. */
 export const detailsFieldOf = (part: Section): ImportField => ({
   key: `${part}Details`,
+  generated: true,
   heading: { zh: `${itemSections[part].name.zh}${part === 'item' ? '其他' : ''}要素`, en: `${itemSections[part].name.en} elements` },
   hint: {
     zh: '取自“事项目录”导出的工作簿；导入普通清单时留空',

@@ -45,6 +45,12 @@ test('an item is held back if its list continues in a row without a code', () =>
   expect(joinItemSheets({ sheets }).sheets[0]?.rows[1]?.problems?.[0]?.message.zh).toContain('“申请材料”第 3 行未填写事项代码')
 })
 
+test('a struck-out row of a list gives its item a warning', () => {
+  const sheets = writeSheets(catalogue.filter(({ papers }) => papers.length > 1).slice(0, 1), {})
+  Object.assign(sheets.find(({ name }) => name === '申请材料') ?? {}, { annotations: [{ kind: 'struck', line: 3, column: 2 }] })
+  expect(joinItemSheets({ sheets }).sheets[0]?.rows[1]?.problems?.[0]?.message.zh).toMatch(/“申请材料”第 3 行.*删除线/)
+})
+
 test(`random cells of an item or a national roster give a value or an error (SEED=${seed})`, () => {
   const piece = fc.oneof(
     fc.string(),

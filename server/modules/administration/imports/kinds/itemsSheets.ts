@@ -1,7 +1,9 @@
 /** Finds the sheets of the catalogue's detailed workbook, and joins them into one table with a row per item. */
+import type { RowProblem } from '#contract/administration/imports'
 import type { Words } from '#contract/vocabulary'
 import { getItemSheetColumns, type ItemRow, itemSectionNames } from '#procedures/services'
-import { compact, rowError } from '../spreadsheet/cells.ts'
+import { listAnnotationWarnings } from '../spreadsheet/cellProblems.ts'
+import { compact, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { findHeader, HeadingMatcher, headingsOf } from '../spreadsheet/headers.ts'
 import { columnName, type Row, type Sheet, shownText, type Workbook } from '../spreadsheet/workbook.ts'
 import { detailsFieldOf, flatFieldKeys, formatDetails, type Section } from './itemsDetails.ts'
@@ -103,9 +105,14 @@ function listUnused(section: SectionSheet, codes: ReadonlySet<string | undefined
   ]
 }
 
+interface ItemProblem {
+  code: string
+  problem: RowProblem
+}
+
 /** Holds back each item whose list continues in a row without a code, because the item would lose that entry. */
-function findUncodedRows(lists: readonly SectionSheet[]) {
-  const found = lists.flatMap(({ sheet, entries }) =>
+function findUncodedRows(lists: readonly SectionSheet[]): ItemProblem[] {
+  return lists.flatMap(({ sheet, entries }) =>
     entries.flatMap(({ line, cells }, index) => {
       const above = entries[index - 1]
       if (cells.code !== undefined || above?.cells.code === undefined || above.line !== line - 1) return []
@@ -117,7 +124,17 @@ function findUncodedRows(lists: readonly SectionSheet[]) {
       return { code: above.cells.code, problem }
     }),
   )
-  return Map.groupBy(found, ({ code }) => code)
+}
+
+/** Finds the struck-out cells, comments and pictures of each item. They name their sheet and row, which the joined table does not show. */
+function findAnnotatedRows({ sheet, keys, entries }: SectionSheet): ItemProblem[] {
+  const annotations = Map.groupBy(sheet.annotations ?? [], ({ line }) => line)
+  return entries.flatMap(({ line, cells: { code = '' } }) =>
+    listAnnotationWarnings(annotations.get(line) ?? [], keys).map(({ message: { zh, en } }) => ({
+      code,
+      problem: rowWarning(null, `工作表“${sheet.name}”第 ${line} 行：${zh}`, `Sheet "${sheet.name}", row ${line}: ${en}`),
+    })),
+  )
 }
 
 function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
@@ -128,7 +145,7 @@ function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
     lists.flatMap(({ entries }) => entries),
     ({ part, cells }) => `${part} ${cells.code}`,
   )
-  const uncoded = findUncodedRows(lists)
+  const doubts = Map.groupBy([...findUncodedRows(lists), ...[items, ...lists].flatMap(findAnnotatedRows)], ({ code }) => code)
   const header = [
     ...flatColumns.map(({ column }) => items.headings[column] ?? ''),
     ...['item' as const, ...parts].map((part) => detailsFieldOf(part).heading.zh),
@@ -146,10 +163,10 @@ function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
       ...listed.map(formatDetails),
       ...otherColumns.map((column) => row.cells[column] ?? ''),
     ]
-    const problems = [...(row.problems ?? []), ...(uncoded.get(code) ?? []).map(({ problem }) => problem)]
+    const problems = [...(row.problems ?? []), ...(doubts.get(code) ?? []).map(({ problem }) => problem)]
     return { line, cells: texts, problems, ...(row.hidden && { hidden: true }) }
   })
-  return { ...items.sheet, merges: [], generated: true, rows: [{ line: items.firstLine, cells: header }, ...rows] }
+  return { ...items.sheet, merges: [], annotations: [], generated: true, rows: [{ line: items.firstLine, cells: header }, ...rows] }
 }
 
 /** The export's instructions. */
