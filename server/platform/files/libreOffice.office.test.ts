@@ -19,6 +19,17 @@ test.skipIf(!hasLibreOffice)('a .doc becomes a .docx with its text', async () =>
   expect(strFromU8(unzipSync(docx)['word/document.xml']!)).toContain('防汛通知')
 })
 
+/** The scheme is put in afterwards, so that saving the file does not load the picture. */
+function createDocWithLinkedPicture(port: number): Buffer {
+  const namespaces = Object.entries({ office: 'office', draw: 'drawing', text: 'text' }).map(
+    ([prefix, name]) => `xmlns:${prefix}="urn:oasis:names:tc:opendocument:xmlns:${name}:1.0"`,
+  )
+  const frame = `<draw:frame text:anchor-type="as-char"><draw:image xmlns:xlink="http://www.w3.org/1999/xlink" xlink:href="none://127.0.0.1:${port}/a.png"/></draw:frame>`
+  const flat = `<?xml version="1.0"?><office:document ${namespaces.join(' ')} office:mimetype="application/vnd.oasis.opendocument.text"><office:body><office:text><text:p>${frame}</text:p></office:text></office:body></office:document>`
+  const doc = saveWithLibreOffice(flat, 'fodt', 'doc').toString('latin1')
+  return Buffer.from(doc.replaceAll(/n(.?)o\1n\1e\1:/g, 'h$1t$1t$1p$1:'), 'latin1')
+}
+
 test.skipIf(!hasLibreOffice)('linked pictures and texts are not loaded from the disk or the network', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'linked-'))
   const picture = await sharp({ create: { width: 37, height: 23, channels: 3, background: '#c33' } })
@@ -36,9 +47,10 @@ test.skipIf(!hasLibreOffice)('linked pictures and texts are not loaded from the 
     await rm(folder, { recursive: true })
   })
   await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
   const fields = [
     `INCLUDEPICTURE "file://${folder}/a.png" \\\\d`,
-    `INCLUDEPICTURE "http://127.0.0.1:${(server.address() as AddressInfo).port}/a.png" \\\\d`,
+    `INCLUDEPICTURE "http://127.0.0.1:${port}/a.png" \\\\d`,
     `INCLUDETEXT "file://${folder}/a.txt"`,
   ]
   const rtf = createRtf(`通知${fields.map((field) => `{\\field{\\*\\fldinst ${field}}{\\fldrslt }}`).join('')}`)
@@ -47,5 +59,6 @@ test.skipIf(!hasLibreOffice)('linked pictures and texts are not loaded from the 
   expect.soft(strFromU8(parts['word/document.xml']!)).not.toContain('LinkedText')
   expect.soft(Object.keys(parts).filter((path) => path.includes('media/'))).toEqual([])
   expect.soft((await convertToPdf(rtf)).includes('/Width 37')).toBe(false)
+  await convertWordToDocx(createDocWithLinkedPicture(port))
   expect(requests).toEqual([])
 })

@@ -14,11 +14,18 @@ const timeoutMilliseconds = 120_000
 /** A conversion takes a core and about 250 MB. Two run at once. All callers count as one client, so eight may wait. */
 const queue = new FairQueue(2, 32, 2)
 
+/** The .doc filter contacts the address of a linked picture even when links are blocked. These entries of main.xcd open addresses. */
+const networkProviders = ['3', '4', '4a', '6', '12', '12a', '12b', '43']
+const providersPath = '/org.openoffice.ucb.Configuration/ContentProviders/Local/SecondaryKeys/Office/ProviderData'
+const disableProvider = (id: string): string =>
+  `<item oor:path="${providersPath}/Provider${id}"><prop oor:name="URLTemplate"><value>disabled${id}</value></prop></item>`
+
 /** Turns off macros, and links to other files or addresses, which an upload could use to read the server's disk. */
 const settings = `<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting"><prop oor:name="DisableMacrosExecution"><value>true</value></prop></item>
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting"><prop oor:name="BlockUntrustedRefererLinks"><value>true</value></prop></item>
+${networkProviders.map(disableProvider).join('\n')}
 </oor:items>`
 
 /** Import filters. A fixed filter rules out the other formats that LibreOffice knows. */
@@ -29,6 +36,10 @@ const importFilters: Partial<Record<OfficeFormat, string>> = {
   ppt: 'MS PowerPoint 97',
   odp: 'impress8',
 }
+
+/** The RTF filter loads a linked picture in spite of `settings`. Under an unknown name, the field shows its saved result instead. */
+const disablePictureLinks = (rtf: Buffer): Buffer =>
+  Buffer.from(rtf.toString('latin1').replaceAll(/INCLUDEPICTURE/gi, 'IGNOREDPICTURE'), 'latin1')
 
 async function runLibreOffice(content: Buffer, importFilter: string, extension: string, exportFilter: string): Promise<Buffer> {
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-office-'))
@@ -55,8 +66,9 @@ async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): 
   if (format === undefined || filter === undefined)
     throw refuse('FILE_TYPE_REFUSED', '不支持该文件格式，或文件设有密码', 'The file has an unsupported type or a password')
   const pdfFilter = format in wordFilters ? 'writer_pdf_Export' : 'impress_pdf_Export'
+  const source = format === 'rtf' ? disablePictureLinks(content) : content
   return queue.run('all', () =>
-    runLibreOffice(content, filter, target, target === 'pdf' ? pdfFilter : wordFilters.docx).catch((error: NodeJS.ErrnoException) => {
+    runLibreOffice(source, filter, target, target === 'pdf' ? pdfFilter : wordFilters.docx).catch((error: NodeJS.ErrnoException) => {
       throw error.syscall === 'spawn soffice'
         ? refuse('FILE_TYPE_REFUSED', '服务器未安装 LibreOffice，无法转换该文件', 'The server has no LibreOffice to convert this file')
         : refuse(
