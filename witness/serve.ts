@@ -92,7 +92,8 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
 
   /** Reads the request body and verifies the platform's signature. */
   async function readSignedBody(request: IncomingMessage, maxBytes: number): Promise<Buffer> {
-    if (!(Number(request.headers['content-length']) <= maxBytes)) throw new HttpError(413, 'too much at once')
+    if (!(Number(request.headers['content-length']) <= maxBytes))
+      throw new HttpError(413, `the body must have a stated length of at most ${maxBytes} bytes`)
     const body = await buffer(request)
     const [keys, signatures] = ['platform', 'signature'].map((name) => String(request.headers[name] ?? '').split(' ')) as [
       string[],

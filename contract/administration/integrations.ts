@@ -7,6 +7,9 @@ import { vocabulary, type Words } from '../vocabulary.ts'
 import { topAdministrators } from './installation.ts'
 import { AsciiToken, chatChannels } from './sms.ts'
 
+/** The largest file behind a download link. */
+export const downloadLinkMegabytes = { account: 20, visitor: 2 } as const
+
 export const identityProviders = vocabulary({ ...chatChannels.words, OIDC: { zh: '统一身份认证', en: 'Single sign-on' } })
 
 /** The page to which every provider returns the browser. */
@@ -200,7 +203,7 @@ export const createMyDownloadLink = operation({
   summary: { zh: '为文件生成五分钟内有效的下载链接（最大 20 MB）', en: 'Create a five-minute link to a file of up to 20 MB' },
   access: { self: true },
   ...downloadLink,
-  bodyLimit: 20 * 1024 * 1024,
+  bodyLimit: downloadLinkMegabytes.account * 1024 * 1024,
   fails: ['TOO_MANY_ATTEMPTS'],
 })
 
@@ -213,7 +216,7 @@ export const createVisitorDownloadLink = operation({
   },
   access: { public: true },
   ...downloadLink,
-  bodyLimit: 2 * 1024 * 1024,
+  bodyLimit: downloadLinkMegabytes.visitor * 1024 * 1024,
   fails: ['FILE_TYPE_REFUSED', 'TOO_MANY_ATTEMPTS'],
 })
 

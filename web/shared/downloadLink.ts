@@ -1,5 +1,5 @@
 /** Downloads inside WeChat, 企业微信 and 钉钉, whose browsers cannot save a `blob:` address. */
-import { createMyDownloadLink, createVisitorDownloadLink } from '#contract/administration/integrations'
+import { createMyDownloadLink, createVisitorDownloadLink, downloadLinkMegabytes } from '#contract/administration/integrations'
 import './administration/integrations/translations.ts'
 import { call, Problem } from './client.ts'
 import { loadLocal } from './device.ts'
@@ -12,6 +12,9 @@ export async function downloadByLink(file: File): Promise<void> {
     const { url } = await call(operation, { query: { name: file.name.slice(-200) || 'file' }, body: file })
     location.assign(url)
   } catch (error) {
-    alert(error instanceof Problem && error.code === 'TOO_LARGE' ? translate('integrations.tooLarge') : (error as Error).message)
+    const megabytes = downloadLinkMegabytes[operation === createMyDownloadLink ? 'account' : 'visitor']
+    alert(
+      error instanceof Problem && error.code === 'TOO_LARGE' ? translate('integrations.tooLarge', { megabytes }) : (error as Error).message,
+    )
   }
 }

@@ -10,6 +10,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, anonymousOwner, deleteFiles } from '#platform'
 import { readStoredFile } from '../operations/ranges.ts'
 import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/fixtures/audio.ts'
+import { createCompoundFile, createRtf, createZipWithParts } from '../../test/fixtures/officeFiles.ts'
 
 let testApp: TestApp
 let person: Person
@@ -49,6 +50,20 @@ describe('a picture', () => {
     const { exif, xmp, iptc, icc } = await sharp(stored).metadata()
     expect({ exif, xmp, iptc, icc }).toEqual({ exif: undefined, xmp: undefined, iptc: undefined, icc: undefined })
     for (const secret of ['SecretPhone', 'Zhang San', 'Exif']) expect(stored.toString('latin1')).not.toContain(secret)
+  })
+
+  test.each(['p3', 'cmyk'])('with a %s profile keeps its colour', async (profile) => {
+    const sent = await picture()
+      .toColourspace(profile === 'cmyk' ? 'cmyk' : 'srgb')
+      .withIccProfile(profile)
+      .jpeg()
+      .toBuffer()
+    const pixels = await sharp(await download(idOf(await upload(sent))))
+      .raw()
+      .toBuffer()
+    // This red is slightly outside the range of printing inks.
+    const tolerance = profile === 'cmyk' ? 20 : 5
+    for (const [n, value] of [0xcc, 0x33, 0x33].entries()) expect(Math.abs(pixels.readUInt8(n) - value)).toBeLessThan(tolerance)
   })
 
   test('with an EXIF orientation is rotated upright', async () => {
@@ -133,6 +148,31 @@ test.each(['heic', 'heix', 'mif1', 'avif'])(
   },
 )
 
+describe('a Word or Excel file', () => {
+  const attach = (body: Buffer, name: string) =>
+    person.ask(putFile, { params: { fileId: randomUUID() }, query: { name, allow: 'office' }, body })
+
+  test.each([
+    ['a.wps', 'a.wps', createCompoundFile(['WordDocument'])],
+    ['a.et', 'a.et', createCompoundFile(['Workbook'])],
+    ['a.docx', 'a.doc', createRtf('通知')],
+    ['a.html', 'a.html.docx', createZipWithParts('word/document.xml')],
+  ])('called %s is stored only on request, and downloaded as %s', async (name, downloadName, body) => {
+    expect((await upload(body, name)).status).toBe(415)
+    const url = `/api/files/${idOf(await attach(body, name))}/content`
+    const { headers } = await testApp.app.http.inject({ url, headers: person.headers })
+    expect(headers['content-disposition']).toMatch(new RegExp(`^attachment;.*''${downloadName}$`))
+  })
+
+  test.each([
+    ['macros', createZipWithParts('xl/workbook.xml', 'xl/vbaProject.bin'), '含有宏'],
+    ['a password', createCompoundFile(['EncryptedPackage']), '密码'],
+    ['HTML inside', Buffer.from('<html><table></table></html>'), '另存为'],
+  ])('with %s is rejected with advice', async (_what, body, advice) => {
+    expect(await attach(body, 'a.xls')).toMatchObject({ status: 415, body: { detail: expect.stringContaining(advice) } })
+  })
+})
+
 describe('a file', () => {
   test.each([
     ['HTML', '<!doctype html><script>alert(1)</script>'],
@@ -153,7 +193,10 @@ describe('a file', () => {
   })
 
   test('of more than 20 MB is rejected', async () => {
-    expect(await upload(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({ status: 413, body: { code: 'TOO_LARGE' } })
+    expect(await upload(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({
+      status: 413,
+      body: { code: 'TOO_LARGE', detail: expect.stringContaining('超过 20 MB 上限') },
+    })
   })
 
   test('in PDF format is stored unchanged', async () => {

@@ -99,7 +99,10 @@ async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdg
     if (String(error).includes('pixel limit'))
       throw new DomainError('FILE_NOT_READABLE', {
         status: 400,
-        sentence: { zh: '图片过大，请压缩或转为 JPG 后上传。', en: 'The image is too large. Resize it or convert it to JPG.' },
+        sentence: {
+          zh: `图片过大，超过 ${pixels / 10_000} 万像素上限，请压缩或转为 JPG 后上传。`,
+          en: `The image has more than ${pixels / 1e6} megapixels. Resize it or convert it to JPG.`,
+        },
       })
     throw new DomainError('FILE_NOT_READABLE', {
       status: 400,

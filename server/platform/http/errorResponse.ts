@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Logger } from 'pino'
 import { isDatabaseUnavailable, isOverload, isStatementTimeout } from '../db/database.ts'
-import { DomainError, preferredLanguage, toProblemJson } from '../runtime/errors.ts'
+import { DomainError, preferredLanguage, tooLargeError, toProblemJson } from '../runtime/errors.ts'
 import type { ErrorFormatter } from '../operations/handle.ts'
 
 /** Security headers for API responses: no scripts, framing or caching. */
@@ -57,6 +57,10 @@ export function toDomainError(error: unknown): DomainError {
   unexpected.cause = error
   return unexpected
 }
+
+/** Like `toDomainError`, for an error that may come from reading the request's body. */
+export const toRequestError = (error: unknown, request: FastifyRequest): DomainError =>
+  codeOf(error) === 'FST_ERR_CTP_BODY_TOO_LARGE' ? tooLargeError(request.routeOptions.bodyLimit) : toDomainError(error)
 
 /** Sends an error response. @param instance the operation id, or the path if no operation matched */
 export function sendError(

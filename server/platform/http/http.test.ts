@@ -102,9 +102,10 @@ describe('a body', () => {
       method: 'PUT',
       headers: { ...person.headers, 'content-type': 'application/json' },
       body: 'x'.repeat(20 * 1024 * 1024),
-    }).catch((error: Error) => error)
-    // The server may close the connection during the upload, so the client does not always get the response.
-    if (!(response instanceof Error)) expect(response.status).toBe(413)
+    })
+    expect(response.status).toBe(413)
+    expect(response.headers.get('connection')).not.toBe('close')
+    expect(await response.text()).toContain('1 MB')
     expect((await fetch(`http://127.0.0.1:${port}/api/me`, { headers: person.headers })).status).toBe(200)
   })
 

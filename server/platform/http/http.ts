@@ -33,6 +33,7 @@ import {
   sendErrorToSocket,
   securityHeaders,
   toDomainError,
+  toRequestError,
 } from './errorResponse.ts'
 import type { LowPriorityScheduler } from '../load/lowPriority.ts'
 import { Quota } from '../load/quota.ts'
@@ -141,7 +142,9 @@ export function buildHttp(deps: HttpDependencies, operations: readonly Operation
     addRoute(app, routeDeps, h)
   }
   app.setNotFoundHandler((request, reply) => sendError(reply, new DomainError('NOT_FOUND'), languageOf(request), log, pathOf(request)))
-  app.setErrorHandler((error, request, reply) => sendError(reply, toDomainError(error), languageOf(request), log, pathOf(request)))
+  app.setErrorHandler((error, request, reply) =>
+    sendError(reply, toRequestError(error, request), languageOf(request), log, pathOf(request)),
+  )
   return app
 }
 
@@ -162,6 +165,8 @@ type Requester = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
 /** The client's key in queues and quotas. */
 const clientKeyOf = ({ caller, network, device }: Requester): string => caller.account?.id ?? (device.isKnown ? device.id : network)
 
+const maxDiscardedBytes = 1024 ** 3
+
 function addRoute(app: FastifyInstance, deps: RouteDependencies, handler: RouteHandler): void {
   const { operation } = handler
   const trafficClass = trafficClassOf(operation)
@@ -174,8 +179,12 @@ function addRoute(app: FastifyInstance, deps: RouteDependencies, handler: RouteH
     onRequest: flooded === undefined ? reserveUploadQuota : [rejectWhenQueueFull(deps, operation, flooded, bodyLimit), reserveUploadQuota],
     // A HEAD request for a stream would never end.
     exposeHeadRoute: handler.kind !== 'stream',
-    errorHandler: (error, request, reply) =>
-      sendError(reply, toDomainError(error), languageOf(request), deps.log, pathOf(request), handler.refusal),
+    errorHandler(error, request, reply) {
+      // A browser that is cut off during an upload reports a network failure instead of the limit, so the rest is read and discarded.
+      if (error.statusCode === 413 && trafficClass === 'staff' && declaredBodyBytes(request) <= maxDiscardedBytes)
+        reply.removeHeader('connection')
+      sendError(reply, toRequestError(error, request), languageOf(request), deps.log, pathOf(request), handler.refusal)
+    },
     handler: async (request, reply) => {
       const started = process.hrtime.bigint()
       try {

@@ -132,6 +132,18 @@ export class DomainError extends Error {
 /** An error for an action that the current state does not allow. The message says why, and what to do instead. */
 export const domainError = (code: string, zh: string, en: string): DomainError => new DomainError(code, { sentence: { zh, en } })
 
+/** The 413 error, which names the limit. A limit that is a round decimal number is shown in decimal units. */
+export function tooLargeError(limitBytes: number): DomainError {
+  const kilo = limitBytes % 1000 === 0 && limitBytes % 1024 !== 0 ? 1000 : 1024
+  const [size, unit] = limitBytes < kilo ** 2 ? [kilo, 'KB'] : [kilo ** 2, 'MB']
+  const limit = `${Math.floor((10 * limitBytes) / size) / 10} ${unit}`
+  return domainError(
+    'TOO_LARGE',
+    `内容超过 ${limit} 上限，请压缩或分批提交。`,
+    `The content exceeds the limit of ${limit}. Compress it or submit it in parts.`,
+  )
+}
+
 /** A validation error for one field, in both languages. */
 export const validationError = (code: string, path: string, zh: string, en: string): DomainError =>
   new DomainError(code, { status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })

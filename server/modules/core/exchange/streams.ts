@@ -1,7 +1,8 @@
 /** The API for other modules. A stream is one type of key-value data, replicated from its master zone to the other zone. */
 import type { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
-import { type Context, defineHook, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
+import { type Context, defineHook, put, type LocalizedText, type Services, sql } from '#platform'
+import { tooLargeError } from '#platform/errors'
 import { mayLeaveZone } from './protocol.ts'
 
 export interface Stream<T> {
@@ -55,7 +56,7 @@ export async function sendToOtherZone<T>(
   const text = JSON.stringify(value === null ? null : stream.schema.parse(value))
   if (!mayLeaveZone(zone, { stream: stream.name, key, value: JSON.parse(text) }))
     throw new Error(`${stream.name}, a field of it or its key is not on the list of released things`)
-  if (Buffer.byteLength(text) > sizeLimitBytes) throw new DomainError('TOO_LARGE')
+  if (Buffer.byteLength(text) > sizeLimitBytes) throw tooLargeError(sizeLimitBytes)
   await ctx.query(
     put('exchange.outgoing', ['stream', 'key'], {
       stream: stream.name,

@@ -73,14 +73,18 @@ export async function getUploadProgress(ctx: Context, node: Node, id: string): P
   return { offset, length: bytes }
 }
 
-const tooLongError = (): DomainError =>
-  domainError('TOO_LARGE', '内容超过登记的文件大小，请重新上传。', 'The content exceeds the registered size. Start a new upload.')
+const tooLongError = (length: number): DomainError =>
+  domainError(
+    'TOO_LARGE',
+    `内容超过登记的文件大小（${length}字节），请重新上传。`,
+    `The content exceeds the registered size of ${length} bytes. Start a new upload.`,
+  )
 
-async function* limitTo(content: Readable, bytes: number): AsyncGenerator<Buffer> {
+async function* limitTo(content: Readable, offset: number, length: number): AsyncGenerator<Buffer> {
   try {
     for await (const chunk of content.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-      bytes -= chunk.length
-      if (bytes < 0) throw tooLongError()
+      offset += chunk.length
+      if (offset > length) throw tooLongError(length)
       yield chunk
     }
   } catch (error) {
@@ -112,10 +116,10 @@ export async function appendUpload(
   const { offset, length } = await within((ctx) => getUploadProgress(ctx, node, id))
   if (Number(header) !== offset)
     throw domainError('WRONG_OFFSET', `服务器已收到${offset}字节，请从该位置续传。`, `The server has ${offset} bytes. Resume from there.`)
-  if (Number(body.headers['content-length'] ?? 0) > length - offset) throw tooLongError()
+  if (Number(body.headers['content-length'] ?? 0) > length - offset) throw tooLongError(length)
   if (offset === length) return offset
   let startOffset = offset
-  const chunks = limitTo(body.content, length - offset)
+  const chunks = limitTo(body.content, offset, length)
   try {
     for await (const part of splitIntoParts(chunks)) {
       await addUploadPart(within, services, { assetId: id, startOffset }, part)
