@@ -122,7 +122,10 @@ export const putCourseDocument = operation({
   id: 'study.putCourseDocument',
   method: 'PUT',
   path: '/organisations/:organisationId/course-documents/:fileId',
-  summary: { zh: '上传 PDF 或幻灯片并转为可在手机阅读的页面', en: 'Upload a PDF or slides, and convert them to pages for phones' },
+  summary: {
+    zh: '上传 PDF、Word 文档或幻灯片并转为可在手机阅读的页面',
+    en: 'Upload a PDF, a Word file or slides, and convert them to pages for phones',
+  },
   access: { may: 'publish:study', within: 'organisationId', expect: organisers },
   params: idParams('organisationId', 'fileId'),
   query: z.strictObject({ name: line(120) }),

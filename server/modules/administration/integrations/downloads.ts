@@ -18,6 +18,8 @@ const mediaTypes: Record<string, string> = {
   '.pdf': 'application/pdf',
   '.docx': 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
   '.xlsx': 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  '.doc': 'application/msword',
+  '.xls': 'application/vnd.ms-excel',
   '.csv': 'text/csv',
   '.txt': 'text/plain; charset=utf-8',
   '.png': 'image/png',

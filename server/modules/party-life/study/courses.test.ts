@@ -10,12 +10,14 @@ import * as courses from '#contract/party-life/courses'
 import { putGathering } from '#contract/party-life/meetings'
 import { drawPractice, listPracticeTopics, putBankQuestion } from '#contract/party-life/questionbank'
 import * as study from '#contract/party-life/study'
+import { putFile } from '#contract/portal/files'
 import { listMyTasks } from '#contract/portal/tasks'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { approvePack } from '../../../test/drivers/studyPack.ts'
 import { addQuestion, openClass } from '../../../test/drivers/training.ts'
+import { createZipWithParts } from '../../../test/fixtures/officeFiles.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 let testApp: TestApp
@@ -116,6 +118,17 @@ test('a PDF becomes a picture and a text per page, and a damaged one is refused'
   expect((await member.ask(study.getPartFile, { params: { packId, partId: parts[0]?.attachments[1]?.id ?? '' } })).status).toBe(200)
   expect(await town.refusal(courses.putCourseDocument, upload(content.subarray(0, 60)))).toMatchObject({ code: 'FILE_NOT_READABLE' })
   expect(await town.refusal(courses.putCourseDocument, upload(Buffer.from('text')))).toMatchObject({ code: 'FILE_TYPE_REFUSED' })
+})
+
+test('a learner downloads the Excel file of a chapter under its name', async () => {
+  const [fileId, name, body] = [randomUUID(), '报名表.xlsx', createZipWithParts('xl/workbook.xml')]
+  await town.call(putFile, { params: { fileId }, query: { name, allow: 'office' }, body })
+  const { id: packId } = await publish({
+    parts: [{ ...article(), document: { type: 'doc', content: [{ type: 'attachment', attrs: { fileId, name } }] } }],
+  })
+  const response = await testApp.app.http.inject({ url: `/api/study/packs/${packId}/parts/${fileId}/content`, headers: member.headers })
+  expect(response.rawPayload).toEqual(body)
+  expect(response.headers['content-disposition']).toContain(encodeURIComponent(name))
 })
 
 const assigning = (packId: string, audience: BodyIn<typeof courses.putAssignment>['audience'] = 'ALL_MEMBERS') => ({

@@ -15,7 +15,7 @@ type Content = Partial<Part> & Pick<Part, 'mediaType' | 'bytes'>
 const mediaOf = {
   AUDIO: { pattern: /^audio\//, zh: '音频', en: 'an audio file' },
   VIDEO: { pattern: /^video\//, zh: '视频', en: 'a video' },
-  BOOKLET: { pattern: /^image\/|^application\/pdf$/, zh: 'PDF、幻灯片或图片', en: 'a PDF, slides or an image' },
+  BOOKLET: { pattern: /^image\/|^application\/pdf$/, zh: 'PDF、Word 文档、幻灯片或图片', en: 'a PDF, a Word file, slides or an image' },
 }
 
 const invalidPart = (index: number, name: string, zh: string, en: string): DomainError =>

@@ -57,13 +57,13 @@ export function PartFields(props: PartFieldsProps): ReactElement {
   )
 }
 
-/** The pictures that were added in this tab, by file id. The server shows them only once they belong to a course. */
+/** The pictures and attachments that were added in this tab, by file id. The server shows them only once they belong to a course. */
 const addedFiles = new Map<string, Blob>()
 
 function ArticleField({ organisationId, packId, part, error, onChange }: PartFieldsProps): ReactElement {
   const t = useT()
   const uploading = useAsyncAction(({ id, name, blob }: { id: string; name: string; blob: Blob }) =>
-    call(putFile, { params: { fileId: id }, query: { name: name.slice(-120) }, body: blob }),
+    call(putFile, { params: { fileId: id }, query: { name: name.slice(-120), allow: 'office' }, body: blob }),
   )
   const message = error('text') ?? error('document') ?? error('fileId')
   return (
@@ -95,7 +95,7 @@ function ArticleField({ organisationId, packId, part, error, onChange }: PartFie
 const acceptedTypes = {
   AUDIO: 'audio/*,.mp3,.m4a,.wav',
   VIDEO: 'video/mp4,video/webm',
-  BOOKLET: '.pdf,.ppt,.pptx,.odp,.dps,image/png,image/jpeg,image/webp',
+  BOOKLET: '.pdf,.docx,.doc,.wps,.ppt,.pptx,.odp,.dps,image/png,image/jpeg,image/webp',
 } as const
 
 function FileField({ organisationId, kind, part, error, onChange }: PartFieldsProps & { kind: keyof typeof acceptedTypes }): ReactElement {

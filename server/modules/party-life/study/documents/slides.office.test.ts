@@ -1,6 +1,6 @@
 /** Run with `npm run test:office`. Needs Debian's libreoffice-impress and libreoffice-writer. */
 import { expect, test } from 'vitest'
-import { convertToPdf } from '../../../../platform/files/libreOffice.ts'
+import { convertToPdf } from '#platform'
 import { createRtf, saveWithLibreOffice } from '../../../../test/fixtures/officeFiles.ts'
 import { hasLibreOffice } from '../../../../test/services/libreOffice.ts'
 import { renderPages } from './pages.ts'

@@ -2,8 +2,7 @@
 import { hash, randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { Part } from '#contract/party-life/study'
-import { type Context, DomainError, insert, type RunInTransaction, type Services, sql } from '#platform'
-import { convertToPdf } from '../../../../platform/files/libreOffice.ts'
+import { type Context, convertToPdf, DomainError, insert, type RunInTransaction, type Services, sql } from '#platform'
 import { renderPages } from './pages.ts'
 
 function toPdf(bytes: Buffer): Promise<Buffer> {
