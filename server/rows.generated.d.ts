@@ -946,6 +946,7 @@ declare module './platform/db/rows.ts' {
       downloadFileId: string | null
       posterFileId: string | null
       version: number
+      notices: unknown
     }
     'library.audio_track': {
       assetId: string
@@ -956,6 +957,8 @@ declare module './platform/db/rows.ts' {
       assetId: string
       language: string
       cues: unknown
+      notices: unknown
+      revision: string
     }
     'library.comment': {
       id: string

@@ -66,7 +66,12 @@ export const Asset = AssetRow.extend({
   trim: z.object({ start: z.number(), end: z.number() }).nullable(),
   /** Heights of the picture in pixels. Empty if the file is played as it is. */
   qualities: z.array(z.int()),
-  captions: z.array(z.object({ language: z.string(), cues: z.int() })),
+  /** What the transcoding left out, such as a second sound track, or could only approximate. */
+  notices: z.array(Sentence),
+  /** True if the asset is not locked, or is a released film. */
+  canEditCaptions: z.boolean(),
+  /** `notices` name the lines of the file that are unused or doubtful. */
+  captions: z.array(z.object({ language: z.string(), cues: z.int(), notices: z.array(Sentence) })),
   audioTracks: z.array(z.object({ language: z.string(), audioAssetId: Id, title: z.string() })),
 })
 

@@ -40,6 +40,8 @@ const TerminalFilm = z.object({
   durationSeconds: z.number(),
   bytes: z.int(),
   sha256: z.string(),
+  /** When it changes, fetch the captions again. A lineup that an earlier release stored lacks it. */
+  captionsVersion: z.string().optional(),
   /** The last day on which it may be played. */
   endsOn: Day,
 })

@@ -61,7 +61,20 @@ export async function downloadNextPart(db: Database, secret: string, film: Film)
     await deleteFile(db, film)
     throw new Problem('DOWNLOAD', 0, '')
   }
-  const { items: captions } = await call(listFilmCaptions, { params: { filmId: film.id }, secret }, timeoutSignal())
-  await db.put('films', { id: film.id, sha256: film.sha256, captions })
+  await storeCaptions(db, secret, film)
   return 1
+}
+
+async function storeCaptions(db: Database, secret: string, { id, sha256, captionsVersion }: Film): Promise<void> {
+  const { items: captions } = await call(listFilmCaptions, { params: { filmId: id }, secret }, timeoutSignal())
+  // A playback fault may have deleted the file meanwhile.
+  if ((await db.count('parts', partsOf({ id, sha256 }))) > 0) await db.put('films', { id, sha256, captions, captionsVersion })
+}
+
+/** Fetches the captions that have changed since their film was stored. @throws Problem; QuotaExceededError */
+export async function refreshCaptions(db: Database, secret: string, films: readonly Film[]): Promise<void> {
+  for (const film of films) {
+    const stored = await db.get('films', film.id)
+    if (stored !== undefined && stored.captionsVersion !== film.captionsVersion) await storeCaptions(db, secret, film)
+  }
 }

@@ -24,7 +24,7 @@ interface Schema extends DBSchema {
   /** The parts of each file, by film id, hash and position. */
   parts: { key: [filmId: string, sha256: string, index: number]; value: Blob }
   /** The films that are complete and checked. */
-  films: { key: string; value: { id: string; sha256: string; captions: Captions } }
+  films: { key: string; value: { id: string; sha256: string; captions: Captions; captionsVersion?: string | undefined } }
   /** Plays that the server has not acknowledged. */
   plays: { key: string; value: Play }
 }

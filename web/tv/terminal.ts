@@ -2,7 +2,7 @@
 import { heartbeatSeconds, maxPlaysPerReport, reportStatus, requestPairingCode } from '#contract/media/terminals'
 import { call, Problem } from '../shared/client.ts'
 import { newDisplaySecret } from '../shared/displaySecret.ts'
-import { downloadNextPart, isUnreachable, timeoutSignal } from './download.ts'
+import { downloadNextPart, isUnreachable, refreshCaptions, timeoutSignal } from './download.ts'
 import { isLicensed, listShowings } from './schedule.ts'
 import { type Database, deleteFile, type Fault, type Film, listFiles, openDatabase, type Play, type Settings } from './storage.ts'
 
@@ -175,6 +175,8 @@ export class Terminal {
     // A play that has grown in the meantime is sent again.
     for (const { id, seconds } of plays) if ((await this.db.get('plays', id))?.seconds === seconds) await this.db.delete('plays', id)
     await this.#deleteOldFiles()
+    // After a failure the old captions stay until the next report.
+    await refreshCaptions(this.db, secret, this.#films()).catch(() => {})
     if (answer.lineup !== null || plays.length === maxPlaysPerReport) this.wake()
   }
 

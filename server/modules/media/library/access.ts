@@ -12,6 +12,9 @@ export const holderAccessHook = defineHook<(ctx: Context, holderIds: readonly st
 export const isLockedSql = sql<boolean>`(exists (select from library.hold h where h.asset_id = a.id)
   or exists (select from library.audio_track t where t.audio_asset_id = a.id))`
 
+/** SQL: is asset `a` a released film? Its captions may change although it is locked. */
+export const isReleasedFilmSql = sql<boolean>`exists (select from library.film f where f.asset_id = a.id)`
+
 /** Editors and reviewers see the assets of their own organisation and of those below it. */
 export const isEditorOf = ({ caller: { account, post } }: Context, path: string): boolean =>
   post !== null && account?.mustChangePassword !== true && holds(post.role, 'take:case', true) && path.startsWith(post.node.path)

@@ -17,7 +17,7 @@ import {
   update,
   validationError,
 } from '#platform'
-import { type AssetRecord, getAssetForUpdate, isLockedSql } from './access.ts'
+import { type AssetRecord, getAssetForUpdate, isLockedSql, isReleasedFilmSql } from './access.ts'
 import { mediaFileUrl, type Viewer } from './playback.ts'
 import { hasFfmpeg } from './transcoding/ffmpeg.ts'
 import { deleteUploadParts, getUploadedBytes } from './uploadParts.ts'
@@ -53,11 +53,11 @@ export async function listAssets(
 /** Gets an asset at or below `node`. @throws DomainError NOT_FOUND */
 export async function getAsset(ctx: Context, node: Node, id: string, viewer: Viewer): Promise<Asset> {
   const row = await ctx.get(sql<Stored<Omit<Asset, 'uploadUrl' | 'uploadedBytes'>>>`
-    select ${rowColumns}, a.original_seconds,
+    select ${rowColumns}, a.original_seconds, a.notices, not ${isLockedSql} or ${isReleasedFilmSql} as can_edit_captions,
       (select encode(sha256, 'hex') from platform.file where id = a.original_file_id) as sha256,
       case when a.trim_start is not null then json_build_object('start', a.trim_start, 'end', a.trim_end) end as trim,
       array(select rtrim(name, 'p')::int from library.rendition where asset_id = a.id and height is not null order by height) as qualities,
-      coalesce((select json_agg(json_build_object('language', language, 'cues', jsonb_array_length(cues)) order by language)
+      coalesce((select json_agg(json_build_object('language', language, 'cues', jsonb_array_length(cues), 'notices', notices) order by language)
         from library.caption where asset_id = a.id), '[]') as captions,
       coalesce((select json_agg(json_build_object('language', t.language, 'audioAssetId', s.id, 'title', s.title) order by t.language)
         from library.audio_track t join library.asset s on s.id = t.audio_asset_id where t.asset_id = a.id), '[]') as audio_tracks

@@ -114,6 +114,26 @@ test('a members-only film is locked during review, and plays only for its member
   await maker.call(contract.deleteAsset, { params })
 })
 
+test('captions can be added to a published film and replaced, but not by a damaged file with fewer cues', async () => {
+  const { maker, member } = people
+  const asset = await uploadAsset(testApp, maker, county, file)
+  const film = await startFilm('防震')
+  await film.take(maker, 'deliver', { asset: choose(asset), reach: 'BELOW' })
+  await film.release()
+  const params = { ...paramsOf(asset.id), language: 'zh' }
+  const endingAt = (end: string) => ({ params, body: Buffer.from(`00:00.0 --> 00:01.0\n撤离\n\n00:01.0 --> ${end}\n集合`) })
+  expect(await maker.call(contract.putCaptions, endingAt('2'))).toMatchObject({
+    isLocked: true,
+    canEditCaptions: true,
+    captions: [{ cues: 1, notices: [{ zh: expect.stringContaining('第4行') }] }],
+  })
+  expect((await maker.call(contract.putCaptions, endingAt('00:02.0'))).captions).toMatchObject([{ cues: 2, notices: [] }])
+  expect((await maker.refusal(contract.putCaptions, endingAt('2'))).detail).toContain('原字幕未替换')
+  expect(String(await member.call(getMediaFile, { params: { assetId: asset.id, name: 'zh.vtt' } }))).toContain('集合')
+  expect((await maker.refusal(contract.deleteAudioTrack, { params })).code).toBe('WRONG_STATE')
+  expect((await maker.call(contract.deleteCaptions, { params })).captions).toEqual([])
+})
+
 test('a film needs a transcoded asset of its own organisation, or a source and a length', async () => {
   const film = await startFilm('防火')
   const foreign = await uploadAsset(testApp, people.otherEditor, '乙县委', file)

@@ -149,6 +149,8 @@ export interface ReleasedFilm {
   durationSeconds: number
   bytes: number
   sha256: string
+  /** Changes whenever the captions do. */
+  captionsVersion: string
   endsOn: string
 }
 
@@ -164,7 +166,8 @@ export const listReleasedFilms = (
   }: { path: string; county: string; ids?: readonly string[] | undefined; q?: string | undefined; limit: number },
 ): Promise<ReleasedFilm[]> =>
   ctx.query(sql<ReleasedFilm>`
-    select f.id, f.title, f.asset_id, a.duration_seconds, d.bytes, encode(d.sha256, 'hex') as sha256, least(f.ends_on, a.licence_ends_on) as ends_on
+    select f.id, f.title, f.asset_id, a.duration_seconds, d.bytes, encode(d.sha256, 'hex') as sha256, least(f.ends_on, a.licence_ends_on) as ends_on,
+      coalesce((select string_agg(left(revision::text, 8), '' order by language) from library.caption where asset_id = a.id), '') as captions_version
     from ${films} join platform.file d on d.id = a.download_file_id
     where ${isReleasedTo(ctx, path)} and ${isAround(county)} and ${matches(q)} and ${ids === undefined ? sql`true` : sql`f.id = any(${ids}::uuid[])`}
     order by f.released_at desc, f.id desc limit ${limit}`)

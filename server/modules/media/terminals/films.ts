@@ -17,6 +17,14 @@ export const rememberFilm = (ctx: Context, { id, title, durationSeconds }: Relea
   )
 
 /** The fields that a terminal needs. */
-export function toTerminalFilm({ id, title, durationSeconds, bytes, sha256, endsOn }: ReleasedFilm): Omit<ReleasedFilm, 'assetId'> {
-  return { id, title, durationSeconds, bytes, sha256, endsOn }
+export function toTerminalFilm({
+  id,
+  title,
+  durationSeconds,
+  bytes,
+  sha256,
+  captionsVersion,
+  endsOn,
+}: ReleasedFilm): Omit<ReleasedFilm, 'assetId'> {
+  return { id, title, durationSeconds, bytes, sha256, captionsVersion, endsOn }
 }

@@ -161,6 +161,11 @@ test('a terminal downloads in ranges only the films of its own organisations, an
   expect(createHash('sha256').update(file).digest('hex')).toBe(film?.sha256)
   const captions = await testApp.stranger.call(contract.listFilmCaptions, { params: { filmId }, secret: terminal.secret })
   expect(captions.items[0]?.vtt).toContain('向高处转移')
+  await province.call(putCaptions, { params: { ...at('省委'), assetId, language: 'zh' }, body: Buffer.from('00:00.0 --> 00:01.0\n撤离') })
+  expect((await terminal.lineup())?.films.find(({ id }) => id === filmId)).toMatchObject({
+    sha256: film?.sha256,
+    captionsVersion: expect.not.stringContaining(film?.captionsVersion ?? ''),
+  })
   for (const operation of [contract.downloadFilm, contract.listFilmCaptions])
     expect((await testApp.stranger.refusal(operation, { params: { filmId }, secret: outsider.secret })).code).toBe('NOT_FOUND')
 

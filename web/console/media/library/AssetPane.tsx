@@ -1,5 +1,5 @@
 /** Detail pane of an asset: its player, the transcoding, and tabs to comment on it and to edit it. */
-import { Button, Tabs } from 'antd'
+import { Alert, Button, Tabs } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { cancelTranscoding, deleteAsset, retryTranscoding } from '#contract/media/library'
 import { call } from '../../../shared/client.ts'
@@ -42,14 +42,17 @@ function AssetContent({ asset, hasFfmpeg, onDeleted }: AssetContentProps): React
     { key: 'details', shown: true, children: <DetailsForm asset={asset} /> },
     { key: 'comments', shown: isReady, children: <AssetComments {...paramsOf(asset)} seconds={seconds} onSeek={setSeekTo} /> },
     { key: 'trim', shown: canEdit && hasFfmpeg, children: <TrimForm asset={asset} seconds={seconds} /> },
-    { key: 'captions', shown: canEdit, children: <Captions asset={asset} /> },
+    { key: 'captions', shown: asset.canEditCaptions && asset.originalSeconds !== null, children: <Captions asset={asset} /> },
     { key: 'dubbing', shown: canEdit && hasFfmpeg, children: <Dubbing asset={asset} /> },
   ] as const
   return (
     <div className="stack asset-pane">
       <AssetHeader asset={asset} hasFfmpeg={hasFfmpeg} onDeleted={onDeleted} />
       {isReady ? <MediaPlayer assetId={asset.id} seekTo={seekTo} onTime={setSeconds} /> : <AssetStatus asset={asset} />}
-      {asset.isLocked && <p className="quiet">{t('mediaLibrary.locked')}</p>}
+      {asset.isLocked && <p className="quiet">{t(asset.canEditCaptions ? 'mediaLibrary.released' : 'mediaLibrary.locked')}</p>}
+      {asset.notices.map((notice) => (
+        <Alert key={notice.en} type="warning" showIcon title={t(notice)} />
+      ))}
       <Tabs
         items={tabs.filter(({ shown }) => shown).map(({ key, children }) => ({ key, children, label: t(`mediaLibrary.tabs.${key}`) }))}
       />
@@ -70,7 +73,7 @@ function AssetHeader({ asset, hasFfmpeg, onDeleted }: AssetContentProps): ReactE
     onDeleted()
     toast(t('mediaLibrary.deleted'))
   })
-  const isUntranscoded = asset.state === 'READY' && asset.kind === 'VIDEO' && asset.qualities.length === 0
+  const isPlayableVideo = asset.state === 'READY' && asset.kind === 'VIDEO'
   return (
     <>
       <div className="apart">
@@ -80,7 +83,7 @@ function AssetHeader({ asset, hasFfmpeg, onDeleted }: AssetContentProps): ReactE
             {t('mediaLibrary.cancelTranscoding')}
           </Button>
         )}
-        {(asset.state === 'FAILED' || asset.state === 'CANCELLED' || (isUntranscoded && hasFfmpeg)) && (
+        {(asset.state === 'FAILED' || asset.state === 'CANCELLED' || (isPlayableVideo && hasFfmpeg)) && (
           <Button loading={retrying.busy} onClick={() => void retrying.run(input).catch(() => {})}>
             {t('mediaLibrary.retryTranscoding')}
           </Button>

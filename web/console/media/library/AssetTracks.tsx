@@ -1,5 +1,5 @@
 /** An asset's captions and dubbed audio tracks, at most one of each per language. */
-import { Button } from 'antd'
+import { Alert, Button } from 'antd'
 import { type ReactElement, type ReactNode, useState } from 'react'
 import { deleteAudioTrack, deleteCaptions, putAudioTrack, putCaptions } from '#contract/media/library'
 import { vocabulary } from '#contract/vocabulary'
@@ -21,7 +21,11 @@ export function Captions({ asset }: { asset: AssetDetail }): ReactElement {
   return (
     <Tracks
       kind="captions"
-      tracks={asset.captions.map(({ language, cues }) => ({ language, note: t('mediaLibrary.captions.cues', { count: cues }) }))}
+      tracks={asset.captions.map(({ language, cues, notices }) => ({
+        language,
+        notices,
+        note: t('mediaLibrary.captions.cues', { count: cues }),
+      }))}
       onDelete={(language) => void deleting.run({ params: { ...paramsOf(asset), language } }).catch(() => {})}
       renderAdd={(language) => (
         <FileButton
@@ -69,7 +73,7 @@ export function Dubbing({ asset }: { asset: AssetDetail }): ReactElement {
 
 interface TracksProps {
   kind: 'captions' | 'dubbing'
-  tracks: { language: string; note: string }[]
+  tracks: { language: string; note: string; notices?: AssetDetail['notices'] }[]
   onDelete: (language: string) => void
   /** Renders the control that adds a track in the selected language. */
   renderAdd: (language: string) => ReactNode
@@ -93,6 +97,11 @@ function Tracks({ kind, tracks, onDelete, renderAdd, children }: TracksProps): R
           </Button>
         </div>
       ))}
+      {tracks.flatMap(({ language, notices = [] }) =>
+        notices.map((notice) => (
+          <Alert key={language + notice.en} type="warning" showIcon title={nameOf(language)} description={t(notice)} />
+        )),
+      )}
       <div className="buttons">
         <NativeSelect
           aria-label={t('mediaLibrary.language')}

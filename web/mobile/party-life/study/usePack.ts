@@ -3,7 +3,7 @@ import { getPack, getPartFile } from '#contract/party-life/study'
 import { callForFile, type Problem } from '../../../shared/client.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { filesOf, loadPartFile, type Pack, type StoredPack } from './store.ts'
+import { filesOf, loadPartFile, type Pack, savePack, type StoredPack } from './store.ts'
 import { useStoredPacks } from './useStoredPacks.ts'
 
 interface PackState extends Omit<ReturnType<typeof useStoredPacks>, 'packs'> {
@@ -29,6 +29,13 @@ export function usePack(packId: string): PackState {
   useEffect(() => {
     if (isGone && stored !== undefined) void drop(packId)
   }, [isGone, stored, drop, packId])
+  // A film's captions can change without a new version of the course.
+  useEffect(() => {
+    if (stored === undefined || latest?.version !== stored.pack.version) return
+    const parts = stored.pack.parts.map((part, n) => ({ ...part, captions: latest.parts[n]?.captions ?? part.captions }))
+    if (JSON.stringify(parts) !== JSON.stringify(stored.pack.parts))
+      savePack(accountId, { ...stored.pack, parts }, stored.waits).then(again, () => {})
+  }, [accountId, stored, latest, again])
   const data = isGone ? undefined : (latest ?? stored?.pack)
   const findFile = async (id: string) => {
     const file = data && filesOf(data).find((each) => each.id === id)

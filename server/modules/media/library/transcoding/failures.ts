@@ -1,4 +1,4 @@
-/** The reasons for which a file is refused. Each says what the editor can do. */
+/** The reasons for which a file is refused, and the notices about one that is accepted. Each says what the editor can do. */
 import { maxDurationSeconds } from '#contract/media/library'
 import { DomainError, type LocalizedText } from '#platform'
 
@@ -36,3 +36,24 @@ const reasons = {
 
 /** The error that ends a transcoding for good. The job stores its sentence on the asset. */
 export const refusal = (reason: keyof typeof reasons): DomainError => new DomainError('FILE_NOT_READABLE', { sentence: reasons[reason] })
+
+export const notToneMappedNotice: LocalizedText = {
+  zh: '这是HDR视频，服务器的FFmpeg缺少zscale滤镜，画面可能偏灰。请导出为SDR后上传，或请系统管理员更换FFmpeg后重新转码。',
+  en: 'This HDR video may look dull, because the server’s FFmpeg lacks the zscale filter. Export it as SDR, or transcode it again with another FFmpeg.',
+}
+
+/** By ffprobe's type of stream. Each takes the stream's number within its type, from 1. */
+export const unusedStreamNotices: Record<string, (number: number) => LocalizedText> = {
+  video: (n) => ({
+    zh: `第${n}路画面未使用。如需使用，请单独导出后上传。`,
+    en: `Video track ${n} is not used. Export and upload it separately.`,
+  }),
+  audio: (n) => ({
+    zh: `第${n}条音轨未使用。如需使用，请单独导出后添加为配音。`,
+    en: `Sound track ${n} is not used. Export it and add it as a dubbed track.`,
+  }),
+  subtitle: (n) => ({
+    zh: `第${n}条内嵌字幕未使用。如需使用，请导出为SRT文件后上传字幕。`,
+    en: `Embedded subtitle track ${n} is not used. Export it as SRT and upload it as captions.`,
+  }),
+}

@@ -78,3 +78,9 @@ export async function runProgram(program: 'ffmpeg' | 'ffprobe', args: readonly s
   signal.throwIfAborted()
   return { ...result, isSuccess: code === 0, isTimedOut: timeout.aborted }
 }
+
+/** Whether this build of FFmpeg has a filter. Some builds lack `zscale`, which needs the zimg library. */
+export async function hasFilter(name: string, signal: AbortSignal): Promise<boolean> {
+  const { output } = await runProgram('ffmpeg', ['-h', `filter=${name}`], { timeLimitSeconds: 120, signal })
+  return output.includes(`Filter ${name}`)
+}

@@ -33,7 +33,7 @@ const maxStarts = 5
 const pollMilliseconds = 1000
 
 interface Result {
-  columns: Pick<AssetRecord, 'kind' | 'durationSeconds' | 'originalSeconds' | 'downloadFileId' | 'posterFileId'>
+  columns: Pick<AssetRecord, 'kind' | 'durationSeconds' | 'originalSeconds' | 'downloadFileId' | 'posterFileId' | 'notices'>
   files: StoredFile[]
   renditions: (RenditionOutput & { fileId: string })[]
 }
@@ -96,7 +96,14 @@ async function processAsset(
     const { seconds, mediaType } = await probePlayable(path)
     const download = { id: randomUUID(), name: asset.fileName, mediaType, bytes: original.bytes, sha256: original.sha256 }
     const kind = mediaType.startsWith('video') ? 'VIDEO' : 'AUDIO'
-    const columns = { kind, durationSeconds: seconds, originalSeconds: seconds, downloadFileId: download.id, posterFileId: null }
+    const columns = {
+      kind,
+      durationSeconds: seconds,
+      originalSeconds: seconds,
+      downloadFileId: download.id,
+      posterFileId: null,
+      notices: [],
+    }
     return { columns, files: [download], renditions: [] }
   }
   const source = await probe(path, options.signal)
@@ -114,6 +121,7 @@ async function processAsset(
     originalSeconds: trim === null ? seconds : asset.originalSeconds,
     downloadFileId: await store('download.mp4', isVideo ? 'video/mp4' : 'audio/mp4'),
     posterFileId: existsSync(join(options.folder, 'poster.jpg')) ? await store('poster.jpg', 'image/jpeg') : null,
+    notices: source.notices,
   }
   const withFiles = await Promise.all(renditions.map(async (each) => ({ ...each, fileId: await store(`${each.name}.mp4`, 'video/mp4') })))
   return { columns, files: stored, renditions: withFiles }

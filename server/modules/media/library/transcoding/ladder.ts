@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { maxDurationSeconds } from '#contract/media/library'
+import { bt709Tags, toBt709Filters, toJpegFilters } from './colour.ts'
 import { refusal } from './failures.ts'
 import { inputArguments, type ProgramResult, runProgram } from './ffmpeg.ts'
 import type { Source } from './probe.ts'
@@ -67,11 +68,12 @@ export function ladderArguments(source: Source, trim: Trim): string[] {
       video.framesPerSecond > 240
         ? 25
         : Math.min(30, Math.max(15, Math.round(video.framesPerSecond / (video.framesPerSecond > 45 ? 2 : 1))))
-    const split = `[0:${video.index}]yadif=deint=interlaced,fps=${rate}:start_time=0,split=${pictures.length}${pictures.map((_, n) => `[in${n}]`).join('')}`
+    const colour = toBt709Filters(video.colour, pictures.at(-1) ?? video, source.canToneMap)
+    const split = `[0:${video.index}]yadif=deint=interlaced,fps=${rate}:start_time=0,${colour},split=${pictures.length}${pictures.map((_, n) => `[in${n}]`).join('')}`
     const scaled = pictures.map(({ width, height }, n) => `[in${n}]scale=${width}:${height}:out_range=tv,setsar=1,format=yuv420p[out${n}]`)
     args.push('-filter_complex', [split, ...scaled].join(';'))
     for (const [n, { name, kbps }] of pictures.entries()) {
-      const encoder = `-c:v libx264 -preset veryfast -profile:v main -level 3.1 -crf 25 -maxrate ${kbps}k -bufsize ${kbps}k -g ${rate * segmentSeconds} -sc_threshold 0`
+      const encoder = `-c:v libx264 -preset veryfast -profile:v main -level 3.1 -crf 25 -maxrate ${kbps}k -bufsize ${kbps}k -g ${rate * segmentSeconds} -sc_threshold 0 ${bt709Tags}`
       args.push('-map', `[out${n}]`, ...encoder.split(' '), ...hlsOutput(name, seconds))
     }
   }
@@ -134,7 +136,9 @@ export async function transcode(
   // A film often fades in from black, so the poster is taken a little later.
   const posterInput = largest === undefined ? [] : ['-ss', `${Math.min(10, largest.seconds / 5)}`, '-i', `${largest.name}.mp4`]
   const poster =
-    largest === undefined ? [] : ['-map', `${small.length}`, ...`-vf scale=w=min(iw\\,640):h=-2 -frames:v 1 -q:v 6 poster.jpg`.split(' ')]
+    largest === undefined
+      ? []
+      : ['-map', `${small.length}`, ...`-vf scale=w=min(iw\\,640):h=-2,${toJpegFilters} -frames:v 1 -q:v 6 poster.jpg`.split(' ')]
   assertSuccess(await runProgram('ffmpeg', ['-nostdin', ...inputs, ...posterInput, ...copy, ...poster], options))
   return { seconds, renditions: [...pictures, ...sounds].map(({ seconds: _seconds, ...rendition }) => rendition) }
 }

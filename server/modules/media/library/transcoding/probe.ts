@@ -1,9 +1,10 @@
 /** Examines an uploaded file before it is transcoded or played. */
 import { z } from 'zod'
 import { maxDurationSeconds } from '#contract/media/library'
-import { DomainError, loadMediabunny } from '#platform'
-import { refusal } from './failures.ts'
-import { inputArguments, runProgram } from './ffmpeg.ts'
+import { DomainError, loadMediabunny, type LocalizedText } from '#platform'
+import { type Colour, describeColour } from './colour.ts'
+import { notToneMappedNotice, refusal, unusedStreamNotices } from './failures.ts'
+import { hasFilter, inputArguments, runProgram } from './ffmpeg.ts'
 
 export interface Source {
   path: string
@@ -12,8 +13,12 @@ export interface Source {
   /** False if `seconds` is only estimated from the bit rate or the timestamps. */
   isLengthExact: boolean
   /** The size as it is displayed, after rotation and with square pixels. */
-  video: { index: number; width: number; height: number; framesPerSecond: number } | undefined
+  video: { index: number; width: number; height: number; framesPerSecond: number; colour: Colour } | undefined
   audioIndex: number | undefined
+  /** True for an HDR video if FFmpeg has the filters for it. */
+  canToneMap: boolean
+  /** What the transcoding will leave out or only approximate. */
+  notices: LocalizedText[]
 }
 
 const maxPixels = 8192 * 4320
@@ -45,6 +50,9 @@ const Probe = z.object({
       height: z.int().default(0),
       sample_aspect_ratio: z.string().default('1:1'),
       avg_frame_rate: z.string().default('0/0'),
+      color_space: z.string().default(''),
+      color_primaries: z.string().default(''),
+      color_transfer: z.string().default(''),
       disposition: z.object({ default: z.int(), attached_pic: z.int() }),
       side_data_list: z.array(z.object({ rotation: z.number().optional() })).default([]),
     }),
@@ -62,13 +70,20 @@ function describeVideo(stream: z.output<typeof Probe>['streams'][number]): Sourc
   const size = [stream.width * (parseRatio(stream.sample_aspect_ratio) ?? 1), stream.height]
   const isTurned = stream.side_data_list.some(({ rotation = 0 }) => Math.abs(Math.round(rotation)) % 180 === 90)
   const [width = 0, height = 0] = isTurned ? size.toReversed() : size
-  return { index: stream.index, width, height, framesPerSecond: parseRatio(stream.avg_frame_rate) ?? 25 }
+  return { index: stream.index, width, height, framesPerSecond: parseRatio(stream.avg_frame_rate) ?? 25, colour: describeColour(stream) }
 }
+
+const listUnusedStreams = (streams: z.output<typeof Probe>['streams'], usedIndexes: (number | undefined)[]): LocalizedText[] =>
+  Object.entries(unusedStreamNotices).flatMap(([type, notice]) =>
+    streams
+      .filter(({ codec_type, disposition }) => codec_type === type && disposition.attached_pic === 0)
+      .flatMap(({ index }, n) => (usedIndexes.includes(index) ? [] : notice(n + 1))),
+  )
 
 /** Examines a file with ffprobe. @throws DomainError FILE_NOT_READABLE with the reason */
 export async function probe(path: string, signal: AbortSignal): Promise<Source> {
   const entries =
-    'format=format_name,duration:stream=index,codec_type,codec_name,width,height,sample_aspect_ratio,avg_frame_rate:stream_disposition:stream_side_data=rotation'
+    'format=format_name,duration:stream=index,codec_type,codec_name,width,height,sample_aspect_ratio,avg_frame_rate,color_space,color_primaries,color_transfer:stream_disposition:stream_side_data=rotation'
   const args = [...inputArguments(path), '-show_entries', entries, '-of', 'json']
   const { isSuccess, isTimedOut, output, errors } = await runProgram('ffprobe', args, { timeLimitSeconds: 120, signal })
   if (!isSuccess) throw refusal(isTimedOut ? 'timedOut' : /moov atom not found|End of file/.test(errors) ? 'truncated' : 'unreadable')
@@ -83,7 +98,11 @@ export async function probe(path: string, signal: AbortSignal): Promise<Source> 
   const seconds = format.duration === 0 ? undefined : format.duration
   if ((seconds ?? 0) > maxDurationSeconds) throw refusal('tooLong')
   const isLengthExact = seconds !== undefined && /^(mov|matroska|flv|flac)/.test(format.format_name)
-  return { path, seconds, isLengthExact, video: video && describeVideo(video), audioIndex }
+  const picture = video && describeVideo(video)
+  const isHdr = picture?.colour.hdrTransfer !== undefined
+  const canToneMap = isHdr && (await hasFilter('zscale', signal))
+  const notices = [...(isHdr && !canToneMap ? [notToneMappedNotice] : []), ...listUnusedStreams(streams, [video?.index, audioIndex])]
+  return { path, seconds, isLengthExact, video: picture, audioIndex, canToneMap, notices }
 }
 
 /**
