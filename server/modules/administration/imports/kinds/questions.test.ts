@@ -81,6 +81,7 @@ test.each([
   ['1. 甲\n答案：对\n答案：错', '两个不同的答案'],
   ['1. 宗旨是____。\n答案：为人民\n服务', '第3行“服务”未计入'],
   ['1. 【选择题】水位看（B. 水尺）', '未找到本题的选项'],
+  ['1. 题\nA.甲\nB.乙。\n另一题（ ）\nC.丙\n答案：A', '混有多段文字'],
   ['1. 根据上述材料，甲有责任。\n答案：对', '材料'],
 ])('a question that could be misread fails with its line, and the next one is read: %#', async (text, message) => {
   expect(await checkText(`${text}\n2. 丙\n答案：对`)).toMatchObject({

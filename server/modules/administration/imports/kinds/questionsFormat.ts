@@ -177,7 +177,8 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
   )
     [written.key, written.options] = [written.options.join('；'), []]
   const { stem, options, key: typedKey, explanation, problems } = { ...written, ...takeInlineKey(written) }
-  const isMissingOptions = options.length === 0 && (typeName.startsWith('选择') || (/^[简问论]/.test(typeName) && /^[A-J]$/.test(typedKey)))
+  const isMissingOptions =
+    options.length === 0 && ((typeName.startsWith('选择') && typedKey === '') || (/^[简问论]/.test(typeName) && /^[A-J]$/.test(typedKey)))
   if (isMissingOptions)
     return refuse(rowError('optionA', '未找到本题的选项，请填写选项或核对题型。', 'No options were found. Enter them, or check the type.'))
   const type = openType.test(compact(typeName))

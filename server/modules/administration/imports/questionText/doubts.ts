@@ -35,6 +35,11 @@ export const repeatedOption = rowError(
   '同一个选项字母出现了两次，可能是字母有误或两道题连在一起，请核对选项。',
   'An option letter occurs twice: it is mistyped, or two questions have run together. Check the options.',
 )
+export const tangledOptions = rowError(
+  'optionA',
+  '选项中混有多段文字，可能缺少选项字母或两道题连在一起，请核对选项。',
+  'An option holds several passages: letters are missing, or two questions have run together. Check the options.',
+)
 export const tooManyOptions = rowError('optionA', '本题超过10个选项，请删减。', 'The question has more than 10 options. Remove some.')
 export const noKey = rowError(
   'key',

@@ -152,5 +152,9 @@ export class Draft {
     // A section ends without a heading, or with one that names no known type.
     if (type === undefined && question.options.length > 2 && /^[判填]/.test(question.type)) question.type = ''
     if (split.hasRepeat && !isSentence) question.problems.push(doubts.repeatedOption)
+    else if (
+      question.options.some((option) => option.includes('\n') && (countBlanks(option) > 0 || /答案|\n[^\p{L}\p{N}]{1,9}$/u.test(option)))
+    )
+      question.problems.push(doubts.tangledOptions)
   }
 }

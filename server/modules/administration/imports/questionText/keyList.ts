@@ -79,8 +79,12 @@ export function startsKeyList(lines: readonly Line[], index: number, waiting: nu
   if (!isHeading(line)) return ((parseEntries(line.text) ?? parseTable(line, next))?.length ?? 0) > 1 && !line.leadsTo?.startsWith('option')
   if (next === undefined || next.kind.startsWith('option')) return false
   if (parseEntries(next.text) !== undefined) return true
-  if (line.kind === 'key' || line.kind === 'explanation')
-    return waiting > 1 && (['section', 'chapter', 'number'].includes(next.kind) || next.text.startsWith('题号'))
+  if (line.kind === 'key' || line.kind === 'explanation' || line.text === '正确答案') {
+    const isBeforeHeading = next.kind === 'section' || next.kind === 'chapter' || next.text.startsWith('题号')
+    return waiting > 1
+      ? isBeforeHeading || next.isTitle || next.kind === 'number' || /^1[.． ]/.test(next.text)
+      : isBeforeHeading && line.text.endsWith('答案')
+  }
   return next.kind !== 'key'
 }
 

@@ -159,7 +159,8 @@ export function classifyLines(source: readonly TextLine[]): { lines: Line[]; unu
   }
   const all: Line[] = []
   for (const [index, part] of parts.entries()) {
-    const { label, rest = part.text } = parseLabel(part.text) ?? {}
+    const isBareLabel = /^(?:正确|参考)?答案$/.test(part.text) && isClosedKey(parts[index + 1]?.text ?? '')
+    const { label, rest = part.text } = parseLabel(isBareLabel ? '答案：' : part.text) ?? {}
     const kind = label ?? kindOf(part.text, parts[index + 1]?.text ?? '', all.at(-1))
     if (kind === 'other') unused.push(part)
     else all.push({ ...part, kind, rest, number: parseNumber(part.text), leadsTo: undefined, remaining: 'none' })

@@ -243,7 +243,9 @@ function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnPa
   if (current.part === 'options')
     return (
       number.style === 'plain' ||
-      ((isNext || (isSameStyle && number.style === 'bracket')) && line.leadsTo !== 'option' && line.leadsTo !== 'key')
+      ((isNext || (isSameStyle && number.style === 'bracket')) &&
+        line.leadsTo !== 'option' &&
+        (line.leadsTo !== 'key' || countBlanks(line.text) > 0))
     )
   if (!current.isInProse && !current.isWaiting) return isSameStyle || !isPoint
   return (

@@ -66,6 +66,7 @@ test.each([
   ['empty explanations', '甲\n答案：对\n解析：\n乙\n答案：错', ['甲//A', '乙//B']],
   ['corrections', '1.甲\n答案：错误，应为一年。\n2.乙（×）改正：两年\n3.丙 √', ['甲//B', '乙（　）//B', '丙//A']],
   ['a chapter named in a stem', '1.依照\n第三章的规定\n应当报告。\n答案：对', ['依照第三章的规定应当报告。//A']],
+  ['keys below a bare label', '1.甲\n正确答案\n对\n2.乙\n正确答案\n错', ['甲//A', '乙//B']],
   ['filled blanks', '一、填空题\n1. 党费按（月）交纳。', ['党费按____交纳。//月']],
   [
     'a passage',
