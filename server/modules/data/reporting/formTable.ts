@@ -2,6 +2,7 @@
 import { changeOf, figureLabels } from '#contract/data/figures'
 import {
   type Answer,
+  type Comparison,
   type DimensionValue,
   type Figure,
   type MetricInfo,
@@ -60,7 +61,8 @@ function keyUnits({ dimensions, trail }: Answer): Map<string, DimensionValue> {
   return keyed
 }
 
-const comparisonOf = ({ figure }: ColumnPlan) => (figure === 'VALUE' ? undefined : figure.startsWith('YEAR') ? 'lastYear' : 'previous')
+const comparisonOf = ({ figure }: ColumnPlan): Comparison | undefined =>
+  figure === 'VALUE' ? undefined : figure.startsWith('YEAR') ? 'lastYear' : 'previous'
 
 /** Returns the figure that a column asks for, in its unit. It is not rounded, so that the form's own sums stay right. */
 function cellOf(figure: Figure, plan: ColumnPlan, metric: MetricInfo): string | number {
