@@ -174,6 +174,9 @@ class Reader {
     const isRestart = number?.value === 1 && number.style === current?.style && current.part === 'stem' && countBlanks(whole) > 0
     if (isRestart && countBlanks(current.previous.text) > 0) return true
     if (number !== undefined) return current === undefined || startsAtNumber(current, line, number, hasOwnParts)
+    // The key was left empty, and the options or key below belong to this line.
+    if (current?.part === 'key' && current.isWaiting && (next?.kind === 'options' || next?.kind === 'key') && line.text.length > 6)
+      return true
     if (
       (current?.isWaiting && current.part !== 'explanation') ||
       (line.isTitle && (line.remaining !== 'none' || current?.hasKey === false))

@@ -94,6 +94,10 @@ test.each([
   expect(await read(three + keys)).toEqual(threeRead)
 })
 
+test('an empty key does not take the next question as its text', async () => {
+  expect((await check('甲\n答案：\n汛期不得离岗。\n答案：对')).rows).toMatchObject([{ stem: '汛期不得离岗。', key: ['A'] }])
+})
+
 test('a range with too few keys answers none of its questions', async () => {
   expect((await check(`${three}参考答案\n1-2 A 3.B`)).rows).toMatchObject([{ stem: '丙', key: ['B'] }])
 })
