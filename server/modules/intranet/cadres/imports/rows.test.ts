@@ -310,7 +310,7 @@ const texts = fc
   .map((parts) => parts.join(''))
 
 test('any texts in two rows merge into facts with valid periods', () => {
-  const row = fc.dictionary(fc.constantFrom('unit', 'post', 'history', 'rewards', 'assessments', 'education', 'school'), texts)
+  const row = fc.dictionary(fc.constantFrom('unit', 'post', 'career', 'rewards', 'assessments', 'education', 'school'), texts)
   fc.assert(
     fc.property(row, row, (first, second) => {
       expect(importRows(first, second).facts.filter(({ from, until }) => (until ?? from) < from)).toEqual([])
