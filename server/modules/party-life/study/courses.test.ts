@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers'
 import PdfKit from 'pdfkit'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getTimetable, putLesson } from '#contract/education/timetable'
+import type { RichDocument } from '#contract/media/document'
 import { endBroadcast, putBroadcast } from '#contract/media/live'
 import type { BodyIn } from '#contract/operation'
 import * as courses from '#contract/party-life/courses'
@@ -129,6 +130,15 @@ test('a learner downloads the Excel file of a chapter under its name', async () 
   const response = await testApp.app.http.inject({ url: `/api/study/packs/${packId}/parts/${fileId}/content`, headers: member.headers })
   expect(response.rawPayload).toEqual(body)
   expect(response.headers['content-disposition']).toContain(encodeURIComponent(name))
+})
+
+test('a chapter that still has an import notice is refused', async () => {
+  const document: RichDocument = { type: 'doc', content: [{ type: 'paragraph', content: [{ type: 'notice', attrs: { text: '图表' } }] }] }
+  const input = {
+    params: { organisationId, packId: randomUUID() },
+    body: { title: '课程', minutes: 45, parts: [{ ...article(), document }] },
+  }
+  expect((await town.refusal(study.putPack, input)).detail).toContain('未导入')
 })
 
 const assigning = (packId: string, audience: BodyIn<typeof courses.putAssignment>['audience'] = 'ALL_MEMBERS') => ({

@@ -1,5 +1,5 @@
 /** Validates the chapters of a course, and collects the files and questions that a phone needs to use them offline. */
-import { documentAssetIds, documentFiles, documentText } from '#contract/media/document'
+import { documentAssetIds, documentFiles, documentText, findOpenNotice } from '#contract/media/document'
 import type { Part, PartInput } from '#contract/party-life/study'
 import { describeDownloads } from '#modules/media/library'
 import { getQuizQuestions } from '#modules/party-life/questionbank'
@@ -47,6 +47,8 @@ async function loadUsableFiles(ctx: Context, inputs: readonly PartInput[], befor
 }
 
 function buildArticle({ document = null, fileId, ...input }: PartInput, index: number, files: ReadonlyMap<string, StoredFile>): Content {
+  const notice = document && findOpenNotice(document)
+  if (notice) throw invalidPart(index, 'document', notice.zh, notice.en)
   const text = document === null ? input.text : documentText(document)
   const attachments = (document === null ? [] : documentFiles(document)).map(({ fileId: id, name }) => {
     const file = files.get(id)
