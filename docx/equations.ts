@@ -54,7 +54,7 @@ function sequence(element: XmlElement): string {
   if (childrenOf(element, 'rPr').some((each) => isOn(findChild(each, 'vanish')) || isOn(findChild(each, 'strike')))) return unreadable
   const parts = element.children.map((child) => ({ name: child.name, text: linear(child) })).filter(({ text }) => text !== '')
   // Without brackets, 1½ would read as 11/2.
-  const touches = (index: number) => /[^=+−×<>≤≥≈,(\s-]/.test((parts[index - 1]?.text.at(-1) ?? '') + (parts[index + 1]?.text[0] ?? ''))
+  const touches = (index: number) => /[^=+−×<>≤≥≈,(\s-]/.test((parts[index - 1]?.text.slice(-1) ?? '') + (parts[index + 1]?.text[0] ?? ''))
   return parts.map(({ name, text }, index) => ((name === 'f' || name === 'rad') && touches(index) ? `(${text})` : text)).join('')
 }
 

@@ -16,7 +16,7 @@ test.skipIf(!hasLibreOffice)('a .doc becomes a .docx with its text', async () =>
   const doc = saveWithLibreOffice(createRtf('防汛通知'), 'rtf', 'doc')
   const docx = await convertWordToDocx(doc)
   expect([doc, docx].map(isLegacyWordFile)).toEqual([true, false])
-  expect(strFromU8(unzipSync(docx)['word/document.xml']!)).toContain('防汛通知')
+  expect(strFromU8(unzipSync(docx)['word/document.xml'] ?? new Uint8Array())).toContain('防汛通知')
 })
 
 /** The scheme is put in afterwards, so that saving the file does not load the picture. */
@@ -51,12 +51,13 @@ test.skipIf(!hasLibreOffice)('linked pictures and texts are not loaded from the 
   const fields = [
     `INCLUDEPICTURE "file://${folder}/a.png" \\\\d`,
     `INCLUDEPICTURE "http://127.0.0.1:${port}/a.png" \\\\d`,
+    `INCLUDE\nPICTURE "file://${folder}/a.png" \\\\d`,
     `INCLUDETEXT "file://${folder}/a.txt"`,
   ]
   const rtf = createRtf(`通知${fields.map((field) => `{\\field{\\*\\fldinst ${field}}{\\fldrslt }}`).join('')}`)
   const parts = unzipSync(await convertWordToDocx(rtf))
-  expect(strFromU8(parts['word/document.xml']!)).toContain('通知')
-  expect.soft(strFromU8(parts['word/document.xml']!)).not.toContain('LinkedText')
+  expect(strFromU8(parts['word/document.xml'] ?? new Uint8Array())).toContain('通知')
+  expect.soft(strFromU8(parts['word/document.xml'] ?? new Uint8Array())).not.toContain('LinkedText')
   expect.soft(Object.keys(parts).filter((path) => path.includes('media/'))).toEqual([])
   expect.soft((await convertToPdf(rtf)).includes('/Width 37')).toBe(false)
   await convertWordToDocx(createDocWithLinkedPicture(port))

@@ -28,13 +28,13 @@ export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */
 export { checkFile, type FileCheck, limitExceeded } from './fileCheck.ts'
 export { readWorkbookInWorker } from './readSheets.ts'
-/** @public @deprecated Use `readWorkbookInWorker`. */
+/** @public */
 export { readSheets } from './readSheets.ts'
 export { isInServiceEducation, parseEducation } from './spreadsheet/education.ts'
-export { findHeader, headerAround, HeadingMatcher, headingsOf } from './spreadsheet/headers.ts'
+export { headerAround, HeadingMatcher, headingsOf } from './spreadsheet/headers.ts'
 export { decodeText, readWorkbook } from './spreadsheet/read.ts'
 export { listZipEntries, type ZipEntry } from './spreadsheet/zip.ts'
-export { columnName, fileError, limits, type Row, type Sheet, shownText } from './spreadsheet/workbook.ts'
+export { columnName, fileError, limits, type Row, type Sheet } from './spreadsheet/workbook.ts'
 
 export const imports: Module = {
   name: 'imports',

@@ -15,5 +15,5 @@ export async function readSource(bytes: Uint8Array, fileName: string, options: S
     const { joinItemSheets } = await import('./kinds/itemsSheets.ts')
     return joinItemSheets(await readWorkbook(bytes, fileName, options))
   }
-  return (options.acceptsQuestionText ? await readQuestionText(bytes, fileName) : undefined) ?? readWorkbook(bytes, fileName, options)
+  return options.acceptsQuestionText ? readQuestionText(bytes, fileName) : readWorkbook(bytes, fileName, options)
 }

@@ -12,7 +12,7 @@ import { type Download, planFailedRows, planTemplate, writeWorkbook, xlsxType } 
 import { readNationalRoster } from '#contract/membership/national'
 import { readNationalFile } from './kinds/rosterFormatNational.ts'
 
-/** Each of these calls starts a worker thread. */
+/** Each of these calls reads or writes a whole workbook. */
 const workerLimit = { atOnce: 2, mostWaiting: 20 }
 
 async function send({ answer }: Pick<Call<unknown>, 'answer'>, { name, sheets }: Download): Promise<void> {

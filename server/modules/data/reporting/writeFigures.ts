@@ -5,7 +5,7 @@ import { columnName, isBlank } from '#modules/administration/imports'
 import type { FormTable, TableRow } from './formTable.ts'
 
 /** Returns the text of a cell, or of the merged range that it lies in. */
-export const textOf = ({ master }: exceljs.Cell): string => (master.value === null ? '' : String(master.text).trim())
+export const textOf = ({ master }: exceljs.Cell): string => (master.value === null ? '' : String(master.text as unknown).trim())
 
 const decimalsOf = (format: string) => /\.(0+)/.exec(format)?.[1]?.length ?? 0
 

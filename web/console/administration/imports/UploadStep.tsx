@@ -46,7 +46,9 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
           <InboxOutlined aria-hidden />
         </p>
         <p className="ant-upload-text">{t(uploading.busy ? 'imports.upload.reading' : 'imports.upload.choose')}</p>
-        <p className="quiet">{t(kind === 'questions' ? 'imports.upload.questionLimits' : 'imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
+        <p className="quiet">
+          {t(kind === 'questions' ? 'imports.upload.questionLimits' : 'imports.upload.limits', { megabytes, days: importRetentionDays })}
+        </p>
       </Upload.Dragger>
       {kind === 'questions' && (
         <>

@@ -31,7 +31,10 @@ function convertZeroBasedKeys({ rows }: Sheet, header: number): void {
   if (!hasOptions || !hasZero || !keys.every((key) => /^\d(?:,\d)*$/.test(key))) return
   for (const row of body.filter(({ cells }) => isChoice(cells))) {
     row.cells[column] = (row.cells[column] ?? '').replaceAll(/\d/g, (digit) => String.fromCodePoint(65 + Number(digit)))
-    row.problems = [rowWarning('key', '答案已按 0 为 A、1 为 B 换算，请核对。', 'The answer was read with 0 as A and 1 as B. Check it.')]
+    row.problems = [
+      ...(row.problems ?? []),
+      rowWarning('key', '答案已按 0 为 A、1 为 B 换算，请核对。', 'The answer was read with 0 as A and 1 as B. Check it.'),
+    ]
   }
 }
 
