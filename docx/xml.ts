@@ -14,11 +14,13 @@ const maxDepth = 200
 const maxElements = 1_000_000
 const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 
-/** Unlike saxen's own decoder, this keeps characters beyond U+FFFF. */
-const decode = (text: string): string =>
-  text.replaceAll(/&(?:#(x[\da-fA-F]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/g, (_, code?: string, name?: string) =>
-    code === undefined ? (entities[name ?? ''] ?? '') : String.fromCodePoint(Number(`0${code}`)),
-  )
+/** Decodes XML entities. Unlike saxen's own decoder, this keeps characters beyond U+FFFF, which occur in names. */
+export const decodeXml = (text: string): string =>
+  text.includes('&')
+    ? text.replaceAll(/&(?:#(x[\da-fA-F]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/g, (_, code?: string, name?: string) =>
+        code === undefined ? (entities[name ?? ''] ?? '') : String.fromCodePoint(Number(`0${code}`)),
+      )
+    : text
 
 const localName = (name: string) => name.slice(name.indexOf(':') + 1)
 
@@ -36,12 +38,12 @@ export function parseXml(bytes: Uint8Array): XmlElement {
       if (open.length > maxDepth || ++count > maxElements) throw new DocxError('tooLarge')
       const element: XmlElement = { name: localName(name), attributes: {}, children: [], text: '' }
       for (const [key, value] of Object.entries(attributes()))
-        if (key !== 'id' && !key.startsWith('xmlns')) element.attributes[localName(key)] = decode(value)
+        if (key !== 'id' && !key.startsWith('xmlns')) element.attributes[localName(key)] = decodeXml(value)
       open.at(-1)?.children.push(element)
       open.push(element)
     })
     .on('closeTag', () => open.pop())
-    .on('text', (text) => addText(decode(text)))
+    .on('text', (text) => addText(decodeXml(text)))
     .on('cdata', addText)
   try {
     parser.write(new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes)).end()

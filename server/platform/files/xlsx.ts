@@ -3,6 +3,7 @@ import { PassThrough, type Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { pipeline } from 'node:stream/promises'
 import { ZipFile } from 'yazl'
+import { columnName } from '#contract/columnName'
 import { assertNoTransaction } from '../db/transact.ts'
 
 /** A date is read in UTC. */
@@ -62,10 +63,6 @@ const specialCharacters = /[&<>"\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFF
 const escapeXml = (text: string): string =>
   text.replaceAll(specialCharacters, (found) => (found === '_' ? '_x005F_' : '&<>"'.includes(found) ? `&#${found.charCodeAt(0)};` : ''))
 
-/** 0 is A, and 26 is AA. */
-const columnLetters = (index: number): string =>
-  (index < 26 ? '' : columnLetters(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26))
-
 /** Text is an inline string, which Excel never reads as a formula. */
 function cellXml(address: string, style: number, value: CellValue): string {
   if (value === null || value === '') return ''
@@ -108,7 +105,7 @@ function validationXml({ prompt, list }: TableColumn, index: number): string[] {
   if (prompt === undefined && list === undefined) return []
   const message = prompt === undefined ? '' : ` showInputMessage="1" prompt="${escapeXml(prompt.slice(0, 255))}"`
   const rule = list === undefined ? '>' : ` type="list" allowBlank="1"><formula1>${escapeXml(list)}</formula1>`
-  return [`<dataValidation sqref="${columnLetters(index)}2:${columnLetters(index)}${lastValidatedLine}"${message}${rule}</dataValidation>`]
+  return [`<dataValidation sqref="${columnName(index)}2:${columnName(index)}${lastValidatedLine}"${message}${rule}</dataValidation>`]
 }
 
 async function* sheetXml(sheet: TableSheet, idOf: (style: CellStyle) => number): AsyncGenerator<string> {
@@ -118,9 +115,9 @@ async function* sheetXml(sheet: TableSheet, idOf: (style: CellStyle) => number):
   const headingStyles = columns.map((column) => idOf({ ...column, isBold: true, ...column.headingStyle }))
   let [line, index] = [0, 0]
   const rowXml = (cells: readonly CellValue[], styles: number[]) =>
-    `<row r="${++line}">${cells.map((value, n) => cellXml(`${columnLetters(n)}${line}`, styles[n] ?? 0, value)).join('')}</row>`
+    `<row r="${++line}">${cells.map((value, n) => cellXml(`${columnName(n)}${line}`, styles[n] ?? 0, value)).join('')}</row>`
   const split = frozenColumns > 0 ? `xSplit="${frozenColumns}" activePane="bottomRight"` : 'activePane="bottomLeft"'
-  const pane = `<pane ${split} ySplit="1" topLeftCell="${columnLetters(frozenColumns)}2" state="frozen"/>`
+  const pane = `<pane ${split} ySplit="1" topLeftCell="${columnName(frozenColumns)}2" state="frozen"/>`
   const widths = columns.map(({ width }, n) => `<col min="${n + 1}" max="${n + 1}" width="${width}" style="${plain[n]}" customWidth="1"/>`)
   let xml = `${declaration}<worksheet ${mainNamespace}>${orientation ? '<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>' : ''}
 <sheetViews><sheetView workbookViewId="0">${headings.length > 0 ? pane : ''}</sheetView></sheetViews>
@@ -131,7 +128,7 @@ ${listXml('cols', widths)}<sheetData>${headings.length > 0 ? rowXml(headings, he
     yield xml
     xml = ''
   }
-  yield `${xml}</sheetData>${hasFilter ? `<autoFilter ref="A1:${columnLetters(columns.length - 1)}${line}"/>` : ''}
+  yield `${xml}</sheetData>${hasFilter ? `<autoFilter ref="A1:${columnName(columns.length - 1)}${line}"/>` : ''}
 ${listXml('dataValidations', columns.flatMap(validationXml))}
 ${orientation ? `<pageSetup paperSize="9" orientation="${orientation}" fitToHeight="0"/>` : ''}</worksheet>`
 }

@@ -1,6 +1,7 @@
 /** Says what fills each column of a form. */
 import { Input } from 'antd'
 import type { ReactElement } from 'react'
+import { columnName } from '#contract/columnName'
 import type { Model } from '#contract/data/analytics'
 import { unitDimensions } from '#contract/data/question'
 import { columnKinds, type FormColumn, putForm, type ReportForm } from '#contract/data/reporting'
@@ -12,10 +13,6 @@ import { Form } from '../../ui/field/Form.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { completeFilters, FiltersField } from '../analytics/FiltersField.tsx'
 import { WithModel } from '../analytics/WithModel.tsx'
-
-/** Returns a column's letters, up to ZZ. @param index from 0 */
-export const columnName = (index: number): string =>
-  (index < 26 ? '' : String.fromCodePoint(64 + Math.floor(index / 26))) + String.fromCodePoint(65 + (index % 26))
 
 export function BindingsForm({
   form: { id: formId, title, level, columns, version },

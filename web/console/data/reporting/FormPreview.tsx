@@ -1,6 +1,7 @@
 /** Shows a form as it will be filled, with everything that is doubtful or empty. A correction is saved at once. */
 import { Button, Checkbox } from 'antd'
 import { type ReactElement, useState } from 'react'
+import { columnName } from '#contract/columnName'
 import type { MonthRange } from '#contract/data/question'
 import {
   columnFigures,
@@ -25,7 +26,6 @@ import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { columnName } from './BindingsForm.tsx'
 
 type Place = Pick<FormNotice, 'column' | 'line'>
 

@@ -114,7 +114,10 @@ function Attachment({ fileId, name, bytes, loadFile }: Extract<RichBlock, { type
   const t = useT()
   const { take, taking, problem } = useFileDownload(async (id: string) => {
     const content = await loadFile(id)
-    return new File([content], name, { type: content.type })
+    // The server corrects an extension that does not fit the content.
+    return new File([content], content instanceof File && /\.(docx?|xlsx?)$/.test(content.name) ? content.name : name, {
+      type: content.type,
+    })
   })
   return (
     <div className="rich-attachment">

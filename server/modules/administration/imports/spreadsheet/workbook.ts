@@ -1,5 +1,6 @@
 /** A workbook as text, whatever format it came in, and the limits on its size. */
 import type { RowProblem } from '#contract/administration/imports'
+import { columnName } from '#contract/columnName'
 import type { Words } from '#contract/vocabulary'
 import { type DomainError, validationError } from '#platform/errors'
 
@@ -72,9 +73,7 @@ export interface Workbook {
 /** The text of a formula cell that was saved without its result. */
 export const missingResult = '#NO_RESULT!'
 
-/** Returns a column's letters: A, B, … Z, AA. @param index from 0 */
-export const columnName = (index: number): string =>
-  (index < 26 ? '' : columnName(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26))
+export { columnName }
 
 export const fileError = (zh: string, en: string): DomainError => validationError('INVALID', 'body.file', zh, en)
 

@@ -1,5 +1,6 @@
 /** Streaming XML with namespace prefixes removed. No DTD is read, so no entity is expanded or fetched. */
 import { Parser } from 'saxen'
+import { decodeXml } from '#docx'
 import { damagedFile } from './workbook.ts'
 
 export type Attributes = () => Readonly<Record<string, string | undefined>>
@@ -11,15 +12,7 @@ export interface XmlHandlers {
   close?(name: string): void
 }
 
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
-
-/** Decodes XML entities. Unlike saxen's own decoder, this keeps characters beyond U+FFFF, which occur in names. */
-export const decodeXml = (text: string): string =>
-  text.includes('&')
-    ? text.replaceAll(/&(?:#(x[\da-fA-F]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/g, (_, code?: string, name?: string) =>
-        code === undefined ? (entities[name ?? ''] ?? '') : String.fromCodePoint(Number(`0${code}`)),
-      )
-    : text
+export { decodeXml }
 
 const localName = (name: string) => name.slice(name.indexOf(':') + 1)
 

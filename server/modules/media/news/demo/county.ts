@@ -72,6 +72,7 @@ export const countyArticles: readonly DemoArticle[] = [
   },
   {
     title: '老年人免费健康体检安排',
+    attachment: { name: '老年人体检登记表.xlsx', headings: ['姓名', '年龄', '所在村组', '联系电话', '是否需要接送'] },
     channelId: 'NOTICE',
     picture: 'family',
     daysAgo: 5.2,

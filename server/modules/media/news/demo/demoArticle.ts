@@ -13,6 +13,8 @@ export interface DemoArticle extends Partial<Pick<Content, 'audience' | 'correct
   text: string
   /** How many of the three reviews it has passed; all by default. */
   reviews?: number
+  /** An empty Excel table for readers to download. */
+  attachment?: { name: string; headings: string[] }
   isDraft?: boolean
   isPinned?: boolean
   isLead?: boolean

@@ -2,8 +2,9 @@
 import { createReadStream } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import type { RichBlock } from '#contract/media/document'
 import { demoId, findNode } from '#modules/directory/organisations'
-import type { Context, Node, Services } from '#platform'
+import { type Context, type Node, type Services, streamXlsx } from '#platform'
 import { decideSubmission, putOwnChannels, putSubmission, seedArticle } from '../seeding.ts'
 import { countyArticles } from './county.ts'
 import { borderChannel, type DemoArticle, pictureId, toDocument } from './demoArticle.ts'
@@ -28,10 +29,22 @@ async function storePictures(ctx: Context, { files }: Services): Promise<void> {
   for (const file of await Promise.all((await readdir(folder)).map(store))) await files.keepMade(ctx, file)
 }
 
+async function storeAttachment(
+  ctx: Context,
+  { files }: Services,
+  { name, headings }: Required<DemoArticle>['attachment'],
+): Promise<RichBlock> {
+  const content = streamXlsx([{ name: '登记表', columns: headings.map((heading) => ({ heading, width: 18 })), rows: [] }])
+  const file = { id: demoId('file', 'news', name), name, mediaType: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet' }
+  await files.keepMade(ctx, await files.make(file, content))
+  return { type: 'attachment', attrs: { fileId: file.id, name } }
+}
+
 async function addArticle(ctx: Context, services: Services, node: Node, article: DemoArticle, names: string[]): Promise<string> {
   const { title, channelId, picture, audience = 'PUBLIC', correctionNote = '', reviews = 3 } = article
   const [id, coverFileId] = [demoId('article', title), pictureId(picture)]
   const content = { title, channelId, coverFileId, audience, correctionNote, hasConsent: true, document: toDocument(article) }
+  if (article.attachment !== undefined) content.document.content.push(await storeAttachment(ctx, services, article.attachment))
   await seedArticle(ctx, services, { ...article, id, node, content, people: names.slice(0, reviews + 1).map((name) => ({ name })) })
   return id
 }
