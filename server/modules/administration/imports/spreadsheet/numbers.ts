@@ -1,6 +1,7 @@
 /** Numeric cells as text. A date is a number too: only its format says so (ECMA-376 part 1, §18.8.30). */
 import { createRequire } from 'node:module'
 import type * as numfmt from 'numfmt'
+import { formatNumber } from '#docx'
 import type { Font } from './richText.ts'
 import { cleanText, type Row, type Sheet, type WorkbookBuilder } from './workbook.ts'
 
@@ -120,6 +121,17 @@ interface NumericCell {
   date1904: boolean
 }
 
+/** Applies the formats 中文小写 and 中文大写, which the library ignores. Years and decimals are written digit by digit. */
+function withChineseNumerals(text: string, code: string): string {
+  const style = /\[DBNum([12])\]/i.exec(code)?.[1]
+  if (style === undefined) return text
+  const write = (digits: string): string =>
+    formatNumber(Number(digits), style === '1' ? 'chineseCountingThousand' : 'chineseLegalSimplified') ?? digits
+  return text
+    .replaceAll(/(?<=\.)\d+|\d{4}(?=年)/g, (digits) => Array.from(digits, write).join(''))
+    .replaceAll(/(?<!\d)\d{1,5}(?!\d)/g, write)
+}
+
 let formatter: typeof numfmt | undefined
 
 /** Adds the displayed text and the time of day to a cell that has a number format. */
@@ -130,7 +142,8 @@ function setShown(row: Row, { column, value, format, date1904 }: NumericCell): v
   // Loaded on first use, so that the server starts without it.
   formatter ??= createRequire(import.meta.url)('numfmt') as typeof numfmt
   const shifted = date1904 && isDate && format.kind !== 'time' ? value + 1462 : value
-  const text = cleanText(formatter.format(format.code, shifted, { locale: 'zh-CN', throws: false }).replaceAll(/\s+/g, ' '))
+  const formatted = formatter.format(format.code, shifted, { locale: 'zh-CN', throws: false })
+  const text = cleanText(withChineseNumerals(formatted, format.code).replaceAll(/\s+/g, ' '))
   // An invalid format gives ######, and the format ;;; hides the value.
   if (!/^#*$/.test(text) && text !== row.cells[column]) (row.shown ??= {})[column] = text
 }
