@@ -123,10 +123,11 @@ interface NumericCell {
 
 /** Applies the formats 中文小写 and 中文大写, which the library ignores. Years and decimals are written digit by digit. */
 function withChineseNumerals(text: string, code: string): string {
-  const style = /\[DBNum([12])\]/i.exec(code)?.[1]
+  // The style may also be the first byte of a locale code.
+  const style = /(?<=\[DBNum)[12]|(?<=\[\$-1)[EF](?=\w{6}\])/i.exec(code)?.[0]
   if (style === undefined) return text
   const write = (digits: string): string =>
-    formatNumber(Number(digits), style === '1' ? 'chineseCountingThousand' : 'chineseLegalSimplified') ?? digits
+    formatNumber(Number(digits), /[1E]/i.test(style) ? 'chineseCountingThousand' : 'chineseLegalSimplified') ?? digits
   return text
     .replaceAll(/(?<=\.)\d+|\d{4}(?=年)/g, (digits) => Array.from(digits, write).join(''))
     .replaceAll(/(?<!\d)\d{1,5}(?!\d)/g, write)
