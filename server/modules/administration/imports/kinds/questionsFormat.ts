@@ -8,11 +8,12 @@ import { guessColumns, keyHeadings, stemHeadings } from '../questionText/columns
 import { tooManyOptions } from '../questionText/doubts.ts'
 import { takeInlineKey } from '../questionText/inlineKey.ts'
 import { splitOptionCell, splitOptions } from '../questionText/options.ts'
+import { checkPlausibility } from '../questionText/plausibility.ts'
 import { pictureMark } from '../questionText/question.ts'
-import { countBlanks, parseKeyLetters, parseTruth, parseTypeHeading } from '../questionText/syntax.ts'
+import { countBlanks, parseKeyLetters, parseTruth, parseTypeHeading, removeScore, removeSerialNumber } from '../questionText/syntax.ts'
 import { compact, isBlank, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { TitleField } from '../spreadsheet/tables.ts'
-import { inferType, parseKey } from './questionsKeys.ts'
+import { inferType, parseKey, unwrapKey } from './questionsKeys.ts'
 
 const letters = optionLetters.split('')
 const optionPrefixes = ['选项', '答案', '备选答案', '备选项', '选择', 'option', 'option_', 'opt', 'choice', 'choice_', 'answer', 'answer_']
@@ -123,6 +124,12 @@ function findContentProblem(content: QuestionContent, typedKey: string): RowProb
   const { type, stem, options, key } = content
   if (stem === '') return rowError('stem', '请填写题干。', 'Enter the question.')
   if (options.length > letters.length) return tooManyOptions
+  if (isChoice(type) && options.length === 0 && countBlanks(stem) > 0)
+    return rowError(
+      'optionA',
+      '请至少填写两个选项；如为填空题，请将题型改为“填空题”。',
+      'Enter at least two options, or set the type to 填空题 for a fill-in.',
+    )
   const gap = options.indexOf('')
   if (gap >= 0)
     return rowError(
@@ -163,9 +170,9 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     )
   const written = {
     type: typeName,
-    stem: read.stem,
+    stem: removeSerialNumber(read.stem),
     options: read.options,
-    key: cells.key ?? '',
+    key: read.options.length > 0 ? (cells.key ?? '') : unwrapKey(cells.key ?? ''),
     explanation: cells.explanation ?? '',
     problems: [],
   }
@@ -176,7 +183,8 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     parseKeyLetters(written.key) === optionLetters.slice(0, written.options.length)
   )
     [written.key, written.options] = [written.options.join('；'), []]
-  const { stem, options, key: typedKey, explanation, problems } = { ...written, ...takeInlineKey(written) }
+  const { stem: scoredStem, options, key: typedKey, explanation, problems } = { ...written, ...takeInlineKey(written) }
+  const stem = removeScore(scoredStem)
   const isMissingOptions =
     options.length === 0 && ((typeName.startsWith('选择') && typedKey === '') || (/^[简问论]/.test(typeName) && /^[A-J]$/.test(typedKey)))
   if (isMissingOptions)
@@ -211,14 +219,6 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     ...(warning === undefined ? [] : [warning]),
     ...findPictureProblems(content),
   ]
-  if (type === 'ESSAY' && typeName === '' && typedKey === '')
-    doubts.push(
-      rowWarning(
-        'key',
-        '没有题型、选项和答案的行按简答题处理，请核对。',
-        'A row without type, options or answer is read as an essay. Check it.',
-      ),
-    )
   const problem = doubts.find(({ severity }) => severity === 'error') ?? findContentProblem(content, typedKey)
   if (problem !== undefined) return refuse(problem)
   const shownKey = type === 'TRUE_FALSE' ? (key[0] === 'A' ? '对' : '错') : key.join(isChoice(type) ? '' : '；')
@@ -233,7 +233,7 @@ function parse({ cells }: SourceRow, defaultUsage: NewQuestion['usage']): Parsed
     usage: questionUsages.words[usage].zh,
     key: shownKey,
   }
-  return { value: { ...content, topic, usage }, display, problems: doubts }
+  return { value: { ...content, topic, usage }, display, problems: [...doubts, ...checkPlausibility(content, typeName === '')] }
 }
 
 /** @param usage of the rows that name none */

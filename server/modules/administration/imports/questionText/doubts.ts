@@ -35,10 +35,10 @@ export const repeatedOption = rowError(
   '同一个选项字母出现了两次，可能是字母有误或两道题连在一起，请核对选项。',
   'An option letter occurs twice: it is mistyped, or two questions have run together. Check the options.',
 )
-export const tangledOptions = rowError(
-  'optionA',
-  '选项中混有多段文字，可能缺少选项字母或两道题连在一起，请核对选项。',
-  'An option holds several passages: letters are missing, or two questions have run together. Check the options.',
+export const tangledText = rowError(
+  null,
+  '本题混有多段文字，可能缺少选项字母或两道题连在一起，请核对题干、选项和答案。',
+  'The question holds several passages: option letters are missing, or two questions have run together. Check its text, options and answer.',
 )
 export const tooManyOptions = rowError('optionA', '本题超过10个选项，请删减。', 'The question has more than 10 options. Remove some.')
 export const noKey = rowError(
@@ -81,3 +81,39 @@ export const passageMissing = rowError(
   '本题引用了前面的材料，请将材料补入题干。',
   'The question refers to a passage above it. Add the passage to its text.',
 )
+export const noModelAnswer = rowWarning(
+  'key',
+  '未找到参考答案，请核对本题是否为简答题、题干中是否含有答案。',
+  'No model answer was found. Check that this is an essay, and that its text does not hold the answer.',
+)
+export const essayAssumed = rowWarning(
+  'key',
+  '没有题型、选项和答案的行按简答题处理，请核对。',
+  'A row without type, options or answer is read as an essay. Check it.',
+)
+export const lettersAsText = rowWarning(
+  'key',
+  '答案是字母但没有选项，已按填空题处理。如为选择题，请补上选项。',
+  'The answer is letters, but there are no options, so this is read as a fill-in. Add the options if it is not.',
+)
+export const bracketsInKey = rowWarning(
+  'key',
+  '括号及其中的文字已计入答案。如为注释请移至解析；同一空的多个答案请用 | 分隔。',
+  'The brackets and their text count as part of the answer. Move a note to the explanation, and separate alternatives with |.',
+)
+
+/** Learners get one input per key. */
+export const moreKeysThanBlanks = (keys: number, blanks: number): RowProblem =>
+  rowWarning(
+    'key',
+    `题干有${blanks}个空，答案有${keys}个，学员须按顺序全部填写。如答出一个即可，请用 | 分隔。`,
+    `There are more answers (${keys}) than blanks (${blanks}), and learners must give all in order. If one is enough, separate them with |.`,
+  )
+
+/** A field holds text that seems to belong elsewhere. */
+export const strayText = (field: string, text: string): RowProblem =>
+  rowWarning(
+    field,
+    `“${excerpt(text)}”可能是另一个选项、答案或另一道题的内容，请核对。`,
+    `“${excerpt(text)}” may be another option, an answer or a part of another question. Check it.`,
+  )

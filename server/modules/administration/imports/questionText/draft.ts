@@ -14,6 +14,10 @@ export class Draft {
   /** The stem and the options. */
   readonly body: string[] = []
   readonly emphasized: string[] = []
+  /** The underlined passages of the stem. */
+  readonly underlined: string[] = []
+  /** Lines of the body that follow a blank line, unless the text is double-spaced. */
+  readonly #paragraphStarts: string[] = []
   readonly #key: string[] = []
   readonly #explanation: string[] = []
   /** The part that a further line continues. */
@@ -66,6 +70,8 @@ export class Draft {
   #addBody(line: Line, text: string): true {
     if (text !== '') this.body.push(text)
     this.emphasized.push(...(line.emphasized ?? []))
+    if (this.part === 'stem' && !line.kind.startsWith('option')) this.underlined.push(...(line.underlined ?? []))
+    if (line.isAfterBlank && !this.previous.isAfterBlank && !line.kind.startsWith('option')) this.#paragraphStarts.push(text)
     this.#blanks += countBlanks(text)
     if (line.kind.startsWith('option') || splitOptions(text).options.length > 0) [this.part, this.#hasOptions] = ['options', true]
     return true
@@ -152,9 +158,11 @@ export class Draft {
     // A section ends without a heading, or with one that names no known type.
     if (type === undefined && question.options.length > 2 && /^[判填]/.test(question.type)) question.type = ''
     if (split.hasRepeat && !isSentence) question.problems.push(doubts.repeatedOption)
-    else if (
-      question.options.some((option) => option.includes('\n') && (countBlanks(option) > 0 || /答案|\n[^\p{L}\p{N}]{1,9}$/u.test(option)))
-    )
-      question.problems.push(doubts.tangledOptions)
+    else if (question.options.some((option) => this.#isTangled(option))) question.problems.push(doubts.tangledText)
+  }
+
+  #isTangled(option: string): boolean {
+    if (this.#paragraphStarts.slice(-20).some((text) => option.indexOf(text) > 0)) return true
+    return option.includes('\n') && (countBlanks(option) > 0 || /答案|\n[^\p{L}\p{N}]{1,9}$/u.test(option))
   }
 }

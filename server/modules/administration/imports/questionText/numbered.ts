@@ -5,6 +5,7 @@ import { takeInlineKey } from './inlineKey.ts'
 import { readKeyList, startsKeyList } from './keyList.ts'
 import { classifyLines, type Line } from './lines.ts'
 import { splitOptions } from './options.ts'
+import { findForeignText } from './plausibility.ts'
 import { newQuestion, type TextLine, type TextQuestion } from './question.ts'
 import { countBlanks, endsSentence, type ItemNumber, joinLines, parseTruth, parseTypeHeading } from './syntax.ts'
 
@@ -260,12 +261,17 @@ function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnPa
   )
 }
 
-function complete({ question: read, emphasized, passage }: Draft): TextQuestion {
-  const question = { ...read, ...takeInlineKey(read, emphasized) }
+function complete({ question: read, emphasized, underlined, passage }: Draft): TextQuestion {
+  const question = { ...read, ...takeInlineKey(read, emphasized, underlined) }
   const [, asked, answer = ''] = /^(.{2,200}?(?:[？?]|。(?=\s)|(?=\n)))(.{10,})$/s.exec(question.stem) ?? []
   // A model answer without a label would otherwise be shown to learners.
   if (/^[简问论名]/.test(question.type) && question.key === '' && asked !== undefined && !/[？?]$/.test(answer))
     Object.assign(question, { stem: asked, key: answer.trim(), problems: [...question.problems, doubts.keyFromText] })
+  if (/^[简问论名案材辨计]/.test(question.type) && question.key === '' && question.options.length === 0)
+    question.problems.push(doubts.noModelAnswer)
+  // Only a reader's error can be confirmed by the user, so the row is held back here.
+  if (findForeignText(question, question.key) !== undefined && question.problems.every(({ severity }) => severity !== 'error'))
+    question.problems.push(doubts.tangledText)
   if (passage !== '') question.stem = `${passage}\n${question.stem}`
   else if (/^.{0,6}(?:上述|以上|上面的?)(?:材料|案例|资料)|^.?[接承]上题/.test(question.stem)) question.problems.push(doubts.passageMissing)
   if (question.key === '' && question.type === '' && question.options.length === 0) question.problems.push(doubts.noKey)

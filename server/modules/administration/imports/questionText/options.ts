@@ -44,7 +44,13 @@ function canFollow(text: string, chosen: readonly Marker[], marker: Marker, isIn
   if (marker.place === 'spaced' && marker.delimiter !== '') return true
   if (marker.letter !== previous.letter + 1 || marker.start < previous.end) return false
   if (isInGap || marker.place === 'line') return true
-  if (marker.delimiter === '') return marker.place === 'spaced' && !isOnePerLine && (first.delimiter === '' || marker.letter === 3)
+  if (marker.delimiter === '') {
+    // In `A.甲 B.乙 C丙 D丁` the letters without a dot run on to D.
+    const reachesD =
+      marker.letter === 3 ||
+      (marker.letter < 3 && /^[^\n]*[^\s和或与及] {0,20}\sD(?![A-Za-z])/.test(text.slice(marker.end, marker.end + 200)))
+    return marker.place === 'spaced' && !isOnePerLine && (first.delimiter === '' || reachesD)
+  }
   if (marker.delimiter === '、')
     return (
       previous.delimiter === '、' &&

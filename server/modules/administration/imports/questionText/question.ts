@@ -36,6 +36,8 @@ export interface TextLine {
   text: string
   /** The passages that are bold, underlined or coloured. */
   emphasized?: string[]
+  /** Those of them that are underlined. */
+  underlined?: string[]
 }
 
 /** Stands in the text for a picture or a formula, which a question cannot hold. */

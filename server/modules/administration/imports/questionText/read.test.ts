@@ -67,6 +67,12 @@ test.each([
   ['corrections', '1.甲\n答案：错误，应为一年。\n2.乙（×）改正：两年\n3.丙 √', ['甲//B', '乙（　）//B', '丙//A']],
   ['a chapter named in a stem', '1.依照\n第三章的规定\n应当报告。\n答案：对', ['依照第三章的规定应当报告。//A']],
   ['keys below a bare label', '1.甲\n正确答案\n对\n2.乙\n正确答案\n错', ['甲//A', '乙//B']],
+  ['dots after only some letters', '1. 题\nA.甲 B.乙 C丙 D丁\n答案：A', ['题/甲,乙,丙,丁/A']],
+  [
+    'brackets that are no blanks',
+    '填空题\n1. 《条例（试行）》规定县（市、区）不低于（五）MPa(G)。',
+    ['《条例（试行）》规定县（市、区）不低于____MPa(G)。//五'],
+  ],
   ['filled blanks', '一、填空题\n1. 党费按（月）交纳。', ['党费按____交纳。//月']],
   [
     'a passage',
@@ -111,6 +117,53 @@ test.each([
   '1.哪些（ ）\nA.甲\nB.乙\nC.丙\n答案：AC',
 ])('the table %j holds a multiple-choice question', async (text) => {
   expect(await read(text, 'a.csv')).toEqual(['哪些（ ）/甲,乙,丙/A,C'])
+})
+
+test.each([
+  ['题,甲|乙,B（见第十一条）', { key: ['B'], explanation: '见第十一条' }],
+  ['题,甲|乙,B。见GB 1', { key: ['B'], explanation: '见GB 1' }],
+  ['按____交,,月（见规定）', { key: ['月'], explanation: '见规定' }],
+  ['题,甲|乙|丙,A（甲）、C（丙）', { key: ['A', 'C'], explanation: '' }],
+  ['题,甲|乙|丙|丁,A-D', { key: ['A', 'B', 'C', 'D'] }],
+  ['血型为____型,,AB', { type: 'FILL_IN', key: ['AB'] }],
+  ["是谁？,,['张三']", { type: 'ESSAY', key: ['张三'] }],
+  ['277.(1分)题,甲|乙,A', { stem: '题' }],
+  ['8、1990年建成。（2分）,,对', { stem: '1990年建成。' }],
+  ['0.4kV是低压,,对', { stem: '0.4kV是低压' }],
+  ['7、8月是汛期,,对', { stem: '7、8月是汛期' }],
+  ['1.报告 2.转移,,对', { stem: '1.报告 2.转移' }],
+])('the row %s is read as %j', async (row, expected) => {
+  expect((await check(`题干,选项,答案\n${row}`, 'a.csv')).rows).toMatchObject([expected])
+})
+
+test.each([
+  ['按（ ）交,,[]', 'error', '请填写答案'],
+  ['题,甲|乙,A（乙）', 'error', '答案'],
+  ['按____交,,AB', 'error', '填空题'],
+  [`有（ ）,,"['甲', '乙']"`, 'warning', '1个空'],
+  ['按____交,,月（或季）', 'warning', '括号'],
+  ['题,A.甲 B.乙 C丙,A', 'warning', 'C丙'],
+  ['题,甲|乙 答案：B,A', 'warning', '答案：B'],
+  ['题,甲|乙 2.何时转移？,A', 'warning', '何时转移'],
+])('the row %s gets a problem of severity %s', async (row, severity, text) => {
+  const { problems } = await check(`题干,选项,答案\n${row}`, 'a.csv')
+  expect(problems).toMatchObject([{ severity, message: { zh: expect.stringContaining(text) } }])
+})
+
+test.each([
+  ['a type label in an option', '1.题\nA甲\n等\nB乙\n2/9单选题\n何时转移\nC 丙\n答案 B'],
+  ['a blank line in an option', '1.题\nA甲\n等\nB乙\n\n何时转移\nC 丙\n答案 B'],
+  ['a question in its model answer', '1.怎么做？\n答：报告。\n汛期从（）月开始。'],
+])('a question with %s is held back', async (_name, text) => {
+  expect(await read(text)).toEqual([expect.stringContaining('两道题连在一起')])
+})
+
+test('an underlined answer in a Word file becomes a blank without a section heading', async () => {
+  const children = ['1. 预备期为|  B  |。', 'A.半年 B.一年', '2. 宗旨是|为人民服务|。'].map(
+    (line) => new Paragraph({ children: line.split('|').map((text, n) => new TextRun(n === 1 ? { text, underline: {} } : text)) }),
+  )
+  const file = await Packer.toBuffer(new Document({ sections: [{ children }] }))
+  expect(await read(file, 'a.docx')).toEqual(['预备期为____。/半年,一年/B', '宗旨是____。//为人民服务'])
 })
 
 test('numeric keys count from 0 if one of them is 0', async () => {

@@ -50,6 +50,21 @@ export function parseNumber(text: string): ItemNumber | undefined {
   return undefined
 }
 
+const score = String.raw`[(（【[] ?(?:本题|分值[:：]?)?[\d.]{1,4} ?分 ?[)）】\]]`
+/** In 应扣（3分） the points are part of the sentence. */
+const scorePattern = new RegExp(`^${score}|(?<![为是扣记得加])${score}$`, 'g')
+
+/** Removes the points that a question had in its paper, such as (1分). */
+export const removeScore = (stem: string): string => stem.replaceAll(scorePattern, '').trim()
+
+/** Removes a serial number such as `277.`, but not the start of `7、8月`, `第1题中` or a list of points. */
+export function removeSerialNumber(stem: string): string {
+  const number = parseNumber(stem)
+  if (number?.style !== 'plain' || number.rest === '') return stem
+  const isSentence = /^\d+、 ?(?!\d{4} ?年)\d|^(?:19|20)\d\d、\d|^第\d+题\p{L}/u.test(stem)
+  return isSentence || (number.value === 1 && /\D2[.．、]\D/.test(stem)) ? stem : number.rest
+}
+
 const labelNames = {
   other: '(?:我的|你的|您的|学生|考生)答案|难易程度|难易度|难度|能力水平|分值|分数|得分',
   explanation: '(?:答案|试题|题目)?解析|答案解释|Explanation',

@@ -15,11 +15,11 @@ function textOf(inline: DocxInline, index: number, content: readonly DocxInline[
   return isBlank ? '____' : inlineText(inline)
 }
 
-function listEmphasized({ content }: DocxParagraph): string[] {
+function listEmphasized({ content }: DocxParagraph, style: 'any' | 'underline'): string[] {
   const runs = content.filter((inline) => inline.type === 'text').filter(({ strike }) => !strike)
   // Grey is the body colour of text that was pasted from the web.
   const marked = runs.map(({ text, bold, underline, highlight, color = '000000' }) =>
-    bold || underline || highlight || !/^(..)\1\1$/.test(color) ? text : '\n',
+    underline || (style === 'any' && (bold || highlight || !/^(..)\1\1$/.test(color))) ? text : '\n',
   )
   return marked
     .join('')
@@ -78,26 +78,26 @@ export function readWord(document: DocxDocument): { lines: TextLine[]; tables: S
   const lines: TextLine[] = []
   const builder = new WorkbookBuilder()
   let tableCount = 0
-  const add = (text: string, emphasized: string[]) => {
+  const add = (text: string, blocks: readonly DocxBlock[]) => {
+    const [emphasized = [], underlined = []] = (['any', 'underline'] as const).map((style) =>
+      blocks.flatMap((block) => (block.type === 'paragraph' ? listEmphasized(block, style) : [])).slice(0, 50),
+    )
     for (const part of text.split('\n'))
       lines.push({
         line: lines.length + 1,
         text: cleanText(part),
-        emphasized: emphasized.slice(0, 50).filter((each) => part.includes(each)),
+        emphasized: emphasized.filter((each) => part.includes(each)),
+        underlined: underlined.filter((each) => part.includes(each)),
       })
   }
   const read = (block: DocxBlock): void => {
-    if (block.type === 'paragraph') return add(paragraphText(block), listEmphasized(block))
+    if (block.type === 'paragraph') return add(paragraphText(block), [block])
     const rows = block.rows.map((cells) => cells.map(({ blocks }) => plainText(blocks)))
     if (rows.slice(0, 3).some(isQuestionHeader)) return addTable(builder, `表格${++tableCount}`, block)
     for (const [index, cells] of rows.entries()) {
       const blocks = block.rows[index]?.flatMap((cell) => cell.blocks) ?? []
       if (cells.length === 1) blocks.forEach(read)
-      else
-        add(
-          joinCells(cells),
-          blocks.flatMap((each) => (each.type === 'paragraph' ? listEmphasized(each) : [])),
-        )
+      else add(joinCells(cells), blocks)
     }
   }
   document.blocks.forEach(read)
