@@ -1,8 +1,8 @@
 /** Transcodes tiny clips of one colour, and measures the colour in every output. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { hasFfmpeg } from './ffmpeg.ts'
@@ -53,6 +53,14 @@ describe.skipIf(!hasFfmpeg())('transcoded pictures', { timeout: 120_000 }, () =>
       expect(String(tags).trim()).toBe('tv,bt709,bt709,bt709')
     }
     expect(source.notices).toEqual([])
+  })
+
+  test('a file at a relative path is transcoded, as under the default DATA_DIR', async () => {
+    run('ffmpeg', `${signalOf('64x36')} -pix_fmt yuv420p a.mkv`)
+    const source = await probe(relative('.', join(folder, 'a.mkv')), signal)
+    const workFolder = join(folder, ...process.cwd().split(sep), 'work')
+    mkdirSync(workFolder, { recursive: true })
+    expect((await transcode(source, null, { folder: workFolder, signal, onProgress() {} })).renditions).toHaveLength(1)
   })
 
   test('without zscale, HLG is approximated and the editor is told', async () => {

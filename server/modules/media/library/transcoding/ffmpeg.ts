@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { setPriority } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, resolve } from 'node:path'
 import { assertNoTransaction } from '#platform'
 
 const isOnPath = (program: string): boolean =>
@@ -25,7 +25,8 @@ export const inputArguments = (path: string): string[] => [
   '-max_streams',
   '50',
   '-i',
-  `file:${path}`,
+  // FFmpeg runs in its output folder, and DATA_DIR may be relative.
+  `file:${resolve(path)}`,
 ]
 
 export interface ProgramResult {
