@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process'
 import { strToU8, zipSync } from 'fflate'
 import { readDocxBlocks } from '#docx'
 import { checkFile, definitions, readWorkbook } from '#modules/administration/imports'
-import { readStatement } from '../server/modules/administration/payments/statement/read.ts'
+import { readStatement } from '#modules/administration/payments'
 import { describeMachine, formatMs, formatNumber, formatRatio, formatTable } from './table.ts'
 
 const sizes = [2000, 20_000]

@@ -3,6 +3,7 @@ import { zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { chart, createDocx, numbered, paragraph, paragraphOf, picture, ruby, run, superscript, table } from '../web/e2e/media/docx.ts'
 import { blockText, type DocxDocument, formatNumber, maxDocxMegabytes, readDocxBlocks } from './index.ts'
+import { findTitleLines } from './title.ts'
 
 const seed = Number(process.env['SEED'] ?? 1)
 const png = Buffer.from('89504e47', 'hex')
@@ -27,6 +28,7 @@ const textBox = `<w:txbxContent>${paragraph('框')}</w:txbxContent>`
 
 const examples = [
   ['struck-out text', '500元', run('300', '<w:strike/>') + run('500元', '<w:strike w:val="0"/>')],
+  ['a blacked-out name', '举报人██', run('举报人') + run('张三', '<w:highlight w:val="black"/>')],
   ['a power', '3×10⁴', run('3×10') + run('4', superscript)],
   ['a power that is raised by hand', '10⁴', run('10') + run('4', '<w:position w:val="8"/><w:sz w:val="12"/>')],
   ['a power with letters', '2^(k+1)', run('2') + run('k', superscript) + run('+1', superscript)],
@@ -70,6 +72,18 @@ test('text that an inherited style hides, deletions, headers and comments are li
   const { blocks, unused } = read([body], { styles, header: paragraph('简报'), comments: `<w:comment>${paragraph('再核')}</w:comment>` })
   expect(blocks.map(blockText)).toEqual(['新'])
   expect(unused.map(({ kind, text }) => `${kind} ${text}`)).toEqual(['hidden 内部', 'deleted 旧', 'header 简报', 'comment 再核'])
+})
+
+test.each([
+  [
+    ['^甲县人民政府办公室文件', '甲政办发〔2026〕3号', '^关于做好', '^防汛工作的通知', '各乡镇：'],
+    [2, 3],
+  ],
+  [['附件1：', '^报名表'], [1]],
+  [['^草果丰收了', '^记者 李明'], [0]],
+  [['各乡镇：', '^值班表'], []],
+])('the title of %j, where ^ marks a centred line, is in the lines %j', (texts, expected) => {
+  expect(findTitleLines(texts.map((text) => ({ text: text.replace('^', ''), standsOut: text.startsWith('^') })))).toEqual(expected)
 })
 
 test('a footnote follows the text', () => {

@@ -7,6 +7,8 @@ import { Numbering } from './numbering.ts'
 import { Styles } from './styles.ts'
 import { childrenOf, findChild, rawText } from './xml.ts'
 
+const pageNumber = /^[-—–/ 第共页]*(\d{1,3}[-—–/ 第共页]*){1,2}$/
+
 /** Reads what Word shows of a .docx file with its tracked changes accepted, or says why the file cannot be read. */
 export function readDocxBlocks(bytes: Uint8Array): DocxDocument | { problem: DocxProblem } {
   try {
@@ -50,7 +52,7 @@ function readDocument(archive: Archive): DocxDocument {
   const comments = childrenOf(related('comments')?.root, 'comment').map((each): DocxUnused => ({ kind: 'comment', text: rawText(each) }))
   const unused = [...context.unused, ...margins, ...comments]
     .map(({ kind, text }) => ({ kind, text: text.replaceAll(/\s+/g, ' ').trim() }))
-    .filter(({ text }) => text !== '')
+    .filter(({ kind, text }) => text !== '' && !((kind === 'header' || kind === 'footer') && pageNumber.test(text)))
   return { blocks: [...blocks, ...notes], unused: [...new Map(unused.map((each) => [each.kind + each.text, each])).values()] }
 }
 

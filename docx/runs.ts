@@ -6,6 +6,7 @@ import { readEquation } from './equations.ts'
 import { computeField, findFieldLink, readText } from './fields.ts'
 import { DocxError, type DocxFormat, type DocxInline, type DocxText, type DocxUnused } from './model.ts'
 import type { RunStyle } from './styles.ts'
+import { blackOut } from './text.ts'
 import { contentOf, findChild, isTrue, rawText, type XmlElement } from './xml.ts'
 
 const maxFieldDepth = 50
@@ -130,7 +131,7 @@ export class RunReader {
     }
   }
 
-  #add(inlines: DocxInline[], { format = {}, isHidden = false }: Partial<RunStyle> = {}): void {
+  #add(inlines: DocxInline[], { format = {}, isHidden = false, isRedacted = false }: Partial<RunStyle> = {}): void {
     const { fields, hasBackground } = this.#context
     const unfinished = fields.filter((field) => !field.isSeparated).at(-1)
     const isWhiteOnWhite = format.color === 'FFFFFF' && !format.highlight && !hasBackground
@@ -141,6 +142,7 @@ export class RunReader {
       if (unfinished && text !== undefined)
         unfinished.instruction += format.script && /^[\d+-]+$/.test(text) ? scriptText(text, format.script) : text
       else if (isHidden || (isWhiteOnWhite && text?.trim())) this.#skip('hidden', text ?? '')
+      else if (isRedacted && text !== undefined) this.#append({ type: 'text', text: blackOut(text) })
       else this.#append(inline.type === 'text' ? { ...format, ...inline } : inline)
     }
   }

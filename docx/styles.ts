@@ -7,6 +7,8 @@ const maxStyleDepth = 20
 export interface RunStyle {
   format: DocxFormat
   isHidden: boolean
+  /** The text has the colour of its background, as when a name is blacked out. */
+  isRedacted: boolean
   isUpperCase: boolean
   font: string
   /** Above the baseline, in half points. */
@@ -75,6 +77,10 @@ export class Styles {
     return {
       format,
       position: Number(valueOf(find('position')) ?? 0),
+      // Automatic text turns white on dark shading, but not on a highlight.
+      isRedacted:
+        (valueOf(find('highlight')) === 'black' && format.color === undefined) ||
+        (isShaded(find('shd')) && find('shd')?.attributes['fill']?.toUpperCase() === color),
       isHidden: toggle('vanish'),
       isUpperCase: toggle('caps'),
       font: find('rFonts')?.attributes['ascii'] ?? '',

@@ -18,3 +18,6 @@ export function blockText(block: DocxBlock): string {
   if (block.type === 'paragraph') return numberPrefix(block.number) + block.content.map(inlineText).join('')
   return block.rows.map((row) => row.map((cell) => cell.blocks.map(blockText).join(' ')).join('\t')).join('\n')
 }
+
+/** Returns the bar that stands for blacked-out text. */
+export const blackOut = (text: string): string => text.replaceAll(/\S/gu, '█')

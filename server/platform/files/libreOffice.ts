@@ -41,6 +41,11 @@ const importFilters: Partial<Record<OfficeFormat, string>> = {
 const disablePictureLinks = (rtf: Buffer): Buffer =>
   Buffer.from(rtf.toString('latin1').replaceAll(/INCLUDEPICTURE/gi, 'IGNOREDPICTURE'), 'latin1')
 
+/** The .doc filter drops EQ fields without a trace, except pinyin, which starts with `\*`. U+0013 opens a field. */
+const hasEquationField = (doc: Buffer): boolean =>
+  // oxlint-disable-next-line no-control-regex -- the format marks fields with control characters
+  (['utf16le', 'latin1'] as const).some((encoding) => /\u0013 {0,3}eq {0,3}\\[a-z]/i.test(doc.toString(encoding)))
+
 async function runLibreOffice(content: Buffer, importFilter: string, extension: string, exportFilter: string): Promise<Buffer> {
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-office-'))
   try {
@@ -65,6 +70,12 @@ async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): 
   const filter = format && importFilters[format]
   if (format === undefined || filter === undefined)
     throw refuse('FILE_TYPE_REFUSED', '不支持该文件格式，或文件设有密码', 'The file has an unsupported type or a password')
+  if (format === 'doc' && hasEquationField(content))
+    throw refuse(
+      'FILE_TYPE_REFUSED',
+      '文件含有带圈字符或域公式，转换后会丢失',
+      'The file has circled characters or EQ fields, which the conversion would lose',
+    )
   const pdfFilter = format in wordFilters ? 'writer_pdf_Export' : 'impress_pdf_Export'
   const source = format === 'rtf' ? disablePictureLinks(content) : content
   return queue.run('all', () =>

@@ -38,3 +38,8 @@ test('without LibreOffice, a .doc is refused with the remedy', async () => {
     sentence: { zh: expect.stringMatching(/未安装 LibreOffice.*另存为 \.docx/) },
   })
 })
+
+test('a .doc with a fraction that the conversion would drop is refused', async () => {
+  const doc = Buffer.concat([createCompoundFile(['WordDocument']), Buffer.from('\u0013 eq \\f(2,3)\u0015', 'utf16le')])
+  await expect(convertWordToDocx(doc)).rejects.toHaveProperty('sentence.zh', expect.stringContaining('域公式'))
+})

@@ -9,6 +9,8 @@ import { queryPendingJob } from './orders.ts'
 import { listReconciliationTasks, reconcileJob } from './reconciliation.ts'
 import { routes } from './routes.ts'
 
+export { readStatement } from './statement/read.ts'
+
 export const payments: Module = {
   name: 'payments',
   tables: [

@@ -36,7 +36,7 @@ const editingRoutes = (services: Services): RouteHandler[] => [
   }),
   handleInSteps(
     editing.convertWordFile,
-    async ({ body, answer }) => answer.bytes(await convertWordToDocx(body as unknown as Buffer), docxMediaType),
+    async ({ body, answer }) => answer.bytes(await convertWordToDocx(Buffer.isBuffer(body) ? body : Buffer.alloc(0)), docxMediaType),
     {
       atOnce: 1,
       mostWaiting: 4,

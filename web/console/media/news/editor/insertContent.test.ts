@@ -71,6 +71,7 @@ const item = (marker: string) => `<p style="mso-list:l0 level1"><span style="mso
 
 test.each([
   ['a list that starts again', ['3.', '4.', '1.'].map(item).join(''), '3. 项\n4. 项\n1. 项'],
+  ['a blacked-out name', '<p>举报人<span style="background:black;mso-highlight:black">张三</span></p>', '举报人██'],
   ['a single item', item('3.'), '3. 项'],
   ['a list with letters', '<ol type=A start=2><li>甲</li><li>乙</li></ol>', 'B. 甲\nC. 乙'],
   ['a symbol font', `<p><span style='font-family:"Wingdings 2"'>R</span>同意</p>`, '☑同意'],

@@ -1,7 +1,7 @@
 /** Brings pasted HTML, Word files, pictures and attachments into the editor, and reports what it could not take over. */
 import { type Editor, isNodeSelection } from '@tiptap/core'
 import { officeExtensions } from '#contract/portal/files'
-import type { DocxNotice, DocxPicture, DocxUnused, PictureTransform } from '#docx'
+import { type DocxNotice, type DocxPicture, type DocxUnused, type PictureTransform, findTitleLines } from '#docx'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { cleanHtml, textBefore } from './cleanHtml.ts'
@@ -19,7 +19,7 @@ export interface InsertTarget {
   editor: Editor
   organisationId: string
   addFile: (file: LocalFile) => void
-  /** Offers the first line of an imported file as the article's title. Returns whether it was taken. */
+  /** Offers the title of an imported file as the article's title. Returns whether it was taken. */
   offerTitle: (title: string) => boolean
 }
 
@@ -97,19 +97,25 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
   return problems
 }
 
+/** Moves the document's title from the text to the article's title, if that is empty. */
+function takeTitle({ offerTitle }: InsertTarget, body: HTMLElement): void {
+  const first = [...body.children].filter((block) => block.textContent.trim() !== '').slice(0, 8)
+  const selector = body.querySelectorAll('h2').length === 1 ? 'h2, [data-align=center]' : '[data-align=center]'
+  const indexes = findTitleLines(first.map((block) => ({ text: block.textContent, standsOut: block.matches(selector) })))
+  const blocks = first.filter((_, index) => indexes.includes(index))
+  const title = blocks.map((block) => block.textContent.trim()).join('')
+  const isPlainText = blocks.every((block) => !block.querySelector('s, sup, sub, mark, [data-ruby]'))
+  if (title !== '' && title.length <= maxTitleLength && isPlainText && offerTitle(title)) for (const block of blocks) block.remove()
+}
+
 /** Inserts a Word file at the cursor. Returns messages about what was left out. */
 export async function insertDocx(target: InsertTarget, file: File): Promise<string[]> {
   const result = await readDocx(file, target.organisationId)
   if (typeof result === 'string') return [result]
   const pictures: DocxPicture[] = []
   const { body } = cleanHtml(docxToHtml(result.blocks, pictures))
-  const first = body.firstElementChild
-  if (first === null) return [translate('newsroom.docx.empty', { name: file.name }), ...describeUnused(result.unused)]
-  const title = first.textContent.trim()
-  const isOnlyHeading = first.matches('h2') && body.querySelectorAll('h2').length === 1
-  // A title is plain text.
-  const fitsTitle = title.length <= maxTitleLength && !first.querySelector('s, sup, sub, mark, [data-ruby]')
-  if ((isOnlyHeading || first.matches('[data-align=center]')) && fitsTitle && target.offerTitle(title)) first.remove()
+  if (body.firstElementChild === null) return [translate('newsroom.docx.empty', { name: file.name }), ...describeUnused(result.unused)]
+  takeTitle(target, body)
   return [...(await insertBody(target, body, pictures)), ...describeUnused(result.unused)]
 }
 

@@ -1,5 +1,5 @@
 /** Converts what is special in the HTML of Word and WPS: hidden text, fields, symbol fonts, pinyin and lists. */
-import { computeField, type DocxInline, type DocxUnused, formatNumber, readText } from '#docx'
+import { blackOut, computeField, type DocxInline, type DocxUnused, formatNumber, readText } from '#docx'
 import { inlineToHtml } from './docxToHtml.ts'
 import { inheritedStyle, ownStyle } from './htmlStyles.ts'
 
@@ -59,11 +59,16 @@ export function convertFields(body: HTMLElement): void {
   }
 }
 
-/** Replaces the letters of symbol fonts, and check boxes, with the signs that they show. */
+const isBlack = (colour: string | undefined): boolean => /^(black|windowtext|#000(000)?|rgb\(0, ?0, ?0\))$/.test(colour ?? '')
+const isRedacted = (element: Element | null): boolean =>
+  isBlack(inheritedStyle(element, 'mso-highlight')) && isBlack(inheritedStyle(element, 'color') ?? 'black')
+
+/** Replaces the letters of symbol fonts, check boxes and blacked-out text with the signs that they show. */
 export function convertSymbols(body: HTMLElement): void {
   for (const box of body.querySelectorAll('input[type=checkbox]')) box.replaceWith(box.hasAttribute('checked') ? '☑' : '☐')
   for (const node of descendantsOf(body)) {
     if (node.nodeType !== Node.TEXT_NODE) continue
+    if (isRedacted(node.parentElement)) node.nodeValue = blackOut(node.nodeValue ?? '')
     const font = node.parentElement?.getAttribute('face') ?? inheritedStyle(node.parentElement, 'font-family') ?? ''
     const inlines = readText(node.nodeValue ?? '', font.split(',')[0]?.replaceAll(/["']/g, '').replaceAll(/\s+/g, ' '))
     if (inlines.map((inline) => (inline.type === 'text' ? inline.text : '')).join('') !== node.nodeValue)
