@@ -1,4 +1,4 @@
-/** Reads dates and amounts as offices write them in tables. Shared by the imports and by the forms of `procedures/`. */
+/** Reads and compares values as offices write them in tables. Shared by the imports and by the forms of `procedures/`. */
 import { isDay } from './dates.ts'
 import { parseYuanToFen } from './membership/dues.ts'
 
@@ -48,4 +48,44 @@ export function parseAmount(text: string): number | undefined {
   const [, sign, whole = '', part = ''] = /^([+-]?)(\d{1,3}(?:,\d{3})+|\d+|(?=\.\d))(?:[.。](\d{0,2})0*)?(?:元整?)?$/.exec(plain) ?? []
   const fen = sign === undefined ? undefined : parseYuanToFen(`${Number(whole.replaceAll(',', ''))}.${part}`)
   return fen && sign === '-' ? -fen : fen
+}
+
+const placeholder =
+  /^\(?(不详|不明|未知|不清楚|不确定|未填写?|未提供|[暂空]?缺|暂无|待(定|查|核实?|补充?|确[认定]|完善)|[从省]?略|同(上|前|户籍地址?|身份证(地址)?)|[详参]见.{1,12}|见(附件|附表|办事指南|档案)\d?|n\/a|null|[-—–_/\\?*.]*)\)?。?$/i
+
+/** Checks whether a cell only stands in for a value: '', /, 不详, 待定, 略, 详见附件. 无 and 其他 can be answers, so they do not count. */
+export const isPlaceholder = (text: string): boolean => placeholder.test(compact(text))
+
+/** The spaces keep 3号 from matching 13号. */
+const comparableText = (text: string) =>
+  compact(text)
+    .replaceAll(/[,;、。()]/g, '')
+    .replaceAll(/[\d.]+/g, ' $& ')
+const countyPrefix = /^(?:[^省州市县]{1,12}[省州市县]){1,3}(?=..)/
+
+/**
+ * Checks whether an imported value says less than the stored one, which then stays: a placeholder, 其他, a telephone number without its
+ * area code or extension, or a part of the stored text.
+ * @param kind a part of a `name`, such as that of a person or an option, is another name
+ */
+export function isPoorerValue(given: string, stored: string, kind: 'text' | 'name' = 'text'): boolean {
+  if (isPlaceholder(stored) || compact(given) === compact(stored)) return false
+  if (isPlaceholder(given) || /^其[他它]$/.test(compact(given))) return true
+  if (kind === 'name') return false
+  if ([given, stored].every((text) => /^[\d()转-]{7,}$/.test(compact(text)))) {
+    const [digits, storedDigits] = [compact(given).replaceAll(/\D/g, ''), compact(stored).replaceAll(/\D/g, '')]
+    return digits !== storedDigits && storedDigits.includes(digits)
+  }
+  const whole = comparableText(stored)
+  const part = comparableText(countyPrefix.test(stored) ? given : given.replace(countyPrefix, ''))
+  const at = whole.indexOf(part)
+  if (at < 0 || part === whole) return false
+  // 镇长 after 副镇长, and 合格 after 不合格, are changes.
+  return !/(副|代理?|见习|助理|[不非未无])$/.test(whole.slice(0, at)) && !whole.startsWith('助理', at + part.length)
+}
+
+/** The warning for a cell that `isPoorerValue` rejects. It quotes no value, because results of imports are stored. */
+export const poorerValueMessage = {
+  zh: '所填内容不如原值详细，保留原值。确需修改的，请在该记录的页面中修改。',
+  en: 'This says less than the stored value, which stays. To change it, edit the record on its page.',
 }

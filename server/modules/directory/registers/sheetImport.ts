@@ -8,6 +8,7 @@ import { Day } from '#contract/schemas'
 import { findPlacesNamed } from '#modules/directory/agencies'
 import { type Context, DomainError, type Node, Scope, sql } from '#platform'
 import { type Answers, type Cell, answerToCell, getColumnHeader, isMember, nameField, untilHeader } from '#procedures'
+import { isPoorerValue } from '#rules'
 import { loadPlacesCheck } from './programmePlaces.ts'
 import { findEntryOwnerProblem } from './spatialQueries.ts'
 import {
@@ -26,8 +27,28 @@ import {
 
 type Row = BodyOf<typeof contract.putEntries>['rows'][number]
 type Verdict = ReturnsOf<typeof contract.putEntries>['verdicts'][number]
+type RowVerdict = Verdict & { entryId?: string; richer?: Record<string, string> | undefined }
 
 const invalidRow = (zh: string, en: string): Verdict => ({ verdict: 'wrong', why: { zh, en } })
+
+const formatCell = (cell: Cell | undefined) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))
+
+/** Returns the stored values, as text by field, about which a row says less. */
+function findRicherValues(
+  { fields }: RegisterDefinition,
+  asks: readonly string[],
+  input: Answers,
+  stored: Answers,
+): Record<string, string> {
+  const richer: Record<string, string> = {}
+  for (const [key, field] of Object.entries(fields)) {
+    if (!asks.includes(key) || stored[key] === undefined) continue
+    const [answer, text] = [input[key], formatCell(answerToCell(field, stored[key]))]
+    const given = typeof answer === 'string' && field.options === undefined ? answer : formatCell(answerToCell(field, answer))
+    if (isPoorerValue(given, text, field.type === 'text' ? 'text' : 'name')) richer[key] = text
+  }
+  return richer
+}
 
 /** Describes the differences between the current entry and a row from an outdated sheet. */
 function staleRowVerdict(
@@ -42,7 +63,6 @@ function staleRowVerdict(
     }),
     { zh: untilHeader, en: 'Used until', is: now.until, was: sheet.until },
   ]
-  const formatCell = (cell: Cell | undefined) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))
   const differ = pairs.filter(({ is, was }) => formatCell(is) !== formatCell(was))
   return {
     verdict: 'newer',
@@ -84,6 +104,7 @@ export type RegisterRow = Row & { asks: readonly string[] }
 
 /**
  * Checks each row by itself and stores the valid ones, unless `trial` is set. An entry is identified by its organisation and its name.
+ * With `keepsRicher`, a row without a version replaces no value with a poorer one; `richer` then has the values that stay.
  * @returns per row its verdict; for an added or changed row also the id of the entry
  */
 export async function putRows(
@@ -92,8 +113,8 @@ export async function putRows(
   node: Node,
   register: RegisterDefinition,
   batchId: string,
-  { rows, trial }: { rows: readonly RegisterRow[]; trial: boolean },
-): Promise<(Verdict & { entryId?: string })[]> {
+  { rows, trial, keepsRicher = false }: { rows: readonly RegisterRow[]; trial: boolean; keepsRicher?: boolean },
+): Promise<RowVerdict[]> {
   if (!trial) await lockRegister(ctx, register)
   // An agency's entry belongs to the agency of the same name.
   const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? entryName(register, answers) : unit)
@@ -111,11 +132,12 @@ export async function putRows(
     register,
     Array.from(existing.values(), ({ id }) => id),
   )
+  const richerByRow = new Map<RegisterRow, Record<string, string>>()
   const seen = new Map<string, Answers>()
   const entries: (NewEntry & { before: StoredEntry | undefined })[] = []
-  const verdicts = rows.map((row): Verdict & { entryId?: string } => {
+  const verdicts = rows.map((row): RowVerdict => {
     const checked = checkRow(row)
-    if ('why' in checked) return checked
+    if ('why' in checked) return { ...checked, richer: richerByRow.get(row) }
     entries.push(checked)
     const name = entryName(register, checked.answers)
     const isNewNamesake = checked.before === undefined && name !== entryName(register, row.answers)
@@ -123,6 +145,7 @@ export async function putRows(
       verdict: checked.before === undefined ? 'added' : 'changed',
       why: isNewNamesake ? namesakeNote(name) : null,
       entryId: checked.id,
+      richer: richerByRow.get(row),
     }
   })
   if (!trial && entries.length > 0) {
@@ -159,8 +182,10 @@ export async function putRows(
     const input = resolveNamesake(row, place.id)
     const before = existing.get(`${place.id} ${entryName(register, input)}`)
     const kept = Object.entries(before?.answers ?? {}).filter(([key]) => !asks.includes(key))
+    const richer = keepsRicher && row.version === undefined ? findRicherValues(register, asks, input, before?.answers ?? {}) : {}
+    richerByRow.set(row, richer)
     // A sheet has only a member's name. If the name is unchanged, keep the link to that member.
-    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && input[key] === was.name)
+    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => key in richer || (isMember(was) && input[key] === was.name))
     const merged = { ...Object.fromEntries(kept), ...input, ...Object.fromEntries(same) }
     const fault = findEntryViolation(ctx, register, merged)
     if (fault !== undefined) {

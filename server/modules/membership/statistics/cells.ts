@@ -1,11 +1,10 @@
 /** Parses national roster fields from spreadsheet cells into stored values, and formats them for display. */
-import { educations, ethnicities } from '#contract/codes'
-import { genders, memberships, stages } from '#contract/directory/members'
 import { type NationalItem, nationalItems, type putNationalRoster } from '#contract/membership/national'
 import type { BodyOf } from '#contract/operation'
-import { type Vocabulary, vocabulary } from '#contract/vocabulary'
 import { type Context, defineSingleHook, type LocalizedText, type Node, validationError } from '#platform'
 import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
+import { vocabularies } from './itemTypes.ts'
+import { parseReleasedCell } from './releasedCells.ts'
 
 /** Normalized values: codes, dates as YYYY-MM-DD (in a sheet also YYYY-MM), and '' for an empty cell. */
 export type RosterValues = Record<NationalItem, string>
@@ -21,20 +20,6 @@ export interface SheetRow {
   /** The branch that the row named when it was uploaded. */
   branchId?: string | undefined
 }
-
-const yesNo = vocabulary({ yes: { zh: '是', en: 'Yes' }, no: { zh: '否', en: 'No' } })
-
-const vocabularies: Partial<Record<NationalItem, Vocabulary>> = {
-  gender: genders,
-  ethnicity: ethnicities,
-  education: educations,
-  stage: stages,
-  membership: memberships,
-  isLost: yesNo,
-  isAway: yesNo,
-}
-
-export const dateItems: ReadonlySet<NationalItem> = new Set(['bornOn', 'joinedOn', 'fullMemberOn', 'lostContactSince'] as const)
 
 /** The readers of the roster import, so that a file means the same in the comparison as in the import. */
 interface RosterReader {
@@ -65,7 +50,12 @@ export function parseRosterSheet(ctx: Context, { items, rows }: BodyOf<typeof pu
   const [reader, today] = [getRosterReader(ctx), dayOf(ctx.now)]
   return rows.map(({ line, cells }) => {
     const texts = cells.split('\t').map((text) => text.trim())
-    return { line, ...reader.readCells(Object.fromEntries(items.map((item, n) => [item, texts[n] ?? ''])), today) }
+    const read = reader.readCells(Object.fromEntries(items.map((item, n) => [item, texts[n] ?? ''])), today)
+    // The import's readers decide only the cells that the release refused.
+    const released = new Map(items.map((item, n) => [item, parseReleasedCell(item, texts[n] ?? '')]))
+    const values: SheetRow['values'] = Object.fromEntries(items.map((item) => [item, released.get(item) ?? read.values[item] ?? '']))
+    if (released.get('phone') === undefined && read.values.landline) values.landline ||= read.values.landline
+    return { ...read, line, values, unread: items.filter((item) => released.get(item) === undefined && read.unread.includes(item)) }
   })
 }
 

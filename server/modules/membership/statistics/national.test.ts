@@ -274,3 +274,9 @@ test('a roster that says only 研究生 keeps a stored doctorate', async () => {
   ]
   expect((await importFile(testApp, committee, { kind: 'roster', into: testApp.node('甲镇党委'), file })).outcomes).toEqual(['unchanged'])
 })
+
+test('the deprecated import reads cells as its release did', async () => {
+  const cells = { isLost: '0-否', address: '无', work: '村医  兼护林员', landline: '13900000401', bornOn: '19853' }
+  expect(await importRows(committee, '甲镇党委', [row(401, '罗旧', cells)])).toEqual(matching('^added'))
+  expect(await recordOf('罗旧')).toMatchObject({ address: '无', work: cells.work, landline: cells.landline, bornOn: '1954-05-09' })
+})

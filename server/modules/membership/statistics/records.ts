@@ -2,13 +2,15 @@
 import { setImmediate } from 'node:timers/promises'
 import { MemberInput } from '#contract/directory/members'
 import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
-import { nameDots, writeMember } from '#modules/directory/members'
+import { isPoorerMemberValue, nameDots, writeMember } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, pageBy, type RawBuilder, Scope, type Services, sql } from '#platform'
 import { toHalfWidth } from '#procedures'
-import { maskIdentity, maskPhone } from '#rules'
+import { isPlaceholder, maskIdentity, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
-import { dateItems, formatItemNames, findIdentityNumberProblem, type SheetRow, type RosterValues } from './cells.ts'
+import { formatItemNames, findIdentityNumberProblem, type SheetRow, type RosterValues } from './cells.ts'
+import { dateItems } from './itemTypes.ts'
+import { parseReleasedCell } from './releasedCells.ts'
 
 export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
   /** The full name on the official seal, the name with its locality, and the short name. */
@@ -160,9 +162,8 @@ function isSame({ values, branch }: RosterRecord, row: SheetRow, item: NationalI
   if (there === '' || there === here) return true
   if (item === 'branch') return row.branchId === branch.id || hasName(branch, there)
   if (item === 'identityNumber') return there === maskIdentity(here)
-  if (item === 'phone') return there === maskPhone(here) || there === values.landline
-  // The area code may be left out.
-  if (item === 'landline' && digitsOf(there).length >= 7) return digitsOf(here).endsWith(digitsOf(there))
+  if (item === 'phone') return there === maskPhone(here)
+  if (item === 'landline' && there === parseReleasedCell(item, here)) return true
   if (item === 'education' && row.isDegreeUnknown) return here[0] === there[0]
   if (dateItems.has(item)) return here.slice(0, 7) === there
   return comparable(here) === comparable(there)
@@ -171,14 +172,14 @@ function isSame({ values, branch }: RosterRecord, row: SheetRow, item: NationalI
 export const differingItems = (file: RosterRecord, row: SheetRow): NationalItem[] =>
   nationalItems.filter((item) => !isSame(file, row, item))
 
-/** Lists the differing fields that cannot both be true. A part of the stored address can, and so can a day of the stored month. */
+/** Lists the differing fields that cannot both be true. A poorer value can, and so can a day of the stored month. */
 export const conflictingItems = (file: RosterRecord, row: SheetRow): NationalItem[] =>
   differingItems(file, row).filter((item) => {
     const [here, there = ''] = [file.values[item], row.values[item]]
     if (file.monthOnly[item] === here) return here.slice(0, 7) !== there.slice(0, 7)
-    // The spaces keep 3号 from matching 13号.
-    const place = (text: string) => comparable(text).replaceAll(/\d+/g, ' $& ')
-    return !((item === 'address' || item === 'flowDestination') && place(here).includes(place(there)))
+    if (item === 'phone' && there === file.values.landline) return false
+    if (item === 'landline' && digitsOf(here) === digitsOf(there)) return false
+    return !(isPlaceholder(there) || (there === '无' && item !== 'work') || isPoorerMemberValue(item, there, here))
   })
 
 /** Checks whether a cell may overwrite the record. An empty cell, a month or a masked phone number may not. */

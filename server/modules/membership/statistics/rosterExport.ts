@@ -11,7 +11,8 @@ import {
 } from '#modules/portal/papers'
 import { type Context, type Node, requireApproval, type Services } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
-import { dateItems, formatItemValue } from './cells.ts'
+import { formatItemValue } from './cells.ts'
+import { dateItems } from './itemTypes.ts'
 import { countListedMembers, listListedRecordsAfter, listRosterRecords, type RosterRecord } from './records.ts'
 
 /** The direct download holds all rows in memory. */

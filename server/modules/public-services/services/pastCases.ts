@@ -35,6 +35,9 @@ function indexByNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) =
   return (typed) => named.get(plain(typed)) ?? []
 }
 
+/** Shortens 铜厂乡 to 铜厂. */
+const stemOf = (name: string) => name.replace(/(?<=..)(街道|社区|[市县区镇乡村])$/, '')
+
 /** Builds a look-up for the counties, townships and villages in the office's area: by code, by name, or by parent name plus name. */
 async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: string) => NamedArea[]> {
   const areas = await ctx.query(sql<NamedArea & { own: string[]; above: string[] }>`
@@ -42,7 +45,12 @@ async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: str
       array[a.name, a.short_name] as own, array[p.name, p.short_name] as above
     from agencies.agency g join areas.area a on g.area_code = any(a.above || a.code) join areas.area p on p.code = a.parent_code
     where g.id = ${office.id} and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
-  return indexByNames(areas, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + name))])
+  const index = (some: typeof areas, shorten: (name: string) => string) =>
+    indexByNames(some, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + shorten(name)))])
+  // A township's seat is often a village of the same name. The township is true in both cases.
+  const withoutSeats = areas.filter(({ own, above }) => !own.some((name) => above.map(stemOf).includes(stemOf(name))))
+  const [byName, byStem] = [index(areas, (name) => name), index(withoutSeats, stemOf)]
+  return (typed) => (byName(typed).length > 0 ? byName(typed) : byStem(typed))
 }
 
 /** Builds a look-up for items by code or by any current or former name, including items that are no longer offered. */

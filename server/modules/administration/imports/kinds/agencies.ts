@@ -16,8 +16,9 @@ import {
 import type { Words } from '#contract/vocabulary'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
+import { isPoorerValue } from '#rules'
 import type { ImportDefinition, RowResult } from '../definition.ts'
-import { rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { poorerValueWarning, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { type AgencyLookup, loadAgencyLookup } from './agenciesLookup.ts'
 import { type AgencyRow, matterNames, agenciesFormat } from './agenciesFormat.ts'
 
@@ -72,15 +73,15 @@ function planRows(lookup: AgencyLookup, rows: readonly AgencyRow[]): Plan[] {
     if (refusal !== undefined) return failed('matters', refusal)
     for (const key of keys) seen.add(key)
     claimed.add(before?.id)
-    const keep = (key: keyof Contact) => row[key] || (before?.[key] ?? '')
+    const poorer = (['address', 'phone', 'hours'] as const).filter((key) => row[key] !== '' && isPoorerValue(row[key], before?.[key] ?? ''))
+    const problems = poorer.map(poorerValueWarning)
+    const keep = (key: (typeof poorer)[number]) => (row[key] === '' || poorer.includes(key) ? (before?.[key] ?? '') : row[key])
     const contact = { name: row.name, address: keep('address'), phone: keep('phone'), hours: keep('hours') }
     const display = { ...contact, area: lookup.areaName(area), matters: matterNames([...had, ...taken]) }
     if (before !== undefined && taken.length === 0 && isDeepStrictEqual(contact, contactOf(before)))
-      return { result: { outcome: 'unchanged', problems: [], display } }
-    const problems =
-      before === undefined || before.name === row.name
-        ? []
-        : [rowWarning('name', `“${before.name}”将更名为“${row.name}”。`, `“${before.name}” is renamed to “${row.name}”.`)]
+      return { result: { outcome: 'unchanged', problems, display } }
+    if (before !== undefined && before.name !== row.name)
+      problems.push(rowWarning('name', `“${before.name}”将更名为“${row.name}”。`, `“${before.name}” is renamed to “${row.name}”.`))
     return {
       result: { outcome: before === undefined ? 'added' : 'changed', problems, display },
       write: { areaCode: area, before, contact, taken },

@@ -3,8 +3,9 @@ import type { AgencyDetails } from '#modules/directory/agencies'
 import { matters } from '#contract/directory/agencies'
 import type { RowProblem } from '#contract/administration/imports'
 import type { ImportField, ImportFormat } from '../definition.ts'
-import { compact, isBlank, matchOption, parseLandline, parseMobile, rowError } from '../spreadsheet/cells.ts'
+import { compact, isBlank, matchOption, rowError } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesMatters.ts'
+import { readOfficePhone } from './rosterFormatValues.ts'
 
 /** Empty cells keep what is stored. */
 export interface AgencyRow extends AgencyDetails {
@@ -59,7 +60,7 @@ export const agenciesFormat: ImportFormat<AgencyRow> = {
     const name = read('name', 60).replaceAll(' ', '')
     if (name === '') problems.push(rowError('name', '请填写机构名称。', 'Enter the name of the agency.'))
     const typed = read('phone', 60)
-    const phone = (parseMobile(typed) ?? parseLandline(typed) ?? compact(typed)).replace('转', '-')
+    const phone = readOfficePhone('phone', typed, problems) ?? compact(typed).replace('转', '-')
     if (!/^(|\d[\d-]{1,18}\d)$/.test(phone))
       problems.push(
         rowError('phone', `“${typed}”格式不正确，请填写一个电话号码，如 0873-5221234。`, 'Enter one number, such as 0873-5221234.'),
@@ -89,7 +90,11 @@ export const agenciesFormat: ImportFormat<AgencyRow> = {
       hours: read('hours', 200),
     }
     const value = { ...texts, matters: [...new Set(found)] }
-    return { value: problems.length > 0 ? undefined : value, display: { ...texts, matters: matterNames(value.matters) }, problems }
+    return {
+      value: problems.some(({ severity }) => severity === 'error') ? undefined : value,
+      display: { ...texts, matters: matterNames(value.matters) },
+      problems,
+    }
   },
   keyOf: ({ area, name }) => `${area} ${name}`,
 }

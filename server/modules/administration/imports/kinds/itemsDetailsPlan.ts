@@ -14,7 +14,7 @@ import {
   toItemSummary,
   type WorkbookError,
 } from '#procedures/services'
-import { dayOf } from '#rules'
+import { dayOf, isPoorerValue } from '#rules'
 import type { RowResult } from '../definition.ts'
 import { isBlank, rowWarning } from '../spreadsheet/cells.ts'
 import { detailsFieldOf, flatFieldKeys } from './itemsDetails.ts'
@@ -39,7 +39,9 @@ function completeEntry(row: ItemRow, stored: ItemRow['cells'], kept: Set<Words>)
       cells[key] = cells[`${key}.en`] = ''
       continue
     }
-    if (isBlank(cells[key] ?? '') && cells[key] !== stored[key]) {
+    // An exported text may be shortened on purpose, so only a placeholder counts as poorer.
+    const text = cells[key] ?? ''
+    if ((isBlank(text) || isPoorerValue(text, stored[key] ?? '', 'name')) && cells[key] !== stored[key]) {
       cells[key] = stored[key] ?? ''
       if (key in stored) kept.add(head)
     }

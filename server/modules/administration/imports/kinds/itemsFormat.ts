@@ -1,17 +1,27 @@
 /** The columns of a 政务服务事项清单 as counties publish it: one row per item. */
 import { matters } from '#contract/directory/agencies'
 import type { RowProblem } from '#contract/administration/imports'
+import { cut } from '#contract/characters'
 import { isCatchAll } from '#procedures/definitions'
 import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
+import { isPlaceholder } from '#rules'
 import type { ImportField, ImportFormat } from '../definition.ts'
-import { compact, isBlank, matchOption, parseAmount, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
+import { compact, isBlank, matchOption, parseAmount, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesMatters.ts'
+import { readLimit } from './itemsLimits.ts'
+import { parseBasis, splitList } from './itemsLists.ts'
 
 /** The values of one row. An empty cell gives no value. */
-export type ItemListRow = ItemChanges & { department: string }
+export type ItemListRow = ItemChanges & {
+  department: string
+  /** The last part of a name that is joined from several columns. */
+  subName?: string | undefined
+  /** The type is given only as 其他. */
+  isTypeVague?: boolean
+}
 
 /** A fee or a limit is read as a number, which the cell may show rounded. */
-const freeTextKeys = new Set(['name', 'basicCode', 'department', 'papers', 'conditions', 'basis', 'about'])
+const freeTextKeys = new Set(['name', 'parentName', 'subName', 'basicCode', 'department', 'papers', 'conditions', 'basis', 'about'])
 
 const field = (key: string, zh: string, en: string, synonyms: string[], more: Partial<ImportField> = {}): ImportField => ({
   key,
@@ -21,8 +31,14 @@ const field = (key: string, zh: string, en: string, synonyms: string[], more: Pa
   ...more,
 })
 
+/** These head the name if no other column does, so `subName` must not list them earlier than `name`. */
+const subNameHeadings = ['子项名称', '子项', '办理项名称', '业务办理项']
+
+/** Published lists have these columns, but the template needs none of them. */
+const notInTemplate = { generated: true }
+
 const fields = [
-  field('name', '事项名称', 'Name', ['名称', '政务服务事项名称', '服务事项', '办理项名称', '业务办理项', '子项名称', '事项'], {
+  field('name', '事项名称', 'Name', ['名称', '政务服务事项名称', '服务事项', '事项', ...subNameHeadings], {
     required: true,
   }),
   field('basicCode', '事项编码', 'Code', ['基本编码', '实施编码', '事项代码', '编码']),
@@ -68,6 +84,17 @@ const fields = [
   }),
   field('basis', '设定依据', 'Legal basis', ['设定和实施依据', '法律依据', '政策依据', '实施依据', '办理依据', '依据']),
   field('about', '事项说明', 'Description', ['服务内容', '事项简介', '说明']),
+  field('parentName', '主项名称', 'Main item', ['主项', '主项事项名称', '大项名称', '父项名称'], notInTemplate),
+  field('subName', '细分事项', 'Sub-item', ['细项名称', '小项名称', '孙项名称', '子事项名称', ...subNameHeadings], notInTemplate),
+  field('limitUnit', '时限单位', 'Unit of the limits', ['时间单位', '期限单位'], notInTemplate),
+  field('statutoryUnit', '法定时限单位', 'Unit of the statutory limit', ['法定办结时限单位', '法定期限单位'], notInTemplate),
+  field(
+    'promisedUnit',
+    '承诺时限单位',
+    'Unit of the promised limit',
+    ['承诺办结时限单位', '承诺期限单位', '办理时限单位', '办结时限单位'],
+    notInTemplate,
+  ),
 ]
 
 const typeSynonyms = {
@@ -94,30 +121,9 @@ const levelOfDepartment = (name: string): Item['level'] | undefined =>
       ? 'TOWNSHIP'
       : undefined
 
-/** Parses a time limit. A number without a unit is in working days. @returns null for "on the spot", undefined for an unreadable text */
-function parseLimit(text: string): Item['statutory'] | null | undefined {
-  if (/^(即办件?|即时(办结|办理)?|当场(办结|办理)?|即来即办|立等可取|0(个?工作日)?)$/.test(text)) return null
-  const [, digits, unit] = /^(\d{1,3})\(?个?(工作日|自然日|日|天|月)?\)?内?(?:办结)?$/.exec(withArabicDigits(text)) ?? []
-  const n = Number(digits) * (unit === '月' ? 30 : 1)
-  return n >= 1 && n <= 366 ? { n, unit: unit === undefined || unit === '工作日' ? 'workingDays' : 'days' } : undefined
-}
-
-/** Splits at line breaks, semicolons and numbering. If there are none and `atCommas` is set, splits at 、 outside brackets. */
-function splitList(text: string, atCommas: boolean): string[] {
-  const parts = text
-    .split(/[\n;；]|(?:^|(?<=[\s。，,;；]))(?:\d{1,2}[.、．)）](?!\d)|[(（]\d{1,2}[)）])|[①-⑳]/m)
-    .filter((part) => part.trim() !== '')
-  const entries = atCommas && parts.length === 1 ? (parts[0] ?? '').split(/、(?![^(（]*[)）])/) : parts
-  return [...new Set(entries.map((entry) => entry.trim().replace(/[。，,]$/, '')).filter((entry) => entry !== ''))]
-}
-
-/** Extracts only the titles in 《》 and their article numbers, because lists often quote the article's text as well. */
-function parseBasis(text: string): string[] {
-  const cited = [...text.matchAll(/《([^《》]+)》\s*(?:[(（][^)）]*[)）])?\s*(第[^条\s]{1,8}条(?:[、，,和及]第[^条\s]{1,8}条)*)?/g)]
-  return cited.length === 0
-    ? splitList(text, false)
-    : [...new Set(cited.map(([, title, article]) => [title, article].filter(Boolean).join(' ')))]
-}
+/** Joins 食品许可 and 新办 as 食品许可（新办）. A part that repeats the name above it replaces that name. */
+const joinNames = (parts: readonly string[]): string =>
+  parts.reduce((name, part) => (part.includes(name) ? part : name.endsWith(`（${part}）`) ? name : `${name}（${part}）`), '')
 
 /** Formats an item's fields as Chinese text by column. */
 export function displayItem(item: ItemChanges): Record<string, string> {
@@ -148,6 +154,12 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     /** Parses a cell. Returns undefined if it is empty or invalid, and adds an error if it is invalid. */
     function read<Value>(key: string, parse: (text: string) => Value | undefined, zh: string, en: string): Value | undefined {
       const text = cells[key] ?? ''
+      if (['basicCode', 'about', 'papers', 'conditions', 'basis'].includes(key) && isPlaceholder(text) && !isBlank(text)) {
+        problems.push(
+          rowWarning(key, `“${text}”按未填写处理，已有事项保留原值。`, `“${text}” counts as an empty cell, so a stored value stays.`),
+        )
+        return undefined
+      }
       const value = isBlank(text) ? undefined : parse(text)
       if (value === undefined && !isBlank(text))
         problems.push(rowError(key, `无法识别“${text.slice(0, 30)}”。${zh}`, `“${text.slice(0, 30)}” cannot be read. ${en}`))
@@ -165,17 +177,15 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       const fitting = (text: string) => [parse(text)].find((all) => all.length <= 50 && all.every(({ length }) => length <= 500))
       return read(key, fitting, '最多50项，每项不超过500个字。', 'Enter at most 50 entries of 500 characters.')
     }
-    const limit = (key: string) =>
-      read(
-        key,
-        (text) => parseLimit(compact(text)),
-        '请填写如“5个工作日”“30日”或“即办”。',
-        'Enter a limit such as 5个工作日, 30日 or 即办.',
-      )
     const warn = (key: string, zh: string, en: string) => problems.push(rowWarning(key, zh, en))
 
-    const name = short('name') ?? ''
-    if (isBlank(cells.name ?? '')) problems.push(rowError('name', '请填写事项名称。', 'Enter the name of the item.'))
+    const nameParts = ['parentName', 'name', 'subName'].flatMap((key) => short(key) ?? [])
+    const name = joinNames(nameParts)
+    if (name === '' && problems.length === 0) problems.push(rowError('name', '请填写事项名称。', 'Enter the name of the item.'))
+    if (/^(新办|新设|设立|变更|延续|注销|补办|[核换补]发)$/.test(name))
+      problems.push(
+        rowError('name', `“${name}”缺少主项名称，请填写完整的事项名称。`, `“${name}” lacks its main item. Enter the full name.`),
+      )
     const department = compact(short('department') ?? '')
     const levels = read(
       'level',
@@ -203,9 +213,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       '请填写即办件或承诺件。',
       'Enter 即办件 or 承诺件.',
     )
-    const [statutory, promised] = [limit('statutory'), limit('promised')]
-    for (const key of ['statutory', 'promised'])
-      if (cells[key]?.includes('月')) warn(key, '每月按30日折算。', 'A month is counted as 30 days.')
+    const [statutory, promised] = [readLimit(cells, 'statutory', problems), readLimit(cells, 'promised', problems)]
     const fee =
       compact(cells.fee ?? '') === '无'
         ? free
@@ -217,16 +225,32 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
         `“${paper}”是兜底条款，未列入申请材料。确有需要的请逐项写明。`,
         `“${paper}” is a catch-all and is left out. Name each document that is needed.`,
       )
-    const basis = list('basis', parseBasis)
+    const basis = list('basis', (text) => {
+      const cited = parseBasis(text)
+      const unused = cited.unused
+        .slice(0, 10)
+        .map((part) => `“${cut(part, 40)}”`)
+        .join(' ')
+      if (unused !== '')
+        warn(
+          'basis',
+          `依据只保存名称、文号和条款号，未导入：${unused}。其中如有依据，请加上书名号。`,
+          `Only titles, document numbers and articles are stored. Not imported: ${unused}. Put any title among them in 《》.`,
+        )
+      return cited.basis
+    })
+    const isTypeVague = /^其[他它]$/.test(compact(cells.type ?? ''))
     const value: ItemListRow = {
       name,
+      subName: nameParts.slice(1).at(-1),
+      isTypeVague,
       department,
       basicCode: short('basicCode'),
       about: short('about'),
       type:
         read(
           'type',
-          (text) => matchOption(text, itemTypes, typeSynonyms),
+          (text) => (isTypeVague ? 'OTHER_POWER' : matchOption(text, itemTypes, typeSynonyms)),
           '请填写行政许可、公共服务等类型。',
           'Enter a type such as 行政许可 or 公共服务.',
         ) ?? typeAsCategory,

@@ -8,9 +8,10 @@ import { type Context, sql } from '#platform'
 import { type Item, toItemSummary } from '#procedures/services'
 import { dayOf } from '#rules'
 import { itemPlanner } from '#modules/public-services/services'
-import { compact, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { compact, poorerValueWarning, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { RowPlan } from './itemsDetailsPlan.ts'
 import { displayItem, type ItemListRow, itemsFormat } from './itemsFormat.ts'
+import { keepRicherValues } from './itemsPoorerValues.ts'
 
 /**
  * Returns the item code for each row. A row matches the item with the same name and level. Otherwise it matches the only item with its
@@ -42,10 +43,16 @@ const entriesOf = ({ papers, conditions, basis }: Item) => [
   ...basis,
 ]
 
-/** Keeps the stored articles of a law that the row cites by its title alone. */
-function withStoredArticles(law: string, latest: Item | undefined): string[] {
-  const stored = latest?.basis.filter((each) => each.split(' ')[0] === law) ?? []
-  return stored.length === 0 ? [law] : stored
+/** Drops the main item from a row's name if the catalogue has the sub-item under its own name, so that it is not added twice. */
+function withStoredNames(catalogue: ReadonlyMap<string, Item>, rows: readonly ItemListRow[]): ItemListRow[] {
+  const names = new Set(Array.from(catalogue.values(), ({ name }) => compact(name.zh)))
+  const bySubName = Map.groupBy(rows, ({ subName }) => subName)
+  return rows.map((row) => {
+    const { name, subName = '' } = row
+    return !names.has(compact(name)) && names.has(compact(subName)) && bySubName.get(subName)?.length === 1
+      ? { ...row, name: subName }
+      : row
+  })
 }
 
 function listWarnings(row: ItemListRow, item: Item, latest: Item | undefined, topLevel: Item['level']): RowProblem[] {
@@ -108,9 +115,10 @@ export async function planListRows(
     sql`g.closed_on is null and g.name = any(${rows.map(({ department }) => department)}::text[])`,
   )
   const mattersByName = new Map(departments.map(({ name, matters: own }) => [name, own[0]]))
-  const codes = matchCodes(catalogue, rows)
+  const namedRows = withStoredNames(catalogue, rows)
+  const codes = matchCodes(catalogue, namedRows)
   const seen = new Set(takenCodes)
-  return rows.map((given, index) => {
+  return namedRows.map((given, index) => {
     const code = codes[index] ?? ''
     if (seen.has(code)) {
       const problem = rowError(
@@ -124,16 +132,19 @@ export async function planListRows(
     const latest = catalogue.get(code)
     const named = given.matter ?? mattersByName.get(given.department)
     // A service centre or station handles all matters, so naming it says nothing about the item's matter.
-    const row = { ...given, matter: named === 'ANY' && latest !== undefined ? latest.matter : named }
-    const basis = row.basis && [...new Set(row.basis.flatMap((law) => withStoredArticles(law, latest)))]
-    const { item, isChanged, faults } = plan(code, { ...row, basis, status: 'IN_USE' })
+    const { row, poorer } = keepRicherValues({ ...given, matter: named === 'ANY' && latest !== undefined ? latest.matter : named }, latest)
+    const problems = poorer.map(poorerValueWarning)
+    const { item, isChanged, faults } = plan(code, { ...row, status: 'IN_USE' })
     const display = { ...displayItem(toItemSummary(item)), department: row.department || matters.words[item.matter].zh }
-    if (!isChanged) return { result: { outcome: 'unchanged', problems: [], display } }
+    if (!isChanged) return { result: { outcome: 'unchanged', problems, display } }
     const errors = faults.map(({ field, says }) => {
       const column = itemsFormat.fields.find(({ key }) => key === (columns[field] ?? field))
       return rowError(column?.key ?? null, says.zh, says.en)
     })
     if (errors.length > 0) return { result: { outcome: 'failed', problems: errors, display } }
-    return { item, result: { outcome: latest ? 'changed' : 'added', problems: listWarnings(row, item, latest, topLevel), display } }
+    return {
+      item,
+      result: { outcome: latest ? 'changed' : 'added', problems: [...problems, ...listWarnings(row, item, latest, topLevel)], display },
+    }
   })
 }

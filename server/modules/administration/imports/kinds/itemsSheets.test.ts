@@ -39,10 +39,25 @@ test(`items are read back with any order of sheets and columns, other sheet name
   fc.assert(property, { seed, numRuns: 60 })
 })
 
-test('an item is held back if its list continues in a row without a code', () => {
+test('an item is held back if its list continues in a row without a code or an item name', () => {
   const sheets = writeSheets(catalogue.filter(({ papers }) => papers.length > 1).slice(0, 1), {})
-  sheets.find(({ name }) => name === '申请材料')?.rows[2]?.cells.fill('', 0, 1)
+  sheets.find(({ name }) => name === '申请材料')?.rows[2]?.cells.fill('', 0, 2)
   expect(joinItemSheets({ sheets }).sheets[0]?.rows[1]?.problems?.[0]?.message.zh).toContain('“申请材料”第 3 行未填写事项代码')
+})
+
+test('a list row without a code belongs to the item that it names', () => {
+  const sheets = writeSheets(catalogue.filter(({ papers }) => papers.length > 1).slice(0, 2), {})
+  const complete = joinItemSheets({ sheets })
+  for (const { cells } of sheets.find(({ name }) => name === '申请材料')?.rows.slice(2) ?? []) cells[0] = ''
+  expect(joinItemSheets({ sheets })).toEqual(complete)
+})
+
+test('an unused column is reported with its letter in the file', () => {
+  const sheets = writeSheets(catalogue.slice(0, 1), {})
+  for (const { cells } of sheets[0]?.rows ?? []) cells.splice(2, 0, '备注')
+  const workbook = joinItemSheets({ sheets })
+  const { notices } = applyMapping(workbook, format.fields, proposeMapping(workbook, format.fields))
+  expect(notices[0]?.message.zh).toContain('C 列“备注”')
 })
 
 test('a struck-out row of a list gives its item a warning', () => {

@@ -22,7 +22,7 @@ interface SectionSheet {
 }
 
 /** Reads a sheet as one section. @returns undefined if it has no column for the item's code */
-export function readSection(sheet: Sheet, part: Section): SectionSheet | undefined {
+function readSection(sheet: Sheet, part: Section): SectionSheet | undefined {
   const matcher = new HeadingMatcher(
     getItemSheetColumns(part).map(({ key, head }) => ({
       key,
@@ -110,18 +110,31 @@ interface ItemProblem {
   problem: RowProblem
 }
 
-/** Holds back each item whose list continues in a row without a code, because the item would lose that entry. */
-function findUncodedRows(lists: readonly SectionSheet[]): ItemProblem[] {
-  return lists.flatMap(({ sheet, entries }) =>
-    entries.flatMap(({ line, cells }, index) => {
-      const above = entries[index - 1]
-      if (cells.code !== undefined || above?.cells.code === undefined || above.line !== line - 1) return []
+/**
+ * Gives a list row without a code that of the item which its 所属事项 names.
+ * @returns an error for each item that may own one of the remaining rows, because it would lose that entry
+ */
+function assignOwners(items: readonly SectionSheet[], lists: readonly SectionSheet[]): ItemProblem[] {
+  const all = items.flatMap(({ entries }) => entries.map(({ cells }) => cells))
+  const codes = new Set(all.map(({ code }) => code))
+  const byName = Map.groupBy(all, ({ name }) => name && compact(name))
+  return lists.flatMap(({ sheet, keys, entries }) =>
+    entries.flatMap(({ line, cells, row }, index) => {
+      if (Object.keys(cells).length === 0 || (cells.code !== undefined && codes.has(cells.code))) return []
+      const named = byName.get(compact(row.cells[keys.indexOf('ofItem')] ?? ''))?.flatMap(({ code }) => code ?? []) ?? []
+      if (cells.code === undefined && named.length === 1) {
+        cells.code = named[0] ?? ''
+        return []
+      }
+      const neighbours = [-1, 1].flatMap((step) =>
+        entries[index + step]?.line === line + step ? (entries[index + step]?.cells.code ?? []) : [],
+      )
       const problem = rowError(
         null,
-        `工作表“${sheet.name}”第 ${line} 行未填写事项代码。如属本事项，请补填后重新上传；否则请点“修改”并保存。`,
-        `Row ${line} of sheet "${sheet.name}" has no item code. If it belongs to this item, add the code and upload again; otherwise edit and save this row.`,
+        `工作表“${sheet.name}”第 ${line} 行未填写事项代码，或代码有误。如属本事项，请补填后重新上传；否则请点“修改”并保存。`,
+        `Row ${line} of sheet "${sheet.name}" has no known item code. If it belongs to this item, add the code and upload again; otherwise edit and save this row.`,
       )
-      return { code: above.cells.code, problem }
+      return Array.from(new Set(named.length > 0 || cells.code !== undefined ? named : neighbours), (code) => ({ code, problem }))
     }),
   )
 }
@@ -137,7 +150,7 @@ function findAnnotatedRows({ sheet, keys, entries }: SectionSheet): ItemProblem[
   )
 }
 
-function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
+function joinSheet(items: SectionSheet, lists: readonly SectionSheet[], unowned: readonly ItemProblem[]): Sheet {
   const flatColumns = items.keys.flatMap((key, column) => (key !== null && key in flatFieldKeys ? { key, column } : []))
   const otherColumns = unusedColumnsOf(items)
   const parts = [...new Set(lists.map(({ part }) => part))]
@@ -145,7 +158,7 @@ function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
     lists.flatMap(({ entries }) => entries),
     ({ part, cells }) => `${part} ${cells.code}`,
   )
-  const doubts = Map.groupBy([...findUncodedRows(lists), ...[items, ...lists].flatMap(findAnnotatedRows)], ({ code }) => code)
+  const doubts = Map.groupBy([...unowned, ...[items, ...lists].flatMap(findAnnotatedRows)], ({ code }) => code)
   const header = [
     ...flatColumns.map(({ column }) => items.headings[column] ?? ''),
     ...['item' as const, ...parts].map((part) => detailsFieldOf(part).heading.zh),
@@ -166,7 +179,18 @@ function joinSheet(items: SectionSheet, lists: readonly SectionSheet[]): Sheet {
     const problems = [...(row.problems ?? []), ...(doubts.get(code) ?? []).map(({ problem }) => problem)]
     return { line, cells: texts, problems, ...(row.hidden && { hidden: true }) }
   })
-  return { ...items.sheet, merges: [], annotations: [], generated: true, rows: [{ line: items.firstLine, cells: header }, ...rows] }
+  const sourceColumns = Object.fromEntries([
+    ...flatColumns.map(({ column }, n) => [n, column] as const),
+    ...otherColumns.map((column, n) => [header.length - otherColumns.length + n, column] as const),
+  ])
+  return {
+    ...items.sheet,
+    sourceColumns,
+    merges: [],
+    annotations: [],
+    generated: true,
+    rows: [{ line: items.firstLine, cells: header }, ...rows],
+  }
 }
 
 /** The export's instructions. */
@@ -176,7 +200,8 @@ const isGuide = ({ name, rows }: Sheet) => name === '说明' && rows[0]?.cells[0
 export function joinItemSheets(workbook: Workbook): Workbook {
   const sections = workbook.sheets.flatMap((sheet) => identifySheet(sheet) ?? [])
   const { items = [], lists = [] } = Object.groupBy(sections, ({ part }) => (part === 'item' ? 'items' : 'lists'))
-  const [first, ...more] = items.map((section) => joinSheet(section, lists))
+  const unowned = assignOwners(items, lists)
+  const [first, ...more] = items.map((section) => joinSheet(section, lists, unowned))
   if (first === undefined) return workbook
   const codes = new Set(items.flatMap(({ entries }) => entries.flatMap(({ cells }) => cells.code ?? [])))
   const notices = [

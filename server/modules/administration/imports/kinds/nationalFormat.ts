@@ -52,7 +52,7 @@ export function parseNationalRow(row: SourceRow, today: string): ParsedRow<Natio
   }
   if (omitsDegree(row.cells.education) && !value.unread.includes('education')) value.isDegreeUnknown = true
   const problems = read.problems
-    .filter(({ severity, field }) => severity === 'error' || field === 'phone' || field === 'landline')
+    .filter(({ severity, field }) => severity === 'error' || field === 'education' || field === 'phone' || field === 'landline')
     .map(({ field, message }) => rowWarning(field, `${message.zh}本行仍参与核对。`, `${message.en} The row is still compared.`))
   const { gender, bornOn = '' } = value.values
   return { value, display: { ...read.display, bornOn, ...(gender === undefined && { gender: '' }) }, problems }

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { RowProblem } from '#contract/administration/imports'
 import { organisationKinds, sectors } from '#contract/directory/organisations'
+import { type Particular, particulars } from '#contract/directory/particulars'
 import type { Words } from '#contract/vocabulary'
 import { isPaired } from '#modules/core/exchange'
 import {
@@ -21,9 +22,9 @@ import {
   toFounding,
 } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { formatDayWithYear, addYears, dayOf } from '#rules'
+import { formatDayWithYear, addYears, dayOf, isPoorerValue } from '#rules'
 import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
-import { rowWarning } from '../spreadsheet/cells.ts'
+import { poorerValueWarning, rowWarning } from '../spreadsheet/cells.ts'
 import { AreaIndex } from './organisationsAreas.ts'
 import { type OrganisationRow, organisationsFormat } from './organisationsFormat.ts'
 import { Placer } from './organisationsPlace.ts'
@@ -46,15 +47,23 @@ interface Planned {
 const knownFoundingDate = ({ establishedOn, establishedPrecision }: ReturnType<typeof toFounding>): string =>
   establishedOn.slice(0, { DAY: 10, MONTH: 7, YEAR: 4, UNKNOWN: 0 }[establishedPrecision])
 
+const listPoorerParticulars = (row: OrganisationRow, stored: Basics['particulars']): Particular[] =>
+  particulars.filter((key) => {
+    const given = row.particulars[key]
+    return given !== undefined && isPoorerValue(given, stored[key] ?? '', key === 'contactName' || key === 'sealKeeper' ? 'name' : 'text')
+  })
+
 function basicsAfter(row: OrganisationRow, { stored, areaCode, sector }: Entry): Basics {
-  const before = stored === undefined ? { ...toFounding(null), particulars: {}, orgCode: null } : basicsOf(stored)
+  const before: Omit<Basics, 'areaCode' | 'sector'> =
+    stored === undefined ? { ...toFounding(null), particulars: {}, orgCode: null } : basicsOf(stored)
+  const kept = listPoorerParticulars(row, before.particulars).map((key) => [key, before.particulars[key]] as const)
   return {
     ...before,
     // A year or a month does not replace a stored day within it.
     ...(knownFoundingDate(before).startsWith(row.establishedOn ?? '') ? {} : toFounding(row.establishedOn)),
     areaCode,
     sector,
-    particulars: { ...before.particulars, ...row.particulars },
+    particulars: { ...before.particulars, ...row.particulars, ...Object.fromEntries(kept) },
     orgCode: row.orgCode ?? before.orgCode,
   }
 }
@@ -93,6 +102,7 @@ function checkTerm(row: OrganisationRow, term: OpeningTerm, stored: OpeningTerm 
 
 function displayOf(entry: Entry, basics: Basics, term: OpeningTerm | null, areas: AreaIndex): Record<string, string> {
   return {
+    ...Object.fromEntries(particulars.map((key) => [key, basics.particulars[key] ?? ''])),
     name: entry.names[0] ?? '',
     shortName: entry.shortName,
     superior: entry.parent?.shortName ?? '',
@@ -123,6 +133,7 @@ async function plan(ctx: Context, { node }: ImportRun, rows: readonly Organisati
     const { entry, problems } = placer.place(row)
     if (entry === undefined) return { result: { outcome: 'failed', problems } }
     const [before, after] = [entry.stored === undefined ? null : basicsOf(entry.stored), basicsAfter(row, entry)]
+    problems.push(...listPoorerParticulars(row, before?.particulars ?? {}).map(poorerValueWarning))
     const [given, storedTerm] = [termOf(row, entry, today), terms.get(entry.id)]
     if (given !== null) problems.push(...checkTerm(row, given, storedTerm, today))
     const [possibleDuplicate] = before === null ? placer.findNamesakes(row) : []

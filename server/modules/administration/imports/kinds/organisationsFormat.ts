@@ -5,19 +5,9 @@ import { type Particular, particularFields, particulars } from '#contract/direct
 import type { Kind } from '#modules/directory/organisations'
 import { formatDayWithYear, addDays, addMonths } from '#rules'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import {
-  compact,
-  dateError,
-  isBlank,
-  matchOption,
-  parseDate,
-  parseLandline,
-  parseMobile,
-  rowError,
-  rowWarning,
-  withArabicDigits,
-} from '../spreadsheet/cells.ts'
+import { compact, dateError, isBlank, matchOption, parseDate, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessKind, nameKey, type Sector } from './organisationsNames.ts'
+import { readOfficePhone } from './rosterFormatValues.ts'
 
 /** Null and '' stand for an empty cell, which keeps what is stored. */
 export interface OrganisationRow {
@@ -252,7 +242,7 @@ function parse(row: SourceRow, today: string): ParsedRow<OrganisationRow> {
   const kind = stated === null || (text('kind') === '党委' && guessed === 'LOCAL_COMMITTEE') ? guessed : stated
   const contactPhone = parsed(
     'contactPhone',
-    (value) => parseMobile(value) ?? parseLandline(value)?.replace('转', '-').slice(0, 20),
+    (value) => readOfficePhone('contactPhone', value, problems)?.slice(0, 20),
     (value) =>
       rowError('contactPhone', `“${value}”不是有效的电话号码，请只填一个号码。`, `"${value}" is not a telephone number. Enter one number.`),
   )

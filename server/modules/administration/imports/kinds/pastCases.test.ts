@@ -43,3 +43,13 @@ test('past cases come from every sheet under other headings, are imported once, 
   expect((await undoFile(testApp, person, first.id)).outcomes).toEqual(['undone', 'failed', 'undone', 'failed'])
   expect(await listSheets()).toEqual([])
 })
+
+test('a place may lack its ending, such as 乡 or 村', async () => {
+  const { person, organisationId } = await deskAt(testApp, '李局长', '532530000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const file = [
+    ['办件编号', '事项名称', '申请人姓名', '受理日期', '办结时间', '办理结果', '所在村或乡镇'],
+    ...['铜厂', '南科', '没有'].map((place, n) => [`B${n}`, '高龄津贴', '测乙', '2019-03-01', '2019-03-08', '办结', place]),
+  ]
+  const { outcomes } = await importFile(testApp, person, { kind: 'past-cases', into: { id: organisationId }, file })
+  expect(outcomes).toEqual(['added', 'added', 'failed'])
+})

@@ -21,9 +21,9 @@ import {
 import { findRegister } from '#procedures/definitions'
 import { putRegisterRows, type RegisterRow, registerToKeep, undoRegisterRows } from '#modules/directory/registers'
 import type { ImportDefinition, ImportField, ImportRun, ParsedRow, RowResult, SourceRow } from '../definition.ts'
-import { dateError, isBlank, parseDate, parseMobile, parseYesNo, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { dateError, isBlank, parseDate, parseMobile, parseYesNo, poorerValueWarning, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { TitleField } from '../spreadsheet/tables.ts'
-import { parseEducation } from '../spreadsheet/education.ts'
+import { listEducationWarnings, parseEducation } from '../spreadsheet/education.ts'
 import { organisationInTitle } from './rosterFormatValues.ts'
 
 /** The keys of the columns that every register has. No field of a register begins with an underscore. */
@@ -154,6 +154,7 @@ function parse({ fields }: Register<CompiledCondition>, { cells }: SourceRow): P
     const answer = text === '' ? undefined : parseAnswer(key, field, text, problems)
     if (text === '' && key === nameField({ fields })) problems.push(rowError(key, `请填写${getColumnHeader(field)}。`, 'Enter the name.'))
     if (answer === undefined || problems.length > before) continue
+    if (key === 'education') problems.push(...listEducationWarnings(key, text))
     answers[key] = hasCoordinates(field) ? convertCoordinates(answer, system) : answer
     display[key] = field.type === 'day' ? (answer as string) : hasCoordinates(field) ? text : String(answerToCell(field, answer))
   }
@@ -166,7 +167,7 @@ function parse({ fields }: Register<CompiledCondition>, { cells }: SourceRow): P
   if (/^\d{1,9}$/.test(version)) row.version = Number(version)
   else if (version !== '')
     problems.push(rowError(versionKey, '版本应为导出时的数字，请恢复或清空。', 'Restore the exported version number, or clear it.'))
-  return { value: problems.length === 0 ? row : undefined, display, problems }
+  return { value: problems.every(({ severity }) => severity !== 'error') ? row : undefined, display, problems }
 }
 
 const duplicateHint = { zh: '不是同一条记录的，请在名称后加上编号。', en: 'If it is another entry, add a number to its name.' }
@@ -174,8 +175,12 @@ const duplicateHint = { zh: '不是同一条记录的，请在名称后加上编
 const outcomes = { added: 'added', changed: 'changed', same: 'unchanged', newer: 'failed', wrong: 'failed' } as const
 
 async function putRows(ctx: Context, { id, node, variant, services }: ImportRun, rows: readonly RegisterRow[], trial: boolean) {
-  const results = await putRegisterRows(ctx, services, node, registerToKeep(ctx, node, variant ?? ''), id, { rows, trial })
-  return results.map(({ verdict, why, entryId }, index): RowResult<string> => {
+  const results = await putRegisterRows(ctx, services, node, registerToKeep(ctx, node, variant ?? ''), id, {
+    rows,
+    trial,
+    keepsRicher: true,
+  })
+  return results.map(({ verdict, why, entryId, richer = {} }, index): RowResult<string> => {
     const problems =
       why === null
         ? []
@@ -186,7 +191,8 @@ async function putRows(ctx: Context, { id, node, variant, services }: ImportRun,
       problems.push(
         rowWarning(null, `将覆盖本单位的同名记录。${duplicateHint.zh}`, `This overwrites the entry of that name. ${duplicateHint.en}`),
       )
-    return { outcome: outcomes[verdict], problems, ...(entryId === undefined ? {} : { undo: entryId }) }
+    problems.push(...Object.keys(richer).map(poorerValueWarning))
+    return { outcome: outcomes[verdict], problems, display: richer, ...(entryId === undefined ? {} : { undo: entryId }) }
   })
 }
 
@@ -222,7 +228,7 @@ export const registersImport: ImportDefinition<RegisterRow, string> = {
     }
   },
   authorize: (ctx, { node, variant }) => void registerToKeep(ctx, node, variant ?? ''),
-  preview: async (ctx, run, rows) => (await putRows(ctx, run, rows, true)).map(({ outcome, problems }) => ({ outcome, problems })),
+  preview: async (ctx, run, rows) => (await putRows(ctx, run, rows, true)).map(({ undo: _undo, ...result }) => result),
   apply: (ctx, run, rows) => putRows(ctx, run, rows, false),
   async undo(ctx, { id, node, variant, services }, entryIds) {
     const used = await listUsedEntries(ctx, id, entryIds)

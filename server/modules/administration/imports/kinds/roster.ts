@@ -1,5 +1,6 @@
 /** The kind `roster`: registers and updates members, and proposes the posts and seats of their 党内职务. */
 import type { RowProblem } from '#contract/administration/imports'
+import { educations, ethnicities } from '#contract/codes'
 import { stages } from '#contract/directory/members'
 import type { Words } from '#contract/vocabulary'
 import { submitPostBatch } from '#modules/portal/identity'
@@ -68,6 +69,23 @@ function compareWithStored(row: Row, { stored, changes, monthOnly }: Extract<Mem
     .map(({ field, message }) => rowWarning(field, message.zh, message.en))
 }
 
+/** Shows what a stored member will have in the fields where a cell can be less precise. */
+function displayStored(row: Row, { stored, changes, monthOnly }: Extract<MemberPlan, { stored: unknown }>): Record<string, string> {
+  const after = { ...stored, ...changes }
+  const dateOf = (field: 'bornOn' | 'joinedOn' | 'fullMemberOn') => after[field]?.slice(0, monthOnly[field] === after[field] ? 7 : 10) ?? ''
+  const texts = {
+    ethnicity: ethnicities.words[after.ethnicity]?.zh ?? after.ethnicity,
+    education: educations.words[after.education]?.zh ?? after.education,
+    work: after.work,
+    address: after.address,
+    landline: after.landline,
+    bornOn: dateOf('bornOn'),
+    joinedOn: dateOf('joinedOn'),
+    fullMemberOn: dateOf('fullMemberOn'),
+  }
+  return Object.fromEntries(Object.entries(texts).filter(([field]) => field in row || field in row.derived || row.columns.includes(field)))
+}
+
 /** Shows the branch that was found, and every value that the row did not state. */
 function describe(row: Row, plan: MemberPlan, directory: PlaceDirectory, today: string) {
   const display: Record<string, string> = {}
@@ -78,6 +96,7 @@ function describe(row: Row, plan: MemberPlan, directory: PlaceDirectory, today: 
     const { name, phone } = plan.stored
     // Each problem of a stored member is about a cell that is not applied.
     for (const { field } of plan.problems) if (field !== null && field !== 'branch') display[field] = '（保持原值）'
+    Object.assign(display, displayStored(row, plan))
     if (phone !== null && plan.changes.phone !== undefined)
       problems.push(
         rowWarning(

@@ -3,7 +3,7 @@ import { educations, ethnicities } from '#contract/codes'
 import type { RowProblem } from '#contract/administration/imports'
 import { genders, memberships, stages } from '#contract/directory/members'
 import type { Vocabulary } from '#contract/vocabulary'
-import { findContradictions } from '#rules'
+import { findContradictions, isPlaceholder } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import {
   compact,
@@ -16,7 +16,7 @@ import {
   rowError,
   rowWarning,
 } from '../spreadsheet/cells.ts'
-import { parseEducation } from '../spreadsheet/education.ts'
+import { listEducationWarnings, parseEducation } from '../spreadsheet/education.ts'
 import { rosterFields } from './rosterFormatFields.ts'
 import { parseEthnicity, parseGender, parseMembership, parseStage, shortBranchName, splitPhones } from './rosterFormatValues.ts'
 
@@ -117,7 +117,10 @@ function readCodes({ cells }: SourceRow, draft: Record<string, string | undefine
     const text = cells[key] ?? ''
     const code = text === '' ? undefined : field.parse(text)
     if (code !== undefined) draft[key] = code
-    else if (!isBlank(text)) {
+    else if (isBlank(text)) continue
+    else if ((key === 'ethnicity' || key === 'education') && isPlaceholder(text))
+      problems.push(rowWarning(key, `“${text}”按未填写处理。`, `"${text}" counts as an empty cell.`))
+    else {
       const examples = rosterFields.find((each) => each.key === key)?.options?.slice(0, 11) ?? []
       const { zh, en } = headingOf(key)
       problems.push(
@@ -283,6 +286,7 @@ export function readRosterRow(row: SourceRow, today: string): Omit<ParsedRow<nev
   const problems: RowProblem[] = []
   readTexts(row, draft, problems)
   readCodes(row, draft, problems)
+  if (draft.education !== undefined) problems.push(...listEducationWarnings('education', row.cells.education ?? ''))
   readDates(row, today, draft, problems)
   readPhones(row, draft, problems)
   readIdentity(row, draft, problems)

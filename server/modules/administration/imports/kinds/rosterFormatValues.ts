@@ -1,7 +1,8 @@
 /** The ways in which offices write the coded values, telephone numbers and branch names of a roster. */
+import type { RowProblem } from '#contract/administration/imports'
 import { ethnicities } from '#contract/codes'
 import { genders, memberships, stages } from '#contract/directory/members'
-import { compact, isBlank, parseCode, parseLandline, parseMobile } from '../spreadsheet/cells.ts'
+import { compact, isBlank, parseCode, parseLandline, parseMobile, rowWarning } from '../spreadsheet/cells.ts'
 
 export const parseGender = (text: string) => parseCode(text, genders, { 男性: '1', 女性: '2', M: '1', F: '2' })
 
@@ -38,14 +39,33 @@ function classifyPhone(text: string): PhoneNumber {
   return { kind: /^1\d\d\*{4}\d{4}$/.test(compact(text)) ? 'masked' : 'unknown', number: text }
 }
 
+/** Splits at the spaces between numbers, but not at those within one, as in 139 8765 0005 0873 5221236. */
+function splitAtSpaces(text: string): PhoneNumber[] {
+  const numbers: PhoneNumber[] = []
+  for (const group of text.split(/\s+/).filter(Boolean)) {
+    const start = numbers.at(-1)?.kind === 'unknown' ? numbers.pop() : undefined
+    numbers.push(classifyPhone((start?.number ?? '') + group))
+  }
+  return numbers
+}
+
 /** Splits a cell into phone numbers and classifies each by its format. */
 export function splitPhones(text: string): PhoneNumber[] {
   if (isBlank(text)) return []
   const whole = classifyPhone(text)
-  if (whole.kind !== 'unknown') return [whole]
-  const splitAt = (separator: RegExp) => text.split(separator).flatMap((part) => (part.trim() === '' ? [] : [classifyPhone(part)]))
-  const attempts = [splitAt(/[/、,，;；\n]/), splitAt(/[/、,，;；\s]/)]
+  if (whole.kind !== 'unknown' || text.length > 200) return [whole]
+  const pieces = text.split(/[/、,，;；\n]/).filter((piece) => piece.trim() !== '')
+  const attempts = [pieces.map(classifyPhone), pieces.flatMap(splitAtSpaces)]
   return attempts.find((parts) => parts.length > 0 && parts.every(({ kind }) => kind !== 'unknown')) ?? [whole]
+}
+
+/** Reads the telephone of an office. Of several numbers it returns the first, and adds a warning to `problems`. */
+export function readOfficePhone(field: string, text: string, problems: RowProblem[]): string | undefined {
+  const [first, ...others] = splitPhones(text)
+  if (first?.kind !== 'phone' && first?.kind !== 'landline') return undefined
+  if (others.length > 0)
+    problems.push(rowWarning(field, '只能保存一个号码，仅导入第一个。', 'Only one number is stored, so only the first is imported.'))
+  return first.number.replace('转', '-')
 }
 
 /**

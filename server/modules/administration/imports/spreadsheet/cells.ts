@@ -1,7 +1,7 @@
 /** Parsers for the text of one cell, and builders of row problems. Pure: shared by every kind of import. */
 import type { RowProblem } from '#contract/administration/imports'
 import type { Vocabulary, Words } from '#contract/vocabulary'
-import { checkIdentityNumber, compact } from '#rules'
+import { checkIdentityNumber, compact, poorerValueMessage } from '#rules'
 
 export { compact, parseAmount, parseDate, withArabicDigits } from '#rules'
 
@@ -14,6 +14,9 @@ export const rowWarning = (field: string | null, zh: string, en: string): RowPro
   field,
   message: { zh, en },
 })
+
+/** Builds the warning for a cell that says less than the stored value. */
+export const poorerValueWarning = (field: string): RowProblem => ({ severity: 'warning', field, message: poorerValueMessage })
 
 /** Returns true for an empty cell and for the ways of writing "none": 无, 暂无, /, —, N/A. */
 export const isBlank = (text: string): boolean => /^(|无|暂无|没有|n\/a|null|[-—–/\\]+)$/i.test(compact(text))

@@ -1,6 +1,7 @@
 /** Reads an education level as offices write it. */
+import type { RowProblem } from '#contract/administration/imports'
 import { educations } from '#contract/codes'
-import { compact, parseCode } from './cells.ts'
+import { compact, parseCode, rowWarning } from './cells.ts'
 
 /** The first that matches counts: 大学专科 is a junior college. Party school and in-service courses count at their level. 大学普通班 (1970 to 1976) counts as university. */
 const educationLevels: readonly (readonly [RegExp, string])[] = [
@@ -17,6 +18,36 @@ const educationLevels: readonly (readonly [RegExp, string])[] = [
   [/文盲|未上学|不识字|私塾/, '90'],
 ]
 
+const unfinished = /在读|就读|肄业|结业|未毕业|辍学/
+const levelOf = (text: string) => educationLevels.find(([pattern]) => pattern.test(text))?.[1]
+
+/** Detects 云南大学, which names a school, whereas 在职大学 names a level. */
+const isSchool = (text: string) =>
+  /.大学/.test(text) && !/本科|(在职|全日制|党校|函授|自考|电大|成人|教育|学历|:)大学/.test(text) && levelOf(text) === '21'
+
+/** Returns the highest level in a list such as 全日制中专,在职大学. A finished course goes before an unfinished one. */
+function findHighestLevel(text: string): string | undefined {
+  const courses = text
+    .replaceAll(/\((?=专科|在读|就读|肄业|结业|未毕业|辍学)|(?<=大学)\((?=大专)/g, '')
+    .split(/[,;、。()+→]|(?=在职|全日制)|(?<=中专|大专)(?=大专|本科|大学)/)
+    .filter((course) => levelOf(course) !== undefined)
+  const stated = courses.filter((course) => !isSchool(course))
+  const best = [stated.filter((course) => !unfinished.test(course)), stated, courses].find(({ length }) => length > 0)
+  return best?.flatMap((course) => levelOf(course) ?? []).toSorted()[0]
+}
+
+/** Warns of a course that is not finished, such as 本科在读 or 高中肄业. */
+export const listEducationWarnings = (field: string, text: string): RowProblem[] =>
+  unfinished.test(compact(text))
+    ? [
+        rowWarning(
+          field,
+          `“${text}”含未毕业的学历，请核对，应填写已取得的最高学历。`,
+          `"${text}" names an unfinished course. Check it, and enter the highest completed level.`,
+        ),
+      ]
+    : []
+
 /** Parses an education level. @returns a code of GB/T 4658 */
 export function parseEducation(text: string): string | undefined {
   const plain = compact(text)
@@ -25,9 +56,7 @@ export function parseEducation(text: string): string | undefined {
   const exact = parseCode(plain, educations, { 小学以下: '90' })
   // 初中及以下 and 高中/中专 name several levels, but 大学/学士 names one.
   if (exact !== undefined || /以[上下]/.test(plain)) return exact
-  const [code, another] = new Set(
-    plain.split(/[/或]/).flatMap((part) => educationLevels.find(([pattern]) => pattern.test(part))?.[1] ?? []),
-  )
+  const [code, another] = new Set(plain.split(/\/(?!在职|全日制)|或/).flatMap((part) => findHighestLevel(part) ?? []))
   return another === undefined ? code : undefined
 }
 

@@ -71,6 +71,10 @@ export class HeadingMatcher {
       const isOnlyChild = parent !== undefined && headings.filter((other) => other.at(-2) === parent).length === 1
       const isOwn = !parts.some((part) => this.#isOtherPerson(part))
       const names = isOwn ? [parts.join(''), parts.at(-1) ?? '', isOnlyChild ? parent : ''] : [parts.join('')]
+      // 单位, or a repeated 时限单位, gives the unit of the column on its left.
+      const isUnit = names[0] === '单位' || (names[0] === '时限单位' && headings.filter(([text]) => text === names[0]).length > 1)
+      const qualified = `${headings[column - 1]?.join('') ?? ''}单位`
+      if (isUnit && qualified.endsWith('限单位') && this.match(qualified).length > 0) names.fill(qualified)
       return names.flatMap((name, n) => this.match(name).map(({ key, rank }) => ({ key, column, rank: rank + 1000 * n })))
     })
     const columns = headings.map((): string | null => null)

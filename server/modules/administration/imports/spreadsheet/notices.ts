@@ -88,7 +88,7 @@ export function unusedColumn(
   { column, heading, count }: { column: number; heading: string; count: number },
   isSerial: boolean,
 ): Notice {
-  const [name, title] = [columnName(column), excerpt(heading)]
+  const [name, title] = [columnName(sheet.sourceColumns?.[column] ?? column), excerpt(heading)]
   return warning(
     sheet,
     null,

@@ -136,6 +136,8 @@ function cellsOf(
   return cells
 }
 
+const timeUnits = /(?<=^|[([【/:、个按以或限])(工作[日天]|自然[日天]|日历[日天]|小时|分钟|星期|[周月年天日])/g
+
 /** Lists the fields whose column counts in another unit, as 收费（万元） does. Its numbers get that unit, so that 1.5 is never read as 1.5 元. */
 const listScaledUnits = (
   fields: readonly ImportField[],
@@ -143,7 +145,11 @@ const listScaledUnits = (
   headings: readonly string[][],
 ): [key: string, unit: string][] =>
   fields.flatMap(({ key, heading }) => {
-    const unit = /[(/:]([千万亿][元人个件份册户]?)\)?$/.exec(compact(headings[columns.indexOf(key)]?.join('') ?? ''))?.[1]
+    const text = compact(headings[columns.indexOf(key)]?.join('') ?? '')
+    // Several time units are all passed on, so that the row fails.
+    const unit = heading.zh.endsWith('时限')
+      ? text.replaceAll('时限', '限').match(timeUnits)?.join('/')
+      : /[(/:]([千万亿][元人个件份册户]?)\)?$/.exec(text)?.[1]
     return unit === undefined || heading.zh.includes(unit) ? [] : [[key, unit]]
   })
 
@@ -212,7 +218,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
       continue
     }
     const cells = cellsOf(row, columns, { dateKeys, shownKeys }, sheet.generated ? undefined : previous)
-    for (const [key, unit] of units) if (/^[\d.,]+$/.test(cells[key] ?? '')) cells[key] += unit
+    for (const [key, unit] of units) if (/^[\d.,一二两三四五六七八九十]+个?$/.test(compact(cells[key] ?? ''))) cells[key] += unit
     for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
     if (isRounded && endsInZeros(cells.identityNumber ?? ''))
       cells.identityNumber = Number(cells.identityNumber).toExponential(14).toUpperCase()

@@ -64,6 +64,8 @@ export interface Sheet {
   notices?: Words[]
   /** A reader has built this table, so every row below its header is data. */
   generated?: boolean
+  /** By column of a generated table, its column in the file. Both count from 0. */
+  sourceColumns?: Record<number, number>
 }
 
 export interface Workbook {

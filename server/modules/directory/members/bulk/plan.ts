@@ -5,12 +5,13 @@ import { type MemberDate, memberDates, MemberInput, standingItems } from '#contr
 import { plainItems } from '#contract/membership/national'
 import { seatsOf, superiorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, inLanguage, type Node, type LocalizedText, type Services } from '#platform'
-import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
+import { checkIdentityNumber, dayOf, maskIdentity, maskPhone, poorerValueMessage } from '#rules'
 import { findAgeViolation } from '../candidateAge.ts'
 import { checkDates } from '../dates.ts'
 import { normalizeMemberName } from '../list.ts'
 import { listMonthOnly, type MonthOnly, toMonthOnly } from '../monthOnly.ts'
 import { holdsMembers, noDirectMembersError } from '../write.ts'
+import { isPoorerMemberValue } from './poorerValues.ts'
 import { findRegisteredElsewhere, listCandidates, listUsedPhones, type MemberFields, type StoredMember } from './stored.ts'
 
 /**
@@ -130,7 +131,12 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
       ([field, value]) => field !== 'identityNumber' && field !== 'branchSince' && differs(stored, field, value),
     ),
   )
-  if (isDegreeUnknown && stored.education[0] === values.education?.[0]) differing.delete('education')
+  const lacksDegree = isDegreeUnknown === true && stored.education[0] === values.education?.[0]
+  const poorer = plainItems.filter(
+    (field) =>
+      differing.has(field) &&
+      ((field === 'education' && lacksDegree) || isPoorerMemberValue(field, values[field] ?? '', stored[field] ?? '')),
+  )
   if (differing.has('name') && differing.has('bornOn'))
     return failed(
       error(
@@ -157,6 +163,7 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
     if (value === undefined) continue
     if (field === 'phone' && value.includes('*'))
       problems.push(warning(field, '手机号不完整，本次未修改。', 'The mobile number is masked and was not changed.'))
+    else if (poorer.includes(field)) problems.push({ severity: 'warning', field, message: poorerValueMessage })
     else if (isProtected(field)) problems.push(needsApprovalWarning(field))
     else if (MemberInput.shape[field].safeParse(field === 'bornOn' ? firstDay(value) : value).success)
       changes[field] = field === 'bornOn' ? firstDay(value) : value
