@@ -26,7 +26,7 @@ export interface ImportField {
   sensitive?: boolean
   /** Free text: a number or date is read as the spreadsheet program displays it, such as 0.5% or 7月1日. */
   asShown?: boolean
-  /** A reader fills this field, so the template has no column for it. */
+  /** The template has no column for this field. */
   generated?: boolean
 }
 

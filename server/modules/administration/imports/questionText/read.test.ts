@@ -166,6 +166,11 @@ test('an underlined answer in a Word file becomes a blank without a section head
   expect(await read(file, 'a.docx')).toEqual(['预备期为____。/半年,一年/B', '宗旨是____。//为人民服务'])
 })
 
+test('a question that looks like a header or a remark is read', async () => {
+  const text = '题干,A,B,C,答案\n先看（ ）,问题,答案,解析,A\n题干,A,B,C,答案\n说明：汛期不得离岗。,,,,对\n备注：每题一分'
+  expect(await read(text, 'a.csv')).toEqual(['先看（ ）/问题,答案,解析/A', '说明：汛期不得离岗。//A'])
+})
+
 test('numeric keys count from 0 if one of them is 0', async () => {
   expect(await read('question,options,answer\n甲,一|二,0\n乙,一|二,1\n丙,一|二,0', 'a.csv')).toEqual(threeRead)
 })

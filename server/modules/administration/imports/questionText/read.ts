@@ -3,8 +3,9 @@ import { readDocxBlocks } from '#docx'
 import { rowWarning } from '../spreadsheet/cells.ts'
 import { decodeText, readWorkbook } from '../spreadsheet/read.ts'
 import { cleanText, fileError, type Sheet, shownText, type Workbook } from '../spreadsheet/workbook.ts'
-import { findColumn, guessColumns, isQuestionHeader, keyHeadings } from './columns.ts'
+import { findColumn, guessColumns, isQuestionHeader, keyHeadings, stemHeadings } from './columns.ts'
 import { toQuestionSheet } from './sheet.ts'
+import { countBlanks, isClosedKey } from './syntax.ts'
 import { joinCells, readWord } from './word.ts'
 
 const sheetName = '试题'
@@ -38,9 +39,21 @@ function convertZeroBasedKeys({ rows }: Sheet, header: number): void {
   }
 }
 
+/** Marks the rows with a stem and a key, because options may be words such as 答案, and a stem may start with 说明：. */
+function markRecords({ rows }: Sheet, header: number): void {
+  const headings = rows[header]?.cells ?? guessColumns(rows.slice(0, 50).map(({ cells }) => cells))?.map((field) => field ?? '') ?? []
+  const columns = [stemHeadings, keyHeadings].map((names) => findColumn(headings, names))
+  for (const row of rows.slice(header + 1)) {
+    const [stem = '', key = ''] = columns.map((column) => row.cells[column])
+    const isQuestion = /[？?]/.test(stem) || countBlanks(stem) > 0 || (isClosedKey(key) && stem.length > 4)
+    if (isQuestion && key !== '' && key !== stem && findColumn([stem], stemHeadings) < 0) row.isRecord = true
+  }
+}
+
 function readSheet(sheet: Sheet): Sheet {
   const head = sheet.rows.slice(0, 50)
   const header = head.findIndex(({ cells }) => isQuestionHeader(cells))
+  markRecords(sheet, header)
   if (header >= 0) convertZeroBasedKeys(sheet, header)
   const parts = head.filter(({ cells }) =>
     /(?:^|\n)(?:[(（]?[A-D][.．、)）]|(?:正确|参考)?答案[:：])/.test(cells.find((text) => text !== '') ?? ''),

@@ -179,7 +179,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
 
     // A header that is repeated on each printed page, or that starts another table.
     const leading = row.cells.slice(0, 4).filter((text) => text.length > 1 && matcher.match(text).length > 0)
-    if (!sheet.generated && leading.length > 0 && 2 * matcher.count(row) > textsOf(row).length && matcher.count(row) > 1) {
+    if (!sheet.generated && !row.isRecord && leading.length > 0 && 2 * matcher.count(row) > textsOf(row).length && matcher.count(row) > 1) {
       const isSame = row.cells.join('\t') === headerRow?.cells.join('\t')
       const header = isSame
         ? { firstLine: row.line, lastLine: row.line + mapping.lastLine - mapping.firstLine }
@@ -197,7 +197,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
     const texts = textsOf(row)
     const titled = texts.length <= 3 ? valuesInTitles(fields, columns, texts.slice(0, 1)) : {}
     const isTitle = Object.keys(titled).length > 0 && (texts.length === 1 || isRemark(row, mergedLines))
-    if (!sheet.generated && (isTitle || isRemark(row, mergedLines))) {
+    if (!sheet.generated && !row.isRecord && (isTitle || isRemark(row, mergedLines))) {
       // A title starts a section; a signature such as 填报单位：… ends one.
       if (isTitle && texts.length === 1) {
         defaults = { ...defaults, ...titled }

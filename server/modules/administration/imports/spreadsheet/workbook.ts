@@ -20,6 +20,8 @@ export interface Row {
   /** Trimmed text by column, from column A. Empty cells at the end are left out. */
   cells: string[]
   hidden?: true
+  /** The reader knows that the row is data, though it may look like a header or a remark. */
+  isRecord?: true
   /** Columns that hold a number such as 1985.1, which may have been typed as 1985.10. */
   ambiguous?: number[]
   /** With `withShown`: by column, the displayed text of a number or date, where it differs from `cells`. */
