@@ -64,6 +64,7 @@ export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
     trialUntil: { words: say('试用期至', 'On probation until'), type: 'day', optional: true },
     paper,
     formText: textField('简历中的写法', 'Wording in the career history', optional),
+    jointTitle: textField('多个职务的合写', 'Wording with the other posts', optional),
     undated,
   },
   GRADE: {

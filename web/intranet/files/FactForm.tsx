@@ -52,7 +52,8 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
     setKinName(entry?.name)
   }
   const isUnusedImportField = (key: string) =>
-    (kind === 'SANCTION' || kind === 'EXPERIENCE') && ['formText', 'undated'].includes(key) && before?.answers[key] === undefined
+    (key === 'jointTitle' || ((kind === 'SANCTION' || kind === 'EXPERIENCE') && ['formText', 'undated'].includes(key))) &&
+    before?.answers[key] === undefined
   const form: Form<CompiledCondition> = {
     ...Object.fromEntries(Object.entries(kindFields).filter(([key]) => !(key in derivedAnswers) && !isUnusedImportField(key))),
     // Use free text, because archives go back further than the few years that the year picker offers.

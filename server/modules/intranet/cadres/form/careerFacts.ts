@@ -7,12 +7,15 @@ import { isUndated, levelOnlyTitle } from '../factDates.ts'
 import { findPeriodBefore, isCareerEvent, isCareerNote, schoolNameOf } from './career.ts'
 import { type ApprovalForm, type CareerLine, formatCareerPeriod, unknownText } from './content.ts'
 import { type FactCollector, firstDayOf, undated } from './factCollector.ts'
-import { type Establishment, type Level, type NamedOffice, parseLevel, readTitle, splitGrade } from './titles.ts'
-import { hasSubsequence, isUnitOnly, namesRecruit, splitArea, withoutBrackets } from './titleText.ts'
+import { findDoubtfulRemark } from './titleRemarks.ts'
+import { type Establishment, hasUnsureLevel, type Level, type NamedOffice, parseLevel, readTitle, splitGrade } from './titles.ts'
+import { hasSubsequence, isUnitOnly, namesRecruit, splitArea, splitPosts, withoutBrackets } from './titleText.ts'
 
 /** Columns of a spreadsheet that a form does not have. Dates are days or months. */
 export interface Placement {
   postSince?: string | undefined
+  /** Replaces `postSince` if its cell has a date for each post. */
+  postStarts?: string[] | undefined
   level?: Level | undefined
   levelSince?: string | undefined
   grade?: Grade | undefined
@@ -60,7 +63,12 @@ function addEducation(collector: FactCollector, form: ApprovalForm): Set<CareerL
   return covered
 }
 
-function addOffice(collector: FactCollector, office: NamedOffice, line: CareerLine | undefined, stated: Placement = {}): void {
+function addOffice(
+  collector: FactCollector,
+  office: NamedOffice,
+  line: CareerLine | undefined,
+  stated: Placement & { jointTitle?: string } = {},
+): void {
   const { title, unitId, positionId } = office
   const from = firstDayOf(stated.postSince ?? line?.from ?? '')
   const until = firstDayOf(line?.until ?? '') || null
@@ -68,6 +76,7 @@ function addOffice(collector: FactCollector, office: NamedOffice, line: CareerLi
     title,
     level: stated.level ?? office.level,
     formText: line?.text === title ? '' : line?.text,
+    jointTitle: stated.jointTitle,
     ...(from === '' && undated),
   }
   const assumed = (stated.level ?? parseLevel(title)) === undefined ? ['level'] : []
@@ -86,6 +95,13 @@ function addHistory(collector: FactCollector, career: readonly CareerLine[], ski
     const quoted = `${formatCareerPeriod(line)} ${line.text}`.trim()
     const offices = isWork(line) && line.until !== '' ? officesIn(line, establishment) : []
     for (const office of offices) addOffice(collector, office, line)
+    for (const { title, level } of offices.filter(
+      (office) => hasUnsureLevel(office) || (office.level !== 'STAFF' && findDoubtfulRemark(office.title) !== undefined),
+    ))
+      collector.note(
+        `简历中“${title}”的职务层次无法确定，暂按“${levels.words[level].zh}”计算年限。如不符，请在职务后注明，如“（副科级）”。`,
+        `The level of “${title}” in the career is uncertain, and counts as “${levels.words[level].en}”. If that is wrong, add it after the post, such as （副科级）.`,
+      )
     if (offices.some(({ level }) => level !== 'STAFF') && /历任|先后|(?<!级|主任)(科员|干部|办事员)、|副(.长)、\2/.test(line.text))
       collector.note(
         `“${quoted}”含先后担任的职务，整段按其中最高的层次计算年限。请分段填写。`,
@@ -115,7 +131,12 @@ function addEarlierYears(collector: FactCollector, level: Level, levelSince = ''
     )
 }
 
-function noteDoubts(collector: FactCollector, { title, level, unitId, positionId, matchedUnit }: NamedOffice): void {
+function noteDoubts(collector: FactCollector, { title, level, unitId, positionId, matchedUnit, subordinatePost }: NamedOffice): void {
+  if (subordinatePost !== undefined)
+    collector.note(
+      `“${title}”中的“${subordinatePost}”按内设或下属机构的职务记载，不占职数。属本单位领导职务的，请写在最前面。`,
+      `“${subordinatePost}” in “${title}” is read as a post of the subordinate body, and fills no place. If it is the unit’s own, write it first.`,
+    )
   if (matchedUnit !== undefined)
     collector.note(
       `“${title}”已按简称对应到“${matchedUnit}”，请核对。`,
@@ -164,6 +185,31 @@ function reopenCurrentEntry(
   return career.with(career.indexOf(last), { ...last, until: '' })
 }
 
+/** Pairs the dates of one cell with the posts, or else with the units, in the written order. @returns the start of each office */
+function pairStarts(
+  collector: FactCollector,
+  title: string,
+  offices: readonly NamedOffice[],
+  dates: readonly string[] = [],
+): (string | undefined)[] {
+  if (dates.length === 0) return []
+  const isPerPost = dates.length === splitPosts(title).length
+  if (!isPerPost && dates.length !== new Set(offices.map(({ unitIndex }) => unitIndex)).size) {
+    collector.note(
+      '任现职时间的个数与职务不符，未采用。请按职务的顺序各填一个。',
+      'The numbers of starts and of posts differ, so the starts are not used. Give one for each post, in order.',
+    )
+    return []
+  }
+  const starts = offices.map(({ postIndex, unitIndex = 0 }) => dates[isPerPost ? postIndex : unitIndex])
+  const pairs = offices.map((office, n) => `${office.title} ${starts[n] ?? '?'}`)
+  collector.note(
+    `任现职时间按顺序对应为：${pairs.join('；')}。请核对。`,
+    `The starts are paired in order: ${pairs.join('; ')}. Check them.`,
+  )
+  return starts
+}
+
 /** Adds the current offices, each dated by the open career entry that names it. @returns those entries */
 function addCurrentOffices(collector: FactCollector, form: ApprovalForm, establishment: Establishment, placement: Placement): CareerLine[] {
   const open = form.career
@@ -174,18 +220,19 @@ function addCurrentOffices(collector: FactCollector, form: ApprovalForm, establi
   const inCareer = open.flatMap(({ named }) => named)
   // A row that names only the unit leaves the post to its career.
   const isInCareer = title === '' || (isUnitOnly(title) && inCareer.some(({ unitId }) => unitId === written[0]?.unitId))
-  const offices = /^无$|退休[）)]?$/.test(title)
-    ? []
-    : (isInCareer ? inCareer : written).toSorted((a, b) => precedenceOf(a) - precedenceOf(b))
+  const offices = title === '无' ? [] : (isInCareer ? inCareer : written).toSorted((a, b) => precedenceOf(a) - precedenceOf(b))
+  const starts = pairStarts(collector, title, offices, placement.postStarts)
+  const jointTitle = written.length > 1 ? title : ''
   const used = offices.flatMap((office, n) => {
     const { line } =
       open.find(({ named }) => named.includes(office)) ??
       open.findLast(({ named }) => named.some((other) => mayBeSame(office, other))) ??
       {}
-    const month = placement.postSince?.slice(0, 7)
+    const postSince = starts[n] ?? placement.postSince
+    const month = postSince?.slice(0, 7)
     // A career starts a new entry when only the grade changes, and dates a concurrent post by itself.
     const followsLine = line !== undefined && line.from !== month && (n > 0 || form.career.some(({ from }) => from === month))
-    const stated = { postSince: followsLine ? undefined : placement.postSince, level: n === 0 ? placement.level : undefined }
+    const stated = { jointTitle, postSince: followsLine ? undefined : postSince, level: n === 0 ? placement.level : undefined }
     if (line !== undefined && stated.postSince !== undefined && line.from !== month)
       collector.note(
         `任现职时间（${month}）与简历（${line.from}）不一致，按前者记载。`,
@@ -289,8 +336,20 @@ function addGrade(collector: FactCollector, { holds, career }: ApprovalForm, pla
     )
 }
 
-/** Adds the education, the offices, the grade and the registration. */
+/** Adds the education, the offices, the grade and the registration. A doubt about the current post leaves only the past. */
 export function addCareerFacts(collector: FactCollector, written: ApprovalForm, establishment: Establishment, placement: Placement): void {
+  const open = written.career.filter((line) => isWork(line) && line.until === '')
+  const { title } = splitGrade(written.holds)
+  const current = [written.holds, ...(title === '' || isUnitOnly(title) ? open.map(({ text }) => text) : [])].filter(Boolean)
+  const remark = current.map(findDoubtfulRemark).find(Boolean)
+  if (remark !== undefined) {
+    collector.note(
+      `“${current.join('，')}”注有“${remark}”，不能确认是否在任，现任职务（含简历中未结束的）、职级和公务员登记均未导入。在任的，请只写现任职务；已离任的，请在简历中写明起止年月，或办理免职、退出。`,
+      `“${current.join('，')}” has the remark “${remark}”, so the current post, open career entries, grade and registration are left out. Write only the posts held now. For one that has ended, give its period in the career, or start a removal or an exit.`,
+    )
+    addHistory(collector, written.career, new Set([...addEducation(collector, written), ...open]), establishment)
+    return
+  }
   const form = { ...written, career: reopenCurrentEntry(collector, written, establishment, placement.postSince) }
   const used = [...addEducation(collector, form), ...addCurrentOffices(collector, form, establishment, placement)]
   addHistory(collector, form.career, new Set(used), establishment)

@@ -31,24 +31,34 @@ const assessmentToken = new RegExp(
   [
     String.raw`(?<first>(?:19|20)\d\d)(?:年?度?[至到~—–-]{1,2}(?<last>(?:19|20)\d\d))?`,
     String.raw`(?<label>${[...outcomes.keys()].join('|')})(?=等次|档次|\P{Script=Han}|$)`,
-    String.raw`连续.年|考核|结果|[等档]次|公务员|[确评]定|[年度和及均都被评定为是在中]|\p{P}`,
+    String.raw`连续.年|其中|考核|结果|[等档]次|公务员|[确评]定|[年度和及均都被评定为是在中]|\p{P}`,
     '(?<other>.)',
   ].join('|'),
   'gu',
 )
 
+interface Rating {
+  year: string
+  /** Undefined for an exception that is not understood: 其中2024年未参加考核. */
+  outcome: string | undefined
+  /** It follows 其中, and so overrides the rating of a range of years. */
+  isException: boolean
+}
+
 /** Pairs each outcome with the years before it, or in a bracket after it. An unknown word between them breaks the pair. */
-function parseAssessments(sentence: string): { found: { year: string; outcome: string }[]; isComplete: boolean } {
-  const found = []
+function parseAssessments(sentence: string): { found: Rating[]; isComplete: boolean } {
+  const found: Rating[] = []
+  let isException = false
   let years: number[] = []
   let isComplete = true
   const text = compact(sentence).replaceAll(/(\p{Script=Han}{2,5})\((\d[\d年度、,至~—-]{3,40})\)/gu, '$2$1,')
-  for (const { groups: { first, last = first, label = '', other } = {} } of text.matchAll(assessmentToken)) {
+  for (const { 0: token, groups: { first, last = first, label = '', other } = {} } of text.matchAll(assessmentToken)) {
     const outcome = outcomes.get(label)
+    if (token === '其中') isException = true
     for (let year = Number(first); year <= Number(last); year++) years.push(year)
     if (outcome === undefined && other === undefined) continue
     if (outcome === undefined || years.length === 0) isComplete = false
-    else found.push(...[...new Set(years)].map((year) => ({ year: String(year), outcome })))
+    if (outcome !== undefined || isException) for (const year of new Set(years)) found.push({ year: String(year), outcome, isException })
     years = []
   }
   return { found, isComplete: isComplete && years.length === 0 && found.length > 0 }
@@ -56,21 +66,29 @@ function parseAssessments(sentence: string): { found: { year: string; outcome: s
 
 /** Adds one fact per assessed year. */
 export function addAssessments(collector: FactCollector, text: string): void {
-  const seen = new Set<string>()
+  const ratings: Rating[] = []
   for (const sentence of splitSentences(text)) {
     const { found, isComplete } = parseAssessments(sentence)
-    for (const { year, outcome } of found) {
-      if (!seen.has(year + outcome)) collector.add('ASSESSMENT', sentence, { of: 'YEAR', year, outcome }, { from: `${year}-12-31` })
-      seen.add(year + outcome)
-    }
+    ratings.push(...found)
     if (isComplete) continue
     collector.add('REMARK', sentence, { about: 'ASSESSMENTS', text: sentence })
     collector.note(
-      `“${sentence}”已照录原文，从中识别出${found.length}个年度的等次。其余如需参与核对，请写成“2024年称职”。`,
-      `“${sentence}” is kept as text; ratings read from it: ${found.length}. Write any other rating as 2024年称职, so that it is checked.`,
+      `“${sentence}”未能全部识别为年度和等次，未识别的部分不参与核对。请写成“2024年称职”。`,
+      `Not all of “${sentence}” is read as years and ratings, and the rest is not checked. Write each rating as 2024年称职.`,
     )
   }
-  if (seen.size > 0 && text.includes('合格')) collector.note('考核等次中的“合格”按“称职”记载。', '合格 in a rating is stored as 称职.')
+  for (const [year, all] of Map.groupBy(ratings, (rating) => rating.year)) {
+    const exceptions = all.filter(({ isException }) => isException)
+    const [outcome, another] = new Set((exceptions.length > 0 ? exceptions : all).flatMap((rating) => rating.outcome ?? []))
+    if (outcome !== undefined && another === undefined)
+      collector.add('ASSESSMENT', text, { of: 'YEAR', year, outcome }, { from: `${year}-12-31` })
+    else
+      collector.note(
+        `${year}年的考核等次前后不一致，未导入。请每年只写一个等次。`,
+        `The ratings for ${year} disagree and are left out. Give one rating per year.`,
+      )
+  }
+  if (ratings.length > 0 && text.includes('合格')) collector.note('考核等次中的“合格”按“称职”记载。', '合格 in a rating is stored as 称职.')
 }
 
 /** A sanction without a month is dated the latest possible day. @returns whether the sentence gave any sanction */

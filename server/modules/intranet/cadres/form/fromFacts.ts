@@ -7,7 +7,7 @@ import { isLevelOnly, isUndated } from '../factDates.ts'
 import type { Cadre, Fact as StoredFact } from '../file.ts'
 import { isCareerNote, schoolNameOf } from './career.ts'
 import { type ApprovalForm, type CareerLine, formatCareerPeriod, noneText, type Schooling, unknownText } from './content.ts'
-import { isUnitOnly } from './titleText.ts'
+import { isUnitOnly, joinsTitles } from './titleText.ts'
 import { listSanctionMentions } from '../sanctionText.ts'
 
 type Fact = Pick<StoredFact, 'kind' | 'from' | 'until' | 'answers' | 'unitId'> & { unitName?: string | undefined }
@@ -121,6 +121,13 @@ export function buildApprovalForm(
   }
 }
 
+/** Returns the imported wording of several offices, as long as it names exactly these. */
+function findJointTitle(offices: readonly Fact[]): string | undefined {
+  const answers = offices.map(factTextGetter)
+  const titles = answers.map((answer) => answer('title'))
+  return answers.map((answer) => answer('jointTitle')).findLast((joint) => joint !== '' && joinsTitles(joint, titles))
+}
+
 /** Joins the offices of each unit as offices write them, the party post first: 勐拉镇党委副书记、镇长. The grade comes last. */
 function formatCurrentPost(current: readonly Fact[]): string {
   const registration = current.findLast(({ kind }) => kind === 'REGISTRATION')
@@ -142,6 +149,8 @@ function formatCurrentPost(current: readonly Fact[]): string {
     )
   })
   const grade = factTextGetter(current.findLast(({ kind }) => kind === 'GRADE'))('grade')
+  const joint = findJointTitle(offices)
+  if (joint !== undefined) return [joint, grade].filter(Boolean).join('，')
   if (posts.length === 1 && posts.every(isUnitOnly)) return `${posts.join('')}${grade}`
   return posts.length === 0 ? grade && `${registration?.unitName ?? ''}${grade}` : [...posts, grade].filter(Boolean).join('，')
 }
@@ -174,7 +183,12 @@ function careerOf(facts: readonly Fact[]): CareerLine[] {
     const school = factTextGetter(fact)('school')
     if (fact.kind === 'EXPERIENCE' && isUndated(fact)) return [{ from: '', until: '', text: textOf(fact) }]
     if (isUndated(fact) || isLevelOnly(fact)) return []
-    if (written.includes(fact)) return [{ ...period, text: textOf(fact) }]
+    if (written.includes(fact)) {
+      const together = written.filter(
+        ({ kind, from, until, answers }) => kind === 'OFFICE' && from === fact.from && until === fact.until && !answers['formText'],
+      )
+      return [{ ...period, text: (together.includes(fact) && findJointTitle(together)) || textOf(fact) }]
+    }
     if (fact.kind !== 'EDUCATION' || school === '' || isDescribed(fact, school)) return []
     const text = `${school}学习`
     return [

@@ -58,6 +58,18 @@ export const splitPosts = (text: string): string[] =>
     .split(/[、，,；;\s]|兼任?|(?<=书记|成员|委员)(?=副?(?:.长|主任|主席))/)
     .filter(Boolean)
 
+/** Checks whether a joint title (乙镇党委副书记、镇长) has the posts and remarks of `titles`, and no others. */
+export function joinsTitles(joint: string, titles: readonly string[]): boolean {
+  const [written, own] = [splitTitle(joint).flatMap(splitPosts), titles.flatMap(splitPosts)]
+  const isSame = (long: string, short: string) => long.endsWith(short) && !/[副代理务]$/.test(long.slice(0, -short.length))
+  return (
+    written.length === own.length &&
+    joint.split(/[（(]/).length >= titles.join('').split(/[（(]/).length &&
+    joint.includes('试用') === titles.join('').includes('试用') &&
+    own.every((post) => written.some((other) => isSame(post, other) || isSame(other, post)))
+  )
+}
+
 /** Cuts a title at each separator outside brackets, and keeps the separators. White space separates only after a post; elsewhere it wraps. */
 export function splitTitle(title: string): string[] {
   const text = title

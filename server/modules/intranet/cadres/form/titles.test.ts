@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCareer } from './career.ts'
-import { readTitle, splitGrade } from './titles.ts'
+import { hasUnsureLevel, readTitle, splitGrade } from './titles.ts'
 
 const unit = (name: string) =>
   ({ id: name, name, kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 9, areaCode: null, version: 1 }) as const
@@ -45,6 +45,22 @@ test.each([
   ['金平县人民政府副县长', ['null COUNTY_DEPUTY']],
 ])('the title %s is matched to its positions and levels', (title, expected) => {
   expect(readTitle(title, establishment).map(({ positionId, level }) => `${positionId} ${level}`)).toEqual(expected)
+})
+
+test.each([
+  ['县妇联副主席', 'TOWNSHIP_DEPUTY', false],
+  ['县纪委常委', 'TOWNSHIP_DEPUTY', false],
+  ['县纪委副书记', 'TOWNSHIP_CHIEF', false],
+  ['共青团甲县委副书记', 'TOWNSHIP_DEPUTY', false],
+  ['团县委书记', 'TOWNSHIP_CHIEF', false],
+  ['县委办公室副主任', 'TOWNSHIP_DEPUTY', false],
+  ['县政协副主席', 'COUNTY_DEPUTY', false],
+  ['县政协委员', 'STAFF', false],
+  ['县财政局预算股股长', 'STAFF', false],
+  ['县融媒体中心主任', 'STAFF', true],
+  ['丙市水务局副局长', 'TOWNSHIP_DEPUTY', true],
+])('the past post %s has the level %s (warning: %s)', (title, level, warns) => {
+  expect(readTitle(title, establishment).map((office) => [office.level, hasUnsureLevel(office)])).toEqual([[level, warns]])
 })
 
 test('a grade is separated from the post', () => {

@@ -17,6 +17,11 @@ export interface NamedOffice {
   positionId: string | null
   /** The name of the unit, if the title spells it differently. */
   matchedUnit?: string
+  /** A post that the unit has, but that is read as the post of a subordinate body. */
+  subordinatePost?: string | undefined
+  /** Where the title names this office, counted from 0 among its posts and among its units. */
+  postIndex: number
+  unitIndex?: number
 }
 
 const gradeByName = new Map(Object.entries(grades).map(([grade, { zh }]) => [zh as string, grade as Grade]))
@@ -62,13 +67,55 @@ export function levelInUnit(post: string, head: Level): Level {
     : 'STAFF'
 }
 
+/** Lists the posts that belong to a subordinate body named before them, as 主任 does in 信息中心党支部书记、主任. */
+function listSubordinatePosts(posts: readonly string[]): string[] {
+  let body = ''
+  return posts.filter((post) => {
+    const [isBare, kind = ''] = /^副?(?:主任|书记|主席|(.)长)$/.exec(post) ?? []
+    if (isBare) return body !== '' && body.includes(kind)
+    const namesBody = levelInUnit(post, 'TOWNSHIP_CHIEF') === 'STAFF' && !/^(纪[委检]|监委|人大|专职)/.test(post)
+    body = (namesBody && /^(.{2,}?)(?:主任|书记|主席|长)$/.exec(post)?.[1]) || ''
+    return false
+  })
+}
+
+function levelOfPosts(posts: readonly string[], head: Level): Level {
+  const subordinate = listSubordinatePosts(posts)
+  // The members of a federation or a conference hold no office in it.
+  return highest(posts.filter((post) => !subordinate.includes(post) && !/^(委员|常委)$/.test(post)).map((post) => levelInUnit(post, head)))
+}
+
+/** The usual bodies of a county besides its bureaus and departments, each with the level of its head. */
+const countyBodies: readonly (readonly [RegExp, Level])[] = [
+  [/团.{0,12}县委(?:员会)?|县团委/, 'TOWNSHIP_CHIEF'],
+  [/县(?:委|人民政府|政府|人大常委会|人大|政协)办(?:公室)?|县委(?:政法委|编办|巡察办)/, 'TOWNSHIP_CHIEF'],
+  [/县(?:(?:妇女?|残疾人|残|工商业?|文|侨|社科)联(?:合会)?|科协|总工会|供销社)/, 'TOWNSHIP_CHIEF'],
+  [/县(?:纪委监委|纪委|监委)|县(?:人民)?法院(?=院长)/, 'COUNTY_DEPUTY'],
+  [/县(?:人大常委会|人大|政协)/, 'COUNTY_CHIEF'],
+]
+
+/** Checks whether a title sounds like a leader's, but neither states its level nor follows from a county's usual bodies. */
+export function hasUnsureLevel({ title, level, unitId, positionId }: NamedOffice): boolean {
+  if (positionId !== null || parseLevel(title) !== undefined) return false
+  if (level === 'COUNTY_DEPUTY' && title.includes('成员') && !title.includes('副')) return true
+  if (level !== 'STAFF') return unitId === null && /省|市(?![场监])|区|分局/.test(title) && !/[县州镇乡]|街道/.test(title)
+  // A section (股) and a township's station rank below every leader.
+  if (/[镇乡].{1,20}站长$/.test(title)) return false
+  return splitPosts(title).some((post) => /([^股]长|书记|主任|主席|常委|政委|负责人|成员|领导|助理|专员)$/.test(post))
+}
+
 /** Derives the level of a title in a unit that the office has not recorded. Only the common titles of a county are known. */
 function guessLevel(title: string): Level {
+  if (/县(纪委常委|监委委员)(?![^、，（(])/.test(title)) return 'TOWNSHIP_DEPUTY'
+  for (const [body, level] of countyBodies) {
+    const [, rest] = title.split(body)
+    if (rest !== undefined) return levelOfPosts(splitPosts(rest), level)
+  }
   const [, countyPost] = /(?:县(?:委|人民政府|政府)?|^(?=副?县长))(副?县长|副?书记|常委)(?![^、，（(])/.exec(title) ?? []
   if (countyPost !== undefined) return levelInUnit(countyPost, 'COUNTY_CHIEF')
   const [, place = '', posts = ''] = /^(.*?(?:局(?!长)|镇(?![长雄康沅])|乡(?![长村])|街道|委.{2,4}部(?!长)))(.+)$/.exec(title) ?? []
   const head = /州/.test(place) && !/[县市区镇乡]/.test(place) ? 'COUNTY_CHIEF' : 'TOWNSHIP_CHIEF'
-  return highest(splitPosts(posts).map((post) => levelInUnit(post, head)))
+  return levelOfPosts(splitPosts(posts), head)
 }
 
 /** Checks whether the text before a unit's name is the unit's own area, or names none. */
@@ -87,7 +134,8 @@ export function findUnit(title: string, units: readonly Unit[]): { unit: Unit; r
   const matches = named.flatMap(({ unit, area, core }) => {
     const name = title.includes(unit.name) || core.length < 2 ? unit.name : core
     const at = title.indexOf(name)
-    const isMatch = at >= 0 && ((name === unit.name && area !== '') || isOwnArea(title.slice(0, at), area))
+    // 共青团甲县委 is not 甲县委.
+    const isMatch = at >= 0 && ((name === unit.name && area !== '' && title[at - 1] !== '团') || isOwnArea(title.slice(0, at), area))
     return isMatch ? [{ unit, rest: title.slice(at + name.length), end: at + name.length, length: name.length }] : []
   })
   // 甲县委组织部 ends later than 甲县委.
@@ -102,29 +150,34 @@ export function findUnit(title: string, units: readonly Unit[]): { unit: Unit; r
 /** Reads the part of a title that lies in one unit. Each position that it names becomes an office. */
 function readPart(title: string, { units, positions }: Establishment): NamedOffice[] {
   const found = findUnit(title, units)
-  if (found === undefined) return [{ title, level: parseLevel(title) ?? guessLevel(title), unitId: null, positionId: null }]
+  const postIndex = splitPosts(title).length - 1
+  if (found === undefined) return [{ title, level: parseLevel(title) ?? guessLevel(title), unitId: null, positionId: null, postIndex }]
   const { unit } = found
-  const inUnit = { unitId: unit.id, ...(found.isAbbreviated && { matchedUnit: unit.name }) }
   // 财政局长 uses one character for both the unit and the post.
   const rest = found.rest.startsWith('长') ? title.slice(-found.rest.length - 1) : found.rest
   // A person on secondment (挂职) fills no place.
   const own = title.includes('挂职') ? [] : positions.filter(({ unitId, abolishedOn }) => unitId === unit.id && abolishedOn === null)
   const posts = splitPosts(rest)
-  const positionOf = (post: string) =>
+  const namesakeOf = (post: string) =>
     own.find(({ name }) => name === post) ??
     own.find(({ name }) => barePost(name) === barePost(post)) ??
     own.find(({ name }) => splitPosts(name).some((part) => barePost(part) === barePost(post).replace(/^常务/, '')))
   const whole = own.find(({ name }) => name === posts.join('、'))
+  const subordinate = whole ? [] : listSubordinatePosts(posts)
+  const positionOf = (post: string) => (subordinate.includes(post) ? undefined : namesakeOf(post))
+  const indexOf = (id: string) => (whole ? postIndex : posts.findLastIndex((post) => positionOf(post)?.id === id))
+  const inUnit = { unitId: unit.id, subordinatePost: subordinate.find(namesakeOf), ...(found.isAbbreviated && { matchedUnit: unit.name }) }
+  const levelOf = (post: string) => (subordinate.includes(post) ? 'STAFF' : levelInUnit(post, unit.level))
   const seats = whole ? [whole] : [...new Set(posts.flatMap((post) => positionOf(post) ?? []))]
   const [main, ...others] = seats.toSorted((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level))
   if (main === undefined) {
-    const level = parseLevel(title) ?? highest(posts.map((post) => levelInUnit(post, unit.level)))
-    return [{ title, level, ...inUnit, positionId: null }]
+    const level = parseLevel(title) ?? highest(posts.map(levelOf))
+    return [{ title, level, ...inUnit, positionId: null, postIndex }]
   }
   // A head whose position is not recorded must not pass as the deputy that they also are.
   const unrecorded = whole
     ? []
-    : posts.filter((post) => positionOf(post) === undefined && highest([main.level, levelInUnit(post, unit.level)]) !== main.level)
+    : posts.filter((post) => positionOf(post) === undefined && highest([main.level, levelOf(post)]) !== main.level)
   const mainPosts = posts.filter((post) => (positionOf(post) ?? main) === main && !unrecorded.includes(post))
   return [
     {
@@ -132,13 +185,21 @@ function readPart(title: string, { units, positions }: Establishment): NamedOffi
       level: parseLevel(title) ?? main.level,
       ...inUnit,
       positionId: main.id,
+      postIndex: indexOf(main.id),
     },
-    ...others.map(({ id, name, level }) => ({ title: `${unit.name}${name}`, level, unitId: unit.id, positionId: id })),
+    ...others.map(({ id, name, level }) => ({
+      title: `${unit.name}${name}`,
+      level,
+      unitId: unit.id,
+      positionId: id,
+      postIndex: indexOf(id),
+    })),
     ...unrecorded.map((post) => ({
       title: `${unit.name}${post}`,
       level: levelInUnit(post, unit.level),
       unitId: unit.id,
       positionId: null,
+      postIndex: posts.indexOf(post),
     })),
   ]
 }
@@ -152,5 +213,11 @@ export function readTitle(title: string, establishment: Establishment): NamedOff
     if (parts.length === 0 || (namesUnit && namesPost(bare) && !/^(分管|协助|主持|负责)/.test(bare))) parts.push(bare)
     else parts.push(`${parts.pop()}${piece}`)
   }
-  return parts.flatMap((part) => readPart(part.replace(/[、，,；;。]{1,3}$/, ''), establishment))
+  let postCount = 0
+  return parts.flatMap((part, unitIndex) => {
+    const offset = postCount
+    postCount += splitPosts(part).length
+    const offices = readPart(part.replace(/[、，,；;。]{1,3}$/, ''), establishment)
+    return offices.map((office) => ({ ...office, unitIndex, postIndex: offset + office.postIndex }))
+  })
 }

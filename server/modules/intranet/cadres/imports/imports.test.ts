@@ -79,6 +79,17 @@ test('positions and a roster load, and an imported deputy holds the seat and is 
   expect(servants.find(({ name }) => name === '马丽娟')).toMatchObject({ grade: null, offices: ['甲县财政局党组成员、副局长'] })
 })
 
+test('only a new file needs the sex', async () => {
+  const rows = [
+    ['姓名', '出生年月', '民族'],
+    ['杨建国', '1967.03', ''],
+    ['周新', '1990.03', '汉'],
+  ]
+  const preview = await previewFile(testApp, officer, input('cadres', rows))
+  expect(preview.outcomes).toEqual(['unchanged', 'failed'])
+  expect(preview.rows.map(problemsOf)[1]).toContain('新建档案须填写性别')
+})
+
 test('a zip names its damaged file and loads the others, and a form is exported with every element', async () => {
   const preview = await previewForms({
     '干部/普永祥.lrmx': editorFile({}, await createPortrait()),
@@ -267,7 +278,7 @@ test('several posts, a change of grade inside a post, and unusual cells are read
   expect((await previewFile(testApp, head, input('cadres', later))).outcomes).toEqual(['unchanged', 'unchanged'])
   expect(await search({ q: '赵国庆、王强', columns: 'post,postSince,joinedOn' })).toMatchObject([
     { unit: '甲县财政局', cells: { postSince: '2016.10' } },
-    { unit: '勐拉镇', cells: { post: '勐拉镇党委书记、镇长，甲县审计局副局长，县委教育工委书记', joinedOn: '2011.06' } },
+    { unit: '勐拉镇', cells: { post: '县委教育工委书记、勐拉镇党委书记、镇长，兼任甲县审计局副局长', joinedOn: '2011.06' } },
   ])
   await undoFile(testApp, head, id)
 })

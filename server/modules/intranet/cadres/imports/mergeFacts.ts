@@ -12,8 +12,8 @@ import type { ImportedFact } from '../form/factCollector.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
 import { isUnitOnly } from '../form/titleText.ts'
 import { listSanctions } from '../sanctions.ts'
-import { covers, patchFact } from './patchFact.ts'
-import { findPoorerReason, trimLevelYears } from './poorerOffices.ts'
+import { covers, listKeptTexts, patchFact } from './patchFact.ts'
+import { findPoorerReason, isTooVagueToEnd, trimLevelYears } from './poorerOffices.ts'
 
 export interface FileFact extends ImportedFact {
   id: string
@@ -129,6 +129,29 @@ const outdatedNote = {
   en: 'The current post or grade in this row is older than the file’s, so that part is left out.',
 }
 
+/** Says why a new fact without a date is left out: it would end a better known post, or stand beside dated assessments. */
+function findVagueReason(
+  next: ImportedFact,
+  stored: readonly FileFact[],
+  imported: readonly ImportedFact[],
+  today: string,
+): LocalizedText | undefined {
+  if (stored.some((fact) => fact.kind === next.kind && isSameFact(fact, next, today))) return undefined
+  const answer = factTextGetter(next)
+  if (next.answers['about'] === 'ASSESSMENTS' && !/\d{4}/.test(answer('text')) && stored.some(({ answers }) => answers['of'] === 'YEAR'))
+    return {
+      zh: `“${answer('text')}”未写明年度，未导入，保留档案中的考核结果。`,
+      en: `“${answer('text')}” names no year, so it is left out and the assessments on file stay.`,
+    }
+  const offices = currentOf(imported, 'OFFICE', today)
+  const isKept = (fact: FileFact) => offices.every((office) => isTooVagueToEnd(office, fact) && !isSameFact(fact, office, today))
+  if (!offices.includes(next) || !currentOf(stored, 'OFFICE', today).some(isKept)) return undefined
+  return {
+    zh: `“${answer('title')}”没有任职时间，也未对应到职位，未导入，保留档案中的现任职务。确有变动的，请填写任现职时间。`,
+    en: `“${answer('title')}” has no start and matches no position, so the post on file stays. If it has changed, enter “In post since”.`,
+  }
+}
+
 /** Leaves out the imported facts that are older or poorer than the file's, and says why. */
 function selectFacts(stored: readonly FileFact[], imported: readonly ImportedFact[], today: string) {
   const outdated = ['OFFICE', 'GRADE'].flatMap((kind) => currentOf(imported, kind, today)).filter((next) => isOutdated(next, stored, today))
@@ -146,7 +169,7 @@ function selectFacts(stored: readonly FileFact[], imported: readonly ImportedFac
     )
       return []
     if (isLevelOnly(next)) return trimLevelYears(next, [...stored, ...imported]) ?? []
-    const reason = findPoorerReason(next, stored, today)
+    const reason = findPoorerReason(next, stored, today) ?? findVagueReason(next, stored, imported, today)
     if (reason !== undefined) notes.push(reason)
     return reason === undefined ? next : []
   })
@@ -184,6 +207,7 @@ export function mergeFacts(
     }
   for (const next of accepted) {
     const before = matches.get(next)
+    if (before !== undefined) notes.push(...listKeptTexts(before, next))
     const { assumed: _assumed, ...content } = next
     const after =
       before === undefined
@@ -219,7 +243,7 @@ export function describeChange({ before, after }: FactChange): LocalizedText {
   const form = Object.entries(factForms[after.kind])
   const [was, is] = [factTextGetter(before), factTextGetter(after)]
   const summary = form
-    .flatMap(([key]) => (['formText', 'undated'].includes(key) ? [] : is(key) || []))
+    .flatMap(([key]) => (['formText', 'jointTitle', 'undated'].includes(key) ? [] : is(key) || []))
     .slice(0, 3)
     .join(' ')
   const hasPeriod = ['OFFICE', 'GRADE', 'EDUCATION', 'EXPERIENCE'].includes(after.kind)

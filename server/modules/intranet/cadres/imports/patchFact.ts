@@ -1,5 +1,6 @@
 /** Combines a stored fact with an imported version of it. A poorer value never replaces a richer one. */
 import { isBlank } from '#modules/administration/imports'
+import type { LocalizedText } from '#platform'
 import { factForms } from '#procedures/intranet'
 import { addDays } from '#rules'
 import { levelIndexOf } from '../criticalFacts.ts'
@@ -9,13 +10,35 @@ import type { ImportedFact } from '../form/factCollector.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
 import { hasSubsequence, isUnitOnly, splitPosts } from '../form/titleText.ts'
 
-/** Checks whether `text` says all that `summary` says. 云南省建水县 covers 云南建水, but 副局长 does not cover 局长. */
-export function covers(text: string, summary: string): boolean {
-  const dropsQualifier = [...text.matchAll(/(?:副|助理|预备|代理?|基本|不)(..)|挂职|试用期/g)].some(
+const dropsQualifier = (text: string, summary: string): boolean =>
+  [...text.matchAll(/(?:副|助理|预备|代理?|基本|不)(..)|挂职|试用期/g)].some(
     ([qualified, word = '']) => summary.includes(word) && !summary.includes(qualified),
   )
-  return !dropsQualifier && hasSubsequence(text, summary.replaceAll(/[\p{P}\s]|(专业|工作)$/gu, ''))
+
+/** Checks whether `text` says all that `summary` says. 云南省建水县 covers 云南建水, but 副局长 does not cover 局长. */
+export const covers = (text: string, summary: string): boolean =>
+  !dropsQualifier(text, summary) && hasSubsequence(text, summary.replaceAll(/[\p{P}\s]|(专业|工作)$/gu, ''))
+
+const professionalTier = /^([正副]?高|中|初|助理|员)级?(职称)?$/
+
+/** Checks whether a text may be a loose form of the stored one: only its tier (副高), or shorter and mostly of its characters. */
+function mayParaphrase(old: string, value: string): boolean {
+  if (isBlank(old) || value === '') return false
+  if (professionalTier.test(value)) return !professionalTier.test(old)
+  const shared = value.split('').filter((character) => old.includes(character))
+  return value.length < old.length && 2 * shared.length > value.length && !dropsQualifier(old, value)
 }
+
+/** Lists the imported texts that `patchFact` leaves out although they may be news. */
+export const listKeptTexts = (stored: ImportedFact, next: ImportedFact): LocalizedText[] =>
+  Object.entries(factForms[next.kind]).flatMap(([key, { type, words }]) => {
+    const [old, value] = [factTextGetter(stored)(key), factTextGetter(next)(key)]
+    if (next.kind === 'OFFICE' || type !== 'text' || key === 'formText' || covers(old, value) || !mayParaphrase(old, value)) return []
+    return {
+      zh: `${words.zh}“${value}”较简略，保留档案中的“${old}”。确有变动的，请写全称或在档案中修改。`,
+      en: `${words.en}: “${value}” is less detailed, so “${old}” stays. If it has changed, write it in full or edit the file.`,
+    }
+  })
 
 /** Checks whether two periods end together. A career line ends in the month in which the next one starts. */
 export const endsTogether = ({ until }: ImportedFact, next: ImportedFact): boolean =>
@@ -32,7 +55,7 @@ function addsToTitle(stored: ImportedFact, next: ImportedFact): boolean {
 
 function addsToAnswer(stored: ImportedFact, next: ImportedFact, key: string): boolean {
   const [old, value, type] = [stored.answers[key], String(next.answers[key]), factForms[next.kind][key]?.type]
-  if (key === 'undated' || value === unknownText) return false
+  if (key === 'undated' || key === 'jointTitle' || value === unknownText) return false
   if (key === 'formText') {
     const text = factTextGetter(stored)(key) || factTextGetter(stored)('title')
     if (next.kind === 'SANCTION')
@@ -46,7 +69,7 @@ function addsToAnswer(stored: ImportedFact, next: ImportedFact, key: string): bo
   if (next.kind === 'OFFICE') return addsToTitle(stored, next)
   // Both texts name the same level of education.
   if (key === 'education') return covers(value, old)
-  if (isBlank(value) || /^(配偶|子女|父母)$/.test(value)) return false
+  if (isBlank(value) || mayParaphrase(old, value) || /^(配偶|子女|父母)$/.test(value)) return false
   // A roster has both school fields of a form in one cell.
   return !covers(key === 'school' ? old + factTextGetter(stored)('degreeSchool') : old, value)
 }

@@ -1,5 +1,6 @@
 /** The columns of a roster of cadres or civil servants. The table that is built from `.lrmx` forms has the same ones, and some more. */
 import type { ImportField } from '#modules/administration/imports'
+import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
 import { levelNames } from './positionsFormat.ts'
 
@@ -113,6 +114,21 @@ export const personFields: readonly PersonField[] = [
     },
   ),
 ]
+
+/** Lists a column for the assessment of this year and of each of the five before it. The template has none of them. */
+export function listAssessmentFields(): PersonField[] {
+  const thisYear = Number(dayOf(new Date()).slice(0, 4))
+  const names = ['考核', '考核结果', '考核等次', '考核情况']
+    .flatMap((name) => [name, `年度${name}`])
+    .concat('近三年考核结果', '近三年年度考核结果')
+  return Array.from({ length: 6 }, (_, n) => {
+    const year = thisYear - 5 + n
+    const synonyms = [`${year}`, `${year}年`, `${year}年度`].flatMap((when) =>
+      names.flatMap((name) => [when + name, name + when, `${name}(${when})`]),
+    )
+    return field(`assessment${year}`, '', `${year}年度考核`, `Assessment for ${year}`, synonyms, { generated: true })
+  })
+}
 
 export const formFields: readonly PersonField[] = [
   field('file', '', '文件', 'File'),

@@ -24,13 +24,14 @@ import { isElementName, maxTextLength } from '../form/lrmx.ts'
 import { splitGrade } from '../form/titles.ts'
 import { isUnitOnly, joinUnitAndPost, namesRecruit } from '../form/titleText.ts'
 import { findOptionCode } from '../form/toFacts.ts'
-import { formFields, personFields, unreadablePhoto } from './peopleFields.ts'
+import { formFields, listAssessmentFields, personFields, unreadablePhoto } from './peopleFields.ts'
 import { cellReader, parseLevelCell } from './positionsFormat.ts'
 
 export interface PersonRow {
   /** The sheet and line. The same person may occur twice; the second row then updates the first. */
   key: string
-  sex: (typeof sexes)[number]
+  /** Only a new file needs it. */
+  sex: (typeof sexes)[number] | undefined
   /** Its dates are days or months. */
   form: ApprovalForm
   placement: Placement
@@ -47,7 +48,7 @@ type Cells = SourceRow['cells']
 const parseStatus = (text: string): boolean | undefined =>
   /非公务员|^否$/.test(text)
     ? false
-    : /公务员|参公|参照|行政|政法|^是$/.test(text)
+    : /公务员|参公|参照|行政|政法|选调|^是$/.test(text)
       ? true
       : /事业|工勤|工人|企业|聘|合同/.test(text)
         ? false
@@ -85,6 +86,8 @@ function joinRosterCells(cells: Cells): Cells {
       degree: '',
       school: '',
     })
+  const yearly = Object.entries(joined).flatMap(([key, text]) => (/^assessment\d{4}$/.test(key) && text ? `${key.slice(-4)}年${text}` : []))
+  if (yearly.length > 0) joined['assessments'] = [...yearly, joined['assessments']].filter(Boolean).join('；')
   // Rosters note a recruit's probation in any of these columns.
   for (const key of ['grade', 'level', 'status']) {
     const { [key]: text = '', post = '' } = joined
@@ -107,6 +110,13 @@ function readPost({ unit = '', post = '' }: Cells, problems: RowProblem[]): stri
       ),
     )
   return joined ?? post
+}
+
+/** Reads a cell that lists several past dates and nothing else. */
+function parseDateList(text: string, today: string): string[] | undefined {
+  const parts = text.split(/[\s、，,；;]+|[/／](?=\d{4})/).filter(Boolean)
+  const dates = parts.flatMap((part) => parseDate(part) ?? []).filter((date) => date <= today)
+  return parts.length > 1 && dates.length === parts.length ? dates : undefined
 }
 
 /** A roster must have a valid number. A form keeps whatever it has, so that nothing is lost. */
@@ -145,9 +155,8 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     identity !== undefined && text('bornOn').startsWith(`${identity.bornOn.slice(0, 4)}.1或`) && /-(01|10)-/.test(identity.bornOn)
   const written = isResolved ? undefined : date('bornOn')
   const bornOn = written === undefined || identity?.bornOn.startsWith(written) ? identity?.bornOn : written
-  for (const [key, value] of Object.entries({ sex, bornOn }))
-    if (value === undefined && isBlank(text(key)))
-      problems.push(rowError(key, '请填写本项或身份证号。', 'Enter this or the identity number.'))
+  if (bornOn === undefined && isBlank(text('bornOn')))
+    problems.push(rowError('bornOn', '请填写本项或身份证号。', 'Enter this or the identity number.'))
   // The birth date in a personnel file may be determined to differ from the identity card.
   if (identity !== undefined && (bornOn !== identity.bornOn || sex !== sexByNumber))
     problems.push(
@@ -192,9 +201,11 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     holds: readPost(cells, problems),
     identityNumber: identity?.value ?? number,
   }
+  const postStarts = parseDateList(text('postSince'), today)
   const placement: Placement = {
     level: read('level', parseLevelCell, '“乡科级副职”“正科级”等', 'a level such as 乡科级副职 or 正科级'),
-    postSince: date('postSince'),
+    postSince: postStarts ? undefined : date('postSince'),
+    postStarts,
     levelSince: date('levelSince'),
     grade: read(
       'grade',
@@ -218,7 +229,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
       rowWarning('photo', '照片无法读取，未导入。请在档案中重新上传。', 'The photo cannot be read and is left out. Upload it in the file.'),
     )
   const photo = Number(/^第(\d+)张$/.exec(text('photo'))?.[1]) || undefined
-  const isValid = sex !== undefined && problems.every(({ severity }) => severity === 'warning')
+  const isValid = problems.every(({ severity }) => severity === 'warning')
   const row = {
     key: `${sheet} ${line}`,
     form,
@@ -242,7 +253,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
 
 export const peopleFormat = (variant: PersonnelImportVariant): ImportFormat<PersonRow> => ({
   title: personnelImportVariants.words[variant],
-  fields: variant === 'forms' ? formFields : personFields,
+  fields: variant === 'forms' ? formFields : [...personFields, ...listAssessmentFields()],
   keyOf: ({ key }) => key,
   parse(row, today) {
     const { file = '', damage = '' } = row.cells

@@ -125,7 +125,7 @@ function findRefusal(
       `该号码已属于“${file.name}”。请核对号码；确属改名的，请先在档案中更正姓名。`,
       `This number belongs to “${file.name}”. Check it, or correct the name in that file first.`,
     )
-  if (file !== undefined && file.sex !== sex) {
+  if (file !== undefined && sex !== undefined && file.sex !== sex) {
     const { zh, en } = sexes.words[file.sex]
     return rowError(
       'sex',
@@ -183,11 +183,17 @@ function listDoubts(office: Office, { form }: PersonRow, isNew: boolean, changes
 }
 
 function planPerson(office: Office, row: PersonRow): PlannedPerson {
-  const { form, sex, placement, elements, photo } = row
+  const { form, placement, elements, photo } = row
   const { today } = office
   const found = findFile(office, row)
   const refusal = findRefusal(office, row, found)
   if (refusal !== undefined) return { outcome: 'failed', problems: [refusal] }
+  const sex = row.sex ?? found?.sex
+  if (sex === undefined)
+    return {
+      outcome: 'failed',
+      problems: [rowError('sex', '新建档案须填写性别或身份证号。', 'A new file needs the sex or the identity number.')],
+    }
   const file = found ?? { id: randomUUID(), name: form.name, sex, memberId: null, identityNumber: undefined, facts: [], isOwnOrKin: false }
   const ethnicity = form.ethnicity || String(particularsOf(found)?.['ethnicity'])
   const knownGrades = Object.fromEntries(

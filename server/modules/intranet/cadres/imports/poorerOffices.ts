@@ -3,10 +3,10 @@ import type { LocalizedText } from '#platform'
 import { levelIndexOf } from '../criticalFacts.ts'
 import { isLevelOnly, isSameDate, isUndated, lastsUntil } from '../factDates.ts'
 import type { ImportedFact } from '../form/factCollector.ts'
-import { isUnitOnly } from '../form/titleText.ts'
+import { isUnitOnly, withoutBrackets } from '../form/titleText.ts'
 import { endsTogether } from './patchFact.ts'
 
-const lacksPost = (title: string): boolean => isUnitOnly(title) || /(干部|工作)$/.test(title)
+const lacksPost = (title: string): boolean => isUnitOnly(title) || /(干部|工作|工作人员|负责人|班子成员|领导)$/.test(withoutBrackets(title))
 const datedOffices = (facts: readonly ImportedFact[]) => facts.filter((fact) => fact.kind === 'OFFICE' && !isUndated(fact))
 
 /** Shortens years at a level to the part for which `facts` have no office. @returns undefined if none is left */
@@ -20,6 +20,13 @@ export function trimLevelYears(years: ImportedFact, facts: readonly ImportedFact
   }
   return { ...years, from }
 }
+
+/** Checks whether an imported office is too vague to end a stored one: it has no start and no position, and is no step up or away. */
+export const isTooVagueToEnd = (next: ImportedFact, stored: ImportedFact): boolean =>
+  isUndated(next) &&
+  next.positionId === null &&
+  (levelIndexOf(next) > levelIndexOf(stored) ||
+    (levelIndexOf(next) === levelIndexOf(stored) && stored.positionId !== null && next.unitId === stored.unitId))
 
 /** Says why an imported office is left out, if the file has more detail. */
 export function findPoorerReason(next: ImportedFact, stored: readonly ImportedFact[], today: string): LocalizedText | undefined {

@@ -3,44 +3,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkFile } from '#modules/administration/imports'
 import { DomainError } from '#platform'
+import { establishment } from '../../../../test/fixtures/establishment.ts'
 import { editorFile } from '../../../../test/fixtures/personnel.ts'
 import { buildApprovalForm, registrationsAsOffices } from '../form/fromFacts.ts'
 import { readLrmx } from '../form/lrmx.ts'
-import type { Establishment } from '../form/titles.ts'
 import { extractFacts } from '../form/toFacts.ts'
 import { createKinResolver } from '../relatives.ts'
 import { type FileFact, mergeFacts } from './mergeFacts.ts'
 import { peopleFormat, type PersonRow } from './peopleFormat.ts'
 
 const importDay = '2027-01-15'
-
-const heads = { 甲县财政局: '局长', 甲县人力资源和社会保障局: '局长', 中共甲县委组织部: '部长', 乙镇: '镇长' }
-/** The id of a unit or position is its full name. */
-const establishment: Establishment = {
-  units: Object.keys(heads).map((name) => ({
-    id: name,
-    name,
-    kind: 'GOVERNMENT',
-    level: 'TOWNSHIP_CHIEF',
-    establishment: 9,
-    areaCode: null,
-    version: 1,
-  })),
-  positions: Object.entries(heads).flatMap(([unitId, head]) =>
-    [head, `副${head}`].map((name) => ({
-      id: unitId + name,
-      unitId,
-      name,
-      level: name === head ? 'TOWNSHIP_CHIEF' : 'TOWNSHIP_DEPUTY',
-      places: 1,
-      reportsTo: null,
-      leads: true,
-      guarded: false,
-      abolishedOn: null,
-      version: 1,
-    })),
-  ),
-}
 
 interface ImportedFile {
   facts: FileFact[]
@@ -155,6 +127,8 @@ test.each<[Cells, string]>([
   [{ post: `${post}（试用期一年）` }, '试用期至'],
   [{ post, career: '2016.01-- 乙镇副镇长' }, '与现任职务不一致'],
   [{ post, career: '2005-2016 乙镇科员' }, '起止年月'],
+  [{ post, career: '2016.01--2019.08 县融媒体中心主任' }, '层次无法确定'],
+  [{ post, postSince: '2019.08、2021.03' }, '个数与职务不符'],
   [{ post, assessments: '近三年均为称职' }, '近三年均为称职'],
 ])('%j fills one seat and names its doubt', (cells, note) => {
   expect(importRows(cells)).toMatchObject({ seats: [post], notes: expect.stringContaining(note) })
@@ -231,6 +205,73 @@ test('the form leaves blank what no row has said', () => {
     fullTime: { education: '' },
     inService: { education: '党校大专' },
   })
+})
+
+test.each([
+  ...'已免 2026.05免 拟任 提名 正科级，待定 已退休 去世 调出 辞职 因公殉职'.split(' ').map((remark) => `县人社局局长（${remark}）`),
+  '县人社局局长，已退休',
+  '县人社局局长、一级主任科员【离岗】',
+  '拟任县人社局局长',
+])('%s gives a warning, and no post, grade or registration', (text) => {
+  for (const cells of [{ post: text }, { career: `2020.01-- ${text}` }] as Cells[]) {
+    const row = { ...cells, status: '公务员', postSince: '2020.01' }
+    expect(importRows(row)).toMatchObject({ facts: [{ kind: 'PARTICULARS' }], notes: expect.stringMatching(/^.*是否在任.*$/) })
+    expect(importRows({ post }, row).changeCount).toBe(0)
+  }
+})
+
+test.each([`${post}（正科级，主持工作）`, `${post}（分管预算、国库）`, '甲县财政局（国资局）副局长', `${post}、离退休干部党支部书记`])(
+  '%s is seated without a warning',
+  (text) => expect(importRows({ post: text })).toMatchObject({ seats: [post], notes: '' }),
+)
+
+test('a post that follows a subordinate body takes no seat of the unit, unless only the unit has such a post', () => {
+  const row = { unit: '县政府办公室', post: '督查室副主任、信息中心党支部书记、主任' }
+  expect(importRows(row)).toMatchObject({ seats: [], notes: expect.stringContaining('下属机构') })
+  expect(importRows({ unit: '县财政局', post: '办公室主任、副局长' }).seats).toEqual([post])
+})
+
+test.each<[Cells, Cells]>([
+  ...['班子成员', '负责人', '党组成员', '二把手'].map((name): [Cells, Cells] => [{ post }, { post: `县财政局${name}` }]),
+  [{ professionalTitle: '高级工程师' }, { professionalTitle: '副高' }],
+  [{ family: '妻子|白兰|||甲县第一中学高级教师' }, { family: '妻子|白兰|||县一中老师' }],
+  [{ assessments: '2024年优秀' }, { assessments: '称职' }],
+])('%j stays after %j, with a warning', (rich, poor) => {
+  expect(importRows(rich, poor)).toMatchObject({ changeCount: 0, notes: expect.stringContaining('保留档案') })
+})
+
+test.each([
+  ['2023年至2025年均为称职，其中2024年优秀', ['EXCELLENT'], false],
+  ['2023年至2025年均为称职，其中2024年未参加考核', [], true],
+  ['2024年称职；2024年优秀', [], true],
+])('%s rates 2024 as %j (warning: %s)', (assessments, expected, warns) => {
+  const { facts, notes } = importRows({ assessments })
+  expect(facts.filter(({ answers }) => answers['year'] === '2024').map(({ answers }) => answers['outcome'])).toEqual(expected)
+  expect(notes !== '').toBe(warns)
+})
+
+test.each(['乙镇党委副书记、镇长', '县政府副县长、县财政局局长', '县委组织部副部长（兼），县人社局党组书记、局长'])(
+  '%s is printed as written while all its posts last',
+  (text) => {
+    const { form, facts } = importRows({ post: text, postSince: '2021.03' })
+    expect(form).toMatchObject({ holds: text, career: [{ text }] })
+    const rest = facts.filter(({ kind }) => kind === 'OFFICE').slice(1)
+    expect(buildApprovalForm({ name: '李明', sex: 'MALE', facts: rest }, importDay, '', {}).holds).toBe(rest[0]?.answers['title'])
+  },
+)
+
+test.each([
+  ['乙镇党委副书记', '镇长', '乙镇镇长'],
+  ['县委组织部副部长', '县人社局党组书记、局长', '县人社局党组书记、局长'],
+])('two dates in one cell belong to %s and %s in that order', (first, second, printed) => {
+  expect(careerOf({ post: `${first}、${second}`, postSince: '2021.03\n2023.05' })).toEqual([`2021-03/ ${first}`, `2023-05/ ${printed}`])
+})
+
+test('a roster with 选调生, a column per assessed year and no sex is read', async () => {
+  const year = new Date().getFullYear() - 2
+  const csv = `姓名,民族,出生年月,身份,${year - 1}年考核,${year}年度考核结果\n李明,汉,1980.05,选调生,优秀,称职`
+  const { rows } = await checkFile(peopleFormat('cadres'), Buffer.from(csv), '名册.csv', importDay)
+  expect(rows).toMatchObject([{ placement: { isServant: true }, form: { assessments: `${year - 1}年优秀；${year}年称职` } }])
 })
 
 const spellings = {
