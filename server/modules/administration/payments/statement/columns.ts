@@ -29,6 +29,7 @@ const headings = {
     ),
     spell('付款人|汇款人|交易对方|对手信息|对方账号与户名|对方账号及户名|对方账号/户名|姓名'),
     spell('对方|对方信息|对方帐户名称|对方账号名称|对方户名/账号|交易对手|付款方|缴款人|交款人|缴费人|payer|counterparty'),
+    spell('对手方|交易对手方', '|户名|名称|姓名|账户名|账户名称'),
     ['户名'],
   ],
   credit: [
@@ -47,7 +48,7 @@ const headings = {
   ],
   direction: [
     spell('借贷|借/贷|收支|收/支|收付|存取|收入/支出|支出/收入|收/支/其他', '|标志|标识|标记|方向|类型|状态'),
-    spell('交易方向|资金方向|方向|出账/入账'),
+    spell('交易方向|资金方向|方向|出账/入账|direction|in/out|income/expense'),
   ],
   kind: [spell('交易|业务', '类型|名称|种类'), spell('交易|', '摘要'), spell('交易分类|账务类型|类型|transaction type')],
   status: [[...spell('交易|处理|当前|支付|订单|资金|收款|退款|', '状态|结果'), 'status']],
@@ -56,7 +57,12 @@ const headings = {
   currency: [spell('记账|', '币种|币别|货币'), spell('交易币种|交易货币|货币种类|currency')],
   balance: [[...spell('|账户|帐户|本次|联机|当前|交易后', '余额', units), 'balance']],
   reference: [spell('交易|账务|银行|', '流水号'), spell('交易单号|交易订单号|交易号|支付宝交易号|微信订单号|日志号|交易参考号|reference')],
-  memo: [[...spell('交易|客户|交易地点/|转账|付款方|', '附言|用途|摘要|备注|留言'), ...spell('商品|商品说明|商品名称|交易详情|memo')]],
+  memo: [
+    [
+      ...spell('交易|客户|交易地点/|转账|付款方|汇款|款项|', '附言|用途|摘要|备注|留言|说明|事由'),
+      ...spell('商品|商品说明|商品名称|交易详情|memo'),
+    ],
+  ],
 }
 type Field = keyof typeof headings
 
@@ -67,7 +73,7 @@ const matcher = new HeadingMatcher(
 )
 
 /** Column indexes; -1 for a missing column. */
-export type Columns = Record<Field, number> & { memos: number[]; statuses: number[] }
+export type Columns = Record<Field | 'payee', number> & { memos: number[]; statuses: number[] }
 
 export interface StatementHeader {
   lastLine: number
@@ -101,7 +107,10 @@ function findColumns(parts: readonly string[][]): Columns {
   const columns = Object.fromEntries(Object.keys(headings).map((field) => [field, list(field as Field)[0] ?? -1])) as Record<Field, number>
   // Alipay's statement for businesses writes the name into the column of the account.
   if (columns.payer < 0 && parts.some(([name]) => name === '账务流水号')) columns.payer = parts.findIndex(([name]) => name === '对方账号')
-  return { ...columns, memos: list('memo'), statuses: list('status') }
+  const payees = parts.map((own) => /^收(?:款?[人方]|款(?=[账帐户单]))(?!备注)(.*)/.exec(own.join(''))?.[1])
+  const named = payees.findIndex((rest) => rest !== undefined && !/[号行]/.test(rest))
+  const payee = named >= 0 ? named : payees.findIndex((rest) => rest !== undefined)
+  return { ...columns, payee, memos: list('memo'), statuses: list('status') }
 }
 
 const isHeadingRow = (row: Row | undefined, minKnown: number): row is Row =>

@@ -8,6 +8,7 @@ import { collectDues, type DuesAccount, listBranchAccounts } from '#modules/memb
 import { advisoryLock, type Context, DomainError, type LocalizedText, type Node, put, sql } from '#platform'
 import { addDays, addMonths, calculatePaymentDue, dayOf, formatFenAsYuan, formatMonthRange, ruleInteger } from '#rules'
 import { type IdentifiedTransfer, identifyTransfers, isNotReversed, loadBookings } from './ids.ts'
+import { isPlainMemo } from './memo.ts'
 import type { Statement, Transfer } from './read.ts'
 import { reasons } from './reasons.ts'
 
@@ -65,6 +66,7 @@ function findDoubt(
   { doubt, payer, memo }: Transfer,
   named: readonly DuesAccount[],
   all: readonly DuesAccount[],
+  branch: Node,
 ): LocalizedText | undefined {
   if (doubt !== undefined) return doubt
   if (named.length > 1 || /[*＊]/.test(payer))
@@ -75,7 +77,7 @@ function findDoubt(
       zh: '附言显示可能是替他人代交，请确认交纳人。',
       en: 'The memo suggests a payment for someone else. Confirm whose dues these are.',
     }
-  if (/捐|货款|还款|借款|退款|报销|利息|工资|会费|特殊党费/.test(otherWords))
+  if (!isPlainMemo(memo, payer, branch.name))
     return { zh: '附言显示可能不是按月交纳的党费，请核实。', en: 'The memo suggests that these are not monthly dues. Check it.' }
   return undefined
 }
@@ -129,7 +131,7 @@ async function matchTransfers(ctx: Context, branch: Node, transfers: readonly Id
     const [match, account] = [matches[0], named[0]]
     if (match === undefined || account === undefined)
       return { state, matches, why: explainMismatch(named, accounts, transfer, branch.county) }
-    const doubt = findDoubt(transfer, named, accounts)
+    const doubt = findDoubt(transfer, named, accounts, branch)
     if (doubt !== undefined) return { state, matches, why: doubt }
     const { parts } = calculatePaymentDue(account.months, match.until, { on: transfer.on, at: branch.county })
     account.months = account.months.map((each) => ({

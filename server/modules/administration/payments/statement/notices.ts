@@ -85,7 +85,9 @@ export function listNotices(sheet: Sheet, layout: Layout, transactions: readonly
   const orphans = layout.orphans.map((row) => ({ row }))
   const debits = transactions.filter(({ fen = 0 }) => fen < 0)
   const zeros = transactions.filter(({ fen }) => fen === 0)
+  const journal = transactions.filter(({ table }) => table.isJournal)
   const findings: Finding[] = [
+    ...aboutRows(journal, true, reasons.journal.zh, reasons.journal.en),
     ...(sheet.notices ?? []).map((message) => ({ isWarning: true, message })),
     ...aboutRows(
       layout.tables.length === 0 ? [...orphans, ...layout.remarks] : orphans,

@@ -52,9 +52,29 @@ test.each([
   ['a second table without income', [`${bank};${day},10;日期,收款人,付款额;${day},20`], '10'],
   ['headings in two languages', [`交易日期 Date,对方户名 Name,收入 In;${day},10`], '10'],
   ['a row of translations', [`交易日期,对方户名,收入;Date,Counter Party,Income;${day},10`], '10'],
+  ['the holder as payee and as payer', [`日期,付款人名称,收款人名称,金额;${day},李明,10;20260604,李明,商店,20`], '10 20?'],
+  ['a payer and a payee who could both be the holder', [`日期,付款人,,收款人,,金额;,户名,账号,户名,账号;${day},1,商店,2,10`], '10?'],
+  ['a journal', [`银行存款日记账;日期,对方户名,借方,贷方;${day},10;${day},,20`], '20?'],
+  ['a journal without a title', [`日期,对方户名,借方,贷方,对方科目;${day},,20`], '20?'],
+  ['a journal with plain headings', [`现金日记账;${bank};${day},10`], '10'],
+  [
+    'directions in English',
+    [`日期,对手方名称,收/支,金额;${day},in,1;${day},OUT,2;${day},Income,3;${day},expense,4;${day},Deposit,5`],
+    '1 3 5',
+  ],
   ['a split amount', [`日期,对方户名,收入;${day},10,200.00`], '10?'],
 ])('%s', (_name, sheets, expected) => {
   expect(offered(sheets.map(sheetOf))).toBe(expected)
+})
+
+test('a row marked “out” still counts in the id of an equal transfer', () => {
+  const sheet = sheetOf(`日期,对方户名,收/支,金额;${day},out,10;${day},in,10`)
+  expect(readStatement([sheet])).toMatchObject({ transfers: [{ positions: [1] }], debits: 1 })
+})
+
+test('a journal that has only receipts gets a warning', () => {
+  const { notices } = readStatement([sheetOf(`银行存款日记账;日期,对方户名,借方,贷方;${day},10`)])
+  expect(notices.find(({ isWarning }) => isWarning)?.message.zh).toContain('日记账')
 })
 
 test('a hidden sheet and a merged amount need confirmation, but the visible copy does not', () => {

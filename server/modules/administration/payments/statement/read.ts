@@ -7,7 +7,7 @@ import { markDuplicates, markReversed } from './duplicates.ts'
 import { listBalanceBreaks, listNotices, type Notice } from './notices.ts'
 import { reasons } from './reasons.ts'
 import { findTables, textOf } from './tables.ts'
-import { type Correction, creditColumn, readTransaction, type Transaction, usesSigns } from './transactions.ts'
+import { type Correction, creditColumn, findHolder, readTransaction, type Transaction, usesSigns } from './transactions.ts'
 
 export interface Transfer extends Pick<Transaction, 'time' | 'referenceHash' | 'payer' | 'memo' | 'refundedFen' | 'doubt'> {
   sheet: string
@@ -56,8 +56,8 @@ function readSheet(
   const corrected = new Map(corrections.filter((each) => each.sheet === sheet.name).map((each) => [each.line, each]))
   const signedHeaders = new Set(layout.tables.filter(usesSigns).map(({ names }) => names.join()))
   const tables = layout.tables.map((table) => {
-    const hasSigns = signedHeaders.has(table.names.join())
-    return table.rows.map((row) => readTransaction(table, row, hasSigns, corrected.get(row.line)))
+    const hints = { hasSigns: signedHeaders.has(table.names.join()), holder: findHolder(table) }
+    return table.rows.map((row) => readTransaction(table, row, hints, corrected.get(row.line)))
   })
   const [transactions, breaks] = [tables.flat(), tables.flatMap(listBalanceBreaks)]
   for (const each of breaks) each.doubt ??= reasons.balance
@@ -72,7 +72,7 @@ function readSheet(
 function listTransfers(equal: readonly Transaction[]): Transfer[] {
   // Refunded, neutral and repeated rows keep their position, because the ids of booked transfers count them.
   const counted = equal.filter(({ leftOut }) => leftOut !== reasons.failed && leftOut !== reasons.currency)
-  return [...markDuplicates(equal)].map(([original, copies]) => {
+  return [...markDuplicates(equal.filter(({ keepsPosition }) => !keepsPosition))].map(([original, copies]) => {
     const { table, row, on = '', fen = 0, time, referenceHash, payer, memo, doubt } = original
     const refundedFen = Math.min(fen, original.refundedFen)
     const positions = [original, ...copies].map((each) => counted.indexOf(each)).toSorted((a, b) => a - b)
@@ -112,7 +112,10 @@ export function readStatement(sheets: readonly Sheet[], corrections: readonly Co
       `There are more than ${maxStatementLines} incoming transfers. Export a shorter period.`,
     )
   markReversed(transactions)
-  const transfers = [...Map.groupBy(incoming, ({ on, payer, fen }) => `${on} ${payer} ${fen}`).values()].flatMap(listTransfers)
+  const positioned = transactions.filter(({ fen = 0, keepsPosition }) => fen > 0 || keepsPosition)
+  const transfers = [...Map.groupBy(positioned, ({ on, payer, fen = 0 }) => `${on} ${payer} ${Math.abs(fen)}`).values()].flatMap(
+    listTransfers,
+  )
   const skipped = incoming.flatMap(({ table, row, leftOut: why, on, payer, fen }) => {
     const draft = why === reasons.date || why === reasons.amount ? { on, payer, fen } : undefined
     return why === undefined ? [] : { sheet: table.sheet.name, line: row.line, text: textOf(row), why, draft }

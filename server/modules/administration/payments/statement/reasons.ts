@@ -11,6 +11,10 @@ export const reasons = {
   neutral: { zh: '提现、充值等不计收支的交易，不导入。', en: 'Withdrawals, top-ups and other neutral transactions are left out.' },
   interest: { zh: '利息不是党员交纳的党费，不导入。', en: 'Interest is not a member’s dues, and is left out.' },
   direction: { zh: '文件未标明收支方向，请确认这是一笔收入。', en: 'The file does not say that this money came in. Check it.' },
+  journal: {
+    zh: '该表疑似日记账，借贷方向与银行流水相反，收入和支出可能读反。请上传银行流水，或把日记账的“借方”改为“收入”、“贷方”改为“支出”。',
+    en: 'This looks like a cash book, so money in and out may be swapped. Upload the bank’s statement, or rename the book’s 借方 to 收入 and 贷方 to 支出.',
+  },
   bothSides: { zh: '该行同时有收入和支出金额，请核实。', en: 'The row has both an incoming and an outgoing amount. Check it.' },
   reversal: { zh: '该笔交易可能已冲正或退回，请核实。', en: 'This transaction may have been reversed or returned. Check it.' },
   hidden: { zh: '该行或所在工作表已隐藏，请确认是否入账。', en: 'The row or its sheet is hidden. Confirm that it should be booked.' },

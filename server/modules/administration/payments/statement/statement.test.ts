@@ -112,6 +112,16 @@ test.each([
   expect(await match(file)).toMatchObject({ lines: [{ line: 2, state: 'MATCHED' }], debits: 1 })
 })
 
+test.each([
+  ['TO_CONFIRM', ['还你饭钱', '4月水费', '转账备注:医保', '两人党费', '党费x2', '订党报', '还银行', 'lunch']],
+  [
+    'MATCHED',
+    ['转账备注:微信转账', '收款方备注:二维码收款', '他行汇入', '阿依•古丽补交２０２６年4-6月份党费', '甲村党支部第二季度党费10元'],
+  ],
+])('a transfer is %s with the memos %j', async (state, memos) => {
+  for (const memo of memos) expect((await match(csv(`2026-06-03,阿依·古丽,10,${memo}`))).lines, memo).toMatchObject([{ state }])
+})
+
 test('failed transactions, other currencies, decimal commas and missing amounts are left out with the reason', async () => {
   const rows = ['10,交易失败,人民币', '10,成功,美元', '"1,00",成功,CNY', '-,成功,CNY'].map((row) => `20260603,周红,${row}`)
   const { lines, skipped } = await match(['交易日期,对方户名,收入金额,交易状态,币种', ...rows].join('\n'))

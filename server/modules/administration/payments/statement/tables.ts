@@ -8,6 +8,8 @@ export interface Table extends StatementHeader {
   /** The unit and the currency that a title above the header states, or ''. */
   unit: string
   currency: string
+  /** It seems to come from the holder's own books, where 借 and 贷 mean the opposite of a bank's. */
+  isJournal: boolean
 }
 
 export interface Layout {
@@ -38,11 +40,14 @@ function isTransaction(row: Row, { columns: { date, payer, credit, debit, amount
 
 const startsWithDate = (cell: string) => /^20\d\d[-/.年]?[01]?\d[-/.月]?\d\d?(日|\s|$)/.test(cell)
 
+const journalWords = /日记[账帐]|(存款|现金|党费)(明细)?[账帐](?![户号单])|分类[账帐]|序时[账帐]|科目|凭证字|记账凭证/
+
 /** Assigns every row of a sheet to a header, a table, the remarks or the orphans. */
 export function findTables(sheet: Sheet): Layout {
   const layout: Layout = { tables: [], remarks: [], orphans: [], missing: listMissing() }
   const merges = Map.groupBy(sheet.merges, ({ top }) => top)
   const stated = { unit: '', currency: '' }
+  let hasJournalTitle = journalWords.test(sheet.name)
   let table: Table | undefined
   for (const [index, row] of sheet.rows.entries()) {
     if (row.line <= (table?.lastLine ?? 0)) continue
@@ -51,13 +56,16 @@ export function findTables(sheet: Sheet): Layout {
     if (header !== undefined) {
       const missing = listMissing(header.columns)
       if (missing.length < layout.missing.length) layout.missing = missing
-      table = missing.length === 0 ? { ...header, ...stated, sheet, rows: [] } : undefined
+      const names = header.names.join()
+      const isJournal = (hasJournalTitle || journalWords.test(names)) && /[借贷]|方向/.test(names)
+      table = missing.length === 0 ? { ...header, ...stated, isJournal, sheet, rows: [] } : undefined
       if (table === undefined) layout.remarks.push({ row, table })
       else layout.tables.push(table)
     } else if (table !== undefined && isTransaction(row, table)) table.rows.push(row)
     else if (row.cells.length > 2 && row.cells.some(startsWithDate) && !/日期|时间|[合小总]计/.test(textOf(row))) layout.orphans.push(row)
     else {
       const text = row.cells.filter(Boolean).map(compact).join(' ').slice(0, 300)
+      hasJournalTitle ||= journalWords.test(text)
       stated.unit = /单位[: ]+(?:人民币)?([万千]?元|分)(?!\p{L})/u.exec(text)?.[1] ?? stated.unit
       stated.currency = /(?:币种|币别|货币)[: ]+\[?(人民币|\p{Script=Han}{1,4}[元币镑铢盾]|[A-Z]{3})/u.exec(text)?.[1] ?? stated.currency
       layout.remarks.push({ row, table })

@@ -22,12 +22,23 @@ export interface Transaction {
   refundedFen: number
   balance: number | undefined
   isReversal: boolean
+  /** It is outgoing, but the ids of booked transfers count it among the equal incoming rows. */
+  keepsPosition: boolean
   /** Why the row is not offered for booking. */
   leftOut: LocalizedText | undefined
   /** Why the clerk must confirm the row. */
   doubt: LocalizedText | undefined
 }
 
+/** What the other rows say about a row's direction. */
+interface DirectionHints {
+  /** Outgoing amounts of this layout are negative. */
+  hasSigns: boolean
+  holder: string | undefined
+}
+
+const englishOut = /^(out(go|going|flow)?|expenses?|expenditure|withdraw(al)?)$/i
+const englishIn = /^(in(come|coming|flow)?|deposit|receipt)$/i
 const yuanPerUnit: Record<string, number> = { 万元: 10_000, 千元: 1000, 分: 0.01 }
 const foreignCurrency = /美元|港[元币]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP|[$€£]/
 const reversalWords = /冲正|冲销|冲账|抹账|红冲|撤销|退回|退汇|退款|退还|退费|退.{0,4}党费/
@@ -74,15 +85,16 @@ function hashReference(cell: string): string | undefined {
   return isBlank(text) || /\*|^[\d.]+E\+\d+$|^\d{15}0{3,}$/i.test(text) ? undefined : hashOf(text).toString('hex', 0, 8)
 }
 
-/** Returns what the row's words say about a positive amount. @param hasSigns outgoing amounts of this layout are negative */
-function readDirection({ columns, names }: Table, row: Row, hasSigns: boolean): 'in' | 'out' | 'neutral' | undefined {
+/** Returns what the row's words say about a positive amount. */
+function readDirection({ columns, names }: Table, row: Row, { hasSigns, holder }: DirectionHints): 'in' | 'out' | 'neutral' | undefined {
   const [word, kind] = [compact(cellOf(row, columns.direction)), compact(cellOf(row, columns.kind))]
-  if (/^(借|支|付|出|取|转出|往|D)/i.test(word)) return 'out'
+  if (/^(借|支|付|出|取|转出|往|D(?!eposit))/i.test(word) || englishOut.test(word)) return 'out'
   if (/^(\/$|不计|中性|其[他它])/.test(word) || /^(零钱(提现|充值|通转出)|转入零钱通)/.test(kind)) return 'neutral'
   if (columns.credit >= 0 || /^(贷|收|入|存|进|转入|来|C|\+)/i.test(word) || cellOf(row, columns.amount).includes('+')) return 'in'
-  if (columns.direction >= 0) return hasSigns ? 'in' : undefined
+  if (columns.direction >= 0) return hasSigns || englishIn.test(word) ? 'in' : undefined
   if (/(支出|转出|支取|取出|汇出|往账)$/.test(kind)) return 'out'
-  return hasSigns || /^(付|汇款|[缴交][款费])/.test(names[columns.payer] ?? '') || /(收入|转入|存入|汇入|来账)$/.test(kind)
+  const isToHolder = columns.payee < 0 || compact(cellOf(row, columns.payee)) === holder
+  return hasSigns || (isToHolder && /^(付|汇款|[缴交][款费])/.test(names[columns.payer] ?? '')) || /(收入|转入|存入|汇入|来账)$/.test(kind)
     ? 'in'
     : undefined
 }
@@ -111,16 +123,23 @@ const mentionsReversal = (table: Table, row: Row): boolean =>
 export const usesSigns = (table: Table): boolean =>
   table.rows.some((row) => (readFen(table, row, table.columns.amount) ?? 0) < 0 && !mentionsReversal(table, row))
 
+/** Finds the account holder of a table with payers and payees: the only party to every row. */
+export function findHolder({ rows, columns: { payer, payee } }: Table): string | undefined {
+  const parties = rows.map((row) => [payer, payee].map((column) => compact(cellOf(row, column))))
+  const [holder, other] = new Set(parties[0]?.filter((name) => parties.every((pair) => pair.includes(name))))
+  return other === undefined ? holder : undefined
+}
+
 const firstReason = (...checks: (LocalizedText | false)[]) => checks.find((reason) => reason !== false)
 
 /** Reads one row. @param correction replaces the date, the payer and the amount; every check still applies */
-export function readTransaction(table: Table, row: Row, hasSigns: boolean, correction: Correction | undefined): Transaction {
+export function readTransaction(table: Table, row: Row, hints: DirectionHints, correction: Correction | undefined): Transaction {
   const { columns } = table
   const date = correction?.on ?? parseDate(cellOf(row, columns.date).replace(/^(20\d{6}) ?\d\d:?\d\d:?\d\d$/, '$1'))
   const on = date?.length === 10 ? date : undefined
   const amountText = compact(cellOf(row, creditColumn(table)))
   const [credit, debit] = [correction?.fen ?? readFen(table, row, creditColumn(table)), readFen(table, row, columns.debit)]
-  const direction = readDirection(table, row, hasSigns)
+  const direction = readDirection(table, row, hints)
   const isDebitOnly = debit !== undefined && (credit === undefined ? isBlank(amountText) : credit === 0)
   const amount = isDebitOnly ? debit : credit
   const fen = amount !== undefined && (isDebitOnly || direction === 'out') ? -Math.abs(amount) : amount
@@ -143,6 +162,7 @@ export function readTransaction(table: Table, row: Row, hasSigns: boolean, corre
     refundedFen,
     balance: readFen(table, row, columns.balance),
     isReversal,
+    keepsPosition: (credit ?? 0) > 0 && englishOut.test(compact(cellOf(row, columns.direction))),
     leftOut: firstReason(
       statuses.some((status) => failure.test(status) && !status.includes('退款')) && reasons.failed,
       isForeign(table, row) && reasons.currency,
@@ -153,6 +173,7 @@ export function readTransaction(table: Table, row: Row, hasSigns: boolean, corre
       refundedFen > 0 && refundedFen >= (fen ?? 0) && reasons.refunded,
     ),
     doubt: firstReason(
+      table.isJournal && reasons.journal,
       refundedFen > 0 && partlyRefunded(refundedFen),
       isReversal && reasons.reversal,
       unknown !== undefined && unknownStatus(unknown.slice(0, 30).toWellFormed()),
