@@ -9,6 +9,7 @@ import { type ColumnFigure, columnFigures, columnScales, type FormColumn, type F
 import type { Words } from '#contract/vocabulary'
 import { columnName } from '#modules/administration/imports'
 import { describeMetric, getSubject } from '#modules/data/analytics'
+import { sharesAge } from './ageBands.ts'
 import type { FormLayout } from './formLayout.ts'
 import { type Heading, headingSeparator, isAttribute, readHeading, readHeadings } from './headings.ts'
 import { canCount, findMentionedMeasure, type Measure, measuresFor, readDeclaredMeasures } from './measures.ts'
@@ -44,6 +45,10 @@ const doubts = {
   group: { zh: '标题或左侧各列可能限定了统计对象', en: 'the title or a column to its left may narrow what is counted' },
   reports: { zh: '该指标只统计随手拍，不含便民服务办件', en: 'this metric counts residents’ reports, not service cases' },
   measure: { zh: '表中的计量单位可能与此不同', en: 'the form may mean another unit' },
+  ages: {
+    zh: '分界年龄与另一列重复统计，可在“设置各列”中修改年龄范围',
+    en: 'another column also counts its first or last age. Change the range in “Bind columns”',
+  },
   twin: { zh: '与左侧某列的数字完全相同', en: 'it has the same figures as a column to its left' },
 }
 
@@ -137,11 +142,12 @@ function hasDoubtfulMeasure({ column, heading, metric, figure }: Reading, diviso
   return mentioned.some(({ noun }) => canCount(noun, unit))
 }
 
-/** Plans the columns that can be filled, by index, and says which are doubtful or stay empty. */
+/** Plans the columns that can be filled, by index, and says which are doubtful or stay empty. @param conditions each column's filters in words */
 export function planColumns(
   columns: readonly FormColumn[],
   layout: FormLayout | undefined,
   report: MonthRange,
+  conditions: readonly Words[][] = [],
 ): { plans: Map<number, ColumnPlan>; notices: FormNotice[] } {
   const { notes = [], title = '' } = layout ?? {}
   const declared = notes.flatMap(readDeclaredMeasures)
@@ -173,7 +179,7 @@ export function planColumns(
     const when = isStock
       ? { zh: `${formatMonth(period.until, 'zh')}末`, en: `end of ${period.until}` }
       : { zh: formatPeriod(period, 'zh'), en: formatPeriod(period, 'en') }
-    const words = [metric.label, when, ...(figure === 'VALUE' ? [] : [columnFigures.words[figure]]), scale.unit]
+    const words = [metric.label, ...(conditions[n] ?? []), when, ...(figure === 'VALUE' ? [] : [columnFigures.words[figure]]), scale.unit]
     const description = { zh: words.map(({ zh }) => zh).join('，'), en: words.flatMap(({ en }) => en || []).join(', ') }
     const plan = { binding, period, figure, divisor: scale.divisor, description }
     // 合计 after 1月, 2月 and 3月 may mean those months.
@@ -187,6 +193,7 @@ export function planColumns(
       binding.subject === 'reports' && !/随手拍|诉求|反映/.test(title + columns.map((each) => each.heading).join()) && doubts.reports,
       mayBeNarrowed(reading, columns.slice(0, n), title) && doubts.group,
       hasDoubtfulMeasure(reading, scale.divisor, notes) && doubts.measure,
+      sharesAge(column, columns) && doubts.ages,
       plans.values().some((other) => isDeepStrictEqual([other.binding, other.description], [binding, description])) && doubts.twin,
     ].filter((doubt) => doubt !== false)
     if (found.length > 0 && !column.isConfirmed)

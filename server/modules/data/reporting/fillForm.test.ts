@@ -136,7 +136,40 @@ test('the units are told the unit of an amount that they are asked for', async (
   expect(columns.map(({ kind, heading }) => `${kind} ${heading}`)).toEqual(['UNIT 乡镇', 'ASKED 村集体经济收入（万元）', 'ASKED 走访户数'])
 })
 
+test.each([['单位|党员数|单位|党员数'], ['序号|乡镇|党员数||序号|街道|党员数'], ['单位|党员数|单位|党费收入', '铜厂乡||金水河镇']])(
+  'a form with tables side by side is refused: %s',
+  async (...rows) => {
+    await expect(upload(...rows)).rejects.toThrow('并排')
+  },
+)
+
+test('a stored form with tables side by side stays empty', async () => {
+  const form = await upload('名单|党员数|单位|女党员数')
+  const rows = ['单位|党员数|单位|党员数', '金水河镇||铜厂乡']
+  const workbook = await writeXlsx([{ name: '表', columns: [], rows: rows.map((row) => row.split('|')) }])
+  await testApp.inside((ctx) => ctx.query(sql`update reporting.form set workbook = ${workbook} where id = ${form.id}`))
+  expect(await fill(form)).toMatchObject({ rows, notes: expect.stringContaining('并排') as string })
+  expect((await preview(form)).notices).toHaveLength(1)
+})
+
 describe('the preview', () => {
+  test('names the filters of each column, and gives a shared age to the band that includes it', async () => {
+    const { readings, notices } = await preview(await upload('乡镇|党员数|35岁及以下|35岁以上|60岁以下|60岁及以上|男党员数'))
+    expect(JSON.stringify(readings)).toMatch(/35岁及以下.*36岁及以上.*59岁及以下.*60岁及以上.*性别：男/)
+    expect(notices).toEqual([])
+  })
+
+  test.each(['35岁以下|35岁以上', '25-35岁|35-45岁'])('warns that %s count one age twice', async (bands) => {
+    expect(JSON.stringify((await preview(await upload(`乡镇|党员数|${bands}`))).notices)).toContain('重复统计')
+  })
+
+  test('lists the notes that were not applied, but no units or signature fields', async () => {
+    const above = ['附件1', '党员统计表', '填报单位（盖章）： 县委  单 位： 人、万元|填报日期：  年  月  日', '统计口径：农村']
+    const below = ['注：党员数不含预备党员。', '2.金额以万元为单位，含补交。', '3.本表金额以万元为单位。', '填 表 人：|李明|联系电话：123']
+    const { notices } = await preview(await upload(...above, '乡镇|党员数', ...below))
+    expect(notices.map(({ message }) => message.zh)).toEqual(['农村', '不含预备', '含补交'].map((text) => expect.stringContaining(text)))
+  })
+
   test('leaves a column with two possible units empty until one is chosen, and an older client keeps the choice', async () => {
     const form = await upload('单位：元、万元', '乡镇|党费收入', '铜厂乡', '金水河镇')
     expect(await preview(form)).toMatchObject({ notices: [{ column: 1 }], rows: [{ cells: ['铜厂乡', ''] }, {}, {}] })

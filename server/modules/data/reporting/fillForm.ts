@@ -1,15 +1,17 @@
 /** Writes a computed table into the office's own workbook, keeping its layout and the order of the units that it lists. */
 import type exceljs from 'exceljs'
-import { figureLabels, formatPeriod } from '#contract/data/figures'
+import { figureLabels } from '#contract/data/figures'
+import { Question } from '#contract/data/question'
 import { type FormColumn, formLimits, type FormNotice, type FormPreview, type RowUnit } from '#contract/data/reporting'
+import type { Words } from '#contract/vocabulary'
 import { columnName, compact, readWorkbook, type Sheet } from '#modules/administration/imports'
-import { addNotesSheet, type Asker } from '#modules/data/analytics'
+import { addNotesSheet, type Asker, planQuestion } from '#modules/data/analytics'
 import { planColumns } from './columnPlans.ts'
 import { isAnnotation, readLayout } from './formLayout.ts'
 import { computeTable, type FormTable, type TableRow, type TableSource } from './formTable.ts'
 import { insertRows, rewriteFormulas } from './insertRows.ts'
 import { matchRows, type NamedRow, placeOf } from './matchRows.ts'
-import { readTime, resolveTime } from './periods.ts'
+import { checkNotes, notice } from './notes.ts'
 import { listsUnits, loadWorkbook } from './readForm.ts'
 import { previewText, textOf, writeFigures } from './writeFigures.ts'
 
@@ -19,8 +21,6 @@ export interface Template {
   headerEnd: number
   rowUnits: RowUnit[]
 }
-
-const notice = (zh: string, en: string): FormNotice => ({ message: { zh, en } })
 
 /** The rows between the headings and the notes below the table. */
 interface Body {
@@ -150,18 +150,15 @@ function describeEmptyColumns({ columns, replies }: TableSource, { totals }: For
   })
 }
 
-/** Warns of a text such as 2026年3月统计表 above the figures of other months. */
-function checkTitle(title: string, { period }: TableSource): FormNotice[] {
-  const { time, isBareYear } = readTime(compact(title.slice(0, 200)))
-  if (time === undefined) return []
-  const { from, until } = resolveTime(time, period)
-  if (isBareYear ? period.until.startsWith(until.slice(0, 4)) : from === period.from && until === period.until) return []
-  return [
-    notice(
-      `表样写有“${title}”，所选时间为${formatPeriod(period, 'zh')}，请核对。`,
-      `The form says “${title}”, but the chosen period is ${formatPeriod(period, 'en')}. Check it.`,
-    ),
-  ]
+/** Returns each column's filters in words. */
+async function describeFilters(asker: Asker, columns: readonly FormColumn[]): Promise<Words[][]> {
+  const conditions: Words[][] = []
+  for (const [n, { binding }] of columns.entries()) {
+    if (!binding?.filters.length) continue
+    const question = Question.parse({ subject: binding.subject, metrics: [binding.metric], filters: binding.filters })
+    conditions[n] = (await asker.within((ctx) => planQuestion(ctx, question, asker.node.county))).conditions
+  }
+  return conditions
 }
 
 /** Fills a form. The preview and the notes sheet list everything that is doubtful or stays empty. @throws DomainError as `answerQuestion` does */
@@ -174,9 +171,17 @@ export async function fillWorkbook(
   const { sheets } = await readWorkbook(template.workbook, '')
   const own = sheets.find(({ name }) => name === template.sheet.trim())
   const layout = own && readLayout(own)
-  const { plans, notices: columnNotices } = planColumns(columns, layout, period)
-  const table = await computeTable(asker, source, plans)
   const book = await loadWorkbook(template.workbook)
+  const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find(
+    (name) => book.getWorksheet(name) === undefined,
+  )
+  if (layout?.obstacle) {
+    addNotesSheet(book, notesName ?? '', [layout.obstacle.zh])
+    const empty = { readings: columns.map(() => null), rows: [], omittedRows: 0, units: [], rowUnits: template.rowUnits }
+    return { book, preview: { ...empty, notices: [{ message: layout.obstacle }] } }
+  }
+  const { plans, notices: columnNotices } = planColumns(columns, layout, period, await describeFilters(asker, columns))
+  const table = await computeTable(asker, source, plans)
   const sheet = book.getWorksheet(template.sheet)
   if (sheet === undefined) throw new Error('the stored form has lost its sheet')
   // The stored end of the header may leave out a row of headings or units.
@@ -188,17 +193,12 @@ export async function fillWorkbook(
   const figures = new Map<number, TableRow['cells']>([...units].map(([line, { cells }]) => [line, cells])).set(totalLine, table.totals)
   const notices = [
     ...placed.notices,
-    ...[layout?.title ?? '', ...(layout?.notes ?? []).filter((text) => /^(统计|报告|报表|所属|截[至止]).{0,3}:/.test(text))].flatMap(
-      (text) => checkTitle(text, source),
-    ),
+    ...(own && layout ? checkNotes(own, layout, period) : []),
     ...columnNotices,
     ...describeEmptyColumns(source, table),
     ...writeFigures(sheet, figures, columns, table),
     ...sheets.filter((each) => each !== own && each.rows.length > 0).map(describeOtherSheet),
   ]
-  const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find(
-    (name) => book.getWorksheet(name) === undefined,
-  )
   const readings = [...plans].map(([column, { description }]) => `${columnName(column)} 列：${description.zh}`)
   addNotesSheet(book, notesName ?? '', [...notices.map(({ message }) => message.zh), ...table.notes, ...readings])
   const rows = shown

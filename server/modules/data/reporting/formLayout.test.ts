@@ -38,6 +38,11 @@ test('periods and units are read back from any ordinary layout', () => {
     place: fc.constantFrom('above', 'below', 'title', 'heading', 'row'),
     note: fc.constantFrom(
       '单位：@',
+      '金额单位：@',
+      '（单位：@）',
+      '（金额单位：@）',
+      '单位 @',
+      '以@为单位',
       '（单位:人、@）',
       '单 位： @',
       '填报单位：甲县  单位：@  日期：',

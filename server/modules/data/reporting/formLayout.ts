@@ -1,7 +1,8 @@
 /** Finds the header of a form, and the texts around it. Unlike an import, a form has no fixed fields by which to recognise its header. */
 import type { UnitDimension } from '#contract/data/question'
 import { formLimits } from '#contract/data/reporting'
-import { compact, isBlank, type Sheet } from '#modules/administration/imports'
+import type { Words } from '#contract/vocabulary'
+import { columnName, compact, isBlank, type Sheet } from '#modules/administration/imports'
 import { readHeading } from './headings.ts'
 import { readMeasures } from './measures.ts'
 
@@ -16,6 +17,8 @@ export interface FormLayout {
   labels: string[]
   /** The texts above and below the table, in NFKC. */
   notes: string[]
+  /** Why no cell of the form can be filled. */
+  obstacle: Words | undefined
 }
 
 const levelPatterns: [UnitDimension, RegExp][] = [
@@ -37,6 +40,7 @@ export function levelOf(heading: string): UnitDimension | undefined {
 export function isAnnotation(cell: string): boolean {
   const text = compact(cell)
   if (/^(附件|附表|注|说明|(单位|主要)负责人|(填[表报]|制表|审核)(人|日期|时间|说明))/.test(text)) return true
+  if (/^本表|^(金额|计量)?单位.{0,3}元$|^[^(]{0,4}以.{1,5}为单位/.test(text)) return true
   return text.replace(/其中:|^[合总小]计:$|(?<=.)\(单位:/, '').includes(':')
 }
 
@@ -107,6 +111,27 @@ function readHeaderCells(sheet: Sheet, first: number, last: number): string[][] 
   return columns.map((texts) => [...new Set(texts.filter((text) => text !== ''))])
 }
 
+/** Detects a second list of units to the right of the first, which puts two units in one row. */
+function checkSideBySide({ rows }: Sheet, headings: readonly string[][], headerEnd: number): Words | undefined {
+  const texts = headings.map((parts) => parts.at(-1) ?? '')
+  const first = texts.slice(0, 4).some(levelOf) ? texts.findIndex(levelOf) : texts.findIndex((text) => !/^([序编]号)?$/.test(text))
+  const hasOtherNames = (column: number) =>
+    rows.some(({ line, cells }) => line > headerEnd && cells[column] && cells[column] !== cells[first] && !cells.some(isAnnotation))
+  const second = texts.findIndex((text, column) => {
+    if (column < first + 2 || text === texts[column - 1] || column === texts.length - 1) return false
+    const repeatsFigure = texts[column + 1] === texts[first + 1]
+    return text === texts[first]
+      ? repeatsFigure || hasOtherNames(column)
+      : repeatsFigure && levelOf(headings[column]?.join('') ?? '') !== undefined
+  })
+  if (first < 0 || second < 0) return undefined
+  const [left, right] = [columnName(first), columnName(second)]
+  return {
+    zh: `${left} 列和 ${right} 列都是单位名称，左右并排的表格无法填写。请把右侧的单位移到左侧下方，每个单位占一行，再重新上传。`,
+    en: `Columns ${left} and ${right} both list units, and tables side by side cannot be filled. Move the right one below the left one and upload the form again.`,
+  }
+}
+
 /** Returns undefined for a sheet without headings. */
 export function readLayout(sheet: Sheet): FormLayout | undefined {
   const header = findHeader(sheet)
@@ -128,5 +153,6 @@ export function readLayout(sheet: Sheet): FormLayout | undefined {
     headings,
     labels,
     notes,
+    obstacle: checkSideBySide(sheet, headings, headerEnd),
   }
 }

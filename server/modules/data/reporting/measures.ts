@@ -42,14 +42,25 @@ export function splitMeasures(heading: string): { rest: string; measures: Measur
   return { rest, measures }
 }
 
+/** Each is tried on the whole text, because a match without a unit must not hide another pattern's match. */
+const declarations = [
+  /单位(?:均|统一)?[为是]?[:(]?([^:]{1,30})(?=$|[,;。)])/g,
+  /[以按]([^以按]{1,5}?)(?:为单位|计|填)/g,
+  /\(([^()]{1,20})\)/g,
+  /^(.{1,8})$/g,
+]
+
 /** Reads the units that a title or a note declares for the whole form. */
 export function readDeclaredMeasures(note: string): Measure[] {
   // A space separates units or fields, unless it spreads out a word, as in 单 位:万 元.
-  const text = note.replaceAll(/(?<=[单位:万千亿百])\s+/g, '').replaceAll(/\s+/g, ',')
-  const lists = text.matchAll(
-    /单位(?:均|统一)?[:为是(]([^:]{1,30})(?=$|[,;。)])|[以按](.{1,5}?)(?:为单位|计|填)|\(([^()]{1,20})\)|^(.{1,8})$/g,
-  )
-  return [...lists].flatMap((groups) => readList(groups.slice(1).join('').replaceAll(/["“”]/g, '')).filter((each) => each !== undefined))
+  const text = note
+    .replaceAll(/[[【]/g, '(')
+    .replaceAll(/[\]】]/g, ')')
+    .replaceAll(/(?<=[单位:万千亿百])\s+/g, '')
+    .replaceAll(/\s+/g, ',')
+  const lists = declarations.flatMap((pattern) => [...text.matchAll(pattern)])
+  const found = lists.flatMap(([, list = '']) => readList(list.replaceAll(/["“”]/g, '')).filter((each) => each !== undefined))
+  return [...new Map(found.map((each) => [each.text, each])).values()]
 }
 
 /** Finds a unit such as 万元 anywhere in a text. */

@@ -5,6 +5,7 @@ import type { UnitDimension } from '#contract/data/question'
 import type { FormColumn } from '#contract/data/reporting'
 import { compact, fileError } from '#modules/administration/imports'
 import { describeMetric, getSubject } from '#modules/data/analytics'
+import { separateAgeBands } from './ageBands.ts'
 import { levelOf } from './formLayout.ts'
 import { type Heading, headingSeparator, isFiller, readHeading, readHeadings } from './headings.ts'
 import { canCount, type Measure, measuresFor, readDeclaredMeasures } from './measures.ts'
@@ -86,6 +87,7 @@ function withMeasure(text: string, [label = [], ...own]: readonly Measure[][], d
 
 /** Proposes each column's kind, and the level of the rows. @param year the current year @throws DomainError INVALID */
 export function proposeColumns(form: ParsedForm, interpret: Interpret, year: number): { columns: FormColumn[]; level: UnitDimension } {
+  if (form.obstacle) throw fileError(form.obstacle.zh, form.obstacle.en)
   const texts = form.headings.map((parts) => parts.join(headingSeparator).slice(0, 200))
   const isSerial = (text: string) => /^(序号|编号|no\.?)$/i.test(text)
   const places = texts.flatMap((text, column) => (column < 4 && levelOf(text) && text !== texts[column - 1] ? [column] : []))
@@ -110,5 +112,5 @@ export function proposeColumns(form: ParsedForm, interpret: Interpret, year: num
       return { heading, kind: 'KEPT', binding: null }
     return { heading: withMeasure(heading, measures, declared), kind: 'ASKED', binding: null }
   })
-  return { columns, level: levelOf(unitHeading) ?? 'unit' }
+  return { columns: separateAgeBands(columns), level: levelOf(unitHeading) ?? 'unit' }
 }
