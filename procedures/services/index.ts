@@ -52,7 +52,7 @@ export {
   itemSectionToRows,
   describeAllowedValues,
 } from './itemWorkbook.ts'
-/** @public @deprecated The import kind `items` reads the workbook. */
+/** @public */
 export { parseItemSheets, splitItemsIntoBatches } from './itemWorkbook.ts'
 export { applyItemChanges, type ItemChanges, toItemSummary } from './itemSummary.ts'
 export { typoCorrectionSteps } from './typoCorrection.ts'

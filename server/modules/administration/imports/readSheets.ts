@@ -13,11 +13,7 @@ export async function readWorkbookInWorker(bytes: unknown, fileName: string): Pr
   return unpackSheets(read.parts)
 }
 
-/**
- * @returns the rows by sheet name
- * @throws DomainError INVALID for a file that cannot be read
- * @public
- */
+/** @returns the rows by sheet name @throws DomainError INVALID for a file that cannot be read */
 export async function readSheets(bytes: unknown, fileName: string): Promise<Map<string, Row[]>> {
   const byName = Map.groupBy(await readWorkbookInWorker(bytes, fileName), ({ name }) => name)
   return new Map([...byName].map(([name, sheets]) => [name, sheets.flatMap(({ rows }) => rows)]))

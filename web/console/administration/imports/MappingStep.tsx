@@ -24,9 +24,17 @@ export function MappingStep(props: MappingProps) {
   return <QueryBoundary request={request}>{({ sheets }) => <MappingForm {...props} proposed={sheets} />}</QueryBoundary>
 }
 
+/** If every sheet lacks a required column, selects the one with the most known columns, so that the user sees what is missing. */
+function selectLikeliestSheet(sheets: ImportSheet[]): ImportSheet[] {
+  if (sheets.some(({ used }) => used)) return sheets
+  const knownIn = ({ columns }: ImportSheet) => columns.filter(({ field }) => field !== null).length
+  const [best] = sheets.filter(({ rows, note }) => rows > 0 && note === null).toSorted((a, b) => knownIn(b) - knownIn(a))
+  return sheets.map((sheet) => ({ ...sheet, used: sheet === best }))
+}
+
 function MappingForm({ detail, proposed, onCancelled }: MappingProps & { proposed: ImportSheet[] }) {
   const t = useT()
-  const [sheets, setSheets] = useState<EditedSheet[]>(proposed)
+  const [sheets, setSheets] = useState<EditedSheet[]>(() => selectLikeliestSheet(proposed))
   const unused = useUnusedParts(sheets)
   // The acknowledgement holds for exactly the list that the user saw.
   const [acknowledged, setAcknowledged] = useState<string>()
