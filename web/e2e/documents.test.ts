@@ -94,7 +94,7 @@ test('an Excel amendment of an item is rejected if unlawful, and otherwise appro
     .getByRole('row', { name: /不能长于法定时限/ })
     .getByRole('button', { name: /^修改/ })
     .click()
-  const limit = page.getByRole('dialog').getByLabel('承诺时限')
+  const limit = page.getByRole('dialog').getByLabel('承诺时限', { exact: true })
   await limit.fill('5个工作日')
   await limit.press('Enter')
   await page.getByRole('row', { name: /改为“5个工作日”/ }).waitFor()
