@@ -7,11 +7,12 @@ import { differenceKinds, type listDifferences, maxComparedPeople, type takeItem
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, Scope, type LocalizedText, type Services, sql, invalidCursor } from '#platform'
-import { dayOf } from '#rules'
+import { dayOf, maskIdentity } from '#rules'
 import { findIdentityNumberProblem, getRosterReader, type SheetRow, formatItemValue } from './cells.ts'
 import {
   canImportValue,
   conflictingItems,
+  fitsMask,
   listRosterRecords,
   type Match,
   createRowMatcher,
@@ -32,7 +33,14 @@ async function loadRosterAndRecords(ctx: Context, services: Services, node: Node
     select n.organisation_id, ${nameOf(sql`n.organisation_id`)} as organisation_name, n.rows_sealed as sealed, n.on_day as "on", n.by_name
     from statistics.national n where ${new Scope(node.path).covers(sql`n.path`)} order by n.on_day, n.path`)
   const files = await listRosterRecords(ctx, services, node, maxComparedPeople)
-  const match = createRowMatcher(files)
+  const matchExported = createRowMatcher(files)
+  const match = (row: SheetRow): Match => {
+    const { identityNumber = '' } = row.values
+    if (!identityNumber.includes('*')) return matchExported(row)
+    // Another system's mask may show more digits than that of the export.
+    const { file, alike } = matchExported({ ...row, values: { ...row.values, identityNumber: maskIdentity(identityNumber) } })
+    return { file: file && fitsMask(file.values.identityNumber, identityNumber) ? file : undefined, alike }
+  }
   const rows: UploadedRow[] = []
   for (const { sealed, organisationId, organisationName } of parts) {
     for (const stored of JSON.parse(services.secrets.open(sealed)) as SheetRow[]) {
@@ -45,6 +53,10 @@ async function loadRosterAndRecords(ctx: Context, services: Services, node: Node
 }
 
 const notes = {
+  hiddenDigits: {
+    zh: '号码的差异在隐藏的数位中，请对照上传的文件核对。',
+    en: 'The numbers differ in their hidden digits. Check the uploaded file.',
+  },
   twice: { zh: '该人员在全国系统名册中重复。', en: 'The national roster lists this person twice.' },
   alike: {
     zh: '本平台存在姓名、出生日期相同的人员，但身份证号无法匹配，请对照身份证核对。',
@@ -72,11 +84,15 @@ const memberFields = ({ id, values, branch }: RosterRecord) => ({
 function fieldDifference(file: RosterRecord, row: UploadedRow, note: LocalizedText | null): Difference {
   const fields = conflictingItems(file, row).map((item) => ({
     item,
-    here: formatItemValue(item, file.values[item]),
+    here: formatItemValue(item, file.monthOnly[item] === file.values[item] ? file.values[item].slice(0, 7) : file.values[item]),
     there: formatItemValue(item, row.values[item] ?? ''),
     canTake: row.file === file && canImportValue(row, item),
   }))
-  return { ...memberFields(file), kind: 'DIFFERS', line: row.line, note, fields }
+  const looksSame = fields.some(({ item, here, there }) => (item === 'identityNumber' || item === 'phone') && here.zh === there.zh)
+  const explained = looksSame
+    ? { zh: notes.hiddenDigits.zh + (note?.zh ?? ''), en: `${notes.hiddenDigits.en} ${note?.en ?? ''}`.trim() }
+    : note
+  return { ...memberFields(file), kind: 'DIFFERS', line: row.line, note: explained, fields }
 }
 
 function nationalOnlyDifference(

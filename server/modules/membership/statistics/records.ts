@@ -156,12 +156,18 @@ export function createRowMatcher(records: readonly RosterRecord[]): (row: SheetR
 const comparable = (text: string) => toHalfWidth(text.replaceAll(dots, '·'))
 const digitsOf = (landline: string) => toHalfWidth(landline).replaceAll(/\D/g, '').replace(/^0/, '')
 
+/** Checks whether the visible ends of a masked number are those of a full number. Systems differ in how many digits they hide. */
+export function fitsMask(number: string, masked: string): boolean {
+  const [, start, end = ''] = /^(\d*)\*+([\dX]*)$/.exec(masked) ?? []
+  return start !== undefined && number.startsWith(start) && number.endsWith(end)
+}
+
 /** An empty cell agrees with any value, and a month with each of its days. */
 function isSame({ values, branch }: RosterRecord, row: SheetRow, item: NationalItem): boolean {
   const [here, there = ''] = [values[item], row.values[item]]
   if (there === '' || there === here) return true
   if (item === 'branch') return row.branchId === branch.id || hasName(branch, there)
-  if (item === 'identityNumber') return there === maskIdentity(here)
+  if (item === 'identityNumber') return there === maskIdentity(here) || fitsMask(here, there)
   if (item === 'phone') return there === maskPhone(here)
   if (item === 'landline' && there === parseReleasedCell(item, here)) return true
   if (item === 'education' && row.isDegreeUnknown) return here[0] === there[0]
