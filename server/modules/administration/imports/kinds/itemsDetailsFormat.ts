@@ -61,7 +61,7 @@ function parseDetailed({ cells }: SourceRow, flat: ParsedRow<ItemListRow>): Pars
     )
   for (const row of rows) row.cells.code = code
   for (const [key, field] of Object.entries(flatFieldKeys)) if (cells[field]) own[key] = toElementText(key, cells[field], flat)
-  for (const key of ['papers', 'conditions', 'handling'])
+  for (const key of ['papers', 'conditions', 'handling', 'isCharged'])
     if (cells[key])
       problems.push(
         rowError(
@@ -84,6 +84,10 @@ const catalogueFormat: ImportFormat<ItemImportRow> = {
     return detailsFields.every(({ key }) => isBlank(row.cells[key] ?? '')) ? flat : parseDetailed(row, flat)
   },
   keyOf: (row) => ('code' in row ? row.code : itemsFormat.keyOf(row)),
+  duplicateHint: {
+    zh: '每个事项只占一行：请把全部材料、条件写入该事项的第一行，用分号隔开，再跳过本行。不是同一事项的，请修改名称或行使层级。',
+    en: 'Put all documents and conditions in the first row of the item, separated by semicolons, and skip this row. If it is another item, change its name or level.',
+  },
 }
 
 const amendmentFields: ImportField[] = [

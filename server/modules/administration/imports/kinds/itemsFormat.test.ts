@@ -1,6 +1,8 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyMapping, proposeMapping } from '../spreadsheet/tables.ts'
 import { itemsFormat } from './itemsFormat.ts'
+import { joinItemSheets } from './itemsSheets.ts'
 
 /** Reads a header and one row, with `|` between cells. */
 function read(...lines: string[]) {
@@ -37,6 +39,23 @@ test.each([
   ['申请材料', '1.身份证\n2.2寸照片\n3.1.5寸照片', { papers: ['身份证', '2寸照片', '1.5寸照片'] }],
   ['申请材料', '1、2寸照片；2、申请表', { papers: ['2寸照片', '申请表'] }],
   ['申请材料', '1.5寸照片\n2.5亩以上的证明', { papers: ['1.5寸照片', '2.5亩以上的证明'] }],
+  ['申请材料', '1.申请表\n2.学历证书及临床\n实习证明', { papers: ['申请表', '学历证书及临床实习证明'], problems: 'warning' }],
+  ['申请材料', '申请表；临床\n实习证明', { problems: 'warning' }],
+  ['申请材料', '申请书，身份证明，不动产权证书', { papers: ['申请书', '身份证明', '不动产权证书'], problems: 'warning' }],
+  [
+    '申请材料',
+    '身份证原件、复印件，委托办理的，提供委托书',
+    { papers: ['身份证原件、复印件', '委托办理的，提供委托书'], problems: 'warning' },
+  ],
+  ['申请材料', '1.申请表2.2寸照片3.身份证', { papers: ['申请表', '2寸照片', '身份证'] }],
+  ['受理条件', '年满60周岁，本县户籍', { conditions: ['年满60周岁', '本县户籍'], problems: 'warning' }],
+  ['受理条件', '本县户籍，或居住满一年', { conditions: ['本县户籍，或居住满一年'] }],
+  ['设定依据', '甲法第一条、第二条，烟花、爆竹条例', { basis: ['甲法第一条、第二条', '烟花、爆竹条例'] }],
+  ['设定依据', '（1）《甲管理\n条例》第一条第（二）项（2）乙法', { basis: ['甲管理条例 第一条第（二）项', '乙法'] }],
+  ['是否收费|收费标准', '否|/', { feeFen: 0 }],
+  ['是否收费|收费标准', '是|10元', { feeFen: 1000 }],
+  ['是否收费|收费标准', '否|10元', { problems: 'error' }],
+  ['是否收费|收费标准', '是|免费', { problems: 'error' }],
   ['事项类型', '其他', { type: 'OTHER_POWER' }],
 ])('the columns %s with %j are read rightly or refused', (headings, cells, expected) => {
   expect(read(`事项名称|${headings}`, `试验|${cells}`)).toMatchObject({ problems: '', ...expected })
@@ -52,4 +71,55 @@ test.each([
   ['业务办理项|部门', '犬只登记|公安局', '犬只登记'],
 ])('the columns %s with %s name the item %s', (headings, cells, name) => {
   expect(read(headings, cells).name).toBe(name)
+})
+
+test.each(['办理时限', '办理时限（工作日）'])('法定 and 承诺 below %s are the two limits', (group) => {
+  expect(read(`事项名称|部门|${group}|${group}`, '事项名称|部门|法定|承诺', '试验||20|5')).toMatchObject({
+    statutory: workingDays(20),
+    promised: workingDays(5),
+  })
+})
+
+test('rows below a merged name are joined only if they differ in nothing but their lists', () => {
+  const lines = ['事项名称|材料|时限', '甲|申请书|5', '甲|身份证|5', '乙|申请书|5', '乙|身份证|9']
+  const rows = lines.map((text, n) => ({ line: n + 1, cells: text.split('|') }))
+  const merges = [2, 4].map((top) => ({ top, bottom: top + 1, left: 0, right: 0 }))
+  const { sheets } = joinItemSheets({ sheets: [{ name: 'a', hidden: false, merges, rows }] })
+  expect(sheets[0]?.rows.map(({ cells }) => cells[1])).toEqual(['材料', '申请书；\n身份证', '申请书', '身份证'])
+})
+
+const seed = Number(process.env.SEED ?? 1)
+
+test('a numbered list is read back in each style of numbering', () => {
+  const entries = fc.shuffledSubarray(['申请表（附件2）', '身份证（原件；复印件）', '户口簿第2、3页', '第（二）项证明', '合同，一份'], {
+    minLength: 2,
+    maxLength: 3,
+  })
+  const styles = fc.constantFrom(
+    '1. 2. 3.',
+    '1、 2、 3、',
+    '1） 2） 3）',
+    '（1） （2） （3）',
+    '(一) (二) (三)',
+    '一、 二、 三、',
+    '① ② ③',
+    '⑴ ⑵ ⑶',
+    '● ● ●',
+  )
+  fc.assert(
+    fc.property(entries, styles, fc.constantFrom('', ' ', '\n', '；', '。\n', '，', '、'), (papers, style, separator) => {
+      const cell = papers.map((paper, n) => `${style.split(' ')[n]}${paper}`).join(separator)
+      expect(read('事项名称|材料|受理条件', `试验|${cell}|${cell}`)).toMatchObject({ papers, conditions: papers })
+    }),
+    { seed },
+  )
+})
+
+test('no mix of numbering and brackets crashes the list readers', () => {
+  fc.assert(
+    fc.property(fc.string({ unit: fc.constantFrom(...'12一.、，；（）《》\n法①'.split('')), maxLength: 60 }), (cell) => {
+      expect(() => read('事项名称|材料|依据', `试验|${cell}|${cell}`)).not.toThrow()
+    }),
+    { seed },
+  )
 })

@@ -6,10 +6,11 @@ import { isCatchAll } from '#procedures/definitions'
 import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import { isPlaceholder } from '#rules'
 import type { ImportField, ImportFormat } from '../definition.ts'
-import { compact, isBlank, matchOption, parseAmount, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { compact, isBlank, matchOption, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesMatters.ts'
+import { readFee } from './itemsFees.ts'
 import { readLimit } from './itemsLimits.ts'
-import { parseBasis, splitList } from './itemsLists.ts'
+import { isVagueEntry, type ListKey, listKeys, parseBasis, splitList, withoutEtCetera } from './itemsLists.ts'
 
 /** The values of one row. An empty cell gives no value. */
 export type ItemListRow = ItemChanges & {
@@ -18,6 +19,10 @@ export type ItemListRow = ItemChanges & {
   subName?: string | undefined
   /** The type is given only as 其他. */
   isTypeVague?: boolean
+  /** The row says that there is a fee, but not how much. */
+  lacksFeeAmount?: boolean
+  /** The lists that end in 等 or have an entry such as 相关法律法规. */
+  incompleteLists?: ListKey[]
 }
 
 /** A fee or a limit is read as a number, which the cell may show rounded. */
@@ -36,6 +41,14 @@ const subNameHeadings = ['子项名称', '子项', '办理项名称', '业务办
 
 /** Published lists have these columns, but the template needs none of them. */
 const notInTemplate = { generated: true }
+
+/** The headings of a limit in a two-row header. Without the forms with a unit, 办理时限（工作日） alone would decide the match. */
+const groupedLimitHeadings = (word: string) => [
+  word,
+  ...['办理时限', '办结时限', '时限']
+    .flatMap((group) => ['工作日', '个工作日', '自然日', '日', '天'].map((unit) => `${group}（${unit}）${word}`))
+    .flatMap((heading) => [heading, `${heading}时限`, `${heading}办结时限`]),
+]
 
 const fields = [
   field('name', '事项名称', 'Name', ['名称', '政务服务事项名称', '服务事项', '事项', ...subNameHeadings], {
@@ -62,30 +75,37 @@ const fields = [
     options: itemLevels.map((level) => itemLevels.words[level].zh),
     hint: { zh: '新增事项不填时按实施部门判断，默认县级', en: 'For a new item it follows the department, by default the county' },
   }),
-  field('statutory', '法定时限', 'Statutory limit', ['法定办结时限', '法定期限', '法定时限（工作日）'], {
+  field('statutory', '法定时限', 'Statutory limit', ['法定办结时限', '法定期限', '法定时限（工作日）', ...groupedLimitHeadings('法定')], {
     hint: {
       zh: '如：20个工作日、30日；新增事项不填时为20个工作日',
       en: 'Such as 20个工作日 or 30日; 20 working days for a new item unless told',
     },
   }),
-  field('promised', '承诺时限', 'Promised limit', ['承诺办结时限', '办理时限', '办结时限', '承诺期限', '承诺时限（工作日）', '时限'], {
-    hint: {
-      zh: '当场办结的填“即办”；新增事项不填时同法定时限',
-      en: '即办 when decided on the spot; the statutory limit for a new item unless told',
+  field(
+    'promised',
+    '承诺时限',
+    'Promised limit',
+    ['承诺办结时限', '办理时限', '办结时限', '承诺期限', '承诺时限（工作日）', '时限', ...groupedLimitHeadings('承诺')],
+    {
+      hint: {
+        zh: '当场办结的填“即办”；新增事项不填时同法定时限',
+        en: '即办 when decided on the spot; the statutory limit for a new item unless told',
+      },
     },
-  }),
+  ),
   field('handling', '办件类型', 'Handling', ['办理类型'], { options: ['即办件', '承诺件'] }),
   field('papers', '申请材料', 'Documents', ['所需材料', '办理材料', '材料清单', '提交材料', '材料'], {
     hint: { zh: '一行一项，或用分号隔开', en: 'One per line, or separated by semicolons' },
   }),
   field('conditions', '受理条件', 'Conditions', ['申请条件', '办理条件']),
-  field('fee', '收费标准', 'Fee', ['收费', '是否收费', '收费情况', '费用', '收费（元）'], {
-    hint: { zh: '如：不收费、20元', en: 'Such as 不收费 or 20元' },
+  field('fee', '收费标准', 'Fee', ['收费', '收费情况', '费用', '收费（元）'], {
+    hint: { zh: '如：不收费、20元；新增事项不填时为不收费', en: 'Such as 不收费 or 20元; a new item is free by default' },
   }),
   field('basis', '设定依据', 'Legal basis', ['设定和实施依据', '法律依据', '政策依据', '实施依据', '办理依据', '依据']),
   field('about', '事项说明', 'Description', ['服务内容', '事项简介', '说明']),
   field('parentName', '主项名称', 'Main item', ['主项', '主项事项名称', '大项名称', '父项名称'], notInTemplate),
   field('subName', '细分事项', 'Sub-item', ['细项名称', '小项名称', '孙项名称', '子事项名称', ...subNameHeadings], notInTemplate),
+  field('isCharged', '是否收费', 'Charges a fee', ['有无收费', '是否涉及收费'], notInTemplate),
   field('limitUnit', '时限单位', 'Unit of the limits', ['时间单位', '期限单位'], notInTemplate),
   field('statutoryUnit', '法定时限单位', 'Unit of the statutory limit', ['法定办结时限单位', '法定期限单位'], notInTemplate),
   field(
@@ -178,6 +198,18 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       return read(key, fitting, '最多50项，每项不超过500个字。', 'Enter at most 50 entries of 500 characters.')
     }
     const warn = (key: string, zh: string, en: string) => problems.push(rowWarning(key, zh, en))
+    const warnOfSplit = (key: ListKey, { length }: readonly string[]) =>
+      warn(
+        key,
+        `已分为 ${length} 项，请核对。如有误，请改为每行一项。`,
+        `Entries read: ${length}. If they are split wrongly, enter one per line.`,
+      )
+    const readEntries = (key: ListKey) =>
+      list(key, (text) => {
+        const { entries, isDoubtful } = splitList(text, key)
+        if (isDoubtful) warnOfSplit(key, entries)
+        return entries
+      })
 
     const nameParts = ['parentName', 'name', 'subName'].flatMap((key) => short(key) ?? [])
     const name = joinNames(nameParts)
@@ -214,11 +246,9 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       'Enter 即办件 or 承诺件.',
     )
     const [statutory, promised] = [readLimit(cells, 'statutory', problems), readLimit(cells, 'promised', problems)]
-    const fee =
-      compact(cells.fee ?? '') === '无'
-        ? free
-        : read('fee', parseFee, '请填写“不收费”或带金额的收费标准，如“20元”。', 'Enter 不收费, or the rates with an amount such as 20元.')
-    const papers = list('papers', (text) => splitList(text, true))
+    const fee = readFee(cells, problems)
+    const papers = readEntries('papers')
+    const conditions = readEntries('conditions')
     for (const paper of papers?.filter(isCatchAll) ?? [])
       warn(
         'papers',
@@ -227,6 +257,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       )
     const basis = list('basis', (text) => {
       const cited = parseBasis(text)
+      if (cited.isDoubtful === true) warnOfSplit('basis', cited.basis)
       const unused = cited.unused
         .slice(0, 10)
         .map((part) => `“${cut(part, 40)}”`)
@@ -239,11 +270,16 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
         )
       return cited.basis
     })
+    const lists = { papers, conditions, basis }
+    const incompleteLists = listKeys.filter(
+      (key) => withoutEtCetera(cells[key] ?? '') !== (cells[key] ?? '') || lists[key]?.some(isVagueEntry),
+    )
     const isTypeVague = /^其[他它]$/.test(compact(cells.type ?? ''))
     const value: ItemListRow = {
       name,
       subName: nameParts.slice(1).at(-1),
       isTypeVague,
+      incompleteLists,
       department,
       basicCode: short('basicCode'),
       about: short('about'),
@@ -260,7 +296,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       statutory: statutory === null ? { n: 1, unit: 'workingDays' } : statutory,
       promised: isInstant === true || (statutory === null && promised === undefined) ? null : promised,
       papers: papers?.filter((paper) => !isCatchAll(paper)),
-      conditions: list('conditions', (text) => splitList(text, false)),
+      conditions,
       ...fee,
       basis: basis?.length === 0 ? undefined : basis,
     }
@@ -268,18 +304,4 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     return { value: isValid ? value : undefined, display: { ...displayItem(value), department }, problems }
   },
   keyOf: ({ name, level }) => `${compact(name)} ${level ?? ''}`,
-}
-
-const free = { feeFen: 0, feeRates: '' }
-
-/** Parses a fee. A fee with several rates, or with a unit such as 平方米, keeps its text; `feeFen` is then its first amount, in 分. */
-function parseFee(text: string): typeof free | undefined {
-  const plain = compact(text).replaceAll(/(?<=\d),(?=\d{3})/g, '')
-  if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return free
-  const amount = parseAmount(plain.replaceAll(/^每[件次证本人张]|\/[件次证本人张]$/g, ''))
-  if (amount !== undefined) return amount >= 0 && amount < 1e9 ? { feeFen: amount, feeRates: '' } : undefined
-  if (text.length > 500) return undefined
-  const amounts = Array.from(plain.matchAll(/([\d.]+)(万?)元/g), ([, yuan, large]) => Math.round(Number(yuan) * (large ? 1e6 : 100)))
-  const feeFen = amounts.find((fen) => fen > 0 && fen < 1e9)
-  return feeFen === undefined ? undefined : { feeFen, feeRates: text.replaceAll(/\s+/g, ' ') }
 }

@@ -130,6 +130,14 @@ export async function planListRows(
     }
     seen.add(code)
     const latest = catalogue.get(code)
+    if (given.lacksFeeAmount === true && !(latest && toItemSummary(latest).feeFen)) {
+      const problem = rowError(
+        'fee',
+        '该事项收费，但未填写金额。请填写收费标准，如“20元”。',
+        'The item charges a fee, but no amount is given. Enter one, such as 20元.',
+      )
+      return { result: { outcome: 'failed', problems: [problem] } }
+    }
     const named = given.matter ?? mattersByName.get(given.department)
     // A service centre or station handles all matters, so naming it says nothing about the item's matter.
     const { row, poorer } = keepRicherValues({ ...given, matter: named === 'ANY' && latest !== undefined ? latest.matter : named }, latest)

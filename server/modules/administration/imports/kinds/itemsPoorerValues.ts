@@ -2,6 +2,7 @@
 import { type Item, toItemSummary } from '#procedures/services'
 import { isPoorerValue } from '#rules'
 import { displayItem, type ItemListRow } from './itemsFormat.ts'
+import { isVagueEntry, listKeys, withoutEtCetera } from './itemsLists.ts'
 
 const titleOf = (law: string) => law.replace(/^中华人民共和国/, '').split(/ |第[^条]{1,8}条/)[0]
 const withoutNumber = (law: string) => law.replace(/ [(（][^)）]*[)）]/, ' ').trim()
@@ -25,7 +26,16 @@ export function keepRicherValues(given: ItemListRow, latest: Item | undefined): 
   if (given.isTypeVague === true) row.type = latest.type
   if (given.about !== undefined && isPoorerValue(given.about, latest.about.zh)) row.about = latest.about.zh
   if (given.feeFen === stored.feeFen && isPoorerValue(shown.fee ?? '', stored.feeRates ?? '')) row.feeRates = stored.feeRates
-  for (const key of ['papers', 'conditions', 'basis'] as const)
-    row[key] &&= keepEntries(row[key], stored[key] ?? [], key === 'basis' ? isPoorerBasis : isPoorerValue)
+  if (given.lacksFeeAmount === true) Object.assign(row, { feeFen: stored.feeFen, feeRates: stored.feeRates })
+  for (const key of listKeys) {
+    const [entries, before = []] = [given[key], stored[key]]
+    if (entries === undefined || before.length === 0) continue
+    const isPoorer = key === 'basis' ? isPoorerBasis : isPoorerValue
+    const added = entries.filter((entry) => !before.includes(entry) && !isVagueEntry(entry)).map(withoutEtCetera)
+    // An incomplete list can add entries, but does not say that the others are gone.
+    row[key] = given.incompleteLists?.includes(key)
+      ? [...new Set([...before, ...keepEntries(added, before, isPoorer)])]
+      : keepEntries(entries, before, isPoorer)
+  }
   return { row, poorer: Object.entries(displayItem(row)).flatMap(([key, text]) => (text === shown[key] ? [] : key)) }
 }

@@ -7,6 +7,7 @@ import { compact, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { findHeader, HeadingMatcher, headingsOf } from '../spreadsheet/headers.ts'
 import { columnName, type Row, type Sheet, shownText, type Workbook } from '../spreadsheet/workbook.ts'
 import { detailsFieldOf, flatFieldKeys, formatDetails, type Section } from './itemsDetails.ts'
+import { joinMergedRows } from './itemsMergedRows.ts'
 
 /** Elements whose number must not be rounded as the cell shows it. */
 const numericKey = /^(fee\.fen|trips\.|version|result\.validMonths)/
@@ -196,13 +197,13 @@ function joinSheet(items: SectionSheet, lists: readonly SectionSheet[], unowned:
 /** The export's instructions. */
 const isGuide = ({ name, rows }: Sheet) => name === '说明' && rows[0]?.cells[0]?.startsWith('事项目录') === true
 
-/** Joins the list sheets of a detailed workbook into its sheet of items. Any other workbook is returned as it is. */
+/** Joins the list sheets of a detailed workbook into its sheet of items. In a flat list, joins the rows of each item. */
 export function joinItemSheets(workbook: Workbook): Workbook {
   const sections = workbook.sheets.flatMap((sheet) => identifySheet(sheet) ?? [])
   const { items = [], lists = [] } = Object.groupBy(sections, ({ part }) => (part === 'item' ? 'items' : 'lists'))
   const unowned = assignOwners(items, lists)
   const [first, ...more] = items.map((section) => joinSheet(section, lists, unowned))
-  if (first === undefined) return workbook
+  if (first === undefined) return { ...workbook, sheets: workbook.sheets.map(joinMergedRows) }
   const codes = new Set(items.flatMap(({ entries }) => entries.flatMap(({ cells }) => cells.code ?? [])))
   const notices = [
     ...[first, ...lists.map(({ sheet }) => sheet)].flatMap((sheet) => sheet.notices ?? []),

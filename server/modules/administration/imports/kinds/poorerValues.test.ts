@@ -54,6 +54,20 @@ test.each([
     '试验|其他|略|免疫证明|20元|甲法',
     5,
   ],
+  [
+    'items',
+    '事项名称|材料|受理条件|收费|依据',
+    '笼统|申请表（1份）；法人身份证复印件；检测报告|有场所；有健康证|20元|《甲法》第三条',
+    '笼统|申请表、身份证等|符合法定条件|按规定收取|相关法律法规',
+    4,
+  ],
+  [
+    'items',
+    '事项名称|材料|是否收费|收费标准|依据',
+    '省略|申请表；检测报告|是|20元|《甲法》《乙法》',
+    '省略|申请表等材料|是||《甲法》等',
+    3,
+  ],
 ] as const)('%s: the stored values stay, are shown, and each gets a warning', async (kind, header, detailed, poorer, count) => {
   const [first, second] = [await load(kind, header, detailed), await load(kind, header, poorer)]
   expect(second?.outcome).toBe('unchanged')
@@ -64,4 +78,22 @@ test.each([
 test('the national comparison offers no poorer value', async () => {
   await load('national', `${rosterHeader}|外出流向`, `${member}|2005.07|其他|不详|/|5221235|不详|不详`)
   expect(await admin.call(listDifferences, { params: { organisationId: testApp.node('甲村党支部').id } })).toMatchObject({ same: 1 })
+})
+
+test('a new item that charges a fee fails without its amount', async () => {
+  const row = await load('items', '事项名称|是否收费|收费标准', '无金额|是|')
+  expect(row).toMatchObject({ outcome: 'failed', display: { fee: '' }, problems: [{ field: 'fee' }] })
+})
+
+test('the national comparison accepts another mask, and shows a stored month as a month', async () => {
+  const number = `53253019810715402${checkCharacter('53253019810715402')}`
+  const header = '姓名|身份证号|所在支部|入党时间|手机号码'
+  await load('roster', header, `刀梅|${number}|乙村党支部|2005.07|13900000402`)
+  await load('national', header, `刀梅|532530********${number.slice(-4)}|乙村党支部||13911110402`)
+  const compare = async () => (await admin.call(listDifferences, { params: { organisationId: testApp.node('乙村党支部').id } })).items
+  const [masked] = await compare()
+  expect(masked?.fields).toMatchObject([{ item: 'phone' }])
+  expect(masked?.note?.zh).toContain('隐藏')
+  await load('national', `${header}|出生日期`, `刀梅|5325**********${number.slice(-4)}|乙村党支部|2005-08-01||1981-07-15`)
+  expect(await compare()).toMatchObject([{ fields: [{ here: { zh: '2005-07' } }] }])
 })
