@@ -1,5 +1,5 @@
 /** Recognises the header of a statement. Every bank and payment service names its columns differently. */
-import { compact, headerAround, HeadingMatcher, headingsOf, type Row, type Sheet } from '#modules/administration/imports'
+import { compact, headerAround, HeadingMatcher, headingsOf, parseAmount, type Row, type Sheet } from '#modules/administration/imports'
 
 /** Joins one alternative of each part: `spell('交易|', '日期')` gives 交易日期 and 日期. */
 const spell = (...parts: string[]): string[] =>
@@ -60,7 +60,7 @@ const headings = {
   memo: [
     [
       ...spell('交易|客户|交易地点/|转账|付款方|汇款|款项|', '附言|用途|摘要|备注|留言|说明|事由'),
-      ...spell('商品|商品说明|商品名称|交易详情|memo'),
+      ...spell('商品|商品说明|商品名称|交易详情|注释|附注|memo'),
     ],
   ],
 }
@@ -72,8 +72,11 @@ const matcher = new HeadingMatcher(
   ),
 )
 
+/** Further status columns. Unlike under `headings.status`, a failed row counts in the ids of booked transfers. */
+const outcomeHeading = /^([入到记转][账帐]|[汇付收]款|[清结]算|[缴交]费|业务|交易|执行)(状态|结果|情况)|^(交易)?是否已?(成功|[入到][账帐])/
+
 /** Column indexes; -1 for a missing column. */
-export type Columns = Record<Field | 'payee', number> & { memos: number[]; statuses: number[] }
+export type Columns = Record<Field | 'payee', number> & { memos: number[]; statuses: number[]; outcomes: number[] }
 
 export interface StatementHeader {
   lastLine: number
@@ -110,7 +113,8 @@ function findColumns(parts: readonly string[][]): Columns {
   const payees = parts.map((own) => /^收(?:款?[人方]|款(?=[账帐户单]))(?!备注)(.*)/.exec(own.join(''))?.[1])
   const named = payees.findIndex((rest) => rest !== undefined && !/[号行]/.test(rest))
   const payee = named >= 0 ? named : payees.findIndex((rest) => rest !== undefined)
-  return { ...columns, payee, memos: list('memo'), statuses: list('status') }
+  const outcomes = parts.flatMap((own, column) => (keys[column]?.length === 0 && outcomeHeading.test(own.join('')) ? [column] : []))
+  return { ...columns, payee, memos: list('memo'), statuses: list('status'), outcomes }
 }
 
 const isHeadingRow = (row: Row | undefined, minKnown: number): row is Row =>
@@ -146,6 +150,10 @@ export function readHeader(part: Sheet): StatementHeader | undefined {
     if (!first.cells[column] && own.length === 1 && group !== undefined && child !== undefined) own.unshift(group)
   }
   const columns = findColumns(parts)
+  // 收支 heads the direction in most files, but the signed amount at 招商银行.
+  const mayBeAmount = columns.credit < 0 && columns.amount < 0 && /^[收入支出/]+(\(|$)/.test(parts[columns.direction]?.join('') ?? '')
+  if (mayBeAmount && part.rows.some(({ cells }) => parseAmount(cells[columns.direction] ?? '') !== undefined))
+    [columns.amount, columns.direction] = [columns.direction, -1]
   return columns.date >= 0 || listMissing(columns).length === 1 ? { lastLine, names: parts.map((own) => own.join('')), columns } : undefined
 }
 

@@ -57,6 +57,24 @@ export function markDuplicates(equal: readonly Transaction[]): Map<Transaction, 
   return copies
 }
 
+function isBefore(a: Transaction, b: Transaction): boolean {
+  if (a.on !== b.on) return (a.on ?? '9999') < (b.on ?? '')
+  return compareIdentities(a, b).sameTime === false && (a.time ?? '') < (b.time ?? '')
+}
+
+/** Puts a doubt on each transfer whose payer later got money back, whatever the memo. More than the payer sent in all is no repayment. */
+export function markSentBack(transactions: readonly Transaction[]): void {
+  const moved = transactions.filter(({ leftOut }) => leftOut === undefined || leftOut === reasons.date)
+  const outgoing = moved.filter(({ fen = 0, payee, doubt }) => fen < 0 || (payee !== '' && doubt === reasons.direction))
+  const incoming = moved.filter(({ fen = 0, payer }) => fen > 0 && /\p{L}/u.test(payer))
+  const byRecipient = Map.groupBy(outgoing, ({ payee, payer }) => (/\p{L}/u.test(payee) ? payee : payer))
+  for (const [name, received] of Map.groupBy(incoming, ({ payer }) => payer)) {
+    const total = received.reduce((sum, { fen = 0 }) => sum + fen, 0)
+    const repayments = byRecipient.get(name)?.filter(({ fen = 0 }) => Math.abs(fen) <= total) ?? []
+    for (const each of received) if (repayments.some((other) => !isBefore(other, each))) each.doubt ??= reasons.sentBack
+  }
+}
+
 /** Puts a doubt on each transfer that another row may take back, in full or in part. */
 export function markReversed(transactions: readonly Transaction[]): void {
   const lastDays = new Map<string, string>()

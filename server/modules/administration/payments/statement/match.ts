@@ -9,8 +9,9 @@ import { advisoryLock, type Context, DomainError, type LocalizedText, type Node,
 import { addDays, addMonths, calculatePaymentDue, dayOf, formatFenAsYuan, formatMonthRange, ruleInteger } from '#rules'
 import { type IdentifiedTransfer, identifyTransfers, isNotReversed, loadBookings } from './ids.ts'
 import { isPlainMemo } from './memo.ts'
+import { fitsMonths } from './memoMonths.ts'
 import type { Statement, Transfer } from './read.ts'
-import { reasons } from './reasons.ts'
+import { otherMonths, reasons } from './reasons.ts'
 
 type Line = z.output<typeof StatementLine>
 type Verdict = Pick<Line, 'state' | 'matches' | 'why'>
@@ -96,7 +97,8 @@ async function matchTransfers(ctx: Context, branch: Node, transfers: readonly Id
 
   function judge(transfer: IdentifiedTransfer): Verdict {
     if (transfer.bookedFen > transfer.fen) return { state: 'BOOKED', matches: [], why: reasons.overbooked }
-    if (transfer.bookedFen > 0) return { state: 'BOOKED', matches: [], why: transfer.doubt === reasons.reversal ? reasons.reversal : null }
+    if (transfer.bookedFen > 0)
+      return { state: 'BOOKED', matches: [], why: [reasons.reversal, reasons.sentBack].find((reason) => reason === transfer.doubt) ?? null }
     if (transfer.on > today || transfer.on < addMonths(today, -maxMonths))
       return {
         state: 'UNMATCHED',
@@ -134,6 +136,9 @@ async function matchTransfers(ctx: Context, branch: Node, transfers: readonly Id
     const doubt = findDoubt(transfer, named, accounts, branch)
     if (doubt !== undefined) return { state, matches, why: doubt }
     const { parts } = calculatePaymentDue(account.months, match.until, { on: transfer.on, at: branch.county })
+    const paid = parts.flatMap(({ month, fen }) => (fen > 0 ? month : []))
+    if (!fitsMonths(transfer.memo.replaceAll(transfer.payer, ';'), transfer.on, paid))
+      return { state, matches, why: otherMonths(formatMonthRange(paid[0] ?? match.until, match.until)) }
     account.months = account.months.map((each) => ({
       ...each,
       paid: each.paid + (parts.find(({ month }) => month === each.month)?.fen ?? 0),

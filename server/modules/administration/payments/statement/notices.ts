@@ -101,6 +101,7 @@ export function listNotices(sheet: Sheet, layout: Layout, transactions: readonly
       '余额不连续，请核实是否缺行或金额有误。',
       'The balance does not add up. Check for missing rows or wrong amounts.',
     ),
+    ...aboutRows(layout.continuations, false, '疑似上一笔交易的续行。', 'Seems to continue the transaction above.'),
     ...aboutRows(debits, false, '支出，不导入。', 'Outgoing, left out.'),
     ...aboutRows(zeros, false, '金额为 0，不导入。', 'The amount is 0.'),
   ]

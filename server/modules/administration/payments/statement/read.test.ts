@@ -48,7 +48,7 @@ test.each([
   ['a currency in the heading', [`日期,对方户名,收入(美元);${day},10`], ''],
   ['an amount that the balance contradicts', [`${bank};${day},10,,,50;2026-06-04,周红,20,,,30`], '10 20?'],
   ['a running balance that ends in an unreadable date', [`${bank};${day},10,,,50;${day},20,,,70;昨天,周红,5,,,75`], '10 20'],
-  ['a header that changes', [`${bank};${day},10;日期,对方户名,支出,收入;${day},20;${day},,30`], '10 30'],
+  ['a header that changes', [`${bank};${day},10;日期,对方户名,支出,收入;20260603,商店,20;${day},,30`], '10 30'],
   ['a second table without income', [`${bank};${day},10;日期,收款人,付款额;${day},20`], '10'],
   ['headings in two languages', [`交易日期 Date,对方户名 Name,收入 In;${day},10`], '10'],
   ['a row of translations', [`交易日期,对方户名,收入;Date,Counter Party,Income;${day},10`], '10'],
@@ -59,9 +59,23 @@ test.each([
   ['a journal with plain headings', [`现金日记账;${bank};${day},10`], '10'],
   [
     'directions in English',
-    [`日期,对手方名称,收/支,金额;${day},in,1;${day},OUT,2;${day},Income,3;${day},expense,4;${day},Deposit,5`],
+    [`日期,对手方名称,收/支,金额;${day},in,1;20260603,商店,OUT,2;${day},Income,3;20260603,商店,expense,4;${day},Deposit,5`],
     '1 3 5',
   ],
+  ['other names of the status', [`日期,对方户名,收入,入账状态;${day},1,失败;${day},2,已入账;${day},3,挂账`], '2 3?'],
+  ['a status as yes or no', [`日期,对方户名,收入,是否到账;${day},1,否;${day},2,是`], '2'],
+  ['words in an unknown column', [`日期,对方户名,收入,其他,开户行;${day},1,买鸡蛋;${day},2,党费,城关支行;${day},3,,已退回`], '1? 2 3?'],
+  ['words without a heading', [`日期,对方户名,收入,摘要;${day},1,党费,已退回;${day},2,党费,买鸡蛋`], '1? 2?'],
+  ['a failure in the type', [`日期,对方户名,收入,交易类型;${day},1,转账失败`], '1?'],
+  ['a wrapped memo', [`${bank};${day},10,,,,党费;,,,,,,代李明交;${day},20;,,,,,,第1页;,制表人：李明`], '10? 20'],
+  ['a wrapped time and payer', [`${bank};${day},10;09:00:05,养殖合作社`], '10?'],
+  ['a memo that continues on the next page', [`${bank};${day},10;第1页;${bank};,,,,,,代李明交`], '10?'],
+  ['money sent back', [`${bank};${day},10;2026-06-04,周红,,10,,,转账;2026-06-05,周红,10`], '10? 10'],
+  ['money partly sent back on another sheet', [`${bank};${nine},30`, `${bank};${ten},,10`], '30?'],
+  ['money sent back to a payee', [`日期,付款人,收款人,金额;${day},李明,10;20260604,李明,周红,-10`], '10?'],
+  ['an earlier and a larger payment to the payer', [`${bank};${nine},,10;${ten},10;2026-06-04,周红,,500`], '10'],
+  ['signed amounts under 收支', [`日期,对方户名,收支;${day},10;20260604,商店,-5`], '10'],
+  ['unsigned amounts under 收/支', [`日期,对方户名,收/支;${day},10`], '10?'],
   ['a split amount', [`日期,对方户名,收入;${day},10,200.00`], '10?'],
 ])('%s', (_name, sheets, expected) => {
   expect(offered(sheets.map(sheetOf))).toBe(expected)
@@ -70,6 +84,16 @@ test.each([
 test('a row marked “out” still counts in the id of an equal transfer', () => {
   const sheet = sheetOf(`日期,对方户名,收/支,金额;${day},out,10;${day},in,10`)
   expect(readStatement([sheet])).toMatchObject({ transfers: [{ positions: [1] }], debits: 1 })
+})
+
+test('a failure under 入账状态 and a wrapped payer do not change the id of a transfer', () => {
+  const { transfers, notices } = readStatement([sheetOf(`日期,对方户名,收入,入账状态;${day},10,失败;${day},10,成功;,养殖合作社`)])
+  expect(transfers).toMatchObject([{ payer: '周红', positions: [1], doubt: { zh: expect.stringContaining('养殖合作社') } }])
+  expect(notices.map(({ message }) => message.zh)).toEqual([expect.stringContaining('续行')])
+})
+
+test('a column 收支 of words does not replace a missing amount', () => {
+  expect(() => readStatement([sheetOf(`日期,对方户名,收支;${day},收入`)])).toThrow(DomainError)
 })
 
 test('a journal that has only receipts gets a warning', () => {
@@ -158,7 +182,7 @@ test('known transfers are read back from random layouts, once and without a doub
           signed: (isCredit ? '+' : '-') + yuan(fen),
           direction: [isCredit ? '收入' : '支出', yuan(fen)],
         }
-        return write(cells[style], `${date} 09:${10 + n}:30`, payer, `T${n}`, yuan(balance))
+        return write(cells[style], `${date} 09:${10 + n}:30`, isCredit ? payer : '商店', `T${n}`, yuan(balance))
       })
       const body = (isNewestFirst ? rows.toReversed() : rows).flatMap((row, n) => (n % pageSize === 0 ? [...header, row] : row))
       const file = Buffer.from(`账户明细\n${body.join('\n')}\n`.repeat(isPastedTwice ? 2 : 1))

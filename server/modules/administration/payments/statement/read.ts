@@ -3,9 +3,9 @@ import { type matchStatement, maxStatementLines } from '#contract/administration
 import type { ReturnsOf } from '#contract/operation'
 import { fileError, readWorkbookInWorker, type Sheet } from '#modules/administration/imports'
 import { listMissing } from './columns.ts'
-import { markDuplicates, markReversed } from './duplicates.ts'
+import { markDuplicates, markReversed, markSentBack } from './duplicates.ts'
 import { listBalanceBreaks, listNotices, type Notice } from './notices.ts'
-import { reasons } from './reasons.ts'
+import { continued, reasons } from './reasons.ts'
 import { findTables, textOf } from './tables.ts'
 import { type Correction, creditColumn, findHolder, readTransaction, type Transaction, usesSigns } from './transactions.ts'
 
@@ -60,6 +60,12 @@ function readSheet(
     return table.rows.map((row) => readTransaction(table, row, hints, corrected.get(row.line)))
   })
   const [transactions, breaks] = [tables.flat(), tables.flatMap(listBalanceBreaks)]
+  // Wrapped text is quoted, not joined: the payer is part of the id.
+  const continuations = Map.groupBy(layout.continuations, ({ owner }) => owner)
+  for (const each of transactions) {
+    const rows = continuations.get(each.row)?.map(({ row }) => row) ?? []
+    if (rows[0] !== undefined) each.doubt ??= continued(rows[0].line, rows.slice(0, 3).map(textOf).join(' '))
+  }
   for (const each of breaks) each.doubt ??= reasons.balance
   markMergedAmounts(sheet, transactions)
   // A picture is the bank's seal or logo.
@@ -71,7 +77,7 @@ function readSheet(
 /** @param equal rows of the same day, payer and amount, in the order of the file */
 function listTransfers(equal: readonly Transaction[]): Transfer[] {
   // Refunded, neutral and repeated rows keep their position, because the ids of booked transfers count them.
-  const counted = equal.filter(({ leftOut }) => leftOut !== reasons.failed && leftOut !== reasons.currency)
+  const counted = equal.filter(({ isUncounted }) => !isUncounted)
   return [...markDuplicates(equal.filter(({ keepsPosition }) => !keepsPosition))].map(([original, copies]) => {
     const { table, row, on = '', fen = 0, time, referenceHash, payer, memo, doubt } = original
     const refundedFen = Math.min(fen, original.refundedFen)
@@ -112,6 +118,7 @@ export function readStatement(sheets: readonly Sheet[], corrections: readonly Co
       `There are more than ${maxStatementLines} incoming transfers. Export a shorter period.`,
     )
   markReversed(transactions)
+  markSentBack(transactions)
   const positioned = transactions.filter(({ fen = 0, keepsPosition }) => fen > 0 || keepsPosition)
   const transfers = [...Map.groupBy(positioned, ({ on, payer, fen = 0 }) => `${on} ${payer} ${Math.abs(fen)}`).values()].flatMap(
     listTransfers,

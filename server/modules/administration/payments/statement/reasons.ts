@@ -17,6 +17,10 @@ export const reasons = {
   },
   bothSides: { zh: '该行同时有收入和支出金额，请核实。', en: 'The row has both an incoming and an outgoing amount. Check it.' },
   reversal: { zh: '该笔交易可能已冲正或退回，请核实。', en: 'This transaction may have been reversed or returned. Check it.' },
+  sentBack: {
+    zh: '此后有一笔支出转给同一人，可能已退回，请核实。',
+    en: 'Money later went out to the same person. Check whether this was returned.',
+  },
   hidden: { zh: '该行或所在工作表已隐藏，请确认是否入账。', en: 'The row or its sheet is hidden. Confirm that it should be booked.' },
   shifted: {
     zh: '该行的列数多于表头或引号不成对，内容可能错位，请核对金额。',
@@ -38,6 +42,24 @@ export const reasons = {
 export const unknownStatus = (status: string): LocalizedText => ({
   zh: `交易状态为“${status}”，请确认款项已到账。`,
   en: `The status is "${status}". Check that the money arrived.`,
+})
+
+/** For words outside the known columns that may change what a transfer means. @param column its letter and heading */
+export const unknownText = (column: string, text: string): LocalizedText => ({
+  zh: `${column} 列写有“${text}”，请确认是党费且已到账。`,
+  en: `Column ${column} says "${text}". Check that these are dues and that the money arrived.`,
+})
+
+/** Quotes a row that seems to continue a transfer. */
+export const continued = (line: number, text: string): LocalizedText => ({
+  zh: `第 ${line} 行的“${text}”可能是本笔的续行，请核实交纳人和用途。`,
+  en: `"${text}" in row ${line} may belong to this transfer. Check the payer and the purpose.`,
+})
+
+/** @param paid the months that the transfer would pay */
+export const otherMonths = (paid: LocalizedText): LocalizedText => ({
+  zh: `附言中的月份与将要登记的${paid.zh}不符，请核实。`,
+  en: `This would pay ${paid.en}, but the memo names another period. Check it.`,
 })
 
 /** @param fen the refunded part */

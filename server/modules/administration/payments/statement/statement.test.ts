@@ -88,6 +88,8 @@ test('a later transfer pays the earlier month if the first one is left out, and 
 
 test.each([
   ['a payment for another member', csv('2026-06-03,阿依·古丽,10,代周红交党费'), 'TO_CONFIRM', '代交'],
+  ['a payment for another month', csv('2026-06-03,阿依·古丽,10,补交2025年3月党费'), 'TO_CONFIRM', '2026年4月'],
+  ['a purchase under 注释', '交易日期,对方户名,收入,注释\n20260603,阿依·古丽,10,买鸡蛋', 'TO_CONFIRM', '不是按月'],
   ['a donation', csv('2026-06-03,阿依·古丽,10,抗震捐款'), 'TO_CONFIRM', '不是按月'],
   ['a reversed credit', csv('2026-06-03,阿依·古丽,10', '2026-06-03,阿依·古丽,-10'), 'TO_CONFIRM', '冲正'],
   ['the reversal of a debit', csv('2026-06-03,阿依·古丽,10,冲正'), 'TO_CONFIRM', '冲正'],
@@ -108,7 +110,7 @@ test.each([
   ['存取标志', '存', '取'],
   ['摘要', '转账存入', '转账支取'],
 ])('the column %s tells money in from money out', async (header, credit, debit) => {
-  const file = `交易日期,${header},交易金额,对方户名\n20260603,${credit},10,阿依·古丽\n20260604,${debit},10,阿依·古丽`
+  const file = `交易日期,${header},交易金额,对方户名\n20260603,${credit},10,阿依·古丽\n20260604,${debit},10,某公司`
   expect(await match(file)).toMatchObject({ lines: [{ line: 2, state: 'MATCHED' }], debits: 1 })
 })
 
@@ -116,10 +118,10 @@ test.each([
   ['TO_CONFIRM', ['还你饭钱', '4月水费', '转账备注:医保', '两人党费', '党费x2', '订党报', '还银行', 'lunch']],
   [
     'MATCHED',
-    ['转账备注:微信转账', '收款方备注:二维码收款', '他行汇入', '阿依•古丽补交２０２６年4-6月份党费', '甲村党支部第二季度党费10元'],
+    ['转账备注:微信转账', '收款方备注:二维码收款', '他行汇入', '阿依•古丽补交２０２６年4-6月份党费', '甲村党支部第二季度党费30元'],
   ],
 ])('a transfer is %s with the memos %j', async (state, memos) => {
-  for (const memo of memos) expect((await match(csv(`2026-06-03,阿依·古丽,10,${memo}`))).lines, memo).toMatchObject([{ state }])
+  for (const memo of memos) expect((await match(csv(`2026-06-03,阿依·古丽,30,${memo}`))).lines, memo).toMatchObject([{ state }])
 })
 
 test('failed transactions, other currencies, decimal commas and missing amounts are left out with the reason', async () => {

@@ -1,9 +1,10 @@
 /** Reads each row of a table on its own: its values, its direction, and whether the money arrived and stayed. */
 import type { correctStatement } from '#contract/administration/payments'
 import type { BodyOf } from '#contract/operation'
-import { compact, isBlank, normalizeName, parseAmount, parseDate, parseYesNo, type Row } from '#modules/administration/imports'
+import { columnName, compact, isBlank, normalizeName, parseAmount, parseDate, parseYesNo, type Row } from '#modules/administration/imports'
 import { hashOf, type LocalizedText } from '#platform'
-import { partlyRefunded, reasons, unknownStatus } from './reasons.ts'
+import { isPlainMemo } from './memo.ts'
+import { partlyRefunded, reasons, unknownStatus, unknownText } from './reasons.ts'
 import { cellOf, type Table } from './tables.ts'
 
 export type Correction = BodyOf<typeof correctStatement>['corrections'][number]
@@ -16,6 +17,8 @@ export interface Transaction {
   time: string | undefined
   referenceHash: string | undefined
   payer: string
+  /** '' unless the table names both parties. */
+  payee: string
   memo: string
   /** Before refunds; negative for money that left the account. */
   fen: number | undefined
@@ -24,6 +27,8 @@ export interface Transaction {
   isReversal: boolean
   /** It is outgoing, but the ids of booked transfers count it among the equal incoming rows. */
   keepsPosition: boolean
+  /** The ids of booked transfers do not count it. */
+  isUncounted: boolean
   /** Why the row is not offered for booking. */
   leftOut: LocalizedText | undefined
   /** Why the clerk must confirm the row. */
@@ -130,6 +135,35 @@ export function findHolder({ rows, columns: { payer, payee } }: Table): string |
   return other === undefined ? holder : undefined
 }
 
+const isFailure = (status: string) => failure.test(status) && !status.includes('退款')
+
+function readOutcome({ names }: Table, row: Row, column: number): string {
+  const text = compact(cellOf(row, column))
+  const answer = names[column]?.includes('是否') && !isBlank(text) ? parseYesNo(text) : undefined
+  return answer === undefined ? text : answer ? '成功' : '失败'
+}
+
+/** Columns about accounts, parties and channels, which say nothing about the purpose. */
+const routineHeading =
+  /[账帐卡单证序编水][号户]|户名|姓名|[本我对]方(名称|单位)|行(名|名称|号)?$|网点|机构|渠道|方式|来源|场所|地[点区]|省市|柜员|操作员|凭证|钞|币|储种|类型|分类|日期|时间|额|支部|组织/
+
+/** Finds a failure or a reversal in any column that is not read as a status or memo, and other purposes in unknown columns. */
+function findUnknownText({ columns, names }: Table, row: Row): LocalizedText | false {
+  const used = new Set(Object.values(columns).flat())
+  const index = row.cells.findIndex((_, column) => {
+    if (used.has(column) && column !== columns.kind) return false
+    const text = compact(cellOf(row, column))
+    if (isBlank(text) || success.test(text)) return false
+    if (failure.test(text) || reversalWords.test(text)) return true
+    const isCode = /^[\w.*@-]+$/.test(text) && /\d/.test(text)
+    return !used.has(column) && !isCode && !routineHeading.test(names[column] ?? '') && !isPlainMemo(text, cellOf(row, columns.payer))
+  })
+  return (
+    index >= 0 &&
+    unknownText(`${columnName(index)} ${names[index] ?? ''}`.trim().toWellFormed(), cellOf(row, index).slice(0, 30).toWellFormed())
+  )
+}
+
 const firstReason = (...checks: (LocalizedText | false)[]) => checks.find((reason) => reason !== false)
 
 /** Reads one row. @param correction replaces the date, the payer and the amount; every check still applies */
@@ -144,7 +178,8 @@ export function readTransaction(table: Table, row: Row, hints: DirectionHints, c
   const amount = isDebitOnly ? debit : credit
   const fen = amount !== undefined && (isDebitOnly || direction === 'out') ? -Math.abs(amount) : amount
   const statuses = [...columns.statuses.map((column) => compact(cellOf(row, column))), /\((已[^)]*)/.exec(amountText)?.[1] ?? '']
-  const unknown = statuses.find((status) => !isBlank(status) && !success.test(status))
+  const outcomes = columns.outcomes.map((column) => readOutcome(table, row, column))
+  const unknown = [...statuses, ...outcomes].find((status) => !isBlank(status) && !success.test(status))
   const refundedFen = readRefund(table, row, statuses, fen ?? 0)
   const flag = cellOf(row, columns.reversal)
   const isFlagged = !isBlank(flag) && parseYesNo(flag) !== false && !/^(正常|未)/.test(flag)
@@ -157,14 +192,16 @@ export function readTransaction(table: Table, row: Row, hints: DirectionHints, c
     time: readTime(row, columns.date, false) ?? readTime(row, columns.time, columns.time !== columns.date),
     referenceHash: hashReference(cellOf(row, columns.reference)),
     payer: readPayer(correction?.payer ?? cellOf(row, columns.payer)),
+    payee: readPayer(cellOf(row, columns.payee)),
     memo: readMemo(table, row),
     fen,
     refundedFen,
     balance: readFen(table, row, columns.balance),
     isReversal,
     keepsPosition: (credit ?? 0) > 0 && englishOut.test(compact(cellOf(row, columns.direction))),
+    isUncounted: statuses.some(isFailure) || isForeign(table, row),
     leftOut: firstReason(
-      statuses.some((status) => failure.test(status) && !status.includes('退款')) && reasons.failed,
+      [...statuses, ...outcomes].some(isFailure) && reasons.failed,
       isForeign(table, row) && reasons.currency,
       direction === 'neutral' && reasons.neutral,
       /^(活期|存款|账户|批量|季度){0,2}(结息|利息)(收入|存入|入账)?$/.test(cellOf(row, columns.kind)) && reasons.interest,
@@ -183,6 +220,7 @@ export function readTransaction(table: Table, row: Row, hints: DirectionHints, c
       row.cells.length > table.names.length && /^\d+(\.\d+)?$/.test(cellOf(row, creditColumn(table) + 1)) && reasons.shifted,
       row.problems !== undefined && reasons.shifted,
       (table.sheet.hidden || row.hidden === true) && reasons.hidden,
+      (fen ?? 0) > 0 && findUnknownText(table, row),
     ),
   }
 }
