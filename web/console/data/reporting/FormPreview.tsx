@@ -111,13 +111,16 @@ export function FormPreview({
               <RowOptions key={line} line={line} preview={preview} isBusy={saving.busy} onChange={(rowUnits) => save({ rowUnits })} />
             )}
             <FormError problem={saving.problem ?? copying.problem} />
-            <DataTable
-              embedded
-              label={t('reporting.preview.title')}
-              rows={preview.rows}
-              idOf={(row) => String(row.line)}
-              columns={tableColumns(preview)}
-            />
+            {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll a wide table */}
+            <div className="form-preview" role="group" aria-label={t('reporting.preview.title')} tabIndex={0}>
+              <DataTable
+                embedded
+                label={t('reporting.preview.title')}
+                rows={preview.rows}
+                idOf={(row) => String(row.line)}
+                columns={tableColumns(preview)}
+              />
+            </div>
             {preview.omittedRows > 0 && <p className="quiet">{t('reporting.preview.omitted', { rows: preview.omittedRows })}</p>}
           </>
         )}
