@@ -14,6 +14,7 @@ import type { FormLayout } from './formLayout.ts'
 import { type Heading, headingSeparator, isAttribute, readHeading, readHeadings } from './headings.ts'
 import { canCount, findMentionedMeasure, type Measure, measuresFor, readDeclaredMeasures } from './measures.ts'
 import { resolveTime, type Time } from './periods.ts'
+import { readTotalTime } from './totalColumns.ts'
 
 export interface ColumnPlan {
   binding: NonNullable<FormColumn['binding']>
@@ -28,6 +29,10 @@ export interface ColumnPlan {
 const obstacles = {
   time: { zh: '无法识别表头中的时间，请选择统计时间', en: 'the time in its heading is not understood. Choose its period' },
   future: { zh: '表头中的时间晚于所选月份，请改选月份', en: 'its period is after the chosen months. Choose later months' },
+  total: {
+    zh: '各分列的时间不连续、有重叠或不能相加，请在表样中用公式求和，或选择统计时间',
+    en: 'the periods of its parts have gaps, overlap or cannot be added. Use a formula in the form, or choose its period',
+  },
   scale: { zh: '表中有多个可能的计量单位，请选择计量单位', en: 'the form names several units that could apply. Choose its scale' },
   whole: {
     zh: '该列是其中一部分，所设指标却与总数相同，请在“设置各列”中添加筛选条件',
@@ -61,8 +66,11 @@ interface Reading extends Pick<ColumnPlan, 'binding' | 'figure'> {
   metric: MetricInfo
   time: Time
   isUnreadable: boolean
+  isUnclearTotal: boolean
   /** The nearest declaration comes first. */
   measures: Measure[][]
+  /** The units of the column that it is compared with, for a form that declares none. */
+  baseMeasures: Measure[]
 }
 
 function readColumns(columns: readonly FormColumn[], layout: FormLayout | undefined, report: MonthRange): (Reading | undefined)[] {
@@ -80,7 +88,9 @@ function readColumns(columns: readonly FormColumn[], layout: FormLayout | undefi
     const latest = same.map((other) => (other ? resolveTime(other.time, report).until : ''))
     const compared = heading.figure && same[latest.lastIndexOf(latest.toSorted().at(-1) ?? '')]
     const base = compared ?? readings[heading.base ?? -1] ?? headings[heading.base ?? -1]
-    const time = column.period ? { span: column.period } : (heading.time ?? printed.time)
+    const baseMeasures = base?.measures.find((list) => list.some(({ noun }) => noun !== '%')) ?? []
+    const total = column.period ? undefined : readTotalTime(n, columns, headings, report)
+    const time = column.period ? { span: column.period } : (total ?? heading.time ?? printed.time)
     const inherited = heading.isPart && base?.figure === 'YEAR_EARLIER' ? base.figure : 'VALUE'
     readings[n] = {
       column,
@@ -89,8 +99,10 @@ function readColumns(columns: readonly FormColumn[], layout: FormLayout | undefi
       metric: describeMetric(getSubject(binding.subject), binding.metric),
       time: time ?? base?.time ?? { span: 'SELECTED' },
       isUnreadable: !column.period && (heading.isUnreadable || (time === undefined && base?.isUnreadable === true)),
+      isUnclearTotal: total === null,
+      baseMeasures,
       figure: column.figure ?? heading.figure ?? printed.figure ?? inherited,
-      measures: [...heading.measures, ...printed.measures, base?.measures.find((list) => list.some(({ noun }) => noun !== '%')) ?? []],
+      measures: [...heading.measures, ...printed.measures, heading.isNameless || heading.isPart ? baseMeasures : []],
     }
   }
   return readings
@@ -98,12 +110,12 @@ function readColumns(columns: readonly FormColumn[], layout: FormLayout | undefi
 
 /** Returns undefined if the form names several units for this kind of figure. */
 function chooseScale(
-  { column: { scale }, metric, figure, measures }: Reading,
+  { column: { scale }, metric, figure, measures, baseMeasures }: Reading,
   declared: Measure[],
 ): { divisor: number; unit: Words } | undefined {
   const isRate = metric.format === 'percent'
   if (isRate && /CHANGE|DIFFERENCE/.test(figure)) return { divisor: 0.01, unit: { zh: '个百分点', en: 'points' } }
-  const lists = [...measures, declared]
+  const lists = [...measures, declared, baseMeasures]
   if (isRate || figure.endsWith('CHANGE'))
     return { divisor: !scale && measuresFor('%', lists.flat()).length > 0 ? 0.01 : 1, unit: { zh: '%', en: '%' } }
   const found = lists.map((list) => measuresFor(metric.unit.zh, list)).find((list) => list.length > 0) ?? []
@@ -169,8 +181,8 @@ export function planColumns(
         : isWhole && !heading.time && !column.period
           ? 'whole'
           : undefined
-    if (obstacle !== undefined || scale === undefined) {
-      const { zh, en } = obstacles[obstacle ?? 'scale']
+    if (obstacle !== undefined || reading.isUnclearTotal || scale === undefined) {
+      const { zh, en } = obstacles[obstacle ?? (reading.isUnclearTotal ? 'total' : 'scale')]
       notify(`未予填写：${zh}`, `is left empty: ${en}`)
       continue
     }
@@ -182,7 +194,7 @@ export function planColumns(
     const words = [metric.label, ...(conditions[n] ?? []), when, ...(figure === 'VALUE' ? [] : [columnFigures.words[figure]]), scale.unit]
     const description = { zh: words.map(({ zh }) => zh).join('，'), en: words.flatMap(({ en }) => en || []).join(', ') }
     const plan = { binding, period, figure, divisor: scale.divisor, description }
-    // 合计 after 1月, 2月 and 3月 may mean those months.
+    // 合计 after 1月, 2月 and 3月 may also mean the whole year.
     const isSum = heading.time === undefined && /[合小总]计$/.test(column.heading) && isDeepStrictEqual(binding, columns[n - 1]?.binding)
     const found = [
       !column.period && (isStock ? heading.isBareYear : heading.isVague || heading.isMoment || isSum) && doubts.vague,

@@ -16,7 +16,8 @@ const tree = [
   { name: '金平县委', kind: 'LOCAL_COMMITTEE', above: '省委', county },
   { name: '金水河镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county, areaCode: '532530102000' },
   { name: '铜厂乡党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county, areaCode: '532530202000' },
-  { name: '甲村党支部', kind: 'BRANCH', above: '铜厂乡党委', county },
+  { name: '甲村党支部', kind: 'BRANCH', above: '铜厂乡党委', county, areaCode: '532530202201' },
+  { name: '乙村党支部', kind: 'BRANCH', above: '金水河镇党委', county, areaCode: '532530102201' },
 ] as const
 const duesInYuan = { '2024-06': 5, '2025-02': 900, '2025-05': 100, '2026-01': 2133.5, '2026-04': 112.5, '2026-05': 227 }
 const [january, may] = [
@@ -109,6 +110,14 @@ test.each([
   [['乡镇|困难党员数|其中：女党员'], ''],
   [['乡镇|流动党员||', '|总数|女党员|正式党员'], '0|0'],
   [['乡镇|主题党日||', '|次数|人数|参会人次'], '0'],
+  [['乡镇|党费收入||', '|一季度|二季度|合计'], '2,133.50|339.50|2,473.00'],
+  [['乡镇|党费收入||', '|小计|3月|4月'], '112.50|0.00|112.50'],
+  [['乡镇|党费收入||||||', '|1月|2月|小计|3月|4月|小计|合计'], '2,133.50|0.00|2,133.50|0.00|112.50|112.50|2,246.00'],
+  [['乡镇|党费收入||', '|1月|4月|合计'], '2,133.50|112.50'],
+  [['乡镇|党员数|性别||年龄结构|文化程度', '||男|女|18岁及以上|研究生'], '7|5|2|7|0'],
+  [['乡镇|困难党员数|性别|', '||男|女'], ''],
+  [['|2025年|2026年', '乡镇|党员数|党员数'], '5|7'],
+  [['单位：万元', '乡镇|党费收入（元）|上年同期|党费收入上年同期'], '227.00|100.00|0.01'],
 ])('each column has its own period and conditions: %j', async (rows, expected) => {
   expect((await fill(await upload(...rows))).figures).toBe(expected)
 })
@@ -123,6 +132,25 @@ test('a column that was bound by hand follows its heading, and stays empty if th
 test('a row with a short name is filled, and no second row is added', async () => {
   const { rows } = await fill(await upload('乡镇|党员数', '金平县', '铜厂', '2. 金 水 河', '单位负责人  填表人'))
   expect(rows.slice(1)).toEqual(['金平县|7', '铜厂|7', '2. 金 水 河|0', '单位负责人  填表人'])
+})
+
+test.each(['乡镇', '所属党委'])('empty rows under a township take only its villages, and added rows name theirs: %s', async (heading) => {
+  const book = new exceljs.Workbook()
+  const sheet = book.addWorksheet('表')
+  sheet.addRows([[heading, '村', '党员数'], ['铜厂乡']])
+  sheet.mergeCells('A2:A4')
+  const { rows } = await preview(await uploadBytes(Buffer.from(await book.xlsx.writeBuffer())))
+  expect(rows.map(({ line, cells }) => `${line} ${cells.join()}`)).toEqual([
+    '2 铜厂乡,甲村党支部,7',
+    '5 金水河镇,乙村党支部,0',
+    '6 ,合计,7',
+  ])
+})
+
+test.each(['金水河镇', '金河镇', ''])('a village under another township gets a notice and no figure: %j', async (township) => {
+  const { rows, notices } = await preview(await upload('乡镇|村|党员数', '金水河|乙村', `${township}|甲村`))
+  expect(rows.map(({ cells }) => cells[2])).toEqual(['0', '', '7'])
+  expect(notices).toMatchObject([{ line: 3, message: { zh: expect.stringContaining('铜厂乡') as string } }])
 })
 
 test('a total keeps its formula, and has its result', async () => {
@@ -200,4 +228,10 @@ describe('the preview', () => {
     expect((await officer.call(contract.copyFormSheet, input('党费'))).columns[1]?.binding).toEqual(dues)
     expect((await officer.refusal(contract.copyFormSheet, input('封面'))).status).toBe(400)
   })
+})
+
+test('a form for the year that has just ended is bound in January', async () => {
+  setClock(new Date('2027-01-05T10:00:00+08:00'))
+  officer = await testApp.signIn('ORG_DEPARTMENT', '金平县委')
+  expect((await upload('乡镇|2026年党员数|2020年党员数')).columns.map(({ kind }) => kind)).toEqual(['UNIT', 'METRIC', 'ASKED'])
 })

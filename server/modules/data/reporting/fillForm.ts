@@ -10,8 +10,9 @@ import { planColumns } from './columnPlans.ts'
 import { isAnnotation, readLayout } from './formLayout.ts'
 import { computeTable, type FormTable, type TableRow, type TableSource } from './formTable.ts'
 import { insertRows, rewriteFormulas } from './insertRows.ts'
-import { matchRows, type NamedRow, placeOf } from './matchRows.ts'
+import { liesWithin, matchRows, type NamedRow, placeOf } from './matchRows.ts'
 import { checkNotes, notice } from './notes.ts'
+import { findParentColumns } from './parentColumns.ts'
 import { listsUnits, loadWorkbook } from './readForm.ts'
 import { previewText, textOf, writeFigures } from './writeFigures.ts'
 
@@ -68,20 +69,47 @@ function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readon
   const columnOf = (kind: FormColumn['kind']) => columns.findIndex((each) => each.kind === kind)
   const [unitColumn, serialColumn] = [Math.max(0, columnOf('UNIT')), columnOf('SERIAL')]
   const { named, blank, total, subtotals } = readBody(sheet, template.headerEnd, unitColumn, table)
-  const { lines, unlisted, notices } = matchRows(named, table.rows, template.rowUnits)
   const namedLines = named.map(({ line }) => line)
+  const slots = [...namedLines, ...blank].toSorted((a, b) => a - b)
+  const parents = findParentColumns(sheet, columns, slots, table)
+  const { lines, unlisted, notices } = matchRows(
+    named.map((row) => ({ ...row, parents: parents.read(row.line) })),
+    table.rows,
+    template.rowUnits,
+  )
 
-  const slots = [...namedLines, ...blank]
+  const waiting = new Set(unlisted)
+  const filled: number[] = []
+  function place(row: TableRow, line: number): void {
+    waiting.delete(row)
+    filled.push(line)
+    lines.set(row, line)
+    sheet.getCell(line, unitColumn + 1).value = row.name
+    parents.write(line, row)
+  }
+  // Rows under an area choose first, so that other rows do not take its units.
+  const reserved = blank.filter((line) => parents.read(line).length > 0)
+  for (const line of new Set([...reserved, ...blank])) {
+    const row = waiting.values().find(liesWithin(parents.read(line)))
+    if (row) place(row, line)
+  }
+  const unused = reserved.filter((line) => !filled.includes(line))
+  if (unused.length > 0)
+    notices.push(
+      notice(
+        `第 ${unused.join('、')} 行保持空白：所写地区下没有其他单位。请核对地区名称。`,
+        `Rows stay empty because their area has no further units (row ${unused.join(', ')}). Check the area’s name.`,
+      ),
+    )
+
   const last = slots.length > 0 ? Math.max(...slots, ...subtotals) : template.headerEnd
   // A total that the form lacks goes below every unit, so the last row is new unless an empty one is left there.
-  const spare = blank.slice(unlisted.length).filter((line) => line > Math.max(0, ...namedLines, ...subtotals))
-  const added = Math.max(0, unlisted.length - blank.length) + (total === undefined && spare.length === 0 ? 1 : 0)
+  const lastUsed = Math.max(0, ...namedLines, ...subtotals, ...filled, ...reserved)
+  const spare = blank.filter((line) => line > lastUsed && parents.read(line).length === 0)
+  const added = waiting.size + (total === undefined && spare.length === 0 ? 1 : 0)
   if (added > 0) insertRows(sheet, last, added, slots.includes(last))
   const free = [...blank, ...Array.from({ length: added }, (_, n) => last + 1 + n)]
-  for (const [n, row] of unlisted.entries()) {
-    lines.set(row, free[n] ?? 0)
-    sheet.getCell(free[n] ?? 0, unitColumn + 1).value = row.name
-  }
+  for (const [n, row] of [...waiting].entries()) place(row, last + 1 + n)
   const totalLine = total === undefined ? (spare[0] ?? last + added) : total > last ? total + added : total
   if (total === undefined) sheet.getCell(totalLine, unitColumn + 1).value = '合计'
 
@@ -95,7 +123,7 @@ function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readon
       .slice(0, 20)
       .map(({ name }) => name)
       .join('、') + (unlisted.length > 20 ? '…' : '')
-  if (named.length > 0 && unlisted.length > 0)
+  if (named.length + reserved.length > 0 && unlisted.length > 0)
     notices.push(
       notice(
         `表中未列出的 ${unlisted.length} 个单位已补入：${names}`,
@@ -109,7 +137,7 @@ function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readon
         `Subtotals are left as they are (row ${subtotals.join(', ')}). Compute them with formulas in the form.`,
       ),
     )
-  const shown = [...namedLines, ...subtotals, ...free.slice(0, Math.min(unlisted.length, formLimits.previewedRows)), totalLine]
+  const shown = [...namedLines, ...subtotals, ...filled.slice(0, formLimits.previewedRows), totalLine]
   return {
     units: new Map([...lines].map(([row, line]) => [line, row])),
     totalLine,

@@ -27,6 +27,8 @@ import type { ColumnPlan } from './columnPlans.ts'
 import { type NamedUnit, placeOf } from './matchRows.ts'
 
 export interface TableRow extends NamedUnit {
+  /** The short names of the areas that it lies in, down to its township. */
+  areas: Partial<Record<UnitDimension, string>>
   /** By column index. */
   cells: Map<number, string | number>
 }
@@ -143,8 +145,10 @@ export async function computeTable(
 
   const codes = [...units.values()].flatMap(({ areaCode }) => areaCode ?? [])
   const areas = await asker.within((ctx) =>
-    ctx.query(sql<{ code: string; names: string[]; parents: string[] }>`
-      select code, array[name, short_name] as names, array(select p.short_name from areas.area p where p.code = any(a.above)) as parents
+    ctx.query(sql<{ code: string; names: string[]; within: TableRow['areas'] | null }>`
+      select code, array[name, short_name] as names,
+        (select json_object_agg(lower(p.level), p.short_name order by p.code) from areas.area p
+         where p.code = any(a.above || a.code) and p.level <> 'VILLAGE') as within
       from areas.area a where code = any(${codes}::text[])`),
   )
   const areaByCode = new Map(areas.map((area) => [area.code, area]))
@@ -153,8 +157,9 @@ export async function computeTable(
     // A unit that the other tree does not have, such as a company's committee, has no cases.
     const own = new Map([...emptyCells, ...(cells.get(key) ?? [])])
     const name = parent === undefined ? label.zh : `${label.zh}（${parent}）`
-    const { names = [], parents = parent === undefined ? [] : [placeOf(parent)] } = areaByCode.get(areaCode) ?? {}
-    table.rows.push({ key: key || 'others', name, aliases: [name, label.zh, ...names], parents, cells: own })
+    const { names = [], within } = areaByCode.get(areaCode) ?? {}
+    const parents = within ? Object.values(within) : parent === undefined ? [] : [placeOf(parent)]
+    table.rows.push({ key: key || 'others', name, aliases: [name, label.zh, ...names], parents, areas: within ?? {}, cells: own })
   }
   // Each query has its own time; the first is the earliest.
   const firstAsOf = table.notes.find((note) => note.startsWith('数据截至'))

@@ -46,7 +46,7 @@ export async function createForm(
       `A unit can keep ${formLimits.perUnit} forms. Delete one first.`,
     )
   const { workbook, sheet, headerEnd, title = file.name.replace(/(?<=.)\.\w+$/, '') } = parsed
-  const proposal = proposeColumns(parsed, await createInterpreter(ctx, node), Number(dayOf(ctx.now).slice(0, 4)))
+  const proposal = proposeColumns(parsed, await createInterpreter(ctx, node), dayOf(ctx.now))
   const row = {
     id,
     nodeId: node.id,

@@ -24,6 +24,9 @@ export const headingSeparator = ' / '
 export const isAttribute = (name = ''): boolean =>
   /^(男|女|妇女|少数民族|正式|预备|青年|.{1,3}族|.{1,8}岁|研究生|大学|本科|[大中]专|[高初]中)/.test(name)
 
+/** Checks for a group such as 性别, which only says what kind of attribute stands below it. */
+export const isCategory = (name: string): boolean => /^按?(性别|年龄段?|民族|学历|(文化|受?教育)程度)(结构|构成|分[布组类]?)?$/.test(name)
+
 export const isFiller = (name: string): boolean => /^(实际|完成|发生)?(总?[人次件个]?数量?|场次|[总金]?额|总量|[合小总]计)?$/.test(name)
 
 /** @param label the cell below the heading that gives its unit */
@@ -37,7 +40,8 @@ export function readHeading(heading: string, label = ''): Heading {
     .flat()
     .map(({ noun }) => noun)
   const reading = readTime(parts.map(({ rest }) => rest).join('|'), own.includes('%'))
-  const names = reading.rest.split('|').flatMap((name) => name.replaceAll(/其中|情况|[:*]|\(\)/g, '').trim() || [])
+  const words = reading.rest.split('|').flatMap((name) => name.replaceAll(/其中|情况|[:*]|\(\)/g, '').trim() || [])
+  const names = words.filter((name, n) => !(isCategory(name) && isAttribute(words[n + 1])))
   const implied = /(人次|场次)数?$|([人次件])数$|(金额)$/
     .exec(names.at(-1) ?? '')
     ?.slice(1)

@@ -8,7 +8,7 @@ export interface NamedUnit {
   name: string
   /** Names under which a form may list the unit. */
   aliases: string[]
-  /** The areas above it, which tell namesakes apart. */
+  /** The areas that it lies in, from the top down, which tell namesakes apart. */
   parents: string[]
 }
 
@@ -17,6 +17,8 @@ export interface NamedRow {
   name: string
   /** The cells to the left of the name. */
   context: string[]
+  /** The areas that the form puts the row under. */
+  parents?: string[]
 }
 
 /** Removes a number before a name, and the kind of office after it: 1.中共铜厂乡委员会 → 铜厂乡. */
@@ -35,6 +37,19 @@ export function placeOf(name: string): string {
 
 const stemOf = (place: string) => place.replace(/(?<=..)(街道|社区|[州市县区镇乡村])$/, '')
 
+/** Returns a check that a cell, such as 铜厂 or 金平县铜厂乡党委, names an area. */
+export function namesArea(text: string): (area: string) => boolean {
+  const place = placeOf(text.replace(/[(（][^(（]*$/, ''))
+  const stem = stemOf(place)
+  return (area) => place.endsWith(area) || stemOf(area) === stem
+}
+
+/** Returns a check that a unit lies in every area that the cells name. */
+export function liesWithin(texts: readonly string[]): (unit: NamedUnit) => boolean {
+  const checks = texts.map(namesArea)
+  return ({ parents }) => checks.every((check) => parents.some(check))
+}
+
 /** Townships become towns or streets and villages become communities, but a village is never the township of the same name. */
 const tierOf = (place: string) => [/(村|社区)$/, /(乡|镇|街道)$/, /[县市区]$/].findIndex((ending) => ending.test(place))
 
@@ -44,8 +59,8 @@ function indexUnits<Unit extends NamedUnit>(units: readonly Unit[], keyOf: (alia
   return (text) => index.get(keyOf(text))?.map(({ unit }) => unit) ?? []
 }
 
-/** A lower rank is a better match: the user's choice, the same name, the same place, the same stem, and only a resemblance. */
-const ranks = { chosen: 0, name: 1, place: 2, stem: 3, similar: 4 }
+/** A lower rank is a better match: the user's choice, the same name, the same place, the same stem, a resemblance, and a unit of another area. */
+const ranks = { chosen: 0, name: 1, place: 2, stem: 3, similar: 4, elsewhere: 5 }
 
 function createFinder<Unit extends NamedUnit>(units: readonly Unit[]): (row: NamedRow) => { found: Unit[]; rank: number } {
   const [byName, byPlace, byStem] = [
@@ -53,7 +68,7 @@ function createFinder<Unit extends NamedUnit>(units: readonly Unit[]): (row: Nam
     indexUnits(units, placeOf),
     indexUnits(units, (name) => stemOf(placeOf(name))),
   ]
-  return ({ name, context }) => {
+  return ({ name, context, parents: stated = [] }) => {
     const place = placeOf(name)
     const liesIn = (unit: Unit, texts: readonly string[]) =>
       unit.parents.some((parent) => texts.some((text) => stemOf(placeOf(text)) === stemOf(parent)))
@@ -71,8 +86,12 @@ function createFinder<Unit extends NamedUnit>(units: readonly Unit[]): (row: Nam
       [ranks.stem, byStem(name).filter(isSameTier)],
     ]
     const [rank, found] = attempts.find(([, list]) => list.length > 0) ?? [ranks.similar, byStem(own || name)]
-    const inContext = found.filter((unit) => liesIn(unit, context))
-    return { rank, found: inContext.length > 0 ? inContext : found }
+    const inside = found.filter(liesWithin(stated))
+    // A unit without an area, such as a company's branch, can be neither confirmed nor ruled out.
+    if (inside.length === 0)
+      return { found, rank: found.some(({ parents }) => parents.length > 0) ? ranks.elsewhere : Math.max(rank, ranks.stem) }
+    const inContext = inside.filter((unit) => liesIn(unit, context))
+    return { rank, found: inContext.length > 0 ? inContext : inside }
   }
 }
 
@@ -103,7 +122,7 @@ export function matchRows<Unit extends NamedUnit>(
     const [best, second] = rivals.toSorted((a, b) => a.rank - b.rank)
     if (unit && best && best.rank !== second?.rank) lines.set(unit, best.line)
   }
-  const notices = matches.flatMap(({ line, name, found, rank }): FormNotice[] => {
+  const notices = matches.flatMap(({ line, name, found, rank, parents = [] }): FormNotice[] => {
     const notice = (zh: string, en: string) => [
       { line, message: { zh: `第 ${line} 行“${name}”${zh}。`, en: `Row ${line} “${name}” ${en}.` } },
     ]
@@ -113,6 +132,16 @@ export function matchRows<Unit extends NamedUnit>(
       .join('、')
     if (found[0] === undefined)
       return notice('在平台中未找到，未予填写。请选择对应单位', 'is not filled, because no unit has this name. Choose its unit')
+    if (rank === ranks.elsewhere) {
+      const actual = found
+        .slice(0, 5)
+        .map((unit) => unit.parents.slice(-2).join(''))
+        .join('、')
+      return notice(
+        `未予填写：表中列在“${parents.join('')}”下，平台中属于“${actual}”，其数字已计入合计。请更正表样，或选择对应单位`,
+        `is not filled: the form lists it under “${parents.join('')}”, but it belongs to “${actual}”. The total includes it. Correct the form, or choose its unit`,
+      )
+    }
     if (lines.get(found[0]) === line)
       return rank === ranks.stem ? notice(`按“${names}”填写，请核对`, `is filled as “${names}”. Check it`) : []
     return notice(

@@ -7,7 +7,7 @@ import { compact, fileError } from '#modules/administration/imports'
 import { describeMetric, getSubject } from '#modules/data/analytics'
 import { separateAgeBands } from './ageBands.ts'
 import { levelOf } from './formLayout.ts'
-import { type Heading, headingSeparator, isFiller, readHeading, readHeadings } from './headings.ts'
+import { type Heading, headingSeparator, isCategory, isFiller, readHeading, readHeadings } from './headings.ts'
 import { canCount, type Measure, measuresFor, readDeclaredMeasures } from './measures.ts'
 import type { ParsedForm } from './readForm.ts'
 
@@ -36,7 +36,7 @@ function bindNames(all: readonly string[], interpret: Interpret): Binding {
   if (whole !== null || own === null) return whole
   const isPlain = (name: string) => {
     const group = bindName(name, interpret)
-    if (group === null) return /^(性别|年龄|民族|学历)(结构)?$/.test(name)
+    if (group === null) return isCategory(name)
     const isSameUnit = unitOf(group) === unitOf(own) && unitOf(own) !== '名'
     return (
       group.metric === 'organisations' ||
@@ -85,8 +85,18 @@ function withMeasure(text: string, [label = [], ...own]: readonly Measure[][], d
   return measure && others.length === 0 && (measure.factor > 1 || measure.noun === '%') ? `${text.slice(0, 190)}（${measure.text}）` : text
 }
 
-/** Proposes each column's kind, and the level of the rows. @param year the current year @throws DomainError INVALID */
-export function proposeColumns(form: ParsedForm, interpret: Interpret, year: number): { columns: FormColumn[]; level: UnitDimension } {
+/**
+ * Lists the years whose columns are bound: the year that the form reports on, and the year before it. The platform may have no records of
+ * other years. Annual reports are written in the first quarter of the next year.
+ */
+function listReportYears(headings: readonly Heading[], today: string): number[] {
+  const year = Number(today.slice(0, 4))
+  const current = today.slice(5, 7) <= '03' ? [year, year - 1] : [year]
+  return current.filter((each) => headings.some(({ time }) => time?.year === each)).flatMap((each) => [each, each - 1])
+}
+
+/** Proposes each column's kind, and the level of the rows. @param today YYYY-MM-DD @throws DomainError INVALID */
+export function proposeColumns(form: ParsedForm, interpret: Interpret, today: string): { columns: FormColumn[]; level: UnitDimension } {
   if (form.obstacle) throw fileError(form.obstacle.zh, form.obstacle.en)
   const texts = form.headings.map((parts) => parts.join(headingSeparator).slice(0, 200))
   const isSerial = (text: string) => /^(序号|编号|no\.?)$/i.test(text)
@@ -102,12 +112,14 @@ export function proposeColumns(form: ParsedForm, interpret: Interpret, year: num
   const headings = readHeadings(texts, form.labels, unitColumn + 1)
   const bindings = bindHeadings(headings, interpret, form.title)
   const declared = form.notes.flatMap(readDeclaredMeasures)
+  const years = listReportYears(headings, today)
   const columns = headings.map(({ isBareYear, time, measures }, column): FormColumn => {
     const [heading = '', binding] = [texts[column], bindings[column]]
     if (column === unitColumn) return { heading, kind: 'UNIT', binding: null }
     if (form.formulaColumns.includes(column) || heading === unitHeading) return { heading, kind: 'KEPT', binding: null }
     if (isSerial(heading)) return { heading, kind: 'SERIAL', binding: null }
-    if (binding && !places.includes(column) && (!isBareYear || time?.year === year)) return { heading, kind: 'METRIC', binding }
+    if (binding && !places.includes(column) && (!isBareYear || years.includes(Number(time?.year))))
+      return { heading, kind: 'METRIC', binding }
     if (heading === '' || column < unitColumn || /备注|说明|签|联系|负责人|remark|note/i.test(heading))
       return { heading, kind: 'KEPT', binding: null }
     return { heading: withMeasure(heading, measures, declared), kind: 'ASKED', binding: null }
