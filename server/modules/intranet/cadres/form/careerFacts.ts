@@ -9,7 +9,7 @@ import { type ApprovalForm, type CareerLine, formatCareerPeriod, unknownText } f
 import { type FactCollector, firstDayOf, undated } from './factCollector.ts'
 import { findDoubtfulRemark } from './titleRemarks.ts'
 import { type Establishment, hasUnsureLevel, type Level, type NamedOffice, parseLevel, readTitle, splitGrade } from './titles.ts'
-import { hasSubsequence, isUnitOnly, namesRecruit, splitArea, splitPosts, withoutBrackets } from './titleText.ts'
+import { hasLeadingWord, hasSubsequence, isUnitOnly, namesRecruit, splitArea, splitPosts, withoutBrackets } from './titleText.ts'
 
 /** Columns of a spreadsheet that a form does not have. Dates are days or months. */
 export interface Placement {
@@ -20,8 +20,10 @@ export interface Placement {
   levelSince?: string | undefined
   grade?: Grade | undefined
   gradeSince?: string | undefined
-  /** The start dates of the grades that the file already has. */
+  /** The start dates of the grades that the file already has; '' keeps a start unknown. */
   knownGrades?: Partial<Record<Grade, string>>
+  /** The source has a column for in-service education, so its other one is full-time. */
+  separatesEducation?: boolean
   isServant?: boolean | undefined
   registeredOn?: string | undefined
   /** The answer `way` of the registration. */
@@ -35,7 +37,7 @@ const isStudy = (text: string): boolean =>
 const isWork = ({ from, text }: CareerLine): boolean => from !== '' && !isStudy(text) && !isCareerEvent(text) && !isCareerNote(text)
 
 /** Education takes its dates from the career entry that names its school. @returns the entries that say nothing more */
-function addEducation(collector: FactCollector, form: ApprovalForm): Set<CareerLine> {
+function addEducation(collector: FactCollector, form: ApprovalForm, { separatesEducation }: Placement): Set<CareerLine> {
   const covered = new Set<CareerLine>()
   for (const [way, { education, degree, school, degreeSchool }] of [
     ['FULL_TIME', form.fullTime],
@@ -51,7 +53,8 @@ function addEducation(collector: FactCollector, form: ApprovalForm): Set<CareerL
     const period = line && periodIn(line, name)
     if (way === 'FULL_TIME' && line?.text === `${school}学习`) covered.add(line)
     // A roster's only column of education may hold either kind.
-    const assumed = way === 'FULL_TIME' && form.inService.education === '' ? ['way'] : []
+    const isStated = separatesEducation === true || form.inService.education !== '' || education.includes('全日制')
+    const assumed = way === 'FULL_TIME' && !isStated ? ['way'] : []
     const answers = { way, education: education || unknownText, degree, school: school || unknownText, degreeSchool }
     collector.add(
       'EDUCATION',
@@ -131,7 +134,8 @@ function addEarlierYears(collector: FactCollector, level: Level, levelSince = ''
     )
 }
 
-function noteDoubts(collector: FactCollector, { title, level, unitId, positionId, matchedUnit, subordinatePost }: NamedOffice): void {
+function noteDoubts(collector: FactCollector, office: NamedOffice): void {
+  const { title, level, unitId, positionId, matchedUnit, subordinatePost } = office
   if (subordinatePost !== undefined)
     collector.note(
       `“${title}”中的“${subordinatePost}”按内设或下属机构的职务记载，不占职数。属本单位领导职务的，请写在最前面。`,
@@ -144,10 +148,17 @@ function noteDoubts(collector: FactCollector, { title, level, unitId, positionId
     )
   if (level !== 'STAFF' && title.includes('试用'))
     collector.note(`“${title}”有试用期，请在档案中补录“试用期至”。`, `“${title}” names a probation. Enter its last day in the file.`)
-  const isClerk = unitId !== null && level === 'STAFF' && !/[局镇乡部]长|主席|党[委组]副?书记/.test(withoutBrackets(title))
+  const isClerk = unitId !== null && level === 'STAFF'
+  const unread = isClerk && positionId === null && subordinatePost === undefined && hasLeadingWord(title) ? title : office.unreadPost
+  if (unread !== undefined)
+    collector.note(
+      `“${unread}”未识别为本单位的领导职务。属领导职务的，请按编制职数中的职位名称填写，或补充该职位。`,
+      `“${unread}” is not read as a leading post of its unit. If it is one, write the name of its position, or add that position.`,
+    )
   if (positionId !== null || title.includes('挂职') || isClerk) return
   const { zh, en } = levels.words[level]
-  collector.note(
+  collector.noteUnseated(
+    title,
     `编制职数中没有“${title}”的${unitId === null ? '单位' : '职位'}，暂按“${zh}”记载，不占职数。补充编制职数后再次导入，即可对应。`,
     `The ${unitId === null ? 'unit' : 'position'} of “${title}” is not recorded, so it is stored as “${en}” and fills no place. Add it, then import this row again.`,
   )
@@ -326,7 +337,16 @@ function addGrade(collector: FactCollector, { holds, career }: ApprovalForm, pla
       .split(/[（()）；;]/)
       .at(-1) ?? ''
   const inCareer = findPeriodBefore(clause, clause.length)?.from ?? listDates(clause).at(-1)?.date ?? line?.from
-  const from = firstDayOf(placement.gradeSince ?? inCareer ?? placement.knownGrades?.[grade] ?? '')
+  const known = placement.gradeSince ?? inCareer ?? placement.knownGrades?.[grade]
+  // In 县财政局二级主任科员 the grade is the post, so the dates of the post are its own.
+  const { title } = splitGrade(holds)
+  const asPost = named === grade && isUnitOnly(title) ? (placement.postSince ?? placement.levelSince) : undefined
+  if (known === undefined && asPost !== undefined && (placement.levelSince ?? asPost) !== asPost)
+    collector.note(
+      `${zh}从任现职时间（${asPost}）起算。如不符，请填写“任现职级时间”。`,
+      `The grade “${en}” counts from the start in the post (${asPost}). If that is wrong, enter “In this grade since”.`,
+    )
+  const from = firstDayOf(known ?? asPost ?? '')
   const assumed = placement.gradeSince === undefined ? ['from'] : []
   collector.add('GRADE', zh, { grade, ...(from === '' && undated) }, from === '' ? {} : { from, assumed })
   if (from === '')
@@ -347,11 +367,11 @@ export function addCareerFacts(collector: FactCollector, written: ApprovalForm, 
       `“${current.join('，')}”注有“${remark}”，不能确认是否在任，现任职务（含简历中未结束的）、职级和公务员登记均未导入。在任的，请只写现任职务；已离任的，请在简历中写明起止年月，或办理免职、退出。`,
       `“${current.join('，')}” has the remark “${remark}”, so the current post, open career entries, grade and registration are left out. Write only the posts held now. For one that has ended, give its period in the career, or start a removal or an exit.`,
     )
-    addHistory(collector, written.career, new Set([...addEducation(collector, written), ...open]), establishment)
+    addHistory(collector, written.career, new Set([...addEducation(collector, written, placement), ...open]), establishment)
     return
   }
   const form = { ...written, career: reopenCurrentEntry(collector, written, establishment, placement.postSince) }
-  const used = [...addEducation(collector, form), ...addCurrentOffices(collector, form, establishment, placement)]
+  const used = [...addEducation(collector, form, placement), ...addCurrentOffices(collector, form, establishment, placement)]
   addHistory(collector, form.career, new Set(used), establishment)
   addGrade(collector, form, placement)
   addRegistration(collector, form, placement, establishment)

@@ -21,6 +21,8 @@ export const firstDayOf = (date: string): string => (isMonth(date) ? `${date}-01
 export class FactCollector {
   readonly facts: ImportedFact[] = []
   readonly notes: LocalizedText[] = []
+  /** The notes that say that an office fills no place, each with the title of that office. */
+  readonly seatNotes = new Map<LocalizedText, string>()
   readonly today: string
 
   constructor(today: string) {
@@ -30,6 +32,13 @@ export class FactCollector {
   /** Adds a note for the preview. */
   note(zh: string, en: string): void {
     this.notes.push({ zh, en })
+  }
+
+  /** Adds a note that the office with this title fills no place. */
+  noteUnseated(title: string, zh: string, en: string): void {
+    const note = { zh, en }
+    this.notes.push(note)
+    this.seatNotes.set(note, title)
   }
 
   /** Adds a fact if it is valid. @returns the reason why it is not */

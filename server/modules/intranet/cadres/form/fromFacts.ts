@@ -167,6 +167,15 @@ function schoolingOf(facts: readonly Fact[], way: string): Schooling {
   return { education: last('education'), school: last('school'), degree: degree('degree'), degreeSchool }
 }
 
+/** Returns the grade with which an office began, if the office names only its unit. */
+function gradeAsPost({ kind, from, answers }: Fact, facts: readonly Fact[]): string {
+  if (kind !== 'OFFICE' || answers['formText'] || !isUnitOnly(String(answers['title']))) return ''
+  const grade = facts.findLast(
+    (fact) => fact.kind === 'GRADE' && !isUndated(fact) && monthOf(fact.from) <= monthOf(from) && (fact.until ?? from) >= from,
+  )
+  return factTextGetter(grade)('grade')
+}
+
 /** Lists the career entries. An education that another entry already describes gets none of its own. */
 function careerOf(facts: readonly Fact[]): CareerLine[] {
   const textOf = (fact: Fact) => ['formText', 'title', 'text'].map(factTextGetter(fact)).find(Boolean) ?? ''
@@ -187,7 +196,7 @@ function careerOf(facts: readonly Fact[]): CareerLine[] {
       const together = written.filter(
         ({ kind, from, until, answers }) => kind === 'OFFICE' && from === fact.from && until === fact.until && !answers['formText'],
       )
-      return [{ ...period, text: (together.includes(fact) && findJointTitle(together)) || textOf(fact) }]
+      return [{ ...period, text: (together.includes(fact) && findJointTitle(together)) || textOf(fact) + gradeAsPost(fact, facts) }]
     }
     if (fact.kind !== 'EDUCATION' || school === '' || isDescribed(fact, school)) return []
     const text = `${school}学习`

@@ -3,13 +3,17 @@
 const postEnding = '(?:长|书记|主任|员|主席|师|理|常委|政委|干部|干事|负责人)'
 const endsInPost = new RegExp(`${postEnding}[。、，,；;]?$`)
 const unitEnding =
-  /局(?!长)|(?<![干支])部(?!长)|镇(?![长雄康沅])|乡(?![长村])|街道|办公室|办(?!事)|委员会|联合会|协会|(?<![县区市州省常政党])委(?!员)|[联协](?=党|副|主席|$)|院(?!长)|中心/
+  /局(?!长)|(?<![干支])部(?!长)|镇(?![长雄康沅])|乡(?![长村])|街道|办公室|办(?!事)|委员会|联合会|协会|(?<![县区市州省常政党])委(?!员)|[联协](?=党|副|主席|专职|常务|$)|院(?!长)|中心/
 
 /** Removes the remarks in brackets, such as （兼）. */
 export const withoutBrackets = (text: string): string => text.replaceAll(/[（(][^（()）]*[）)]/g, '')
 
 /** Checks whether a text ends with the name of a post. */
 export const namesPost = (text: string): boolean => endsInPost.test(withoutBrackets(text))
+
+/** Checks whether a text has the word of a leading post anywhere outside brackets. */
+export const hasLeadingWord = (text: string): boolean =>
+  /[局镇乡部县区市院校会察事组]长|书记(?!员)|主任(?!科员|.{1,2}师)|主席|常委(?!会)|政委|委员(?!会)|党组成员/.test(withoutBrackets(text))
 
 /** Checks whether a title is only the name of a unit, because its source gave no post. */
 export const isUnitOnly = (title: string): boolean => /([局镇乡办室会院校联协所站]|街道|政府|办事处|中心|[^干]部|[^常政]委)$/.test(title)

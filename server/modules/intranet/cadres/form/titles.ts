@@ -3,7 +3,17 @@ import type { listUnits } from '#contract/intranet/cadres'
 import { levels } from '#contract/intranet/personnel'
 import type { ReturnsOf } from '#contract/operation'
 import { type Grade, grades } from '#rules/grades'
-import { isAbbreviation, namesPost, splitArea, splitPosts, splitTitle, startsWithArea, unitNameIn, withoutBrackets } from './titleText.ts'
+import {
+  hasLeadingWord,
+  isAbbreviation,
+  namesPost,
+  splitArea,
+  splitPosts,
+  splitTitle,
+  startsWithArea,
+  unitNameIn,
+  withoutBrackets,
+} from './titleText.ts'
 
 export type Establishment = ReturnsOf<typeof listUnits>
 export type Unit = Establishment['units'][number]
@@ -19,6 +29,8 @@ export interface NamedOffice {
   matchedUnit?: string
   /** A post that the unit has, but that is read as the post of a subordinate body. */
   subordinatePost?: string | undefined
+  /** A post that contains the name of a higher position of the unit, but is not read as that position. */
+  unreadPost?: string | undefined
   /** Where the title names this office, counted from 0 among its posts and among its units. */
   postIndex: number
   unitIndex?: number
@@ -54,13 +66,19 @@ const highest = (found: readonly Level[]): Level => levels.find((level) => found
 const barePost = (post: string): string =>
   withoutBrackets(post)
     .replaceAll(/\s/g, '')
-    .replace(/^(人民政府|政府|办事处|党工委|党委|党组)?(代理|代(?=.长))?/, '')
+    .replace(/^([镇乡局]|街道)(?=党|人大|纪|人民政府|政府|办事处|武装)/, '')
+    .replace(/^(专职)?(人民政府|政府|办事处|党工委|党委|党组)?(代理|代(?=.长))?/, '$1')
+    .replace(/^人大(主席团)?(专职)?/, '人大')
+    .replace(/^(分管|主持|负责)(日常|常务)工作的?(?=副)/, '常务')
+
+/** Also removes the words that single out one holder of a post: 专职副书记 is a 副书记. */
+const genericPost = (post: string): string => barePost(post).replace(/^(常务|专职|第一(?=副))/, '')
 
 /** Derives the level of a leader's post from the level of the unit's head. */
 export function levelInUnit(post: string, head: Level): Level {
-  const bare = barePost(post)
+  const bare = genericPost(post)
   if (/^(局长|镇长|乡长|县长|区长|市长|主任|部长|书记|主席|院长|校长|人大主席)$/.test(bare)) return head
-  return /^((常务)?副(局长|镇长|乡长|县长|区长|市长|主任|部长|书记|主席|院长|校长)|常委|成员|总(会计|经济|工程|审计)师|纪委书记|(组织|宣传|统战|政法)?委员|武装部长)$/.test(
+  return /^(人大副主席|副(局长|镇长|乡长|县长|区长|市长|主任|部长|书记|主席|院长|校长)|常委|成员|总(会计|经济|工程|审计)师|纪委书记|(组织|宣传|统战|政法)?委员|武装部长)$/.test(
     bare,
   )
     ? levelBelow(head)
@@ -101,7 +119,10 @@ export function hasUnsureLevel({ title, level, unitId, positionId }: NamedOffice
   if (level !== 'STAFF') return unitId === null && /省|市(?![场监])|区|分局/.test(title) && !/[县州镇乡]|街道/.test(title)
   // A section (股) and a township's station rank below every leader.
   if (/[镇乡].{1,20}站长$/.test(title)) return false
-  return splitPosts(title).some((post) => /([^股]长|书记|主任|主席|常委|政委|负责人|成员|领导|助理|专员)$/.test(post))
+  return (
+    hasLeadingWord(title.replace('政协委员', '')) ||
+    splitPosts(title).some((post) => /([^股]长|书记|主任|主席|常委|政委|负责人|成员|领导|助理|专员)$/.test(post))
+  )
 }
 
 /** Derives the level of a title in a unit that the office has not recorded. Only the common titles of a county are known. */
@@ -124,12 +145,30 @@ function isOwnArea(before: string, area: string): boolean {
   return /^[县区市]?$/.test(place) || (/[县区市]$/.test(place) && place.includes(area.replaceAll(/^中共|委$/g, '').slice(0, 2)))
 }
 
+/** Reads the name of a Youth League committee, which has its area in the middle: 共青团甲县委员会, 团县委 or 甲县团委. */
+function readLeagueName(text: string): { area: string; rest: string } | undefined {
+  const match = /^(?:共青)?团(.{0,12}?[县区市])委(?:员会)?|^(.{0,12}?[县区市])团[县区市]?委/.exec(text)
+  return match === null ? undefined : { area: match[1] ?? match[2] ?? '', rest: text.slice(match[0].length) }
+}
+
+function findLeague(title: string, units: readonly Unit[]): { unit: Unit; rest: string } | undefined {
+  const written = readLeagueName(title)
+  if (written === undefined) return undefined
+  const [unit, another] = units.filter(({ name }) => {
+    const own = readLeagueName(name)
+    return own?.rest === '' && own.area.at(-1) === written.area.at(-1) && isOwnArea(written.area, own.area)
+  })
+  return unit && another === undefined ? { unit, rest: written.rest } : undefined
+}
+
 /**
  * Finds the unit that a title starts with. 县财政局 and 财政局 match 金平县财政局, but 绿春县财政局 and 州财政局 do not. An abbreviation matches if it
  * fits only one unit.
  * @returns also the text after the unit's name
  */
 export function findUnit(title: string, units: readonly Unit[]): { unit: Unit; rest: string; isAbbreviated?: true } | undefined {
+  const league = findLeague(title, units)
+  if (league !== undefined) return league
   const named = units.map((unit) => ({ unit, ...splitArea(unit.name) }))
   const matches = named.flatMap(({ unit, area, core }) => {
     const name = title.includes(unit.name) || core.length < 2 ? unit.name : core
@@ -161,7 +200,7 @@ function readPart(title: string, { units, positions }: Establishment): NamedOffi
   const namesakeOf = (post: string) =>
     own.find(({ name }) => name === post) ??
     own.find(({ name }) => barePost(name) === barePost(post)) ??
-    own.find(({ name }) => splitPosts(name).some((part) => barePost(part) === barePost(post).replace(/^常务/, '')))
+    own.find(({ name }) => splitPosts(name).some((part) => barePost(part) === genericPost(post)))
   const whole = own.find(({ name }) => name === posts.join('、'))
   const subordinate = whole ? [] : listSubordinatePosts(posts)
   const positionOf = (post: string) => (subordinate.includes(post) ? undefined : namesakeOf(post))
@@ -178,12 +217,17 @@ function readPart(title: string, { units, positions }: Establishment): NamedOffi
   const unrecorded = whole
     ? []
     : posts.filter((post) => positionOf(post) === undefined && highest([main.level, levelOf(post)]) !== main.level)
+  const higher = own.filter(({ level }) => levels.indexOf(level) < levels.indexOf(main.level))
+  const unreadPost = posts.find(
+    (post) => !whole && !namesakeOf(post) && levelOf(post) === 'STAFF' && higher.some(({ name }) => post.includes(barePost(name))),
+  )
   const mainPosts = posts.filter((post) => (positionOf(post) ?? main) === main && !unrecorded.includes(post))
   return [
     {
       title: others.length + unrecorded.length === 0 ? title : `${title.slice(0, -rest.length)}${mainPosts.join('、')}`,
       level: parseLevel(title) ?? main.level,
       ...inUnit,
+      unreadPost,
       positionId: main.id,
       postIndex: indexOf(main.id),
     },
@@ -204,13 +248,23 @@ function readPart(title: string, { units, positions }: Establishment): NamedOffi
   ]
 }
 
+/** Checks whether a post is in an organ of the township or bureau named before it. The county has units of the same names. */
+const isInnerOrgan = (post: string, before: string): boolean =>
+  /^(纪工?委|监委|人大|政协|政府|人民政府|办公室|(人民)?武装部|人武部|政法委员|妇联|团委|工会)/.test(post) &&
+  !/^(人大|政协|政府|人民政府)办/.test(post) &&
+  /([局镇乡院]|街道)$/.test(unitNameIn(before))
+
 /** Lists the offices in a title without a grade, in their order. A new office starts where the title names a post in another unit. */
 export function readTitle(title: string, establishment: Establishment): NamedOffice[] {
   const parts: string[] = []
   for (const piece of splitTitle(title)) {
     const bare = piece.replace(/^(兼任?|[现调转升改担历]?任|在)/, '').replace(/(?<=[局镇乡部])担?任/, '')
     const namesUnit = startsWithArea(bare) || /[局镇乡]$/.test(unitNameIn(bare)) || findUnit(bare, establishment.units) !== undefined
-    if (parts.length === 0 || (namesUnit && namesPost(bare) && !/^(分管|协助|主持|负责)/.test(bare))) parts.push(bare)
+    if (
+      parts.length === 0 ||
+      (namesUnit && !isInnerOrgan(bare, parts.at(-1) ?? '') && namesPost(bare) && !/^(分管|协助|主持|负责)/.test(bare))
+    )
+      parts.push(bare)
     else parts.push(`${parts.pop()}${piece}`)
   }
   let postCount = 0

@@ -1,6 +1,5 @@
 /** Extracts facts from an imported form. Text that fits no structured fact is kept as it is, and every assumption is reported in a note. */
 import { type FactKind, factKinds, type sexes } from '#contract/intranet/personnel'
-import type { LocalizedText } from '#platform'
 import { factForms } from '#procedures/intranet'
 import { addCareerFacts, type Placement } from './careerFacts.ts'
 import { addAssessments, addRewardsAndSanctions } from './conductFacts.ts'
@@ -24,7 +23,7 @@ export function extractFacts(
   today: string,
   establishment: Establishment = { units: [], positions: [] },
   placement: Placement = {},
-): { facts: ImportedFact[]; notes: LocalizedText[] } {
+): Pick<FactCollector, 'facts' | 'notes' | 'seatNotes'> {
   const collector = new FactCollector(today)
   const isMember = firstDayOf(form.joinedPartyIn) !== ''
   collector.add('PARTICULARS', factKinds.words.PARTICULARS.zh, {
@@ -54,7 +53,7 @@ export function extractFacts(
     })
   addAssessments(collector, form.assessments)
   addRewardsAndSanctions(collector, form.rewards)
-  return { facts: collector.facts, notes: collector.notes }
+  return { facts: collector.facts, notes: collector.notes, seatNotes: collector.seatNotes }
 }
 
 /** Pairs the elements of an imported form with the elements that its facts give. The identity number is stored encrypted instead. */

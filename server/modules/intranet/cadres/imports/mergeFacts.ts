@@ -12,8 +12,8 @@ import type { ImportedFact } from '../form/factCollector.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
 import { isUnitOnly } from '../form/titleText.ts'
 import { listSanctions } from '../sanctions.ts'
-import { covers, listKeptTexts, patchFact } from './patchFact.ts'
-import { findPoorerReason, isTooVagueToEnd, trimLevelYears } from './poorerOffices.ts'
+import { covers, endsTogether, listKeptTexts, patchFact } from './patchFact.ts'
+import { findPoorerReason, isLesserTitle, isTooVagueToEnd, omitsQualifier, trimLevelYears } from './poorerOffices.ts'
 
 export interface FileFact extends ImportedFact {
   id: string
@@ -52,6 +52,7 @@ function isSameOffice(stored: FileFact, next: ImportedFact, today: string, isStr
     isUndated(stored) && next.unitId !== null && stored.unitId === next.unitId && isUnitOnly(String(stored.answers['title']))
   // A dated entry without a post is followed by a later post, not replaced by it.
   const isPromoted = isUnitOnly(String(stored.answers['title'])) && !isUndated(stored) && !isUndated(next) && next.from > stored.from
+  if (!isStrict && isSameMonth && endsTogether(stored, next) && omitsQualifier(stored, next)) return true
   const isReworded =
     (stored.positionId === null || next.positionId === null) &&
     isSameUnit &&
@@ -129,7 +130,7 @@ const outdatedNote = {
   en: 'The current post or grade in this row is older than the file’s, so that part is left out.',
 }
 
-/** Says why a new fact without a date is left out: it would end a better known post, or stand beside dated assessments. */
+/** Says why a new fact without a date is left out: it would end a better known post, or stand beside better known education or assessments. */
 function findVagueReason(
   next: ImportedFact,
   stored: readonly FileFact[],
@@ -142,6 +143,13 @@ function findVagueReason(
     return {
       zh: `“${answer('text')}”未写明年度，未导入，保留档案中的考核结果。`,
       en: `“${answer('text')}” names no year, so it is left out and the assessments on file stay.`,
+    }
+  const isDetailed = (fact: FileFact) =>
+    fact.kind === 'EDUCATION' && (fact.answers['way'] === 'IN_SERVICE' || factTextGetter(fact)('school') !== '')
+  if (next.kind === 'EDUCATION' && next.assumed?.includes('way') && stored.some(isDetailed))
+    return {
+      zh: `学历“${answer('education')}”不能确定是全日制还是在职，未导入，保留档案中的学历。确有变动的，请在学历前写明“全日制”或“在职”。`,
+      en: `The education “${answer('education')}” may be full-time or in-service, so the education on file stays. If it has changed, write 全日制 or 在职 before it.`,
     }
   const offices = currentOf(imported, 'OFFICE', today)
   const isKept = (fact: FileFact) => offices.every((office) => isTooVagueToEnd(office, fact) && !isSameFact(fact, office, today))
@@ -179,16 +187,24 @@ function selectFacts(stored: readonly FileFact[], imported: readonly ImportedFac
 const contentOf = ({ from, until, unitId, positionId, answers }: FileFact): string =>
   JSON.stringify([from, until, unitId, positionId, Object.entries(answers).toSorted(([a], [b]) => a.localeCompare(b))])
 
+function describeKeptOffice(stored: FileFact, next: ImportedFact): LocalizedText {
+  const [old, title] = [stored, next].map((fact) => factTextGetter(fact)('title'))
+  return {
+    zh: `表中写作“${title}”，保留档案中“${old}”的职位。确有变动的，请办理任免，或在档案中修改。`,
+    en: `The row says “${title}”, and the position of “${old}” stays. If it has changed, start an appointment or edit the file.`,
+  }
+}
+
 /**
  * Plans the changes to a file.
- * @returns also a note for each part that is left out or assumed
+ * @returns also a note for each part that is left out or assumed, and the imported titles that are stored as current without a position
  */
 export function mergeFacts(
   cadreId: string,
   stored: readonly FileFact[],
   imported: readonly ImportedFact[],
   today: string,
-): { changes: FactChange[]; notes: LocalizedText[] } {
+): { changes: FactChange[]; notes: LocalizedText[]; unseated: Set<string> } {
   const changes: FactChange[] = []
   const matched = new Set<FileFact>()
   const { accepted, notes } = selectFacts(stored, imported, today)
@@ -205,8 +221,24 @@ export function mergeFacts(
       if (same !== undefined) matched.add(same)
       if (same !== undefined) matches.set(next, same)
     }
+  const retained = new Set<FileFact>()
+  const unseated = new Set<string>()
   for (const next of accepted) {
     const before = matches.get(next)
+    const isCurrentOffice = next.kind === 'OFFICE' && next.until === null
+    const fuller =
+      isCurrentOffice && before === undefined
+        ? currentOf(stored, 'OFFICE', today).find((fact) => !matched.has(fact) && isLesserTitle(next, fact))
+        : undefined
+    if (fuller !== undefined) {
+      retained.add(fuller)
+      notes.push(describeKeptOffice(fuller, next))
+      continue
+    }
+    if (isCurrentOffice && next.positionId === null) {
+      if (before?.positionId) notes.push(describeKeptOffice(before, next))
+      else unseated.add(String(next.answers['title']))
+    }
     if (before !== undefined) notes.push(...listKeptTexts(before, next))
     const { assumed: _assumed, ...content } = next
     const after =
@@ -223,8 +255,11 @@ export function mergeFacts(
       kind,
       today,
     )
-    for (const before of successor === undefined ? [] : currentOf(stored, kind, today).filter((fact) => !matched.has(fact))) {
-      const until = addDays(successor?.from ?? today, -1)
+    const unnamed = currentOf(stored, kind, today).filter((fact) => !matched.has(fact) && !retained.has(fact))
+    for (const before of successor === undefined ? [] : unnamed) {
+      const eve = addDays(successor?.from ?? today, -1)
+      // A known start stays, also if the successor has the same one.
+      const until = !isUndated(before) && eve < before.from && before.from < today ? before.from : eve
       if (successor !== undefined && isUndated(successor))
         notes.push({
           zh: '缺少新职务或职级的起始时间，原有的暂记至导入前一日，请补录。',
@@ -234,7 +269,7 @@ export function mergeFacts(
       changes.push({ before, after: { ...before, from: before.from > until ? until : before.from, until } })
     }
   }
-  return { changes, notes }
+  return { changes, notes, unseated }
 }
 
 /** Describes a change for the preview and for the approver. */

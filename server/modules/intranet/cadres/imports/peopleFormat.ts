@@ -35,6 +35,8 @@ export interface PersonRow {
   /** Its dates are days or months. */
   form: ApprovalForm
   placement: Placement
+  /** The date cells that give only a year, by field key. The file must have these dates. */
+  years?: Record<string, string>
   /** Whether `form.identityNumber` is valid, and so identifies the person. */
   hasValidNumber: boolean
   /** Set for an `.lrmx` form. */
@@ -136,7 +138,13 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
   const problems: RowProblem[] = []
   const read = cellReader(cells, problems)
   const text = (key: string) => cells[key] ?? ''
+  const years: Record<string, string> = {}
   function date(key: string): string | undefined {
+    // The month of birth identifies the person, so its year is not enough.
+    if (key !== 'bornOn' && /^(19|20)\d\d年?$/.test(text(key))) {
+      years[key] = text(key).slice(0, 4)
+      return undefined
+    }
     const parsed = parseDate(text(key))
     if (parsed !== undefined && parsed > today)
       problems.push(rowError(key, `“${text(key)}”晚于今天，请核对。`, `“${text(key)}” is after today. Check it.`))
@@ -196,7 +204,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     name,
     ethnicity,
     bornIn: bornOn ?? '',
-    joinedPartyIn: joinedOn || text('politics'),
+    joinedPartyIn: joinedOn || ('joinedOn' in years ? '' : text('politics')),
     beganWorkIn: isForm ? (parseDate(text('workingSince')) ?? text('workingSince')) : (date('workingSince') ?? ''),
     holds: readPost(cells, problems),
     identityNumber: identity?.value ?? number,
@@ -206,6 +214,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     level: read('level', parseLevelCell, '“乡科级副职”“正科级”等', 'a level such as 乡科级副职 or 正科级'),
     postSince: postStarts ? undefined : date('postSince'),
     postStarts,
+    separatesEducation: 'laterEducation' in given,
     levelSince: date('levelSince'),
     grade: read(
       'grade',
@@ -234,6 +243,7 @@ function parsePerson({ sheet, line, cells: given }: SourceRow, today: string, va
     key: `${sheet} ${line}`,
     form,
     placement,
+    years,
     hasValidNumber: identity !== undefined,
     elements: isForm ? elements : undefined,
     photo,

@@ -22,6 +22,7 @@ import { listFileWarnings } from '../warnings.ts'
 import { isProtected, lockFacts } from '../write.ts'
 import { describeChange, type FactChange, type FileFact, mergeFacts } from './mergeFacts.ts'
 import type { PersonRow } from './peopleFormat.ts'
+import { checkYearOnlyDates } from './yearOnlyDates.ts'
 
 interface KnownFile extends Pick<Cadre, 'id' | 'name' | 'sex' | 'memberId'> {
   identityNumber: string | undefined
@@ -147,15 +148,14 @@ function changesProtectedFact({ before, after }: FactChange, stored: readonly Fi
 /** Counts the changes in `office.holders`, and names the positions that they overfill. */
 function fillPositions({ holders, establishment, today }: Office, changes: readonly FactChange[]): LocalizedText[] {
   const seatOf = (fact: FileFact | undefined) => (fact?.kind === 'OFFICE' && (fact.until ?? today) >= today ? fact.positionId : null)
-  return changes.flatMap(({ before, after }) => {
-    const [left, taken] = [seatOf(before), seatOf(after)]
-    if (left === taken) return []
-    if (left !== null) holders.set(left, (holders.get(left) ?? 1) - 1)
-    if (taken === null) return []
-    const count = (holders.get(taken) ?? 0) + 1
-    holders.set(taken, count)
-    const { name = '', places = 0 } = establishment.positions.find(({ id }) => id === taken) ?? {}
-    return count > places
+  // A row may leave a position and take it again, so only the net change counts.
+  const seats = new Set(changes.flatMap(({ before, after }) => [seatOf(before) ?? [], seatOf(after) ?? []].flat()))
+  return [...seats].flatMap((seat) => {
+    const gain = changes.reduce((sum, { before, after }) => sum + Number(seatOf(after) === seat) - Number(seatOf(before) === seat), 0)
+    const count = Math.max(0, (holders.get(seat) ?? 0) + gain)
+    holders.set(seat, count)
+    const { name = '', places = 0 } = establishment.positions.find(({ id }) => id === seat) ?? {}
+    return gain > 0 && count > places
       ? [{ zh: `${name}职数${places}名，导入后有${count}人`, en: `${name} has ${places} places and would have ${count} holders` }]
       : []
   })
@@ -182,7 +182,8 @@ function listDoubts(office: Office, { form }: PersonRow, isNew: boolean, changes
   ]
 }
 
-function planPerson(office: Office, row: PersonRow): PlannedPerson {
+/** Plans one row, and records its result in `office` for the rows after it. */
+export function planPerson(office: Office, row: PersonRow): PlannedPerson {
   const { form, placement, elements, photo } = row
   const { today } = office
   const found = findFile(office, row)
@@ -196,11 +197,15 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
     }
   const file = found ?? { id: randomUUID(), name: form.name, sex, memberId: null, identityNumber: undefined, facts: [], isOwnOrKin: false }
   const ethnicity = form.ethnicity || String(particularsOf(found)?.['ethnicity'])
+  // An exported roster repeats the start of the office beside an undated grade, which does not date that grade.
+  const repeatsStart = file.facts.some(({ kind, from }) => kind === 'OFFICE' && from.slice(0, 7) === placement.postSince?.slice(0, 7))
   const knownGrades = Object.fromEntries(
-    file.facts.flatMap(({ kind, from, answers }) => (kind === 'GRADE' && !answers['undated'] ? [[String(answers['grade']), from]] : [])),
+    file.facts.flatMap(({ kind, from, answers }) =>
+      kind === 'GRADE' && (repeatsStart || !answers['undated']) ? [[String(answers['grade']), answers['undated'] ? '' : from]] : [],
+    ),
   )
-  const { facts, notes } = extractFacts({ ...form, ethnicity }, today, office.establishment, { ...placement, knownGrades })
-  const { changes, notes: mergeNotes } = mergeFacts(file.id, file.facts, facts, today)
+  const { facts, notes, seatNotes } = extractFacts({ ...form, ethnicity }, today, office.establishment, { ...placement, knownGrades })
+  const { changes, notes: mergeNotes, unseated } = mergeFacts(file.id, file.facts, facts, today)
   const effective = (fact: FileFact) => withPositionLevel(fact, office.establishment.positions)
   const [bar] = changes.flatMap(({ before, after }) => {
     const others = file.facts.filter((fact) => fact !== before)
@@ -208,6 +213,9 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
   })
   if (bar !== undefined) return { outcome: 'failed', problems: [rowError(null, bar.zh, bar.en)], revealsFile: true }
   const merged = [...file.facts.filter((fact) => changes.every(({ before }) => before !== fact)), ...changes.map(({ after }) => after)]
+  const yearProblems = checkYearOnlyDates(row.years ?? {}, merged, today)
+  const yearErrors = yearProblems.filter(({ severity }) => severity === 'error')
+  if (yearErrors.length > 0) return { outcome: 'failed', problems: yearErrors, ...(found && { revealsFile: true }) }
   const doubts = listDoubts(office, row, found === undefined, changes)
   const isNewNumber =
     Boolean(form.identityNumber) && form.identityNumber !== file.identityNumber && (row.hasValidNumber || file.identityNumber === undefined)
@@ -230,7 +238,7 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
     // The format has already compared the row with its own identity number.
     ...listFileWarnings({ sex, facts: merged, identityNumber: row.hasValidNumber ? undefined : file.identityNumber }, today),
     ...mergeNotes,
-    ...notes,
+    ...notes.filter((note) => !seatNotes.has(note) || unseated.has(seatNotes.get(note) ?? '')),
     ...(needsApproval ? [{ zh: '本行须经负责人同意。', en: 'This row needs the head’s approval.' }] : []),
   ]
 
@@ -249,7 +257,7 @@ function planPerson(office: Office, row: PersonRow): PlannedPerson {
   return {
     write,
     outcome: found === undefined ? 'added' : differences.length > 0 ? 'changed' : 'unchanged',
-    problems: warnings.map(({ zh, en }) => rowWarning(null, zh, en)),
+    problems: [...warnings.map(({ zh, en }) => rowWarning(null, zh, en)), ...yearProblems],
     review: needsApproval ? { summary, subjectIds: found === undefined ? [] : [file.id] } : undefined,
   }
 }

@@ -3,6 +3,7 @@ import type { LocalizedText } from '#platform'
 import { levelIndexOf } from '../criticalFacts.ts'
 import { isLevelOnly, isSameDate, isUndated, lastsUntil } from '../factDates.ts'
 import type { ImportedFact } from '../form/factCollector.ts'
+import { factTextGetter } from '../form/fromFacts.ts'
 import { isUnitOnly, withoutBrackets } from '../form/titleText.ts'
 import { endsTogether } from './patchFact.ts'
 
@@ -28,12 +29,36 @@ export const isTooVagueToEnd = (next: ImportedFact, stored: ImportedFact): boole
   (levelIndexOf(next) > levelIndexOf(stored) ||
     (levelIndexOf(next) === levelIndexOf(stored) && stored.positionId !== null && next.unitId === stored.unitId))
 
+/** Checks whether two offices of one unit differ as 副主席 does from 常务副主席. */
+export function omitsQualifier(short: ImportedFact, full: ImportedFact): boolean {
+  const [qualified, post = ''] = /(?:常务|专职|第一|日常工作的)(副..)/.exec(String(full.answers['title'])) ?? []
+  const title = String(short.answers['title'])
+  return qualified !== undefined && short.unitId === full.unitId && title.includes(post) && !title.includes(qualified)
+}
+
+/** Checks whether an imported office is a shorter or lower title in the stored one's unit, without a date that shows a change. */
+export function isLesserTitle(next: ImportedFact, stored: ImportedFact): boolean {
+  if (next.unitId === null || next.unitId !== stored.unitId) return false
+  const hasNoNewDate = isUndated(next) || isSameDate(stored.from, next.from)
+  return omitsQualifier(next, stored) ? hasNoNewDate || isUndated(stored) : hasNoNewDate && levelIndexOf(next) > levelIndexOf(stored)
+}
+
 /** Says why an imported office is left out, if the file has more detail. */
 export function findPoorerReason(next: ImportedFact, stored: readonly ImportedFact[], today: string): LocalizedText | undefined {
   if (next.kind !== 'OFFICE' || isLevelOnly(next)) return undefined
   const [title, { until }] = [String(next.answers['title']), next]
   if (until === null) {
     const current = stored.filter((fact) => fact.kind === 'OFFICE' && (fact.until ?? today) >= today)
+    const grade = factTextGetter(stored.findLast((fact) => fact.kind === 'GRADE' && (fact.until ?? today) >= today))('grade')
+    const hasOnlyGrade = current.some(
+      ({ unitId, answers }) => unitId !== null && unitId === next.unitId && isUnitOnly(String(answers['title'])),
+    )
+    // 主任科员 is 二级主任科员 without its step.
+    if (hasOnlyGrade && grade !== '' && isUnitOnly(title.replace(grade.slice(2), '')) && !isUnitOnly(title))
+      return {
+        zh: `“${title}”未写明几级，保留档案中的“${grade}”。`,
+        en: `“${title}” does not give the full grade, so “${grade}” stays.`,
+      }
     const hasPost = current.some(({ unitId, answers }) => (next.unitId ?? unitId) === unitId && !lacksPost(String(answers['title'])))
     return hasPost && lacksPost(title) && current.every(({ answers }) => answers['title'] !== title)
       ? {
