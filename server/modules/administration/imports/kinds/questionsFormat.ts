@@ -6,6 +6,7 @@ import { fingerprintOf, type NewQuestion } from '#modules/party-life/questionban
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { guessColumns, keyHeadings, stemHeadings } from '../questionText/columns.ts'
 import { tooManyOptions } from '../questionText/doubts.ts'
+import { parseTopic } from '../questionText/headings.ts'
 import { takeInlineKey } from '../questionText/inlineKey.ts'
 import { splitOptionCell, splitOptions } from '../questionText/options.ts'
 import { checkPlausibility } from '../questionText/plausibility.ts'
@@ -52,7 +53,12 @@ const fields: readonly (ImportField | TitleField)[] = [
     heading: { zh: '解析', en: 'Explanation' },
     synonyms: ['答案解析', '试题解析', '题目解析', '解释', 'Analysis', 'Feedback', 'Rationale'],
   },
-  { key: 'topic', heading: { zh: '专题', en: 'Topic' }, synonyms: ['知识点', '分类', '章节', '所属专题', 'Category', 'Chapter'] },
+  {
+    key: 'topic',
+    heading: { zh: '专题', en: 'Topic' },
+    synonyms: ['知识点', '分类', '章节', '所属专题', 'Category', 'Chapter'],
+    fromTitle: parseTopic,
+  },
   {
     key: 'usage',
     heading: { zh: '用途', en: 'Usage' },

@@ -30,6 +30,14 @@ export const lineLeftOut = ({ line, text }: TextLine): RowProblem =>
     `Line ${line}, “${excerpt(text)}”, was left out. Add it if it is part of this question.`,
   )
 
+/** Learners could not tell two options apart. */
+export const identicalOptions = (first: string, second: string, text: string): RowProblem =>
+  rowWarning(
+    `option${second}`,
+    `选项${first}和选项${second}都是“${excerpt(text)}”，请修改其中一个。`,
+    `Options ${first} and ${second} are both “${excerpt(text)}”. Change one of them.`,
+  )
+
 export const repeatedOption = rowError(
   'optionA',
   '同一个选项字母出现了两次，可能是字母有误或两道题连在一起，请核对选项。',

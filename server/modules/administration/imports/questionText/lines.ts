@@ -1,5 +1,6 @@
 /** Classifies the lines of a text, and sets aside rules, page numbers and page headers. */
 import { compact } from '../spreadsheet/cells.ts'
+import { isPageHeader, parseChapter } from './headings.ts'
 import { splitOptions } from './options.ts'
 import type { TextLine } from './question.ts'
 import {
@@ -26,6 +27,10 @@ export interface Line extends TextLine {
   isAfterBlank: boolean
   /** Looks like a title, though it may be a part of a sentence. */
   isTitle: boolean
+  /** A page number that was cut off the end, though it may be a part of the text. */
+  cutOff: string | undefined
+  /** The text is wrapped at a fixed width, and this line reaches it. */
+  isFull?: boolean
   /** The kind of the next line that is not plain text. */
   leadsTo: LineKind | undefined
   /** The plain text between this line and that one: none, more of this paragraph, or a further paragraph. */
@@ -35,8 +40,6 @@ export interface Line extends TextLine {
 const rulePattern = /^[-=*~_—–－─━═＝·•#+@★☆|: ]{3,}$|^[—–─━]{2}$|^```\w*$/
 const pagePattern =
   /^(?:[^。]{0,40}第\d+页[,/(]?共\d+页\)?|(?:共\d+页,?)?[-—]*第\d+(?:\/\d+)?页[-—]*|[-—·]+\d+[-—·]+|page\d+(?:(?:of|\/)\d+)?)$/i
-const chapterPattern =
-  /^(?:第 ?[\d一二三四五六七八九十百]{1,4} ?(?:[章节讲篇编课套]|部分|单元)|(?:专题|模块|单元|Chapter|Unit|Part) ?[\d一二三四五六七八九十]{1,3})[^。？?；，]{0,34}$/i
 const titlePattern =
   /^[(（]?[一二三四五六七八九十]{1,3}[、.．)）]|^【.*】$|^[-=*—]{2}.*[-=*—]{2}$|^[-=]{4}|^附件|题库|试卷|(?:试|习|竞赛)题|(?:测试|测验)$|内部资料|版权所有/
 const optionStart = /^[(（【[]?([A-KＡ-Ｋ]|[a-j](?!\.[a-z]\.)) ?[.．、)）】\]:：]/
@@ -71,10 +74,22 @@ function putNumberFirst(text: string): string {
   return /^\s*[√×对错✓✔✗✘X]?\s*$/.test(prefix[1] ?? '') ? `${number.value}. ${number.rest}${prefix[0]}` : text
 }
 
+/** Finds a rule or a page number after a key, an option or an explanation on the same line. */
+function findTrailingLayout(text: string): string | undefined {
+  const tail = /\s([-=—─━]{4,}|[-—] ?\d{1,4} ?[-—]|第 ?\d{1,4} ?页(?:[ ，,/]{0,3}共 ?\d{1,4} ?页)?)$/.exec(text.slice(-120))?.[1]
+  if (tail === undefined) return undefined
+  const before = splitAtLabels(text.slice(0, -tail.length)).at(-1) ?? ''
+  const { label, rest } = parseLabel(before) ?? {}
+  if (label === 'key') return rest === '' ? undefined : tail
+  const hasText = label === undefined ? optionStart.test(before) && !/[A-J][.．、)）]$/.test(before) : rest !== ''
+  // An explanation or an option may cite a page.
+  return hasText && /^\D+$|共/.test(tail) ? tail : undefined
+}
+
 function kindOf(text: string, next: string, previous: Line | undefined): LineKind {
   if (parseTypeHeading(text) !== undefined) return 'section'
   if (/^\d{1,3}\.\d ?分$/.test(text) && !previous?.kind.startsWith('option') && previous?.kind !== 'key') return 'other'
-  if (chapterPattern.test(text) && countBlanks(text) === 0) return 'chapter'
+  if (parseChapter(text) !== undefined) return 'chapter'
   if ((parseNumber(text)?.style ?? 'weak') !== 'weak') return 'number'
   const letter = optionStart.exec(text)?.[1]
   const isBeforeOptions = /^[(（]?A[.．、)）]/.test(next)
@@ -103,6 +118,7 @@ function findPageHeaders(lines: readonly Line[], pageLines: ReadonlySet<number>)
   for (const [index, line] of lines.entries()) {
     if (
       line.kind !== 'plain' ||
+      line.isHeading ||
       line.text.length < 4 ||
       /[。？?：:]$/.test(line.text) ||
       countBlanks(line.text) > 0 ||
@@ -121,6 +137,20 @@ function findPageHeaders(lines: readonly Line[], pageLines: ReadonlySet<number>)
   return [...groups.values()].flatMap(({ members, evidence }) => (members.length > 1 && evidence > 1 ? members : []))
 }
 
+/** Text from a PDF has many wrapped options, whose first lines show the width of the page. */
+function markFullLines(lines: readonly Line[]): void {
+  const widths = lines
+    .filter(
+      ({ kind, text, remaining, leadsTo }) =>
+        kind.startsWith('option') && text.length >= 20 && remaining !== 'none' && leadsTo === 'option',
+    )
+    .map(({ text }) => text.length)
+    .toSorted((a, b) => a - b)
+  if (widths.length < 10) return
+  const median = widths[Math.floor(widths.length / 2)] ?? 0
+  for (const line of lines) line.isFull = line.text.length >= 0.85 * median
+}
+
 function lookAhead(lines: readonly Line[]): void {
   let next: Line | undefined
   for (const line of lines.toReversed()) {
@@ -136,10 +166,16 @@ function lookAhead(lines: readonly Line[]): void {
 export function classifyLines(source: readonly TextLine[]): { lines: Line[]; unused: TextLine[] } {
   const unused: TextLine[] = []
   const pageLines = new Set<number>()
-  const parts: Pick<Line, keyof TextLine | 'isAfterBlank' | 'isTitle'>[] = []
+  const parts: Pick<Line, keyof TextLine | 'isAfterBlank' | 'isTitle' | 'cutOff'>[] = []
   let isAfterBlank = false
   for (const original of source) {
     const line = removeMarkdown(original)
+    const isHeading = original.isHeading === true || /^#+ /.test(original.text)
+    const tail = findTrailingLayout(line.text)
+    if (tail !== undefined) {
+      unused.push({ line: line.line, text: tail })
+      line.text = line.text.slice(0, -tail.length).trim()
+    }
     const last = parts.at(-1)?.text ?? ''
     const isWrappedBlank = /^_{3,12}$/.test(line.text) && parseNumber(last) !== undefined && !endsSentence(last)
     const isRule = rulePattern.test(original.text) && !isWrappedBlank
@@ -150,10 +186,11 @@ export function classifyLines(source: readonly TextLine[]): { lines: Line[]; unu
       for (const text of splitAtLabels(putNumberFirst(line.text))) {
         const isTitle =
           text.length <= 60 &&
-          !/[。？?；，]/.test(text) &&
+          !/[。？?；]/.test(text) &&
           countBlanks(text) === 0 &&
-          (/^#+ /.test(original.text) || titlePattern.test(text))
-        parts.push({ ...line, text, isAfterBlank, isTitle })
+          (isHeading || (!text.includes('，') && titlePattern.test(text)))
+        const cutOff = /\d/.test(tail ?? '') && line.text.endsWith(text) ? tail : undefined
+        parts.push({ ...line, text, isAfterBlank, isHeading, isTitle: isTitle || isPageHeader(text), cutOff })
       }
     if (!isPage) isAfterBlank = isRule || line.text === ''
   }
@@ -170,5 +207,6 @@ export function classifyLines(source: readonly TextLine[]): { lines: Line[]; unu
   const layout = new Set([...pageNumbers, ...findPageHeaders(all, pageLines)])
   const lines = all.filter((line) => !layout.has(line))
   lookAhead(lines)
+  markFullLines(lines)
   return { lines, unused: [...unused, ...layout] }
 }

@@ -1,6 +1,7 @@
 /** Reads questions as people write them, with or without numbers. This covers Moodle's Aiken format. */
 import * as doubts from './doubts.ts'
 import { Draft } from './draft.ts'
+import { parseChapter, parseTopic } from './headings.ts'
 import { takeInlineKey } from './inlineKey.ts'
 import { readKeyList, startsKeyList } from './keyList.ts'
 import { classifyLines, type Line } from './lines.ts'
@@ -33,6 +34,7 @@ class Reader {
   #section = { type: '', isInChapter: false }
   #topic = ''
   #topicLine = 0
+  #previous: Line | undefined
   /** How many questions stand before the last list of answers. */
   #listed = 0
   /** How many questions in a row have had no line with an answer. */
@@ -61,6 +63,7 @@ class Reader {
         this.#listed = this.#drafts.length
         this.#waiting = 0
       } else this.#readLine(line, lines[++index])
+      this.#previous = line
     }
     this.#close()
     this.#setPassage(undefined)
@@ -75,6 +78,23 @@ class Reader {
 
   #closeTopic(): void {
     if ((this.#drafts.at(-1)?.question.line ?? 0) < this.#topicLine) this.#unused.push({ line: this.#topicLine, text: this.#topic })
+  }
+
+  #setTopic(topic: string, { line }: Line): void {
+    if (topic === this.#topic) return
+    this.#closeTopic()
+    this.#topic = topic
+    this.#topicLine = line
+  }
+
+  /** A line such as 二、防火 is a heading only if no question took it, and a question or a section starts right below it. */
+  #takeTopicAbove(): void {
+    const line = this.#previous
+    if (line?.kind !== 'plain' || line !== this.#unused.at(-1)) return
+    const topic = parseTopic(line.text, line.isHeading)
+    if (topic === undefined) return
+    this.#unused.pop()
+    this.#setTopic(topic, line)
   }
 
   #setPassage(passage: Passage | undefined): void {
@@ -123,15 +143,15 @@ class Reader {
       // A page header has a space after 第二章; a sentence has none.
       const isTitle = /题|\s/.test(line.text)
       this.#readLine({ ...line, kind: 'plain', isTitle }, next)
-    } else {
+    } else if (line.kind !== 'chapter' || current?.addChapter(line) !== true) {
+      const topic = parseChapter(line.text) ?? line.text
+      if (type !== undefined) this.#takeTopicAbove()
       this.#close()
       this.#setPassage(undefined)
       if (type !== undefined) this.#section = { type, isInChapter: this.#topic !== '' }
-      else if (line.text !== this.#topic) {
+      else if (topic !== this.#topic) {
         if (this.#section.isInChapter) this.#section.type = ''
-        this.#closeTopic()
-        this.#topic = line.text.slice(0, 40)
-        this.#topicLine = line.line
+        this.#setTopic(topic, line)
       }
     }
   }
@@ -207,13 +227,19 @@ class Reader {
   }
 
   #start(line: Line): void {
+    this.#takeTopicAbove()
     const number = this.#numberOf(line)
     const question = newQuestion(line.line, { type: this.#section.type, topic: this.#topic, number: number?.value })
     if (number === undefined && line.kind === 'plain') {
       // Without a number, a title and the first line of a stem look alike.
       const before = this.#current?.previous
+      const loose = line.isAfterBlank && !this.#current?.looseLine?.isAfterBlank ? undefined : this.#current?.looseLine
+      if (loose !== undefined) {
+        this.#current?.question.problems.push(doubts.lineJoined(loose))
+        question.problems.push(doubts.lineLeftOut(loose))
+      }
       if (line.remaining !== 'none' && line.text.length < 20 && !endsSentence(line.text)) question.problems.push(doubts.lineJoined(line))
-      else if (before?.kind === 'plain' && !line.isAfterBlank && !endsSentence(before.text))
+      else if (before?.kind === 'plain' && before !== loose && !line.isAfterBlank && !endsSentence(before.text))
         question.problems.push(doubts.lineLeftOut(before))
     }
     this.#close()

@@ -51,6 +51,12 @@ function findUnsplitOption({ stem, options }: QuestionContent): StrayText | unde
   return found.find(({ text }) => !stem.includes(text.charAt(0)))
 }
 
+function findIdenticalOptions({ options }: QuestionContent): RowProblem | undefined {
+  const text = options.find((option, n) => options.indexOf(option) < n)
+  if (text === undefined) return undefined
+  return doubts.identicalOptions(optionLetters.charAt(options.indexOf(text)), optionLetters.charAt(options.lastIndexOf(text)), text)
+}
+
 function findKeyDoubt({ type, stem, key }: QuestionContent, isTypeInferred: boolean): RowProblem | undefined {
   const [first = ''] = key
   if (type === 'ESSAY' && isTypeInferred && first === '') return doubts.essayAssumed
@@ -64,5 +70,9 @@ function findKeyDoubt({ type, stem, key }: QuestionContent, isTypeInferred: bool
 /** Returns warnings about a question that is valid, but may have been misread. */
 export function checkPlausibility(question: QuestionContent, isTypeInferred: boolean): RowProblem[] {
   const stray = findForeignText(question, question.key.join('；')) ?? findUnsplitOption(question)
-  return [stray && doubts.strayText(stray.field, stray.text), findKeyDoubt(question, isTypeInferred)].filter((each) => each !== undefined)
+  return [
+    stray && doubts.strayText(stray.field, stray.text),
+    findIdenticalOptions(question),
+    findKeyDoubt(question, isTypeInferred),
+  ].filter((each) => each !== undefined)
 }

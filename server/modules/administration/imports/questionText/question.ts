@@ -38,6 +38,8 @@ export interface TextLine {
   emphasized?: string[]
   /** Those of them that are underlined. */
   underlined?: string[]
+  /** Has a heading style in Word or Markdown. */
+  isHeading?: boolean
 }
 
 /** Stands in the text for a picture or a formula, which a question cannot hold. */

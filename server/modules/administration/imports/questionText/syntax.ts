@@ -145,7 +145,7 @@ export function joinLines(lines: readonly string[]): string {
   const joined = parts.map((text, n) => {
     const last = parts[n - 1]?.slice(-1)
     if (last === undefined) return text
-    const isPoint = /^(?:[①-⑳]|第.空|[(（]?[\dA-J一二三四五六七八九十]{1,2}[.．、)）](?![\d。？]))/.test(text)
+    const isPoint = /^(?:[①-⑳]|第.空|第.{1,3}[章节] [^，。]*$|[(（]?[\dA-J一二三四五六七八九十]{1,2}[.．、)）](?![\d。？]))/.test(text)
     return !isPoint && !/[。？！：；?:;]/.test(last) && /[\p{sc=Han}，、。；（）]/u.test(last + text.charAt(0)) ? text : `\n${text}`
   })
   return joined.join('')

@@ -86,6 +86,7 @@ export function readWord(document: DocxDocument): { lines: TextLine[]; tables: S
       lines.push({
         line: lines.length + 1,
         text: cleanText(part),
+        isHeading: part === text && blocks.every((block) => block.type === 'paragraph' && block.headingLevel !== undefined),
         emphasized: emphasized.filter((each) => part.includes(each)),
         underlined: underlined.filter((each) => part.includes(each)),
       })
