@@ -2,7 +2,7 @@
 import type { Context } from './context.ts'
 import type { DocxBlock, DocxCell, DocxParagraph } from './model.ts'
 import { RunReader } from './runs.ts'
-import { findInherited, isShaded } from './styles.ts'
+import { fillOf, findInherited, isShaded } from './styles.ts'
 import { contentOf, findChild, isOn, rawText, toInteger, valueOf, type XmlElement } from './xml.ts'
 
 /** Word's own limit is 63. */
@@ -23,8 +23,9 @@ export function readBlocks(parent: XmlElement, context: Context): DocxBlock[] {
       return readTable(element, context)
     }
     const styles = context.styles.ofParagraph(element)
-    const hasBackground = context.hasBackground || isShaded(findInherited([element, ...styles], 'pPr', 'shd'))
-    const runs = new RunReader({ ...context, hasBackground }, styles)
+    const shading = findInherited([element, ...styles], 'pPr', 'shd')
+    const hasBackground = context.hasBackground || isShaded(shading)
+    const runs = new RunReader({ ...context, hasBackground, fill: fillOf(shading, context.fill) }, styles)
     runs.read(element)
     const properties = findChild(element, 'pPr')
     const hasMark =
@@ -35,7 +36,10 @@ export function readBlocks(parent: XmlElement, context: Context): DocxBlock[] {
     const paragraph = unfinished ?? started[0]
     for (const inline of runs.content) paragraph?.content.push(inline)
     unfinished = hasMark ? undefined : paragraph
-    return [...started, ...runs.textBoxes.flatMap((box) => readBlocks(box, { ...context, fields: [], hasBackground: true }))]
+    return [
+      ...started,
+      ...runs.textBoxes.flatMap((box) => readBlocks(box, { ...context, fields: [], hasBackground: true, fill: undefined })),
+    ]
   })
 }
 
@@ -86,12 +90,13 @@ function readRow(row: XmlElement, above: ReadonlyMap<number, DocxCell>, context:
     const colspan = Math.max(1, toInteger(valueOf(cell, 'tcPr', 'gridSpan'), maxColumns) ?? 1)
     const left = continuesMerge(cell, 'hMerge') ? cells.at(-1) : undefined
     const upper = continuesMerge(cell, 'vMerge') ? above.get(column) : undefined
+    const fill = fillOf(findChild(cell, 'tcPr', 'shd'), context.fill)
     if (left ?? upper) context.unused.push({ kind: 'hidden', text: rawText(cell) })
     if (left) left.colspan = Math.max(left.colspan, column + colspan - left.column)
     else if (upper) {
       upper.rowspan++
       cells.push(upper)
-    } else cells.push({ column, colspan, rowspan: 1, blocks: readBlocks(cell, context) })
+    } else cells.push({ column, colspan, rowspan: 1, blocks: readBlocks(cell, { ...context, fill }) })
     column += colspan
   }
   return cells

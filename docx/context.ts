@@ -15,6 +15,8 @@ export interface Context {
   fields: Field[]
   /** White text may be visible here. */
   hasBackground: boolean
+  /** The colour of the paragraph's or cell's shading, as six upper-case hex digits. */
+  fill?: string | undefined
   /** Records a reference to a note and returns its mark. */
   citeNote: (kind: 'footnote' | 'endnote', id: string, hasOwnMark: boolean) => string
 }

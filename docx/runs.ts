@@ -36,7 +36,7 @@ export class RunReader {
     if (name === 'del') return this.#skip('deleted', rawText(element))
     if (name === 'oMath') return this.#addEquation(element)
     if (name === 'r') {
-      const style = this.#context.styles.ofRun(element, this.#styles)
+      const style = this.#context.styles.ofRun(element, this.#styles, this.#context.fill)
       this.#detectExponent(findChild(element, 't')?.text, style)
       for (const child of element.children) this.#readRunChild(child, { ...style, format: { ...style.format, ...outer } })
       return
@@ -134,7 +134,7 @@ export class RunReader {
   #add(inlines: DocxInline[], { format = {}, isHidden = false, isRedacted = false }: Partial<RunStyle> = {}): void {
     const { fields, hasBackground } = this.#context
     const unfinished = fields.filter((field) => !field.isSeparated).at(-1)
-    const isWhiteOnWhite = format.color === 'FFFFFF' && !format.highlight && !hasBackground
+    const isWhiteOnWhite = format.color === 'FFFFFF' && !format.highlight && (isRedacted || !hasBackground)
     for (const inline of inlines) {
       const text = inline.type === 'text' ? inline.text : undefined
       if (text === '') continue

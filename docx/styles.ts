@@ -28,6 +28,13 @@ export function findInherited(sources: readonly (XmlElement | undefined)[], ...p
 export const isShaded = (shading: XmlElement | undefined): boolean =>
   !/^(auto|ffffff)$/i.test(shading?.attributes['fill'] ?? 'auto') || !/^(clear|nil)$/.test(shading?.attributes['val'] ?? 'nil')
 
+/** Returns the colour that this `shd` element gives, or `outer` if it is transparent. */
+export function fillOf(shading: XmlElement | undefined, outer: string | undefined): string | undefined {
+  const { val, color = 'auto', fill = 'auto' } = shading?.attributes ?? {}
+  const shown = val === 'solid' ? color.replace('auto', '000000') : fill
+  return shown === 'auto' ? outer : shown.toUpperCase()
+}
+
 export class Styles {
   readonly #byId: Map<string | undefined, XmlElement>
   readonly #defaults: XmlElement | undefined
@@ -53,8 +60,11 @@ export class Styles {
     return this.chain(valueOf(paragraph, 'pPr', 'pStyle') ?? this.#normalId)
   }
 
-  /** @param run an element that may have `rPr` */
-  ofRun(run: XmlElement | undefined, paragraphStyles: readonly XmlElement[]): RunStyle {
+  /**
+   * @param run an element that may have `rPr`
+   * @param fill the colour behind the run
+   */
+  ofRun(run: XmlElement | undefined, paragraphStyles: readonly XmlElement[], fill?: string): RunStyle {
     const characterStyles = this.chain(valueOf(run, 'rPr', 'rStyle'))
     const sources = [run, ...characterStyles, ...paragraphStyles, this.#defaults]
     const find = (name: string) => findInherited(sources, 'rPr', name)
@@ -65,6 +75,7 @@ export class Styles {
         ![characterStyles, paragraphStyles].every((each) => isOn(findInherited(each, 'rPr', name))))
     const color = valueOf(find('color'))?.toUpperCase() ?? ''
     const script = valueOf(find('vertAlign'))
+    const highlight = valueOf(find('highlight')) ?? 'none'
     const format: DocxFormat = {
       ...(toggle('b') && { bold: true }),
       ...(toggle('i') && { italic: true }),
@@ -72,15 +83,13 @@ export class Styles {
       ...((toggle('strike') || isOn(find('dstrike'))) && { strike: true }),
       ...((script === 'superscript' || script === 'subscript') && { script }),
       ...(/^(?!000000)[\dA-F]{6}$/.test(color) && { color }),
-      ...((!/^(none|white)$/.test(valueOf(find('highlight')) ?? 'none') || isShaded(find('shd'))) && { highlight: true }),
+      ...((!/^(none|white)$/.test(highlight) || isShaded(find('shd'))) && { highlight: true }),
     }
     return {
       format,
       position: Number(valueOf(find('position')) ?? 0),
       // Automatic text turns white on dark shading, but not on a highlight.
-      isRedacted:
-        (valueOf(find('highlight')) === 'black' && format.color === undefined) ||
-        (isShaded(find('shd')) && find('shd')?.attributes['fill']?.toUpperCase() === color),
+      isRedacted: highlight === 'none' ? fillOf(find('shd'), fill) === color : highlight === 'black' && format.color === undefined,
       isHidden: toggle('vanish'),
       isUpperCase: toggle('caps'),
       font: find('rFonts')?.attributes['ascii'] ?? '',

@@ -4,6 +4,9 @@ const letterhead = /文件$|[〔[【（(]\d{4}[〕\]】）)]第?\d+号|^附件[\
 const documentType = /(通[知报告]|[公报]告|公示|意见|决定|请示|批复|函|纪要|方案|办法|规定|细则|制度|计划|总结|讲话|表)([（(].*[）)])?$/
 const maxLetterheadLength = 40
 
+/** Whether the text has 关于, which opens the subject in an official title. */
+export const namesSubject = (text: string): boolean => text.includes('关于')
+
 /**
  * @param lines the first paragraphs that have text; `standsOut` is true for a centred one or a heading
  * @returns the indexes of the title's lines, or none

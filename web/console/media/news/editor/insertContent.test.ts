@@ -16,15 +16,21 @@ import { toDocument } from './toDocument.ts'
 const loadFile = async () => new Blob()
 
 /** Pastes HTML or imports a Word file, and returns what a reader gets. */
-async function insert(source: string | Buffer) {
+async function insert(source: string | Buffer, offerTitle = (_title: string) => false) {
   const editor = new Editor({ extensions: createExtensions(loadFile) })
-  const target = { editor, organisationId: '', addFile: () => {}, offerTitle: () => false }
+  const target = { editor, organisationId: '', addFile: () => {}, offerTitle }
   const messages = await (typeof source === 'string'
     ? insertHtml(target, source)
     : insertDocx(target, new File([new Uint8Array(source)], 'a.docx')))
   const document = RichDocument.parse(toDocument(editor.getJSON()))
   editor.destroy()
-  return { messages, text: documentText(document), html: renderToStaticMarkup(createElement(DocumentView, { document, loadFile })) }
+  return {
+    messages,
+    text: documentText(document),
+    get html() {
+      return renderToStaticMarkup(createElement(DocumentView, { document, loadFile }))
+    },
+  }
 }
 
 const imported = createDocx([
@@ -67,11 +73,35 @@ test('a chart leaves a notice at its place', async () => {
   expect(messages).toEqual([expect.stringContaining('1 处')])
 })
 
+const centred = (text: string) => paragraph(text, '<w:jc w:val="center"/>')
+const inCell = (content: string) => `<w:tbl><w:tr><w:tc>${content}</w:tc></w:tr></w:tbl>`
+const letterhead = inCell(paragraph('中共甲县委组织部'.repeat(5)) + ['文件', '甲组〔2026〕9号', '────'].map(centred).join(''))
+
+test.each([
+  ['below a letterhead in a table', [letterhead, centred('关于做好防汛'), centred('工作的通知')], ['关于做好防汛工作的通知']],
+  ['inside a table', [inCell(centred('关于值班的通知'))], ['关于值班的通知']],
+  ['in no column heading', [inCell(centred('计划'))], []],
+])('the title is found %s', async (_name, blocks, expected) => {
+  const titles: string[] = []
+  await insert(createDocx([...blocks, paragraph('各乡镇：')]), (title) => titles.push(title) > 0)
+  expect(titles).toEqual(expected)
+})
+
+test('text in the colour of its cell or paragraph stays blacked out', async () => {
+  const shading = '<w:shd w:val="clear" w:fill="000000"/>'
+  const runs = run('举报人') + run('张三', '<w:color w:val="000000"/>')
+  const { text } = await insert(
+    createDocx([inCell(`<w:tcPr>${shading}</w:tcPr>${paragraphOf(runs)}`), paragraphOf(`<w:pPr>${shading}</w:pPr>`, runs)]),
+  )
+  expect(text).toBe('举报人██\n举报人██')
+})
+
 const item = (marker: string) => `<p style="mso-list:l0 level1"><span style="mso-list:Ignore">${marker}</span>项</p>`
 
 test.each([
   ['a list that starts again', ['3.', '4.', '1.'].map(item).join(''), '3. 项\n4. 项\n1. 项'],
   ['a blacked-out name', '<p>举报人<span style="background:black;mso-highlight:black">张三</span></p>', '举报人██'],
+  ['black text on black shading', '<p style="background:black">举报人<span style="color:#000">张三</span></p>', '举报人██'],
   ['a single item', item('3.'), '3. 项'],
   ['a list with letters', '<ol type=A start=2><li>甲</li><li>乙</li></ol>', 'B. 甲\nC. 乙'],
   ['a symbol font', `<p><span style='font-family:"Wingdings 2"'>R</span>同意</p>`, '☑同意'],

@@ -1,7 +1,7 @@
 /** Brings pasted HTML, Word files, pictures and attachments into the editor, and reports what it could not take over. */
 import { type Editor, isNodeSelection } from '@tiptap/core'
 import { officeExtensions } from '#contract/portal/files'
-import { type DocxNotice, type DocxPicture, type DocxUnused, type PictureTransform, findTitleLines } from '#docx'
+import { type DocxNotice, type DocxPicture, type DocxUnused, type PictureTransform, findTitleLines, namesSubject } from '#docx'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { cleanHtml, textBefore } from './cleanHtml.ts'
@@ -97,12 +97,23 @@ async function insertBody({ editor, addFile }: InsertTarget, body: HTMLElement, 
   return problems
 }
 
+function findTitleBlocks(body: HTMLElement): Element[] {
+  const selector = body.querySelectorAll('h2').length === 1 ? 'h2, [data-align=center]' : '[data-align=center]'
+  const findAmong = (blocks: Iterable<Element>) => {
+    const first = [...blocks].filter((block) => /[\p{L}\d]/u.test(block.textContent)).slice(0, 12)
+    const indexes = findTitleLines(first.map((block) => ({ text: block.textContent, standsOut: block.matches(selector) })))
+    return first.filter((_, index) => indexes.includes(index))
+  }
+  const outsideTables = findAmong(body.children)
+  if (outsideTables.length > 0) return outsideTables
+  // A table may lay out the letterhead. Column headings are centred too, so only an official title counts here.
+  const anywhere = findAmong(body.querySelectorAll('p, h2'))
+  return anywhere.some((block) => namesSubject(block.textContent)) ? anywhere : []
+}
+
 /** Moves the document's title from the text to the article's title, if that is empty. */
 function takeTitle({ offerTitle }: InsertTarget, body: HTMLElement): void {
-  const first = [...body.children].filter((block) => block.textContent.trim() !== '').slice(0, 8)
-  const selector = body.querySelectorAll('h2').length === 1 ? 'h2, [data-align=center]' : '[data-align=center]'
-  const indexes = findTitleLines(first.map((block) => ({ text: block.textContent, standsOut: block.matches(selector) })))
-  const blocks = first.filter((_, index) => indexes.includes(index))
+  const blocks = findTitleBlocks(body)
   const title = blocks.map((block) => block.textContent.trim()).join('')
   const isPlainText = blocks.every((block) => !block.querySelector('s, sup, sub, mark, [data-ruby]'))
   if (title !== '' && title.length <= maxTitleLength && isPlainText && offerTitle(title)) for (const block of blocks) block.remove()

@@ -61,7 +61,9 @@ export function convertFields(body: HTMLElement): void {
 
 const isBlack = (colour: string | undefined): boolean => /^(black|windowtext|#000(000)?|rgb\(0, ?0, ?0\))$/.test(colour ?? '')
 const isRedacted = (element: Element | null): boolean =>
-  isBlack(inheritedStyle(element, 'mso-highlight')) && isBlack(inheritedStyle(element, 'color') ?? 'black')
+  isBlack(inheritedStyle(element, 'mso-highlight'))
+    ? isBlack(inheritedStyle(element, 'color') ?? 'black')
+    : isBlack(inheritedStyle(element, 'background')) && isBlack(inheritedStyle(element, 'color'))
 
 /** Replaces the letters of symbol fonts, check boxes and blacked-out text with the signs that they show. */
 export function convertSymbols(body: HTMLElement): void {
