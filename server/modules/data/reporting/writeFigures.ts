@@ -5,7 +5,11 @@ import { columnName, isBlank } from '#modules/administration/imports'
 import type { FormTable, TableRow } from './formTable.ts'
 
 /** Returns the text of a cell, or of the merged range that it lies in. */
-export const textOf = ({ master }: exceljs.Cell): string => (master.value === null ? '' : String(master.text as unknown).trim())
+export function textOf({ master }: exceljs.Cell): string {
+  // Despite its type, the text of a hyperlink may be a number.
+  const text: unknown = master.value === null ? '' : master.text
+  return String(text).trim()
+}
 
 const decimalsOf = (format: string) => /\.(0+)/.exec(format)?.[1]?.length ?? 0
 

@@ -28,7 +28,7 @@ export function keepRicherValues(given: ItemListRow, latest: Item | undefined): 
   if (given.feeFen === stored.feeFen && isPoorerValue(shown.fee ?? '', stored.feeRates ?? '')) row.feeRates = stored.feeRates
   if (given.lacksFeeAmount === true) Object.assign(row, { feeFen: stored.feeFen, feeRates: stored.feeRates })
   for (const key of listKeys) {
-    const [entries, before = []] = [given[key], stored[key]]
+    const [entries, before] = [given[key], stored[key]]
     if (entries === undefined || before.length === 0) continue
     const isPoorer = key === 'basis' ? isPoorerBasis : isPoorerValue
     const added = entries.filter((entry) => !before.includes(entry) && !isVagueEntry(entry)).map(withoutEtCetera)
