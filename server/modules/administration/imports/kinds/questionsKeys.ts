@@ -2,7 +2,7 @@
 import type { RowProblem } from '#contract/administration/imports'
 import { isChoice, optionLetters, type QuestionType } from '#contract/party-life/quiz'
 import { parseList, splitOptions } from '../questionText/options.ts'
-import { countBlanks, parseKeyLetters, parseTruth } from '../questionText/syntax.ts'
+import { countBlanks, countFillInBlanks, parseKeyLetters, parseTruth } from '../questionText/syntax.ts'
 import { compact, rowWarning } from '../spreadsheet/cells.ts'
 
 interface ParsedKey {
@@ -62,11 +62,13 @@ function parseBlanks(text: string, stem: string): string[] {
           .replace(/[;；]$/, '')
           .replaceAll('｜', '|') || [],
     )
-  const count = countBlanks(stem)
+  const count = countFillInBlanks(stem)
   if (/^(?:第[一1]空|[(（]1[)）]|①[^②-⑩])/.test(text)) return split(/第.空[:：]?|[(（]\d[)）]|[①-⑩]/)
   const list = /^\[["']/.test(text) ? parseList(text) : undefined
   return (
-    list ?? [/[;；\n]/, /[、,，]/, /\s+/].map(split).find((parts) => parts.length === count) ?? (count === 1 ? [text] : split(/[;；\n]/))
+    list ??
+    [/[;；\n]/, /[、,，]/, /\s+/].map(split).find((parts) => parts.length === count) ??
+    (countBlanks(stem) === 1 ? [text] : split(/[;；\n]/))
   )
 }
 

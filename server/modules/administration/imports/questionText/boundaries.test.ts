@@ -77,3 +77,29 @@ test('a table row with only a heading becomes the topic', async () => {
 test('identical options get a warning', async () => {
   expect((await check('题干,选项,答案\n题,每月|每年|每月,A', 'a.csv')).problems).toMatchObject(quoting('每月'))
 })
+
+test('blanks typed as spaces get one key each', async () => {
+  expect(await check('填空题\n1.三餐是    、    、    。\n答案：早餐、午餐、晚餐\n2.一周有几天？\n答案：七')).toMatchObject({
+    rows: [{ key: ['早餐', '午餐', '晚餐'] }, { key: ['七'] }],
+    problems: [],
+  })
+})
+
+test.each([
+  ['填空题\n1.      负责值班。\n答案：村委', '未找到填空的位置'],
+  ['填空题\n1.      和    负责值班。\n答案：村委、民兵', '空格'],
+  ['填空题\n1.值班不得离岗。（ ）\n答案：对', '判断题'],
+  ['1、应当（B）。\nA、等待 B、立即\n报告 2、值班（A）小时。\nA、24 B、8', '“报告”未计入'],
+  ['1、应当（B）。\nA、等待 B、立即\n报告2、值班（A）小时。\nA、24 B、8', '两道题连在一起'],
+  ['1、值班不得离岗。 2、值班可以饮酒。\n答案：错', '另一道题'],
+  ['1、采用（B）。\nA、甲 B、乙 C、 D、', '另一个选项'],
+  ['1、采用（B）。\nA、甲 B、乙 C、 D', '另一个选项'],
+  ['1、采用（B）。\nA、ls B、cd\nC、rm Dmv', '另一个选项'],
+  [`1.${'甲,哪个物品易燃？\n'.repeat(20)}值班不得离岗。（对）`, '题干有21行'],
+])('the likely misreading of %j is reported', async (text, message) => {
+  expect(JSON.stringify((await check(text)).problems)).toContain(message)
+})
+
+test('both marks after a number are removed', () => {
+  expect(read('12.、值班不得离岗。\n答案：对')).toMatchObject([{ number: 12, stem: '值班不得离岗。' }])
+})

@@ -109,6 +109,29 @@ export const bracketsInKey = rowWarning(
   '括号及其中的文字已计入答案。如为注释请移至解析；同一空的多个答案请用 | 分隔。',
   'The brackets and their text count as part of the answer. Move a note to the explanation, and separate alternatives with |.',
 )
+export const noBlank = rowWarning(
+  'stem',
+  '未找到填空的位置，请在题干中用 ____ 标出，或修改题型。',
+  'No blank was found. Mark it with ____ in the question, or change the type.',
+)
+export const unclearBlanks = rowWarning(
+  'stem',
+  '题干用空格表示空，个数可能与答案不符。请用 ____ 标出每个空，并用分号分隔各空的答案。',
+  'The blanks are typed as spaces and may not match the answers. Mark each with ____, and separate the answers with semicolons.',
+)
+export const truthAsText = rowWarning(
+  'type',
+  '答案表示对或错，但题型不是判断题，请核对题型。',
+  'The answer means true or false, but the question has another type. Check the type.',
+)
+
+/** A stem may be a list of questions that could not be told apart. */
+export const manyLines = (count: number): RowProblem =>
+  rowError(
+    'stem',
+    `题干有${count}行，可能是多道题连在一起，请核对。如文件是用逗号分隔的表格，请将扩展名改为 .csv 后重新上传。`,
+    `The question has ${count} lines, and may be several questions. Check it. If the file is a comma-separated table, upload it as .csv.`,
+  )
 
 /** Learners get one input per key. */
 export const moreKeysThanBlanks = (keys: number, blanks: number): RowProblem =>

@@ -226,11 +226,23 @@ class Reader {
     return line.remaining === 'lines' && (line.isAfterBlank || current === undefined || (current.part === 'key' && !current.isInProse))
   }
 
+  /** Finds the next question's number inside a line. The text before it probably ends the current question. @returns -1 if there is none */
+  #findNextNumber({ text }: Line): number {
+    const recent = this.#drafts.slice(-10).map(({ question }) => question.number)
+    const expected = new Set(recent.flatMap((value, n) => (value === undefined ? [] : [value + recent.length - n])))
+    return [...text.matchAll(/(?<!\d)(\d{1,5}) ?(?:、|[.．](?!\d))/g)].find((match) => expected.has(Number(match[1])))?.index ?? -1
+  }
+
   #start(line: Line): void {
     this.#takeTopicAbove()
     const number = this.#numberOf(line)
     const question = newQuestion(line.line, { type: this.#section.type, topic: this.#topic, number: number?.value })
     if (number === undefined && line.kind === 'plain') {
+      const numberIndex = this.#findNextNumber(line)
+      if (numberIndex > 0) {
+        this.#current?.question.problems.push(doubts.lineLeftOut({ ...line, text: line.text.slice(0, numberIndex).trim() }))
+        question.problems.push(doubts.tangledText)
+      }
       // Without a number, a title and the first line of a stem look alike.
       const before = this.#current?.previous
       const loose = line.isAfterBlank && !this.#current?.looseLine?.isAfterBlank ? undefined : this.#current?.looseLine
@@ -257,6 +269,7 @@ class Reader {
 
 /** Longer than a stem may be, so a passage that is cut here fails its rows. */
 const maxPassageLength = 2500
+const maxStemLines = 12
 
 /** Tells a new question from a numbered point or a wrapped line. @param hasOwnParts options or a key follow that `current` cannot own */
 function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnParts: boolean): boolean {
@@ -287,7 +300,7 @@ function startsAtNumber(current: Draft, line: Line, number: ItemNumber, hasOwnPa
   )
 }
 
-function complete({ question: read, emphasized, underlined, passage }: Draft): TextQuestion {
+function complete({ question: read, emphasized, underlined, passage, body }: Draft): TextQuestion {
   const question = { ...read, ...takeInlineKey(read, emphasized, underlined) }
   const [, asked, answer = ''] = /^(.{2,200}?(?:[？?]|。(?=\s)|(?=\n)))(.{10,})$/s.exec(question.stem) ?? []
   // A model answer without a label would otherwise be shown to learners.
@@ -298,6 +311,9 @@ function complete({ question: read, emphasized, underlined, passage }: Draft): T
   // Only a reader's error can be confirmed by the user, so the row is held back here.
   if (findForeignText(question, question.key) !== undefined && question.problems.every(({ severity }) => severity !== 'error'))
     question.problems.push(doubts.tangledText)
+  // The stem has no line breaks where its lines were taken to be wrapped.
+  const stemLines = question.options.length === 0 ? body.length : question.stem.split('\n').length
+  if (stemLines > maxStemLines) question.problems.push(doubts.manyLines(stemLines))
   if (passage !== '') question.stem = `${passage}\n${question.stem}`
   else if (/^.{0,6}(?:上述|以上|上面的?)(?:材料|案例|资料)|^.?[接承]上题/.test(question.stem)) question.problems.push(doubts.passageMissing)
   if (question.key === '' && question.type === '' && question.options.length === 0) question.problems.push(doubts.noKey)

@@ -3,7 +3,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { optionLetters, type QuestionContent } from '#contract/party-life/quiz'
 import * as doubts from './doubts.ts'
 import { splitOptions } from './options.ts'
-import { countBlanks, parseKeyLetters } from './syntax.ts'
+import { countBlanks, countFillInBlanks, parseKeyLetters, parseTruth } from './syntax.ts'
 
 const keyLabel = /答案[:：】\] ]{0,3}(?:[A-J]{1,10}(?![\w.．、])|[对错√×](?!\p{L}))|【解析】/u
 const typeLabel = /(?:[\d/]{0,9}\d|[\n【[]|[\d一二三四五六][.．、] ?)(?:单选|多选|[单多]项选择|判断|填空|简答)题/
@@ -51,6 +51,32 @@ function findUnsplitOption({ stem, options }: QuestionContent): StrayText | unde
   return found.find(({ text }) => !stem.includes(text.charAt(0)))
 }
 
+/** Finds the next letter in the last option, either without a text or joined to a Latin one. */
+function findLeftoverLetter({ options }: QuestionContent): StrayText | undefined {
+  const next = optionLetters.charAt(options.length)
+  // Capitals are ordinary text if other options have them in the same place.
+  const patterns = [String.raw`^#\s?(?:[.．、]|$)`, String.raw`\s#\s?[.．、]?$`, ...(options.length < 4 ? [String.raw`\s#`] : [])]
+    .filter((source) => next !== '' && !options.slice(0, -1).some((text) => new RegExp(source.replace('#', '[A-Z]')).test(text)))
+    .map((source) => new RegExp(source.replace('#', next)))
+  return search(`option${optionLetters.charAt(options.length - 1)}`, options.at(-1) ?? '', patterns)[0]
+}
+
+/** Finds a question's number inside the stem. The points of a list start at 1 instead. */
+function findNumberInStem({ stem }: QuestionContent): StrayText | undefined {
+  if (/(?<!\d)1 ?[.．、]/.test(stem)) return undefined
+  return search('stem', stem, [/(?<=[\p{sc=Han})）]\s{1,9}|[。？]\s{0,9})\d{1,4} ?[.．、] ?\p{sc=Han}{2}/u])[0]
+}
+
+const questionWord = /[？?]|[:：是为有]$|什么|哪|多少|谁|写出|列举|默写/
+
+/** Spaces at the start or end of a line are lost, and with them a blank that was typed so. */
+function findBlankDoubt({ type, stem, key }: QuestionContent): RowProblem | undefined {
+  if (type !== 'FILL_IN' || countBlanks(stem) > 0) return undefined
+  const blanks = countFillInBlanks(stem)
+  if (blanks === 0) return questionWord.test(stem) ? undefined : doubts.noBlank
+  return blanks !== key.length || key.some((text) => /[、，,]|\p{sc=Han}\s+\p{sc=Han}/u.test(text)) ? doubts.unclearBlanks : undefined
+}
+
 function findIdenticalOptions({ options }: QuestionContent): RowProblem | undefined {
   const text = options.find((option, n) => options.indexOf(option) < n)
   if (text === undefined) return undefined
@@ -61,18 +87,25 @@ function findKeyDoubt({ type, stem, key }: QuestionContent, isTypeInferred: bool
   const [first = ''] = key
   if (type === 'ESSAY' && isTypeInferred && first === '') return doubts.essayAssumed
   if (/^\[["'‘“]/.test(first)) return doubts.bracketsInKey
+  const isTruth = key.length === 1 && parseTruth(first) !== undefined && (/^[对错√×]。?$/.test(first) || !/[_＿]{2}/.test(stem))
+  if (isTruth && (type === 'FILL_IN' || (type === 'ESSAY' && !questionWord.test(stem)))) return doubts.truthAsText
   if (type !== 'FILL_IN') return undefined
-  if (key.length > Math.max(1, countBlanks(stem))) return doubts.moreKeysThanBlanks(key.length, countBlanks(stem))
+  const blanks = countFillInBlanks(stem)
+  if (key.length > Math.max(1, blanks)) return doubts.moreKeysThanBlanks(key.length, blanks)
   if (isTypeInferred && parseKeyLetters(first) !== undefined) return doubts.lettersAsText
   return key.some((text) => /[)）\]】]。?$/.test(text)) ? doubts.bracketsInKey : undefined
 }
 
 /** Returns warnings about a question that is valid, but may have been misread. */
 export function checkPlausibility(question: QuestionContent, isTypeInferred: boolean): RowProblem[] {
-  const stray = findForeignText(question, question.key.join('；')) ?? findUnsplitOption(question)
+  const stray =
+    findForeignText(question, question.key.join('；')) ??
+    findUnsplitOption(question) ??
+    findLeftoverLetter(question) ??
+    findNumberInStem(question)
   return [
     stray && doubts.strayText(stray.field, stray.text),
     findIdenticalOptions(question),
-    findKeyDoubt(question, isTypeInferred),
+    findKeyDoubt(question, isTypeInferred) ?? findBlankDoubt(question),
   ].filter((each) => each !== undefined)
 }

@@ -35,7 +35,7 @@ export interface ItemNumber {
 
 const numberStyles: readonly [ItemNumber['style'], RegExp][] = [
   ['plain', /^[【[]?(?:第 ?(\d{1,5}) ?题|(?:题目|问题|试题|Q|Question) ?(\d{1,5})(?=[\s.．、:：】\]]|$))[】\]]? ?[.．、:：]?/i],
-  ['plain', /^(?:(\d{1,5}) ?(?:题 ?[.．、:：]|[.．](?!\d)|[.．](?=\d{4} ?年)|、|\t)|[【[](\d{1,5})[】\]][.．、]?)/],
+  ['plain', /^(?:(\d{1,5}) ?(?:题 ?[.．、:：]|[.．](?!\d)、?|[.．](?=\d{4} ?年)|、|\t)|[【[](\d{1,5})[】\]][.．、]?)/],
   ['bracket', /^[(（]?(\d{1,3})[)）][.．、]?/],
   ['weak', /^(\d{1,5})[.．,，:：]?/],
 ]
@@ -135,6 +135,9 @@ export const isSameKey = (one: string, other: string): boolean =>
 
 /** Counts `____` and empty brackets. */
 export const countBlanks = (stem: string): number => stem.match(/[_＿]{2,}|[(（]\s*[)）]/g)?.length ?? 0
+
+/** Counts the blanks of a fill-in, which are runs of spaces if it has no others. */
+export const countFillInBlanks = (stem: string): number => countBlanks(stem) || (stem.match(/[^\S\n]{2,}|[\t\u3000]/g)?.length ?? 0)
 
 /** Checks whether a text ends with punctuation that may close a sentence. */
 export const endsSentence = (text: string): boolean => /[。．.？?！!：:；;)）_]$/.test(text.slice(-1))
