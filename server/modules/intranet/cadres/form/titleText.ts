@@ -53,6 +53,8 @@ export function isAbbreviation(one: string, other: string): boolean {
   const [short = '', long = ''] = [one, other]
     .map((name) => name.replaceAll(/^人民|(?<=办)公室$|(?<=委)员会$|(?<=联)合会$|(?<=协)会$/g, ''))
     .toSorted((a, b) => a.length - b.length)
+  // 者米乡 is 者米拉祜族乡.
+  if (/..[镇乡]$/.test(short) && long.endsWith(`族${short.slice(-1)}`)) return long.startsWith(short.slice(0, -1))
   return short.length > 1 && !/[镇乡道]$/.test(short) && short[0] === long[0] && short.at(-1) === long.at(-1) && hasSubsequence(long, short)
 }
 

@@ -13,7 +13,15 @@ import { factTextGetter } from '../form/fromFacts.ts'
 import { isUnitOnly } from '../form/titleText.ts'
 import { listSanctions } from '../sanctions.ts'
 import { covers, endsTogether, listKeptTexts, patchFact } from './patchFact.ts'
-import { findPoorerReason, isLesserTitle, isTooVagueToEnd, omitsQualifier, trimLevelYears } from './poorerOffices.ts'
+import {
+  dropsYears,
+  findPoorerReason,
+  isLesserTitle,
+  isOtherAppointment,
+  isTooVagueToEnd,
+  omitsQualifier,
+  trimLevelYears,
+} from './poorerOffices.ts'
 
 export interface FileFact extends ImportedFact {
   id: string
@@ -195,6 +203,11 @@ function describeKeptOffice(stored: FileFact, next: ImportedFact): LocalizedText
   }
 }
 
+const describeKeptStart = (stored: FileFact, next: ImportedFact): LocalizedText => ({
+  zh: `表中任现职时间为 ${monthOf(next)}，保留档案中同一职务的起始时间 ${monthOf(stored)}。档案有误的，请在档案中修改。`,
+  en: `The row starts this post in ${monthOf(next)}, and ${monthOf(stored)} on file stays. If that is wrong, edit the file.`,
+})
+
 /**
  * Plans the changes to a file.
  * @returns also a note for each part that is left out or assumed, and the imported titles that are stored as current without a position
@@ -210,7 +223,10 @@ export function mergeFacts(
   const { accepted, notes } = selectFacts(stored, imported, today)
   // A named post replaces years at a level only if the import accounts for all of them.
   const stillNeeded = stored.filter((fact) => isLevelOnly(fact) && trimLevelYears(fact, accepted) !== undefined)
-  const isFree = (fact: FileFact, next: ImportedFact) => !matched.has(fact) && (isLevelOnly(next) || !stillNeeded.includes(fact))
+  const isSucceeded = (fact: FileFact, next: ImportedFact) =>
+    !fact.decided && dropsYears(fact, next, accepted) && isOtherAppointment(fact, next)
+  const isFree = (fact: FileFact, next: ImportedFact) =>
+    !matched.has(fact) && !isSucceeded(fact, next) && (isLevelOnly(next) || !stillNeeded.includes(fact))
   const matches = new Map<ImportedFact, FileFact>()
   // A stored post that the import divides keeps its start, which may have a day.
   const byStart = accepted.toSorted((a, b) => a.from.localeCompare(b.from))
@@ -240,11 +256,13 @@ export function mergeFacts(
       else unseated.add(String(next.answers['title']))
     }
     if (before !== undefined) notes.push(...listKeptTexts(before, next))
+    const keepsStart = before !== undefined && dropsYears(before, next, accepted)
+    if (keepsStart) notes.push(describeKeptStart(before, next))
     const { assumed: _assumed, ...content } = next
     const after =
       before === undefined
         ? { ...content, id: randomUUID(), cadreId, kinId: null, decided: false, isSettled: false }
-        : patchFact(before, next, stored)
+        : patchFact(before, keepsStart ? { ...next, from: before.from } : next, stored)
     // A procedure's decision is more reliable than a form, which may only end it.
     const kept = before?.decided === true ? { ...before, until: before.until ?? after.until } : after
     if (before === undefined || contentOf(before) !== contentOf(kept)) changes.push({ before, after: kept })

@@ -8,6 +8,7 @@ import { planPerson } from './planPeople.ts'
 const today = '2027-01-15'
 const added = [
   ['丙乡', '人大主席', '纪委书记'],
+  ['者米拉祜族乡', '乡长', '副乡长'],
   ['甲县纪委监委', '副书记', '常委'],
   ['中共甲县委办公室', '主任', '副主任'],
   ['共青团甲县委员会', '书记', '副书记'],
@@ -128,4 +129,24 @@ test('a year fails the row unless the file has that date in that year', () => {
   expect(plan({ workingSince: '2000' }).outcome).toBe('failed')
   expect(plan({ workingSince: '2001.12' }, { workingSince: '2000' }).outcome).toBe('failed')
   expect(plan(executive, { post: '乙镇镇长', postSince: '2022' }).outcome).toBe('failed')
+})
+
+test.each([
+  ['县财政局副局长', '县财政局党组副书记、副局长（主持工作）', 2, '甲县财政局副局长'],
+  ['县财政局副局长', '县财政局副局长、三级主任科员', 1, '甲县财政局副局长'],
+  ['县财政局党组成员、副局长', '县财政局副局长', 1, '甲县财政局副局长'],
+  ['县财政局党组书记、局长', '县财政局党组书记', 2, null],
+])('the years as %s stay when %s starts later', (post, later, entries, seat) => {
+  const rows = [
+    { post, postSince: '2019.08' },
+    { post: later, postSince: '2026.09' },
+  ]
+  const { form, seats } = plan(...rows)
+  expect(form.career.map(({ from }) => from)).toEqual(['2019-08', '2026-09'].slice(0, entries))
+  expect(seats).toEqual([seat])
+  expect(plan(...rows, ...rows.slice(1)).outcome).toBe('unchanged')
+})
+
+test('an ethnic township is found by its short name', () => {
+  expect(plan({ post: '者米乡乡长' }).seats).toEqual(['者米拉祜族乡乡长'])
 })

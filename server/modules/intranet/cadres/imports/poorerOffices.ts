@@ -1,11 +1,12 @@
 /** Finds the imported offices that say less than the file, or than the rest of their row. */
 import type { LocalizedText } from '#platform'
+import { addMonths } from '#rules'
 import { levelIndexOf } from '../criticalFacts.ts'
 import { isLevelOnly, isSameDate, isUndated, lastsUntil } from '../factDates.ts'
 import type { ImportedFact } from '../form/factCollector.ts'
 import { factTextGetter } from '../form/fromFacts.ts'
 import { isUnitOnly, withoutBrackets } from '../form/titleText.ts'
-import { endsTogether } from './patchFact.ts'
+import { covers, endsTogether } from './patchFact.ts'
 
 const lacksPost = (title: string): boolean => isUnitOnly(title) || /(干部|工作|工作人员|负责人|班子成员|领导)$/.test(withoutBrackets(title))
 const datedOffices = (facts: readonly ImportedFact[]) => facts.filter((fact) => fact.kind === 'OFFICE' && !isUndated(fact))
@@ -41,6 +42,24 @@ export function isLesserTitle(next: ImportedFact, stored: ImportedFact): boolean
   if (next.unitId === null || next.unitId !== stored.unitId) return false
   const hasNoNewDate = isUndated(next) || isSameDate(stored.from, next.from)
   return omitsQualifier(next, stored) ? hasNoNewDate || isUndated(stored) : hasNoNewDate && levelIndexOf(next) > levelIndexOf(stored)
+}
+
+/** A start that is later by up to this many months corrects the stored one. */
+const maxCorrectionMonths = 12
+
+/** Checks whether a current office's later start would remove years from the career that the import does not account for. */
+export function dropsYears(stored: ImportedFact, next: ImportedFact, imported: readonly ImportedFact[]): boolean {
+  if (next.kind !== 'OFFICE' || next.until !== null || [stored, next].some((fact) => isUndated(fact) || isLevelOnly(fact))) return false
+  const isBetween = (fact: ImportedFact) =>
+    ['OFFICE', 'EXPERIENCE'].includes(fact.kind) && !isLevelOnly(fact) && (fact.until ?? '') > addMonths(stored.from, 1)
+  return next.from > addMonths(stored.from, maxCorrectionMonths) && !imported.some(isBetween)
+}
+
+/** Checks whether an office has another position, or a title that is more than a short form of the stored one. */
+export function isOtherAppointment(stored: ImportedFact, next: ImportedFact): boolean {
+  const [old, title] = [String(stored.answers['title']), String(next.answers['title'])]
+  const leavesPosition = stored.positionId !== null && next.unitId !== null && next.positionId !== stored.positionId
+  return old !== title && (leavesPosition || !covers(old, title))
 }
 
 /** Says why an imported office is left out, if the file has more detail. */
