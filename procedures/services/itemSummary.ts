@@ -100,7 +100,12 @@ export function applyItemChanges(
   const { basicCode: oldCode, promised: _promised, fee, links, byPromise, situations = {}, ...rest }: Partial<Item> = before ?? {}
   const given = changes.basis ?? before?.basis ?? []
   const basis = given.length === 0 ? [localListBasis] : given
-  const cite = (law = '') => (basis.some((title) => title.split(' ')[0] === law.split(' ')[0]) ? law : (basis[0] ?? ''))
+  function cite(law = ''): string {
+    const sameLaw = basis.find((title) => title.split(' ')[0] === law.split(' ')[0])
+    if (sameLaw === undefined) return basis[0] ?? ''
+    const isReplaced = before?.basis.includes(law) === true && sameLaw.includes(' ') && !basis.some((title) => title.startsWith(law))
+    return isReplaced ? sameLaw : law
+  }
   const papers = (changes.papers ?? before?.papers.map(({ name }) => name.zh) ?? []).map((name): RequiredDocument => {
     const existing = before?.papers.find((paper) => paper.name.zh === name)
     return { ...(existing ?? { ...paperFor(name), name: toLocalizedText(name) }), basis: cite(existing?.basis) }

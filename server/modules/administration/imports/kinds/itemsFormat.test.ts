@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { applyItemChanges } from '#procedures/services'
 import { applyMapping, proposeMapping } from '../spreadsheet/tables.ts'
 import { itemsFormat } from './itemsFormat.ts'
 import { joinItemSheets } from './itemsSheets.ts'
@@ -19,6 +20,11 @@ const workingDays = (n: number) => ({ n, unit: 'workingDays' })
 
 test.each([
   ['法定时限（月）', '3', { statutory: days(90), problems: 'warning' }],
+  ['申请材料', '无需提交材料', { papers: [] }],
+  ['受理条件', '无。', { conditions: [] }],
+  ['申请材料', '无犯罪记录证明', { papers: ['无犯罪记录证明'] }],
+  ['申请材料', '按窗口要求提供', { incompleteLists: ['papers'] }],
+  ['申请材料', '身份证、户口簿等材料', { papers: ['身份证', '户口簿'], problems: 'warning' }],
   ['法定时限（自然日）', '三十', { statutory: days(30) }],
   ['法定时限（自然日）', '5个工作日', { statutory: workingDays(5) }],
   ['法定时限（工作日/自然日）', '5', { problems: 'error' }],
@@ -122,4 +128,11 @@ test('no mix of numbering and brackets crashes the list readers', () => {
     }),
     { seed },
   )
+})
+
+test('a document no longer cites an article that the row replaces', () => {
+  const paperFor = () => ({ key: 'form' })
+  const before = applyItemChanges('A', undefined, { name: '救助', papers: ['申请表'], basis: ['甲法 第七条'] }, paperFor)
+  const after = applyItemChanges('A', before, { name: '救助', basis: ['乙法', '甲法 第八条'] }, paperFor)
+  expect(after.papers.map(({ basis }) => basis)).toEqual(['甲法 第八条'])
 })

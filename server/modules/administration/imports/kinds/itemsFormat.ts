@@ -10,7 +10,7 @@ import { compact, isBlank, matchOption, rowError, rowWarning } from '../spreadsh
 import { guessMatter } from './agenciesMatters.ts'
 import { readFee } from './itemsFees.ts'
 import { readLimit } from './itemsLimits.ts'
-import { isVagueEntry, type ListKey, listKeys, parseBasis, splitList, withoutEtCetera } from './itemsLists.ts'
+import { isVagueEntry, type ListKey, listKeys, parseBasis, saysNone, splitList, withoutEtCetera } from './itemsLists.ts'
 
 /** The values of one row. An empty cell gives no value. */
 export type ItemListRow = ItemChanges & {
@@ -193,7 +193,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
         'Use at most 500 characters.',
       )
     const list = (key: string, parse: (text: string) => string[]) => {
-      if (compact(cells[key] ?? '') === '无') return []
+      if (saysNone(cells[key] ?? '')) return []
       const fitting = (text: string) => [parse(text)].find((all) => all.length <= 50 && all.every(({ length }) => length <= 500))
       return read(key, fitting, '最多50项，每项不超过500个字。', 'Enter at most 50 entries of 500 characters.')
     }
@@ -247,7 +247,11 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     )
     const [statutory, promised] = [readLimit(cells, 'statutory', problems), readLimit(cells, 'promised', problems)]
     const fee = readFee(cells, problems)
-    const papers = readEntries('papers')
+    // In 户口簿等材料, only the end is a catch-all.
+    const papers = readEntries('papers')?.flatMap((paper) => {
+      const named = withoutEtCetera(paper)
+      return isCatchAll(paper) && !isVagueEntry(named) && isCatchAll(paper.slice(named.length)) ? [named, paper.slice(named.length)] : paper
+    })
     const conditions = readEntries('conditions')
     for (const paper of papers?.filter(isCatchAll) ?? [])
       warn(

@@ -102,10 +102,14 @@ export function splitList(cell: string, key: ListKey): { entries: string[]; isDo
 }
 
 const generalWords =
-  /法律|法规|规章|政策|文件|规定|法定|条件|要求|标准|形式|材料|资料|相关|有关|相应|其[他它]|国家|上级|现行|符合|满足|具备|申请人?|受理|办理|提[供交]|所需|齐全|真实|有效|执行|[按依参][照据]?|根据|[的及和等且]|\P{L}/gu
+  /法律|法规|规章|政策|文件|规定|法定|条件|要求|标准|形式|材料|资料|相关|有关|相应|其[他它]|国家|上级|现行|符合|满足|具备|申请人?|受理|办理|提[供交]|所需|窗口|现场|部门|视?情况|齐全|真实|有效|执行|[按依参][照据]?|根据|[的及和等且]|\P{L}/gu
 
 /** Checks whether an entry names nothing in particular, as 相关法律法规 and 符合法定条件 do. */
 export const isVagueEntry = (entry: string): boolean => entry.replaceAll(generalWords, '') === ''
+
+/** Checks whether a cell says that its list is empty: 无, 无需提交材料. */
+export const saysNone = (text: string): boolean =>
+  /^(无[需须]?|不需要?|免)(提[交供])?(任何)?(申请|特殊)?(材料|资料|条件|要求|限制)?。?$/.test(compact(text))
 
 /** Removes the end that marks a list as incomplete: 等, 等材料, 及相关法规 or an ellipsis. */
 export const withoutEtCetera = (text: string): string =>
