@@ -49,7 +49,7 @@ const foreignCurrency = /美元|港[元币]|欧元|日元|英镑|USD|HKD|EUR|JPY
 const reversalWords = /冲正|冲销|冲账|抹账|红冲|撤销|退回|退汇|退款|退还|退费|退.{0,4}党费/
 const failure = /失败|撤销|关闭|处理中|未成功|不成功|取消|作废|过期|拒收|[待未](付款|支付)|fail|closed|cancel/i
 const success =
-  /^((交易|支付|转账|收款|入账|处理|充值)?已?(成功|完成)|正常|已(存入.{0,6}|收[钱款入]|[到入记转]账|支付|结算)|[未无]退款|success|completed)$/i
+  /^((交易|支付|转账|收款|入账|(银行)?处理|充值)?已?(成功|完成)|正常|已(存入.{0,6}|收[钱款入]|[到入记转]账|支付|结算)|[未无]退款|success|completed)$/i
 
 /** Reads an amount in the unit of its heading or of the table. @returns signed 分; undefined for a blank or unreadable cell */
 export function readFen({ names, unit }: Table, row: Row, column: number): number | undefined {
@@ -99,7 +99,9 @@ function readDirection({ columns, names }: Table, row: Row, { hasSigns, holder }
   if (columns.direction >= 0) return hasSigns || englishIn.test(word) ? 'in' : undefined
   if (/(支出|转出|支取|取出|汇出|往账)$/.test(kind)) return 'out'
   const isToHolder = columns.payee < 0 || compact(cellOf(row, columns.payee)) === holder
-  return hasSigns || (isToHolder && /^(付|汇款|[缴交][款费])/.test(names[columns.payer] ?? '')) || /(收入|转入|存入|汇入|来账)$/.test(kind)
+  return hasSigns ||
+    (isToHolder && /^(付|汇款|[缴交][款费])/.test(names[columns.payer] ?? '')) ||
+    /(收入|转入|存入|汇入(汇款)?|来账|[网银]联入账)$/.test(kind)
     ? 'in'
     : undefined
 }
@@ -145,7 +147,7 @@ function readOutcome({ names }: Table, row: Row, column: number): string {
 
 /** Columns about accounts, parties and channels, which say nothing about the purpose. */
 const routineHeading =
-  /[账帐卡单证序编水][号户]|户名|姓名|[本我对]方(名称|单位)|行(名|名称|号)?$|网点|机构|渠道|方式|来源|场所|地[点区]|省市|柜员|操作员|凭证|钞|币|储种|类型|分类|日期|时间|额|支部|组织/
+  /[账帐卡单证序编水][号户]|户名|姓名|[本我对]方(名称|单位)|行(名|名称|号)?$|网点|机构|渠道|方式|来源|场所|地[点区]|省市|柜员|操作员|凭证|钞|币|储种|类型|分类|日期|时间|额|支部|组织|打印|对账|回单|产品/
 
 /** Finds a failure or a reversal in any column that is not read as a status or memo, and other purposes in unknown columns. */
 function findUnknownText({ columns, names }: Table, row: Row): LocalizedText | false {
@@ -154,6 +156,7 @@ function findUnknownText({ columns, names }: Table, row: Row): LocalizedText | f
     if (used.has(column) && column !== columns.kind) return false
     const text = compact(cellOf(row, column))
     if (isBlank(text) || success.test(text)) return false
+    if (reversalWords.test(names[column] ?? '') && parseYesNo(text) === false) return false
     if (failure.test(text) || reversalWords.test(text)) return true
     const isCode = /^[\w.*@-]+$/.test(text) && /\d/.test(text)
     return !used.has(column) && !isCode && !routineHeading.test(names[column] ?? '') && !isPlainMemo(text, cellOf(row, columns.payer))
