@@ -153,6 +153,43 @@ test.each(['金水河镇', '金河镇', ''])('a village under another township g
   expect(notices).toMatchObject([{ line: 3, message: { zh: expect.stringContaining('铜厂乡') as string } }])
 })
 
+test.each([
+  ['村（社区）|所属乡镇', 'UNIT,KEPT'],
+  ['党支部名称|所在乡镇', 'UNIT,KEPT'],
+  ['单位|所在乡镇', 'UNIT,KEPT'],
+  ['村|所属党委', 'UNIT,KEPT'],
+  ['乡镇|党组织名称', 'KEPT,UNIT'],
+  ['序号|州|县|乡镇|村', 'SERIAL,KEPT,KEPT,KEPT,UNIT'],
+])('the unit column is the finest level: %s', async (headings, kinds) => {
+  expect((await upload(`${headings}|党员数`)).columns.map(({ kind }) => kind).join()).toBe(`${kinds},METRIC`)
+})
+
+test('a township to the right is a parent, and a form saved with it as the unit gets a notice', async () => {
+  const form = await upload('村|所属乡镇|党员数', '甲村|铜厂乡')
+  expect((await fill(form)).rows.slice(1)).toEqual(['甲村|铜厂乡|7', '乙村党支部|金水河镇|0', '合计||7'])
+  const columns = form.columns.map((column, n): contract.FormColumn => (n < 2 ? { ...column, kind: n === 0 ? 'KEPT' : 'UNIT' } : column))
+  expect((await fill(await save(form, { columns, level: 'township' }))).notes).toContain('不是“村”的数字')
+})
+
+test('only a total column that differs from the sum of its group gets a notice', async () => {
+  const { notices } = await preview(await upload('乡镇|党员|||党组织||', '|合计|男|女|合计|党总支|党支部'))
+  expect(notices).toMatchObject([{ column: 4, message: { zh: expect.stringContaining('F、G 列之和') as string } }])
+})
+
+test.each([
+  ['|合计', '|合计', '总计'],
+  ['铜厂乡合计', '金水河镇合计', '合计'],
+  ['铜厂乡|合计', '金水河镇|合计', '合计'],
+])('the last total is filled below the subtotals of townships: %s', async (first, second, last) => {
+  const { rows, notices } = await preview(await upload('乡镇|村|党员数', '铜厂乡|甲村', first, '金水河镇|乙村', second, last))
+  expect(rows.map(({ cells }) => cells[2])).toEqual(['7', '', '0', '', '7'])
+  expect(JSON.stringify(notices)).toContain('第 3、5 行是小计')
+})
+
+test('the notice of an unknown unit suggests another level', async () => {
+  expect((await fill(await upload('党组织名称|党员数', '甲村党支部'))).notes).toContain('统计到')
+})
+
 test('a total keeps its formula, and has its result', async () => {
   const { bytes } = await fill(await upload('乡镇|党员数', '铜厂乡', '合计：|=SUM(B2:B2)'))
   const [sheet] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets

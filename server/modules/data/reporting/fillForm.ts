@@ -6,6 +6,7 @@ import { type FormColumn, formLimits, type FormNotice, type FormPreview, type Ro
 import type { Words } from '#contract/vocabulary'
 import { columnName, compact, readWorkbook, type Sheet } from '#modules/administration/imports'
 import { addNotesSheet, type Asker, planQuestion } from '#modules/data/analytics'
+import { checkSums } from './checkSums.ts'
 import { planColumns } from './columnPlans.ts'
 import { isAnnotation, readLayout } from './formLayout.ts'
 import { computeTable, type FormTable, type TableRow, type TableSource } from './formTable.ts'
@@ -14,6 +15,7 @@ import { liesWithin, matchRows, type NamedRow, placeOf } from './matchRows.ts'
 import { checkNotes, notice } from './notes.ts'
 import { findParentColumns } from './parentColumns.ts'
 import { listsUnits, loadWorkbook } from './readForm.ts'
+import { checkUnitColumn } from './unitColumn.ts'
 import { previewText, textOf, writeFigures } from './writeFigures.ts'
 
 export interface Template {
@@ -33,11 +35,14 @@ interface Body {
 }
 
 function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: number, { scope, rows }: FormTable): Body {
-  const [named, blank, totals, subtotals]: [NamedRow[], number[], number[], number[]] = [[], [], [], []]
+  const [named, blank, subtotals]: [NamedRow[], number[], number[]] = [[], [], []]
   const office = placeOf(scope)
   const isTotal = (text: string) =>
     /^((全[省州市县区镇乡])?([合总共]计|汇总)|全[省州市县区镇乡]|total)(\([^不除]*\))?$/i.test(placeOf(text).replace(office, ''))
   const isOfficeListed = rows.some(({ name }) => placeOf(name) === office)
+  const areas = new Set(rows.flatMap(({ parents }) => parents))
+  const isPartOfScope = (place: string) => areas.has(place) && rows.some(({ parents }) => parents.length > 0 && !parents.includes(place))
+  const totalLabels = new Map<number, string>()
   const width = sheet.columnCount
   for (let line = headerEnd + 1; line <= sheet.rowCount; line += 1) {
     const texts = Array.from({ length: width }, (_, n) => textOf(sheet.getCell(line, n + 1)))
@@ -45,16 +50,18 @@ function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: numbe
     if (isAnnotation(texts.find((text) => text !== '') ?? '')) break
     if (labels.some((text) => /^(示?例|样例)/.test(text))) continue
     if (labels.some((text) => /小计/.test(text))) subtotals.push(line)
-    else if (labels.some(isTotal)) totals.push(line)
+    else if (labels.some(isTotal) && !labels.map(placeOf).some(isPartOfScope)) totalLabels.set(line, labels.filter(isTotal).join())
+    else if (labels.some((text) => isTotal(text) || /([合总共]计|汇总)[):]?$/.test(text))) subtotals.push(line)
     else if (!/^[.…]*$/.test(name)) named.push({ line, name, context: labels.slice(0, -1) })
     else blank.push(line)
   }
+  const totals = [...totalLabels.keys()]
   // Yearbooks put the total in a row that is named after the whole area.
   const own =
     totals.length > 0 || isOfficeListed ? undefined : named.find(({ name }) => placeOf(name) === office && /[省州市县区镇乡道]$/.test(name))
   // Among several totals, only one that differs from the others is that of the whole table.
-  const labelOf = (line: number) => compact(textOf(sheet.getCell(line, unitColumn + 1)))
-  const total = own?.line ?? (totals.length === 1 ? totals[0] : totals.find((line) => /总计|全/.test(labelOf(line))))
+  const candidates = [totals, ...[office, '总计', '全'].map((word) => totals.filter((line) => totalLabels.get(line)?.includes(word)))]
+  const total = own?.line ?? candidates.find((lines) => lines.length === 1)?.[0]
   return {
     named: named.filter((row) => row !== own),
     // Empty rows below a total at the bottom are only a gap before the notes.
@@ -220,9 +227,11 @@ export async function fillWorkbook(
   book.calcProperties.fullCalcOnLoad = true
   const figures = new Map<number, TableRow['cells']>([...units].map(([line, { cells }]) => [line, cells])).set(totalLine, table.totals)
   const notices = [
+    ...checkUnitColumn(columns),
     ...placed.notices,
     ...(own && layout ? checkNotes(own, layout, period) : []),
     ...columnNotices,
+    ...checkSums(columns, plans, table),
     ...describeEmptyColumns(source, table),
     ...writeFigures(sheet, figures, columns, table),
     ...sheets.filter((each) => each !== own && each.rows.length > 0).map(describeOtherSheet),

@@ -131,7 +131,10 @@ export function matchRows<Unit extends NamedUnit>(
       .map((unit) => unit.name)
       .join('、')
     if (found[0] === undefined)
-      return notice('在平台中未找到，未予填写。请选择对应单位', 'is not filled, because no unit has this name. Choose its unit')
+      return notice(
+        '在平台中未找到，未予填写。请选择对应单位；如层级不符，请在“设置各列”中更改“统计到”',
+        'is not filled, because no unit has this name. Choose its unit, or change the level of the rows in “Bind columns”',
+      )
     if (rank === ranks.elsewhere) {
       const actual = found
         .slice(0, 5)

@@ -10,6 +10,7 @@ import { levelOf } from './formLayout.ts'
 import { type Heading, headingSeparator, isCategory, isFiller, readHeading, readHeadings } from './headings.ts'
 import { canCount, type Measure, measuresFor, readDeclaredMeasures } from './measures.ts'
 import type { ParsedForm } from './readForm.ts'
+import { findUnitColumn, isParentHeading, listPlaceColumns } from './unitColumn.ts'
 
 type Interpret = (text: string) => Interpretation
 type Binding = FormColumn['binding']
@@ -100,8 +101,8 @@ export function proposeColumns(form: ParsedForm, interpret: Interpret, today: st
   if (form.obstacle) throw fileError(form.obstacle.zh, form.obstacle.en)
   const texts = form.headings.map((parts) => parts.join(headingSeparator).slice(0, 200))
   const isSerial = (text: string) => /^(序号|编号|no\.?)$/i.test(text)
-  const places = texts.flatMap((text, column) => (column < 4 && levelOf(text) && text !== texts[column - 1] ? [column] : []))
-  const named = places.at(-1)
+  const places = listPlaceColumns(texts)
+  const named = findUnitColumn(texts)
   const unitColumn = named ?? texts.findIndex((text) => text !== '' && !isSerial(text))
   const unitHeading = texts[unitColumn] ?? ''
   if (named === undefined && (/指标|项目|内容/.test(unitHeading) || bindNames(readHeading(unitHeading).names, interpret) !== null))
@@ -120,7 +121,12 @@ export function proposeColumns(form: ParsedForm, interpret: Interpret, today: st
     if (isSerial(heading)) return { heading, kind: 'SERIAL', binding: null }
     if (binding && !places.includes(column) && (!isBareYear || years.includes(Number(time?.year))))
       return { heading, kind: 'METRIC', binding }
-    if (heading === '' || column < unitColumn || /备注|说明|签|联系|负责人|remark|note/i.test(heading))
+    if (
+      heading === '' ||
+      column < unitColumn ||
+      isParentHeading(heading, unitHeading) ||
+      /备注|说明|签|联系|负责人|remark|note/i.test(heading)
+    )
       return { heading, kind: 'KEPT', binding: null }
     return { heading: withMeasure(heading, measures, declared), kind: 'ASKED', binding: null }
   })
