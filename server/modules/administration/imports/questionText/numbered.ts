@@ -308,8 +308,13 @@ function complete({ question: read, emphasized, underlined, passage, body }: Dra
     Object.assign(question, { stem: asked, key: answer.trim(), problems: [...question.problems, doubts.keyFromText] })
   if (/^[简问论名案材辨计]/.test(question.type) && question.key === '' && question.options.length === 0)
     question.problems.push(doubts.noModelAnswer)
+  const hasSeveralStems =
+    question.options.length === 0 && parseTruth(question.key) !== undefined && body.filter((text) => countBlanks(text) > 0).length > 1
   // Only a reader's error can be confirmed by the user, so the row is held back here.
-  if (findForeignText(question, question.key) !== undefined && question.problems.every(({ severity }) => severity !== 'error'))
+  if (
+    (hasSeveralStems || findForeignText(question, question.key) !== undefined) &&
+    question.problems.every(({ severity }) => severity !== 'error')
+  )
     question.problems.push(doubts.tangledText)
   // The stem has no line breaks where its lines were taken to be wrapped.
   const stemLines = question.options.length === 0 ? body.length : question.stem.split('\n').length

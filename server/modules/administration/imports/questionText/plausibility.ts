@@ -71,7 +71,9 @@ const questionWord = /[？?]|[:：是为有]$|什么|哪|多少|谁|写出|列�
 
 /** Spaces at the start or end of a line are lost, and with them a blank that was typed so. */
 function findBlankDoubt({ type, stem, key }: QuestionContent): RowProblem | undefined {
-  if (type !== 'FILL_IN' || countBlanks(stem) > 0) return undefined
+  if (type !== 'FILL_IN') return undefined
+  if (countBlanks(stem) > 0)
+    return /\p{sc=Han}\s+[\p{sc=Han}，、。]/u.test(stem) && /[;；、]/.test(key.join('')) ? doubts.unclearBlanks : undefined
   const blanks = countFillInBlanks(stem)
   if (blanks === 0) return questionWord.test(stem) ? undefined : doubts.noBlank
   return blanks !== key.length || key.some((text) => /[、，,]|\p{sc=Han}\s+\p{sc=Han}/u.test(text)) ? doubts.unclearBlanks : undefined
