@@ -2,6 +2,7 @@
 import { type MonthRange, questionLimits } from '#contract/data/question'
 import type { ColumnFigure, ColumnPeriod } from '#contract/data/reporting'
 import { toMonthNumber, toMonthText } from '#modules/data/analytics'
+import { withArabicDigits } from '#rules'
 
 export interface Time {
   /** Months count from 1. */
@@ -25,8 +26,7 @@ export interface TimeReading {
   isUnreadable: boolean
 }
 
-const monthNames = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ')
-const toNumber = (text = '') => (text === '元' ? 1 : Number(text) || monthNames.indexOf(text) + 1)
+const toNumber = (text = '') => (text === '元' ? 1 : Number(withArabicDigits(text)) || 0)
 const month = '(1[0-2]|0?[1-9]|十[一二]?|[元一二三四五六七八九])'
 const to = '[-—–−~至到]{1,2}'
 const end = '[末底]?'
