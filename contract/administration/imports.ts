@@ -246,7 +246,7 @@ export const getImportMapping = operation({
   summary: { zh: '查看文件的全部工作表、列及其匹配', en: 'Get every sheet and column of the file, with its mapping' },
   access,
   params,
-  /** With `headerLine`, proposes the columns of that sheet anew. Nothing is stored. */
+  /** With `headerLine`, proposes the columns of that sheet again. Nothing is stored. */
   query: z.object({
     sheet: z.coerce.number().int().min(0).default(0).describe('The position of the sheet that `headerLine` is for, from 0.'),
     headerLine: z.coerce.number().int().min(0).max(maxHeaderLine).optional().describe(headerLineHint),

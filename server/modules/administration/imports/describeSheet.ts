@@ -50,7 +50,7 @@ function restoreHead(first: SourcePart, { header, rows, columns }: ImportSheet):
 }
 
 /**
- * Returns the sheets of an import, described anew where the user has chosen another header.
+ * Returns the sheets of an import, with a new mapping where the user has chosen another header.
  * @param headerLines by sheet: a row number, 0 for no header, or undefined to keep it
  * @throws DomainError WRONG_STATE after the commit
  */

@@ -41,7 +41,7 @@ export class RecordReader {
     const phoneticBytes = flags & 4 ? this.bytes(4).readUInt32LE() : 0
     let text = ''
     while (text.length < length) {
-      // Each further record says anew whether a character takes one byte or two.
+      // Each further record has its own flag for whether a character takes one byte or two.
       if (this.#left === 0) flags = this.bytes(1).readUInt8()
       const width = 1 + (flags & 1)
       text += this.bytes(Math.min(this.#left, width * (length - text.length))).toString(width === 2 ? 'utf16le' : 'latin1')
