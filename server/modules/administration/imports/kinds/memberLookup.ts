@@ -2,19 +2,10 @@
 import type { RowProblem } from '#contract/administration/imports'
 import { holdsMembers } from '#modules/directory/members'
 import { type Context, type Node, Scope, sql, type TableRow } from '#platform'
-import type { ImportField, ImportRun, SourceRow } from '../definition.ts'
-import { compact, isBlank, normalizeName, parseIdentityNumber, rowError } from '../spreadsheet/cells.ts'
+import type { ImportRun } from '../definition.ts'
+import { normalizeName, rowError } from '../spreadsheet/cells.ts'
 import { loadDirectory } from './postsPlaces.ts'
-import { rosterFields } from './rosterFormatFields.ts'
-
-/** How a row names a member. */
-export interface MemberReference {
-  name: string
-  /** Checked, or masked as in the platform's own exports (532530***********6). */
-  identityNumber?: string | undefined
-  /** As written in the file. */
-  branch?: string | undefined
-}
+import { isFullNumber, type MemberReference } from './memberReference.ts'
 
 type StoredMember = Pick<
   TableRow<'members.member'>,
@@ -22,32 +13,6 @@ type StoredMember = Pick<
 >
 
 export type FoundMember = StoredMember & { branch: Node }
-
-const identityHint = { zh: '可不填；有同名人员时必填', en: 'Optional, unless two people have the same name' }
-
-/** The columns `name`, `identityNumber` and `branch`, with the roster's headings. */
-export const memberReferenceFields: readonly ImportField[] = rosterFields
-  .filter(({ key }) => ['name', 'identityNumber', 'branch'].includes(key))
-  .map((field) => (field.key === 'identityNumber' ? { ...field, required: false, hint: identityHint } : field))
-
-/** Reads the cells of `memberReferenceFields`, and adds their errors to `problems`. */
-export function readMemberReference({ cells }: SourceRow, problems: RowProblem[]): MemberReference {
-  const reference: MemberReference = { name: normalizeName(cells.name ?? '') }
-  if (isBlank(reference.name)) problems.push(rowError('name', '请填写姓名。', 'Enter the name.'))
-  if (!isBlank(cells.branch ?? '')) reference.branch = normalizeName(cells.branch ?? '')
-  const number = compact(cells.identityNumber ?? '').toUpperCase()
-  if (isBlank(number)) return reference
-  if (/^\d{6}\*{11}[\dX]$/.test(number)) return { ...reference, identityNumber: number }
-  const identity = parseIdentityNumber(number)
-  if (!identity.ok) problems.push(rowError('identityNumber', identity.reason.zh, identity.reason.en))
-  return { ...reference, identityNumber: identity.ok ? identity.value : number }
-}
-
-const isFullNumber = (number: string | undefined): number is string => number !== undefined && !number.includes('*')
-
-/** Returns the part of `ImportFormat.keyOf` that stands for the member. */
-export const memberKeyOf = ({ name, identityNumber, branch }: MemberReference): string =>
-  isFullNumber(identityNumber) ? identityNumber : [name, identityNumber, branch].join(' ')
 
 function chooseByNumber({ name }: MemberReference, member: FoundMember | undefined): FoundMember | RowProblem {
   if (member === undefined)
@@ -101,7 +66,7 @@ export async function findRowMembers(
     select m.id, m.county, m.organisation_id, m.path, m.name, m.stage, m.membership, m.joined_on, m.identity_hash, m.identity_masked
     from members.member m
     where ${new Scope(node.path).covers(sql`m.path`)}
-      and (m.identity_hash = any(${hashes.flat()}::bytea[]) or regexp_replace(m.name, '[ 　·.．•・‧∙]', '', 'g') = any(${names}::text[]))
+      and (m.identity_hash = any(${hashes.flat()}::bytea[]) or m.plain = any(${names}::text[]))
       and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null offset 0)`)
   const members = stored.flatMap((member) => {
     const branch = directory.get(member.organisationId)
