@@ -4,6 +4,9 @@
  */
 import { vocabulary } from './vocabulary.ts'
 
+/** `browse:case` and `handle:content` admit a post to the case operations. Each procedure's sides then decide which cases it gets. */
+const contentDesk = ['read:organisation', 'browse:case', 'handle:content'] as const
+
 export const roles = {
   /** 组织部管理员 of a province, prefecture or county: administers the subordinate organisations. */
   ORG_DEPARTMENT: {
@@ -205,6 +208,12 @@ export const roles = {
     en: 'Case officer',
     may: ['handle:case', 'read:case', 'read:register', 'keep:register', 'import:records', 'use:command'],
   },
+  /** 内容编辑: writes articles, disclosures, films, study packs and halls, and submits them for review. */
+  EDITOR: { zh: '内容编辑', en: 'Editor', may: [...contentDesk, 'edit:content', 'write:study'] },
+  /** 内容审核员: takes the first or second review, and checks a film's rights. */
+  REVIEWER: { zh: '内容审核员', en: 'Content reviewer', may: [...contentDesk, 'review:content'] },
+  /** 审批人: takes the final review, and is the second person of two-person approvals. */
+  APPROVER: { zh: '审批人', en: 'Approver', may: [...contentDesk, 'agree:post', 'agree:change', 'agree:export', 'read:proposal'] },
   /** 考核专家: reads and scores their panel's sessions until the assessment is closed. */
   EXPERT: { zh: '考核专家', en: 'Assessing expert', may: [] },
   /** 人事干部 (intranet only): maintains the files of the cadres whom a committee manages. */
@@ -244,6 +253,9 @@ export const apart: readonly Role[] = ['SYSTEM_ADMIN', 'SECURITY_ADMIN', 'AUDITO
 /** Roles that exist only on the intranet. */
 export const innerRoles: readonly Role[] = ['PERSONNEL_OFFICER', 'PERSONNEL_HEAD']
 
+/** Roles that only write, review or approve. They read no roster, and only the cases in which they have a step. */
+export const editorialRoles: readonly Role[] = ['EDITOR', 'REVIEWER', 'APPROVER']
+
 /** Roles that come with membership, at home or at a host. They are not offices. */
 export const ofMembership: readonly Role[] = ['MEMBER', 'GUEST']
 export const isOffice = (role: Role): boolean => !ofMembership.includes(role)
@@ -270,6 +282,7 @@ export const reaches = ({ role, node }: { role: Role; node: TreeNode }, target: 
 
 export type Permission =
   | (typeof roles)[Role]['may'][number]
+  | 'approve:content'
   | 'decide:case'
   | 'erase:case'
   | 'keep:dues'
@@ -292,6 +305,7 @@ const ownOrganisationPermissions: Partial<Record<Role, readonly Permission[]>> =
   SYSTEM_ADMIN: ['manage:installation'],
   BRANCH_SECRETARY: ['decide:case', 'keep:dues', 'answer:assessment'],
   RECORDER: ['keep:dues', 'answer:assessment'],
+  APPROVER: ['approve:content'],
   EXPERT: ['score:assessment'],
   PERSONNEL_OFFICER: ['read:personnel', 'keep:personnel'],
   PERSONNEL_HEAD: ['read:personnel', 'keep:personnel', 'decide:personnel', 'decide:case'],
@@ -310,14 +324,25 @@ const ownOrganisationPermissions: Partial<Record<Role, readonly Permission[]>> =
   AGENCY_HEAD: ['take:case', 'decide:case', 'erase:case'],
 }
 
+/** The narrower permissions that a wide one includes. */
+const includedPermissions: Partial<Record<Permission, readonly Permission[]>> = {
+  'read:case': ['browse:case'],
+  'take:case': ['handle:content', 'edit:content', 'review:content'],
+  'decide:case': ['approve:content'],
+  'publish:study': ['write:study'],
+  'propose:post': ['read:proposal'],
+}
+
+const permissionCache: Record<string, readonly Permission[]> = {}
+
 /**
  * Lists a role's permissions.
  * @param isAtHome true at the post's own organisation, false at a subordinate
  */
-export const permissionsOf = (role: Role, isAtHome: boolean): readonly Permission[] => [
-  ...roles[role].may,
-  ...(isAtHome ? (ownOrganisationPermissions[role] ?? []) : []),
-]
+export const permissionsOf = (role: Role, isAtHome: boolean): readonly Permission[] =>
+  (permissionCache[`${role} ${isAtHome}`] ??= [...roles[role].may, ...(isAtHome ? (ownOrganisationPermissions[role] ?? []) : [])].flatMap(
+    (permission) => [permission, ...(includedPermissions[permission] ?? [])],
+  ))
 
 /**
  * Checks whether a role has a permission.

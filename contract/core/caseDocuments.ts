@@ -1,6 +1,6 @@
 /** Case downloads: the documents that steps generate, and the files attached to forms. */
 import { z } from 'zod'
-import { reading, takeFollowedStep } from './cases.ts'
+import { browsing, takeFollowedStep } from './cases.ts'
 import { operation } from '../operation.ts'
 import { idParams } from '../schemas.ts'
 
@@ -31,7 +31,7 @@ export const getCasePaper = operation({
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/papers/:entryId',
   summary: { zh: '下载办件文书（PDF）', en: 'Download a case document (PDF)' },
-  access: reading,
+  access: browsing,
   params: idParams('organisationId', 'caseId', 'entryId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'ENDED'],
@@ -55,7 +55,7 @@ export const getCaseFile = operation({
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/files/:fileId',
   summary: caseFileSummary,
-  access: reading,
+  access: browsing,
   params: idParams('organisationId', 'caseId', 'fileId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],

@@ -243,12 +243,20 @@ export const reading = {
   expect: { ...partyRoleAccess, MEMBER: ['own'], CASE_OFFICER: below, AGENCY_HEAD: below },
 } as const
 
+const editorialAccess = { EDITOR: below, REVIEWER: below, APPROVER: below } as const
+/** Like `acting`, and also for the editorial roles. */
+export const handling = { ...acting, may: 'handle:content', expect: { ...acting.expect, ...editorialAccess } } as const
+/** Like `reading`, and also for the editorial roles. */
+export const browsing = { ...reading, may: 'browse:case', expect: { ...reading.expect, ...editorialAccess } } as const
+/** Access rule for changing articles and media. */
+export const editing = { ...acting, may: 'edit:content', expect: { ...acting.expect, EDITOR: below } } as const
+
 export const listOpenable = operation({
   id: 'cases.listOpenable',
   method: 'GET',
   path: '/organisations/:organisationId/procedures',
   summary: { zh: '查询本单位可发起的事项', en: 'List the procedures that an organisation or office can start' },
-  access: acting,
+  access: handling,
   params: idParams('organisationId'),
   returns: z.object({ codes: z.array(z.string()) }),
 })
@@ -258,7 +266,7 @@ export const listCases = operation({
   method: 'GET',
   path: '/organisations/:organisationId/cases',
   summary: { zh: '查询本单位办件列表', en: "List an office's cases" },
-  access: reading,
+  access: browsing,
   params: idParams('organisationId'),
   query: PageQuery.extend({
     /**
@@ -306,7 +314,7 @@ export const openCase = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId',
   summary: { zh: '窗口代为提交申请', en: 'Submit an application for a person at the counter' },
-  access: acting,
+  access: handling,
   offline: true,
   params: idParams('organisationId', 'caseId'),
   /** `number` and `deviceAt` apply when serving an applicant. They are ignored for an office's own cases. */
@@ -329,7 +337,7 @@ export const getCase = operation({
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId',
   summary: { zh: '查询办件详情', en: 'Get a case' },
-  access: reading,
+  access: browsing,
   params: idParams('organisationId', 'caseId'),
   returns: Case,
   fails: ['NOT_FOUND'],
@@ -351,7 +359,7 @@ export const takeStep = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId/steps/:entryId',
   summary: { zh: '提交办理步骤', en: 'Take a step in a case' },
-  access: { ...acting, afterEnd: true },
+  access: { ...handling, afterEnd: true },
   offline: true,
   params: idParams('organisationId', 'caseId', 'entryId'),
   body: StepInput.extend({
@@ -367,7 +375,7 @@ export const takeSteps = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/steps/:batchId',
   summary: { zh: '批量办理同一步骤，逐件返回结果', en: 'Take the same step in several cases, with a result for each' },
-  access: { ...acting, afterEnd: true },
+  access: { ...handling, afterEnd: true },
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
     step: z.string().max(60),

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { apart, innerRoles, isOffice, roleNames } from '../roles.ts'
+import { apart, editorialRoles, innerRoles, isOffice, roleNames } from '../roles.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams, line, Moment, Sentence } from '../schemas.ts'
 
@@ -17,9 +17,7 @@ export const roomParts = vocabulary({
 export type RoomPart = (typeof roomParts)[number]
 
 /** Roles that can make calls and that receive calls to their organisation: the officers who do its daily work. */
-export const callers = roleNames.filter(
-  (role) => isOffice(role) && !apart.includes(role) && !innerRoles.includes(role) && role !== 'EXPERT',
-)
+export const callers = roleNames.filter((role) => isOffice(role) && ![...apart, ...innerRoles, ...editorialRoles, 'EXPERT'].includes(role))
 
 export const ringStates = ['RINGING', 'ANSWERED', 'DECLINED', 'MISSED'] as const
 /** `DOCUMENT` is a page shared with the room. `EVIDENCE` is a snapshot from a camera. */

@@ -1,7 +1,7 @@
 /** The exhibition centre (展示体验中心): online halls, their kiosks, and the booking calendar of a venue. Visitors are not recorded. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { organisers } from '../party-life/questionbank.ts'
+import { authoring } from '../party-life/questionbank.ts'
 import { QuizQuestion } from '../party-life/quiz.ts'
 import { Captions, PackReview } from '../party-life/study.ts'
 import { Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
@@ -74,7 +74,6 @@ export const Hall = HallRow.extend({
 })
 export type Hall = z.output<typeof Hall>
 
-const access = { may: 'publish:study', within: 'organisationId', expect: organisers } as const
 const hallPath = '/organisations/:organisationId/halls/:hallId'
 const hallParams = idParams('organisationId', 'hallId')
 /** Asks for the latest content instead of the public one. Only curators and reviewers get it. */
@@ -119,7 +118,7 @@ export const listHalls = operation({
   method: 'GET',
   path: '/organisations/:organisationId/halls',
   summary: { zh: '查询本级、下级的展厅和上级已开放的展厅', en: 'List own and subordinate halls, and superiors’ open ones' },
-  access,
+  access: authoring,
   params: idParams('organisationId'),
   query: PageQuery,
   returns: page(HallRow),
@@ -130,7 +129,7 @@ export const putHall = operation({
   method: 'PUT',
   path: hallPath,
   summary: { zh: '保存展厅草稿或提交审核', en: 'Save a hall as a draft, or submit it for review' },
-  access,
+  access: authoring,
   params: hallParams,
   /** A change during a review starts the review again, even without `submits`. */
   body: z.strictObject({
@@ -151,7 +150,7 @@ export const closeHall = operation({
   method: 'PUT',
   path: `${hallPath}/closure`,
   summary: { zh: '关闭展厅', en: 'Close a hall' },
-  access: { ...access, afterEnd: true },
+  access: { ...authoring, afterEnd: true },
   params: hallParams,
   body: z.strictObject({}),
   returns: Done,

@@ -5,7 +5,7 @@
  * Pictures and attachments are uploaded with `files.putFile` first.
  */
 import { z } from 'zod'
-import { acting } from '../core/cases.ts'
+import { editing, handling } from '../core/cases.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -119,7 +119,7 @@ export const listDrafts = operation({
   method: 'GET',
   path: `${newsPath}/drafts`,
   summary: { zh: '查询本级稿件', en: 'List the articles of an organisation in any state, last changed first' },
-  access: acting,
+  access: handling,
   params: organisationParams,
   /** `q` searches the titles. */
   query: PageQuery.extend({ q: line(60).optional(), status: z.enum(articleStatuses).optional(), channelId: ChannelId.optional() }),
@@ -132,7 +132,7 @@ export const getDraft = operation({
   method: 'GET',
   path: draftPath,
   summary: { zh: '查询稿件', en: 'Get the draft of an article' },
-  access: acting,
+  access: handling,
   params: draftParams,
   returns: Draft,
   fails: ['NOT_FOUND'],
@@ -144,7 +144,7 @@ export const putDraft = operation({
   method: 'PUT',
   path: draftPath,
   summary: { zh: '保存稿件', en: 'Save a draft' },
-  access: acting,
+  access: editing,
   params: draftParams,
   /** `version` is 0 for a new draft. */
   body: z.strictObject({ version: Version, content: ArticleContent }),
@@ -157,7 +157,7 @@ export const deleteDraft = operation({
   method: 'DELETE',
   path: draftPath,
   summary: { zh: '删除未送审的草稿', en: 'Delete a draft that was never submitted' },
-  access: acting,
+  access: editing,
   params: draftParams,
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -169,7 +169,7 @@ export const submitDraft = operation({
   method: 'POST',
   path: `${draftPath}/submit`,
   summary: { zh: '提交审核', en: 'Submit a draft for review' },
-  access: acting,
+  access: editing,
   params: draftParams,
   body: z.strictObject({ version: Version }),
   returns: Draft,
@@ -185,7 +185,7 @@ export const recallArticle = operation({
   method: 'POST',
   path: `${draftPath}/recall`,
   summary: { zh: '撤下或更正稿件', en: 'Recall an article, for good or for a correction' },
-  access: acting,
+  access: editing,
   params: draftParams,
   body: z.strictObject({ reason: line(500), again: z.boolean() }),
   returns: Draft,
@@ -197,7 +197,7 @@ export const getDraftFile = operation({
   method: 'GET',
   path: `${draftPath}/files/:fileId`,
   summary: { zh: '下载稿件的图片或附件', en: 'Download a picture or attachment of a draft or revision' },
-  access: acting,
+  access: handling,
   params: idParams('organisationId', 'articleId', 'fileId'),
   query: FileQuery,
   returns: z.unknown(),
@@ -212,7 +212,7 @@ export const convertWordFile = operation({
   method: 'POST',
   path: `${newsPath}/word-conversions`,
   summary: { zh: '将 .doc 或 .wps 文件转换为 .docx', en: 'Convert a .doc or .wps file to .docx' },
-  access: acting,
+  access: editing,
   params: idParams('organisationId'),
   bodyType: 'bytes',
   bodyLimit: maxConvertedMegabytes * 1024 * 1024,
@@ -226,7 +226,7 @@ export const listRevisions = operation({
   method: 'GET',
   path: `${draftPath}/revisions`,
   summary: { zh: '查询稿件的送审版本', en: 'List the submitted revisions of an article, newest first' },
-  access: acting,
+  access: handling,
   params: draftParams,
   returns: z.object({ items: z.array(RevisionRow) }),
   fails: ['NOT_FOUND'],
@@ -237,7 +237,7 @@ export const getRevision = operation({
   method: 'GET',
   path: `${draftPath}/revisions/:number`,
   summary: { zh: '查询一个送审版本', en: 'Get a revision' },
-  access: acting,
+  access: handling,
   params: draftParams.extend({ number: z.coerce.number().int().min(1).max(1000) }),
   returns: RevisionRow.extend({ content: StoredContent }),
   fails: ['NOT_FOUND'],
@@ -255,7 +255,7 @@ export const listOwnChannels = operation({
   method: 'GET',
   path: `${newsPath}/channels`,
   summary: { zh: '查询本级和上级的栏目', en: 'List the channels of an organisation and of its superiors' },
-  access: acting,
+  access: handling,
   params: organisationParams,
   returns: OwnChannels,
 })
@@ -266,7 +266,7 @@ export const putOwnChannels = operation({
   method: 'PUT',
   path: `${newsPath}/channels`,
   summary: { zh: '设置本级栏目', en: 'Set the own channels of an organisation' },
-  access: acting,
+  access: editing,
   params: organisationParams,
   body: z.strictObject({
     channels: z
@@ -282,7 +282,7 @@ export const listPlacements = operation({
   method: 'GET',
   path: `${newsPath}/placements`,
   summary: { zh: '查询本级栏目中已发布的资讯', en: 'List the published articles in the channels of an organisation' },
-  access: acting,
+  access: editing,
   params: organisationParams,
   query: PageQuery.extend({ q: line(60).optional(), channelId: ChannelId.optional() }),
   /** The first page starts with the lead and the pinned articles. */
@@ -295,7 +295,7 @@ export const putPlacement = operation({
   method: 'PUT',
   path: `${newsPath}/placements/:articleId`,
   summary: { zh: '设置头条或置顶', en: 'Make an article the lead, or pin it' },
-  access: acting,
+  access: editing,
   params: draftParams,
   body: z.strictObject({ isPinned: z.boolean(), isLead: z.boolean() }),
   returns: Done,
@@ -307,7 +307,7 @@ export const deletePlacement = operation({
   method: 'DELETE',
   path: `${newsPath}/placements/:articleId`,
   summary: { zh: '从本级栏目移除下级报送的资讯', en: 'Remove a subordinate’s article from the channels of an organisation' },
-  access: acting,
+  access: editing,
   params: draftParams,
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -318,7 +318,7 @@ export const listSubmissions = operation({
   method: 'GET',
   path: `${newsPath}/submissions`,
   summary: { zh: '查询收到或发出的报送', en: 'List received or sent submissions, newest first' },
-  access: acting,
+  access: editing,
   params: organisationParams,
   query: PageQuery.extend({
     direction: z.enum(['received', 'sent']).default('received'),
@@ -334,7 +334,7 @@ export const putSubmission = operation({
   method: 'PUT',
   path: `${newsPath}/submissions/:submissionId`,
   summary: { zh: '向上级栏目报送资讯', en: 'Submit an article to a superior’s channel' },
-  access: acting,
+  access: editing,
   params: idParams('organisationId', 'submissionId'),
   body: z.strictObject({ articleId: Id, superiorId: Id, channelId: ChannelId }),
   returns: Submission,
@@ -346,7 +346,7 @@ export const decideSubmission = operation({
   method: 'PUT',
   path: `${newsPath}/submissions/:submissionId/decision`,
   summary: { zh: '采用或不采用下级报送的资讯', en: 'Accept or decline a submission' },
-  access: acting,
+  access: editing,
   params: idParams('organisationId', 'submissionId'),
   body: z.discriminatedUnion('state', [
     /** `channelId` replaces the channel that the sender proposed. */

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, page, PageQuery, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { followers, organisers } from './questionbank.ts'
+import { authoring, followers, organisers } from './questionbank.ts'
 import { QuestionResponse } from './quiz.ts'
 
 export const assignmentAudiences = vocabulary({
@@ -126,7 +126,7 @@ export const putCourseDocument = operation({
     zh: '上传 PDF、Word 文档或幻灯片并转为可在手机阅读的页面',
     en: 'Upload a PDF, a Word file or slides, and convert them to pages for phones',
   },
-  access: { may: 'publish:study', within: 'organisationId', expect: organisers },
+  access: authoring,
   params: idParams('organisationId', 'fileId'),
   query: z.strictObject({ name: line(120) }),
   bodyType: 'bytes',

@@ -24,6 +24,8 @@ export type BankQuestion = z.output<typeof BankQuestion>
 
 export const organisers = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
 export const followers = { ...organisers, BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
+/** Access rule for writing study packs and halls. */
+export const authoring = { may: 'write:study', within: 'organisationId', expect: { ...organisers, EDITOR: ['own', 'child'] } } as const
 const access = { may: 'publish:study', within: 'organisationId', expect: organisers } as const
 
 const QuestionFilter = z.strictObject({
@@ -39,7 +41,7 @@ export const listBankQuestions = operation({
   method: 'GET',
   path: '/organisations/:organisationId/questions',
   summary: { zh: '查询本级试题和上级的练习题', en: 'List an organisation’s questions and its superiors’ practice questions' },
-  access,
+  access: authoring,
   params: idParams('organisationId'),
   query: PageQuery.extend(QuestionFilter.shape),
   returns: page(BankQuestion).extend({

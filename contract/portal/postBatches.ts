@@ -56,10 +56,15 @@ export const PostProposal = z.object({
   isOwn: z.boolean(),
 })
 
-const proposers = {
-  may: 'propose:post',
+const reading = {
+  may: 'read:proposal',
   within: 'post',
-  expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'], SECURITY_ADMIN: ['own', 'child'] },
+  expect: {
+    ORG_DEPARTMENT: ['own', 'child'],
+    COMMITTEE_ADMIN: ['own', 'child'],
+    SECURITY_ADMIN: ['own', 'child'],
+    APPROVER: ['own', 'child'],
+  },
 } as const
 
 export const listPostBatches = operation({
@@ -67,7 +72,7 @@ export const listPostBatches = operation({
   method: 'GET',
   path: '/post-batches',
   summary: { zh: '查询批量授岗批次', en: 'List the post batches in my scope, newest first' },
-  access: proposers,
+  access: reading,
   query: PageQuery.extend({ q: line(60).optional(), state: z.enum(postBatchStates).optional() }),
   returns: page(PostBatch),
 })
@@ -77,7 +82,7 @@ export const listPostProposals = operation({
   method: 'GET',
   path: '/post-proposals',
   summary: { zh: '查询批次的授岗名单', en: "List a batch's proposed posts" },
-  access: proposers,
+  access: reading,
   query: PageQuery.extend({ batchId: Id, q: line(60).optional(), state: z.enum(postProposalStates).optional() }),
   returns: page(PostProposal).extend({
     batch: PostBatch,
@@ -96,7 +101,7 @@ export const decidePostBatch = operation({
     may: 'agree:post',
     within: 'post',
     fresh: true,
-    expect: { ORG_DEPARTMENT: ['own', 'child'], SECURITY_ADMIN: ['own', 'child'] },
+    expect: { ORG_DEPARTMENT: ['own', 'child'], SECURITY_ADMIN: ['own', 'child'], APPROVER: ['own', 'child'] },
   },
   params: idParams('postBatchId'),
   body: z

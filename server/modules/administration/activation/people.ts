@@ -9,7 +9,7 @@ import { maskPhone } from '#rules'
 export const maxWrongTries = 10
 
 /** Roles that can be the second person for an issuer's own requests, or that guard the platform. */
-const privilegedRoles: readonly Role[] = ['ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'EXCHANGE_OFFICER', ...apart]
+const privilegedRoles: readonly Role[] = ['ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'APPROVER', 'EXCHANGE_OFFICER', ...apart]
 
 /** SQL: post `p` is held today or begins later. */
 const isCurrent = sql`(p.until_day is null or p.until_day >= platform.today())`

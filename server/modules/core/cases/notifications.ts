@@ -1,9 +1,10 @@
 /** Notifies applicants of progress and officers of pending work. An officer gets one notification for all pending cases at the office. */
-import { holds, innerRoles, type Permission, type Role } from '#contract/roles'
+import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
 import {
   addJob,
   type Context,
   type Event,
+  isCurrentPostSql,
   deleteNotifications,
   type LocalizedText,
   notify,
@@ -13,7 +14,7 @@ import {
   retractNotifications,
 } from '#platform'
 import { isOffice, list, getAwaitedSteps } from '#procedures'
-import { caseHandlingRoles, isActiveHandler, listFollowerNotices } from './workflow/recipients.ts'
+import { listFollowerNotices } from './workflow/recipients.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
 import { hasDeparted } from './workflow/departures.ts'
 import { handOverMemberCases } from './workflow/mergers.ts'
@@ -141,6 +142,8 @@ function waitsForPerson(procedure: string, version: number, state: string): bool
 
 const maxCounted = 100
 
+const notifiedRoles = roleNames.filter((role) => holds(role, 'handle:content', true))
+
 /** Notifies each officer at these offices of the number of cases they may act on. Omits cases from which separation of duties bars them. */
 async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise<void> {
   const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
@@ -150,10 +153,10 @@ async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise
       cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${maxCounted}) t group by 1, 2, 3`),
     ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
       select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
-      where p.node_id = any(${nodeIds}::uuid[]) and ${isActiveHandler}`),
+      where p.node_id = any(${nodeIds}::uuid[]) and p.role = any(${notifiedRoles}::text[]) and ${isCurrentPostSql}`),
     retractNotifications(
       ctx,
-      nodeIds.flatMap((nodeId) => caseHandlingRoles.map((role) => keyOf(nodeId, role))),
+      nodeIds.flatMap((nodeId) => notifiedRoles.map((role) => keyOf(nodeId, role))),
     ),
   ])
   const at = Map.groupBy(turns, ({ nodeId }) => nodeId)

@@ -55,7 +55,7 @@ const proceduresWithOwnPage = procedures.flatMap(({ code, page }) => (page === u
 export async function listCaseTasks(ctx: Context, keys: Parameters<TaskSource>[1]): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null) return listPersonalTasks(ctx)
-  if (!holds(post.role, 'take:case', true)) return []
+  if (!holds(post.role, 'handle:content', true)) return []
   const all = (await Promise.all([listPendingRows(ctx), listFollowedRows(ctx)])).flat()
   // A grouped task shows no names, so only single cases need the exclusion check.
   const excluded = await findExcludedCaseIds(
@@ -69,12 +69,9 @@ export async function listCaseTasks(ctx: Context, keys: Parameters<TaskSource>[1
     keys,
     rows.filter(({ count }) => count === 1),
   )
-  const submissions = await listDueSubmissions(ctx, keys, post.node, post.id)
-  return [
-    ...rows.map((row) => toTask(ctx, row, (row.count === 1 && listedAnswers.get(row.id)) || {})),
-    ...submissions,
-    ...(await listReplacementTasks(ctx)),
-  ]
+  const tasks = rows.map((row) => toTask(ctx, row, (row.count === 1 && listedAnswers.get(row.id)) || {}))
+  if (!holds(post.role, 'take:case', true)) return tasks
+  return [...tasks, ...(await listDueSubmissions(ctx, keys, post.node, post.id)), ...(await listReplacementTasks(ctx))]
 }
 
 /** One row for each state and field of a step marked `replacesMembers`. */

@@ -47,7 +47,7 @@ export const selectHalls = (condition: RawBuilder<unknown>): RawBuilder<StoredHa
   from exhibition.hall h join organisations.organisation o on o.id = h.organisation_id where ${condition}`
 
 const isCurator = ({ caller: { post } }: Context, { path }: StoredHall): boolean =>
-  post !== null && holds(post.role, 'take:case') && path.startsWith(post.node.path)
+  post !== null && holds(post.role, 'handle:content') && path.startsWith(post.node.path)
 
 /** @throws DomainError NOT_FOUND if the hall is closed and the caller does not get its draft */
 function viewOf(ctx: Context, hall: StoredHall, wantsDraft: boolean): contract.HallRow & HallContent {

@@ -17,7 +17,7 @@ export const isReleasedFilmSql = sql<boolean>`exists (select from library.film f
 
 /** Editors and reviewers see the assets of their own organisation and of those below it. */
 export const isEditorOf = ({ caller: { account, post } }: Context, path: string): boolean =>
-  post !== null && account?.mustChangePassword !== true && holds(post.role, 'take:case', true) && path.startsWith(post.node.path)
+  post !== null && account?.mustChangePassword !== true && holds(post.role, 'handle:content', true) && path.startsWith(post.node.path)
 
 /**
  * Gets an asset that the caller may play: as an editor, or as a reader of a publication that uses it, while its licence lasts.

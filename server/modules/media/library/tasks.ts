@@ -8,7 +8,7 @@ const licenceWarningDays = 30
 
 export const libraryTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || !holds(post.role, 'take:case', true)) return []
+  if (post === null || !holds(post.role, 'edit:content', true)) return []
   const today = dayOf(ctx.now)
   const assets = await ctx.query(sql<Pick<AssetRecord, 'id' | 'title' | 'state' | 'licenceEndsOn'>>`
     select id, title, state, licence_ends_on from library.asset a

@@ -19,7 +19,7 @@ export const isReadableAt = (path: string): RawBuilder<boolean> =>
 export function isReadable(ctx: Context): RawBuilder<boolean> {
   const { post } = ctx.caller
   const isAddressed = isReadableAt(post?.node.path ?? '')
-  if (post === null || !holds(post.role, 'take:case', true)) return isAddressed
+  if (post === null || !holds(post.role, 'handle:content', true)) return isAddressed
   return sql`(${isAddressed} or exists (select from news.article a where a.id = n.id and ${ctx.scope.covers(sql`a.path`)}))`
 }
 

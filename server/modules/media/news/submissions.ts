@@ -99,7 +99,7 @@ export async function decideSubmission(
 /** Gives the editors of an organisation one task for all its pending submissions. */
 export const submissionTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || !holds(post.role, 'take:case', true)) return []
+  if (post === null || !holds(post.role, 'edit:content', true)) return []
   const oldest = await ctx.find(sql<{ title: string; submittedAt: string; count: number }>`
     select n.title, s.submitted_at, count(*) over ()::int as count from ${submissions}
     where s.superior_id = ${post.node.id} and s.state = 'PENDING' order by s.submitted_at limit 1`)

@@ -16,7 +16,7 @@ export const hasOutdatedQuiz = async (ctx: Context, county: string, id: string):
 /** A publisher's task for each current course whose quiz grades by an old key. */
 export const outdatedQuizTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || !holds(post.role, 'publish:study')) return []
+  if (post === null || !holds(post.role, 'write:study')) return []
   const packs = await ctx.query(sql<{ id: string; title: string }>`
     select p.id, p.title from study.pack p
     where p.county = ${post.node.county} and p.organisation_id = ${post.node.id} and p.is_published and p.withdrawn_at is null

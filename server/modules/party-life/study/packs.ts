@@ -1,7 +1,7 @@
 /** Study packs. A committee submits a pack, and all organisations below it can read it once it has passed its reviews. */
 import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
-import { holds } from '#contract/roles'
+import { editorialRoles, holds } from '#contract/roles'
 import type { listPacks, listPublished as listPublishedPacks, Pack, Part, putPack } from '#contract/party-life/study'
 import { cancelReview, submitForReview } from '#modules/core/cases'
 import { getPlayableAsset, holdAssets, releaseAssets } from '#modules/media/library'
@@ -60,9 +60,9 @@ async function serializePacks(ctx: Context, rows: readonly StoredPack[]): Promis
 const isOffered = (ctx: Context, day = dayOf(ctx.now)) =>
   sql<boolean>`p.is_published and p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${day})`
 
-/** Returns the organisation of the caller's post, if that post can read gatherings. */
-const findReaderOrganisation = (ctx: Context): Node | undefined =>
-  ctx.caller.post !== null && holds(ctx.caller.post.role, 'read:gathering') ? ctx.caller.post.node : undefined
+/** Returns the organisation of the caller's post, if that post can read gatherings or is editorial. */
+const findReaderOrganisation = ({ caller: { post } }: Context): Node | undefined =>
+  post !== null && (holds(post.role, 'read:gathering') || editorialRoles.includes(post.role)) ? post.node : undefined
 
 /** Packs that meet the condition, the newest first. */
 async function listWhere(
@@ -112,7 +112,7 @@ async function publishedHereOrAbove(ctx: Context, node: Node): Promise<RawBuilde
 async function getReadablePack(ctx: Context, id: string): Promise<StoredPack> {
   const node = findReaderOrganisation(ctx)
   if (node === undefined) throw new DomainError('NOT_FOUND')
-  const edits = ctx.caller.post !== null && holds(ctx.caller.post.role, 'take:case')
+  const edits = ctx.caller.post !== null && holds(ctx.caller.post.role, 'handle:content')
   const own = edits ? new Scope(node.path).covers(sql`p.path`) : sql`false`
   const { isOwn, ...row } = await ctx.get(sql<StoredPack & { isOwn: boolean }>`
     select ${columns}, p.parts, ${own} as is_own from study.pack p

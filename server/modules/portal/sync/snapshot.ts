@@ -128,7 +128,7 @@ function snapshotQueries(
     ...own,
     // For field workers.
     ...(holds(post.role, 'handle:case') ? [{ operation: listReports, params }] : []),
-    ...(holds(post.role, 'take:case', true) ? [{ operation: listOpenable, params, daily: true } as const] : []),
+    ...(holds(post.role, 'handle:content', true) ? [{ operation: listOpenable, params, daily: true } as const] : []),
     { operation: listProvisions, query: { at: post.node.county }, daily: true },
     ...(holds(post.role, 'read:organisation') ? [{ operation: getOrganisation, params, daily: true } as const] : []),
     ...(holds(post.role, 'write:gathering')

@@ -46,7 +46,7 @@ export const identity = defineFeature({
       area: areas.settings,
       order: 30,
       path: '/post-batches',
-      needs: ['propose:post'],
+      needs: ['read:proposal'],
       load: async () => (await import('./postBatches/PostBatchesPage.tsx')).PostBatchesPage,
     },
     inbox: {

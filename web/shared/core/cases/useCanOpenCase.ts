@@ -14,7 +14,7 @@ export const isCounterProcedure = ({ begins, of, own, voluntary }: Pick<Guide, '
 
 export function useCanOpenCase(): (kind: { code: string }) => boolean {
   const post = useOptionalSession()?.post ?? null
-  const enabled = post !== null && holds(post.role, 'take:case', true)
+  const enabled = post !== null && holds(post.role, 'handle:content', true)
   const codes = useOperation(listOpenable, { params: { organisationId: post?.organisationId ?? '' } }, { enabled }).data?.codes
   return ({ code }) => codes?.includes(code) === true
 }

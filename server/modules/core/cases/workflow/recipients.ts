@@ -5,7 +5,7 @@ import { getProcedureDefinition } from '../caseDetail.ts'
 import { formatStillWaiting, overdueOfficesSql } from './overdue.ts'
 
 /** Roles that handle cases at their own node. */
-export const caseHandlingRoles = roleNames.filter((role) => holds(role, 'take:case', true))
+const caseHandlingRoles = roleNames.filter((role) => holds(role, 'take:case', true))
 /** SQL: true if post `p` has such a role and is valid today. */
 export const isActiveHandler = sql`p.role = any(${caseHandlingRoles}::text[]) and ${isCurrentPostSql}`
 

@@ -69,7 +69,7 @@ const messages = {
 export function findProposerProblem(post: Post, { node, role }: Pick<PostProposal, 'node' | 'role'>): Words | undefined {
   if (!node.path.startsWith(post.node.path)) return { zh: `${node.name}不在您的管理范围内。`, en: `${node.name} is outside your scope.` }
   if (post.role === 'SECURITY_ADMIN') return undefined
-  const isReserved = apart.includes(role) || role === 'EXCHANGE_OFFICER' || (role === 'ORG_DEPARTMENT' && post.role !== role)
+  const isReserved = apart.includes(role) || role === 'EXCHANGE_OFFICER' || (holds(role, 'agree:change') && post.role !== 'ORG_DEPARTMENT')
   if (isAgency(node) ? isTopAdministrator(post) : holds(post.role, 'propose:post') && !isReserved) return undefined
   return {
     zh: `您无权提交“${roles[role].zh}”岗位，请联系上级党组织或安全管理员办理。`,
