@@ -19,7 +19,6 @@ import {
   type WitnessEndpoint,
 } from '#platform'
 import { createSmsGateway } from '#modules/administration/sms'
-import { assertRestoreFinished } from './backup/restoreMarker.ts'
 import { checkBucketAtStart } from './checkFiles.ts'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
@@ -63,7 +62,6 @@ export async function openYigongli(
   witness?: () => WitnessEndpoint | undefined,
   { isMigrated = false } = {},
 ): Promise<App> {
-  assertRestoreFinished(config.dataDir)
   await checkBucketAtStart(config.s3)
   const { modules, operations } = await loadZone(config.zone)
   // Checked first, because a shared session would keep the migration lock.

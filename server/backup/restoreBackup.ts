@@ -17,6 +17,7 @@ import {
   readConfig,
   readSecrets,
   recreateSchema,
+  restoreMarker,
   uploadAudit,
   verifyAudit,
   Witness,
@@ -29,7 +30,6 @@ import { loadZone } from '../zoneModules.ts'
 import { advanceTransactionCounter, loadDatabase } from './database.ts'
 import { copyPrivateFile, journalPath, listDataFiles, verifyFiles } from './files.ts'
 import { type Manifest, type Progress, readManifest, readPassphrase } from './manifest.ts'
-import { assertRestoreFinished, restoreMarker } from './restoreMarker.ts'
 
 interface Restored {
   manifest: Manifest
@@ -49,7 +49,7 @@ export async function verifyBackup(environment: NodeJS.ProcessEnv, folder: strin
 
 /**
  * @param keepSessions by default all sessions end, because some may have been revoked since the backup
- * @throws Error with the remedy; if loading failed, the same call can be repeated
+ * @throws Error with the remedy; if loading failed or was killed, the same call can be repeated
  */
 export async function restoreBackup(
   environment: NodeJS.ProcessEnv,
@@ -57,10 +57,10 @@ export async function restoreBackup(
   progress: Progress,
   { keepSessions = false } = {},
 ): Promise<Restored> {
-  const { manifest, keys } = await verifyBackup(environment, folder, progress)
+  const { manifest, keys } = await readManifest(folder, readPassphrase(environment))
   const dataDir = dataDirOf(environment)
   const keyFile = findKeyFile(environment) ?? (manifest.hasProductionKeys ? defaultKeyFile(dataDir) : keyFileOf(undefined, dataDir))
-  const config = readConfig({ ...environment, KEY_FILE: keyFile })
+  const config = readConfig({ ...environment, KEY_FILE: keyFile }, { isRestoring: true })
   if (config.zone !== manifest.zone)
     throw new Error(`该备份属于另一网络区域，请设置 / this backup is of the other zone; set ZONE=${manifest.zone}`)
   if (manifest.bucket !== undefined && config.s3 === undefined)
@@ -69,10 +69,12 @@ export async function restoreBackup(
         `The files of this backup are in the bucket ${manifest.bucket}. Set the S3 variables to it, or to a copy of it for a rehearsal.`,
     )
   await checkBucketAtStart(config.s3)
-  if ((await listDataFiles(dataDir)).length > 0) {
-    assertRestoreFinished(dataDir)
-    throw notEmptyError('DATA_DIR')
-  }
+  const marker = restoreMarker(dataDir)
+  const isRepeated = existsSync(marker)
+  // Only the files that a killed restore of this backup has copied may be there.
+  const replaceable = new Set(isRepeated ? manifest.files.map(({ path }) => path) : [])
+  const leftovers = await listDataFiles(dataDir)
+  if (leftovers.some((path) => !replaceable.has(path))) throw notEmptyError('DATA_DIR')
   const hasKeys = existsSync(keyFile)
   if (hasKeys && !keys.equals(await readFile(keyFile))) throw notEmptyError('KEY_FILE')
   const folders = migrationFolders((await loadZone(config.zone)).modules)
@@ -83,6 +85,7 @@ export async function restoreBackup(
     await client.query('select graphile_worker.force_unlock_workers(array(select locked_by from graphile_worker.jobs))')
     if (!keepSessions) await client.query('update platform.session set revoked_at = $1 where revoked_at is null', [new Date()])
     try {
+      for (const path of leftovers) await rm(join(dataDir, path))
       await mkdir(dirname(keyFile), { recursive: true })
       if (!hasKeys) await writeFile(keyFile, keys, { mode: 0o600, flush: true })
       for (const [index, { path }] of manifest.files.entries()) {
@@ -97,14 +100,22 @@ export async function restoreBackup(
     }
   }
 
+  // A folder with a database or keys may be in use, so it is marked only when its database has proved empty.
+  await mkdir(dataDir, { recursive: true })
+  if (!hasKeys && !existsSync(join(dataDir, 'postgres.password'))) await writeFile(marker, '', { flush: true })
+  async function refuse(error: unknown): Promise<never> {
+    if (!isRepeated) await rm(marker, { force: true })
+    throw error
+  }
+  await verifyFiles(folder, [...manifest.tables, ...manifest.files], progress).catch(refuse)
   const database = await useDatabase(config)
   return withConnection(database.url, async (client) => {
-    if (await hasTable(client, 'migration.applied')) throw notEmptyError(config.databaseUrl === undefined ? 'DATA_DIR' : 'DATABASE_URL')
-    await mkdir(dataDir, { recursive: true })
-    await writeFile(restoreMarker(dataDir), '', { flush: true })
+    if (await hasTable(client, 'migration.applied'))
+      return refuse(notEmptyError(config.databaseUrl === undefined ? 'DATA_DIR' : 'DATABASE_URL'))
+    await writeFile(marker, '', { flush: true })
     await advanceTransactionCounter(client, lastTransaction, progress)
     const pending = await recreateSchema(client, database.url, folders, manifest.migrations, () => load(client))
-    await rm(restoreMarker(dataDir))
+    await rm(marker)
     if (pending > 0) return { manifest, keyFile, pending, audit: undefined }
     await migrate(database.url, folders)
     return { manifest, keyFile, pending, audit: await checkAudit(config, database.url, progress) }

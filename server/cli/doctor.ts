@@ -11,7 +11,6 @@ import {
   readSecrets,
   Witness,
 } from '#platform'
-import { assertRestoreFinished } from '../backup/restoreMarker.ts'
 import { assertBucketWritable, assertFilesPresent } from '../checkFiles.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
@@ -47,7 +46,6 @@ async function assertDataFolder(dataDir: string): Promise<void> {
 }
 
 async function checkInstallation(config: Config): Promise<void> {
-  assertRestoreFinished(config.dataDir)
   const folders = migrationFolders((await loadZone(config.zone)).modules)
   const keyFile = keyFileOf(config.keyFile, config.dataDir)
   const database = await useExistingDatabase(config)

@@ -18,7 +18,6 @@ import {
   transact,
   withHooks,
 } from '#platform'
-import { assertRestoreFinished } from '../backup/restoreMarker.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
 import { loadZone } from '../zoneModules.ts'
@@ -59,7 +58,6 @@ async function ensureKeyFile(url: string, pool: Pool, { keyFile, dataDir }: Inst
 export async function withInstallation(work: (installation: Installation) => Promise<void>): Promise<void> {
   const keyFile = resolve(process.env['KEY_FILE'] || defaultKeyFile(dataDirOf(process.env)))
   const config = { ...readConfig({ ...process.env, KEY_FILE: keyFile, DEMO: '0' }), keyFile }
-  assertRestoreFinished(config.dataDir)
   const { modules } = await loadZone(config.zone)
   const database = await useDatabase(config)
   const pool = withHooks(openPool(database.url, 'owner', 1), createHookRegistry(modules))

@@ -9,6 +9,7 @@ export { type OutboundRequest, type OutboundResponse, parseResponse, sendRequest
 export { findEndpointProblem } from './http/outboundAddress.ts'
 export { addDocs } from './http/apiDocs.ts'
 export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config, type S3Settings } from './runtime/config.ts'
+export { restoreMarker } from './runtime/restoreMarker.ts'
 export { clockAhead, dateAhead, setClock } from './runtime/clock.ts'
 export { contains } from './db/textSearch.ts'
 export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } from './db/caller.ts'

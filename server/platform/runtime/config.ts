@@ -4,6 +4,7 @@ import { isIP } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { assertRestoreFinished } from './restoreMarker.ts'
 import type { VideoSettings } from '#video'
 
 const FixedPort = z
@@ -205,8 +206,14 @@ export function findKeyFile(environment: Record<string, string | undefined>): st
 /** Settings that make the platform send phone numbers, records or audio to other machines. */
 const outboundSettings = ['SMS_URL', 'WEBHOOK_ORIGINS', 'JANUS_URL', 'TURN_URLS'] as const
 
-/** Reads the configuration. @throws Error naming each variable that is wrong and what it must be. */
-export function readConfig(environment: Record<string, string | undefined>): Config {
+/**
+ * Reads the configuration.
+ * @param isRestoring true for the restore itself
+ * @throws Error naming each variable that is wrong and what it must be, or if a restore into the data folder is unfinished
+ */
+export function readConfig(environment: Record<string, string | undefined>, { isRestoring = false } = {}): Config {
+  // Checked first, because an unfinished restore also lacks its key file, and the advice to run setup would be wrong.
+  if (!isRestoring) assertRestoreFinished(dataDirOf(environment))
   // An empty variable counts as unset: `PORT= npm start`.
   const variables = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''))
   const parsed = Environment.safeParse(variables)

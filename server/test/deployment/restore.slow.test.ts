@@ -59,6 +59,30 @@ afterAll(async () => {
   await rm(root, { recursive: true })
 })
 
+/** Runs a restore in a process that kills itself when it first reports this step. */
+async function killRestoreAt(step: string, env: NodeJS.ProcessEnv, folder: string): Promise<void> {
+  const script = `
+    const { restoreBackup } = await import('${new URL('../../backup/restoreBackup.ts', import.meta.url).href}')
+    await restoreBackup(process.env, process.argv[1], (step) => step.includes('${step}') && process.kill(process.pid, 'SIGKILL'))`
+  await expect(promisify(execFile)(process.execPath, ['-e', script, folder], { env })).rejects.toMatchObject({ signal: 'SIGKILL' })
+}
+
+test('after a killed restore, start and doctor say to repeat it, and the same command finishes it', { timeout: 2 * timeout }, async () => {
+  const { folder } = await createBackup(source, join(root, 'killed-backups'), quiet)
+  const target = await createExternalTarget('killed')
+  await killRestoreAt('', target, folder)
+  const env = { ...target, DEMO: '', NODE_ENV: 'production' }
+  const advice = expect.stringContaining('run npm run restore again')
+  await expect(doctor(env)).rejects.toMatchObject({ stdout: advice })
+  const start = promisify(execFile)(process.execPath, [join(import.meta.dirname, '../../main.ts')], { env })
+  await expect(start).rejects.toMatchObject({ stderr: advice })
+
+  await killRestoreAt('files', target, folder)
+  await restoreBackup(target, folder, quiet)
+  const members = 'select id from members.member order by id'
+  expect(await query(readConfig(target).databaseUrl ?? '', members)).toEqual(await query(source.DATABASE_URL, members))
+})
+
 test('a backup from before an upgrade restores every row unchanged, and then upgrades', { timeout }, async () => {
   const { folder } = await createBackup(source, backups, quiet)
   const target = await createExternalTarget('earlier')
@@ -118,7 +142,7 @@ describe('a backup under writes', { timeout }, () => {
     const target = { ...(await createExternalTarget('witnessed')), WITNESS_URL: witness.url, WITNESS_KEY: witness.publicKey }
     let start: Promise<unknown> | undefined
     const { audit } = await restoreBackup(target, folder, (step) => {
-      if (step.includes('files')) start ??= openYigongli(readConfig(target), target.DATABASE_URL).catch(String)
+      if (step.includes('files')) start ??= (async () => openYigongli(readConfig(target), target.DATABASE_URL))().catch(String)
     })
     expect(await start, 'a start during the restore').toContain('is unfinished')
     expect([...new Set(audit?.findings.map(({ what }) => what))]).toEqual(['ROW_CUT_OFF'])

@@ -8,7 +8,7 @@ export const restoreMarker = (dataDir: string): string => join(dataDir, 'RESTORE
 export function assertRestoreFinished(dataDir: string): void {
   if (existsSync(restoreMarker(dataDir)))
     throw new Error(
-      `${dataDir} 的恢复尚未完成。如已中断，请使用空目录和空数据库重新运行 npm run restore。\n` +
-        `The restore into ${dataDir} is unfinished. If it was interrupted, run npm run restore again with an empty folder and database.`,
+      `${dataDir} 的恢复尚未完成。如已中断，请重新运行 npm run restore。\n` +
+        `The restore into ${dataDir} is unfinished. If it was interrupted, run npm run restore again.`,
     )
 }
