@@ -195,6 +195,19 @@ test('a clerk completes six tasks online', { timeout: 600_000 }, async () => {
   expect(text).not.toContain(farmer.name)
 })
 
+test('the counter says when it is ready for offline work, and notices a line that hangs', async () => {
+  await receivedList().getByText('离线收件已就绪').waitFor()
+  await receivedList().getByText('已联网').waitFor()
+  const line = Promise.withResolvers<void>()
+  await page.context().route('**/api/**', (route) => line.promise.then(() => route.abort()).catch(() => {}))
+  await receivedList().getByText('当前离线').waitFor({ timeout: 60_000 })
+  expect(await page.evaluate(() => navigator.onLine)).toBe(true)
+  await saveScreenshot(page, 'counter-hanging-line')
+  line.resolve()
+  await page.context().unroute('**/api/**')
+  await receivedList().getByText('已联网').waitFor({ timeout: 60_000 })
+})
+
 test('the queue works offline after a reload and syncs on reconnection', async () => {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   const desk = await page.context().newPage()

@@ -272,7 +272,8 @@ async function sendRequest<O extends Operation, T>(
     emitTiming(undefined)
     throw new Problem('OFFLINE', 0, translate('shared.notReached'))
   }
-  if (timing !== undefined) emitTiming(timing)
+  // A proxy's own error page means that the server behind it did not answer.
+  if (timing !== undefined) emitTiming(result instanceof Problem && result.code === 'OFFLINE' && result.status > 500 ? undefined : timing)
   if (!(result instanceof Problem)) return result
   if (result.code === 'NOT_SIGNED_IN') for (const listener of signedOutListeners) listener()
   if (result.code === 'PROOF_NEEDED' && !isBackground && (await reauthPrompt?.()) === true)

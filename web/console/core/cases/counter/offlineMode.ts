@@ -25,8 +25,12 @@ export function enableOfflineMode(): void {
     () => true,
     ({ id, offline }) => id === me.id || (offline === true && id.startsWith('assessments.')),
   )
-  if ('serviceWorker' in navigator) void navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => {})
+  if ('serviceWorker' in navigator) void registerServiceWorker()
 }
+
+/** Starts to store the console's pages, unless that is done or under way. Resolves to undefined if it fails. */
+export const registerServiceWorker = (): Promise<ServiceWorkerRegistration | undefined> =>
+  navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => undefined)
 
 /** Runs offline sync and connects to the station node, if any. Mount it inside the session. It renders nothing. */
 export function ConsoleOfflineSync(): null {

@@ -12,6 +12,7 @@ import type { EncryptedStore } from '../../../../shared/offline/encryptedStore.t
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { fetchCounterCatalogue, type CounterCatalogue, type CounterItem } from './catalogue.ts'
+import { useHeartbeat, usePagesCached } from './connection.ts'
 import { CaseNumberPool } from './numbers.ts'
 import { saveSlip, readSlips, type Slip, slipOf, trackSlips } from './slips.ts'
 import { type Application, type OpenCaseInput, buildOpenCaseInput, buildStepInput } from './commands.ts'
@@ -27,6 +28,9 @@ export function useCounter(accountId: string, officeId: string) {
   /** Null if this browser has no offline storage. The counter then works only online. */
   const [store, setStore] = useState<EncryptedStore | null>()
   const [kit, setKit] = useState<CounterCatalogue>()
+  const [isKitCached, setKitCached] = useState(false)
+  const arePagesCached = usePagesCached(sync.reached)
+  useHeartbeat(officeId)
   const [problem, setProblem] = useState<Problem>()
   const [slips, setSlips] = useState<readonly Slip[]>([])
   const [left, setLeft] = useState<number>()
@@ -37,6 +41,7 @@ export function useCounter(accountId: string, officeId: string) {
       const opened = await openAccountStore(accountId)
       const cached = await opened?.word(`kit ${officeId}`)
       if (cached !== undefined) setKit((fresher) => fresher ?? (JSON.parse(cached) as CounterCatalogue))
+      setKitCached(cached !== undefined)
       setStore(opened ?? null)
     }
     void read()
@@ -46,7 +51,10 @@ export function useCounter(accountId: string, officeId: string) {
     if (store === undefined) return
     const renew = async () => {
       const fresh = await fetchCounterCatalogue(officeId)
-      await store?.keepWord(`kit ${officeId}`, JSON.stringify(fresh)).catch(() => {})
+      await store?.keepWord(`kit ${officeId}`, JSON.stringify(fresh)).then(
+        () => setKitCached(true),
+        () => {},
+      )
       setKit(fresh)
     }
     renew().catch(setProblem)
@@ -85,6 +93,8 @@ export function useCounter(accountId: string, officeId: string) {
     problem,
     left,
     reached: sync.reached,
+    /** The pages, the user's posts, the catalogue and some case numbers are stored on this computer. */
+    isReadyOffline: arePagesCached && sync.asOf !== null && isKitCached && (left ?? 0) > 0,
     taken: trackSlips(slips, sync, officeId, kit?.offered ?? []),
     putAway,
     /**
