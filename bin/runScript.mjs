@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { onNpmExit } from './watchNpm.mjs'
 
 export const projectRoot = fileURLToPath(new URL('..', import.meta.url))
 export const manifest = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'))
@@ -43,17 +44,24 @@ function findNode() {
 }
 
 /**
- * Runs Node with these arguments, forwards signals to it, and exits with its exit code.
+ * Runs Node with these arguments, forwards signals to it, and exits with its exit code. It stops if this process is killed.
  * @param {string[]} args
  * @param {{ cwd?: string, env?: Record<string, string> }} options `env` holds defaults for variables that are not set
  */
 export function runScript(args, { cwd, env } = {}) {
   const node = findNode()
   const PATH = [join(projectRoot, 'node_modules', '.bin'), dirname(node), process.env.PATH ?? ''].join(delimiter)
-  const child = spawn(node, args, { cwd, stdio: 'inherit', env: { ...env, ...process.env, PATH } })
-  // In a terminal, Ctrl-C reaches the child directly. This process must wait for the child to exit.
-  process.on('SIGINT', () => process.stdin.isTTY || child.kill('SIGINT'))
-  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal))
+  const preload = `--import=${new URL('exitWithParent.mjs', import.meta.url).href}`
+  const child = spawn(node, [preload, ...args], { cwd, stdio: 'inherit', env: { ...env, ...process.env, PATH } })
+  let isStopping = false
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(signal, () => {
+      isStopping = true
+      // In a terminal, Ctrl-C reaches the child directly. This process must wait for the child to exit.
+      if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal)
+    })
+  // A second signal would cut the server's shutdown short.
+  onNpmExit(() => isStopping || child.kill('SIGTERM'))
   child.on('error', (error) => {
     console.error(error.message)
     process.exit(1)

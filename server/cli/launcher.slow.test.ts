@@ -1,6 +1,7 @@
 /** The `yigongli` command's arguments. `npm run test:package` tests the installed package. */
-import { spawnSync } from 'node:child_process'
-import { chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { chownSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -48,4 +49,17 @@ test.each(['password', 'audit:verify', 'rebuild'])('%s in the wrong folder creat
   const folder = makeFolder()
   expect(runIn(folder, {}, command)).toMatchObject({ status: 1, stderr: expect.stringContaining('holds no database') })
   expect(readdirSync(folder)).toEqual([])
+})
+
+test.runIf(process.platform === 'linux').each([
+  ['the launcher', process.execPath, ['start.mjs']],
+  ['npm start', 'npm', ['start', '--silent', '--']],
+])('kill -9 of %s lets its script shut down', { timeout: 120_000 }, async (_, program, args) => {
+  const script = join(makeFolder(), 'server.mjs')
+  const onSignal = `process.on('SIGTERM', () => (console.log('stopped'), process.exit()))`
+  writeFileSync(script, `${onSignal}; console.log('ready'); setTimeout(() => console.log('left behind'), 30_000)`)
+  const launcher = spawn(program, [...args, script], { cwd: join(import.meta.dirname, '../..'), stdio: ['ignore', 'pipe', 'ignore'] })
+  await once(launcher.stdout, 'data')
+  launcher.kill('SIGKILL')
+  expect(String(await once(launcher.stdout, 'data'))).toBe('stopped\n')
 })
