@@ -131,6 +131,9 @@ export const Organisation = OrganisationRow.extend({
 
 /** The roles that can read an organisation's data. */
 export const readers = {
+  EDITOR: ['own', 'child'],
+  REVIEWER: ['own', 'child'],
+  APPROVER: ['own', 'child'],
   PERSONNEL_OFFICER: ['own', 'child'],
   PERSONNEL_HEAD: ['own', 'child'],
   ORG_DEPARTMENT: ['own', 'child'],
@@ -173,6 +176,9 @@ export const searchOrganisations = operation({
     may: 'read:organisation',
     within: 'post',
     expect: {
+      EDITOR: ['own'],
+      REVIEWER: ['own'],
+      APPROVER: ['own'],
       PERSONNEL_OFFICER: ['own'],
       PERSONNEL_HEAD: ['own'],
       ORG_DEPARTMENT: ['own'],

@@ -122,7 +122,7 @@ export const PackInput = z.strictObject({
   version: Version.optional(),
 })
 
-const publishers = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
+const publishers = { EDITOR: ['own', 'child'], ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
 const officers = { BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
 
 export const listPacks = operation({
@@ -167,7 +167,7 @@ export const listPublished = operation({
   method: 'GET',
   path: '/organisations/:organisationId/study-packs',
   summary: { zh: '查询本组织发布的学习包（含已撤回）', en: "List an organisation's published packs, including withdrawn ones" },
-  access: { may: 'publish:study', within: 'organisationId', expect: publishers },
+  access: { may: 'write:study', within: 'organisationId', expect: publishers },
   params: idParams('organisationId'),
   query: PageQuery,
   returns: page(PackRow).extend({ reach: Reach }),
@@ -179,7 +179,7 @@ export const putPack = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/study-packs/:packId',
   summary: { zh: '提交新增或修改的学习包送审', en: 'Submit a new or changed pack for review' },
-  access: { may: 'publish:study', within: 'organisationId', expect: publishers },
+  access: { may: 'write:study', within: 'organisationId', expect: publishers },
   params: idParams('organisationId', 'packId'),
   body: PackInput,
   returns: Pack,
@@ -191,7 +191,7 @@ export const withdrawPack = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/study-packs/:packId/withdrawal',
   summary: { zh: '撤回学习包', en: 'Withdraw a pack' },
-  access: { may: 'publish:study', within: 'organisationId', afterEnd: true, expect: publishers },
+  access: { may: 'write:study', within: 'organisationId', afterEnd: true, expect: publishers },
   params: idParams('organisationId', 'packId'),
   body: z.strictObject({ reason: line(200) }),
   returns: Pack,
