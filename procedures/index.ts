@@ -116,3 +116,4 @@ export {
 export { parseDateText } from './engine/spreadsheet.ts'
 export * from './deprecated.ts'
 export { languages } from './engine/languages.ts'
+export { findWaiverStep } from './engine/waiver.ts'

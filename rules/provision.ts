@@ -10,6 +10,13 @@ import { findRule, type RuleOverride, type Params, rule, type LocalizedText } fr
 
 const invalidField = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
 
+type Range = readonly [least: number, most: number]
+
+/** Integer parameters with a fixed inclusive range, by rule. */
+const ranges: Record<string, Record<string, Range>> = {
+  'CONTENT-REVIEWS': { articleReviews: [1, 3], filmReviews: [1, 3], hallReviews: [1, 3], packReviews: [0, 3] },
+}
+
 /**
  * Returns the first violation in an override, or undefined if it is valid.
  * @param today YYYY-MM-DD
@@ -26,7 +33,7 @@ export function validateRuleOverride(
   if (!isDay(from) || from <= today) {
     return invalidField('from', '生效日期不得早于明日。', 'The effective date must be tomorrow or later.')
   }
-  const violation = params === null ? undefined : validateObject('params', general.params, params)
+  const violation = params === null ? undefined : validateObject('params', general.params, params, ranges[ruleId])
   return violation ?? validatePeriodChange(ruleId, from, rule(ruleId, { on: from, at }).params['per'], (params ?? general.params)['per'])
 }
 
@@ -44,13 +51,14 @@ function validatePeriodChange(ruleId: string, from: string, current: unknown, pr
 
 const isObject = (value: unknown): value is Params => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-function validateObject(field: string, current: Params, proposed: unknown): Violation | undefined {
+function validateObject(field: string, current: Params, proposed: unknown, limits: Record<string, Range> = {}): Violation | undefined {
   if (!isObject(proposed)) return invalidField(field, '请填写规则参数。', 'Enter the rule’s parameters.')
   const names = Object.keys(current)
   const unknownKey = Object.keys(proposed).find((name) => !names.includes(name))
   if (unknownKey !== undefined) return invalidField(`${field}.${unknownKey}`, '该规则无此参数。', 'The rule has no such parameter.')
   for (const name of names) {
-    const violation = validateValue(`${field}.${name}`, current[name], proposed[name], current)
+    const [path, range] = [`${field}.${name}`, limits[name]]
+    const violation = range ? validateRange(path, range, proposed[name]) : validateValue(path, current[name], proposed[name], current)
     if (violation !== undefined) return violation
   }
   const { min, max } = proposed
@@ -74,6 +82,11 @@ function validateValue(field: string, current: unknown, proposed: unknown, besid
     (isPeriodUnit(current) && isPeriodUnit(proposed)) ||
     (Array.isArray(options) && options.includes(current) && options.includes(proposed))
   return fits ? undefined : invalidField(field, notConfigurable.zh, notConfigurable.en)
+}
+
+function validateRange(field: string, [least, most]: Range, proposed: unknown): Violation | undefined {
+  if (typeof proposed === 'number' && Number.isInteger(proposed) && proposed >= least && proposed <= most) return undefined
+  return invalidField(field, `请填写 ${least} 至 ${most} 的整数。`, `Enter a whole number from ${least} to ${most}.`)
 }
 
 /** Rejects ten or more times the default as a typing mistake, and a quarter above 4. */

@@ -67,7 +67,7 @@ export function lintProcedure(procedure: Procedure): LintFinding[] {
     )
     if (handled && unconditionalExits.length === 0 && exits.length > 0 && exits.every(({ notWhoDid }) => notWhoDid === undefined))
       report('warning', 'may-stick', name, `every way out of “${state.words.en}” has a condition or a limit`)
-    for (const otherwise of list(state.otherwise ?? [])) {
+    for (const otherwise of [state.otherwise ?? [], state.waiver?.step ?? []].flat()) {
       const then = steps[otherwise]
       if (then === undefined || !list(then.from).includes(name) || !list(then.by).some((by) => sides[by] === 'machine'))
         report('error', 'clock-without-hand', name, `the machine cannot take “${otherwise}” here`)
@@ -185,8 +185,8 @@ function checkReferences(
 }
 
 function checkTimeLimits({ basis, whole, states, steps, forms }: Procedure, reached: ReadonlySet<string>, report: ReportFinding): void {
-  const inStates = Object.entries(states).flatMap(([name, { within, least, remind, varies }]) =>
-    [within, least, remind, ...Object.values(varies?.times ?? {})].flatMap((time): [string, Within][] =>
+  const inStates = Object.entries(states).flatMap(([name, { within, least, remind, varies, waiver }]) =>
+    [within, least, remind, waiver?.rule, ...Object.values(varies?.times ?? {})].flatMap((time): [string, Within][] =>
       time === undefined ? [] : [[name, time]],
     ),
   )

@@ -17,6 +17,7 @@ import {
 } from './clock.ts'
 import { type Answers, isChosen, isEmpty, mergeSubmissions } from './form.ts'
 import { list, type Procedure, say, type Step, type Within } from './procedure.ts'
+import { findWaiverStep } from './waiver.ts'
 
 /** One step in a case's history. The first step is always `open`. */
 export interface HistoryEntry {
@@ -422,7 +423,8 @@ export const getMachineSide = ({ steps, sides }: Pick<CompiledProcedure, 'steps'
 /** Returns the automatic step that is due on this day, if any. */
 export function findDueMachineStep(procedure: CompiledProcedure, history: CaseHistory, today: string): string | undefined {
   const state = procedure.states[getCaseState(history)]
-  if (state?.otherwise === undefined) return undefined
+  const waiver = state?.waiver && findWaiverStep(state, { on: entriesInCurrentState(history)[0]?.on ?? today, at: history.at })
+  if (waiver !== undefined || state?.otherwise === undefined) return waiver
   const { due } = getPendingAction(procedure, history)
   if ((state.within ?? state.until) !== undefined && (due === null || due.day >= today)) return undefined
   const steps = list(state.otherwise)

@@ -249,6 +249,11 @@ export interface State {
    * taken; the last is the fallback.
    */
   otherwise?: string | readonly string[]
+  /**
+   * Lets a local rule skip this state: the machine takes the `anytime` step `step` at once if the number `rule` is less than `below`. The
+   * rule is read for the day on which the case entered the state.
+   */
+  waiver?: { step: string; rule: `${string}.${string}`; below: number }
 }
 
 export interface Step<C = Condition> {

@@ -26,7 +26,7 @@ export const disclosure = procedure({
     en: 'Publish Party, village and financial affairs after review. Readers can ask questions.',
   },
   basis: 'VILLAGE-OPEN',
-  sides: { writer: { may: 'take:case' }, head: { may: 'decide:case' }, machine: 'machine' },
+  sides: { writer: { may: 'edit:content' }, head: { may: 'approve:content' }, machine: 'machine' },
   forms: {
     content: {
       title: { words: { zh: '公开什么？', en: 'What is the title?' }, short: { zh: '标题', en: 'Title' }, type: 'text', listed: true },

@@ -1,5 +1,5 @@
 /**
- * News article (资讯). Three people other than the author review it. It is then published in the phone app until its end date. The
+ * News article (资讯). Up to three people other than the author review it. It is then published in the phone app until its end date. The
  * `brought` fields come from the editor (server/modules/media/news); an article from the plain form has none of them.
  */
 import { builtInChannels } from '#contract/media/news'
@@ -33,8 +33,8 @@ export const article = procedure({
   area: 'education',
   words: { zh: '资讯', en: 'News' },
   about: {
-    zh: '新闻、通知、政策解读经三审三校后发布，可随时撤下。',
-    en: 'News, notices and policy guides are published after three reviews and can be recalled at any time.',
+    zh: '新闻、通知、政策解读经审校后发布，可随时撤下。',
+    en: 'News, notices and policy guides are published after review and can be recalled at any time.',
   },
   basis: 'PUBLISH-REVIEW',
   sides: reviewed.sides,
@@ -108,7 +108,7 @@ export const article = procedure({
   tells: ['title', 'column', 'agreed', 'text', 'files', 'source', 'corrects', 'reach', 'until'],
   opens: { by: 'staff', form: 'article', state: 'FIRST' },
   states: {
-    ...reviewed.states,
+    ...reviewed.statesOf('article'),
     SHOWN: { words: { zh: '已发布', en: 'Published' }, shown: 'everybody', ...publishedStateSettings },
     SHOWN_BELOW: { words: { zh: '已发布（党员可见）', en: 'Published to members' }, shown: 'below', ...publishedStateSettings },
     // These two have no `shown`, which knows neither a time nor a subtree. The news module publishes `SHOWN_SUBTREE` itself.

@@ -3,8 +3,10 @@ import type { LocalizedText } from '#rules'
 import { type Procedure, procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
-const { FIRST, SECOND, FINAL, RETURNED, DROPPED } = reviewed.states
-const { first, second, final, lapse } = reviewed.steps(['open', 'correct'], [{ when: reviewed.hasPassed, to: 'APPROVED' }])
+const { first, second, final, waiveFirst, waiveSecond, lapse } = reviewed.steps(
+  ['open', 'correct'],
+  [{ when: reviewed.hasPassed, to: 'APPROVED' }],
+)
 const underReview = ['FIRST', 'SECOND', 'FINAL'] as const
 
 interface ReviewedContent extends Pick<Procedure, 'code' | 'words' | 'about'> {
@@ -14,8 +16,19 @@ interface ReviewedContent extends Pick<Procedure, 'code' | 'words' | 'about'> {
   withdrawn: LocalizedText
 }
 
-const defineReview = ({ form, withdrawn, ...names }: ReviewedContent): Procedure =>
-  procedure<Procedure>({
+const waiveFinal = {
+  words: { zh: '按本地规定直接发布', en: 'Published without review by local rule' },
+  from: 'FINAL',
+  by: 'machine',
+  to: 'APPROVED',
+  anytime: true,
+} as const
+
+function defineReview({ form, withdrawn, ...names }: ReviewedContent): Procedure {
+  const { FIRST, SECOND, FINAL, RETURNED, DROPPED } = reviewed.statesOf(form)
+  // Only members read study packs. Content for the public always has a final review.
+  const mayHaveNoReview = form === 'pack'
+  return procedure<Procedure>({
     ...names,
     version: 1,
     area: 'education',
@@ -31,11 +44,21 @@ const defineReview = ({ form, withdrawn, ...names }: ReviewedContent): Procedure
     },
     inner: ['review', 'why'],
     opens: { by: 'staff', form, state: 'FIRST' },
-    states: { FIRST, SECOND, FINAL, RETURNED, DROPPED, APPROVED: { words: { zh: '已发布', en: 'Published' }, end: 'done' } },
+    states: {
+      FIRST,
+      SECOND,
+      FINAL: mayHaveNoReview ? { ...FINAL, waiver: { step: 'waiveFinal', rule: 'CONTENT-REVIEWS.packReviews', below: 1 } } : FINAL,
+      RETURNED,
+      DROPPED,
+      APPROVED: { words: { zh: '已发布', en: 'Published' }, end: 'done' },
+    },
     steps: {
       first,
       second,
       final,
+      waiveFirst,
+      waiveSecond,
+      ...(mayHaveNoReview && { waiveFinal }),
       lapse,
       correct: {
         words: { zh: '重新提交审核', en: 'Resubmit for review' },
@@ -65,13 +88,14 @@ const defineReview = ({ form, withdrawn, ...names }: ReviewedContent): Procedure
     },
     whole: [],
   })
+}
 
 export const studyPack = defineReview({
   code: 'study-pack',
   words: { zh: '学习资料', en: 'Study material' },
   about: {
-    zh: '新增或修改的学习资料经三审三校后发布。请在“学习资源”中编写并提交。',
-    en: 'New or changed study material is published after three reviews. Write and submit it under Study materials.',
+    zh: '新增或修改的学习资料按本地规定审校后发布。请在“学习资源”中编写并提交。',
+    en: 'New or changed study material is published after the locally required reviews. Write and submit it under Study materials.',
   },
   form: 'pack',
   withdrawn: { zh: '学习资料已撤回', en: 'Study material withdrawn' },
@@ -81,8 +105,8 @@ export const exhibitionHall = defineReview({
   code: 'exhibition-hall',
   words: { zh: '网上展厅', en: 'Online hall' },
   about: {
-    zh: '新建或修改的网上展厅经三审三校后开放。请在“网上展厅”中布展并提交。',
-    en: 'A new or changed hall opens after three reviews. Build and submit it under Online halls.',
+    zh: '新建或修改的网上展厅按本地规定审校后开放。请在“网上展厅”中布展并提交。',
+    en: 'A new or changed hall opens after the locally required reviews. Build and submit it under Online halls.',
   },
   form: 'hall',
   withdrawn: { zh: '展厅已关闭', en: 'Hall closed' },

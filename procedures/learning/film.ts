@@ -11,13 +11,16 @@ const publishedStateSettings = {
   otherwise: 'end',
   paper: { zh: '播出单', en: 'Release slip' },
   reads: [
-    '{kind}《{title}》已经三审三校，授权核对无误，准予播出。',
+    '{kind}《{title}》已通过审校，授权核对无误，准予播出。',
     '片长{minutes}分钟，语言：{languages}。片源：{where}。',
     '播出范围：{reach}。',
-    '初审：{@first}；复审：{@second}；终审：{@final}；核对授权：{@release}。',
+    '初审：{@first}；',
+    '复审：{@second}；',
+    '终审：{@final}；核对授权：{@release}。',
     '版权：{owner}。授权书编号：{licence}。授权有效期至{ends}，到期自动下线。',
   ],
 } as const
+const reviewStates = reviewed.statesOf('film')
 const notWhoDid = ['open', 'deliver', 'correct', 'final'] as const
 
 /** Also used to renew the licence. */
@@ -47,7 +50,7 @@ export const film = procedure({
   area: 'education',
   words: { zh: '党员教育片', en: 'Educational film' },
   about: {
-    zh: '办理教育片选题、采编、三审三校和授权核验。授权到期自动下线。',
+    zh: '办理教育片选题、采编、审校和授权核验。授权到期自动下线。',
     en: 'Manage proposals, production, reviews and licensing. Films go offline when their licence expires.',
   },
   basis: 'EDU-PUSH-YN',
@@ -147,9 +150,9 @@ export const film = procedure({
     RIGHTS: { words: { zh: '待核验授权', en: 'Awaiting rights check' }, within: 'PUBLISH-REVIEW.check' },
     SHOWN: { words: { zh: '已上线', en: 'Released' }, shown: 'everybody', ...publishedStateSettings },
     SHOWN_BELOW: { words: { zh: '已上线（党员可见）', en: 'Released to members' }, shown: 'below', ...publishedStateSettings },
-    ...reviewed.states,
+    ...reviewStates,
     // Re-editing a film takes longer than correcting an article.
-    RETURNED: { ...reviewed.states.RETURNED, within: 'PUBLISH-REVIEW.remake' },
+    RETURNED: { ...reviewStates.RETURNED, within: 'PUBLISH-REVIEW.remake' },
   },
   steps: {
     approve: {
@@ -190,7 +193,7 @@ export const film = procedure({
     release: {
       words: { zh: '核对授权并发布', en: 'Verify rights and release' },
       from: 'RIGHTS',
-      by: 'staff',
+      by: 'reviewer',
       to: [{ when: reviewed.isForAll, to: 'SHOWN' }, { to: 'SHOWN_BELOW' }],
       form: 'rights',
       notWhoDid,
@@ -207,7 +210,7 @@ export const film = procedure({
     unlicensed: {
       words: { zh: '退回补充授权', en: 'Return for licensing' },
       from: 'RIGHTS',
-      by: 'staff',
+      by: 'reviewer',
       to: 'RETURNED',
       form: 'why',
       notWhoDid,

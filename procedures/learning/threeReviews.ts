@@ -1,11 +1,16 @@
 /**
  * Editorial review (三审三校). Three different people, none of them the author, review and proofread each publication. Passing and
  * returning are the same step, so a reviewer stays limited to the same stage when corrected work comes back. If an organisation has too few
- * people, its superior reviews.
+ * people, its superior reviews. The rule CONTENT-REVIEWS may waive the second review, and then the first.
  */
 import type { LocalizedText } from '#rules'
 
-export const sides = { staff: { may: 'take:case' }, head: { may: 'decide:case' }, machine: 'machine' } as const
+export const sides = {
+  staff: { may: 'edit:content' },
+  reviewer: { may: 'review:content' },
+  head: { may: 'approve:content' },
+  machine: 'machine',
+} as const
 
 /** The audience field. */
 export const reach = {
@@ -55,15 +60,28 @@ export const inner = ['review', 'recall', 'why'] as const
 
 const within = 'PUBLISH-REVIEW.check'
 
-export const states = {
-  FIRST: { words: { zh: '待初审', en: 'First review' }, within },
-  SECOND: { words: { zh: '待复审', en: 'Second review' }, within },
-  FINAL: { words: { zh: '待终审', en: 'Final review' }, within },
-  RETURNED: { words: { zh: '待修改', en: 'Awaiting revision' }, within: 'PUBLISH-REVIEW.correct', otherwise: 'lapse' },
-  DROPPED: { words: { zh: '已取消发布', en: 'Cancelled' }, end: 'withdrawn' },
-  ENDED: { words: { zh: '已到期下线', en: 'Expired' }, end: 'done' },
-  RECALLED: { words: { zh: '已撤下', en: 'Recalled' }, end: 'withdrawn' },
-} as const
+/** The parameters of the rule CONTENT-REVIEWS. */
+type ContentKind = 'article' | 'film' | 'hall' | 'pack'
+
+/** Builds the review and end states for one kind of content. */
+export const statesOf = (kind: ContentKind) =>
+  ({
+    FIRST: {
+      words: { zh: '待初审', en: 'First review' },
+      within,
+      waiver: { step: 'waiveFirst', rule: `CONTENT-REVIEWS.${kind}Reviews`, below: 2 },
+    },
+    SECOND: {
+      words: { zh: '待复审', en: 'Second review' },
+      within,
+      waiver: { step: 'waiveSecond', rule: `CONTENT-REVIEWS.${kind}Reviews`, below: 3 },
+    },
+    FINAL: { words: { zh: '待终审', en: 'Final review' }, within },
+    RETURNED: { words: { zh: '待修改', en: 'Awaiting revision' }, within: 'PUBLISH-REVIEW.correct', otherwise: 'lapse' },
+    DROPPED: { words: { zh: '已取消发布', en: 'Cancelled' }, end: 'withdrawn' },
+    ENDED: { words: { zh: '已到期下线', en: 'Expired' }, end: 'done' },
+    RECALLED: { words: { zh: '已撤下', en: 'Recalled' }, end: 'withdrawn' },
+  }) as const
 
 export const hasPassed = 'answers.verdict == "PASS"'
 
@@ -91,7 +109,7 @@ export const steps = <const Author extends string, const To extends readonly { w
         [...authors, 'second', 'final'],
         [{ when: hasPassed, to: 'SECOND' }],
       ),
-      by: 'staff',
+      by: 'reviewer',
     },
     second: {
       ...reviewStep(
@@ -100,11 +118,25 @@ export const steps = <const Author extends string, const To extends readonly { w
         [...authors, 'first', 'final'],
         [{ when: hasPassed, to: 'FINAL' }],
       ),
-      by: 'staff',
+      by: 'reviewer',
     },
     final: {
       ...reviewStep({ zh: '终审终校', en: 'Final review and proofreading' }, 'FINAL', [...authors, 'first', 'second'], passed),
       by: 'head',
+    },
+    waiveFirst: {
+      words: { zh: '按本地规定免初审', en: 'First review waived by local rule' },
+      from: 'FIRST',
+      by: 'machine',
+      to: 'SECOND',
+      anytime: true,
+    },
+    waiveSecond: {
+      words: { zh: '按本地规定免复审', en: 'Second review waived by local rule' },
+      from: 'SECOND',
+      by: 'machine',
+      to: 'FINAL',
+      anytime: true,
     },
     lapse: { words: { zh: '逾期未修改', en: 'Not corrected in time' }, from: 'RETURNED', by: 'machine', to: 'DROPPED' },
     recall: {

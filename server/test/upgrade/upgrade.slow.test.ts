@@ -4,6 +4,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { putPack } from '#contract/party-life/study'
+import { me } from '#contract/portal/identity'
 import { putAct } from '#contract/portal/sync'
 import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
 import { type App, type Config, migrate, migrationFolders, type Module, platformTables, readConfig, setClock } from '#platform'
@@ -16,7 +18,7 @@ import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts
 import { type ExtranetFixture, type Fixture, readFixture, restoreFixture } from './fixture.ts'
 import { describeSchema, query, summariseTables } from './inspect.ts'
 import { normalise, readResponse } from './responses.ts'
-import { readVisible, type Session, signInSecretary } from './secretary.ts'
+import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
@@ -191,6 +193,16 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
       await runStatement(url, 'analyze')
       await runQueuedJobs(upgraded, 'overview.countAgain')
       await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
+    })
+
+    test('publishes a study pack at once only if its first release did', async () => {
+      const admin = new Person(upgraded.app, await signInDemoUser(upgraded.app, '19900000032'))
+      const organisationId = (await admin.call(me)).posts.find(({ role }) => role === 'ORG_DEPARTMENT')?.organisationId ?? ''
+      const pack = await admin.call(putPack, {
+        params: { organisationId, packId: randomUUID() },
+        body: { title: '党章导读', minutes: 30, parts: [{ id: randomUUID(), kind: 'ARTICLE', title: '总纲', text: '正文' }] },
+      })
+      expect(pack.isPublished).toBe(release !== 'ed29c51e')
     })
   })
 })

@@ -1,6 +1,7 @@
 /** Groups posts by their daily work. Permissions say what a post may open; its audience says what its menu offers. */
 import type { z } from 'zod'
 import type { Post } from '#contract/portal/identity'
+import { editorialRoles } from '#contract/roles'
 
 /** `region` is a province, prefecture or county. `township` includes community committees. `sector` is any other committee. */
 export const committees = ['region', 'township', 'sector'] as const
@@ -19,6 +20,7 @@ export const departments = ['department', 'labour'] as const
 export type Audience =
   | (typeof partyOffices | typeof counters | typeof serviceManagers | typeof departments)[number]
   | 'duty'
+  | 'editorial'
   | 'talent'
   | 'other'
 
@@ -30,6 +32,7 @@ export function audienceOf(post: PostFacts | null): Audience {
   if (role === 'ORG_DEPARTMENT') return 'region'
   if (role === 'COMMITTEE_ADMIN') return leadsLocalArea ? 'township' : 'sector'
   if (role === 'BRANCH_SECRETARY' || role === 'RECORDER') return leadsLocalArea ? 'village' : 'branch'
+  if (editorialRoles.includes(role)) return 'editorial'
   if (agency === undefined) return 'other'
   if (agency.level === 'VILLAGE') return 'station'
   if (agency.level === 'TOWNSHIP') return 'clerk'

@@ -69,6 +69,11 @@ export const menuLayouts: Partial<Record<Audience, MenuLayout>> = {
   department: grassroots,
   labour: grassroots,
   sector: { moved: new Map(withoutCentres) },
+  editorial: {
+    pinned: [home, { page: 'cases', icon: SolutionOutlined, title: aliases.myCases }],
+    moved: new Map([areas.media, areas.training, areas.exhibition, areas.governance].map((area) => [area, areas.media])),
+    rest,
+  },
   clerk: counter,
   station: counter,
   dispatcher: {

@@ -1,4 +1,4 @@
-/** Sends a draft to the three reviews of its `article` case, and recalls an article. */
+/** Sends a draft to the reviews of its `article` case, and recalls an article. */
 import { randomUUID } from 'node:crypto'
 import { documentAssetIds, documentText, findOpenNotice } from '#contract/media/document'
 import type * as contract from '#contract/media/newsEditing'
@@ -71,7 +71,7 @@ export async function freezeRevision(
 export async function submitDraft(ctx: Context, services: Services, node: Node, id: string, version: number): Promise<void> {
   const article = await lockArticle(ctx, node, id)
   assertVersion(article, version)
-  if (article.state === 'FIRST') return
+  if (statusOf(article.state) === 'IN_REVIEW') return
   assertEditable(article)
   assertComplete(article.content, ctx.now)
   await holdAssets(ctx, id, documentAssetIds(article.content.document), 'body.content.document')

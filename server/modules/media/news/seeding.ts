@@ -43,7 +43,7 @@ export async function seedArticle(ctx: Context, services: Services, article: See
   const rows = people.map(({ name, accountId = null }, n): PastStep => ({
     id: randomUUID(),
     step: steps[n] ?? '',
-    side: steps[n] === 'final' ? 'head' : 'staff',
+    side: steps[n] === 'final' ? 'head' : n === 0 ? 'staff' : 'reviewer',
     nodeId: node.id,
     accountId,
     byName: name,

@@ -40,6 +40,7 @@ export function CasesPage() {
   const t = useT()
   const address = useUrlState()
   const { me, post } = useSession()
+  const may = usePermission()
   const organisationId = post?.organisationId ?? ''
   const view = views.find((each) => each === address.get('view')) ?? 'waiting'
   const q = address.get('q')
@@ -47,7 +48,9 @@ export function CasesPage() {
   const system = isCounted ? address.get('system') : undefined
   const area = address.get('area')
   // An agency takes applications from residents. A party organisation opens its own cases.
-  const isAgency = !usePermission()('read:organisation')
+  const isAgency = !may('read:organisation')
+  // Editorial posts have no statistics, and write on the page of each kind of content.
+  const takesCases = may('take:case', organisationId)
   const below = isAgency || q !== undefined ? undefined : 'yes'
   // A figure in the data centre links to the cases of one lower office, month or procedure.
   const [at = organisationId, month, fromMonth, procedure] = ['at', 'month', 'fromMonth', 'procedure'].map((name) =>
@@ -73,7 +76,7 @@ export function CasesPage() {
                   {t(`console.cases.view.${each}`)}
                 </Link>
               ))}
-              {me.zone === 'extranet' && (
+              {takesCases && me.zone === 'extranet' && (
                 <CountLinks
                   organisationId={at}
                   system={system}
@@ -100,11 +103,13 @@ export function CasesPage() {
               />
             )}
             <ExportListButton label={t('console.cases.title')} request={request} columns={columns} idOf={({ id }) => id} />
-            <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
-              {t(addLabelKey)}
-            </Button>
+            {takesCases && (
+              <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
+                {t(addLabelKey)}
+              </Button>
+            )}
           </div>
-          {!isAgency && me.zone === 'extranet' && <p className="note">{t('console.cases.ofParty')}</p>}
+          {takesCases && !isAgency && me.zone === 'extranet' && <p className="note">{t('console.cases.ofParty')}</p>}
           <PeriodNote month={month} fromMonth={fromMonth} />
           {view === 'waiting' && <BulkSteps organisationId={organisationId} rows={rows} />}
           <QueryBoundary request={{ ...request, data: request.data }}>

@@ -53,7 +53,7 @@ export const cases = defineFeature({
       area: areas.services,
       order: 10,
       path: '/cases',
-      needs: ['handle:case', 'take:case'],
+      needs: ['handle:case', 'handle:content'],
       load: async () => (await import('./CasesPage.tsx')).CasesPage,
     },
     counter: {
@@ -121,9 +121,9 @@ export const cases = defineFeature({
       keywords: 'jiaoyupianzhibo jypzb',
       area: areas.media,
       order: 20,
-      audiences: [...committees, 'village'],
+      audiences: [...committees, 'village', 'editorial'],
       path: '/films',
-      needs: ['take:case'],
+      needs: ['handle:content'],
       load: loadCaseList,
     },
     classes: {
@@ -181,9 +181,9 @@ export const cases = defineFeature({
       keywords: 'sanwugongkai swgk',
       area: areas.governance,
       order: 70,
-      audiences: partyOffices,
+      audiences: [...partyOffices, 'editorial'],
       path: '/disclosures',
-      needs: ['take:case'],
+      needs: ['edit:content', 'approve:content'],
       load: loadCaseList,
     },
     inspections: {
@@ -198,6 +198,8 @@ export const cases = defineFeature({
     },
   },
   links: [
+    // Reviewers cannot open the page of visits, which lists the halls.
+    [/^\/organisation\/cases\?kind=exhibition-hall&/, () => '/cases'],
     [/^\/organisation\/cases\?kind=([\w-]+)&area=(\w+)/, (_own, code = '', area = '') => `${workPath(area, code)}&view=waiting`],
     [/^\/organisation\/cases/, () => '/cases'],
     [

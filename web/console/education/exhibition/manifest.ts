@@ -10,9 +10,9 @@ export const exhibition = defineFeature({
       keywords: 'wangshangzhanting wszt 布展 触摸屏',
       area: areas.exhibition,
       order: 5,
-      audiences: committees,
+      audiences: [...committees, 'editorial'],
       path: '/o/:scope/online-halls',
-      needs: ['publish:study'],
+      needs: ['write:study'],
       load: async () => (await import('./OnlineHalls.tsx')).OnlineHalls,
     },
     visitCalendar: {

@@ -6,6 +6,7 @@ import { callForFile } from '../../../shared/client.ts'
 import type { CasePanelProps } from '../../../shared/core/cases/casePanels.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { ArticlePreview } from './ArticlePreview.tsx'
 import { RecallForm } from './RecallForm.tsx'
@@ -19,7 +20,9 @@ export function ArticlePanel({ organisationId, caseDetail }: CasePanelProps) {
   const draftRequest = useOperation(getDraft, { params }, { staleTime: 0 })
   const draft = draftRequest.data
   const request = useOperation(getRevision, { params: { ...params, number: draft?.revision ?? 1 } }, { enabled: draft !== undefined })
-  const isCorrectable = draft?.organisationId === organisationId && (draft.status === 'PUBLISHED' || draft.status === 'SCHEDULED')
+  const mayEdit = usePermission()('edit:content', organisationId)
+  const isCorrectable =
+    mayEdit && draft?.organisationId === organisationId && (draft.status === 'PUBLISHED' || draft.status === 'SCHEDULED')
   return (
     <QueryBoundary request={draft === undefined ? { ...draftRequest, data: undefined } : request}>
       {({ number, content }) => (

@@ -3,6 +3,7 @@ import { lazy } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { CaseListPage } from '../../core/cases/WorkAreaPage.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { ChannelSettings } from './ChannelSettings.tsx'
@@ -22,6 +23,8 @@ export function NewsPage() {
   const t = useT()
   const address = useUrlState()
   const organisationId = useSession().post?.organisationId ?? ''
+  const mayEdit = usePermission()('edit:content', organisationId)
+  if (!mayEdit) return <CaseListPage />
   const articleId = address.get('edit')
   if (articleId !== undefined) return <EditorPage organisationId={organisationId} articleId={articleId} copyOf={address.get('copy')} />
   // Tasks and notifications link to a case or a procedure, and name no tab.

@@ -13,7 +13,7 @@ export function StudyPage({ organisation }: { organisation: Organisation }) {
   // A figure in the data centre links to the ledger.
   const wantsLedger = useUrlState().get('view') === 'ledger'
   if (wantsLedger && !may('read:ledger')) return <Empty text={t('console.study.ledgerPrivate')} />
-  if (may('publish:study')) return <Packs organisation={organisation} />
+  if (may('write:study')) return <Packs organisation={organisation} />
   if (may('read:ledger')) return <BranchLedger organisation={organisation} />
   return <Empty text={t('console.study.notHere')} />
 }

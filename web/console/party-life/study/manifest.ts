@@ -12,9 +12,9 @@ export const study = defineFeature({
       area: areas.training,
       order: 20,
       path: '/o/:scope/study',
-      needs: ['publish:study', 'read:ledger'],
+      needs: ['write:study', 'read:ledger'],
       // Ledgers are kept by the branches below a general branch.
-      notInMenuIf: (post) => post.organisationKind === 'GENERAL_BRANCH' && !holds(post.role, 'publish:study'),
+      notInMenuIf: (post) => post.organisationKind === 'GENERAL_BRANCH' && !holds(post.role, 'write:study'),
       load: async () => (await import('./StudyPage.tsx')).StudyPage,
     },
     assignments: {

@@ -1,5 +1,6 @@
 /** Links to the case lists of the procedures that the user's organisation or agency runs itself. Agencies also get the duty roster. */
 import { listProcedures } from '#contract/core/procedures'
+import { editorialRoles } from '#contract/roles'
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -14,7 +15,10 @@ export function OwnProcedureLinks() {
   const canStart = useCanOpenCase()
   const all = useOperation(listProcedures, {}).data?.items ?? []
   const atAgency = postHasPermission(post, 'handle:case')
-  const procedures = all.filter((kind) => (atAgency ? kind.area === 'governance' && canStart(kind) : kind.of === 'organisation'))
+  const isEditorial = post !== null && editorialRoles.includes(post.role)
+  const procedures = all
+    .filter(({ begins }) => !isEditorial || begins === 'edit:content')
+    .filter((kind) => (atAgency ? kind.area === 'governance' && canStart(kind) : kind.of === 'organisation'))
   const rows = procedures.map(({ code, words, about }) => ({
     href: `/organisation/cases/${code}`,
     name: localize(words),

@@ -12,7 +12,7 @@ const pass = { verdict: 'PASS' }
 const reviewSteps = (reviewers: readonly string[], daysAgo: number): DemoCase['steps'] =>
   (['first', 'second', 'final'] as const).flatMap((step, n) => {
     const [name] = reviewers.slice(n, n + 1)
-    return name === undefined ? [] : [[step, step === 'final' ? 'head' : 'staff', name, daysAgo, pass] as const]
+    return name === undefined ? [] : [[step, step === 'final' ? 'head' : 'reviewer', name, daysAgo, pass] as const]
   })
 
 const article = (
@@ -48,7 +48,7 @@ const film = (
       ...(head === undefined ? [] : [['approve', 'head', head, began - 12, (today: string) => ({ readyOn: addDays(today, 12) })] as const]),
       ...(reviewers.length === 0 ? [] : [['deliver', 'staff', maker, daysAgo + 1, cut] as const]),
       ...reviewSteps(reviewers, daysAgo),
-      ...(licence === undefined ? [] : [['release', 'staff', reviewers[0] ?? '', daysAgo, rights(licence)] as const]),
+      ...(licence === undefined ? [] : [['release', 'reviewer', reviewers[0] ?? '', daysAgo, rights(licence)] as const]),
     ],
   }
 }
