@@ -41,6 +41,7 @@ export {
 export { convertToPdf, convertWordToDocx, isLegacyWordFile } from './files/libreOffice.ts'
 export { renderPdfPages } from './files/pdfPages.ts'
 export { openBucket } from './files/bucket.ts'
+export { encryptFile } from './files/encryption.ts'
 export { encryptedFolder, fileSubfolders, storedFileKey, storedFilePath } from './files/layout.ts'
 export { moveToBucket } from './files/moveToBucket.ts'
 export { discardKeys, keepKeys } from './files/pendingKeys.ts'

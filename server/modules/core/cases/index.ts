@@ -30,7 +30,7 @@ export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type Past
 export { listIdentitySuffixes, loadListedAnswers, listOwnOpenCaseIds, listMemberCaseAnswers } from './list.ts'
 export { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from './storage/bulkImport.ts'
 export { isLocalLeader } from './community.ts'
-export { packEntries } from './storage/packed.ts'
+export { decryptTimelineRow, packEntries } from './storage/packed.ts'
 export {
   listCountingNodes,
   countDepartmentCases,
