@@ -9,6 +9,8 @@ export const importKinds = vocabulary({
   organisations: { zh: '党组织', en: 'Organisations' },
   roster: { zh: '党员名册', en: 'Member roster' },
   national: { zh: '全国系统名册', en: 'National roster' },
+  dues: { zh: '党费标准', en: 'Monthly dues' },
+  candidates: { zh: '发展党员名册', en: 'Admission candidates' },
   posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   staff: { zh: '机构工作人员', en: 'Agency staff' },
@@ -26,6 +28,9 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   organisations: 'change:organisation',
   roster: 'import:member',
   national: 'import:member',
+  dues: 'import:member',
+  // The stage and dates replace steps that a committee approves.
+  candidates: 'change:organisation',
   posts: 'propose:post',
   agencies: 'manage:installation',
   staff: 'manage:installation',
