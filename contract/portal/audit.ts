@@ -33,6 +33,7 @@ export const auditKinds = {
       'papers.getDutyLedger',
       'papers.getFloatingList',
       'papers.putYearbook',
+      'papers.putYearbooksExport',
       'papers.getYearbookFile',
       'exports.getExportFile',
       'audit.exportEntries',

@@ -144,6 +144,28 @@ export const putDutySummaryExport = operation({
   query: z.strictObject({ year: Year }),
 })
 
+/** One zip with a PDF for each branch, without leave reasons. Progress counts branches. It is always a job, even with `onlyIfLarge`. */
+export const putYearbooksExport = operation({
+  ...exportJobFor({
+    path: '/organisations/:organisationId/branch-yearbooks',
+    access: {
+      may: 'read:overview',
+      within: 'organisationId',
+      expect: {
+        ORG_DEPARTMENT: ['own', 'child'],
+        COMMITTEE_ADMIN: ['own', 'child'],
+        BRANCH_SECRETARY: ['own', 'child'],
+        RECORDER: ['own', 'child'],
+      },
+    },
+  }),
+  id: 'papers.putYearbooksExport',
+  summary: { zh: '在后台导出各支部年度档案', en: 'Export the yearbooks of all branches in the background' },
+  params: idParams('organisationId', 'exportId'),
+  query: z.strictObject({ year: Year }),
+  fails: ['ID_TAKEN', 'TOO_MANY_EXPORTS', 'TOO_MANY_RECORDS', 'BUSY'],
+})
+
 export const putRegisterExport = operation({
   ...exportJobFor(getRegisterBook),
   id: 'papers.putRegisterExport',
@@ -289,6 +311,7 @@ export const apiTag = { name: 'papers', description: '文书、台账、年度�
 export const auditNames = {
   'papers.getRegisterBook': { zh: '导出基础台账', en: 'Export a register' },
   'papers.bindYearbook': { zh: '生成年度档案', en: 'Generate an annual archive' },
+  'papers.putYearbooksExport': { zh: '导出各支部年度档案', en: 'Export the branch yearbooks' },
   'papers.getDutyLedger': { zh: '导出应办事项台账', en: 'Export the task ledger' },
   'papers.getFloatingList': { zh: '导出流动党员名册', en: 'Export the list of floating members' },
   'papers.getGatheringLedger': { zh: '导出会议活动台账', en: 'Export the meeting ledger' },

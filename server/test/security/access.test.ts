@@ -271,6 +271,7 @@ const queries: Record<string, Record<string, string>> = {
   'assessments.listResultRows': { fact: 'gatherings' },
   'assessments.getEvidenceRecord': { gatheringId: randomUUID() },
   'assessments.getEvidencePicture': { gatheringId: randomUUID(), fileId: randomUUID() },
+  'papers.putYearbooksExport': { year: '2025' },
   'papers.putDutySummaryExport': { year: '2025' },
   'reviews.listPromises': { year: '2025' },
   'reviews.listRectifications': { year: '2025' },

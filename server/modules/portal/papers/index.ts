@@ -6,6 +6,7 @@ import { exportJobs } from './exports/jobs.ts'
 import { registerExportKind } from './exports/kinds.ts'
 import { dutySummaryExport, floatingListExport, registerExport } from './exports/ledgerKinds.ts'
 import { exportRoutes } from './exports/routes.ts'
+import { yearbooksExport } from './exports/yearbooks.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
@@ -27,7 +28,7 @@ export const papers: Module = {
   name: 'papers',
   tables,
   handlers: (services) => [...routes(services), ...caseRoutes(services), ...exportRoutes(services)],
-  hooks: [floatingListExport, dutySummaryExport, registerExport].map(registerExportKind),
+  hooks: [floatingListExport, dutySummaryExport, registerExport, yearbooksExport].map(registerExportKind),
   jobs: (services) => [yearbookJob(services), ...exportJobs(services)],
 }
 export * from './deprecated.ts'

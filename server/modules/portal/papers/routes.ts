@@ -14,6 +14,7 @@ import { homeOf, myLedger, yearOf } from '#modules/party-life/study'
 import { requireApprovalForLargeExport } from './approval.ts'
 import { dutySummaryExport, floatingListExport, registerExport } from './exports/ledgerKinds.ts'
 import { handleExportStart } from './exports/routes.ts'
+import { yearbooksExport } from './exports/yearbooks.ts'
 import * as binding from './yearbookJob.ts'
 import { writeCatalogueWorkbook } from './catalogueWorkbook.ts'
 import * as feeds from './feeds.ts'
@@ -162,6 +163,7 @@ export function routes(services: Services): RouteHandler[] {
     ),
     handleExportStart(contract.putFloatingListExport, services, floatingListExport),
     handleExportStart(contract.putDutySummaryExport, services, dutySummaryExport),
+    handleExportStart(contract.putYearbooksExport, services, yearbooksExport),
     handleExportStart(contract.putRegisterExport, services, registerExport),
     handle(contract.putYearbook, (ctx, { node, params, body, origin }) =>
       binding.requestYearbook(ctx, node, params.yearbookId, body, origin),

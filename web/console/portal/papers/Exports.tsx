@@ -13,6 +13,7 @@ import {
   listYearbooks,
   putDutySummaryExport,
   putYearbook,
+  putYearbooksExport,
   type Yearbook,
 } from '#contract/portal/papers'
 import { call, callForFile } from '../../../shared/client.ts'
@@ -47,6 +48,8 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
     (exportId, body, of: number) => call(putDutySummaryExport, { params: { ...params, exportId }, query: { year: of }, body }),
     (of) => callForFile(getDutyLedger, { params, query: { year: of, reach: 'below' } }),
   )
+  const yearbooks = useAction(putYearbooksExport)
+  const exportYearbooks = () => void yearbooks.run({ params: { ...params, exportId: newId() }, query: { year }, body: {} }).catch(() => {})
   const busy = taking !== undefined || summary.taking !== undefined
 
   return (
@@ -71,10 +74,21 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
         >
           {t(below ? 'console.papers.yearBelow' : 'console.papers.dutyLedger')}
         </Button>
+        {below && may('read:overview', organisationId) && (
+          <Button loading={yearbooks.busy} onClick={exportYearbooks}>
+            {t('console.papers.yearbooksBelow')}
+          </Button>
+        )}
       </div>
       {!below && may('write:gathering', organisationId) && <Yearbooks organisationId={organisationId} year={year} onTake={take} />}
       <FormError problem={problem} />
-      {below && <ExportStatus operations={[getDutyLedger]} organisationId={organisationId} problem={summary.problem} />}
+      {below && (
+        <ExportStatus
+          operations={[getDutyLedger, putYearbooksExport]}
+          organisationId={organisationId}
+          problem={summary.problem ?? yearbooks.problem}
+        />
+      )}
     </section>
   )
 }

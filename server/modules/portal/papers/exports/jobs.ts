@@ -15,7 +15,7 @@ import {
   toDomainError,
 } from '#platform'
 import { streamWorkbook } from '../ledgers.ts'
-import type { ExportSource } from './kinds.ts'
+import type { AnyExportSource } from './kinds.ts'
 import { type Attempt, removeParts, writeParts } from './parts.ts'
 import { type ExportRequest, openAsRequester, requestColumns } from './requester.ts'
 
@@ -38,7 +38,7 @@ const failureMessage: LocalizedText = {
 }
 
 /** Reads one batch under the requester's row-level security. These are an export's only heavy reads, and they write nothing. */
-const readBatch = ({ standby }: Services, caller: Caller, source: ExportSource, cursor: string | undefined) =>
+const readBatch = ({ standby }: Services, caller: Caller, source: AnyExportSource, cursor: string | undefined) =>
   standby.read((ctx) => source.read(ctx, batchSize, cursor), { caller, planned: 'each' })
 
 class ExportWriter {
@@ -75,7 +75,8 @@ class ExportWriter {
 
   async #write(): Promise<void> {
     const { caller, source } = await this.#within((ctx) => openAsRequester(ctx, this.#services, this.#export))
-    const content = streamWorkbook(source, this.#batches(caller, source))
+    const batches = this.#batches(caller, source)
+    const content = 'write' in source ? source.write(batches) : streamWorkbook(source, batches)
     const { key, bytes, sha256 } = await writeParts(this.#services.files.storage, this.#export, content, async (parts) => {
       await this.#within((ctx) => this.#update(ctx, sql`parts = greatest(parts, ${parts})`))
       this.#parts = Math.max(this.#parts, parts)
@@ -93,7 +94,7 @@ class ExportWriter {
   }
 
   /** Yields each batch after saving the progress and checking that the requester still has the permission. */
-  async *#batches(caller: Caller, source: ExportSource): AsyncGenerator<readonly unknown[]> {
+  async *#batches(caller: Caller, source: AnyExportSource): AsyncGenerator<readonly unknown[]> {
     for (let cursor: string | null | undefined; cursor !== null;) {
       const { items, next } = await readBatch(this.#services, caller, source, cursor)
       this.#done += items.length

@@ -4,7 +4,7 @@ import { type Context, defineHook, type HookImplementation, type LocalizedText, 
 import type { SheetLayout } from '../ledgers.ts'
 
 /** The content of one export. Its functions run with the requester's scope. */
-export interface ExportSource<Row = unknown> extends SheetLayout<Row> {
+interface ExportRows<Row> {
   title: LocalizedText
   fileName: string
   count(ctx: Context): Promise<number>
@@ -16,11 +16,25 @@ export interface ExportSource<Row = unknown> extends SheetLayout<Row> {
   auditRows?(ctx: Context, rows: readonly Row[]): void
 }
 
+/** An Excel workbook. */
+export type ExportSource<Row = unknown> = ExportRows<Row> & SheetLayout<Row>
+
+/** A file of another format. It has no direct download. */
+export interface FileExportSource<Row = unknown> extends ExportRows<Row> {
+  mediaType: string
+  /** Runs outside a transaction. */
+  write(batches: AsyncIterable<readonly Row[]>): AsyncIterable<Buffer>
+}
+
+export type AnyExportSource = ExportSource | FileExportSource
+
 export interface ExportKind<Options = Record<string, unknown>> {
-  /** The direct download. Its access rule also applies while the job runs, and when the file is downloaded. */
+  /** The direct download, or else the job's start. Its access rule also applies while the job runs, and when the file is downloaded. */
   operation: Operation
+  /** Adds the platform's public address to the options as `origin`, for links in the file. */
+  needsOrigin?: true
   /** @param options the URL parameters, except the ids @throws DomainError NOT_ALLOWED, NOT_FOUND */
-  open(ctx: Context, services: Services, node: Node, options: Options): ExportSource | Promise<ExportSource>
+  open(ctx: Context, services: Services, node: Node, options: Options): AnyExportSource | Promise<AnyExportSource>
 }
 
 export const exportKindsHook = defineHook<ExportKind<never>>('papers.exportKinds')

@@ -1,7 +1,7 @@
 /** Checks that the requester of an export may still have its data. */
 import { holds, reaches } from '#contract/roles'
 import { type Caller, type Context, domainError, onBehalfOf, type Services, sql } from '#platform'
-import { type ExportKind, exportKindsHook, type ExportSource } from './kinds.ts'
+import { type ExportKind, exportKindsHook, type AnyExportSource } from './kinds.ts'
 
 /** The columns of `papers.export` that describe the request. */
 export interface ExportRequest {
@@ -31,7 +31,7 @@ export async function openAsRequester(
   ctx: Context,
   services: Services,
   { accountId, postId, purpose, kind: kindId, organisationId, options }: ExportRequest,
-): Promise<{ caller: Caller; county: string; source: ExportSource }> {
+): Promise<{ caller: Caller; county: string; source: AnyExportSource }> {
   const kind: ExportKind | undefined = ctx.hooks.find(exportKindsHook, kindId)
   const account = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId} and closed_at is null`)
   const posts = await services.identity.posts(ctx, accountId)

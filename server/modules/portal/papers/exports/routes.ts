@@ -78,7 +78,7 @@ async function startExport(
   }
   const source = await kind.open(ctx, services, node, options)
   const total = await source.count(ctx)
-  if (onlyIfLarge && total <= exportLimits.directRows) return null
+  if (onlyIfLarge && !('write' in source) && total <= exportLimits.directRows) return null
   const behind = await assertWithinLimits(ctx)
   await source.admit(ctx, total)
   await addJob(ctx, 'papers.writeExport', { accountId, id }, { behind })
@@ -91,9 +91,10 @@ async function startExport(
 export const handleExportStart = (operation: Operation, services: Services, kind: ExportKind<never>): RouteHandler =>
   handle(
     operation,
-    async (ctx, { node, params: { organisationId: _organisationId, exportId: id = '', ...params }, query, body }) => {
+    async (ctx, { node, params: { organisationId: _organisationId, exportId: id = '', ...params }, query, body, origin }) => {
       const { onlyIfLarge } = body as unknown as { onlyIfLarge: boolean }
-      return { job: await startExport(ctx, services, kind, node, { id, options: { ...params, ...query }, onlyIfLarge }) }
+      const options = { ...params, ...query, ...(kind.needsOrigin && { origin }) }
+      return { job: await startExport(ctx, services, kind, node, { id, options, onlyIfLarge }) }
     },
     startLimit,
   )
@@ -125,7 +126,7 @@ async function sendExportFile(
   const key = Buffer.from(services.secrets.open(row.keySealed), 'base64')
   const read = (first = 0, last = bytes - 1) =>
     Readable.from(readParts(services.files.storage, row, key, first, last), { objectMode: false })
-  answer.kept({ path: '', bytes, sha256, mediaType: excel, read }, row.fileName)
+  answer.kept({ path: '', bytes, sha256, mediaType: 'write' in source ? source.mediaType : excel, read }, row.fileName)
   return undefined
 }
 
