@@ -104,6 +104,8 @@ export const RegistrationRow = z.object({
   passState: z.enum(passStates).nullable(),
   /** The earliest deadline. */
   clock: Clock.nullable(),
+  /** From a spreadsheet. */
+  imported: z.boolean().optional(),
 })
 
 export const Registration = RegistrationRow.extend({
@@ -389,6 +391,8 @@ export const auditNames = {
   'floating.hostPlace.put': { zh: '发布报到地点', en: 'Publish reporting location' },
   'floating.participation.answered': { zh: '答复参加记录异议', en: 'Reply to attendance dispute' },
   'floating.participation.disputed': { zh: '对参加记录提出异议', en: 'Dispute a record' },
+  'floating.registration.imported': { zh: '导入外出登记', en: 'Import a registration' },
+  'floating.registration.importUndone': { zh: '撤销导入外出登记', en: 'Undo the import of a registration' },
   'floating.registration.changed': { zh: '修改外出登记', en: 'Edit registration' },
   'floating.registration.imported': { zh: '导入省外参加记录', en: 'Import out-of-province attendance' },
   'floating.registration.introduced': { zh: '开具组织关系介绍信', en: 'Issue transfer letter' },

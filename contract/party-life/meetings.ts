@@ -146,6 +146,8 @@ export const GatheringRow = z.object({
   expected: z.int(),
   present: z.int(),
   lateEntry: z.boolean(),
+  /** From a ledger: it has no time of day, and its roster has only the people whom the ledger names. */
+  imported: z.boolean().optional(),
 })
 
 export const Gathering = GatheringRow.extend({
@@ -439,6 +441,8 @@ export const auditNames = {
   'meetings.exemption.put': { zh: '登记长期免到', en: 'Set an exemption' },
   'meetings.exemption.visited': { zh: '登记送学上门', en: 'Record home study visit' },
   'meetings.gathering.amended': { zh: '更正已确认的会议记录', en: 'Amend confirmed minutes' },
+  'meetings.gathering.imported': { zh: '导入会议记录', en: 'Import a meeting' },
+  'meetings.gathering.importUndone': { zh: '撤销导入会议记录', en: 'Undo the import of a meeting' },
   'meetings.gathering.archived': { zh: '会议记录归档', en: 'Archive minutes' },
   'meetings.gathering.cancelled': { zh: '取消会议或活动', en: 'Cancel meeting' },
   'meetings.gathering.confirmed': { zh: '确认会议记录', en: 'Confirm minutes' },

@@ -289,6 +289,8 @@ export const Ledger = z.object({
   learning: Learning,
   items: z.array(LearnedRow),
   classes: z.array(ClassRow),
+  /** Hours from a spreadsheet. `period` is a year, month or day; a total has no title. */
+  imported: z.array(z.object({ id: Id, period: z.string(), title: z.string(), training: z.boolean(), minutes: z.int() })).optional(),
   online: z.array(OnlineRow),
   onlineTenths: z.int(),
 })
@@ -324,7 +326,15 @@ export const listLedgers = operation({
   returns: z.object({
     year: Year,
     items: z.array(
-      z.object({ memberId: Id, name: z.string(), gatherings: z.int(), classes: z.int(), learning: Learning, onlineTenths: z.int() }),
+      z.object({
+        memberId: Id,
+        name: z.string(),
+        gatherings: z.int(),
+        classes: z.int(),
+        learning: Learning,
+        onlineTenths: z.int(),
+        importedTenths: z.int(),
+      }),
     ),
   }),
 })
@@ -393,6 +403,8 @@ export const auditNames = {
   'study.listLedgers': { zh: '查看集体学习台账', en: 'View study records' },
   'study.listQuestions': { zh: '查看学习提问', en: 'View study questions' },
   'study.pack.submitted': { zh: '提交学习资料送审', en: 'Submit study material for review' },
+  'study.credits.imported': { zh: '导入学时', en: 'Import study hours' },
+  'study.credits.importUndone': { zh: '撤销导入学时', en: 'Undo the import of study hours' },
   'study.pack.published': { zh: '发布学习资料', en: 'Publish study material' },
   'study.pack.withdrawn': { zh: '撤回学习资料', en: 'Withdraw study material' },
   'study.question.answered': { zh: '答复学习提问', en: 'Answer a question' },

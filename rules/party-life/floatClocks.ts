@@ -28,6 +28,8 @@ export interface FloatFacts {
   /** Last participation on record, at home or at the host. */
   lastTookPartOn: string | null
   lostSince: string | null
+  /** No deadline counts the time before this day, for which the platform has no records. */
+  goLiveOn?: string | null
 }
 
 interface ClockDefinition {
@@ -60,20 +62,20 @@ const clockDefinitions = {
   'FLOW-CONTACT': {
     tells: [],
     from: ({ lastContactOn, outOn }) => lastContactOn ?? outOn,
-    until(from, { county, expectedBackOn }) {
+    until(from, { county, expectedBackOn, goLiveOn }) {
       const due = addMonths(from, months('FLOW-CONTACT', from, county))
       // No contact is needed if the member returns before the due date.
-      return expectedBackOn === null || due <= expectedBackOn ? due : null
+      return expectedBackOn === null || expectedBackOn < (goLiveOn ?? '') || due <= expectedBackOn ? due : null
     },
     says: (due) => ({ zh: `支部应于${formatDayWithYear(due).zh}前联系一次。`, en: `Branch contact is due by ${due}.` }),
   },
   'FLOW-REPORT': {
     tells: ['MEMBER'],
-    from({ outOn, expectedBackOn, lastReportOn }, today) {
+    from({ outOn, expectedBackOn, lastReportOn, goLiveOn }, today) {
       // A trip under six months needs no report, unless it lasts past the expected return.
       if (expectedBackOn !== null && today <= expectedBackOn && expectedBackOn < addMonths(outOn, 6)) return null
       const year = today.slice(0, 4)
-      return outOn < `${year}-07-01` && (lastReportOn ?? '') < `${year}-01-01` ? `${year}-01-01` : null
+      return later(outOn, goLiveOn ?? '') < `${year}-07-01` && (lastReportOn ?? '') < `${year}-01-01` ? `${year}-01-01` : null
     },
     until: (from) => `${from.slice(0, 4)}-12-31`,
     says: (due) => ({
@@ -148,9 +150,11 @@ export function floatClocks(facts: FloatFacts, today: string): FloatClock[] {
   const running = floatClockRules.filter((ruleId) => (ruleId === 'MEM-LOST-SUSPEND') === (facts.state === 'LOST_CONTACT'))
   const clocks = running.flatMap((ruleId): FloatClock[] => {
     const { tells, from: begins, until, says }: ClockDefinition = clockDefinitions[ruleId]
-    const from = begins(facts, today)
+    const goLiveOn = ruleId === 'MEM-LOST-SUSPEND' ? '' : (facts.goLiveOn ?? '')
+    const begun = begins(facts, today)
+    const from = begun && later(begun, goLiveOn)
     const dueOn = from && (until === undefined ? addMonths(from, months(ruleId, from, facts.county)) : until(from, facts))
-    if (from === null || dueOn === null) return []
+    if (from === null || dueOn === null || dueOn < goLiveOn) return []
     // Use the rule version of the start date, so that a later rule change cannot make a member overdue.
     const verdict = withCitation(ruleId, { on: from, at: facts.county }, says(dueOn, facts, from))
     return [{ ...verdict, ruleId, dueOn, late: today > dueOn, tells }]

@@ -3,7 +3,7 @@
  * reading does not. Hours do not carry over.
  */
 import { withCitation } from '../cite.ts'
-import { addDays, countDaysInclusive } from '../dates.ts'
+import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
 import { ruleInteger, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Study at one confirmed gathering. */
@@ -13,6 +13,8 @@ export interface StudyCredit {
   training: boolean
   /** True if `capDailyStudy` reduced the minutes. */
   capped?: boolean
+  /** Earned before the platform went live. */
+  isBeforeGoLive?: boolean
 }
 
 export interface StudyProgress extends CitedVerdict {
@@ -106,11 +108,16 @@ export const toStudyHourTenths = (minutes: number, when: RuleContext): number =>
 /** Formats tenths as hours: 187 → 18.7, 320 → 32. */
 export const formatStudyHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenths / 10}` : (tenths / 10).toFixed(1))
 
+/** Counts the months of a year that begin on or after the go-live day. */
+const countLiveMonths = (year: string, goLiveOn: string | null): number =>
+  Array.from({ length: 12 }, (_, n) => addMonths(`${year}-01-01`, n)).filter((first) => first >= (goLiveOn ?? '')).length
+
 /**
  * Calculates a member's recorded and missing study hours for a year, with an explanation.
  * @param leads true for a secretary or committee member, who needs more hours
  * @param today decides whether the year has ended
  * @param at county code; the rule version of 1 January applies
+ * @param goLiveOn the months before it require only the hours on record for them, and their year requires no training
  */
 export function calculateStudyProgress(
   record: readonly StudyCredit[],
@@ -118,6 +125,7 @@ export function calculateStudyProgress(
   year: string,
   today: string,
   at: string,
+  goLiveOn: string | null = null,
 ): StudyProgress {
   const when = { on: `${year}-01-01`, at }
   const ruleId = leads ? 'EDU-HOURS-SECRETARY' : 'EDU-HOURS-MEMBER'
@@ -125,11 +133,23 @@ export function calculateStudyProgress(
     record.reduce((sum, { minutes }) => sum + minutes, 0),
     when,
   )
-  const requiredTenths = ruleInteger(ruleId, 'hours', when) * 10
+  const yearlyTenths = ruleInteger(ruleId, 'hours', when) * 10
+  const liveMonths = countLiveMonths(year, goLiveOn)
+  const earlierMinutes = record.reduce((sum, { minutes, isBeforeGoLive }) => sum + (isBeforeGoLive === true ? minutes : 0), 0)
+  const requiredTenths = Math.min(yearlyTenths, Math.trunc((yearlyTenths * liveMonths) / 12) + toStudyHourTenths(earlierMinutes, when))
   const missingTenths = Math.max(0, requiredTenths - tenths)
   const trainings = record.filter(({ training }) => training).length
-  const trainingsMissing = leads ? Math.max(0, ruleInteger(ruleId, 'concentrated', when) - trainings) : 0
-  const message = describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over: year < today.slice(0, 4) })
+  const trainingsMissing = leads && liveMonths === 12 ? Math.max(0, ruleInteger(ruleId, 'concentrated', when) - trainings) : 0
+  const message = describeProgress({
+    year,
+    leads,
+    tenths,
+    yearlyTenths,
+    requiredTenths,
+    missingTenths,
+    trainingsMissing,
+    over: year < today.slice(0, 4),
+  })
   const daily = ruleInteger('EDU-TRAINING-DAY', 'hours', when)
   const explained = record.some(({ capped }) => capped === true)
     ? {
@@ -144,17 +164,32 @@ interface ProgressFacts {
   year: string
   leads: boolean
   tenths: number
+  yearlyTenths: number
   requiredTenths: number
   missingTenths: number
   trainingsMissing: number
   over: boolean
 }
 
-function describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: ProgressFacts): LocalizedText {
+function describeProgress({
+  year,
+  leads,
+  tenths,
+  yearlyTenths,
+  requiredTenths,
+  missingTenths,
+  trainingsMissing,
+  over,
+}: ProgressFacts): LocalizedText {
   const whom = leads ? { zh: '书记和班子成员', en: 'secretaries and committee members' } : { zh: '党员', en: 'members' }
   const head = {
-    zh: `${year}年集体学习和集中培训累计${formatStudyHours(tenths)}学时；${whom.zh}每年一般不少于${formatStudyHours(requiredTenths)}学时`,
-    en: `${formatStudyHours(tenths)} hours of group study and training in ${year}; ${whom.en} generally need ${formatStudyHours(requiredTenths)} a year`,
+    zh: `${year}年集体学习和集中培训累计${formatStudyHours(tenths)}学时；${whom.zh}每年一般不少于${formatStudyHours(yearlyTenths)}学时`,
+    en: `${formatStudyHours(tenths)} hours of group study and training in ${year}; ${whom.en} generally need ${formatStudyHours(yearlyTenths)} a year`,
+  }
+  if (requiredTenths < yearlyTenths) {
+    head.zh += '；平台上线前的月份不计缺额'
+    head.en += '; nothing is owed for the months before go-live'
+    if (missingTenths === 0 && tenths < yearlyTenths) return head
   }
   const missing = [
     ...(missingTenths > 0 ? [{ zh: `${formatStudyHours(missingTenths)}学时`, en: `${formatStudyHours(missingTenths)} hours` }] : []),

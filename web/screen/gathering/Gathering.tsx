@@ -42,6 +42,7 @@ function RecordFacts({ record }: { record: GatheringRecord }) {
         <i aria-hidden="true">{stateSymbols[record.state]}</i> {t(gatheringStates.words[record.state])}
       </p>
       <p>{record.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}</p>
+      {record.imported === true && <p>{t('shared.imported')}</p>}
       {record.lateEntry && <p className="late">▲ {t('screen.record.late', { reason: record.lateReason })}</p>}
       {record.altered && <p className="late">▲ {t('shared.altered')}</p>}
       {record.cancelReason !== '' && <p className="quiet">{record.cancelReason}</p>}

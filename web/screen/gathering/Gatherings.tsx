@@ -53,7 +53,8 @@ export function Gatherings({ organisationId, query, title, showBranch = false }:
                   </small>
                 </th>
                 <td>
-                  <i aria-hidden="true">{stateSymbols[row.state]}</i> {t(gatheringStates.words[row.state])}
+                  <i aria-hidden="true">{stateSymbols[row.state]}</i>{' '}
+                  {t(row.imported === true ? 'shared.imported' : gatheringStates.words[row.state])}
                 </td>
                 <td>{row.expected === 0 ? '—' : `${row.present} / ${row.expected}`}</td>
               </tr>

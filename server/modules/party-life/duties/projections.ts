@@ -31,6 +31,8 @@ export const dutiesProjection: Projection = {
   listens: [
     'meetings.gathering.confirmed',
     'meetings.gathering.amended',
+    'meetings.gathering.imported',
+    'meetings.gathering.importUndone',
     'reviews.review.closed',
     'organisations.organisation.',
     goLiveDaySet,

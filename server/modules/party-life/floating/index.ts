@@ -11,6 +11,7 @@ import { floatingSubject, qualityRules } from './subject.ts'
 
 export { isRegisteredOut, findOwnRegistration, getRegistrationAt as findRegistration, registrationGuard } from './parties.ts'
 export { verifyPartnerFile, signFile } from './exchange.ts'
+export { type AbsenceUndo, deleteImportedAbsence, findExistingAbsence, type ImportedAbsence, insertImportedAbsence } from './imported.ts'
 export { listLongStays } from './longStays.ts'
 export { printCopy } from './passes.ts'
 export { list as listFloating } from './read.ts'

@@ -35,6 +35,7 @@ export interface StoredRegistration extends FloatFacts, Place {
   clocks: Record<string, string>
   contentHash: Buffer
   hands: string[]
+  imported: boolean
   /** Last day of the absence; null while it lasts. */
   endedOn: string | null
   /** When the first pass or letter for it was issued. */
@@ -43,7 +44,7 @@ export interface StoredRegistration extends FloatFacts, Place {
   passState: Row['passState']
 }
 
-const columns = sql`r.*, r.organisation_id as home_id, (
+const columns = sql`r.*, r.organisation_id as home_id, (select min(day) from organisations.go_live) as go_live_on, (
     select min(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action in ('RETURN', 'CLOSE')
   ) as ended_on, (
     select min(day) from (
@@ -145,6 +146,7 @@ export async function serializeRegistrationRows(ctx: Context, rows: readonly Sto
     branchId: row.branchId,
     branchName: name(row.branchId),
     passState: row.passState,
+    imported: row.imported,
     clock: deadlinesOf(row, today)[0] ?? null,
   }))
 }

@@ -93,6 +93,13 @@ const invalidTargetError = () =>
  * @throws DomainError INVALID if the member or item is not in the record, or the new value is invalid
  */
 function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { field, of, new: newValue }: Amendment, today: Date): string {
+  if (gathering.imported === true && ['attendance', 'actualStart', 'actualEnd'].includes(field))
+    throw validationError(
+      'INVALID',
+      'body.field',
+      '导入的记录不能更正时间和到会情况，请联系导入人撤销后重新导入。',
+      'Times and attendance of an imported record cannot be amended. Ask the importer to undo and repeat the import.',
+    )
   if (field === 'attendance') {
     const row = roster.find(({ memberId }) => memberId === of)
     if (row === undefined) throw invalidTargetError()

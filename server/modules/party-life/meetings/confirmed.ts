@@ -74,7 +74,7 @@ export async function getRecordStartDays(
     select id, min(day) as day from (
       select organisation_id as id, held_on as day from meetings.gathering
       where (county, organisation_id) in (select * from unnest(${organisations.map((o) => o.county)}::text[], ${organisations.map((o) => o.id)}::uuid[]))
-        and state in ('CONFIRMED', 'ARCHIVED') and not late_entry
+        and state in ('CONFIRMED', 'ARCHIVED') and not late_entry and not imported
       union all
       select node_id, greatest(from_day, (granted_at at time zone 'Asia/Shanghai')::date) from platform.post
       where node_id = any(${organisations.map((o) => o.id)}::uuid[]) and role <> all(${ofMembership}::text[])) begun group by 1`)

@@ -39,7 +39,7 @@ export async function isAltered(ctx: Context, { county, id, state }: GatheringKe
     select a.purpose <> ${purposePrefix} || encode(${digest}, 'hex') as altered
     from meetings.gathering g join platform.audit a on a.county = g.county and a.subject_id = g.id
     where g.county = ${county} and g.id = ${id} and a.purpose like ${`${purposePrefix}%`}
-      and a.operation in ('meetings.gathering.confirmed', 'meetings.gathering.amended', 'meetings.confirmed', 'meetings.amended')
+      and a.operation in ('meetings.gathering.confirmed', 'meetings.gathering.amended', 'meetings.gathering.imported', 'meetings.confirmed', 'meetings.amended')
     order by a.at desc limit 1`)
   return row?.altered ?? false
 }

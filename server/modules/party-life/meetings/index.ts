@@ -36,6 +36,13 @@ export { type Revision, revisionsOf } from './revisions.ts'
 export { requestPendingConfirmations } from './contributors.ts'
 export { admitGuest, findConfirmedRecord, listGuestAttendance, type GuestAttendance } from './floating.ts'
 export { type FloatingPeople, floatingPeopleHook } from './floatingPeople.ts'
+export {
+  deleteImportedGathering,
+  evaluateImportedGathering,
+  findSameGathering,
+  type ImportedGathering,
+  insertImportedGathering,
+} from './imported.ts'
 export { deriveGuestId } from './guests.ts'
 export { refreshRosters } from './projections.ts'
 export { type MeetingScope, getMeetingScope } from './scope.ts'

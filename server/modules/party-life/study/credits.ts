@@ -62,7 +62,8 @@ export const studyCreditsProjection: Projection = {
   name: 'study.followGatherings',
   listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned', 'organisations.organisation.moved'],
   async apply(ctx, events) {
-    for (const event of events) await updatePathsAfterMove(ctx, event, ['study.pack', 'study.learned', 'study.question'])
+    for (const event of events)
+      await updatePathsAfterMove(ctx, event, ['study.pack', 'study.learned', 'study.question', 'study.imported_hours'])
     const touched = events.filter(({ type }) => type !== 'organisations.organisation.moved')
     for (const [county, inCounty] of Map.groupBy(touched, (event) => event.county)) {
       const ids = [...new Set(inCounty.map(({ subjectId }) => subjectId))]

@@ -28,6 +28,7 @@ async function listYears(ctx: Context, memberIds: readonly string[]): Promise<st
   const rows = await ctx.query(sql<{ year: string }>`
     select generate_series(extract(year from least(
       (select min(held_on) from study.learned where member_id = any(${memberIds}::uuid[])),
+      (select min(counted_on) from study.imported_hours where member_id = any(${memberIds}::uuid[])),
       (select min(completed_on) from study.completion where member_id = any(${memberIds}::uuid[])),
       (select min(k.opened_on) - 366 from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
         where t.person_id = any(${memberIds}::uuid[]) and t.first and k.procedure = ${attendedEnrolments.procedure})
@@ -44,7 +45,7 @@ export const selectStudyFacts: Subject['facts'] = async (nodes, { ctx, county, s
   const memberIds = members.map(({ person }) => person)
   const facts: object[] = []
   for (const year of await listYears(ctx, memberIds)) {
-    const { records, completions } = await loadStudyYear(ctx, { secrets }, memberIds, { year, at: county })
+    const { records, imported, completions } = await loadStudyYear(ctx, { secrets }, memberIds, { year, at: county })
     const when = { on: `${year}-01-01`, at: county }
     for (const member of members) {
       const attended = (records.get(member.person) ?? []).map(({ minutes, ...record }): Study =>
@@ -52,6 +53,8 @@ export const selectStudyFacts: Subject['facts'] = async (nodes, { ctx, county, s
           ? { day: record.heldOn, form: 'COLLECTIVE', minutes }
           : { day: record.lastDay.startsWith(year) ? record.lastDay : `${year}-12-31`, form: 'CLASS', minutes },
       )
+      for (const { countedOn: day, training, minutes } of imported.get(member.person) ?? [])
+        attended.push({ day, form: training ? 'CLASS' : 'COLLECTIVE', minutes })
       const online = (completions.get(member.person) ?? [])
         .filter(({ isRequired }) => isRequired)
         .map(({ completedOn, minutes }): Study => ({ day: completedOn, form: 'ONLINE', minutes }))

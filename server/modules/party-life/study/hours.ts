@@ -4,15 +4,18 @@ import type { OnlineRow } from '#contract/party-life/study'
 import { type GatheringSummary, getGatheringSummaries } from '#modules/party-life/meetings'
 import { type Context, type Services, sql, type TableRow } from '#platform'
 import { capDailyStudy, capOverlappingStudy } from '#rules'
+import { type ImportedHours, listImportedHours } from './imported.ts'
 import { type AttendedClass, listAttendedClasses } from './training.ts'
 
 export type Credit = Omit<TableRow<'study.learned'>, 'path'>
 export type Completion = z.output<typeof OnlineRow> & { memberId: string }
 
-interface StudyYear {
+export interface StudyYear {
   gatherings: ReadonlyMap<string, GatheringSummary>
   /** By member: gatherings, then classes, each latest first and with the minutes that count. */
   records: Map<string, ((Credit | AttendedClass) & { capped: boolean })[]>
+  /** By member: hours from spreadsheets, latest first. They count in full. */
+  imported: Map<string, ImportedHours[]>
   /** By member: completed courses, latest first. They do not count towards the required hours. */
   completions: Map<string, Completion[]>
 }
@@ -56,5 +59,11 @@ export async function loadStudyYear(
       uncapped.map((record, n) => ({ ...record, minutes: counted[n] ?? 0, capped: counted[n] !== record.minutes })),
     )
   }
-  return { gatherings, records, completions: Map.groupBy(completions, ({ memberId }) => memberId) }
+  const imported = (await listImportedHours(ctx, memberIds)).filter(({ period }) => period.startsWith(year))
+  return {
+    gatherings,
+    records,
+    imported: Map.groupBy(imported, ({ memberId }) => memberId),
+    completions: Map.groupBy(completions, ({ memberId }) => memberId),
+  }
 }

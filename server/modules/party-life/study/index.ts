@@ -17,6 +17,7 @@ export { calculateBranchLedgers, homeOf, myLedger, yearOf } from './ledger.ts'
 export { findOfferedPackIds } from './packs.ts'
 /** @public */
 export { getPackTitles } from './packs.ts'
+export { type HoursUndo, type ImportedHours, listImportedHours, putImportedHours, revertImportedHours } from './imported.ts'
 export { findCompleted } from './progress.ts'
 export { selectSeats } from './seats.ts'
 export { isRevokedEnrolment, listAttendedClasses } from './training.ts'

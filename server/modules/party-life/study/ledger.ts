@@ -4,10 +4,10 @@ import type { ReturnsOf } from '#contract/operation'
 import type { LearnedRow, Ledger, listLedgers } from '#contract/party-life/study'
 import type { GatheringSummary } from '#modules/party-life/meetings'
 import { rosterOf, withBranchScope } from '#modules/directory/members'
-import { findTerm, superiorPaths } from '#modules/directory/organisations'
+import { findGoLiveDay, findTerm, superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { dayOf, nationalDefault, calculateStudyProgress, toStudyHourTenths } from '#rules'
-import { type Completion, type Credit, loadStudyYear } from './hours.ts'
+import { dayOf, nationalDefault, calculateStudyProgress, type StudyCredit, toStudyHourTenths } from '#rules'
+import { type Credit, loadStudyYear, type StudyYear } from './hours.ts'
 
 export const yearOf = (ctx: Context, year: string | undefined): string => year ?? dayOf(ctx.now).slice(0, 4)
 
@@ -19,11 +19,18 @@ async function leadersOf(ctx: Context, organisationId: string, year: string): Pr
   return new Set(term?.seats.map(({ memberId }) => memberId) ?? [])
 }
 
-const sumTenths = (completions: readonly Completion[], year: string, at: string): number =>
+const sumTenths = (rows: readonly { minutes: number }[], year: string, at: string): number =>
   toStudyHourTenths(
-    completions.reduce((sum, { minutes }) => sum + minutes, 0),
+    rows.reduce((sum, { minutes }) => sum + minutes, 0),
     { on: `${year}-01-01`, at },
   )
+
+/** Lists everything that counts towards a member's required hours. */
+const listCredits = ({ records, imported }: StudyYear, memberId: string, goLiveOn: string | null): StudyCredit[] =>
+  [...(records.get(memberId) ?? []), ...(imported.get(memberId) ?? [])].map((record) => {
+    const day = 'heldOn' in record ? record.heldOn : 'lastDay' in record ? record.lastDay : record.countedOn
+    return { ...record, isBeforeGoLive: day < (goLiveOn ?? '') }
+  })
 
 /** Returns the caller's home branch, whichever post they act in. */
 export const homeOf = (ctx: Context): Node | undefined => ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node
@@ -36,11 +43,19 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   const at = home?.county ?? nationalDefault.at
   const study = await loadStudyYear(ctx, services, memberId === null ? [] : [memberId], { year, at })
   const records = study.records.get(memberId ?? '') ?? []
-  const learning = calculateStudyProgress(records, isLeader, year, dayOf(ctx.now), at)
+  const goLiveOn = await findGoLiveDay(ctx)
+  const learning = calculateStudyProgress(listCredits(study, memberId ?? '', goLiveOn), isLeader, year, dayOf(ctx.now), at, goLiveOn)
   const online = study.completions.get(memberId ?? '') ?? []
   return {
     year,
     learning,
+    imported: (study.imported.get(memberId ?? '') ?? []).map(({ id, period, title, training, minutes }) => ({
+      id,
+      period,
+      title,
+      training,
+      minutes,
+    })),
     online: online.map(({ memberId: _member, ...row }) => row),
     onlineTenths: sumTenths(online, year, at),
     items: await serializeLedgerRows(
@@ -87,6 +102,7 @@ export async function calculateBranchLedgers(
   const roster = await rosterOf(ctx, branch)
   const memberIds = roster.map(({ memberId }) => memberId)
   const leaders = await leadersOf(ctx, branch.id, year)
+  const goLiveOn = await findGoLiveDay(ctx)
   // Hours earned at a host branch or before a transfer lie outside the caller's scope. Only totals of the caller's roster are returned.
   const wholeTree = { ...branch, path: superiorPaths(branch.path)[0] ?? branch.path }
   const study = await withBranchScope(ctx, wholeTree, (wide) => loadStudyYear(wide, services, memberIds, { year, at: branch.county }))
@@ -94,7 +110,8 @@ export async function calculateBranchLedgers(
     year,
     items: roster.map(({ memberId, name }) => {
       const records = study.records.get(memberId) ?? []
-      const learning = calculateStudyProgress(records, leaders.has(memberId), year, dayOf(ctx.now), branch.county)
+      const credits = listCredits(study, memberId, goLiveOn)
+      const learning = calculateStudyProgress(credits, leaders.has(memberId), year, dayOf(ctx.now), branch.county, goLiveOn)
       const online = (study.completions.get(memberId) ?? []).filter(({ isRequired }) => isRequired)
       return {
         memberId,
@@ -103,6 +120,7 @@ export async function calculateBranchLedgers(
         classes: records.filter((record) => 'caseId' in record).length,
         learning,
         onlineTenths: sumTenths(online, year, branch.county),
+        importedTenths: sumTenths(study.imported.get(memberId) ?? [], year, branch.county),
       }
     }),
   }

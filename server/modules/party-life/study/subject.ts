@@ -9,7 +9,7 @@ export const educationSubject: Subject = {
   key: 'education',
   label: { zh: '党员教育', en: 'Education' },
   aliases: ['教育培训'],
-  sources: ['study.learned', 'study.completion', 'cases.case'],
+  sources: ['study.learned', 'study.imported_hours', 'study.completion', 'cases.case'],
   countsPeople: true,
   listens: ['study.credits.', 'cases.case.moved', 'certificates.certificate.takenBack', 'members.member.', 'organisations.organisation.'],
   async changedNodes(ctx, events) {

@@ -7,6 +7,7 @@ export const tables: TableDefinition[] = [
   { table: 'study.pack', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'study.learned', placement: 'distributed', by: 'county' },
+  { table: 'study.imported_hours', placement: 'distributed', by: 'county' },
   { table: 'study.question', placement: 'distributed', by: 'county' },
   { table: 'study.document', placement: 'local', open: 'no persons' },
   { table: 'study.progress', placement: 'local' },

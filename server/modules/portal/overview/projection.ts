@@ -30,7 +30,9 @@ const treeEvents = new Set(['organisations.organisation.created', 'organisations
 const uncountedEvents = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
 
 /** Events that cannot change a gathering's date. Any other event may have changed it. */
-const sameDayEvents = new Set(['rollCalled', 'signed', 'confirmed', 'amended', 'archived'].map((step) => `meetings.gathering.${step}`))
+const sameDayEvents = new Set(
+  ['rollCalled', 'signed', 'confirmed', 'amended', 'archived', 'imported', 'importUndone'].map((step) => `meetings.gathering.${step}`),
+)
 
 function monthsSince(ctx: Context, day: string): string[] {
   const months: string[] = []
@@ -58,7 +60,8 @@ async function findAffectedPeriods(ctx: Context, events: readonly Event[]): Prom
     const { type, county, nodeId, subjectId } = event
     if (type === checkInEventType || uncountedEvents.has(type) || isCaseEvent(event)) continue
     if (type.startsWith('meetings.')) {
-      const heldOn = gatherings.get(subjectId)?.heldOn
+      // An undone import has deleted its gathering.
+      const heldOn = gatherings.get(subjectId)?.heldOn ?? event.data.heldOn
       const periods = sameDayEvents.has(type) ? days.filter((day) => day === heldOn) : [...days, ...monthsSince(ctx, first)]
       touch(county, nodeId, ...periods, ...(typeof heldOn === 'string' ? [heldOn.slice(0, 7)] : []))
     } else if (type.startsWith('duties.'))

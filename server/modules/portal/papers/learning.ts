@@ -11,7 +11,7 @@ import { centred, note, PdfDocument, small } from './pdfDocument.ts'
  * @param today the print date
  */
 export async function writeStudyLedger(
-  { year, learning, items, classes, online, onlineTenths }: z.output<typeof Ledger>,
+  { year, learning, items, classes, imported = [], online, onlineTenths }: z.output<typeof Ledger>,
   { name, home, today }: { name: string; home: Node | undefined; today: string },
 ): Promise<Buffer> {
   const title = `${year}年党员学习台账`
@@ -26,7 +26,8 @@ export async function writeStudyLedger(
     return { on, what: [gatheringTitle, studied.join('、')].filter((part) => part !== '').join('：'), training, minutes }
   })
   const classRows = classes.map(({ lastDay: on, title: what, minutes }) => ({ on, what, training: true, minutes }))
-  const rows = [...gatheringRows, ...classRows]
+  const importedRows = imported.map(({ period: on, title: what, ...row }) => ({ ...row, on, what: `${what || '累计学时'}（台账导入）` }))
+  const rows = [...gatheringRows, ...classRows, ...importedRows]
     .toSorted((a, b) => (a.on < b.on ? 1 : a.on > b.on ? -1 : 0))
     .map(({ on, what, training, minutes }) => [
       centred(on),

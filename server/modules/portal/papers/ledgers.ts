@@ -26,8 +26,8 @@ export interface Column<Row> {
 const toExcelDate = (day: string | null): Date | null => (day === null ? null : new Date(`${day}T00:00:00Z`))
 
 /** Formats whether a gathering met its quorum, or that no quorum rule applies. */
-function validityOf({ verdicts }: Gathering): string {
-  if (verdicts.length === 0) return ''
+function validityOf({ verdicts, imported }: Gathering): string {
+  if (verdicts.length === 0 || (imported === true && verdicts.every(({ need }) => need === 0))) return ''
   if (verdicts.some(({ valid }) => !valid)) return '无效'
   return verdicts.some(({ ruleId }) => ruleId !== null) ? '有效' : '无人数要求'
 }
@@ -56,6 +56,7 @@ const gatheringColumns: Column<Gathering>[] = [
   { head: '补录', width: 7, value: (row) => (row.lateEntry ? '是' : '否') },
   { head: '更正数', width: 8, format: '0', value: (row) => row.amendments.length },
   { head: '记录校验码（SHA-256）', width: 68, value: (row) => (row.altered ? '确认后被改动' : (row.digest ?? '')) },
+  { head: '台账导入', width: 10, value: (row) => (row.imported === true ? '是' : '否') },
 ]
 
 const dutyColumns: Column<Duty>[] = [
@@ -98,6 +99,7 @@ const floatingColumns: Column<FloatingRow>[] = [
   { head: '编入支部', width: 26, value: (row) => row.branchName },
   { head: '活动证', width: 10, value: (row) => (row.passState === null ? '' : passStateLabels[row.passState]) },
   { head: '近期待办', width: 44, value: (row) => removeDigitSpacing(row.clock?.sentence.zh ?? '') },
+  { head: '台账导入', width: 10, value: (row) => (row.imported === true ? '是' : '否') },
 ]
 
 /** The media type of a workbook. */

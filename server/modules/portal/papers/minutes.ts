@@ -55,7 +55,26 @@ function attendanceRows(gathering: Gathering, reader: ReaderOptions): Cell[][] {
   ]
 }
 
+/** An imported record has only what its ledger said. */
+function importedRows(
+  { title, plannedStart, place, hostName, recorderName, expected, present, roster }: Gathering,
+  reader: ReaderOptions,
+): Cell[][] {
+  const count = (people: number): Cell => ({ text: expected === 0 ? '未记载' : `${people}人` })
+  const attended = roster.filter(({ state }) => state.startsWith('PRESENT'))
+  const absent = roster.filter((row) => !attended.includes(row))
+  return [
+    [label('名称'), { text: title }],
+    [label('日期'), { text: dayOfMoment(plannedStart) }, label('地点'), { text: place }],
+    [label('主持人'), { text: hostName }, label('记录人'), { text: recorderName }],
+    [label('应到'), count(expected), label('实到'), count(present)],
+    [label('到会人员'), { text: formatNames(attended) || '未记载' }],
+    [label('缺席人员'), { text: formatNames(absent, (row) => formatAbsence(row, reader)) || '未记载' }],
+  ]
+}
+
 function summaryRows(gathering: Gathering, reader: ReaderOptions): Cell[][] {
+  if (gathering.imported === true) return importedRows(gathering, reader)
   const { plannedStart, actualStart, plannedEnd, actualEnd } = gathering
   return [
     [label('名称'), { text: gathering.title }],
@@ -160,7 +179,10 @@ export function writeMinutes(pdf: PdfDocument, gathering: Gathering, reader: Rea
   }
   writeAmendments(pdf, gathering)
   writeAttachments(pdf, gathering)
-  writeSignatures(pdf, gathering)
-  if (isConfirmed) pdf.paragraph(`记录由${gathering.recorderName}整理，经${gathering.confirmedByName}确认。`, small)
+  if (gathering.imported === true) pdf.paragraph(`本记录由${gathering.confirmedByName}从台账导入，以原始记录为准。`, small)
+  else {
+    writeSignatures(pdf, gathering)
+    if (isConfirmed) pdf.paragraph(`记录由${gathering.recorderName}整理，经${gathering.confirmedByName}确认。`, small)
+  }
   addVerificationFooter(pdf, gathering, reader)
 }

@@ -80,6 +80,7 @@ function RegistrationDetails({ organisation, registration, side, onChange, onGon
     <div className="stack">
       <p className="member-name">
         <b>{registration.name}</b> <StatusBadge tone={stateTones[registration.state]}>{labels.state(registration.state)}</StatusBadge>
+        {registration.imported === true && <span className="tag">{t('shared.imported')}</span>}
       </p>
       {registration.toTry.length > 0 && (
         <section className="card late-edge" aria-label={t('console.floating.toTry')}>

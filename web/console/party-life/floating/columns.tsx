@@ -18,7 +18,12 @@ export function useRegistrationColumns(side: Side, showsHomeBranch: boolean): Co
     {
       key: 'state',
       title: t('console.floating.state'),
-      cell: (row) => <StatusBadge tone={stateTones[row.state]}>{labels.state(row.state)}</StatusBadge>,
+      cell: (row) => (
+        <>
+          <StatusBadge tone={stateTones[row.state]}>{labels.state(row.state)}</StatusBadge>
+          {row.imported === true && <span className="tag">{t('shared.imported')}</span>}
+        </>
+      ),
     },
     {
       key: 'clock',

@@ -30,7 +30,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
   const years = [thisYear, String(Number(thisYear) - 1)]
   const year = years.find((each) => each === address.get('year')) ?? thisYear
   const request = useOperation(listLedgers, { params: { organisationId: organisation.id }, query: { year } })
-  const columns = useColumns()
+  const columns = useColumns(request.data?.items.some(({ importedTenths }) => importedTenths > 0) === true)
   const list = (
     <div className="study-ledger">
       <div className="toolbar">
@@ -81,7 +81,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
   return <SplitView list={list} record={null} onClose={() => {}} />
 }
 
-function useColumns(): Column<Row>[] {
+function useColumns(hasImported: boolean): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
@@ -94,6 +94,9 @@ function useColumns(): Column<Row>[] {
       cell: ({ learning }) => `${formatHours(learning.tenths)} / ${formatHours(learning.requiredTenths)}`,
       exportAs: { [t('console.study.hoursEarned')]: ({ learning }) => formatHours(learning.tenths) },
     },
+    ...(hasImported
+      ? [{ key: 'imported', title: t('shared.imported'), number: true, cell: (row: Row) => formatHours(row.importedTenths) }]
+      : []),
     { key: 'online', title: t('console.study.online'), number: true, cell: (row) => formatHours(row.onlineTenths) },
     { key: 'missing', title: t('console.study.missing'), cell: ({ learning }) => localize(learning.sentence) },
   ]

@@ -252,6 +252,7 @@ function RegistrationDetails({ registration }: { registration: Registration }) {
     <section aria-labelledby="about-out">
       <h2 id="about-out">{t('mobile.floating.onRecord')}</h2>
       <div className="card">
+        {registration.imported === true && <span className="tag">{t('shared.imported')}</span>}
         <Facts
           rows={[
             [t('mobile.floating.host'), hostName === '' && isAway(registration.state) ? t('mobile.floating.noHost') : hostName],

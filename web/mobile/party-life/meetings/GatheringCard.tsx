@@ -42,7 +42,7 @@ export function GatheringCard({ gathering, my, named = false, action }: Gatherin
         </h3>
         <p>
           <span className="unseen">{t('mobile.meetings.dayUnseen', { month: Number(day.slice(5, 7)), day: Number(day.slice(8)) })} </span>
-          {formatTime(gathering.plannedStart, language)}{' '}
+          {gathering.imported === true ? t('shared.imported') : formatTime(gathering.plannedStart, language)}{' '}
           {gathering.place === '' || gathering.mode === 'ONLINE' ? t(gatheringModes.words[gathering.mode]) : gathering.place}
         </p>
         {!gathering.title.includes(kinds) && <p className="quiet">{kinds}</p>}

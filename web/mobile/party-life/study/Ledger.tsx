@@ -48,7 +48,7 @@ export function Ledger() {
               </button>
               <ReadAloud text={localize(ledger.learning.sentence)} />
             </section>
-            {ledger.items.length + ledger.classes.length === 0 ? (
+            {ledger.items.length + ledger.classes.length + (ledger.imported?.length ?? 0) === 0 ? (
               <Empty text={t('mobile.study.ledgerEmpty')} />
             ) : (
               <ul className="rows card">
@@ -77,6 +77,19 @@ export function Ledger() {
                       </span>
                       <b>{t('mobile.study.minutes', { minutes: row.minutes })}</b>
                     </Link>
+                  </li>
+                ))}
+                {ledger.imported?.map((row) => (
+                  <li key={row.id}>
+                    <div>
+                      <span>
+                        {row.title || t(studyForms.words[row.training ? 'TRAINING' : 'COLLECTIVE'])}
+                        <small>
+                          {row.period} · {t('shared.imported')}
+                        </small>
+                      </span>
+                      <b>{t('mobile.study.minutes', { minutes: row.minutes })}</b>
+                    </div>
                   </li>
                 ))}
               </ul>

@@ -1,7 +1,7 @@
 /** Computes who needs training, branch by branch, with the same function as the study ledger. A province takes minutes, so it is a job. */
 import type { NeedKind } from '#contract/education/planning'
-import { findNode, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
-import { calculateBranchLedgers, listAttendedClasses, selectSeats } from '#modules/party-life/study'
+import { findGoLiveDay, findNode, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
+import { calculateBranchLedgers, listAttendedClasses, listImportedHours, selectSeats } from '#modules/party-life/study'
 import { addJob, type Context, type Job, type Node, put, Scope, sql, type TableRow, validationError } from '#platform'
 import { addMonths, dayOf, ruleInteger } from '#rules'
 import type { Keys } from '../classes/read.ts'
@@ -28,7 +28,9 @@ async function findUntrainedSecretaries(ctx: Context, keys: Keys, branch: Node, 
     const years = [...new Set([since, dayOf(ctx.now)].map((day) => day.slice(0, 4)))]
     const classes = await Promise.all(years.map((year) => listAttendedClasses(ctx, keys, [memberId], year, branch.county)))
     if (classes.flat().some(({ lastDay }) => lastDay >= since)) continue
+    if ((await listImportedHours(ctx, [memberId])).some(({ training, countedOn }) => training && countedOn >= since)) continue
     const dueOn = addMonths(since, ruleInteger('EDU-NEW-SECRETARY', 'months', { on: since, at: branch.county }))
+    if (dueOn < ((await findGoLiveDay(ctx)) ?? '')) continue
     needs.push({ kind: 'NEW_SECRETARY', memberId, missingTenths: 0, dueOn })
   }
   return needs

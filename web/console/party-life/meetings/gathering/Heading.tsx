@@ -1,5 +1,5 @@
 import { gatheringModes, gatheringStates, segmentName } from '#contract/party-life/meetings'
-import { formatDateTime } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useVerdictStyle, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { stateTones } from '../gatherings/rows.ts'
@@ -16,21 +16,25 @@ export function Heading({ gathering }: { gathering: Gathering }) {
   const { rows, waiting } = useRoll(gathering)
   const expected = rows.filter((row) => row.expected)
   const present = expected.filter((row) => row.state.startsWith('PRESENT'))
+  const isImported = gathering.imported === true
+  const counts = isImported ? gathering : { present: present.length, expected: expected.length }
+  const formatStart = isImported ? formatDate : formatDateTime
   const verdicts = verdictsToShow(gathering)
   return (
     <header className="gathering-head">
       <div>
         <h2>{gathering.title}</h2>
         <StatusBadge tone={stateTones[gathering.state]}>{t(gatheringStates.words[gathering.state])}</StatusBadge>
+        {isImported && <span className="tag">{t('shared.imported')}</span>}
         {gathering.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
       </div>
       <p className="quiet">
-        {gathering.organisationName} · {formatDateTime(gathering.actualStart ?? gathering.plannedStart, language)}
+        {gathering.organisationName} · {formatStart(gathering.actualStart ?? gathering.plannedStart, language)}
         {gathering.place !== '' && ` · ${gathering.place}`} · {t(gatheringModes.words[gathering.mode])}
       </p>
-      {rows.length > 0 && (
+      {(isImported ? counts.expected : rows.length) > 0 && (
         <div className="arithmetic" role="status" aria-busy={waiting > 0}>
-          <p className="heads">{t('console.gathering.headsOf', { present: present.length, expected: expected.length })}</p>
+          <p className="heads">{t('console.gathering.headsOf', { present: counts.present, expected: counts.expected })}</p>
           {verdicts.length > 0 && (
             <ul>
               {verdicts.map((verdict) => (

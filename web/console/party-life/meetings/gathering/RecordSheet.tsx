@@ -1,6 +1,6 @@
 /** Read-only record of a gathering, printable on A4: attendance, discussion, resolutions and amendments. */
 import { attendanceStates, leaveReasons, segmentName } from '#contract/party-life/meetings'
-import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { GatheringAttachments } from '../../../../shared/GatheringAttachments.tsx'
 import { usePostponementNote } from '../../../../shared/party-life/meetings/postponement.ts'
@@ -37,13 +37,13 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
             [
               t('console.gathering.at'),
               actualStart === null
-                ? formatDateTime(gathering.plannedStart, language)
+                ? (gathering.imported === true ? formatDate : formatDateTime)(gathering.plannedStart, language)
                 : `${formatDateTime(actualStart, language)}${actualEnd === null ? '' : ` – ${formatTime(actualEnd, language)}`}`,
             ],
             [t('console.gathering.place'), gathering.place],
             [t('console.plan.host'), gathering.hostName],
             [t('shared.record.recorder'), gathering.recorderName],
-            [t('shared.record.confirmer'), gathering.confirmedByName],
+            [t(gathering.imported === true ? 'shared.imported' : 'shared.record.confirmer'), gathering.confirmedByName],
             gathering.lateReason !== '' && [t('shared.record.lateReason'), gathering.lateReason],
             gathering.cancelReason !== '' && [t('console.sheet.cancelReason'), gathering.cancelReason],
             gathering.putOff !== null && [t('shared.putOff'), putOff],

@@ -53,7 +53,7 @@ function GatheringItem({ row, selectedId }: { row: GatheringListRow; selectedId:
   return (
     <li>
       <Link href={pathToGathering(selectedId, row)}>
-        <time>{formatTime(row.plannedStart, language)}</time> <b>{row.title}</b>
+        {row.imported !== true && <time>{formatTime(row.plannedStart, language)}</time>} <b>{row.title}</b>
       </Link>
       <p>{row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}</p>
       <p className="quiet">
@@ -62,6 +62,7 @@ function GatheringItem({ row, selectedId }: { row: GatheringListRow; selectedId:
       </p>
       <p>
         <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
+        {row.imported === true && <span className="tag">{t('shared.imported')}</span>}
         {row.expected > 0 && (
           <span className="quiet"> {t('console.gathering.headsOf', { present: row.present, expected: row.expected })}</span>
         )}

@@ -95,7 +95,8 @@ export function Month({ month, counts, gatherings, chosen, named, onMonth, onDay
                   )}
                   {rows.slice(0, maxItemsPerDay).map((row) => (
                     <span className="month-line" key={row.id} data-tone={stateTones[row.state]} data-state={row.state}>
-                      <time>{formatTime(row.plannedStart, language)}</time> {named ? `${row.organisationName} ${row.title}` : row.title}
+                      {row.imported !== true && <time>{formatTime(row.plannedStart, language)}</time>}{' '}
+                      {named ? `${row.organisationName} ${row.title}` : row.title}
                     </span>
                   ))}
                   {rows.length > maxItemsPerDay && (

@@ -1,5 +1,5 @@
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { formatDateTime } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
@@ -13,7 +13,7 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
     {
       key: 'at',
       title: t('console.gathering.at'),
-      cell: (row) => formatDateTime(row.plannedStart, language),
+      cell: (row) => (row.imported === true ? formatDate : formatDateTime)(row.plannedStart, language),
     },
     { key: 'title', title: t('console.gathering.title'), cell: (row) => <b>{row.title}</b> },
     {
@@ -34,6 +34,7 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
       cell: (row) => (
         <>
           <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
+          {row.imported === true && <span className="tag">{t('shared.imported')}</span>}
           {row.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
         </>
       ),

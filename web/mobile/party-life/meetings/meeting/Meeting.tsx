@@ -4,7 +4,7 @@ import { Link, useLocation } from 'wouter'
 import { attendanceStates, capacities, gatheringModes, getGatheringFile, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { isGatheringUpcoming, isGatheringConfirmed } from '#rules'
 import { AttendanceReplies } from '../../../../shared/party-life/meetings/AttendanceReplies.tsx'
-import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime, formatTime } from '../../../../shared/dates.ts'
 import { canCollectDuesAt } from '../../../../shared/membership/dues/canCollectDuesAt.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useLargeText } from '../../../../shared/appearance.ts'
@@ -51,6 +51,7 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
     <Page title={gathering.title} back="/meetings" foot={<GatheringActions gathering={gathering} my={myAttendance} />}>
       <p className="meeting-state">
         <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
+        {gathering.imported === true && <span className="tag">{t('shared.imported')}</span>}
         {gathering.segments.map(({ id, kind }) => (
           <span key={id} className="tag">
             {t(segmentKinds.words[kind])}
@@ -121,7 +122,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
   const isLargeText = useLargeText()
   const from = gathering.actualStart ?? gathering.plannedStart
   const until = gathering.actualEnd ?? gathering.plannedEnd
-  const when = `${formatDateTime(from, language)}${until === null ? '' : ` – ${formatTime(until, language)}`}`
+  const when = `${(gathering.imported === true ? formatDate : formatDateTime)(from, language)}${until === null ? '' : ` – ${formatTime(until, language)}`}`
   const hosting = gathering.roster.find(({ memberId }) => memberId === gathering.hostId)
   const rows = [
     [t('mobile.meeting.when'), when],
@@ -130,7 +131,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
     [t('mobile.meeting.branch'), gathering.organisationName],
     [t('shared.record.host'), gathering.hostName === '' ? (hosting?.name ?? '') : gathering.hostName],
     [t('shared.record.recorder'), gathering.recorderName],
-    [t('shared.record.confirmer'), gathering.confirmedByName],
+    [t(gathering.imported === true ? 'shared.imported' : 'shared.record.confirmer'), gathering.confirmedByName],
     [t('shared.record.lateReason'), gathering.lateReason],
     [t('mobile.meeting.cancelReason'), gathering.cancelReason],
     [t('shared.putOff'), usePostponementNote(gathering)],
