@@ -17,6 +17,9 @@ export const importKinds = vocabulary({
   items: { zh: '服务事项', en: 'Service items' },
   registers: { zh: '基础台账', en: 'Registers' },
   'past-cases': { zh: '历史办件', en: 'Past cases' },
+  floating: { zh: '流动党员', en: 'Floating members' },
+  meetings: { zh: '三会一课台账', en: 'Past meetings' },
+  studyHours: { zh: '学时', en: 'Study hours' },
   questions: { zh: '试题', en: 'Questions' },
   /** The intranet's only kind. Its variants are in contract/intranet/personnel.ts. */
   personnel: { zh: '人事数据', en: 'Personnel data' },
@@ -37,6 +40,10 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   items: 'manage:installation',
   registers: 'keep:register',
   'past-cases': 'erase:case',
+  floating: 'import:member',
+  // Only a committee has this permission: a branch must not confirm its own records.
+  meetings: 'change:organisation',
+  studyHours: 'change:organisation',
   questions: 'publish:study',
   personnel: 'keep:personnel',
 }

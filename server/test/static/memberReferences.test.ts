@@ -47,6 +47,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
     'reviews.voter.memberId',
     'statistics.person.memberId',
     'study.completion.memberId',
+    'study.imported_hours.memberId',
     'study.learned.memberId',
     'study.progress.memberId',
     'study.question.memberId',

@@ -15,6 +15,9 @@ export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null)
   staff: async () => (await import('./kinds/staffFormat.ts')).staffFormat,
   items: async (variant) => (await import('./kinds/itemsDetailsFormat.ts')).getItemsFormat(variant),
   'past-cases': async () => (await import('./kinds/pastCasesFormat.ts')).pastCasesFormat,
+  floating: async () => (await import('./kinds/floatingFormat.ts')).floatingFormat,
+  meetings: async () => (await import('./kinds/meetingsFormat.ts')).meetingsFormat,
+  studyHours: async () => (await import('./kinds/studyHoursFormat.ts')).studyHoursFormat,
   questions: async (variant) => (await import('./kinds/questions.ts')).questionsImport.format(variant),
   personnel: async (variant) => (await import('./kinds/personnel.ts')).personnelImport.format(variant),
   registers: async (variant) => {

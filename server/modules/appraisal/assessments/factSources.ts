@@ -41,8 +41,10 @@ const gatherings: FactSource = ({ first, last }) => sql`
     select g.id as key, g.held_on as day, not bool_and(s.valid) as lacks, array[g.id] as gathering_ids,
       array_agg(s.kind) filter (where s.valid) || case when g.late_entry then array['LATE'] end as kinds,
       ${localizedSql(
-        sql`format('%s：应到%s人，实到%s人%s', string_agg(k.words ->> 'zh', '、' order by s.place), g.expected, g.present, case when g.late_entry then '（补录）' end)`,
-        sql`format('%s: %s of %s came%s', string_agg(k.words ->> 'en', ', ' order by s.place), g.present, g.expected, case when g.late_entry then ' (recorded late)' end)`,
+        sql`format(case when g.imported and g.expected = 0 then '%s%4$s' else '%s：应到%s人，实到%s人%s' end,
+          string_agg(k.words ->> 'zh', '、' order by s.place), g.expected, g.present, case when g.late_entry then '（补录）' when g.imported then '（导入）' end)`,
+        sql`format(case when g.imported and g.expected = 0 then '%s%4$s' else '%s: %s of %s came%s' end,
+          string_agg(k.words ->> 'en', ', ' order by s.place), g.present, g.expected, case when g.late_entry then ' (recorded late)' when g.imported then ' (imported)' end)`,
       )} as what
     from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
     cross join lateral (select ${kindLabelsJson}::jsonb -> s.kind as words) k
@@ -87,7 +89,7 @@ const admissions: FactSource = ({ first, last }) => sql`
     select w.id as key, ${noGatherings}, admitted_on as day, false as lacks, ${localizedSql(sql`'接收1名预备党员'`, sql`'One admission'`)} as what from admission.way w
     where w.county = o.county and w.organisation_id = o.id and admitted_on between ${first} and ${last}`
 
-/** Floating members who are still away. */
+/** Floating members who are still away. A missing record is no shortcoming if part of the year's absence was before go-live. */
 const floating: FactSource = ({ first, last }) => sql`
     select r.id as key, ${noGatherings}, out_on as day, not p.took_part as lacks,
       case when p.took_part then ${localizedSql(sql`'1名党员外出，在外参加了活动'`, sql`'One member away, who took part there'`)}
@@ -95,7 +97,8 @@ const floating: FactSource = ({ first, last }) => sql`
     from floating.registration r cross join lateral (select exists (
       select from floating.participation p where p.county = r.county and p.member_id = r.member_id and p.path = r.path
         and attendance = 'PRESENT' and on_day between ${first} and ${last}) as took_part) p
-    where r.path = o.path and r.state not in ('RETURNED', 'CLOSED') and out_on <= ${last}`
+    where r.path = o.path and r.state not in ('RETURNED', 'CLOSED') and out_on <= ${last}
+      and (p.took_part or not exists (select from organisations.go_live l where l.day > greatest(out_on, ${first}::date)))`
 
 const guests: FactSource = ({ first, last }) => sql`
     select concat(gathering_id, on_day) as key, ${noGatherings}, on_day as day, false as lacks,

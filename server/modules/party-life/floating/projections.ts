@@ -18,6 +18,7 @@ export const registrationsProjection: Projection = {
     'organisations.organisation.moved',
     'organisations.organisation.merged',
     'organisations.organisation.dissolved',
+    'organisations.goLiveDay.set',
     'floating.registration.registered',
     'floating.registration.changed',
     'floating.registration.stepped',
@@ -27,6 +28,7 @@ export const registrationsProjection: Projection = {
   async apply(ctx, events) {
     for (const event of events) {
       if (event.type.endsWith('.moved')) await updatePathsAfterMove(ctx, event, pathColumns)
+      else if (event.type === 'organisations.goLiveDay.set') await refreshAllDeadlines(ctx)
       else if (event.type.startsWith('organisations.')) await onOrganisationEnded(ctx, event)
       else if (event.type === 'members.member.transferred') await onMemberTransferred(ctx, event)
       else if (event.type.startsWith('members.')) await onMemberChanged(ctx, event)
@@ -55,6 +57,13 @@ const pathColumns = [
   ['floating.participation', 'host_path'],
   'floating.door_check',
 ] as const
+
+async function refreshAllDeadlines(ctx: Context): Promise<void> {
+  const open = await ctx.query(
+    sql<{ county: string; id: string }>`select county, id from floating.registration r where not ${isAbsenceOver}`,
+  )
+  for (const registration of open) await refreshDeadlines(ctx, registration)
+}
 
 /** Moves guests to the successor of a merged organisation. If their branch is dissolved, the host must assign them again. */
 async function onOrganisationEnded(ctx: Context, { nodeId, data }: Event): Promise<void> {

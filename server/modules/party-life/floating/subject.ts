@@ -157,7 +157,8 @@ export const qualityRules: readonly QualityRule[] = [
     listens,
     findings: (nodes) => sql`
       select r.organisation_id as node_id, r.id as record_id, r.name from floating.registration r
-      where (r.county, r.organisation_id) in (${nodes}) and not ${isAbsenceOver} and r.expected_back_on < platform.today() - interval '3 months'`,
+      where (r.county, r.organisation_id) in (${nodes}) and not ${isAbsenceOver} and r.expected_back_on < platform.today() - interval '3 months'
+        and not exists (select from organisations.go_live where day >= platform.today() - interval '3 months')`,
     link: (nodeId, registrationId) => `/o/${nodeId}/floating?side=OUT&id=${registrationId}`,
   },
 ]

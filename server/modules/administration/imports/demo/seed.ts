@@ -1,4 +1,4 @@
-/** The demo: 金平县委组织部 has imported the meeting rooms of its county town, through the same steps as a user. */
+/** The demo: 金平县委组织部 has imported the meeting rooms of its county town and the hours of a class, through the same steps as a user. */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, onBehalfOf, type Services, sql, type RunInTransaction } from '#platform'
 import { commit, dismiss } from '../actions.ts'
@@ -27,9 +27,34 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     posts.find((post) => post.id === postId),
   )
   const within: RunInTransaction = (work) => ctx.as(caller, work)
-  const id = demoId('import', 'rooms')
+  await importCsv(
+    within,
+    services,
+    { id: demoId('import', 'rooms'), node, kind: 'registers', variant: 'rooms', fileName: '党群活动场所统计表.csv' },
+    file,
+  )
 
-  await upload(within, services, { id, node, kind: 'registers', variant: 'rooms', fileName: '党群活动场所统计表.csv' }, Buffer.from(file))
+  // The tours show the ledgers of 隔界村, which stay as they are.
+  const learners = await ctx.query(sql<{ cells: string }>`
+    select concat_ws(',', m.name, m.identity_masked, o.name_full) as cells from members.member m join organisations.organisation o on o.id = m.organisation_id
+    where m.county = ${node.county} and starts_with(m.path, ${node.path}) and m.stage = 'FULL' and m.left_on is null and o.name_full not like '%隔界%'
+    order by m.path desc, m.id limit 5`)
+  if (learners.length === 0) return
+  const hours = [
+    '姓名,身份证号,所在党支部,学习内容,学习形式,学时',
+    ...learners.map(({ cells }) => `${cells},万名党员进党校,集中培训,16`),
+  ].join('\n')
+  await importCsv(
+    within,
+    services,
+    { id: demoId('import', 'hours'), node, kind: 'studyHours', variant: null, fileName: '党员培训学时登记表.csv' },
+    hours,
+  )
+}
+
+async function importCsv(within: RunInTransaction, services: Services, target: Parameters<typeof upload>[2], csv: string): Promise<void> {
+  const { id } = target
+  await upload(within, services, target, Buffer.from(csv))
   const proposed = await within((part) => openOwnImport(part, services, id))
   const sheets = proposed.sheets.map(({ used, columns }) => ({ used, fields: columns.map(({ field }) => field) }))
   const { version } = await putMapping(within, services, id, { sheets, acknowledgeUnused: true })

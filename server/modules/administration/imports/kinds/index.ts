@@ -3,6 +3,8 @@ import type { ImportKind } from '#contract/administration/imports'
 import type { ImportDefinition } from '../definition.ts'
 import { agenciesImport } from './agencies.ts'
 import { itemsImport } from './items.ts'
+import { floatingImport } from './floating.ts'
+import { meetingsImport } from './meetings.ts'
 import { nationalImport } from './national.ts'
 import { organisationsImport } from './organisations.ts'
 import { pastCasesImport } from './pastCases.ts'
@@ -13,6 +15,7 @@ import { registersImport } from './registers.ts'
 import { rosterImport } from './roster.ts'
 import { withShiftColumns } from './shifts.ts'
 import { staffImport } from './staff.ts'
+import { studyHoursImport } from './studyHours.ts'
 
 export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   organisations: organisationsImport,
@@ -24,6 +27,9 @@ export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   items: itemsImport,
   registers: withShiftColumns(registersImport),
   'past-cases': pastCasesImport,
+  floating: floatingImport,
+  meetings: meetingsImport,
+  studyHours: studyHoursImport,
   questions: questionsImport,
   personnel: personnelImport,
 }

@@ -66,7 +66,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   study: [
     'education',
     '学习',
-    'pack=课程 assignment=学习任务 collective=集体学习计划 completion=课程完成记录 document=课件 learned=集体学习学时 progress=个人学习进度 question=学习提问',
+    'pack=课程 assignment=学习任务 collective=集体学习计划 completion=课程完成记录 document=课件 learned=集体学习学时 imported_hours=导入的学时 progress=个人学习进度 question=学习提问',
   ],
   reviews: [
     'party',
