@@ -6,8 +6,12 @@ import { line } from '../schemas.ts'
 export const areaLevels = ['PROVINCE', 'PREFECTURE', 'COUNTY', 'TOWNSHIP', 'VILLAGE'] as const
 
 export const Area = z.object({
-  /** 12-digit statistical code; shorter levels are padded with zeros. */
+  /** 12-digit statistical code; shorter levels are padded with zeros. It is the area's key and never changes. */
   code: z.string(),
+  /** Today's statistical code. It differs from `code` after a change such as 撤镇设街道. */
+  officialCode: z.string(),
+  /** For a retired area, the area that took it over. */
+  successorCode: z.string().nullable(),
   name: z.string(),
   /** The everyday name, such as 金平县. */
   shortName: z.string(),

@@ -7,11 +7,14 @@ import { topAdministrators } from '../administration/installation.ts'
 import { operation } from '../operation.ts'
 import { agencyKinds } from '../roles.ts'
 import type { Words } from '../vocabulary.ts'
-import { AreaCode, Day, Done, Id, idParams, line, OfficePhone, page, PageQuery, text } from '../schemas.ts'
+import { AreaCode, Day, Done, Id, idParams, line, OfficePhone, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 /** Names of this feature's events and audited reads, as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
   'agencies.agency.saved': { zh: '新增或修改办事机构', en: 'Added or changed an agency' },
+  'agencies.agency.reopened': { zh: '恢复办事机构', en: 'Reopened an agency' },
+  'agencies.area.changed': { zh: '调整行政区划', en: 'Changed an area' },
+  'agencies.putAreaChange': { zh: '申请调整行政区划', en: 'Requested an area change' },
   'agencies.bounds.changed': { zh: '设置服务范围的经纬度', en: 'Set the coordinates of the served area' },
   'services.catalogue.confirmed': { zh: '确认事项目录', en: 'Confirmed the catalogue' },
 }
@@ -58,6 +61,47 @@ export const putArea = operation({
   body: z.strictObject({ areaCode: AreaCode, name: line(40), isNew: z.boolean() }),
   returns: Done,
   fails: ['KIND_NOT_APPLICABLE'],
+})
+
+const AreaChange = z.discriminatedUnion('kind', [
+  /** 撤并: the successor is an area of the same level in the same county. */
+  z.strictObject({ kind: z.literal('RETIRE'), areaCode: AreaCode, successorCode: AreaCode }),
+  /** 改设: a new name and official code, as when a 镇 becomes a 街道. */
+  z.strictObject({ kind: z.literal('CONVERT'), areaCode: AreaCode, name: line(30), newCode: AreaCode }),
+])
+export type AreaChange = z.output<typeof AreaChange>
+
+/** Only at the top organisation. */
+const areaEditors = {
+  may: 'change:organisation',
+  within: 'organisationId',
+  expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] },
+} as const
+
+export const previewAreaChange = operation({
+  id: 'agencies.previewAreaChange',
+  method: 'POST',
+  path: '/organisations/:organisationId/area-change-previews',
+  summary: { zh: '预览区划撤并或改设的影响', en: 'Preview the effects of retiring or converting an area' },
+  access: areaEditors,
+  params: idParams('organisationId'),
+  body: z.strictObject({ change: AreaChange }),
+  /** Both are empty if the change has already been made. */
+  returns: z.object({ effects: z.array(Sentence), blockers: z.array(Sentence) }),
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const putAreaChange = operation({
+  id: 'agencies.putAreaChange',
+  method: 'PUT',
+  path: '/organisations/:organisationId/area-changes',
+  summary: { zh: '撤并或改设乡镇、村（社区）（双人办理）', en: 'Retire or convert a township or village (two-person approval)' },
+  access: areaEditors,
+  params: idParams('organisationId'),
+  /** Takes effect on the day of approval. Repeating it changes nothing. */
+  body: z.strictObject({ change: AreaChange, documentNo: line(60), decidedOn: Day }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE', 'CHANGE_NOT_POSSIBLE', 'AGREEMENT_NEEDED'],
 })
 
 export const DirectoryRow = Agency.extend({

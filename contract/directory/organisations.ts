@@ -230,7 +230,13 @@ export const Change = z.discriminatedUnion('kind', [
     contactName: text(40).default(''),
     contactPhone: OfficePhone.default(''),
   }),
-  z.strictObject({ kind: z.literal('RENAME'), name: line(80), shortName: line(40) }),
+  /** `organisationKind` turns a 党委 into a 党工委, or back. */
+  z.strictObject({
+    kind: z.literal('RENAME'),
+    name: line(80),
+    shortName: line(40),
+    organisationKind: z.enum(['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']).optional(),
+  }),
   z.strictObject({ kind: z.literal('MOVE'), newParentId: Id }),
   /** Moves this organisation's members to `into` and dissolves it. */
   z.strictObject({ kind: z.literal('MERGE'), into: Id }),

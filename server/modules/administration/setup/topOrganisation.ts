@@ -2,13 +2,13 @@
 import { hash } from 'node:crypto'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
-import { addOrganisations, type NewOrganisation, pathUnder, toFounding } from '#modules/directory/organisations'
+import { addOrganisations, fullName, type NewOrganisation, pathUnder, toFounding } from '#modules/directory/organisations'
 import { type Context, uuidFromHash, type Services, sql, validationError } from '#platform'
 
 export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
 
 /**
- * Creates the top organisation. The organisation's id is derived from its full name, so that the extranet and the intranet get the
+ * Creates the top organisation. The organisation's id is derived from its full name as entered, so that the extranet and the intranet get the
  * same id.
  * @throws DomainError INVALID when the area does not exist
  */
@@ -27,6 +27,7 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
   const organisation: NewOrganisation = {
     ...top,
     id,
+    nameFull: fullName(top.nameFull),
     name: top.shortName,
     unitSituation: 'SAME_AS_SUPERIOR',
     units: [],

@@ -60,7 +60,7 @@ const branches: FactSource = ({ last }) => sql`
 const terms: FactSource = ({ last }) => sql`
     select 1 as key, ${noGatherings}, start_on as day, until < ${last} as lacks, ${localizedSql(sql`'任期至' || until`, sql`'In office until ' || until`)} as what
     from organisations.term t cross join lateral (select coalesce(extended_to, nominal_end_on) as until) u
-    where t.organisation_id = o.id and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`
+    where t.organisation_id = o.id and o.kind <> 'WORK_COMMITTEE' and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`
 
 /** One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers. */
 const duesMonths: FactSource = ({ first, last, today }) => sql`

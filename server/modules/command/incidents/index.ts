@@ -1,7 +1,9 @@
 /** Incidents 事件调度: one queue for all sources, dispatch with escalation, response plans and instructions. */
 import { handoverItemsHook } from '#modules/command/roster'
 import { caseStepsHook } from '#modules/core/cases'
+import { areaWorkHook } from '#modules/directory/agencies'
 import { lazySeed, type Module } from '#platform'
+import { findIncidentBlockers } from './areaWork.ts'
 import { eventCaseHooks, mirrorCasesJob } from './caseMirror.ts'
 import { playDrillUnitsJob } from './demo/drillUnits.ts'
 import { eraseContactsJob, timersJob } from './jobs.ts'
@@ -19,7 +21,11 @@ export const incidents: Module = {
   name: 'incidents',
   tables,
   handlers: routes,
-  hooks: [caseStepsHook.implement('event', eventCaseHooks), handoverItemsHook.implement('incidents', listHandoverItems)],
+  hooks: [
+    caseStepsHook.implement('event', eventCaseHooks),
+    handoverItemsHook.implement('incidents', listHandoverItems),
+    areaWorkHook.implement('incidents', findIncidentBlockers),
+  ],
   tasks: listTasks,
   jobs: (services) => [
     timersJob(services),

@@ -1,6 +1,7 @@
 /** Opens cases, whether submitted by the applicant, at a counter, or by an organisation. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { resolveAreaCode } from '#modules/directory/areas'
 import type { openMyCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { withGeographicCounty } from '#modules/directory/organisations'
@@ -133,7 +134,8 @@ export async function createCase(
     at: now,
     answers,
   }
-  const detail = await insertCase(ctx, services, { ...newCase, defined, areaCode: opening.areaCode, secret: opening.secret, rows: [first] })
+  const areaCode = opening.areaCode && (await resolveAreaCode(ctx, opening.areaCode))
+  const detail = await insertCase(ctx, services, { ...newCase, defined, areaCode, secret: opening.secret, rows: [first] })
   // Checked last, because only the stored case knows its county. A refusal rolls it back.
   await assertBookable(ctx, detail, 'open', answers)
   ctx.audit({ operation: at === null ? 'cases.openMyCase' : 'cases.openCase', county: detail.county, subjectId: detail.id, rows: 1 })

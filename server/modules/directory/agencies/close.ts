@@ -71,6 +71,21 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
     },
     asked: { params: { agencyId: id }, body: input },
   })
+  await handOverAgency(ctx, services, node, successor, { source: input.source })
+}
+
+/**
+ * Closes an agency that has been checked: moves its matters to the successor and ends its posts.
+ * @param data added to the event; `areaName` is set when the agency's area is retired with it
+ */
+export async function handOverAgency(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  successor: Pick<Node, 'id' | 'name' | 'path'>,
+  data: { source?: string; areaName?: string },
+): Promise<void> {
+  const { id, name } = node
   await ctx.query(sql`
     update agencies.agency set successor_id = ${successor.id}, closed_on = coalesce(closed_on, ${dayOf(ctx.now)}) where id = ${id} or successor_id = ${id}`)
   await ctx.query(sql`update agencies.charge set agency_id = ${successor.id} where agency_id = ${id}`)
@@ -85,6 +100,6 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
     href: '/me',
     once: `agencies.closed:${id}`,
   })
-  ctx.happened('agencies.agency.closed', node, id, { data: { into: successor.id, intoPath: successor.path, source: input.source } })
+  ctx.happened('agencies.agency.closed', node, id, { data: { into: successor.id, intoPath: successor.path, ...data } })
   ctx.after(() => services.forget())
 }

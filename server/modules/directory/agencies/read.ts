@@ -1,5 +1,5 @@
 /** Reads agencies, and finds the agency responsible for a matter in an area. */
-import { actsAsCounty, isGrouping } from '#modules/directory/areas'
+import { actsAsCounty, areaKeySql, currentAreaSql, isGrouping } from '#modules/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { areaLevels } from '#contract/directory/areas'
 import type * as contract from '#contract/directory/agencies'
@@ -25,7 +25,7 @@ export const listResponsibleAgencies = (ctx: Context, area: string, matter: stri
     ctx,
     sql`
     where g.id in (select distinct on (c.area_code) c.agency_id from agencies.charge c
-      where c.area_code = any(select unnest(above || code) from areas.area where code = ${area}) and c.matter in (${matter}, 'ANY')
+      where c.area_code = any(select unnest(above || code) from areas.area where code = ${currentAreaSql(area)}) and c.matter in (${matter}, 'ANY')
       order by c.area_code, c.matter = 'ANY') order by a.code desc`,
   )
 
@@ -91,7 +91,7 @@ export async function officesFor(
   const rows = await ctx.query(sql<Office & { n: number }>`
     select w.n::int, g.id, g.path, g.name
     from unnest(${matters}, ${levels}) with ordinality as w(matter, level, n)
-    join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code)
+    join areas.area own on own.code = ${areaKeySql(area)} join areas.area a on a.code = any(own.above || own.code)
       and (a.level = w.level or (w.level = 'COUNTY' and ${actsAsCounty('a')})
         or (w.level = 'PREFECTURE' and a.level = 'PROVINCE' and ${isGrouping(area.slice(0, 4).padEnd(12, '0'))}::boolean))
     join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id

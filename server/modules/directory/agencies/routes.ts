@@ -2,6 +2,7 @@ import * as contract from '#contract/directory/agencies'
 import * as directory from '#contract/directory/directory'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, DomainError, done, handle, type RouteHandler, type Node, type Services, sql, validationError } from '#platform'
+import { previewAreaChange, putAreaChange } from './areaChanges/change.ts'
 import { getBounds, putBounds } from './bounds.ts'
 import { closeAgency } from './close.ts'
 import { putArea } from './editAreas.ts'
@@ -49,6 +50,8 @@ export const routes = (services: Services): RouteHandler[] => [
     assertTopOrganisation(node)
     return done(putArea(ctx, services, node, body))
   }),
+  handle(directory.previewAreaChange, (ctx, { node, body }) => previewAreaChange(ctx, services, node, body.change)),
+  handle(directory.putAreaChange, (ctx, { node, body }) => done(putAreaChange(ctx, services, node, body))),
   handle(directory.putAgency, (ctx, { node, params, body }) => {
     assertTopOrganisation(node)
     return done(putAgency(ctx, services, params.agencyId, body))

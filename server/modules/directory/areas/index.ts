@@ -8,7 +8,19 @@ export { byName, shortName, toPinyin, personNameToPinyin } from './names.ts'
 export { type Division, isGrouping, readDivisions } from './division.ts'
 export { putAreas }
 export { actsAsCounty, areaNames, listAreasOfLevel, areaCodePrefix } from './read.ts'
-export { saveArea } from './save.ts'
+export { areaAliasesSql, areaKeySql, currentAreaSql, listPredecessorCodes, parentCodeOf, resolveAreaCode } from './codes.ts'
+export {
+  addArea,
+  findByCode,
+  findCodeProblem,
+  findNameProblem,
+  listCountyAreas,
+  recodeArea,
+  renameArea,
+  retireArea,
+  saveArea,
+  type StoredArea,
+} from './save.ts'
 
 export const areas: Module = {
   name: 'areas',

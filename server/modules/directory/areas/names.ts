@@ -7,8 +7,9 @@ const ethnicGroups = [
 ].join('|')
 const autonomousAreaPattern = new RegExp(`^(.+?)(?:(?:${ethnicGroups})族)+(?:自治)?(州|县|乡)$`)
 
-/** Name endings of residents' and villagers' committees, longest first, with the everyday ending that replaces each. */
+/** Name endings of subdistrict offices and village committees, longest first, with the everyday ending that replaces each. */
 const committeeEndings: readonly [ending: RegExp, place: string][] = [
+  [/街道办事处$/, '街道'],
   [/社区(?:居民委员会|居委会|村民委员会|村委会)$/, '社区'],
   [/(?:居民委员会|居委会)$/, '社区'],
   [/村?(?:村民委员会|村委会)$/, '村'],

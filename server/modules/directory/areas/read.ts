@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
 import { type Context, type RawBuilder, sql } from '#platform'
+import { areaKeySql } from './codes.ts'
 
 export type AreaView = z.output<typeof Area>
 
@@ -13,9 +14,12 @@ interface Row {
   parentCode: string | null
   trail: string[]
   children: number
+  officialCode: string
+  successorCode: string | null
 }
 
-const columns = sql`a.code, a.name, a.short_name, a.level, a.parent_code, a.above as trail, a.children`
+const columns = sql`a.code, a.name, a.short_name, a.level, a.parent_code, a.above as trail, a.children,
+  coalesce(a.new_code, a.code) as official_code, a.successor_code`
 
 /** Adds the everyday names of the areas above, the province first. */
 async function serializeAreas(ctx: Context, rows: Row[]): Promise<AreaView[]> {
@@ -30,12 +34,15 @@ async function serializeAreas(ctx: Context, rows: Row[]): Promise<AreaView[]> {
 const queryAreas = async (ctx: Context, query: RawBuilder<Row>) => serializeAreas(ctx, await ctx.query(query))
 
 export async function findArea(ctx: Context, code: string): Promise<AreaView | undefined> {
-  return (await queryAreas(ctx, sql`select ${columns} from areas.area a where a.code = ${code}`))[0]
+  return (await queryAreas(ctx, sql`select ${columns} from areas.area a where a.code = ${areaKeySql(code)}`))[0]
 }
 
-/** Lists an area's direct children, ordered by code. */
+/** Lists an area's current direct children, ordered by code. */
 export function listChildren(ctx: Context, code: string): Promise<AreaView[]> {
-  return queryAreas(ctx, sql`select ${columns} from areas.area a where a.parent_code = ${code} order by a.code`)
+  return queryAreas(
+    ctx,
+    sql`select ${columns} from areas.area a where a.parent_code = ${areaKeySql(code)} and a.retired_on is null order by a.code`,
+  )
 }
 
 /** Search is public, so one request tries at most this many ways to split the text into parent areas and a name. */
@@ -83,8 +90,11 @@ async function searchByName(ctx: Context, typed: string, within: readonly string
         when pinyin = ${letters} then 2
         when starts_with(pinyin, ${letters}) then 3
         when starts_with(initials, ${letters}) then 4
-        when position(${typed} in name) > 0 or position(${typed} in short_name) > 0 then 5 end as rank
-      from areas.area a where true ${inside}) a
+        when position(${typed} in name) > 0 or position(${typed} in short_name) > 0 then 5
+        when new_code = ${typed} or code in (select coalesce(successor_code, code) from areas.area
+          where (retired_on is not null or former_names <> '{}') and not is_withdrawn
+            and position(${typed} in array_to_string(former_names || short_name, ' ')) > 0) then 6 end as rank
+      from areas.area a where a.retired_on is null ${inside}) a
     where a.rank is not null
     order by a.rank, array_length(a.above, 1) nulls first, length(a.initials), a.code limit ${limit}`,
   )
@@ -93,7 +103,7 @@ async function searchByName(ctx: Context, typed: string, within: readonly string
 /** Lists all areas of one level, ordered by code. For other modules. */
 export function listAreasOfLevel(ctx: Context, level: AreaView['level']) {
   return ctx.query(sql<{ code: string; name: string; shortName: string; parentCode: string | null }>`
-    select code, name, short_name, parent_code from areas.area where level = ${level} order by code`)
+    select code, name, short_name, parent_code from areas.area where level = ${level} and retired_on is null order by code`)
 }
 
 /**

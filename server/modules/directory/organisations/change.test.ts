@@ -183,7 +183,7 @@ describe('a rename', () => {
           await getOrganisationDetail(ctx, node('学校党支部'), '2026-03-30'),
         ] as const,
     )
-    expect(today).toMatchObject({ shortName: '中心学校党支部', nameFull: '中共西镇中心学校党支部', version: 2 })
+    expect(today).toMatchObject({ shortName: '中心学校党支部', nameFull: '中共西镇中心学校支部委员会', version: 2 })
     expect(before).toMatchObject({ shortName: '学校党支部', nameFull: '中共学校党支部' })
 
     // A replay returns the same record. The same ID with other content, or a stale version, is rejected.
@@ -389,7 +389,7 @@ test('after founding a branch and all earlier changes, paths and counters match 
       unitSituation: 'JOINT',
       units,
       county: '532530',
-      nameFull: '中共东镇茶厂联合党支部',
+      nameFull: '中共东镇茶厂联合支部委员会',
     })
     const counters = sql<{ id: string }>`select id, children, below from organisations.organisation order by id`
     const stored = await ctx.query(counters)

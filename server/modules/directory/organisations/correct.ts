@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type { putBasics } from '#contract/directory/organisations'
 import { holds } from '#contract/roles'
+import { resolveAreaCode } from '#modules/directory/areas'
 import { type Context, DomainError, type Node, relation, sql, validationError } from '#platform'
 import { formatDayWithYear, addDays, dayOf } from '#rules'
 import { findAreaProblem } from './area.ts'
@@ -115,7 +116,8 @@ async function listInheriting(ctx: Context, organisation: StoredOrganisation): P
 export async function correctBasics(ctx: Context, node: Node, body: BodyOf<typeof putBasics>) {
   await lockTree(ctx)
   const before = await getStoredOrganisation(ctx, node.id)
-  const { areaCode = before.areaCode, sector = before.sector, establishedOn } = body
+  const areaCode = body.areaCode === undefined ? before.areaCode : await resolveAreaCode(ctx, body.areaCode)
+  const { sector = before.sector, establishedOn } = body
   const after = { ...basicsOf(before), areaCode, sector, ...(establishedOn === undefined ? {} : toFounding(establishedOn)) }
   if (isDeepStrictEqual(after, basicsOf(before))) return { corrected: 0, version: before.version }
   if (body.version !== before.version) throw new DomainError('STALE_VERSION')

@@ -5,6 +5,7 @@ import { toPinyin } from '#modules/directory/areas'
 import { recordRename } from './affiliations.ts'
 import { ineligibleHoldersHook, memberNamesHook } from './hooks.ts'
 import { thresholdRuleIds } from './findings.ts'
+import { checkKindChange } from './kindChange.ts'
 import { kindRules, nameOfKind } from './kinds.ts'
 import {
   type ChangeContext,
@@ -21,20 +22,24 @@ import { findTerm, putTerm, type CommitteeSeat } from './terms.ts'
 export async function planRename({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'RENAME'>): Promise<ChangePlan> {
   const { begins } = await ctx.get(sql<{ begins: string }>`
     select coalesce(max(valid_from), ${organisation.establishedOn}::date) as begins from organisations.affiliation where organisation_id = ${organisation.id}`)
+  const kind = change.organisationKind ?? organisation.kind
+  const kindChange = await checkKindChange(ctx, organisation, kind)
   return {
     effects: [
       {
         zh: `${organisation.shortName}自${formatDayWithYear(document.effectiveOn).zh}起更名为${change.shortName}，历史记录保留原名。`,
         en: `${organisation.shortName} is renamed ${change.shortName} from ${document.effectiveOn}. Earlier records keep the old name.`,
       },
+      ...kindChange.effects,
     ],
     blockers: compactMessages(
+      ...kindChange.blockers,
       findTooEarlyBlocker(document.effectiveOn, begins),
       await findSiblingNameBlocker(ctx, organisation.parentId, organisation.id, change.shortName),
     ),
     async apply() {
       const { name, shortName } = change
-      const named = { name, shortName, nameFull: fullName(name), ...toPinyin(shortName) }
+      const named = { kind, name, shortName, nameFull: fullName(name), ...toPinyin(shortName) }
       await ctx.query(update('organisations.organisation', { id: organisation.id }, named))
       await recordRename(ctx, organisation.id, document.effectiveOn)
       emitOrganisationEvent(ctx, 'renamed', organisation, {

@@ -30,6 +30,9 @@ export interface SeatPeriod {
 export const ineligibleHoldersHook =
   defineSingleHook<(ctx: Context, periods: readonly SeatPeriod[]) => Promise<string[]>>('organisations.ineligibleHolders')
 
+/** Checks whether an organisation's election is under way. */
+export const openElectionHook = defineSingleHook<(ctx: Context, organisationId: string) => Promise<boolean>>('organisations.openElection')
+
 /** Unfinished work at an organisation that is about to end: the effects on that work, and the items that must be finished first. */
 export interface OpenWork {
   effects: LocalizedText[]

@@ -1,7 +1,7 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
 import { type Context, type LocalizedText, sql } from '#platform'
 import { formatDayWithYear, cite } from '#rules'
-import { areaNames } from '#modules/directory/areas'
+import { areaNames, resolveAreaCode } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
 import { adjustAncestorCounts, endOrganisation, latestAffiliationStart, moveSubtree, currentPathSince } from './affiliations.ts'
 import { findAreaProblem } from './area.ts'
@@ -31,7 +31,7 @@ export async function planCreate({ ctx, document }: ChangeContext, change: Chang
     en: `${change.shortName} is founded under ${superior.shortName} from ${document.effectiveOn}.`,
   }
   const isGroup = change.organisationKind === 'GROUP'
-  const areaCode = (isGroup ? undefined : change.areaCode) ?? superior.areaCode
+  const areaCode = isGroup || change.areaCode === undefined ? superior.areaCode : await resolveAreaCode(ctx, change.areaCode)
   const hasOwnArea = areaCode !== superior.areaCode
   const areaName = hasOwnArea ? (await areaNames(ctx, [areaCode])).get(areaCode) : undefined
   // The members of a group are stored with those of its branch.
@@ -113,8 +113,21 @@ const findBeforeParentBlocker = (day: string, superior: { shortName: string; est
         en: `${superior.shortName} was founded on ${superior.establishedOn}; the change cannot take effect earlier.`,
       }
 
-/** Returns the official name, as on the stamp, which starts with the party's name. */
-export const fullName = (name: string): string => (/^(中共|中国共产党)/.test(name) ? name : `中共${name}`)
+/** Everyday endings and their official forms. The first match wins. 党组, 党小组 and 组织部 are not committees. */
+const officialEndings: readonly (readonly [RegExp, string])[] = [
+  [/党?总支部?$/, '总支部委员会'],
+  [/党?支部$/, '支部委员会'],
+  [/党?工委$/, '工作委员会'],
+  [/(党|(?<=[省州市县区旗盟乡镇]))委$/, '委员会'],
+]
+
+/** Returns the official name, as on the stamp: 铜厂村党支部 gives 中共铜厂村支部委员会. A closing remark in brackets stays last. */
+export function fullName(name: string): string {
+  const remark = /[(（][^()（）]*[)）]$/.exec(name)?.[0] ?? ''
+  const stem = name.slice(0, name.length - remark.length)
+  const ending = officialEndings.find(([pattern]) => pattern.test(stem))
+  return `${/^(中共|中国共产党)/.test(name) ? '' : '中共'}${ending === undefined ? stem : stem.replace(...ending)}${remark}`
+}
 
 /** Plans a move (隶属关系调整): the organisation and its descendants get another parent. */
 export async function planMove({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'MOVE'>): Promise<ChangePlan> {

@@ -32,7 +32,8 @@ async function readAreas(ctx: Context, code: string, parents: readonly string[])
         union all select * from organisations.organisation o where area_code ~>=~ ${code.slice(0, 6)} and area_code ~<=~ ${`${code.slice(0, 6)}999999`} and ${leadsLocalArea}
           and (area_code like '%000' or starts_with(area_code, ${code.slice(0, 9)}))) o
       order by area_code, below desc, path)
-    select a.code, a.short_name as name, a.parent_code, (select json_build_object('id', id, 'county', county) from party where area_code = a.code) as party
+    select a.code, a.short_name || case when a.retired_on is null then '' else '（已撤并）' end as name, a.parent_code,
+      (select json_build_object('id', id, 'county', county) from party where area_code = a.code) as party
     from areas.area a where a.code = any(${parents}::text[]) or a.parent_code = any(${parents}::text[]) order by a.code`)
   return rows.map((row) => ({ ...row, office: officeOf(row.code), party: row.party ?? undefined }))
 }

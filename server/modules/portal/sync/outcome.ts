@@ -5,8 +5,10 @@ import { type Case, numberInParts, openCase } from '#contract/core/cases'
 import { getGathering, type Gathering } from '#contract/party-life/meetings'
 import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/portal/merge'
 import { documents, nameOfField } from '#contract/portal/sync'
+import { isAgency } from '#contract/roles'
+import { findPlaces, successorOf } from '#modules/directory/agencies'
 import { membersMarkedByOthersSince } from '#modules/party-life/meetings'
-import { type Context, DomainError, type LocalizedText, type Services } from '#platform'
+import { type Context, DomainError, isId, type LocalizedText, type Services } from '#platform'
 import type { IncomingCommand, CommandResult } from './incomingCommand.ts'
 import { recordConflict } from './conflicts.ts'
 
@@ -28,8 +30,17 @@ export function applyCommand(perform: Perform, ctx: Context, command: IncomingCo
   return applyDirectly(perform, ctx, command)
 }
 
-async function applyDirectly(perform: Perform, ctx: Context, { operation, caller, act }: IncomingCommand): Promise<CommandResult> {
-  return doneResult(await perform(ctx, operation, caller, { params: act.params, body: act.body }))
+/** Redirects a command for a closed agency to its successor, if the author's post has moved there. */
+async function paramsAtSuccessor(ctx: Context, { caller: { post }, act: { params } }: IncomingCommand): Promise<Record<string, string>> {
+  const { organisationId = '' } = params
+  if (post === null || !isAgency(post.node) || organisationId === post.node.id || !isId(organisationId)) return params
+  const [named] = await findPlaces(ctx, [organisationId])
+  return named !== undefined && (await successorOf(ctx, named)).id === post.node.id ? { ...params, organisationId: post.node.id } : params
+}
+
+async function applyDirectly(perform: Perform, ctx: Context, command: IncomingCommand): Promise<CommandResult> {
+  const { operation, caller, act } = command
+  return doneResult(await perform(ctx, operation, caller, { params: await paramsAtSuccessor(ctx, command), body: act.body }))
 }
 
 /** Opens a case taken at a counter. Reports MERGED if it joined an existing case, or got a different number from the printed receipt. */

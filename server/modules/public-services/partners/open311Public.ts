@@ -65,7 +65,7 @@ export async function listServices(ctx: Context, county: string) {
 export async function getService(ctx: Context, county: string, code: string) {
   if (categoryOf(code).code !== code) throw unknownParameterError('service_code')
   const values = await ctx.query(sql<{ key: string; name: string }>`
-    select code as key, short_name as name from areas.area where level = 'TOWNSHIP' and starts_with(code, ${county}) order by code`)
+    select code as key, short_name as name from areas.area where level = 'TOWNSHIP' and retired_on is null and starts_with(code, ${county}) order by code`)
   const words = {
     description: localize(ctx, '所在乡镇（街道）', 'Township'),
     datatype_description: localize(ctx, '单选', 'Choose one'),

@@ -9,6 +9,7 @@ import {
   type Office,
   officesFor,
 } from '#modules/directory/agencies'
+import { currentAreaSql, listPredecessorCodes } from '#modules/directory/areas'
 import { leadsLocalArea } from '#modules/core/cases'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
@@ -59,7 +60,7 @@ export async function findArea(
   const code = areaCode ?? (spot && (await findGrid(ctx, spot, within))?.areaCode)
   await assertServedPlace(ctx, code, spot)
   return ctx.find(
-    sql<Area>`select code, short_name as name from areas.area where code = ${code ?? ''} and level in ('TOWNSHIP', 'VILLAGE')`,
+    sql<Area>`select code, short_name as name from areas.area where code = ${currentAreaSql(code ?? '')} and level in ('TOWNSHIP', 'VILLAGE')`,
   )
 }
 
@@ -137,7 +138,10 @@ export async function isVisibleTo(ctx: Context, node: Pick<Node, 'id' | 'county'
       sql<{ area: string }>`select area_code as area from organisations.organisation o where o.id = ${node.id} and ${leadsLocalArea}`,
     )) ?? {}
   if (!area.endsWith('000') && !isCommunity(area)) return sql`r.unit_id = ${node.id}`
-  return sql`${isInArea(sql`r.area_code`, area)} and (r.unit_id is not null or r.state = 'JOINT')`
+  const inherited = (await listPredecessorCodes(ctx, area)).map((code) =>
+    code.endsWith('000') || isCommunity(code) ? isInArea(sql`r.area_code`, code) : sql`r.area_code = ${code} and r.unit_id = ${node.id}`,
+  )
+  return sql`(${sql.join([isInArea(sql`r.area_code`, area), ...inherited], sql` or `)}) and (r.unit_id is not null or r.state = 'JOINT')`
 }
 
 /**
@@ -149,7 +153,7 @@ export const canReadReportsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): b
 export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 'id' | 'name'> | undefined> =>
   ctx.find(sql<Pick<Office, 'id' | 'name'>>`
     select id, short_name as name from organisations.organisation o
-    where area_code = ${area} and ${leadsLocalArea} order by below desc, path limit 1`)
+    where area_code = ${currentAreaSql(area)} and ${leadsLocalArea} order by below desc, path limit 1`)
 
 /** Finds the leader of a joint assignment: the township's party committee, or else the county government. */
 export async function findJointLeader(ctx: Context, area: string): Promise<Chosen | undefined> {

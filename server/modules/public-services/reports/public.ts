@@ -1,4 +1,5 @@
 /** The public view of reports. Every public output must read only `publicColumns`. */
+import { listPredecessorCodes, resolveAreaCode } from '#modules/directory/areas'
 import type { z } from 'zod'
 import { agencyId, findPlaces, successorOf } from '#modules/directory/agencies'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
@@ -59,11 +60,13 @@ export const findDelisted = (ctx: Context, which: RawBuilder<unknown>): Promise<
 
 export async function listPublic(
   ctx: Context,
-  { area, category, open, cursor, limit }: QueryOf<typeof contract.listPublicReports>,
+  { area: asked, category, open, cursor, limit }: QueryOf<typeof contract.listPublicReports>,
 ): Promise<ReturnsOf<typeof contract.listPublicReports>> {
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
+  const area = await resolveAreaCode(ctx, asked)
+  const shown = [area, ...(await listPredecessorCodes(ctx, area))].map(isShownIn)
   const which = [
-    isShownIn(area),
+    sql`(${sql.join(shown, sql` or `)})`,
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
     ...(open === undefined ? [] : [open === 'true' ? sql`r.is_open` : sql`not r.is_open`]),
     // The cursor is an id and not a timestamp, because the exact time could identify the reporter.

@@ -42,9 +42,9 @@ const stemOf = (name: string) => name.replace(/(?<=..)(街道|社区|[市县区�
 async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: string) => NamedArea[]> {
   const areas = await ctx.query(sql<NamedArea & { own: string[]; above: string[] }>`
     select a.code, case when a.level = 'VILLAGE' then p.short_name else '' end || a.short_name as name,
-      array[a.name, a.short_name] as own, array[p.name, p.short_name] as above
+      array_remove(array[a.name, a.short_name, a.new_code] || a.former_names, null) as own, array[p.name, p.short_name] || p.former_names as above
     from agencies.agency g join areas.area a on g.area_code = any(a.above || a.code) join areas.area p on p.code = a.parent_code
-    where g.id = ${office.id} and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
+    where g.id = ${office.id} and not a.is_withdrawn and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
   const index = (some: typeof areas, shorten: (name: string) => string) =>
     indexByNames(some, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + shorten(name)))])
   // A township's seat is often a village of the same name. The township is true in both cases.

@@ -1,7 +1,9 @@
 /** Service stations (服务站): the public station page, the counter queue, and the rules for appointments, inspections and stock. */
+import { areaWorkHook, findPlaces, successorOf } from '#modules/directory/agencies'
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { lazySeed, handle, type Module } from '#platform'
+import { describeStationWork } from './areaWork.ts'
 import { appointmentHooks } from './booking.ts'
 import { cancelBookingJob, checkOpeningDaysJob, openingDaysProjection, stationClosureProjection } from './closed.ts'
 import { inspectionHooks } from './inspecting.ts'
@@ -23,7 +25,10 @@ export const stations: Module = {
   ],
   handlers: () => [
     handle(contract.getStation, async (ctx, { params }) => {
-      const { places: _places, openFrom: _openFrom, ...station } = await getStation(ctx, params.stationId)
+      // A printed QR code may name a station that has been closed.
+      const [place] = await findPlaces(ctx, [params.stationId])
+      const id = place === undefined ? params.stationId : (await successorOf(ctx, place)).id
+      const { places: _places, openFrom: _openFrom, ...station } = await getStation(ctx, id)
       return station
     }),
     handle(contract.getCalls, (ctx, { params }) => getCalls(ctx, params.stationId)),
@@ -35,6 +40,10 @@ export const stations: Module = {
   projections: [stationClosureProjection, openingDaysProjection],
   jobs: (services) => [cancelBookingJob(services), checkOpeningDaysJob],
   tasks: listLowStockTasks,
-  hooks: [caseStepsHook.implement('appointment', appointmentHooks), caseStepsHook.implement('inspection', inspectionHooks)],
+  hooks: [
+    areaWorkHook.implement('stations', describeStationWork),
+    caseStepsHook.implement('appointment', appointmentHooks),
+    caseStepsHook.implement('inspection', inspectionHooks),
+  ],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -13,11 +13,13 @@ import { Page } from '../../ui/Page.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
 import { Apply } from '../services/Apply.tsx'
 
-export function Station({ id }: { id: string }) {
+export function Station({ id: stationId }: { id: string }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const request = useOperation(getStation, { params: { stationId: id } })
+  const request = useOperation(getStation, { params: { stationId } })
+  // The link to a closed station opens its successor.
+  const id = request.data?.id ?? stationId
   const and = t('shared.confirmers.and')
   return (
     <Page title={request.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
@@ -114,8 +116,9 @@ function StationNotices({ area }: { area: string }) {
 }
 
 /** Appointment form (预约办事) with the station preselected. */
-export function BookAppointmentPage({ id }: { id: string }) {
-  const request = useOperation(getStation, { params: { stationId: id } })
+export function BookAppointmentPage({ id: stationId }: { id: string }) {
+  const request = useOperation(getStation, { params: { stationId } })
+  const id = request.data?.id ?? stationId
   return (
     <QueryBoundary request={request}>
       {({ name }) => (

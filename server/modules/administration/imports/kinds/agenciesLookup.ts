@@ -1,4 +1,5 @@
 /** Matches a row to its area and stored agency: by name, or else by area and kind or matter. */
+import { areaAliasesSql } from '#modules/directory/areas'
 import { agencyId, type AgencyRecord, findServedArea, listAgencyRecords } from '#modules/directory/agencies'
 import type { Words } from '#contract/vocabulary'
 import { type Context, sql } from '#platform'
@@ -18,6 +19,8 @@ interface Area {
   level: string
   /** Codes of the areas above it, and its own. */
   line: string[]
+  /** Its other codes and former names. */
+  aliases: string[]
 }
 
 export class AgencyLookup {
@@ -31,7 +34,8 @@ export class AgencyLookup {
     this.#areas = new Map(areas.map((area) => [area.code, area]))
     this.#served = this.#areas.get(servedCode)
     for (const area of areas)
-      for (const name of new Set([area.name, area.shortName])) this.#areasByName.set(name, [...(this.#areasByName.get(name) ?? []), area])
+      for (const name of new Set([area.name, area.shortName, ...area.aliases]))
+        this.#areasByName.set(name, [...(this.#areasByName.get(name) ?? []), area])
     this.#agencies = new Map(agencies.map((agency) => [agency.id, agency]))
     this.#agenciesByName = Map.groupBy(agencies, ({ name }) => compact(name))
   }
@@ -75,7 +79,10 @@ export class AgencyLookup {
     }
     if (served === undefined) return outside
     const isServed = (area: Area | undefined) => area?.line.includes(served.code) === true
-    if (/^\d+$/.test(areaText)) return isServed(this.#areas.get(areaText.padEnd(12, '0'))) ? areaText.padEnd(12, '0') : outside
+    if (/^\d+$/.test(areaText)) {
+      const code = areaText.padEnd(12, '0')
+      return [this.#areas.get(code), ...(this.#areasByName.get(code) ?? [])].find(isServed)?.code ?? outside
+    }
     const given = this.#areasNamedIn(areaText)
     if (areaText !== '' && given.length === 0) return outside
     const nameMatches = this.#agenciesByName.get(compact(name)) ?? []
@@ -120,6 +127,7 @@ export class AgencyLookup {
 export async function loadAgencyLookup(ctx: Context): Promise<AgencyLookup> {
   const { code = '' } = (await findServedArea(ctx)) ?? {}
   const areas = await ctx.query(sql<Area>`
-    select code, name, short_name, level, above || code as line from areas.area where ${code} = any(above || code) or code like '%000000'`)
+    select code, name, short_name, level, above || code as line, ${areaAliasesSql('a')} as aliases from areas.area a
+    where retired_on is null and (${code} = any(above || code) or code like '%000000')`)
   return new AgencyLookup(code, areas, await listAgencyRecords(ctx, sql`g.closed_on is null`))
 }

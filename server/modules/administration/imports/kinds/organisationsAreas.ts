@@ -1,4 +1,5 @@
 /** Finds areas by the names that offices write, alone or at the start of an organisation's name. */
+import { areaAliasesSql } from '#modules/directory/areas'
 import { type Context, sql } from '#platform'
 import { isKindOnly, nameKey } from './organisationsNames.ts'
 
@@ -8,6 +9,8 @@ interface Area {
   shortName: string
   /** Codes from the province down to this area. */
   line: string[]
+  /** Its other codes and former names. */
+  aliases: string[]
 }
 
 const isVillage = ({ code }: Area) => !code.endsWith('000')
@@ -22,7 +25,7 @@ export class AreaIndex {
     this.root = root
     this.#byCode = new Map(areas.map((area) => [area.code, area]))
     for (const area of areas)
-      for (const name of new Set([area.name, area.shortName, area.name.replace(/办事处$/, '')]))
+      for (const name of new Set([area.name, area.shortName, area.name.replace(/办事处$/, ''), ...area.aliases]))
         this.#byName.set(name, [...(this.#byName.get(name) ?? []), area])
   }
 
@@ -32,8 +35,8 @@ export class AreaIndex {
       sql<{ root: string }>`select area_code as root from organisations.organisation where id = ${ctx.post.node.id}`,
     )
     const areas = await ctx.query(sql<Area>`
-      select code, name, short_name, above || code as line from areas.area
-      where ${root} = any(above) or code in (select unnest(above || code) from areas.area where code = ${root})`)
+      select code, name, short_name, above || code as line, ${areaAliasesSql('a')} as aliases from areas.area a
+      where retired_on is null and (${root} = any(above) or code in (select unnest(above || code) from areas.area where code = ${root}))`)
     return new AreaIndex(root, areas)
   }
 
@@ -78,7 +81,8 @@ export class AreaIndex {
 
   /** Finds the areas that match a cell: inside `preferred`, or else inside the root. @param cell a code, a name or a path */
   find(cell: string, preferred: string): string[] {
-    if (/^(\d{6}|\d{9}|\d{12})$/.test(cell)) return [cell.padEnd(12, '0')].filter((code) => this.contains(this.root, code))
+    if (/^(\d{6}|\d{9}|\d{12})$/.test(cell))
+      return [this.#byName.get(cell.padEnd(12, '0'))?.[0]?.code ?? cell.padEnd(12, '0')].filter((code) => this.contains(this.root, code))
     const text = cell.replaceAll(/[/\\>›,、-]/g, '')
     for (const within of [preferred, this.root]) {
       const { codes, rest } = this.readLeading(text, within)
@@ -104,9 +108,10 @@ export class AreaIndex {
     }
   }
 
-  /** Applies `splitPlaces` to the name's key. */
+  /** Applies `splitPlaces` to the name's key. A 街道's 党工委 has the same key as the 党委 that it was. */
   splitKey(name: string): { places: string[]; rest: string } {
-    return this.splitPlaces(nameKey(name))
+    const { places, rest } = this.splitPlaces(nameKey(name))
+    return { places, rest: rest.replace(/街道工委$/, '街道委') }
   }
 
   /** Returns the everyday names of an area and of those above it. */

@@ -14,7 +14,9 @@ import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { AgencyForm } from './AgencyForm.tsx'
+import { AreaChangeForm } from './AreaChangeForm.tsx'
 import { AreaForm } from './AreaForm.tsx'
 import { BoundsForm } from './BoundsForm.tsx'
 import './translations.ts'
@@ -27,6 +29,7 @@ export function DirectoryPage() {
   const t = useT()
   const organisationId = useSession().post?.organisationId ?? ''
   const params = { organisationId }
+  const may = usePermission()
   const columns = useColumns()
   const filters = useFilters({
     q: { type: 'text', label: t('directory.search') },
@@ -63,6 +66,7 @@ export function DirectoryPage() {
       renderActions={(open) => (
         <>
           <Button onClick={() => open('areas', 'yes')}>{t('directory.areas.title')}</Button>
+          {may('change:organisation') && <Button onClick={() => open('areaChange', 'yes')}>{t('directory.areaChange.title')}</Button>}
           <Button onClick={() => open('bounds', 'yes')}>{t('directory.bounds.title')}</Button>
           <ImportButton kind="agencies" organisationId={organisationId} />
           <ImportButton kind="staff" organisationId={organisationId} />
@@ -82,6 +86,11 @@ export function DirectoryPage() {
           area !== null && {
             title: t('directory.areas.title'),
             body: <AreaForm organisationId={organisationId} servedCode={area.code} onClose={() => open()} />,
+          },
+        areaChange: (_id, open) =>
+          area !== null && {
+            title: t('directory.areaChange.title'),
+            body: <AreaChangeForm organisationId={organisationId} servedCode={area.code} onClose={() => open()} />,
           },
         bounds: (_id, open) =>
           area !== null && {

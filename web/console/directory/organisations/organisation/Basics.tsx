@@ -49,7 +49,7 @@ export function Basics({ organisation, isToday }: BasicsProps) {
           [t('console.organisation.sector'), t(sectors.words[organisation.sector])],
           [t('console.organisation.situation'), t(unitSituations.words[organisation.unitSituation])],
           areaName !== undefined && [t('basics.area'), areaName],
-          [t('console.organisation.areaCode'), organisation.areaCode],
+          [t('console.organisation.areaCode'), area?.officialCode ?? organisation.areaCode],
           [t('console.organisation.establishedOn'), founded || t('basics.unknown')],
           organisation.dissolvedOn !== null && [t('console.organisation.dissolvedOn'), formatDate(organisation.dissolvedOn, language)],
         ]}
