@@ -12,6 +12,7 @@ export const importKinds = vocabulary({
   dues: { zh: '党费标准', en: 'Monthly dues' },
   candidates: { zh: '发展党员名册', en: 'Admission candidates' },
   posts: { zh: '岗位', en: 'Roles' },
+  areas: { zh: '行政区划', en: 'Areas' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   staff: { zh: '机构工作人员', en: 'Agency staff' },
   items: { zh: '服务事项', en: 'Service items' },
@@ -35,6 +36,7 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   // The stage and dates replace steps that a committee approves.
   candidates: 'change:organisation',
   posts: 'propose:post',
+  areas: 'manage:installation',
   agencies: 'manage:installation',
   staff: 'manage:installation',
   items: 'manage:installation',

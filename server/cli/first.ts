@@ -9,6 +9,7 @@ import { z } from 'zod'
 import { Phone } from '#contract/portal/identity'
 import { type Context, notify, type Services, sql, transact } from '#platform'
 import { dayOf } from '#rules'
+import { fullName } from '#modules/directory/organisations'
 import { createTopOrganisation } from '#modules/administration/setup'
 import { withInstallation } from './install.ts'
 import { openYigongli } from '../open.ts'
@@ -40,7 +41,7 @@ async function ensureTopOrganisation(ctx: Context, services: Services, { organis
   const existing = await ctx.find(sql<{ id: string; nameFull: string }>`
     select id, name_full from organisations.organisation where parent_id is null`)
   if (existing !== undefined) {
-    if (existing.nameFull === organisation) return existing.id
+    if (fullName(existing.nameFull) === fullName(organisation)) return existing.id
     throw new Error(`最上级党组织已是${existing.nameFull} / a different top organisation already exists`)
   }
   const input = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const

@@ -11,6 +11,7 @@ export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null)
   roster: async () => (await import('./kinds/rosterFormatDerived.ts')).rosterImportFormat,
   national: async () => (await import('./kinds/nationalFormat.ts')).nationalFormat,
   posts: async () => (await import('./kinds/postsFormat.ts')).postsFormat,
+  areas: async () => (await import('./kinds/areasFormat.ts')).areasFormat,
   agencies: async () => (await import('./kinds/agenciesFormat.ts')).agenciesFormat,
   staff: async () => (await import('./kinds/staffFormat.ts')).staffFormat,
   items: async (variant) => (await import('./kinds/itemsDetailsFormat.ts')).getItemsFormat(variant),

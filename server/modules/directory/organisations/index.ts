@@ -18,6 +18,7 @@ export {
   ineligibleHoldersHook,
   memberCountsHook,
   memberNamesHook,
+  openElectionHook,
   openWorkHook,
 } from './hooks.ts'
 export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'

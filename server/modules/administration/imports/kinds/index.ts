@@ -2,6 +2,7 @@
 import type { ImportKind } from '#contract/administration/imports'
 import type { ImportDefinition } from '../definition.ts'
 import { agenciesImport } from './agencies.ts'
+import { areasImport } from './areas.ts'
 import { itemsImport } from './items.ts'
 import { floatingImport } from './floating.ts'
 import { meetingsImport } from './meetings.ts'
@@ -22,6 +23,7 @@ export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   roster: rosterImport,
   national: nationalImport,
   posts: postsImport,
+  areas: areasImport,
   agencies: agenciesImport,
   staff: staffImport,
   items: itemsImport,
