@@ -31,6 +31,10 @@ test('keys and first share one key file, and a key file of another installation 
     '--phone=19900000102',
   )
   expect(stdout).toContain('npm run password -- 19900000102')
+  const rescue = (phone: string) => run('first.ts', '--name=王芳', `--phone=${phone}`, '--role=ORG_DEPARTMENT')
+  await expect(rescue('19900000102')).rejects.toThrow('不能兼任')
+  expect((await rescue('19900000103')).stdout).toContain('王芳已任组织部管理员')
+  expect((await run('password.ts', '19900000103')).stdout).toContain('王芳的登录密码')
   expect((await readdir(folder)).filter((file) => file.includes('keys'))).toEqual(['production-keys.json'])
 
   const [keyFile, backup] = [join(folder, 'production-keys.json'), join(folder, 'backup.json')]

@@ -24,6 +24,7 @@ const activeModules = [
   'holidays',
   'persons',
   'members',
+  'staffing',
   'cases',
   'exchange',
   'identity',

@@ -3,6 +3,7 @@ import { admission } from '#modules/membership/admission'
 import { agencies } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { assessments } from '#modules/appraisal/assessments'
+import { staffing } from '#modules/core/staffing'
 import { cases } from '#modules/core/cases'
 import { certificates } from '#modules/core/certificates'
 import { dues } from '#modules/membership/dues'
@@ -73,6 +74,7 @@ export const modules: readonly Module[] = [
   maps,
   members,
   exchange,
+  staffing,
   cases,
   certificates,
   services,

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { Phone, Post } from './identity.ts'
 import { operation } from '../operation.ts'
-import { roleNames } from '../roles.ts'
+import { isOffice, type Role, roleNames } from '../roles.ts'
 import { Day, Done, Id, idParams, line, page, PageQuery } from '../schemas.ts'
 
 export const grantPost = operation({
@@ -27,7 +27,7 @@ export const grantPost = operation({
       message: '请输入姓名和手机号，或从名单中选择 / enter a name and mobile number, or select a person',
     }),
   returns: Post,
-  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'AGREEMENT_NEEDED'],
+  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'SUCCESSOR_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const HeldPost = Post.extend({
@@ -95,7 +95,23 @@ export const endPost = operation({
   access: { ...managePostsAccess, fresh: true, afterEnd: true },
   params: idParams('organisationId', 'postId'),
   returns: Done,
-  fails: ['NOT_FOUND', 'ASK_SUPERIOR'],
+  fails: ['NOT_FOUND', 'ASK_SUPERIOR', 'SUCCESSOR_NEEDED'],
+})
+
+/** A member's post follows the membership, and an expert's follows the seat on a panel. */
+export const canBeHandedOver = (role: Role): boolean => isOffice(role) && role !== 'EXPERT'
+
+/** After a second person's approval, the successor has the post and its open tasks, and the predecessor's post has ended. */
+export const handOverPost = operation({
+  id: 'identity.handOverPost',
+  method: 'PUT',
+  path: '/organisations/:organisationId/posts/:postId/successor',
+  summary: { zh: '岗位交接', en: 'Hand a post over to a successor' },
+  access: { may: 'grant:post', within: 'organisationId', fresh: true, expect: { SECURITY_ADMIN: ['own', 'child'] } },
+  params: idParams('organisationId', 'postId'),
+  body: z.strictObject({ name: line(40), phone: Phone }),
+  returns: Post,
+  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'SUCCESSOR_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const findPostsOf = operation({

@@ -2,11 +2,16 @@
  * `npm run first -- --organisation 中共云南省委员会 --short 云南省委 --area 530000000000 --name 张三 --phone 13…`
  * The command-line alternative to the wizard, and the only way on the intranet: it creates the key file, the areas, the top organisation and one
  * security administrator. Run it again with the same organisation to add a second administrator, who approves the first one's grants.
+ *
+ * `npm run first -- --name 李四 --phone 13… [--role ORG_DEPARTMENT]` rescues an installation whose last administrator is gone.
  */
 import { randomUUID } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
 import { Phone } from '#contract/portal/identity'
+import { roles } from '#contract/roles'
+import { requestStaffingCheck, rolesWith } from '#modules/core/staffing'
+import { findSeparationError } from '#modules/portal/identity'
 import { type Context, notify, type Services, sql, transact } from '#platform'
 import { dayOf } from '#rules'
 import { fullName } from '#modules/directory/organisations'
@@ -16,20 +21,30 @@ import { openYigongli } from '../open.ts'
 import { issuePassword } from './password.ts'
 
 const CliOptions = z.object({
-  organisation: z.string().min(2).max(80),
-  short: z.string().min(2).max(40),
-  area: z.string().regex(/^\d{12}$/, '--area 是 12 位区划代码 / must be a 12-digit area code'),
+  organisation: z.string().min(2).max(80).optional(),
+  short: z.string().min(2).max(40).optional(),
+  area: z
+    .string()
+    .regex(/^\d{12}$/, '--area 是 12 位区划代码 / must be a 12-digit area code')
+    .optional(),
   name: z.string().min(2).max(40),
   phone: Phone,
+  role: z.enum(['SECURITY_ADMIN', 'ORG_DEPARTMENT']).default('SECURITY_ADMIN'),
 })
 type CliOptions = z.output<typeof CliOptions>
 
+const usage = [
+  '用法 / Usage: npm run first -- --organisation 全称 --short 简称 --area 区划代码 --name 姓名 --phone 手机号',
+  '补设管理员 / To add an administrator: npm run first -- --name 姓名 --phone 手机号 [--role ORG_DEPARTMENT]',
+].join('\n')
+
 function parseOptions(): CliOptions {
   const option = { type: 'string' } as const
-  const { values } = parseArgs({ options: { organisation: option, short: option, area: option, name: option, phone: option } })
+  const { values } = parseArgs({
+    options: { organisation: option, short: option, area: option, name: option, phone: option, role: option },
+  })
   const parsed = CliOptions.safeParse(values)
   if (parsed.success) return parsed.data
-  const usage = '用法 / Usage: npm run first -- --organisation 全称 --short 简称 --area 区划代码 --name 姓名 --phone 手机号'
   throw new Error([...parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`), usage].join('\n'))
 }
 
@@ -41,18 +56,21 @@ async function ensureTopOrganisation(ctx: Context, services: Services, { organis
   const existing = await ctx.find(sql<{ id: string; nameFull: string }>`
     select id, name_full from organisations.organisation where parent_id is null`)
   if (existing !== undefined) {
-    if (fullName(existing.nameFull) === fullName(organisation)) return existing.id
+    if (organisation === undefined || fullName(existing.nameFull) === fullName(organisation)) return existing.id
     throw new Error(`最上级党组织已是${existing.nameFull} / a different top organisation already exists`)
   }
+  if (organisation === undefined || short === undefined || area === undefined)
+    throw new Error(`尚无党组织，请填写 --organisation、--short 和 --area / these options are required for a new installation\n${usage}`)
   const input = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
   return (await createTopOrganisation(ctx, services, input)).id
 }
 
 /**
- * Creates a security administrator at the top organisation.
- * @returns the number of security administrators afterwards
+ * Appoints an administrator at the top organisation. Repeating it adds no second post.
+ * @returns the number of people who can approve posts afterwards
+ * @throws Error if the person holds an incompatible post
  */
-async function createSecurityAdmin(ctx: Context, services: Services, input: CliOptions): Promise<number> {
+async function appointAdministrator(ctx: Context, services: Services, input: CliOptions): Promise<number> {
   const nodeId = await ensureTopOrganisation(ctx, services, input)
   const accountId = await services.identity.ensureAccount(ctx, {
     id: randomUUID(),
@@ -60,36 +78,39 @@ async function createSecurityAdmin(ctx: Context, services: Services, input: CliO
     phone: input.phone,
     subjectId: null,
   })
-  await services.identity.putPost(ctx, {
-    id: randomUUID(),
-    accountId,
-    role: 'SECURITY_ADMIN',
-    nodeId,
-    from: dayOf(ctx.now),
-    until: null,
-    grantedBy: null,
-  })
-  ctx.audit({ operation: 'identity.grantPost', county: input.area.slice(0, 6), subjectId: accountId, rows: 1 })
+  const top = await ctx.get(sql<{ name: string; county: string; path: string }>`
+    select short_name as name, county, path from organisations.organisation where id = ${nodeId}`)
+  const posts = await services.identity.posts(ctx, accountId)
+  const conflict = findSeparationError(posts, input.role)
+  if (conflict !== undefined) throw new Error(`${conflict.zh}请另选一人 / ${conflict.en} Choose another person.`)
+  const { id = randomUUID(), from = dayOf(ctx.now) } = posts.find(({ role, node }) => role === input.role && node.id === nodeId) ?? {}
+  await services.identity.putPost(ctx, { id, accountId, role: input.role, nodeId, from, until: null, grantedBy: null })
+  await requestStaffingCheck(ctx, { id: nodeId, path: top.path })
+  ctx.after(() => services.forget(accountId))
+  ctx.audit({ operation: 'identity.grantPost', county: top.county, subjectId: accountId, rows: 1 })
   const admins = await ctx.query(sql<{ accountId: string; role: string }>`
     select distinct account_id, role from platform.post
-    where role in ('SECURITY_ADMIN', 'AUDITOR') and node_id = ${nodeId} and (until_day is null or until_day >= platform.today())`)
-  // An operator can run this at any time, so notify the security administrators and auditors.
+    where role = any(${[...rolesWith('agree:post'), 'AUDITOR']}::text[]) and node_id = ${nodeId} and (until_day is null or until_day >= platform.today())`)
+  // An operator can run this at any time, so notify the administrators and auditors.
   await notify(
     ctx,
     admins.map((admin) => ({
       accountId: admin.accountId,
       kind: 'identity.post',
-      title: { zh: `${input.name}已任${input.short}安全管理员`, en: `${input.name} is now a security administrator of ${input.short}` },
+      title: {
+        zh: `${input.name}已任${top.name}${roles[input.role].zh}`,
+        en: `${input.name} is now ${roles[input.role].en.toLowerCase()} at ${top.name}`,
+      },
       body: {
         zh: '该岗位由运维人员在服务器上授予。如有疑问，请立即核实。',
         en: 'An operator granted this role on the server. If this is unexpected, verify it now.',
       },
-      because: { zh: '您是本平台的安全管理员或审计管理员。', en: 'You are a security administrator or an auditor of this platform.' },
+      because: { zh: '您负责复核或审计本平台的岗位。', en: 'You approve or audit this platform’s roles.' },
       href: '/me',
       once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
     })),
   )
-  return new Set(admins.filter(({ role }) => role === 'SECURITY_ADMIN').map((admin) => admin.accountId)).size
+  return new Set(admins.filter(({ role }) => role !== 'AUDITOR').map((admin) => admin.accountId)).size
 }
 
 try {
@@ -98,10 +119,8 @@ try {
     if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
     const app = await openYigongli(config, url)
     try {
-      const administrators = await transact(pool, (ctx) => createSecurityAdmin(ctx, app.services, input))
-      console.log(
-        `${input.name}是${input.short}的安全管理员，登录后可授予其他岗位 / ${input.name} is now a security administrator and can sign in to grant other posts`,
-      )
+      const administrators = await transact(pool, (ctx) => appointAdministrator(ctx, app.services, input))
+      console.log(`${input.name}已任${roles[input.role].zh} / ${input.name} now has the role “${roles[input.role].en}”`)
       if (config.zone === 'intranet') console.log(await issuePassword(app, input.phone))
       else if (config.smsUrl === undefined)
         console.log(`未配置短信的，请生成登录密码 / SMS is not configured, so create a password: npm run password -- ${input.phone}`)

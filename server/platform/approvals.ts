@@ -11,6 +11,7 @@ import type { Context } from './db/context.ts'
 import { type RawBuilder, sql } from './db/database.ts'
 import { domainError, DomainError, type LocalizedText } from './runtime/errors.ts'
 import { isContributorSql } from './operations/guards.ts'
+import { defineSingleHook } from './hooks/hook.ts'
 import { hashOf } from './runtime/hash.ts'
 import type { Services } from './module.ts'
 import type { OperationInput } from './operations/perform.ts'
@@ -52,7 +53,12 @@ export interface ApprovalRequest {
 /** Adds a missing full stop, so that another sentence can follow. */
 const withFullStop = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
-function approvalNeededError({ about, needs }: Pick<ApprovalRequest, 'about' | 'needs'>): DomainError {
+/** Returns a notice that names the missing post, if no person can decide this stored request. */
+export const missingApproverHook =
+  defineSingleHook<(ctx: Context, key: { county: string; id: string }) => Promise<LocalizedText | undefined>>('platform.missingApprover')
+
+async function approvalNeededError(ctx: Context, id: string, { about, needs, node }: ApprovalRequest): Promise<DomainError> {
+  const notice = await ctx.hooks.find(missingApproverHook)?.(ctx, { county: node.county, id })
   const approverRoles = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
   const zh = approverRoles.map((role) => role.zh).join('或')
   const en = approverRoles.map((role) => role.en.toLowerCase()).join(' or ')
@@ -60,8 +66,8 @@ function approvalNeededError({ about, needs }: Pick<ApprovalRequest, 'about' | '
     status: 409,
     keepsWrites: true,
     sentence: {
-      zh: `已提交，待复核人（${zh}）同意后办理：${withFullStop(about.zh, '。')}复核结果将另行通知。`,
-      en: `Submitted for approval (${en}): ${withFullStop(about.en, '.')} You will be notified of the result.`,
+      zh: `已提交，待复核人（${zh}）同意后办理：${withFullStop(about.zh, '。')}${notice?.zh ?? '复核结果将另行通知。'}`,
+      en: `Submitted for approval (${en}): ${withFullStop(about.en, '.')} ${notice?.en ?? 'You will be notified of the result.'}`,
     },
   })
 }
@@ -101,7 +107,7 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${existing.id}`)
     return
   }
-  if (existing !== undefined) throw approvalNeededError(request)
+  if (existing !== undefined) throw await approvalNeededError(ctx, existing.id, request)
   // Download requests do not replace each other: a user may want both last year's and this year's file.
   const matterHash = fetched ? hash : hashOf([operation.id, matter])
   await withdrawMatching(ctx, sql`matter = ${matterHash}`)
@@ -117,7 +123,7 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
       ${secrets.seal(JSON.stringify(asked))}, ${hash}, ${matterHash}, ${ctx.account.id}, ${ctx.post.id}, ${ctx.account.name}, ${concerns}::uuid[], ${fetched},
       ${new Date(ctx.now.getTime() + expiryDays * 86_400_000)})`)
   emitApprovalEvent(ctx, { ...request, id }, 'asked')
-  throw approvalNeededError(request)
+  throw await approvalNeededError(ctx, id, request)
 }
 
 export interface Approval {

@@ -1,5 +1,14 @@
 /** The platform's entry point: accounts, posts, hierarchy nodes, events, jobs and files. It contains no domain concepts. */
-export { type Approval, decideApproval, listApproved, listApprovals, requireApproval, withdrawApproval } from './approvals.ts'
+export {
+  type Approval,
+  decideApproval,
+  listApproved,
+  listApprovals,
+  missingApproverHook,
+  requireApproval,
+  withdrawApproval,
+} from './approvals.ts'
+export { isLastApprover, successorNoticeKey } from './auth/lastApprover.ts'
 export { requireRecentAuth } from './operations/authorize.ts'
 export { type Contributors, isContributorSql } from './operations/guards.ts'
 export { parseJoseHeader, readJson } from './operations/body.ts'

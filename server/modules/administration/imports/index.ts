@@ -4,6 +4,7 @@ import { jobs } from './jobs.ts'
 import { rosterReader } from './kinds/national.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
+import { importHandOver } from './handOver.ts'
 import { tasks } from './tasks.ts'
 
 export type { ImportDefinition, ImportField, ImportFormat, ImportRun, RowResult, SourceRow } from './definition.ts'
@@ -40,7 +41,7 @@ export const imports: Module = {
   name: 'imports',
   tables,
   handlers: routes,
-  hooks: [rosterReader],
+  hooks: [importHandOver, rosterReader],
   jobs,
   tasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

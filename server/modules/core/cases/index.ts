@@ -1,4 +1,5 @@
 /** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
+import { staffedWorkflowsHook } from '#modules/core/staffing'
 import { createMovePathsProjection, openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import type { Found } from '#procedures'
@@ -21,6 +22,7 @@ import { moveStrandedJob, staffingTasks } from './workflow/standIns.ts'
 import { applyDepartureJob, departuresProjection, findDeparturesJob } from './workflow/departures.ts'
 import { volunteerHoursHooks } from './volunteerHours.ts'
 import { endedEntriesProjection, endedEntryJob } from './warnings.ts'
+import { caseStaffing } from './workflow/staffing.ts'
 import { tables } from './tables.ts'
 import { listCaseTasks } from './tasks.ts'
 import { caseNotificationsProjection } from './notifications.ts'
@@ -67,6 +69,7 @@ export { createCaseKey, decryptAnswers, encryptAnswers } from './storage/answers
 export { findNearestCommittee, canTransferMembers } from './transferChoices.ts'
 export { agenciesWithStranded } from './workflow/standIns.ts'
 export { findBySecret as findCaseByReceipt } from './routes.ts'
+export { findStaffingNotice, withStaffingNotice } from './workflow/staffing.ts'
 export { serializeCase } from './serialize.ts'
 export { redactForReader, isAccused, grantReadAccess, readOfficeCase, revokeReadAccess, performStep } from './workflow/takeStep.ts'
 export { listEndedEntries } from './bookings.ts'
@@ -88,6 +91,7 @@ export const cases: Module = {
   ],
   tasks: async (ctx, keys) => [...(await listCaseTasks(ctx, keys)), ...(await staffingTasks(ctx))],
   hooks: [
+    staffedWorkflowsHook.implement(caseStaffing.source, caseStaffing),
     openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),

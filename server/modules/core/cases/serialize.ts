@@ -25,6 +25,7 @@ import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rule
 import { caseKindSql } from './measures.ts'
 import { findCasesOfPerson } from './otherCases.ts'
 import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
+import { findStaffingNotice } from './workflow/staffing.ts'
 import { listCaseWarnings } from './warnings.ts'
 import { getProcedureDefinition, type CaseDetail, listOwnerSides } from './caseDetail.ts'
 import { findErasableDate } from './storage/retention.ts'
@@ -108,17 +109,21 @@ export function visibleAnswers(detail: CaseDetail, reader: CaseReader): Answers[
 function staffingNotice(
   turns: readonly { side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }[],
   names: ReadonlyMap<string, string>,
+  missingPosts: LocalizedText | undefined,
 ): { notice?: LocalizedText } {
   const stranded = turns.find(({ side }) => turns.every((turn) => turn.side !== side || turn.unstaffed))
   if (stranded !== undefined) {
     const name = names.get(stranded.nodeId)
-    const zh = `${name}暂无可办理的工作人员，已提醒管理员安排。办件已保存，无需重新提交。`
+    const { zh, en } = missingPosts ?? { zh: '办件已保存，无需重新提交。', en: 'There is no need to apply again.' }
     return {
-      notice: { zh, en: `${name} has no staff for this yet, and the administrators have been told. There is no need to apply again.` },
+      notice: {
+        zh: `${name}暂无可办理的工作人员，已提醒管理员安排。${zh}`,
+        en: `${name} has no staff for this yet, and the administrators have been told. ${en}`,
+      },
     }
   }
   const moved = turns.find(({ standsInFor }) => standsInFor !== null)
-  if (moved === undefined) return {}
+  if (moved === undefined) return missingPosts === undefined ? {} : { notice: missingPosts }
   const [own = '', standIn] = [names.get(moved.standsInFor ?? ''), names.get(moved.nodeId)]
   return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
 }
@@ -130,7 +135,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
   const today = dayOf(ctx.now)
   const erasableOn = reader.keeps === true && detail.key !== undefined ? findErasableDate(detail, today) : undefined
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
-  const [turns, alike, warnings] = await Promise.all([
+  const [turns, alike, warnings, missingPosts] = await Promise.all([
     ctx.query(sql<{ side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }>`
       select side, node_id, stands_in_for,
         exists (select from agencies.agency g where g.id = t.node_id and not ${isStaffed(sql`g.id`, sql`t.may`)}) as unstaffed
@@ -138,6 +143,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
       where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`),
     reader.own ? [] : findSimilarCaseNumbers(ctx, detail),
     state?.end === undefined ? listCaseWarnings(ctx, detail, reader.own) : undefined,
+    state?.end === undefined ? findStaffingNotice(ctx, id) : undefined,
   ])
   const others = [...rows, ...turns].flatMap(({ nodeId }) => (nodeId === null || names.has(nodeId) ? [] : [nodeId]))
   for (const place of others.length === 0 ? [] : await findPlaces(ctx, others)) names.set(place.id, place.name)
@@ -156,6 +162,9 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     const known = name ?? findMemberOnSide(detail, side)?.name ?? ''
     return { zh: known, en: known }
   }
+  const staffing = staffingNotice(turns, names, missingPosts)
+  // While the notice names a stand-in, the posts missing for later steps are a warning.
+  if (missingPosts !== undefined && staffing.notice?.zh.includes(missingPosts.zh) !== true) warnings?.push(missingPosts)
   const who = ctx.caller.account?.id ?? ''
   const entryAnswers = visibleAnswers(detail, reader)
   const agreed = isScheduledState(defined, getCaseState(life))
@@ -201,7 +210,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
         yours,
       }
     }),
-    ...staffingNotice(turns, names),
+    ...staffing,
     ...(until !== undefined && { until }),
     agreed,
     clocks: (state?.end === undefined ? calculateCaseClocks(defined, life) : []).map((clock) => ({

@@ -3,6 +3,7 @@ import type { memberChanges } from '#contract/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
+import { keepUntilSuccessor, listLastApproverPosts } from './deceasedApprovers.ts'
 import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
 import { type MemberLedgerEntry, recordMemberChange, recordStageEnd } from './ledger.ts'
@@ -112,7 +113,9 @@ export async function applyStatusChange(
   if (!hasActiveRecord(before) && (hasActiveRecord(after) || hasMembership(after))) await assertNoSecondRecord(ctx, county, memberId)
   const person = await loadMemberAccounts(ctx, services, memberId)
   const gain = memberCountDelta(before, after)
-  if (gain < 0) assertNoProtectedPost(ctx, branch, person)
+  // The last approver's post cannot be ended first, and a branch may not end it. It stays until a successor is appointed.
+  const keptPosts = kind === 'DIED' ? await listLastApproverPosts(ctx, person.posts) : []
+  if (gain < 0) assertNoProtectedPost(ctx, branch, { ...person, posts: person.posts.filter((post) => !keptPosts.includes(post)) })
   await agree?.(person)
   const day = gain === 0 ? on : await effectiveDay(ctx, county, memberId, on)
   // The member's group may have been dissolved while they were off the roster.
@@ -124,6 +127,7 @@ export async function applyStatusChange(
   else if (hasActiveRecord(after) !== hasActiveRecord(before))
     await setAffiliation(ctx, county, memberId, hasActiveRecord(after) ? { organisationId: branch.id, groupId: null } : null, day)
   if (gain !== 0) await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
+  for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
   await recordMemberChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }

@@ -4,12 +4,31 @@
  */
 import { holds, ofMembership } from '#contract/roles'
 import {
+  clearVacancies,
+  formatStaffingNotice,
+  listOpenVacancies,
+  putVacancies,
+  rolesWith,
+  type StaffedWorkflow,
+} from '#modules/core/staffing'
+import {
   withAlternateApprovers,
+  findNode,
   isCallerOnCommittee,
   type AlternateApprover,
   listAlternateApprovers,
 } from '#modules/directory/organisations'
-import { type Context, DomainError, type Contributors, type Node, sql, retractNotifications, notifyAll } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type Contributors,
+  isCurrentPostSql,
+  type LocalizedText,
+  type Node,
+  sql,
+  retractNotifications,
+  notifyAll,
+} from '#platform'
 import type { MeetingScope } from './scope.ts'
 import { type ListRow, type StoredGathering, loadGathering } from './read.ts'
 import { assertStepAllowed } from './states.ts'
@@ -71,10 +90,43 @@ export async function lockAndGetContributors(ctx: Context, branch: MeetingScope,
   return withAlternateApprovers(ctx, branch, 'confirm:gathering', excludedConfirmers(branch, gathering))
 }
 
+const source = 'minutes'
+
+async function reportMissingConfirmer(ctx: Context, branch: MeetingScope, gathering: RecordAuthors): Promise<void> {
+  const { accounts, subjects } = excludedConfirmers(branch, gathering)
+  const { barredIds } = await ctx.get(sql<{ barredIds: string[] }>`select (${accounts}::uuid[] || ${subjects})::text[] as barred_ids`)
+  const step = { name: 'confirm', place: branch, permission: 'confirm:gathering', barredIds, escalates: true } as const
+  await putVacancies(ctx, source, { county: branch.county, id: gathering.id }, [step])
+}
+
+/** Names the missing post if no person can confirm the record. */
+export const findMissingConfirmer = async (ctx: Context, gatheringId: string): Promise<LocalizedText | undefined> =>
+  formatStaffingNotice(await listOpenVacancies(ctx, source, gatheringId))
+
+/** SQL: a person who still holds an office has been asked to confirm the record of gathering `g`. */
+const isWithOfficer = sql`exists (
+  select from platform.notification n join platform.post p on p.account_id = n.account_id join organisations.organisation o on o.id = p.node_id
+  where n.once = 'meetings.toConfirm:' || g.id and n.kind like '%.to%' and ${isCurrentPostSql}
+    and p.role = any(${rolesWith('confirm:gathering')}::text[]) and starts_with(g.path, o.path))`
+
+export const minutesStaffing: StaffedWorkflow = {
+  source,
+  selectAffected: (changed) => sql`
+    select county, id from meetings.gathering g where state = 'DRAFT_MINUTES' and starts_with(path, ${changed?.path ?? ''})
+      and (organisation_id = ${changed?.id ?? null} or not ${isWithOfficer})`,
+  async recheck(ctx, _services, { county, id }) {
+    const draft = await ctx.find(sql<{ organisationId: string }>`
+      select organisation_id from meetings.gathering where county = ${county} and id = ${id} and state = 'DRAFT_MINUTES' for update`)
+    const branch = draft && (await findNode(ctx, draft.organisationId))
+    return branch === undefined ? clearVacancies(ctx, source, id) : notifyConfirmers(ctx, branch, await loadGathering(ctx, branch, id))
+  },
+}
+
 /** Notifies each current confirmer once and retracts the requests sent to others. Does nothing while the record is returned. */
 export async function notifyConfirmers(ctx: Context, branch: MeetingScope, gathering: StoredGathering): Promise<void> {
   if (isReturned(branch, gathering)) return
   const confirmers = await confirmersOf(ctx, branch, gathering)
+  await (confirmers.length === 0 ? reportMissingConfirmer(ctx, branch, gathering) : clearVacancies(ctx, source, gathering.id))
   await retractNotifications(ctx, [correctionRequestKey(gathering.id)])
   await retractNotifications(
     ctx,
@@ -108,8 +160,10 @@ const confirmRequestKey = (gatheringId: string) => `meetings.toConfirm:${gatheri
 const correctionRequestKey = (gatheringId: string) => `meetings.toCorrect:${gatheringId}`
 
 /** Retracts all requests to confirm or correct the record. */
-export const retractRecordRequests = (ctx: Context, gatheringId: string) =>
-  retractNotifications(ctx, [confirmRequestKey(gatheringId), correctionRequestKey(gatheringId)])
+export async function retractRecordRequests(ctx: Context, gatheringId: string): Promise<void> {
+  await retractNotifications(ctx, [confirmRequestKey(gatheringId), correctionRequestKey(gatheringId)])
+  await clearVacancies(ctx, source, gatheringId)
+}
 
 /**
  * Returns the record to its author with a reason. It cannot be confirmed until it is rewritten. Idempotent.

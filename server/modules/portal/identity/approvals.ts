@@ -1,8 +1,8 @@
 /** Two-person approval (双人办理): routes, and notifications for approvers and requesters. */
+import { clearVacancies, formatStaffingNotice, putVacancies, type StaffedWorkflow } from '#modules/core/staffing'
 import type { z } from 'zod'
-import { agenciesAbove } from '#modules/directory/agencies'
 import * as contract from '#contract/portal/agreements'
-import { isOffice } from '#contract/roles'
+import { holds, isOffice, roleNames } from '#contract/roles'
 import { namesOf, listAlternateApprovers } from '#modules/directory/organisations'
 import {
   type Approval,
@@ -14,6 +14,7 @@ import {
   handle,
   type RouteHandler,
   listApprovals,
+  type LocalizedText,
   type Projection,
   type Services,
   sql,
@@ -21,6 +22,7 @@ import {
   notifyAll,
   withdrawApproval,
 } from '#platform'
+import { listSuperiors, withRescueHint } from './batches/approvers.ts'
 
 type OperationInput = Parameters<Services['perform']>[3]
 
@@ -95,7 +97,9 @@ export const approvalRoutes = (services: Services): RouteHandler[] => [
     if (serialized === undefined) throw new Error('failed to serialize the approval')
     return serialized
   }),
-  handle(contract.withdrawAgreement, (ctx, { params }) => done(withdrawApproval(ctx, params.agreementId))),
+  handle(contract.withdrawAgreement, (ctx, { params }) =>
+    done(withdrawApproval(ctx, params.agreementId).then(() => clearVacancies(ctx, source, params.agreementId))),
+  ),
 ]
 
 const redactedBody = { zh: '请打开详情查看，查阅操作将被记录。', en: 'Open to view the details. Access is logged.' }
@@ -106,6 +110,59 @@ const noApproverMessage = {
     zh: '该事项须双人复核。请联系上级党组织增设复核人员；第二名安全管理员由运维人员设置。',
     en: 'Two-person approval is required. Ask the parent organisation to add an approver. A second security administrator is added by the system operator.',
   },
+}
+
+const source = 'approval'
+const requestKey = (id: string): string => `platform.agreement.asked:${id}`
+const isPending = sql`state = 'ASKED' and good_until > platform.now()`
+
+type ApprovalKey = Pick<Approval, 'county' | 'id'>
+
+/** Finds the nearest approvers of a pending request. If there are none, stores the missing post and describes it in `notice`. */
+async function checkApprovers(ctx: Context, key: ApprovalKey) {
+  const request = await ctx.find(sql<Approval>`
+    select id, operation, needs, node_id, path, about, account_id, by_name, concerns
+    from platform.agreement where county = ${key.county} and id = ${key.id} and ${isPending}`)
+  if (request === undefined) {
+    await clearVacancies(ctx, source, key.id)
+    return undefined
+  }
+  const { nodeId, path, needs: permission } = request
+  const place = { id: nodeId, path }
+  const barredIds = [request.accountId, ...request.concerns]
+  const appliesBelow = roleNames.some((role) => holds(role, permission))
+  const above = appliesBelow ? await listSuperiors(ctx, path) : []
+  const approvers = await listAlternateApprovers(ctx, { ...place, name: '', above }, permission, { accounts: barredIds }, isOffice)
+  const step = { name: 'approve', place, permission, barredIds, alternatives: above.map(({ id }) => ({ id, permission })) }
+  const notice = formatStaffingNotice(await putVacancies(ctx, source, key, approvers.length === 0 ? [step] : []))
+  return { request, approvers, notice: notice && permission.endsWith(':post') ? withRescueHint(notice) : notice }
+}
+
+/** Names the missing post if no person can decide a request. */
+export const findMissingApprover = async (ctx: Context, key: ApprovalKey): Promise<LocalizedText | undefined> =>
+  (await checkApprovers(ctx, key))?.notice
+
+/** Asks each current approver once, or tells the requester that there is none. Retracts the requests sent to others. */
+async function requestDecision(ctx: Context, key: ApprovalKey): Promise<void> {
+  const { request, approvers = [] } = (await checkApprovers(ctx, key)) ?? {}
+  if (request === undefined) return
+  const common = { kind: 'identity.toAgree', href: '/agreements', body: request.about, once: requestKey(key.id) }
+  const recipients = (approvers.length === 0 ? [request] : approvers).map(({ accountId }) => accountId)
+  await retractNotifications(ctx, [common.once], recipients)
+  if (approvers.length === 0) await notifyAll(ctx, recipients, { ...common, ...noApproverMessage })
+  await notifyAll(ctx, approvers, {
+    ...common,
+    ...(ctx.hooks.find(auditedApprovalsHook, request.operation) !== undefined && { body: redactedBody }),
+    title: { zh: `待复核：${request.byName}提交的申请`, en: `Approval needed: request from ${request.byName}` },
+    because: { zh: '该事项须双人复核，且属于您的管理范围。', en: 'This request is in your scope and requires two-person approval.' },
+  })
+}
+
+export const approvalStaffing: StaffedWorkflow = {
+  source,
+  selectAffected: (changed) =>
+    sql`select county, id from platform.agreement where ${isPending} and starts_with(path, ${changed?.path ?? ''})`,
+  recheck: (ctx, _services, key) => requestDecision(ctx, key),
 }
 
 /** Notifies approvers of new requests and requesters of decisions, and retracts notifications that no longer apply. */
@@ -119,25 +176,11 @@ export const approvalNotificationsProjection: Projection = {
         from platform.agreement where county = ${county} and id = ${subjectId}`)
       if (request === undefined) continue
       if (type.endsWith('.asked')) {
-        const common = { kind: 'identity.toAgree', href: '/agreements', body: request.about, once: `${type}:${subjectId}` }
-        const node = { id: request.nodeId, path: request.path, name: '', above: await agenciesAbove(ctx, request.path) }
-        const others = await listAlternateApprovers(
-          ctx,
-          node,
-          request.needs,
-          { accounts: [request.accountId, ...request.concerns] },
-          isOffice,
-        )
-        if (others.length === 0) await notifyAll(ctx, [request.accountId], { ...common, ...noApproverMessage })
-        await notifyAll(ctx, others, {
-          ...common,
-          ...(ctx.hooks.find(auditedApprovalsHook, request.operation) !== undefined && { body: redactedBody }),
-          title: { zh: `待复核：${request.byName}提交的申请`, en: `Approval needed: request from ${request.byName}` },
-          because: { zh: '该事项须双人复核，且属于您的管理范围。', en: 'This request is in your scope and requires two-person approval.' },
-        })
+        await requestDecision(ctx, { county, id: subjectId })
         continue
       }
-      await retractNotifications(ctx, [`platform.agreement.asked:${subjectId}`])
+      await retractNotifications(ctx, [requestKey(subjectId)])
+      await clearVacancies(ctx, source, subjectId)
       if (type.endsWith('.withdrawn')) continue
       await notifyRequester(ctx, request, type.endsWith('.agreed'))
     }

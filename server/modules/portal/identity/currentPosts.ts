@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import * as contract from '#contract/portal/posts'
 import { apart, type Role, roles } from '#contract/roles'
+import { requestStaffingCheck } from '#modules/core/staffing'
 import { canEndSubordinatePost } from '#modules/directory/members'
 import { searchAgencies } from '#modules/directory/agencies'
 import { searchOrganisations } from '#modules/directory/organisations'
@@ -21,13 +22,16 @@ import {
   sql,
   notifyAll,
   invalidCursor,
+  retractNotifications,
+  successorNoticeKey,
 } from '#platform'
 import { maskPhone } from '#rules'
+import { assertHasSuccessor } from './lastApprover.ts'
 import { findSecretaryWithoutPost, grantSecretaryPost } from './offices.ts'
 import { grantSinglePost, branchRoles, serializePost } from './posts.ts'
 import { updateVacancyNotice } from './successors.ts'
 
-interface PostRow {
+export interface PostRow {
   id: string
   role: Role
   nodeId: string
@@ -42,7 +46,8 @@ interface PostRow {
 /** SQL: the post is a member's or a guest's. These sort after officers. */
 const isMemberOrGuest = sql<boolean>`p.role in ('MEMBER', 'GUEST')`
 
-const queryCurrentPosts = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+/** Lists the posts `p` that have not ended, officers first. */
+export const queryCurrentPosts = (ctx: Context, where: RawBuilder<unknown>, limit: number): Promise<PostRow[]> =>
   ctx.query(sql<PostRow>`
     select p.id, p.role, p.node_id, p.from_day as "from", p.until_day as until, p.account_id,
       a.name as "personName", a.phone_sealed as sealed, ${isMemberOrGuest} as plain
@@ -87,6 +92,11 @@ async function listCurrentPosts(
   return { organisationName: node.name, items: items.map((row) => serializeCurrentPost(ctx, services, node, row)), next, secretary }
 }
 
+const formatPost = (node: Node, role: Role) => ({
+  zh: `${node.name}的${roles[role].zh}`,
+  en: `${roles[role].en.toLowerCase()} at ${node.name}`,
+})
+
 const askSuperiorError = () =>
   new DomainError('ASK_SUPERIOR', {
     status: 403,
@@ -98,14 +108,15 @@ const askSuperiorError = () =>
 
 /**
  * Ends a post and notifies its holder.
- * @throws DomainError NOT_FOUND, ASK_SUPERIOR, AGREEMENT_NEEDED for the 三员
+ * @throws DomainError NOT_FOUND, ASK_SUPERIOR, SUCCESSOR_NEEDED, AGREEMENT_NEEDED for the 三员
  */
 async function endCurrentPost(ctx: Context, services: Services, node: Node, postId: string) {
   const [post] = await queryCurrentPosts(ctx, sql`p.id = ${postId} and p.node_id = ${node.id}`, 1)
   if (post === undefined) throw new DomainError('NOT_FOUND')
   if (!mayEnd(ctx, post.role, node.id)) throw askSuperiorError()
   const { accountId, personName, role } = post
-  const name = { zh: `${node.name}的${roles[role].zh}`, en: `${roles[role].en.toLowerCase()} at ${node.name}` }
+  await assertHasSuccessor(ctx, { ...post, node })
+  const name = formatPost(node, role)
   if (apart.includes(role)) {
     await requireApproval(ctx, services, {
       operation: contract.endPost,
@@ -116,7 +127,16 @@ async function endCurrentPost(ctx: Context, services: Services, node: Node, post
       concerns: [accountId],
     })
   }
+  await endAndNotify(ctx, services, node, post)
+  return { done: true as const }
+}
+
+/** Ends a post that has passed all checks, notifies its holder, and has its open work reassigned. */
+export async function endAndNotify(ctx: Context, services: Services, node: Node, { id: postId, accountId, role }: PostRow): Promise<void> {
+  const name = formatPost(node, role)
   await services.identity.endPost(ctx, postId)
+  await requestStaffingCheck(ctx, node)
+  await retractNotifications(ctx, [successorNoticeKey(postId)])
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
   ctx.audit({ operation: 'identity.endPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
@@ -131,7 +151,6 @@ async function endCurrentPost(ctx: Context, services: Services, node: Node, post
     href: '/me',
     once: `identity.endPost:${postId}`,
   })
-  return { done: true as const }
 }
 
 /** Daily limit of phone number lookups per security administrator. */

@@ -1,15 +1,18 @@
 /** The API for sign-in, posts, sessions, notifications and files. The underlying mechanisms are in server/platform. */
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
-import type { Module } from '#platform'
+import { staffedWorkflowsHook } from '#modules/core/staffing'
+import { missingApproverHook, type Module } from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
-import { approvalRoutes, approvalNotificationsProjection } from './approvals.ts'
+import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
-import { approvalTasks } from './batches/approvers.ts'
+import { approvalTasks, batchStaffing } from './batches/approvers.ts'
 import { batchRoutes } from './batches/routes.ts'
 import { smsJob } from './batches/sms.ts'
 import { fileRoutes } from './files.ts'
 import { postRoutes } from './currentPosts.ts'
+import { handOverRoutes } from './handOver.ts'
+import { listExpiryTasks } from './lastApprover.ts'
 import { inboxRoutes } from './inbox.ts'
 import { syncPostsWithOffices, gettingStartedProjection } from './offices.ts'
 import { routes } from './routes.ts'
@@ -24,7 +27,8 @@ export type { PostProposal, ProposalResult } from './batches/check.ts'
 export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
 export { createAccountForPhone } from './phoneNumbers.ts'
 export { startSession } from './routes.ts'
-export { roleNameAt } from './posts.ts'
+export { postHandOverHook } from './handOver.ts'
+export { findSeparationError, roleNameAt } from './posts.ts'
 export { withdrawPostProposals } from './batches/withdraw.ts'
 
 export const identity: Module = {
@@ -47,11 +51,17 @@ export const identity: Module = {
   ],
   handlers(services) {
     registerOperationLabels(services.operations)
-    return [routes, postRoutes, batchRoutes, approvalRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
+    return [routes, postRoutes, handOverRoutes, batchRoutes, approvalRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) =>
+      part(services),
+    )
   },
-  hooks: [assignPostsHook.implement(syncPostsWithOffices)],
+  hooks: [
+    assignPostsHook.implement(syncPostsWithOffices),
+    missingApproverHook.implement(findMissingApprover),
+    ...[approvalStaffing, batchStaffing].map((workflow) => staffedWorkflowsHook.implement(workflow.source, workflow)),
+  ],
   projections: [approvalNotificationsProjection, gettingStartedProjection],
-  tasks: approvalTasks,
+  tasks: async (ctx, keys) => [...(await approvalTasks(ctx, keys)), ...(await listExpiryTasks(ctx, keys))],
   jobs: (services) => [smsJob(services)],
   seed,
   seedHistory,

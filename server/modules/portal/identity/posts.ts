@@ -5,6 +5,7 @@ import type { Post as PostShape } from '#contract/portal/identity'
 import { grantPost } from '#contract/portal/posts'
 import type { BodyOf } from '#contract/operation'
 import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#contract/roles'
+import { requestStaffingCheck } from '#modules/core/staffing'
 import { hasMembers, findMemberIdByPhone } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
 import {
@@ -20,8 +21,9 @@ import {
   notifyAll,
   validationError,
 } from '#platform'
-import { formatDayWithYear, maskPhone } from '#rules'
+import { dayOf, formatDayWithYear, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
+import { assertHasSuccessor } from './lastApprover.ts'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
 
@@ -100,7 +102,8 @@ async function resolveGrantee(
 
 /**
  * Grants a post, or changes its dates.
- * @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN, AGREEMENT_NEEDED
+ * @param approve replaces the usual approval; called after all checks
+ * @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN, SUCCESSOR_NEEDED, AGREEMENT_NEEDED
  */
 export async function grantSinglePost(
   ctx: Context,
@@ -108,6 +111,7 @@ export async function grantSinglePost(
   node: Node,
   postId: string,
   body: BodyOf<typeof grantPost>,
+  approve?: (grantee: { accountId: string; name: string; remark: LocalizedText }) => Promise<void>,
 ): Promise<z.output<typeof PostShape>> {
   const { role, from, until } = body
   if (services.zone !== 'intranet' && innerRoles.includes(role))
@@ -144,11 +148,13 @@ export async function grantSinglePost(
   const isOutsider =
     subjectId === null &&
     (existingPosts.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
+  if (before !== undefined) await assertDatesLeaveApprover(ctx, { ...before, node }, body)
+  // Show the approver the account's name, not the typed name.
+  const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
+  const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
+  if (approve !== undefined) await approve({ accountId, name: account.name, remark: unproven })
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
-  if ((before?.from !== from || before.until !== until) && (isOutsider || (await exceedsOneBranch(ctx, role, node)))) {
-    // Show the approver the account's name, not the typed name.
-    const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
-    const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
+  else if ((before?.from !== from || before.until !== until) && (isOutsider || (await exceedsOneBranch(ctx, role, node)))) {
     await requireApproval(ctx, services, {
       operation: grantPost,
       needs: 'agree:post',
@@ -163,6 +169,7 @@ export async function grantSinglePost(
     })
   }
   await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
+  await requestStaffingCheck(ctx, node)
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
   if (subjectId !== null) await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
   ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: accountId, rows: 1 })
@@ -180,6 +187,14 @@ export async function grantSinglePost(
     once: `identity.grantPost:${postId}:${from}:${until ?? ''}`,
   })
   return serializePost({ id: postId, role, node, from, until })
+}
+
+/** @throws DomainError SUCCESSOR_NEEDED if the new dates suspend or shorten the last approver's post */
+async function assertDatesLeaveApprover(ctx: Context, before: Post, { from, until }: Pick<Post, 'from' | 'until'>): Promise<void> {
+  const today = dayOf(ctx.now)
+  if (before.until !== null && before.until < today) return
+  if (from > today && from > before.from) await assertHasSuccessor(ctx, before)
+  if (until !== null && (before.until === null || until < before.until)) await assertHasSuccessor(ctx, before, until)
 }
 
 const selfGrantError = () =>

@@ -133,7 +133,11 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
           {late === true && <span className="flag late">{t('shared.turn.late')}</span>}
         </p>
       ))}
-      {whole.notice && <p className="quiet">{localize(whole.notice)}</p>}
+      {whole.notice && (
+        <p>
+          <b>{localize(whole.notice)}</b>
+        </p>
+      )}
       {whole.warnings?.map((warning) => (
         <p key={warning.zh} className="late">
           {localize(warning)}

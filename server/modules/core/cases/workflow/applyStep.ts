@@ -18,6 +18,7 @@ import { dayOf } from '#rules'
 import { assertBookable } from '../bookings.ts'
 import { deleteConcernedSql, insertEntriesSql, putConcernedSql, updateCaseSql } from '../storage/caseRows.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
+import { syncVacancies } from './staffing.ts'
 import { findStepHooks } from './stepHooks.ts'
 import { updateTurnDeadlines, syncTurns } from './assignments.ts'
 import { pushChange, pushNewTurns } from './urgentTurns.ts'
@@ -109,7 +110,11 @@ export async function applyStep(
     isRowCurrent ? undefined : combineWrites([insertEntriesSql(detail, detail.rows.length, added), updateCaseSql(ctx, next)]),
     ...(input === null ? [] : [deleteConcernedSql(detail, next), putConcernedSql(services, next, added[0]?.answers ?? {})]),
   ]
-  await allInOrder([...writes.map((write) => write && ctx.query(write)), syncTurns(ctx, next, today, isNew ? undefined : detail)])
+  await allInOrder([
+    ...writes.map((write) => write && ctx.query(write)),
+    syncTurns(ctx, next, today, isNew ? undefined : detail),
+    syncVacancies(ctx, next),
+  ])
   emitCaseMoved(ctx, next)
   await hooks?.moved?.(ctx, services, next, added)
   if (input !== null) await pushChange(ctx, detail, next, input.step)

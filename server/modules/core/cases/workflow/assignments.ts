@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { holds, type Permission } from '#contract/roles'
-import { findStandIn, isStaffed } from '#modules/directory/agencies'
+import { findPlaces, findStandIn, isStaffed } from '#modules/directory/agencies'
 import { type Context, opaqueArray, sql } from '#platform'
 import {
   getEarliestDueDate,
@@ -17,7 +17,7 @@ import {
   getPendingAction,
   getAwaitedSides,
 } from '#procedures'
-import { addDays } from '#rules'
+import { addDays, dayOf } from '#rules'
 import { listBarredIds, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { type CaseDetail, listOwnerSides } from '../caseDetail.ts'
@@ -197,4 +197,23 @@ export async function reassignTurns(ctx: Context, { county, id, offices }: CaseD
       as o(side, node_id, path)
     where t.county = ${county} and t.case_id = ${id} and t.done_on is null and not t.raised and t.side = o.side and coalesce(t.stands_in_for, t.node_id) <> o.node_id returning t.id`)
   return moved.length > 0
+}
+
+/**
+ * Assigns a side anew, with the same deadline, if it would go to another office today.
+ * @param nodeIds the offices of its pending turns, none of which has an eligible person
+ */
+export async function rerouteSide(ctx: Context, detail: CaseDetail, side: string, nodeIds: readonly string[]): Promise<void> {
+  const { county, id, defined, life } = detail
+  const steps = getAwaitedSides(defined, life).get(side)
+  const turn = steps && (await computeTurn(ctx, detail, side, steps))
+  if (!turn?.nodeId || nodeIds.includes(turn.nodeId)) return
+  const [office] = await findPlaces(ctx, [turn.nodeId])
+  if (office === undefined || office.ended) return
+  const today = dayOf(ctx.now)
+  await ctx.query(
+    sql`update cases.turn set done_on = ${today} where county = ${county} and case_id = ${id} and side = ${side} and done_on is null`,
+  )
+  await insertTurns(ctx, detail, [turn], today)
+  ctx.emit({ type: 'cases.case.raised', county, nodeId: office.id, path: office.path, subjectId: id })
 }

@@ -1,8 +1,9 @@
 /** Who approves a post batch, and their task. */
+import { clearVacancies, formatStaffingNotice, putVacancies, type StaffedWorkflow } from '#modules/core/staffing'
 import { agenciesAbove, findPlaces } from '#modules/directory/agencies'
 import { holds } from '#contract/roles'
 import { type AlternateApprover, superiorsOf, ancestorsOf, listAlternateApprovers } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, sql, type Task, type TaskSource } from '#platform'
+import { type Context, DomainError, type LocalizedText, type Node, retractNotifications, sql, type Task, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
 
 export const batchHref = (batchId: string): string => `/console/post-batches?batch=${batchId}`
@@ -19,9 +20,47 @@ export async function getBatchNode(ctx: Context, { nodeId }: { nodeId: string })
 
 /** The holders of `agree:post` other than the proposer at the nearest level that has any. Those further up may approve too, but are not asked. */
 export async function listApprovers(ctx: Context, node: Node, proposerId: string): Promise<AlternateApprover[]> {
-  const agencies = await agenciesAbove(ctx, node.path)
-  const organisations = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).toReversed()
-  return listAlternateApprovers(ctx, { ...node, above: [...(agencies ?? []), ...organisations] }, 'agree:post', { accounts: [proposerId] })
+  return listAlternateApprovers(ctx, { ...node, above: await listSuperiors(ctx, node.path) }, 'agree:post', { accounts: [proposerId] })
+}
+
+/** Lists the agencies and then the party organisations above a path, nearest first. */
+export async function listSuperiors(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name'>[]> {
+  return [...((await agenciesAbove(ctx, path)) ?? []), ...ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()]
+}
+
+/** Adds the way out when the approver of posts is missing, because granting that post needs an approver too. */
+export const withRescueHint = ({ zh, en }: LocalizedText): LocalizedText => ({
+  zh: `${zh}只剩一名管理员的，请运维人员用 npm run first 补设。`,
+  en: `${en} If only one administrator is left, the operator adds another with npm run first.`,
+})
+
+const source = 'postBatch'
+
+/** Stores or clears a batch's missing approver. @returns the notice that names the post, if one is missing */
+export async function syncBatchVacancy(ctx: Context, id: string): Promise<LocalizedText | undefined> {
+  const batch = await ctx.find(sql<{ nodeId: string; proposerId: string }>`
+    select node_id, proposer_id from identity.post_batch where id = ${id} and state = 'PENDING'`)
+  if (batch === undefined) {
+    await clearVacancies(ctx, source, id)
+    return undefined
+  }
+  const node = await getBatchNode(ctx, batch)
+  const approvers = await listApprovers(ctx, node, batch.proposerId)
+  await retractNotifications(
+    ctx,
+    [approvalNoticeKey(id)],
+    approvers.map(({ accountId }) => accountId),
+  )
+  const step = { name: 'approve', place: node, permission: 'agree:post', barredIds: [batch.proposerId], escalates: true } as const
+  const notice = formatStaffingNotice(await putVacancies(ctx, source, { county: node.county, id }, approvers.length === 0 ? [step] : []))
+  return notice && withRescueHint(notice)
+}
+
+export const batchStaffing: StaffedWorkflow = {
+  source,
+  selectAffected: (changed) => sql`
+    select '', id from identity.post_batch where state = 'PENDING' and starts_with(identity.path_of(node_id), ${changed?.path ?? ''})`,
+  recheck: (ctx, _services, { id }) => syncBatchVacancy(ctx, id),
 }
 
 export const approvalTasks: TaskSource = async (ctx) => {

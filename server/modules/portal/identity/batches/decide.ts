@@ -1,8 +1,9 @@
 /** Approving or rejecting a post batch. */
 import type { BodyOf } from '#contract/operation'
 import type { decidePostBatch } from '#contract/portal/postBatches'
+import { requestStaffingCheck } from '#modules/core/staffing'
 import { addJob, domainError, type Context, type Services, sql, retractNotifications, notifyAll, validationError } from '#platform'
-import { approvalNoticeKey, batchHref, getBatchNode, isInScope } from './approvers.ts'
+import { approvalNoticeKey, batchHref, getBatchNode, isInScope, syncBatchVacancy } from './approvers.ts'
 import { grantProposals, type StoredProposal } from './grant.ts'
 import { isProposer } from './read.ts'
 import { smsJobName } from './sms.ts'
@@ -66,6 +67,8 @@ export async function decideBatch(
   await ctx.query(sql`
     update identity.post_batch set state = ${state}, decider_id = ${ctx.account.id}, decider_name = ${ctx.account.name},
       decided_at = ${ctx.now}, reason = ${reason} where id = ${batchId}`)
+  await syncBatchVacancy(ctx, batchId)
+  if (approved) await requestStaffingCheck(ctx, node)
   ctx.happened(approved ? 'identity.postBatch.approved' : 'identity.postBatch.rejected', node, batchId, { rows: granted })
   await retractNotifications(ctx, [approvalNoticeKey(batchId)])
   const { name } = ctx.account

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Words } from '#contract/vocabulary'
 import { type Context, insert, type Node, type Services, sql, notifyAll } from '#platform'
-import { approvalNoticeKey, batchHref, getBatchNode, listApprovers } from './approvers.ts'
+import { approvalNoticeKey, batchHref, getBatchNode, listApprovers, syncBatchVacancy } from './approvers.ts'
 import {
   type CheckedProposal,
   checkProposals,
@@ -99,11 +99,12 @@ export async function submitPostBatch(ctx: Context, batchId: string): Promise<{ 
     })
   }
   const names = approvers.slice(0, 3).map(({ name }) => name)
+  const notice = await syncBatchVacancy(ctx, batchId)
   const message =
-    names.length === 0
+    notice !== undefined
       ? {
-          zh: `已提交${count}个岗位，暂无审批人。请先设置另一名组织部管理员或安全管理员。`,
-          en: `${count} roles submitted, but no approver is available. Add a second organisation department or security administrator.`,
+          zh: `已提交${count}个岗位，暂无审批人。${notice.zh}`,
+          en: `${count} roles submitted, but no approver is available. ${notice.en}`,
         }
       : {
           zh: `已提交${count}个岗位，经${names.join('或')}审批后生效。`,

@@ -1,8 +1,9 @@
 /** Withdraws proposals when their import is undone. */
-import { apart, type Role } from '#contract/roles'
+import { apart, holds, type Role } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
-import { type Context, deleteNotifications, relation, type Services, sql, retractNotifications } from '#platform'
-import { approvalNoticeKey, getBatchNode, isInScope } from './approvers.ts'
+import { requestStaffingCheck } from '#modules/core/staffing'
+import { type Context, deleteNotifications, isLastApprover, relation, type Services, sql, retractNotifications } from '#platform'
+import { approvalNoticeKey, getBatchNode, isInScope, syncBatchVacancy } from './approvers.ts'
 
 interface Row {
   id: string
@@ -10,6 +11,11 @@ interface Row {
   accountId: string | null
   isHeld: boolean
   hasSignedIn: boolean
+}
+
+const lastApproverMessage = {
+  zh: '撤回后将无人复核岗位，请在岗位管理中办理岗位交接。',
+  en: 'No approver of roles would be left. Hand the role over on the Roles page.',
 }
 
 function findReasonToKeep({ role, isHeld, hasSignedIn }: Row): Words | null {
@@ -61,6 +67,13 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
     from identity.post_proposal r left join platform.post p on p.id = r.id and (p.until_day is null or p.until_day >= platform.today())
     where r.id = any(${ids}::uuid[]) and r.batch_id = any(${batchIds}::uuid[])`)
   const reasons = new Map(rows.map((row) => [row.id, findReasonToKeep(row)]))
+  for (const { id, role, accountId } of rows) {
+    if (reasons.get(id) !== null || accountId === null || !holds(role, 'agree:post')) continue
+    const post = (await services.identity.posts(ctx, accountId)).find((one) => one.id === id)
+    if (post !== undefined && (await isLastApprover(ctx, post))) reasons.set(id, lastApproverMessage)
+    // Ended one by one, so that the next check does not count this post.
+    else await services.identity.endPost(ctx, id)
+  }
   const withdrawn = rows.filter(({ id }) => reasons.get(id) === null)
   const held = withdrawn.flatMap(({ id, isHeld, accountId }) => (isHeld && accountId !== null ? { id, accountId } : []))
 
@@ -85,6 +98,8 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
   )
   for (const batch of batches) {
     const node = await getBatchNode(ctx, batch)
+    await syncBatchVacancy(ctx, batch.id)
+    await requestStaffingCheck(ctx, node)
     ctx.happened('identity.postBatch.withdrawn', node, batch.id, { rows: withdrawn.length })
   }
   for (const { accountId } of held)

@@ -86,6 +86,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             </button>
           </p>
         ))}
+        {caseDetail?.notice && <p>{localize(caseDetail.notice)}</p>}
         {caseDetail?.warnings?.map((warning) => (
           <p key={warning.zh} className="late">
             {localize(warning)}

@@ -1,16 +1,18 @@
 import { Button } from 'antd'
 import { useState } from 'react'
+import { canBeHandedOver } from '#contract/portal/posts'
 import { formatDate } from '../../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { EndPost, type PostAssignment } from './EndPost.tsx'
+import { HandOverForm } from './HandOverForm.tsx'
 
-/** Shows a post's holder and permissions, with a button to end it. */
+/** Shows a post's holder and permissions, with buttons to hand it over or end it. */
 export function PostPane({ post, onEnded }: { post: PostAssignment; onEnded: () => void }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const [ending, setEnding] = useState(false)
+  const [action, setAction] = useState<'end' | 'handOver'>()
   return (
     <>
       <p className="member-name">
@@ -25,17 +27,17 @@ export function PostPane({ post, onEnded }: { post: PostAssignment; onEnded: () 
           [t('console.posts.may'), t(dynamicKey(`console.posts.can.${post.role}`))],
         ]}
       />
-      {ending ? (
-        <EndPost post={post} onEnded={onEnded} onLeave={() => setEnding(false)} />
-      ) : (
+      {action === 'handOver' && <HandOverForm post={post} onDone={onEnded} onLeave={() => setAction(undefined)} />}
+      {action === 'end' && <EndPost post={post} onEnded={onEnded} onLeave={() => setAction(undefined)} />}
+      {action === undefined &&
         post.mayEnd && (
           <div className="buttons">
-            <Button danger onClick={() => setEnding(true)}>
+            {canBeHandedOver(post.role) && <Button onClick={() => setAction('handOver')}>{t('console.posts.handOver')}</Button>}
+            <Button danger onClick={() => setAction('end')}>
               {t('console.posts.end')}
             </Button>
           </div>
-        )
-      )}
+        )}
     </>
   )
 }

@@ -1,0 +1,24 @@
+/** Finds the steps that no person can take, and asks the administrators to fill the missing posts. */
+import type { Module } from '#platform'
+import { listAppointmentTasks } from './tasks.ts'
+import { recheckJob } from './vacancies.ts'
+
+export { formatStaffingNotice, listShortages, type RequiredStep, rolesWith } from './shortages.ts'
+export {
+  clearVacancies,
+  listOpenVacancies,
+  putVacancies,
+  requestStaffingCheck,
+  type StaffedWorkflow,
+  staffedWorkflowsHook,
+} from './vacancies.ts'
+
+export const staffing: Module = {
+  name: 'staffing',
+  tables: [
+    { table: 'staffing.vacancy', placement: 'local', open: 'ids and roles only; written by any submitter and read by administrators' },
+  ],
+  handlers: () => [],
+  tasks: listAppointmentTasks,
+  jobs: (services) => [recheckJob(services)],
+}

@@ -1,0 +1,45 @@
+/** Protects the posts without which no further post could be granted. */
+import { holds, roles } from '#contract/roles'
+import { rolesWith } from '#modules/core/staffing'
+import { type Context, DomainError, isLastApprover, type Post, sql, type Task, type TaskSource } from '#platform'
+
+/**
+ * @param lastDay the post's new last day; default: it ends now
+ * @throws DomainError SUCCESSOR_NEEDED
+ */
+export async function assertHasSuccessor(ctx: Context, post: Post, lastDay: string | null = null): Promise<void> {
+  if (!(await isLastApprover(ctx, post, lastDay))) return
+  const { zh, en } = roles[post.role]
+  throw new DomainError('SUCCESSOR_NEEDED', {
+    status: 409,
+    sentence: {
+      zh: `${post.node.name}的这一${zh}岗位终止后，将无人授予或复核岗位。请通过“岗位交接”交给一名新的接任人。`,
+      en: `Without this ${en.toLowerCase()} at ${post.node.name}, roles could no longer be granted or approved. Hand the role over to a new person.`,
+    },
+  })
+}
+
+const warningDays = 60
+
+/** Asks the top security administrators for a successor before a fixed term ends that would leave too few approvers. */
+export const listExpiryTasks: TaskSource = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || post.node.parentId !== null || !holds(post.role, 'grant:post')) return []
+  const isApprover = sql`node_id = ${post.node.id} and role = any(${rolesWith('agree:post')}::text[])`
+  const expiring = await ctx.query(sql<Pick<Post, 'id' | 'role' | 'until'> & { name: string }>`
+    select p.id, p.role, p.until_day as until, a.name from platform.post p join platform.account a on a.id = p.account_id
+    where ${isApprover} and p.until_day between platform.today() and platform.today() + ${warningDays}::int and (
+      select count(distinct account_id) < 2 or not bool_or(role = 'SECURITY_ADMIN') from platform.post
+      where ${isApprover} and from_day <= p.until_day + 1 and (until_day is null or until_day > p.until_day))`)
+  return expiring.map(({ id, role, until, name }): Task => ({
+    key: `identity.handOver ${id}`,
+    kind: 'identity.handOver',
+    title: { zh: `${name}的${roles[role].zh}岗位即将到期`, en: `${name}’s role as ${roles[role].en.toLowerCase()} ends soon` },
+    note: { zh: '到期后将无人授予或复核岗位。', en: 'After that, roles can no longer be granted or approved.' },
+    act: { zh: '岗位交接', en: 'Hand over' },
+    href: `/console/posts?post=${id}`,
+    postId: post.id,
+    since: null,
+    due: until,
+  }))
+}
