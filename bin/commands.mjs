@@ -14,8 +14,8 @@ export const commands = new Map([
     'first',
     [
       'server/cli/first',
-      '--organisation NAME --short NAME --area CODE --name NAME --phone PHONE',
-      '通过命令行初始化（内网）/ set up without the wizard, as on the intranet',
+      '[--organisation NAME --short NAME --area CODE] --name NAME --phone PHONE [--role ORG_DEPARTMENT]',
+      '通过命令行初始化（内网），或补设管理员 / set up without the wizard, or replace a lost administrator',
     ],
   ],
   ['keys', ['server/cli/keys', '[change PURPOSE | drop PURPOSE NUMBER [yes]]', '查看或轮换密钥 / list or rotate the keys']],

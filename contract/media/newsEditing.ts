@@ -89,6 +89,8 @@ export const Draft = DraftRow.extend({
   audienceName: z.string().nullable(),
   /** While `RETURNED`: the changes that a reviewer asked for, or the reason for the recall. */
   returnReason: z.string().nullable(),
+  /** Names the missing posts while a review has no person to take it. */
+  notice: Sentence.optional(),
 })
 
 const RevisionRow = z.object({ number: z.int(), title: z.string(), authorName: z.string(), submittedAt: Moment })

@@ -189,6 +189,8 @@ export const Gathering = GatheringRow.extend({
    * confirmation.
    */
   confirmers: z.array(z.object({ name: z.string(), role: Sentence, organisationName: z.string() })),
+  /** Names the missing post while no person can confirm the record. */
+  staffingNotice: Sentence.optional(),
 })
 
 export const GatheringInput = z.strictObject({

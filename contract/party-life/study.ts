@@ -81,6 +81,8 @@ export const PackReview = z.object({
   state: z.enum(packReviewStates),
   /** While `RETURNED`: the changes that the reviewer asked for. */
   returnReason: z.string(),
+  /** Names the missing posts while a review has no person to take it. */
+  notice: Sentence.optional(),
 })
 
 /** Readers get the content that last passed its reviews. Publishers and reviewers get the latest content. */

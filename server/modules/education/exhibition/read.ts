@@ -2,7 +2,7 @@
 import type * as contract from '#contract/education/exhibition'
 import type { ParamsOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import type { ContentReview } from '#modules/core/cases'
+import { type ContentReview, withStaffingNotice } from '#modules/core/cases'
 import { selectActiveSubtreeIds, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
 import { describeDownloads, getPlayableAsset } from '#modules/media/library'
 import { openReducibleFile } from '#modules/media/news'
@@ -123,7 +123,7 @@ async function readFigures(
 /** @throws DomainError NOT_FOUND */
 export async function getHall(ctx: Context, id: string, wantsDraft: boolean): Promise<contract.Hall> {
   const hall = await ctx.get(selectHalls(sql`h.id = ${id}`))
-  const view = viewOf(ctx, hall, wantsDraft)
+  const view = await withStaffingNotice(ctx, viewOf(ctx, hall, wantsDraft))
   const pictures = await ctx.query(sql<{ id: string; bytes: number; sha256: string }>`
     select id, bytes, encode(sha256, 'hex') as sha256 from platform.file where id = any(${pictureIdsOf(view.exhibits)}::uuid[])`)
   const licensed = await ctx.query(sql<{ id: string }>`

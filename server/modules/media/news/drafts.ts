@@ -5,7 +5,7 @@ import { articleStatuses } from '#contract/media/newsEditing'
 import type * as contract from '#contract/media/newsEditing'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { isAgency } from '#contract/roles'
-import { readCaseUnrestricted } from '#modules/core/cases'
+import { findStaffingNotice, readCaseUnrestricted } from '#modules/core/cases'
 import { nameOf } from '#modules/directory/organisations'
 import {
   advisoryLock,
@@ -92,7 +92,7 @@ export async function getDraft(ctx: Context, services: Services, node: Node, id:
     select ${rowColumns}, a.version, a.content, ${nameOf(sql`(a.content ->> 'audienceId')::uuid`)} as audience_name
     from news.article a where ${isArticleWithin(node, id)}`)
   const returnReason = row.state === 'RETURNED' ? await readReturnReason(ctx, services, id) : null
-  return { ...toDraftRow(row), version, content, audienceName, returnReason }
+  return { ...toDraftRow(row), version, content, audienceName, returnReason, notice: await findStaffingNotice(ctx, id) }
 }
 
 async function readReturnReason(ctx: Context, services: Services, id: string): Promise<string> {

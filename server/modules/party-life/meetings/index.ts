@@ -1,4 +1,5 @@
 /** Gatherings: planned, announced, held, recorded, confirmed and archived. */
+import { staffedWorkflowsHook } from '#modules/core/staffing'
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
 import { lazySeed, type Module } from '#platform'
@@ -15,6 +16,7 @@ import { measures } from './measures.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { gatheringRoomKind, listVideoTasks } from './video.ts'
+import { minutesStaffing } from './contributors.ts'
 import { meetingsSubject } from './subject.ts'
 
 export {
@@ -55,7 +57,11 @@ export const meetings: Module = {
   tables,
   handlers: routes,
   subjects: [meetingsSubject],
-  hooks: [openWorkHook.implement('meetings', getOpenMeetingWork), roomKindsHook.implement('gathering', gatheringRoomKind)],
+  hooks: [
+    staffedWorkflowsHook.implement(minutesStaffing.source, minutesStaffing),
+    openWorkHook.implement('meetings', getOpenMeetingWork),
+    roomKindsHook.implement('gathering', gatheringRoomKind),
+  ],
   tasks: listVideoTasks,
   measures,
   projections: [

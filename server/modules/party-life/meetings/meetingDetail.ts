@@ -6,7 +6,7 @@ import { type Context, sql } from '#platform'
 import { countRoster, liveVerdicts, classifyVerdict } from '#rules'
 import { formatAmendment } from './amend.ts'
 import { listContributions } from './contributions.ts'
-import { confirmersOf, isReturned, mayConfirm } from './contributors.ts'
+import { confirmersOf, findMissingConfirmer, isReturned, mayConfirm } from './contributors.ts'
 import { isAltered } from './digest.ts'
 import type { MeetingScope } from './scope.ts'
 import { isMemberOrGuest, assertCanReadGathering, type Roster, rosterRows, confirmedStates, loadGathering } from './read.ts'
@@ -65,6 +65,7 @@ export async function getGatheringDetail(ctx: Context, organisation: MeetingScop
     verdicts,
     altered: false,
     may: allowedGatheringSteps(ctx, { ...row, roster, signatures }, await mayConfirm(ctx, organisation, confirmers)),
+    ...(row.state === 'DRAFT_MINUTES' && confirmers.length === 0 && { staffingNotice: await findMissingConfirmer(ctx, id) }),
     givenBack: row.state === 'DRAFT_MINUTES' && isReturned(organisation, { recordHash }),
     confirmers: confirmers.map(({ name, role, organisationName }) => ({ name, role, organisationName })),
   }

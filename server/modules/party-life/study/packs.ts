@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { editorialRoles, holds } from '#contract/roles'
 import type { listPacks, listPublished as listPublishedPacks, Pack, Part, putPack } from '#contract/party-life/study'
-import { cancelReview, submitForReview } from '#modules/core/cases'
+import { cancelReview, submitForReview, withStaffingNotice } from '#modules/core/cases'
 import { getPlayableAsset, holdAssets, releaseAssets } from '#modules/media/library'
 import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
@@ -122,7 +122,7 @@ async function getReadablePack(ctx: Context, id: string): Promise<StoredPack> {
 
 export async function getPack(ctx: Context, id: string): Promise<z.output<typeof Pack>> {
   const pack = await getReadablePack(ctx, id)
-  return firstOrThrow(await serializePacks(ctx, [{ ...pack, parts: await withCurrentAssets(ctx, pack.parts) }]))
+  return withStaffingNotice(ctx, firstOrThrow(await serializePacks(ctx, [{ ...pack, parts: await withCurrentAssets(ctx, pack.parts) }])))
 }
 
 /** Gets the published content of a pack that was offered to the caller on a day. @throws DomainError NOT_FOUND */

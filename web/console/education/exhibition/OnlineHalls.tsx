@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
 import { closeHall, exhibitKinds, getHall, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
 import { packReviewStates } from '#contract/party-life/study'
-import { useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -78,6 +78,7 @@ function HallRecord({ hallId, organisationId }: { hallId: string; organisationId
 
 function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEdit: () => void }): ReactElement {
   const t = useT()
+  const localize = useLocalize()
   const closing = useAction(closeHall)
   const [isClosing, setClosing] = useState(false)
   const { id, review, isOpen } = hall
@@ -88,6 +89,7 @@ function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEd
     <div className="stack hall-record">
       <h3 className="title">{hall.title}</h3>
       <p>{hall.summary}</p>
+      {review?.notice && <p className="late">{localize(review.notice)}</p>}
       <DescriptionList
         facts={[
           [t('curation.state'), <HallStatus key="state" hall={hall} />],

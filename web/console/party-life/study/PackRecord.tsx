@@ -5,7 +5,7 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { getPack, type Pack as PackShape, withdrawPack } from '#contract/party-life/study'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { PackParts } from '../../../shared/party-life/study/PackParts.tsx'
@@ -37,12 +37,14 @@ export function PackRecord({ packId }: { packId: string }) {
 
 function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
   const t = useT()
+  const localize = useLocalize()
   const language = useLanguage()
   const { review } = pack
   return (
     <div className="stack">
       <h3 className="title">{pack.title}</h3>
       <p>{pack.summary}</p>
+      {review?.notice && <p className="late">{localize(review.notice)}</p>}
       <DescriptionList
         facts={[
           [t('console.study.state'), <PackStatus key="state" pack={pack} />],

@@ -29,6 +29,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
     '内外网交换',
     'held=待处理交换数据 incoming=已接收交换数据 journal=交换日志 link=交换通道 notice=交换公示 notice_shown=交换公示发布记录 outgoing=待发送交换数据 package=交换数据包 roster_due=待同步名册',
   ],
+  staffing: ['operator', '缺岗提醒', 'vacancy=待补岗位'],
   cases: [
     'services',
     '办件',
