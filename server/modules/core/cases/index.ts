@@ -32,12 +32,8 @@ export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type Past
 export { listIdentitySuffixes, loadListedAnswers, listOwnOpenCaseIds, listMemberCaseAnswers } from './list.ts'
 export { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from './storage/bulkImport.ts'
 export { isLocalLeader } from './community.ts'
-<<<<<<< Updated upstream
 export { decryptTimelineRow, packEntries } from './storage/packed.ts'
-=======
 export { deleteOpenCase } from './storage/deleteCase.ts'
-export { packEntries } from './storage/packed.ts'
->>>>>>> Stashed changes
 export {
   listCountingNodes,
   countDepartmentCases,
