@@ -253,6 +253,11 @@ declare module './platform/db/rows.ts' {
       children: number
       pinyin: string
       initials: string
+      newCode: string | null
+      formerNames: string[]
+      successorCode: string | null
+      retiredOn: string | null
+      isWithdrawn: boolean
     }
     'organisations.affiliation': {
       organisationId: string
@@ -571,6 +576,17 @@ declare module './platform/db/rows.ts' {
     }
     'exchange.roster_due': {
       organisationId: string
+    }
+    'staffing.vacancy': {
+      source: string
+      recordId: string
+      county: string
+      placeId: string
+      placePath: string
+      role: string
+      missing: number
+      steps: unknown
+      since: string
     }
     'cases.calendar': {
       one: boolean
@@ -1237,6 +1253,7 @@ declare module './platform/db/rows.ts' {
       hands: string[]
       revision: number
       revisedAt: string
+      imported: boolean
     }
     'meetings.segment': {
       county: string
@@ -1311,6 +1328,18 @@ declare module './platform/db/rows.ts' {
     'study.document': {
       fileId: string
       pages: unknown
+    }
+    'study.imported_hours': {
+      county: string
+      id: string
+      memberId: string
+      organisationId: string
+      path: string
+      period: string
+      countedOn: string
+      title: string
+      training: boolean
+      minutes: number
     }
     'study.learned': {
       county: string
@@ -1641,6 +1670,7 @@ declare module './platform/db/rows.ts' {
       contentHash: Buffer
       version: number
       hands: string[]
+      imported: boolean
     }
     'plans.kit': {
       county: string

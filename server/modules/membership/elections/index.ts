@@ -1,12 +1,13 @@
 /** Elections (换届选举): step hooks and documents for procedures/membership/election.ts. Source: 基层组织选举工作条例 (2020). */
 import { caseStepsHook } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
+import { openElectionHook } from '#modules/directory/organisations'
 import { handlePaper } from '#modules/portal/papers'
 import { lazySeed, handle, type Module } from '#platform'
 import { listWithdrawalTasks } from './departedWinners.ts'
 import { prepareElectionPdf } from './documents.ts'
 import { serializeElection, readElection } from './read.ts'
-import { getOutlook } from './request.ts'
+import { getOutlook, hasOpenElection } from './request.ts'
 import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
 import { electionHooks } from './steps.ts'
 
@@ -23,7 +24,7 @@ export const elections: Module = {
     ),
   ],
   tasks: listWithdrawalTasks,
-  hooks: [caseStepsHook.implement('election', electionHooks)],
+  hooks: [caseStepsHook.implement('election', electionHooks), openElectionHook.implement(hasOpenElection)],
   projections: [lapsedElectionsProjection],
   jobs: (services) => [endLapsedElectionsJob(services)],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

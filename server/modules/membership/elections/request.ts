@@ -130,3 +130,9 @@ export function listRequestAdvice(
     ...(plan.members > 0 ? [minCandidates(plan.members, when).sentence] : []),
   ]
 }
+
+/** Checks whether an organisation's election is under way. */
+export const hasOpenElection = async (ctx: Context, organisationId: string): Promise<boolean> =>
+  (await ctx.find(
+    sql`select from cases.case where organisation_id = ${organisationId} and procedure = 'election' and closed_on is null limit 1`,
+  )) !== undefined

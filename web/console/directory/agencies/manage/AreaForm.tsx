@@ -3,6 +3,7 @@ import { Radio } from 'antd'
 import { putArea } from '#contract/directory/directory'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaSelect } from './AreaSelect.tsx'
@@ -49,6 +50,7 @@ export function AreaForm({ organisationId, servedCode, onClose }: AreaFormProps)
       onSend={() => saving.run({ params: { organisationId }, body: { isNew, areaCode, name } })}
       onDone={onClose}
       onLeave={onClose}
+      renderMore={() => <ImportButton kind="areas" organisationId={organisationId} />}
       submitLabel={t('directory.save')}
     >
       <p className="quiet">{t('directory.areas.about')}</p>
