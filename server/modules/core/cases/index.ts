@@ -70,7 +70,8 @@ export { serializeCase } from './serialize.ts'
 export { redactForReader, isAccused, grantReadAccess, readOfficeCase, revokeReadAccess, performStep } from './workflow/takeStep.ts'
 export { listEndedEntries } from './bookings.ts'
 export { cancelReview, type ContentReview, submitForReview, toContentReview } from './workflow/contentReview.ts'
-export { type EntryRow, findSelectedCase, readCaseUnrestricted, readCaseDetail, type CaseDetail } from './caseDetail.ts'
+export { type EntryRow, findSelectedCase, readCaseUnrestricted, readCaseDetail, resolveOffices, type CaseDetail } from './caseDetail.ts'
+export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
 export const cases: Module = {
   name: 'cases',

@@ -32,7 +32,7 @@ export const listAppointmentTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'propose:post')) return []
   const reserved: Role[] = [...apart]
-  if (post.role !== 'ORG_DEPARTMENT') reserved.push('ORG_DEPARTMENT')
+  if (post.role !== 'ORG_DEPARTMENT') reserved.push('ORG_DEPARTMENT', 'APPROVER')
   if (!isTopAdministrator(post)) reserved.push('AGENCY_HEAD', 'CASE_OFFICER')
   const rows = await ctx.query(sql<{ placeId: string; role: Role; since: string; steps: RequiredStep[] }>`
     select distinct on (length(place_path), place_id, role) place_id, role, since, steps from staffing.vacancy

@@ -1,5 +1,6 @@
 /** Looks ahead in a procedure for the steps without which a case cannot succeed. */
-import { type Answers, type CompiledCondition, getAwaitedSteps, isConditionTrue, list, type Procedure } from '#procedures'
+import { type Answers, type CompiledCondition, findWaiverStep, getAwaitedSteps, isConditionTrue, list, type Procedure } from '#procedures'
+import type { RuleContext } from '#rules'
 
 type Definition = Procedure<CompiledCondition>
 
@@ -48,8 +49,10 @@ function findRoute(defined: Definition, start: string, answers: Answers, avoided
   return undefined
 }
 
-/** Lists, in order, the steps that lie on every route from a state to completion or publication. */
-export function listRemainingSteps(defined: Definition, state: string, answers: Answers): string[] {
+/** Lists, in order, the steps that lie on every route from a state to completion or publication, except those that a local rule waives. */
+export function listRemainingSteps(defined: Definition, state: string, answers: Answers, when: RuleContext): string[] {
   const route = findRoute(defined, state, answers) ?? []
-  return route.filter((step) => findRoute(defined, state, answers, step) === undefined)
+  const isWaived = (step: string) =>
+    list(defined.steps[step]?.from ?? []).every((from) => findWaiverStep(defined.states[from], when) !== undefined)
+  return route.filter((step) => !isWaived(step) && findRoute(defined, state, answers, step) === undefined)
 }

@@ -10,6 +10,7 @@ import {
 } from '#modules/core/staffing'
 import { type Context, isContributorSql, isCurrentPostSql, type LocalizedText, sql } from '#platform'
 import { getAwaitedSides, getCaseState, isOffice, isOfOrganisation, isSideActive, list, permissionOf } from '#procedures'
+import { dayOf } from '#rules'
 import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
 import { rerouteSide } from './assignments.ts'
 import { listBarredIds } from './parties.ts'
@@ -62,11 +63,15 @@ function toRequiredStep(
 }
 
 /** Lists the steps that the case waits for now, and the later ones that it cannot avoid. */
-export function listRequiredSteps(detail: CaseDetail, turns: readonly PendingTurn[] = []): RequiredStep[] {
+export function listRequiredSteps(
+  detail: CaseDetail,
+  turns: readonly PendingTurn[] = [],
+  today: string = detail.rows.at(-1)?.on ?? detail.openedOn,
+): RequiredStep[] {
   const { defined, life } = detail
   if (detail.closedOn !== null) return []
   const awaited = getAwaitedSides(defined, life)
-  const remaining = listRemainingSteps(defined, getCaseState(life), life.answers)
+  const remaining = listRemainingSteps(defined, getCaseState(life), life.answers, { on: today, at: life.at })
   const current = [...awaited].flatMap(([side, steps]) => {
     if (steps.some((step) => remaining.includes(step))) return []
     const { by = [], each } = defined.steps[steps[0] ?? ''] ?? {}
@@ -126,6 +131,6 @@ export const caseStaffing: StaffedWorkflow = {
           side,
           own.map(({ nodeId }) => nodeId),
         )
-    return putVacancies(ctx, source, detail, listRequiredSteps(detail, turns))
+    return putVacancies(ctx, source, detail, listRequiredSteps(detail, turns, dayOf(ctx.now)))
   },
 }
