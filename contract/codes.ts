@@ -90,8 +90,8 @@ export const educationLevels = vocabulary({
   '9': { zh: '其他', en: 'Other' },
 })
 
-/** The other provinces to which a member can transfer. Source: GB/T 2260. */
-export const otherProvinces = vocabulary<string>({
+/** The provinces of the mainland. Source: GB/T 2260. */
+export const provinces = vocabulary<string>({
   11: { zh: '北京市', en: 'Beijing' },
   12: { zh: '天津市', en: 'Tianjin' },
   13: { zh: '河北省', en: 'Hebei' },
@@ -116,6 +116,7 @@ export const otherProvinces = vocabulary<string>({
   50: { zh: '重庆市', en: 'Chongqing' },
   51: { zh: '四川省', en: 'Sichuan' },
   52: { zh: '贵州省', en: 'Guizhou' },
+  53: { zh: '云南省', en: 'Yunnan' },
   54: { zh: '西藏自治区', en: 'Xizang' },
   61: { zh: '陕西省', en: 'Shaanxi' },
   62: { zh: '甘肃省', en: 'Gansu' },
@@ -123,3 +124,6 @@ export const otherProvinces = vocabulary<string>({
   64: { zh: '宁夏回族自治区', en: 'Ningxia' },
   65: { zh: '新疆维吾尔自治区', en: 'Xinjiang' },
 })
+
+/** @deprecated Leaves out Yunnan, wherever the installation is. Use `provinces`. */
+export const otherProvinces = vocabulary<string>(Object.fromEntries(Object.entries(provinces.words).filter(([code]) => code !== '53')))

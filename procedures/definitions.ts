@@ -38,6 +38,8 @@ import { disposition } from './membership/disposition.ts'
 import { standing } from './membership/standing.ts'
 import { rectification } from './membership/rectification.ts'
 import { transfer } from './membership/transfer.ts'
+import { floatingIn } from './membership/floatingIn.ts'
+import { transferWholeIn, transferWholeOut } from './membership/outsideOrganisationTransfer.ts'
 import { transferIn } from './membership/transferIn.ts'
 import { transferWhole } from './membership/organisationTransfer.ts'
 import { expertVisit } from './people/expertVisit.ts'
@@ -127,6 +129,9 @@ export const written: readonly Procedure[] = [
   transfer,
   transferIn,
   transferWhole,
+  transferWholeOut,
+  transferWholeIn,
+  floatingIn,
   appointment,
   inspection,
   assessmentAppeal,

@@ -221,7 +221,7 @@ export { abroadSuspensionFrom, dispositionAppealDeadline, droppedOutFrom, correc
 export { type Deadline, earliestRemovalDay, earliestSuspensionDay } from './deadlines.ts'
 export { findContradictions, listRecordWarnings } from './directory/particulars.ts'
 export { verifyAge } from './directory/threeAges.ts'
-export { letterValidity, transferReceiptDeadline, yearsOld } from './membership/transfer.ts'
+export { areaDistance, letterValidity, transferReceiptDeadline, yearsOld } from './membership/transfer.ts'
 export {
   type Band,
   bandOf,

@@ -4,6 +4,7 @@ import { floatActions, floatStates, tracingMethods } from '#rules'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { segmentKinds } from './meetingLabels.ts'
 
 export const floatReasons = vocabulary({
   WORK: { zh: '务工', en: 'Work' },
@@ -214,7 +215,9 @@ export const StepInput = z.strictObject({
     .enum([...tracingMethods.map(({ kind }) => kind), 'TALK'])
     .nullable()
     .default(null),
-  /** Evidence, a reason, the number of the letter, or the report. */
+  /** For ATTEND_OUTSIDE: the kind of meeting. */
+  kind: z.enum(segmentKinds).optional(),
+  /** Evidence, a reason, the report, the name of a host outside the platform, or the title of its meeting. */
   note: text(1000).default(''),
 })
 
@@ -297,7 +300,7 @@ export const registerMyself = operation({
   fails: ['NOT_FOUND', 'ALREADY_OUT', 'STALE_VERSION', 'ID_TAKEN', 'DATES_DISAGREE'],
 })
 
-/** The member's own steps: REPORT_IN (through the host's link or poster), MOVE and REPORT_BACK. */
+/** The member's own steps: REPORT_IN (through the host's link or poster), REPORT_OUTSIDE, MOVE and REPORT_BACK. */
 export const takeMyStep = operation({
   id: 'floating.takeMyStep',
   method: 'PUT',

@@ -10,8 +10,8 @@ export const transferWhole = procedure({
   version: 1,
   words: say('整建制转接', 'Whole-organisation transfer'),
   about: say(
-    '党组织连同全体党员转至其他党委（可跨县），经组织部门批准、对方接收后生效，党员无需逐一办理。',
-    'Transfers an organisation and all its members to another committee, including across counties. Takes effect on department approval and acceptance.',
+    '党组织连同全体党员转至本平台内的其他党委，经组织部门批准、对方接收后生效，党员无需逐一办理。',
+    'Transfers an organisation and all its members to another committee on this platform. Takes effect on department approval and acceptance.',
   ),
   basis: 'TRF-COMMITTEE',
   once: 'at a time',

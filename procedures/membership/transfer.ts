@@ -1,8 +1,8 @@
 /**
  * Transfer of a member to another committee (组织关系转接). The sending committee stays responsible until the receiving branch confirms
- * arrival, or the receipt from another province is recorded. Only then does the home branch change (server/modules/membership/transfers).
+ * arrival, or a receipt from outside the platform is recorded. Only then does the home branch change (server/modules/membership/transfers).
  */
-import { ethnicities, otherProvinces } from '#contract/codes'
+import { ethnicities, provinces } from '#contract/codes'
 import { type Field, procedure, say } from '../engine/procedure.ts'
 
 /** Builds a field whose value the transfers module supplies. */
@@ -32,19 +32,59 @@ export const reason = { reason: { words: say('是什么原因？', 'For what rea
 export const genderOptions = { 1: say('男', 'Male'), 2: say('女', 'Female') }
 export const stageOptions = { FULL: say('正式党员', 'Full member'), PROBATIONARY: say('预备党员', 'Probationary member') }
 
+/** A county, prefecture or province anywhere in the country. */
+export const area = {
+  words: say('对方在哪个县（市、区）？请输入地名查找。', 'In which county is the other organisation? Type its name to search.'),
+  short: say('对方所在地', 'Location'),
+  type: 'entry',
+  among: { found: 'transfers.areas' },
+} as const
+
+export const distance = {
+  ...suppliedField('转接范围', 'Distance', 'one of'),
+  options: {
+    LOCAL: say('本州（市）内', 'Same prefecture'),
+    PREFECTURE: say('省内跨州（市）', 'Another prefecture'),
+    PROVINCE: say('跨省', 'Another province'),
+  },
+} as const
+
+export const receipt = {
+  receivedOn: {
+    words: say('回执上写的是哪天接收的？', 'What acceptance date is on the receipt?'),
+    short: say('接收日期', 'Acceptance date'),
+    type: 'day',
+    lies: 'back',
+  },
+  scan: { words: say('回执照片', 'Receipt photo'), type: 'files', optional: true },
+} as const
+
 const destination = {
   where: {
     words: say('转到哪里？', 'Where to?'),
     short: say('转接去向', 'Destination'),
     type: 'one of',
-    options: { INSIDE: say('本省', 'This province'), OUTSIDE: say('外省', 'Another province'), ARMY: say('军队', 'Military') },
+    options: {
+      INSIDE: say('本平台内的党组织', 'An organisation on this platform'),
+      ELSEWHERE: say('本省其他党组织', 'Elsewhere in this province'),
+      OUTSIDE: say('外省', 'Another province'),
+      ARMY: say('军队', 'Military'),
+    },
   },
-  committee: { ...committee, when: 'answers.where == "INSIDE"' },
+  committee: {
+    ...committee,
+    when: 'answers.where == "INSIDE"',
+    why: say(
+      '找不到的，请改选“本省其他党组织”或“外省”。',
+      'If it is not listed, choose “Elsewhere in this province” or “Another province”.',
+    ),
+  },
+  area: { ...area, when: 'answers.where == "ELSEWHERE"' },
   province: {
     words: say('转到哪个省？', 'To which province?'),
     short: say('省份', 'Province'),
     type: 'one of',
-    options: otherProvinces.words,
+    options: provinces.words,
     when: 'answers.where == "OUTSIDE"',
   },
   addressee: {
@@ -65,7 +105,7 @@ const letterIssuedStates = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY'] as const
 const letterTitle = say('党员组织关系介绍信', 'Transfer letter')
 const followedBy = ['branch', 'sender']
 
-/** Steps that change the receiving branch before the member arrives. Also used for transfers from other provinces. */
+/** Steps that change the receiving branch before the member arrives. Also used for transfers from outside the platform. */
 export const branchReassignmentSteps = {
   handBack: {
     words: say('退回党委重新分配', 'Return for reassignment'),
@@ -187,6 +227,7 @@ export const transfer = procedure({
       },
       days: { ...suppliedField('有效天数', 'Validity (days)', 'number'), between: [1, 365] },
       validUntil: suppliedField('有效期至', 'Valid until', 'day'),
+      distance,
       reckoning: suppliedField('计算方式', 'Calculation'),
     },
     place: { newBranch },
@@ -203,15 +244,7 @@ export const transfer = procedure({
         optional: true,
       },
     },
-    receipt: {
-      receivedOn: {
-        words: say('回执上写的是哪天接收的？', 'What acceptance date is on the receipt?'),
-        short: say('接收日期', 'Acceptance date'),
-        type: 'day',
-        lies: 'back',
-      },
-      scan: { words: say('回执照片', 'Receipt photo'), type: 'files', optional: true },
-    },
+    receipt,
     lapse: {
       lapsed: {
         ...suppliedField('原因', 'Reason', 'one of'),

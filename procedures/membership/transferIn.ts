@@ -1,36 +1,43 @@
 /**
- * Transfer from another province or the army (省外转入), with a paper letter or a signed file. The member is added to the roster only on
+ * Transfer from any committee outside the platform, or the army (外地转入), with a paper letter or a signed file. The member is added to the roster only on
  * arrival.
  */
 import { educations, ethnicities } from '#contract/codes'
 import { procedure, say } from '../engine/procedure.ts'
-import { genderOptions, suppliedField, newBranch, branchReassignmentSteps, reason, stageOptions } from './transfer.ts'
+import { area, distance, genderOptions, suppliedField, newBranch, branchReassignmentSteps, reason, stageOptions } from './transfer.ts'
+
+/** The fields that identify a letter from outside the platform. */
+export const letterHeading = {
+  issuer: {
+    words: say('介绍信是哪个党委开的？', 'Which committee issued the letter?'),
+    short: say('转出党委', 'Sending committee'),
+    type: 'text',
+    listed: true,
+  },
+  letterNo: {
+    words: say('介绍信的编号是多少？', 'What is its number?'),
+    short: say('介绍信编号', 'Letter number'),
+    type: 'text',
+    listed: true,
+  },
+  issuedOn: { words: say('哪天开的？', 'On which day was it issued?'), short: say('开具日期', 'Issued on'), type: 'day', lies: 'back' },
+} as const
 
 export const transferIn = procedure({
   code: 'transfer-in',
   version: 1,
-  words: say('省外、军队转入', 'Transfer from another province or the military'),
+  words: say('外地、军队转入', 'Transfer from elsewhere or the military'),
   about: say(
-    '党员持外省或军队介绍信转入的，由党委登记并编入支部；支部确认报到后，党委寄回回执。',
+    '党员持本平台以外（本省、外省或军队）的介绍信转入的，由党委登记并编入支部；支部确认报到后，党委寄回回执。',
     'The committee registers the transfer letter and assigns a branch, then returns the receipt once the branch confirms arrival.',
   ),
   basis: 'TRF-COMMITTEE',
   sides: { receiver: { may: 'decide:case' }, home: { may: 'take:case', whose: 'newBranch' }, machine: 'machine' },
   forms: {
     letter: {
-      issuer: {
-        words: say('介绍信是哪个党委开的？', 'Which committee issued the letter?'),
-        short: say('转出党委', 'Sending committee'),
-        type: 'text',
-        listed: true,
-      },
-      letterNo: {
-        words: say('介绍信的编号是多少？', 'What is its number?'),
-        short: say('介绍信编号', 'Letter number'),
-        type: 'text',
-        listed: true,
-      },
-      issuedOn: { words: say('哪天开的？', 'On which day was it issued?'), short: say('开具日期', 'Issued on'), type: 'day', lies: 'back' },
+      ...letterHeading,
+      area: { ...area, optional: true, why: say('军队转入的不填。', 'Leave blank for the military.') },
+      distance,
       days: {
         words: say('有效期几天？', 'For how many days is it valid?'),
         short: say('有效天数', 'Validity (days)'),

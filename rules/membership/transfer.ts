@@ -8,7 +8,7 @@ export interface LetterInput {
   issuedOn: string
   /** County code of the sending branch. */
   from: string
-  /** County code of the receiving committee; null for another province or the army. */
+  /** Area code of the receiving committee, of two or more digits; null for the army or an unknown place. */
   to: string | null
   /** Validity in days, if the committee overrides the default. */
   wanted?: number | undefined
@@ -19,10 +19,20 @@ const rollToWorkingDay = (day: string, county: string): string => addWorkingDays
 
 const maxValidityDays = (when: RuleContext): number => ruleInteger('TRF-VALIDITY', 'maxDays', when)
 
+/** Returns the prefix shared within a city. A municipality is one city; a county directly under its province (xx90) belongs to none. */
+const cityOf = (code: string): string => code.slice(0, /^(11|12|31|50)/.test(code) ? 2 : code.slice(2, 4) === '90' ? 6 : 4)
+
+/** Compares two area codes: in one prefecture (`LOCAL`), in two prefectures of a province, or in two provinces. Source: GB/T 2260. */
+export function areaDistance(from: string, to: string): 'LOCAL' | 'PREFECTURE' | 'PROVINCE' {
+  if (from.slice(0, 2) !== to.slice(0, 2)) return 'PROVINCE'
+  return cityOf(from) === cityOf(to) ? 'LOCAL' : 'PREFECTURE'
+}
+
 function defaultValidity({ from, to }: LetterInput, when: RuleContext): [days: number, why: LocalizedText] {
   const { inCity, outCity } = rule('TRF-VALIDITY', when).params['localDefaults'] as Record<'inCity' | 'outCity', number>
-  if (to === null) return [maxValidityDays(when), { zh: '转往省外或军队', en: 'to another province or the military' }]
-  return to.slice(0, 4) === from.slice(0, 4)
+  if (to === null || areaDistance(from, to) === 'PROVINCE')
+    return [maxValidityDays(when), { zh: '转往省外或军队', en: 'to another province or the military' }]
+  return areaDistance(from, to) === 'LOCAL'
     ? [inCity, { zh: '本州（市）内转接', en: 'inside the prefecture' }]
     : [outCity, { zh: '跨州（市）转接', en: 'to another prefecture' }]
 }

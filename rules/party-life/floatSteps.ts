@@ -5,7 +5,7 @@
  * - PASS_ISSUED 已发证: the home committee has issued the pass; the member has not reported to a host.
  * - REPORTED_IN 已报到: a host has accepted the member, which co-signs the pass.
  * - ASSIGNED 已编入: the member is assigned to one of the host's branches or groups.
- * - PARTICIPATING 参加活动: the member has attended there at least once.
+ * - PARTICIPATING 参加活动: the member has attended there at least once, or has reported to a host outside the platform.
  * - MOVED 已变更地点: the member has moved, keeps the pass and must report to a new host.
  * - LOST_CONTACT 失联: tracing has failed and the pass is suspended. If found, the member continues as after a move.
  * - RETURNED 已返回: the member is home, and the pass is inspected and closed.
@@ -32,7 +32,7 @@ export type FloatState = (typeof floatStates)[number]
 export type FloatSide = 'HOME' | 'HOME_COMMITTEE' | 'HOST' | 'MEMBER' | 'RECORD'
 
 /** Input fields of a step besides its date, named as in the API. */
-export type FloatField = 'branchId' | 'destination' | 'how' | 'note'
+export type FloatField = 'branchId' | 'destination' | 'how' | 'kind' | 'note'
 
 /** Null if no pass was issued. */
 export type PassState = 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'EXPIRED' | 'CLOSED' | null
@@ -129,6 +129,23 @@ const steps = {
       zh: '活动证已暂停、收回或到期，无法报到，请联系流出地支部。',
       en: 'Cannot report in with a suspended, revoked or expired pass. Contact your home branch.',
     },
+  },
+  // A host outside the platform takes no steps, so the home side records what that host confirms.
+  REPORT_OUTSIDE: {
+    zh: '登记外地报到',
+    en: 'record arrival elsewhere',
+    from: ['PASS_ISSUED', 'MOVED'],
+    to: 'PARTICIPATING',
+    by: ['HOME', 'MEMBER'],
+    asks: { note: { zh: '请输入流入地党组织名称。', en: 'Enter the host’s name.' } },
+    needs: { pass: ['ACTIVE'], ...passEndedMessage },
+  },
+  ATTEND_OUTSIDE: {
+    zh: '登记外地活动',
+    en: 'record attendance elsewhere',
+    from: ['PARTICIPATING'],
+    by: ['HOME'],
+    asks: { kind: { zh: '请选择活动类型。', en: 'Select a type.' }, note: { zh: '请输入活动主题。', en: 'Enter the title.' } },
   },
   TAKE_PART: { zh: '参加活动', en: 'attend', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
   CERTIFY: { zh: '开具证明信', en: 'issue membership letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },

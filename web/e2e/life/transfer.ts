@@ -41,7 +41,7 @@ export async function moveToAnotherPrefecture(
     await phone.getByRole('searchbox').fill('转接')
     await clickLink(phone, /^组织关系转接/)
     await clickLink(phone, '开始申请')
-    await phone.getByRole('radio', { name: '本省' }).click()
+    await phone.getByRole('radio', { name: '本平台内的党组织' }).click()
     await press(phone, '下一步')
     await phone.getByLabel('接收党委').fill('彝人古镇')
     await phone.getByRole('button', { name: new RegExp(`^${committee.name}`) }).click()

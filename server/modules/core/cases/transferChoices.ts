@@ -1,5 +1,5 @@
 /**
- * Choice providers (`among: { found }`) for the destination of a member transfer: any committee in the province, and a branch of that
+ * Choice providers (`among: { found }`) for the destination of a member transfer: any committee on the platform, and a branch of that
  * committee.
  */
 import { isAgency } from '#contract/roles'
@@ -31,7 +31,7 @@ interface OrganisationRow {
 const activeOrganisations = sql`select id, short_name as name, kind, path from organisations.organisation o where dissolved_on is null`
 
 /**
- * Lists the committees of the caller's county. A search by name covers the province and also returns the committees of matching branches,
+ * Lists the committees of the caller's county. A search by name covers the platform and also returns the committees of matching branches,
  * because members often know only their new branch.
  */
 export const listCommitteeChoices: ChoiceProvider = async (ctx, { from, q = '', id }) => {

@@ -52,7 +52,7 @@ export { namesOf as memberNamesOf, ownCounties } from './read.ts'
 export { canEndSubordinatePost } from './membership.ts'
 export { isOnRoster, type RosterMember, rosterOf, talliesOf } from './roster.ts'
 export { holdsMembers, updateOwnMemberPhone, assertIdentityNumberFree, saveMember as writeMember } from './write.ts'
-export { getIntroductionDetails, transferIn } from './letter.ts'
+export { getIntroductionDetails, listNewlyEntered, recordAsTransferredIn, transferIn } from './letter.ts'
 export { withBranchScope, assertNoPendingDecision, transferGuardHook, transferMembersToBranch, transferOut } from './transfer.ts'
 export { branchesOfMembers, memberColumns, memberDimensions } from './subject.ts'
 

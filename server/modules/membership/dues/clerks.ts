@@ -5,6 +5,7 @@ import type { z } from 'zod'
 import type { DuesBook, putBankAccount, putClerks } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
+import { isGrouping } from '#modules/directory/areas'
 import { findNode, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
   findAccountsBySubject,
@@ -93,7 +94,7 @@ export const committeesAbove = async (ctx: Context, { path }: Node): Promise<{ i
     .filter(({ kind }) => receivingKinds.includes(kind))
     .toReversed()
 
-/** Finds the committee that receives this organisation's dues. Returns undefined for the top one, which remits to 中央组织部. */
+/** Finds the committee that receives this organisation's dues. Returns undefined for the top one, whose superior is outside the platform. */
 export async function findSuperior(ctx: Context, node: Node): Promise<Node | undefined> {
   const [nearest] = await committeesAbove(ctx, node)
   return nearest === undefined ? undefined : findNode(ctx, nearest.id)
@@ -168,4 +169,16 @@ export async function setBankAccount(ctx: Context, node: Node, bank: BodyOf<type
     href: '/dues/book',
     once: `dues.account:${node.id}:${ctx.now.getTime()}`,
   })
+}
+
+/** Names the recipient of the top organisation's dues: the organisation department one level up. Only a province remits to 中央组织部. */
+export async function getOutsideSuperiorName(ctx: Context, { kind, county }: Node): Promise<string> {
+  const unnamed = '上级党组织'
+  if (!['LOCAL_COMMITTEE', 'ORG_DEPT'].includes(kind)) return unnamed
+  if (county.endsWith('0000')) return centralDepartmentName
+  const prefecture = county.slice(0, 4).padEnd(12, '0')
+  const code = county.endsWith('00') || isGrouping(prefecture) ? county.slice(0, 2).padEnd(12, '0') : prefecture
+  const area = await ctx.find(sql<{ name: string }>`
+    select case when level = 'PROVINCE' then name else short_name end as name from areas.area where code = ${code}`)
+  return area === undefined ? unnamed : `${area.name.replace(/地区$/, '地').replace(/自治区$/, '自治区党')}委组织部`
 }

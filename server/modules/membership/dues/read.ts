@@ -6,7 +6,7 @@ import { findNode } from '#modules/directory/organisations'
 import { type Context, type Node, type Secrets, type Services, sql } from '#platform'
 import { listBranchAccounts, findAccount, serializeDuesAccount } from './accounts.ts'
 import { proposeAssessments } from './assess.ts'
-import { listLedgersBelow, centralDepartmentName, collectsDues, committeesAbove, findSuperior, getLedgerSettings } from './clerks.ts'
+import { listLedgersBelow, getOutsideSuperiorName, collectsDues, committeesAbove, findSuperior, getLedgerSettings } from './clerks.ts'
 import { listEntries, listRemittances, getBalances } from './entries.ts'
 import { listBranchProviders } from './providers.ts'
 import { listPublications } from './publish.ts'
@@ -65,7 +65,11 @@ export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node):
     ...book,
     people,
     publications,
-    superior: { name: above?.name ?? centralDepartmentName, isCentre: above === undefined, account: superiorLedger?.account ?? null },
+    superior: {
+      name: above?.name ?? (await getOutsideSuperiorName(ctx, node)),
+      isCentre: above === undefined,
+      account: superiorLedger?.account ?? null,
+    },
   }
   ctx.audit({ operation: 'dues.getBook', county: node.county, subjectId: node.id, rows: people.length })
   if (!book.keeps) return { ...view, money: null, entries: [], remitted: [], incoming: [], below: [] }

@@ -57,7 +57,13 @@ export const routes = (services: Services): RouteHandler[] => [
     if (entry.reversed) throw domainError('WRONG_STATE', '该笔账目已冲销，请勿转账。', 'This entry was reversed. Do not transfer funds.')
     const { otherId } = await ctx.get(sql<{ otherId: string | null }>`select other_id from dues.entry where id = ${entryId}`)
     const superior = otherId === null ? undefined : await findNode(ctx, otherId)
-    const to = superior === undefined ? null : (await getLedgerSettings(ctx, superior)).account
+    if (superior === undefined)
+      throw domainError(
+        'NOTHING_ON_RECORD',
+        `${entry.name}不在本平台，请按其提供的党费专户转账。`,
+        `${entry.name} is not on this platform. Transfer to the account that it gave you.`,
+      )
+    const to = (await getLedgerSettings(ctx, superior)).account
     if (to === null)
       throw domainError(
         'NOTHING_ON_RECORD',

@@ -20,7 +20,7 @@ import {
 } from '#platform'
 import { formatFenAsYuan, voluntaryDues } from '#rules'
 import { lockAccounts, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
-import { listLedgersBelow, centralDepartmentName, collectsDues, findSuperior, getLedgerSettings } from './clerks.ts'
+import { listLedgersBelow, getOutsideSuperiorName, collectsDues, findSuperior, getLedgerSettings } from './clerks.ts'
 import { notifyPayers } from './collect.ts'
 import { type Entry, calculateTotals, getEntry, listRemittances, getBalances, type NewEntry, recordEntries } from './entries.ts'
 import { lockLedgerOwner, lockActiveLedger } from './projections.ts'
@@ -65,7 +65,8 @@ async function buildRemittance(ctx: Context, node: Node, { fen }: InputOfKind<'R
     )
   if (!collectsDues(node) && fen > balance)
     throw amountError(`余额不足，当前结余${formatFenAsYuan(balance)}元。`, `The balance is only ${formatFenAsYuan(balance)} yuan.`)
-  const to = superior === undefined ? { name: centralDepartmentName } : counterpartyFields(await lockActiveLedger(ctx, superior))
+  const to =
+    superior === undefined ? { name: await getOutsideSuperiorName(ctx, node) } : counterpartyFields(await lockActiveLedger(ctx, superior))
   return { kind: 'REMITTED', fen, central: Math.min(central, fen), ...to }
 }
 
@@ -125,7 +126,7 @@ async function getAllotmentRecipient(ctx: Context, node: Node, { use, toId }: In
 
 async function buildCentralAllotment(ctx: Context, node: Node, input: InputOfKind<'ALLOTTED'>): Promise<EntryContent> {
   const superior = await findSuperior(ctx, node)
-  if (superior === undefined) return { ...input, name: centralDepartmentName }
+  if (superior === undefined) return { ...input, name: await getOutsideSuperiorName(ctx, node) }
   const { name } = superior
   throw domainError(
     'KIND_NOT_APPLICABLE',

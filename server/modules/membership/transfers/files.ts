@@ -22,6 +22,7 @@ import {
 import { type Member, type Person, getCaseState } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf } from '#rules'
+import { distanceAnswer } from './areaChoices.ts'
 import { validateLetter } from './inbound.ts'
 import { requireTransferable } from './outbound.ts'
 import { requireCommittee, textAnswer } from './row.ts'
@@ -127,7 +128,7 @@ async function importLetter(ctx: Context, services: Services, node: Node, file: 
   const today = dayOf(ctx.now)
   if (defined !== undefined) assertValidAnswers(defined, 'receiver', defined.forms['letter'] ?? {}, input, today)
   const derived = await validateLetter(ctx, services, node, { ...input, bornOn, ...(['1', '2'].includes(gender) && { gender }) })
-  const answers = { ...input, ...derived, signedBy: `${partner.name}，开给${addressee}` }
+  const answers = { ...input, ...derived, ...distanceAnswer(node.county, partner.area), signedBy: `${partner.name}，开给${addressee}` }
   const { id: accountId, name: byName } = ctx.account
   const rows = [{ id: randomUUID(), step: 'open', side: 'receiver', nodeId: node.id, accountId, byName, on: today, answers }]
   await createCaseWithHistory(ctx, services, { id, organisation: node, procedure: 'transfer-in', rows })

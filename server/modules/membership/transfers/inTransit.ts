@@ -8,7 +8,7 @@ import { type Context, type Node, pageByOffset, Scope, type LocalizedText, type 
 import { type Answers, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, countDaysInclusive } from '#rules'
-import { stalledStates, textAnswer, inTransitStates } from './row.ts'
+import { inboundProcedures, stalledStates, textAnswer, inTransitStates } from './row.ts'
 
 const isOpenWithin = ({ path }: Node) => {
   const scope = new Scope(path)
@@ -75,7 +75,7 @@ export async function listTransfersInTransit(
   const items = rows.map((row) => {
     const { id, procedure, version, state, at, owner, due } = row
     const answers = listed.get(id) ?? {}
-    const isInbound = procedure === 'transfer-in'
+    const isInbound = inboundProcedures.includes(procedure)
     const validUntil = (inTransitStates.includes(state) || state === 'EXPIRED' ? textAnswer(answers, 'validUntil') : '') || null
     const file =
       state === 'AWAY' && answers['where'] === 'OUTSIDE'

@@ -1,4 +1,4 @@
-/** Inbound transfer from another province or the army. The member is identified by identity number, never by name and birthday. */
+/** Inbound transfer from outside the platform. The member is identified by identity number, never by name and birthday. */
 import { randomUUID } from 'node:crypto'
 import { type StepHooks, canTransferMembers } from '#modules/core/cases'
 import { withBranchScope, assertIdentityNumberFree, transferIn } from '#modules/directory/members'
@@ -6,7 +6,7 @@ import { recordLetterDues } from '#modules/membership/dues'
 import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, type Person, getCaseState } from '#procedures'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
-
+import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
 import { getReceivingBranch, refreshStuckDay, saveTransferRow, requireCommittee, assertLetterNotExpired, textAnswer } from './row.ts'
 
 const personIn = (answers: Answers) => answers['person'] as Person
@@ -70,7 +70,7 @@ export async function validateLetter(ctx: Context, services: Services, committee
   await assertIdentityNumberFree(ctx, services, committee, identityNumber.toUpperCase(), randomUUID())
   // Source: GB 11643-1999, the seventeenth digit.
   const gender = textAnswer(input, 'gender') || (Number(identityNumber[16]) % 2 === 1 ? '1' : '2')
-  return { gender, bornOn, validUntil: day, duesUntil }
+  return { gender, bornOn, validUntil: day, duesUntil, ...distanceAnswer(committee.county, outsideAreaOf(input)) }
 }
 
 export const inboundHooks: Partial<StepHooks> = {

@@ -1,7 +1,9 @@
-/** Transfers (组织关系转接): step hooks for the three procedures in procedures/membership/transfer*.ts. */
-import { caseStepsHook } from '#modules/core/cases'
+/** Transfers (组织关系转接): step hooks for the transfer procedures in procedures/membership. */
+import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
 import { lazySeed, handle, handleAuditedRead, type Module } from '#platform'
+import { listAreaChoices } from './areaChoices.ts'
+import { organisationInboundHooks, organisationOutboundHooks } from './outsideOrganisationTransfer.ts'
 import { inboundHooks } from './inbound.ts'
 import { exportSignedFile, importSignedFile } from './files.ts'
 import { transferProjection, recheckTransfersJob } from './projections.ts'
@@ -32,6 +34,9 @@ export const transfers: Module = {
     caseStepsHook.implement('transfer', outboundHooks),
     caseStepsHook.implement('transfer-in', inboundHooks),
     caseStepsHook.implement('transfer-whole', organisationTransferHooks),
+    caseStepsHook.implement('transfer-whole-out', organisationOutboundHooks),
+    caseStepsHook.implement('transfer-whole-in', organisationInboundHooks),
+    choicesHook.implement('transfers.areas', listAreaChoices),
   ],
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],

@@ -12,7 +12,7 @@ const maxListedNames = 200
 const maxDocumentNoLength = 60
 
 /** Returns the organisation to transfer. @throws DomainError INVALID unless it is below the sender */
-async function getMovingOrganisation(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
+export async function getMovingOrganisation(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
   const moving = await findChosenNode(ctx, answers, 'moving')
   if (moving !== undefined && moving.id !== sender.id && moving.path.startsWith(sender.path) && moving.kind !== 'GROUP') return moving
   throw validationError(
@@ -21,6 +21,20 @@ async function getMovingOrganisation(ctx: Context, sender: Node, answers: Answer
     `请选择${sender.name}下属的党支部、党总支或党委。`,
     `Choose an organisation below ${sender.name}.`,
   )
+}
+
+/** @throws DomainError INVALID if the answer is too long for a document number */
+export function assertDocumentNo(answers: Answers): void {
+  if (textAnswer(answers, 'documentNo').length > maxDocumentNoLength)
+    throw validationError('INVALID', 'body.answers.documentNo', '请仅填写文号，如“镇党发〔2026〕7号”。', 'Enter only the document number.')
+}
+
+/** Returns the number and names of the members, as the letter states them. */
+export async function describeRoster(ctx: Context, moving: Node): Promise<{ count: number; names?: string }> {
+  const rosters = await withBranchScope(ctx, moving, (branchCtx) => listRostersInScope(branchCtx, new Scope(moving.path)))
+  const roster = [...rosters.values()].flat()
+  const isNamed = roster.length > 0 && roster.length <= maxListedNames
+  return { count: roster.length, ...(isNamed && { names: roster.map(({ name }) => name).join('、') }) }
 }
 
 /** Runs work with the province's scope. A tree change needs a scope that covers both committees, and no user in the case has one. */
@@ -40,13 +54,7 @@ export const organisationTransferHooks: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(canTransferMembers(at)),
   async opens(ctx, _services, { organisation, on }, answers) {
     const moving = await getMovingOrganisation(ctx, requireCommittee(organisation), answers)
-    if (textAnswer(answers, 'documentNo').length > maxDocumentNoLength)
-      throw validationError(
-        'INVALID',
-        'body.answers.documentNo',
-        '请仅填写文号，如“金党发〔2026〕7号”。',
-        'Enter only the document number.',
-      )
+    assertDocumentNo(answers)
     const document = await buildChangeDocument(ctx, answers, on)
     const [blocker] = (await withProvinceScope(ctx, moving, (provinceCtx) => previewChange(provinceCtx, moving, document))).blockers
     if (blocker !== undefined) throw domainError('CHANGE_NOT_POSSIBLE', blocker.zh, blocker.en)
@@ -55,10 +63,7 @@ export const organisationTransferHooks: Partial<StepHooks> = {
   async brings(ctx, detail, step) {
     if (step !== 'approve') return {}
     const moving = await getMovingOrganisation(ctx, await ownerOf(ctx, detail), detail.life.answers)
-    const rosters = await withBranchScope(ctx, moving, (branchCtx) => listRostersInScope(branchCtx, new Scope(moving.path)))
-    const roster = [...rosters.values()].flat()
-    const isNamed = roster.length > 0 && roster.length <= maxListedNames
-    return { count: roster.length, ...(isNamed && { names: roster.map(({ name }) => name).join('、') }) }
+    return describeRoster(ctx, moving)
   },
   async moved(ctx, services, detail, added) {
     await saveTransferRow(ctx, detail)

@@ -16,6 +16,7 @@ import { domainError, type Context, advisoryLock, type Node, type Services, sql,
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#modules/party-life/reviews'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
+import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
 import {
   getReceivingBranch,
   findChosenNode,
@@ -97,7 +98,7 @@ async function buildLetter(ctx: Context, detail: CaseDetail): Promise<Answers> {
   const { nameFull, particulars } = await getOrganisation(ctx, committee.id)
   const issuerContact = [particulars.postalAddress, particulars.contactPhone].filter(Boolean).join('，')
   const wanted = rows.at(-1)?.answers['wanted']
-  const to = (await findChosenNode(ctx, life.answers, 'committee'))?.county ?? null
+  const to = (await findChosenNode(ctx, life.answers, 'committee'))?.county ?? outsideAreaOf(life.answers)
   const { days, day, sentence } = letterValidity({
     issuedOn: today,
     from: county,
@@ -119,13 +120,14 @@ async function buildLetter(ctx: Context, detail: CaseDetail): Promise<Answers> {
     ...(reviewed?.grade && { gradeYear: reviewed.year, grade: reviewed.grade }),
     days,
     validUntil: day,
+    ...distanceAnswer(county, to),
     reckoning: sentence,
   }
 }
 
 /** @throws DomainError DATES_DISAGREE if the receipt is dated before the first letter */
-function assertReceiptAfterLetter(detail: CaseDetail, receivedOn: string): void {
-  const first = listIssuedLetters(detail)[0]?.on ?? ''
+export function assertReceiptAfterLetter({ rows }: CaseDetail, receivedOn: string): void {
+  const first = rows.find(({ answers }) => 'validUntil' in answers)?.on ?? ''
   if (receivedOn >= first) return
   const { zh, en } = formatDayWithYear(first)
   throw validationError(

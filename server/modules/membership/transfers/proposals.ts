@@ -1,6 +1,6 @@
 /** Proposes a prefilled transfer for a floating member who has stayed in one place for six months (应转尽转). Source: FLOW-TRANSFER. */
 import { findNearestCommittee } from '#modules/core/cases'
-import { otherProvinces } from '#contract/codes'
+import { provinces } from '#contract/codes'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listProposals } from '#contract/membership/transfers'
@@ -9,6 +9,7 @@ import { findNode } from '#modules/directory/organisations'
 import { type Context, sql, type Task } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { cite, formatDayWithYear } from '#rules'
+import { findAreaChoice } from './areaChoices.ts'
 
 type Proposal = ReturnsOf<typeof listProposals>['items'][number] & { since: string; isTalkedOver: boolean }
 
@@ -21,8 +22,10 @@ export async function listTransferProposals(ctx: Context): Promise<Proposal[]> {
   const openTransfers = await ctx.query(sql<{ memberId: string }>`
     select member_id from transfers.transfer where is_open and member_id = any(${settled.map(({ memberId }) => memberId)}::uuid[])`)
   const proposals: Proposal[] = []
-  for (const { memberId, name, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
-    const destination = openTransfers.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
+  for (const { memberId, name, county, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
+    const destination = openTransfers.some((one) => one.memberId === memberId)
+      ? undefined
+      : await destinationOf(ctx, county, hostId, areaCode)
     if (destination === undefined) continue
     const [came, source] = [formatDayWithYear(cameOn), cite('FLOW-TRANSFER')]
     const answers = { member: { memberId, name }, ...destination.answers, cause: 'SETTLED' }
@@ -44,11 +47,16 @@ export async function listTransferProposals(ctx: Context): Promise<Proposal[]> {
   return proposals
 }
 
-/** Returns the member's location and the letter's destination: the host's committee, or another province. */
-async function destinationOf(ctx: Context, hostId: string | null, areaCode: string) {
+/** Returns the member's location and the letter's destination: the host's committee, or a place outside the platform. */
+async function destinationOf(ctx: Context, county: string, hostId: string | null, areaCode: string) {
   if (hostId === null) {
     const province = areaCode.slice(0, 2)
-    const to = otherProvinces.words[province]
+    const area = county.startsWith(province) ? await findAreaChoice(ctx, areaCode) : undefined
+    if (area !== undefined) {
+      const name = { zh: area.name, en: area.name }
+      return { at: name, to: name, answers: { where: 'ELSEWHERE', area } }
+    }
+    const to = provinces.words[province]
     return to && { at: to, to, answers: { where: 'OUTSIDE', province } }
   }
   const host = await findNode(ctx, hostId)

@@ -1,4 +1,4 @@
-/** Code shared by the three transfer procedures: the `transfers.transfer` index row, and the checks before a member is received. */
+/** Code shared by the transfer procedures: the `transfers.transfer` index row, and the checks before a member is received. */
 import { canTransferMembers, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, put, sql } from '#platform'
@@ -20,6 +20,9 @@ export async function ownerOf(ctx: Context, { organisationId }: CaseDetail): Pro
   return node
 }
 
+/** The procedures whose case belongs to the receiving committee. */
+export const inboundProcedures: readonly string[] = ['transfer-in', 'transfer-whole-in']
+
 /** States in which a letter is in transit and can expire. */
 export const inTransitStates: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY']
 /** States in which the transfer stops until the sender acts. */
@@ -36,7 +39,7 @@ export async function saveTransferRow(ctx: Context, detail: CaseDetail, letterHa
   const [warningDays = 0] = getReminderDays('TRF-TIMES.daysBefore', { on: detail.openedOn, at: county })
   const days = [due && addDays(due, 1), validUntil && addDays(validUntil, -warningDays), stalledStates.includes(state) && dayOf(ctx.now)]
   const isSent = state !== 'RETURNED' && rows.some((row) => row.state === 'SENT')
-  const isInbound = procedure === 'transfer-in'
+  const isInbound = inboundProcedures.includes(procedure)
   await ctx.query(
     put('transfers.transfer', ['county', 'id'], {
       county,
@@ -44,10 +47,11 @@ export async function saveTransferRow(ctx: Context, detail: CaseDetail, letterHa
       isOpen,
       memberId: isOpen ? memberIdOf(life.answers) : null,
       fromPath: isInbound ? null : path,
-      toPath: isInbound || isSent ? (offices.get('receiver')?.path ?? null) : null,
+      toPath: isInbound ? path : isSent ? (offices.get('receiver')?.path ?? null) : null,
       branchId: state === 'ACCEPTED' ? (offices.get('home')?.id ?? null) : null,
       stuckOn: days.filter((day): day is string => typeof day === 'string' && day !== '').toSorted()[0] ?? null,
-      lookOn: validUntil === '' ? null : addDays(validUntil, 1),
+      // An organisation's case has no automatic steps; it only becomes overdue.
+      lookOn: validUntil === '' || !('expire' in defined.steps) ? null : addDays(validUntil, 1),
       letterHash,
     }),
   )

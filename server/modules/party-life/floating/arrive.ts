@@ -58,7 +58,12 @@ async function getPresentedPass(ctx: Context, services: Services, presented: str
   if (passNumberPattern.test(presented)) {
     const found = await findPassByNumber(ctx, services, presented, dayOf(ctx.now))
     if (found !== undefined) return found
-    throw validationError('PASS_REFUSED', 'body.presented', '证号不存在，请核对后重新输入。', 'Pass not found. Check the number.')
+    throw validationError(
+      'PASS_REFUSED',
+      'body.presented',
+      '证号不存在，请核对后重新输入。外地签发的，请由支部登记“外地流入党员”。',
+      'Pass not found. Check the number. If it was issued elsewhere, the branch registers a “Floating member from elsewhere”.',
+    )
   }
   const verdict = await verify(presented, await getCurrentTrust(ctx, services), ctx.now)
   // The clerk sees the member in person, so a copy without a current holder proof is enough to report in.

@@ -1,7 +1,10 @@
 /** Floating members: departure, the electronic pass and reception by a host. Member, home and host share one record. */
+import { caseStepsHook } from '#modules/core/cases'
+import { openWorkHook } from '#modules/directory/organisations'
 import { floatingPeopleHook } from '#modules/party-life/meetings'
 import { lazySeed, type Module } from '#platform'
 import { registrationsProjection, floatingPeopleProvider, contactsProjection } from './projections.ts'
+import { findGuestBlockers, outsideGuestHooks } from './outsideGuests.ts'
 import { jobs } from './jobs.ts'
 import { participationsProjection } from './participations.ts'
 import { routes } from './routes.ts'
@@ -25,7 +28,11 @@ export const floating: Module = {
   subjects: [floatingSubject],
   qualityRules,
   // The meetings module is in a lower layer and cannot import this one, so it receives a provider.
-  hooks: [floatingPeopleHook.implement(floatingPeopleProvider)],
+  hooks: [
+    floatingPeopleHook.implement(floatingPeopleProvider),
+    caseStepsHook.implement('floating-in', outsideGuestHooks),
+    openWorkHook.implement('floating', findGuestBlockers),
+  ],
   projections: [registrationsProjection, participationsProjection, contactsProjection],
   jobs: () => jobs,
   tasks: listFloatingTasks,

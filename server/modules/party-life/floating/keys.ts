@@ -84,7 +84,7 @@ export async function getIssuerSigner(ctx: Context, secrets: Secrets, committee:
     throw new DomainError('ISSUER_KEY_NEEDED', {
       status: 409,
       sentence: {
-        zh: `${committee.name}暂无发证密钥，请联系县委组织部在“发证密钥”中启用。`,
+        zh: `${committee.name}暂无发证密钥，请联系组织部管理员在“发证密钥”中启用。`,
         en: `${committee.name} has no issuer key. Ask the organisation department to activate one.`,
       },
     })

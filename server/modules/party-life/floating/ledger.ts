@@ -73,7 +73,7 @@ export async function getYearLedger(ctx: Context, stored: StoredRegistration, ye
     ),
   ])
   const credits = await calculateCredits(ctx, stored, participations, `${year}-01-01`, `${year}-12-31`)
-  const hostName = names.get(branchId ?? hostId ?? '') ?? ''
+  const hostName = stored.outsideHost ?? names.get(branchId ?? hostId ?? '') ?? ''
   const dues = cite('FLOW-DUES')
   return {
     year,

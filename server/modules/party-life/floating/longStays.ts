@@ -5,8 +5,9 @@ import { isAbsenceOver } from './rows.ts'
 interface LongStay {
   memberId: string
   name: string
+  county: string
   homeId: string
-  /** Null if the member is in another province. */
+  /** Null if the host is outside the platform. */
   hostId: string | null
   areaCode: string
   cameOn: string
@@ -19,8 +20,8 @@ interface LongStay {
 /** Lists the long stays of the given member and of the given branch's members. */
 export const listLongStays = (ctx: Context, memberId: string | null, branch: Node | undefined): Promise<LongStay[]> =>
   ctx.query(sql<LongStay>`
-    select member_id, name, organisation_id as "homeId", host_id, area_code,
-      case when host_id is null then coalesce(moved_on, out_on) else reported_on end as came_on, clocks ->> 'FLOW-TRANSFER' as since,
+    select member_id, name, county, organisation_id as "homeId", host_id, area_code,
+      coalesce(reported_on, moved_on, out_on) as came_on, clocks ->> 'FLOW-TRANSFER' as since,
       coalesce(last_contact_on::text > clocks ->> 'FLOW-TRANSFER', false) as "isTalkedOver"
     from floating.registration r
     where (member_id = ${memberId}::uuid ${branch === undefined ? sql`` : sql`or (path = ${branch.path} and county = ${branch.county})`})

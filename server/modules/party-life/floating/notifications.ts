@@ -58,6 +58,16 @@ const stepMessages: Partial<Record<FloatAction, Partial<Record<Recipient, (about
         ['待流入地党组织编入支部。', 'Awaiting branch assignment by the host organisation.'],
       ),
   },
+  REPORT_OUTSIDE: {
+    HOME: ({ name, note }) =>
+      buildMessage(
+        [`${name}已在${note}报到`, `${name} has reported in at ${note}`],
+        [
+          '该党组织不在本平台，请向其核实，并凭其反馈登记外地活动。',
+          'This host is not on the platform. Check with it, and record the attendance that it reports.',
+        ],
+      ),
+  },
   CERTIFY: {
     MEMBER: ({ home, note }) =>
       buildMessage(

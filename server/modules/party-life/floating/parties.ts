@@ -46,7 +46,8 @@ export function allowedRegistrationSteps(
   if (ctx.caller.post?.role === 'ORG_DEPARTMENT') return { may: [], ownHand: false }
   const { id, subjectId } = ctx.account
   const all = allowedFloatActions(registration, sidesAt(ctx, node, registration)).filter(
-    (action) => action !== 'CERTIFY' || isShortAbsence(registration),
+    (action) =>
+      (action !== 'CERTIFY' || isShortAbsence(registration)) && (action !== 'ATTEND_OUTSIDE' || registration.outsideHost !== null),
   )
   const may = all.filter((action) => {
     const { subjects, accounts } = excludedFromStep(registration, action)

@@ -17,7 +17,7 @@ import { keyPurposes, invalidateTrustBundle } from './trust.ts'
 
 /**
  * Registers a partner province by its root key. A new key needs a second person's approval.
- * @throws DomainError KIND_NOT_APPLICABLE below province level, KEY_MALFORMED, INVALID for our own province, AGREEMENT_NEEDED
+ * @throws DomainError KIND_NOT_APPLICABLE below the top organisation, KEY_MALFORMED, INVALID for our own province, AGREEMENT_NEEDED
  */
 export async function putPartner(
   ctx: Context,
@@ -28,7 +28,7 @@ export async function putPartner(
 ): Promise<void> {
   const { name, areaCode, key, since } = body
   if (node.parentId !== null) {
-    throw domainError('KIND_NOT_APPLICABLE', '互认省份须由省级登记。', 'Partners are registered by the province.')
+    throw domainError('KIND_NOT_APPLICABLE', '互认省份须由本平台最上级党组织登记。', 'Partners are registered by the top organisation.')
   }
   if ((await calculateJwkThumbprint(key)) !== kid) {
     throw validationError(
@@ -47,7 +47,7 @@ export async function putPartner(
       needs: 'agree:change',
       node,
       about: {
-        zh: `信任${name}（${areaCode}）的根密钥，其签发的活动证在本省有效。校验码 ${kid}。`,
+        zh: `信任${name}（${areaCode}）的根密钥，其签发的活动证在本平台有效。校验码 ${kid}。`,
         en: `Trust the root key of ${name} (${areaCode}) and accept its passes. Thumbprint ${kid}.`,
       },
       asked: { params: { organisationId: node.id, kid }, body },

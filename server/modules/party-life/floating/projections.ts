@@ -5,6 +5,7 @@ import { type FloatingPeople, refreshRosters } from '#modules/party-life/meeting
 import { updatePathsAfterMove, createDeparturesProjection } from '#modules/directory/organisations'
 import { type Context, endPosts, type Event, type Projection, sql, update } from '#platform'
 import { dayOf, type FloatAction, floatSteps } from '#rules'
+import { selectOutsideGuests } from './outsideGuests.ts'
 import { updatePassState } from './passes.ts'
 import { isAbsenceOver, refreshDeadlines, selectRegistrations, withoutBranch, withoutHost } from './rows.ts'
 import { recordStep } from './steps.ts'
@@ -136,7 +137,8 @@ async function onRegistrationChanged(ctx: Context, { county, subjectId, nodeId, 
   for (const branchId of branches) await refreshRosters(ctx, branchId, true)
   const action = data.action as FloatAction | undefined
   // The member is excused at home after reporting in, and expected again after leaving the host.
-  if (action === 'REPORT_IN' || (action !== undefined && floatSteps[action].leavesHost)) await refreshRosters(ctx, nodeId, false)
+  if (action === 'REPORT_IN' || action === 'REPORT_OUTSIDE' || (action !== undefined && floatSteps[action].leavesHost))
+    await refreshRosters(ctx, nodeId, false)
 }
 
 /**
@@ -164,20 +166,21 @@ async function onMemberChanged(ctx: Context, { county, subjectId }: Event): Prom
 /** SQL: the latest step up to `day`, ignoring steps on the pass, letters and contacts. Used to decide whether the member was at a host. */
 const lastMove = (day: string) => sql`(
   select e.action from floating.entry e where e.county = r.county and e.registration_id = r.id and e.on_day <= ${day}
-    and e.action not in ('ISSUE', 'SUSPEND', 'RESUME', 'REVOKE', 'CERTIFY', 'CONTACT', 'REPORT_BACK') order by e.at desc limit 1)`
+    and e.action not in ('ISSUE', 'SUSPEND', 'RESUME', 'REVOKE', 'CERTIFY', 'CONTACT', 'REPORT_BACK', 'ATTEND_OUTSIDE') order by e.at desc limit 1)`
 
 /** Provides guests and absent members to the meetings module. A guest who has since left is not returned, even for past days. */
 export const floatingPeopleProvider: FloatingPeople = {
   guestsOf: (ctx, branch, groupId, day) =>
     ctx.query(sql<{ memberId: string; name: string }>`
-      select r.member_id, r.name from floating.registration r
+      select * from (select r.member_id, r.name from floating.registration r
       where r.branch_path = ${branch.path} and r.branch_id = ${branch.id} and r.state in ('ASSIGNED', 'PARTICIPATING') and r.reported_on <= ${day}
-        and ${groupId === null ? sql`true` : sql`r.group_id = ${groupId}`} order by r.name collate "C", r.member_id`),
+        and ${groupId === null ? sql`true` : sql`r.group_id = ${groupId}`}
+      ${groupId === null ? sql`union all ${selectOutsideGuests(branch.id, day)}` : sql``}) guest order by name collate "C", member_id`),
   async awayFrom(ctx, branch, day) {
     const rows = await ctx.query(sql<{ memberId: string }>`
       select r.member_id from floating.registration r
       where r.county = ${branch.county} and r.path = ${branch.path} and r.organisation_id = ${branch.id}
-        and r.branch_id is distinct from r.organisation_id and ${lastMove(day)} in ('REPORT_IN', 'ASSIGN', 'TAKE_PART')`)
+        and r.branch_id is distinct from r.organisation_id and ${lastMove(day)} in ('REPORT_IN', 'REPORT_OUTSIDE', 'ASSIGN', 'TAKE_PART')`)
     return new Set(rows.map(({ memberId }) => memberId))
   },
   partsOf: (ctx, memberId, month) =>

@@ -27,6 +27,8 @@ export interface StoredRegistration extends FloatFacts, Place {
   hostCounty: string | null
   hostId: string | null
   hostPath: string | null
+  /** The host's name, if it is not on the platform. */
+  outsideHost: string | null
   branchId: string | null
   branchPath: string | null
   groupId: string | null
@@ -142,7 +144,7 @@ export async function serializeRegistrationRows(ctx: Context, rows: readonly Sto
     expectedBackOn: row.expectedBackOn,
     state: row.state,
     hostId: row.hostId,
-    hostName: name(row.hostId),
+    hostName: row.outsideHost ?? name(row.hostId),
     branchId: row.branchId,
     branchName: name(row.branchId),
     passState: row.passState,
@@ -239,4 +241,4 @@ async function countGroupDeparture(ctx: Context, { county, homeId, areaCode, out
 
 /** Column values that clear the assigned branch or the host. */
 export const withoutBranch = { branchId: null, branchPath: null, groupId: null, guestPostId: null }
-export const withoutHost = { hostCounty: null, hostId: null, hostPath: null, reportedOn: null, ...withoutBranch }
+export const withoutHost = { hostCounty: null, hostId: null, hostPath: null, outsideHost: null, reportedOn: null, ...withoutBranch }

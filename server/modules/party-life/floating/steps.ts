@@ -37,6 +37,7 @@ import {
 } from '#rules'
 import { isBranch } from '#rules/branches'
 import { notifyRegistrationStep } from './notifications.ts'
+import { parseName, recordOutsideAttendance } from './outsideHosts.ts'
 import { isShortAbsence } from './parties.ts'
 import { coSign, issuePass, generatePassNumber, updatePassState } from './passes.ts'
 import { invalidateLetters, recordRegistrationEvent, refreshDeadlines, type StoredRegistration, withoutHost } from './rows.ts'
@@ -140,7 +141,7 @@ export function assertStepDate(ctx: Context, on: string, notBefore: string): voi
 function assertRequiredFields(input: StepInput): void {
   for (const [field, requirement] of Object.entries(floatSteps[input.action].asks ?? {})) {
     const value = input[field as FloatField]
-    if (requirement === true || (value !== null && value !== '')) continue
+    if (requirement === true || (value ?? '') !== '') continue
     throw validationError(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, requirement.zh, requirement.en)
   }
 }
@@ -176,6 +177,15 @@ const effects: Partial<Record<FloatAction, (stepContext: StepContext) => Effect 
     const host = await getAcceptingHost(ctx, hostId)
     await coSign(ctx, stored, host, on)
     return { note: host.name, place: host, changes: { hostCounty: host.county, hostId: host.id, hostPath: host.path, reportedOn: on } }
+  },
+  REPORT_OUTSIDE({ ctx, stored, input: { on, note } }) {
+    assertStepDate(ctx, on, stored.movedOn ?? stored.outOn)
+    return { changes: { outsideHost: parseName(note), reportedOn: on } }
+  },
+  async ATTEND_OUTSIDE({ ctx, stored, input }) {
+    assertStepDate(ctx, input.on, stored.reportedOn ?? stored.outOn)
+    await recordOutsideAttendance(ctx, stored, input)
+    return { changes: { lastTookPartOn: latest(stored.lastTookPartOn, input.on) } }
   },
   CERTIFY: async ({ ctx, stored, input: { on } }) => ({
     note: await nextLetterNumber(ctx, stored, on),

@@ -1,5 +1,5 @@
 /** The analysis subject 流动党员, and the quality rules of registrations. */
-import { otherProvinces } from '#contract/codes'
+import { provinces } from '#contract/codes'
 import { floatReasons } from '#contract/party-life/floating'
 import { holds } from '#contract/roles'
 import { branchesOfMembers, memberColumns, memberDimensions } from '#modules/directory/members'
@@ -11,17 +11,20 @@ const unknown = { UNKNOWN: { zh: '未登记', en: 'Not registered' } }
 const unit = { zh: '名', en: '' }
 
 const provinceShortNames = Object.fromEntries(
-  Object.entries(otherProvinces.words).map(([code, { zh }]) => [`to${code}`, [zh.replace(/(省|市|(壮族|回族|维吾尔)?自治区)$/, '')]]),
+  Object.entries(provinces.words).map(([code, { zh }]) => [`to${code}`, [zh.replace(/(省|市|(壮族|回族|维吾尔)?自治区)$/, '')]]),
 )
 
 /** The prefectures of the own province, then the other provinces. */
 async function listDestinations(ctx: Context): Promise<Record<string, LocalizedText>> {
   const prefectures = await ctx.query(sql<{ code: string; name: string }>`
     select left(code, 4) as code, short_name as name from areas.area where level = 'PREFECTURE' order by code`)
+  const own = await getProvince(ctx)
   // The prefix keeps this order; an object sorts numeric keys.
   return Object.fromEntries([
     ...prefectures.map(({ code, name }): [string, LocalizedText] => [`to${code}`, { zh: name, en: name }]),
-    ...Object.entries(otherProvinces.words).map(([code, words]): [string, LocalizedText] => [`to${code}`, words]),
+    ...Object.entries(provinces.words)
+      .filter(([code]) => code !== own.code)
+      .map(([code, words]): [string, LocalizedText] => [`to${code}`, words]),
     ...Object.entries(unknown),
   ])
 }
@@ -47,7 +50,7 @@ export const floatingSubject: Subject = {
           else 'LOCAL' end as distance
       from (
         select r.county, r.member_id, r.organisation_id, least(r.out_on, platform.today()) as day, r.reason, r.area_code as area,
-          (r.host_id is not null)::int as hosted,
+          (r.host_id is not null or r.outside_host is not null)::int as hosted,
           case when ${isAbsenceOver} then (select max(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id) end as until_day
         from floating.registration r where (r.county, r.organisation_id) in (${nodes})
         union all select m.county, m.id, m.organisation_id, a.valid_from, 'UNKNOWN', null, 0, null

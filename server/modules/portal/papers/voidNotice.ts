@@ -9,7 +9,9 @@ const lapsedStates: Readonly<Record<string, readonly string[]>> = { mandate: ['E
  * Returns the notice for a document that was issued before its case was stopped, withdrawn or refused. The decision that ended the case
  * stays valid. So does the receipt of a refused case, which the applicant needs for an appeal.
  */
-export function findVoidNotice({ procedure, version, state, stateWords, end }: Case, entry: Entry): string | undefined {
+export function findVoidNotice({ procedure, version, state, stateWords, end, entries }: Case, entry: Entry): string | undefined {
+  const isReplaced = entry.step !== 'open' && entries.slice(entries.indexOf(entry) + 1).some(({ step }) => step === 'reissue')
+  if (procedure === 'transfer-whole-out' && isReplaced) return '已申请重开，本文书已失效，仅供存档'
   const hasLapsed = end === 'withdrawn' || (end === 'refused' && entry.step !== 'open') || lapsedStates[procedure]?.includes(state) === true
   const decision = findProcedure(procedure, version)?.states[state]?.paper
   const isDecision = decision !== undefined && decision.zh === entry.paper?.zh

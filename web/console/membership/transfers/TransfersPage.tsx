@@ -21,7 +21,7 @@ import type { Organisation } from '../../directory/organisations/organisation/or
 
 type Row = ReturnsOf<typeof listTransfers>['items'][number]
 
-const committeeProcedures = ['transfer-in', 'transfer-whole'] as const
+const committeeProcedures = ['transfer-in', 'transfer-whole', 'transfer-whole-out', 'transfer-whole-in'] as const
 
 export function TransfersPage({ organisation: { id: organisationId, kind } }: { organisation: Organisation }) {
   const t = useT()

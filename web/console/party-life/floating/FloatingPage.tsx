@@ -17,6 +17,7 @@ type SectionComponent = React.ComponentType<{ organisation: Organisation }>
 const sectionComponents: Record<Section, SectionComponent> = {
   list: lazy(async () => ({ default: (await import('./Registrations.tsx')).Registrations })),
   arrive: lazy(async () => ({ default: (await import('./Arrivals.tsx')).Arrivals })),
+  outside: lazy(async () => ({ default: (await import('./OutsideGuests.tsx')).OutsideGuests })),
   participations: lazy(async () => ({ default: (await import('./Participations.tsx')).Participations })),
   door: lazy(async () => ({ default: (await import('./DoorChecks.tsx')).DoorChecks })),
   flows: lazy(async () => ({ default: (await import('./Flows.tsx')).Flows })),

@@ -118,6 +118,7 @@ function FlowView({ region, organisation, side, flows, total, asOf }: FlowViewPr
             </Link>
           )}
         </p>
+        {side === 'IN' && <Link href={`${pathTo(organisation.id, 'floating')}/outside`}>{t('console.floating.flows.outsideGuests')}</Link>}
       </section>
     </div>
   )

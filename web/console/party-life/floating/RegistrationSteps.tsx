@@ -5,6 +5,7 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { takeStep } from '#contract/party-life/floating'
+import { segmentKinds } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import {
@@ -82,6 +83,7 @@ export function RegistrationSteps({ organisation, registration, onTaken }: Regis
 type StepBody = BodyOf<typeof takeStep>
 interface StepValues extends DestinationValues, Pick<StepBody, 'branchId' | 'groupId' | 'how' | 'note'> {
   stepId: string
+  kind: NonNullable<StepBody['kind']> | null
   on: string | null
 }
 
@@ -110,6 +112,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
     unit: '',
     fixed: destination.fixed,
     how: null,
+    kind: null,
     note: '',
   }))
   const draft = useDraft<StepValues>(`float.${id}.${action}`, blank)
@@ -119,7 +122,13 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
   const { branchId } = values
   const groups = useGroups(branchId)
   const { asks = {}, final, by } = floatSteps[action]
-  const given: Record<FloatField, unknown> = { branchId, destination: values.area, how: values.how, note: values.note.trim() }
+  const given: Record<FloatField, unknown> = {
+    branchId,
+    destination: values.area,
+    how: values.how,
+    kind: values.kind,
+    note: values.note.trim(),
+  }
   const ready =
     values.on !== null && Object.entries(asks).every(([field, requirement]) => requirement === true || Boolean(given[field as FloatField]))
 
@@ -153,6 +162,13 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
           options: contactMethods,
           nameOf: (each) => labels.how(each),
         },
+        kind: asks.kind !== undefined && {
+          type: 'one of',
+          label: t('console.floating.step.kind'),
+          none: t('console.floating.choose'),
+          options: segmentKinds.filter((each) => each !== 'COMMITTEE_MEETING'),
+          nameOf: (each) => t(segmentKinds.words[each as (typeof segmentKinds)[number]]),
+        },
         on: { type: 'day', label: t(dynamicKey(`console.floating.step.on.${action}`)) },
         note: asks.note !== undefined && {
           type: 'text',
@@ -165,10 +181,19 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
       }}
       ready={ready}
       action={taking}
-      onSend={({ stepId, on, groupId, how, note, ...destinationValues }) =>
+      onSend={({ stepId, on, groupId, how, kind, note, ...destinationValues }) =>
         taking.run({
           params: { organisationId: by.includes('HOME_COMMITTEE') ? issuerOf(organisation) : organisation.id, registrationId: id, stepId },
-          body: { action, on: on ?? today, branchId, groupId, destination: destinationOf(destinationValues), how: how || null, note },
+          body: {
+            action,
+            on: on ?? today,
+            branchId,
+            groupId,
+            destination: destinationOf(destinationValues),
+            how: how || null,
+            ...(kind && { kind }),
+            note,
+          },
         })
       }
       onDone={() => {

@@ -2,12 +2,13 @@
 import type { Permission } from '#contract/roles'
 import { pathTo } from '../../ui/urls.ts'
 
-export const sections = ['list', 'arrive', 'participations', 'door', 'flows', 'home', 'where', 'keys'] as const
+export const sections = ['list', 'arrive', 'outside', 'participations', 'door', 'flows', 'home', 'where', 'keys'] as const
 export type Section = (typeof sections)[number]
 
 /** Permissions that a section needs in addition to read access. Any one of them is enough. */
 export const sectionPermissions: Partial<Record<Section, readonly Permission[]>> = {
   arrive: ['write:floating'],
+  outside: ['take:case'],
   where: ['write:floating'],
   keys: ['issue:pass', 'certify:issuer'],
 }

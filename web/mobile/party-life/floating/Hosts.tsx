@@ -14,6 +14,7 @@ import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { AreaSearch, type SelectedArea } from './AreaSearch.tsx'
 import { getAreaPrefix, divisionName } from './areaCodes.ts'
+import { OutsideHost } from './OutsideHost.tsx'
 
 type HostPlace = z.output<typeof HostPlaceShape>
 
@@ -75,6 +76,7 @@ export function Hosts() {
           ))}
         </>
       )}
+      {registration?.may.includes('REPORT_OUTSIDE') === true && <OutsideHost registrationId={registration.id} />}
     </Page>
   )
 }

@@ -3,6 +3,7 @@ import { type DemoSite, listDemoSites } from '#modules/directory/members'
 import { appointDemoActor, openDemoCase } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf, SeededRandom } from '#rules'
+import { findAreaChoice } from '../areaChoices.ts'
 
 interface DemoTransfer {
   from: DemoSite
@@ -35,6 +36,19 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     ...[...new Set(neighbours)].map((from): DemoTransfer => ({ from, to: undefined, daysAgo: 1, until: 'APPROVING' })),
   ]
   for (const transfer of transfers) await addTransfer(ctx, services, transfer)
+  if (neighbours[0] !== undefined) await addOutsideGuest(ctx, services, neighbours[0].branch)
+}
+
+/** Registers a floating member from Guizhou, whose membership is not transferred. */
+async function addOutsideGuest(ctx: Context, services: Services, branch: Node): Promise<void> {
+  const arrivedOn = dayOf(ctx.now)
+  await openDemoCase(await appointDemoActor(ctx, services, branch, 'BRANCH_SECRETARY'), arrivedOn, 'floating-in', {
+    person: { name: '黄正勇', identityNumber: '520000198803120013', phone: '' },
+    home: '兴义市乌沙镇窑上村党支部',
+    area: await findAreaChoice(ctx, '522301'),
+    documentNo: '乌沙第018号',
+    arrivedOn,
+  })
 }
 
 /** Finds the youngest ordinary member who has no seat and no transfer. */

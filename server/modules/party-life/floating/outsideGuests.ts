@@ -1,0 +1,51 @@
+/** Guests whose home branch is not on the platform. Each is an open case of the procedure `floating-in`, and has no member record. */
+import { randomUUID } from 'node:crypto'
+import { findCasesOfPerson, type StepHooks } from '#modules/core/cases'
+import { assertIdentityNumberFree } from '#modules/directory/members'
+import type { OpenWork } from '#modules/directory/organisations'
+import { refreshRosters } from '#modules/party-life/meetings'
+import { type Context, domainError, type RawBuilder, sql, validationError } from '#platform'
+import type { Person } from '#procedures'
+import { isBranch } from '#rules/branches'
+
+/** SQL condition on `k` (cases.case): the guest is still here. */
+export const isOutsideGuest: RawBuilder<boolean> = sql`(k.procedure = 'floating-in' and k.closed_on is null)`
+
+/** SQL: the county code of the guest's home. The id of a chosen area ends in its twelve-digit code. */
+export const guestHomeCounty: RawBuilder<string> = sql`left(right(k.about_id::text, 12), 6)`
+
+/** SQL: a branch's guests who were registered by that day. The case id stands in for the member id. */
+export const selectOutsideGuests = (branchId: string, day: string): RawBuilder<unknown> => sql`
+  select k.id as member_id, c.name from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
+  where k.received_by = ${branchId} and ${isOutsideGuest} and k.opened_on <= ${day}`
+
+/** Blocks the end of a branch that still has guests, because their home organisations know only that branch. */
+export async function findGuestBlockers(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
+  const guests = await ctx.query(sql`select from cases.case k where k.received_by = ${id} and ${isOutsideGuest} limit 1`)
+  const blocker = {
+    zh: '仍有外地流入党员，请支部先为其登记离开。',
+    en: 'It still hosts floating members from elsewhere. Record their departure first.',
+  }
+  return { effects: [], blockers: guests.length === 0 ? [] : [blocker] }
+}
+
+export const outsideGuestHooks: Partial<StepHooks> = {
+  isOffered: (_ctx, at) => Promise.resolve(isBranch(at)),
+  async opens(ctx, services, { organisation }, answers) {
+    if (organisation === null || !isBranch(organisation))
+      throw domainError('KIND_NOT_APPLICABLE', '流入党员由接收的支部登记，请先选择支部。', 'Select the branch that hosts the member.')
+    const identityNumber = (answers['person'] as Person).identityNumber.toUpperCase()
+    await assertIdentityNumberFree(ctx, services, organisation, identityNumber, randomUUID())
+    const [other] = await findCasesOfPerson(ctx, sql`${services.secrets.lookups('identity', identityNumber)}::bytea[]`, isOutsideGuest)
+    if (other === undefined) return {}
+    throw validationError(
+      'INVALID',
+      'body.answers.person',
+      `该党员已登记流入（尾号${other.number.slice(-4)}）。更换支部的，请原支部先登记离开。`,
+      `This member is already hosted (…${other.number.slice(-4)}). That branch must record the departure first.`,
+    )
+  },
+  async moved(ctx, _services, { organisationId }) {
+    if (organisationId !== null) await refreshRosters(ctx, organisationId, true)
+  },
+}
