@@ -13,6 +13,7 @@ import { useExport } from '../../portal/exports/useExport.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { AreaField } from './AreaField.tsx'
 import { Chips } from './Chips.tsx'
@@ -92,6 +93,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
             onArea={(area) => address.set({ area: area?.code })}
           />
           {canEdit && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
+          {side === 'OUT' && <ImportButton kind="floating" organisationId={organisationId} />}
           {isWhole && (
             <Button icon={<FileExcelOutlined aria-hidden />} loading={excel.taking !== undefined} onClick={() => excel.take(side)}>
               {t('console.floating.excel')}

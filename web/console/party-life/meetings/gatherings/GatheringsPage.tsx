@@ -8,6 +8,7 @@ import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { QueryTable } from '../../../ui/list/QueryTable.tsx'
 import { ListToolbar } from '../../../ui/list/ListPage.tsx'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
@@ -76,7 +77,12 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
         request={request}
         filters={filters}
         acts={
-          isListView && <ExportListButton label={t(pageTitle('gatherings'))} request={request} columns={columns} idOf={(row) => row.id} />
+          isListView && (
+            <>
+              <ImportButton kind="meetings" organisationId={organisation.id} />
+              <ExportListButton label={t(pageTitle('gatherings'))} request={request} columns={columns} idOf={(row) => row.id} />
+            </>
+          )
         }
         main={mayPlan && { words: t('console.gatherings.plan'), onConfirm: () => plan() }}
       />
