@@ -125,7 +125,7 @@ export async function findQuota(ctx: Context, node: Node): Promise<AdmissionList
       select count(*)::int as admitted,
         (select count(*)::int from admission.way w where ${isWithin(place)} and state = any(${inProgressStates}::text[])) as "underWay"
       from organisations.organisation o join members.change c on (c.county, c.organisation_id) = (o.county, o.id)
-      where ${new Scope(place.path).covers(sql`o.path`)} and c.kind = 'ADMITTED' and c.on_day >= ${`${year}-01-01`}`),
+      where ${new Scope(place.path).covers(sql`o.path`)} and c.gain > 0 and c.on_day >= ${`${year}-01-01`} and statistics.is_admission(c.county, c.id)`),
   )
   const isReached = counts.admitted + counts.underWay >= planned
   const sentence = localized(

@@ -43,8 +43,9 @@ async function snapshotPeople(ctx: Context, node: Node, year: number, county: st
         select county, id from (${organisationsAtYearEnd(relatedOrganisationIds(node, county), each)}) t where turn is not null and not is_whole),
       people as (insert into statistics.person select * from statistics.stock(array(select id from open), ${each}) on conflict do nothing),
       ledger as (
-        select organisation_id, array_agg(id) as ids, array_agg(on_day) as days from statistics.changes(array(select id from open), ${each}) group by 1)
-      update statistics.closed c set known = coalesce(l.ids, '{}'), days = l.days from open left join ledger l on l.organisation_id = open.id
+        select organisation_id, array_agg(id) as ids, array_agg(on_day) as days, array_agg(id) filter (where kind = 'ADMITTED') as admitted
+        from statistics.changes(array(select id from open), ${each}) group by 1)
+      update statistics.closed c set known = coalesce(l.ids, '{}'), days = l.days, admitted = l.admitted from open left join ledger l on l.organisation_id = open.id
       where c.county = open.county and c.organisation_id = open.id and c.year = ${each}`)
 }
 
