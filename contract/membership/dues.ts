@@ -85,6 +85,8 @@ export const DuesAccount = z.object({
   name: z.string(),
   /** Newest first. */
   assessments: z.array(DuesAssessment),
+  /** Imported from the paper ledger. `monthly` is due from the month `from` until an assessment replaces it. */
+  imported: z.object({ from: Month, monthly: z.int().nullable(), paidUntil: Month.nullable(), byName: z.string(), on: Day }).optional(),
   reliefs: z.array(z.object({ from: Month, until: Month, monthly: z.int() })),
   /** All months up to the last one payable today, each with the member's home branch at that time. */
   months: z.array(DuesMonth.extend({ home: z.string() })),

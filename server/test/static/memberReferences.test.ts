@@ -37,6 +37,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   'history: it records a past fact': [
     'dues.entry.memberId',
     'dues.letter.memberId',
+    'dues.opening.memberId',
     'floating.door_check.memberId',
     'floating.participation.memberId',
     'meetings.contribution.memberId',

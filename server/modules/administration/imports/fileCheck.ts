@@ -10,6 +10,8 @@ export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null)
   organisations: async () => (await import('./kinds/organisationsFormat.ts')).organisationsFormat,
   roster: async () => (await import('./kinds/rosterFormatDerived.ts')).rosterImportFormat,
   national: async () => (await import('./kinds/nationalFormat.ts')).nationalFormat,
+  dues: async () => (await import('./kinds/duesFormat.ts')).duesFormat,
+  candidates: async () => (await import('./kinds/candidatesFormat.ts')).candidatesFormat,
   posts: async () => (await import('./kinds/postsFormat.ts')).postsFormat,
   areas: async () => (await import('./kinds/areasFormat.ts')).areasFormat,
   agencies: async () => (await import('./kinds/agenciesFormat.ts')).agenciesFormat,

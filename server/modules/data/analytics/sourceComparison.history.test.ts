@@ -140,7 +140,7 @@ const oracles: Record<string, Oracle> = {
   },
   admission: {
     tree: 'party',
-    records: `select c.organisation_id as node, on_day as day, ${personColumns} from members.change c join members.demographics m on m.id = c.member_id and m.county = c.county where kind = 'ADMITTED'`,
+    records: `select c.organisation_id as node, case kind when 'ADMITTED' then on_day else m.joined_on end as day, ${personColumns} from members.change c join members.demographics m on m.id = c.member_id and m.county = c.county where kind = 'ADMITTED' or (kind = 'REGISTERED' and date_trunc('year', on_day) = date_trunc('year', m.joined_on))`,
     dimensions: ['gender', 'education', 'age'],
     metrics: { admitted: 'count(*)', admittedYoung: 'count(*) filter (where years <= 35)' },
   },

@@ -13,6 +13,7 @@ interface Applicant {
   identityNumber: string
   /** Empty if the applicant has no phone. */
   phone: string
+  landline?: string
   bornOn: string
   ethnicity: string
   education: string

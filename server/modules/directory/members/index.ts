@@ -27,6 +27,7 @@ export {
 } from './mobility.ts'
 export { applyImport as applyMemberImport, type MemberUndo } from './bulk/apply.ts'
 export { type Plan as MemberPlan, planImport as planMemberImport, type RosterEntry } from './bulk/plan.ts'
+export { findRegisteredElsewhere } from './bulk/stored.ts'
 export { isPoorerMemberValue } from './bulk/poorerValues.ts'
 export { findUndoObstacles as findMemberUndoObstacles, undoImport as undoMemberImport } from './bulk/undo.ts'
 export { isDecisionApplicable, changeMemberStatus, type Decision, suspendVotingRights, setStage } from './change.ts'

@@ -5,11 +5,13 @@ import { caseStepsHook } from '#modules/core/cases'
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { reconcileAdmissionJob, admissionProjection } from './projections.ts'
-import { listAdmissionTasks } from './read.ts'
+import { listAdmissionTasks } from './tasks.ts'
 import { routes } from './routes.ts'
 import { admissionHooks } from './steps.ts'
 import { tables } from './tables.ts'
 import { admissionSubject } from './subject.ts'
+
+export { type CandidateUndo, importCandidate, type ImportedCandidate, undoCandidate } from './importCandidate.ts'
 
 export const admission: Module = {
   name: 'admission',

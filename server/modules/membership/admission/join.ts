@@ -3,7 +3,8 @@
  * superior approves them.
  */
 import { randomUUID } from 'node:crypto'
-import { createCaseWithHistory } from '#modules/core/cases'
+import { type CaseDetail, createCaseWithHistory } from '#modules/core/cases'
+import { findGoLiveDay } from '#modules/directory/organisations'
 import { joinAdmission } from '#contract/membership/admission'
 import { stages } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
@@ -21,17 +22,29 @@ import {
 } from '#platform'
 import type { Answers } from '#procedures'
 import { formatDayWithYear, dayOf, countExaminationsDue, probationExtendedUntil, applicantTalkDeadline, earliestTargetDay } from '#rules'
+import { deferPastDeadline } from './goLive.ts'
 import { assertAdult } from './stepDates.ts'
 import { findCandidateRecord, assertCanAdmit, type CandidateRecord, selectAdmissions } from './rows.ts'
 import { admissionProcedure, textAnswer } from './progress.ts'
 
 type Body = BodyOf<typeof joinAdmission>
 
+/** A step that the branch took on paper after the candidate reached their stage. */
+export interface PaperStep {
+  step: string
+  answers: Answers
+}
+
 /** SQL condition: the roster shows member `m` as a candidate whose admission is not finished. */
 export const isCandidate = sql<boolean>`m.stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET', 'PROBATIONARY') and m.membership in ('NONE', 'NORMAL')`
 
 /** Validates the dates of the completed steps and returns them as case answers. @throws DomainError INVALID, DATES_DISAGREE */
-function buildPastAnswers({ stage, bornOn, joinedOn }: CandidateRecord, body: Body, county: string, today: string): Answers {
+export function buildPastAnswers(
+  { stage, bornOn, joinedOn }: Pick<CandidateRecord, 'stage' | 'bornOn' | 'joinedOn'>,
+  body: Omit<Body, 'memberId'>,
+  county: string,
+  today: string,
+): Answers {
   const dayOfStage = (key: 'appliedOn' | 'activistOn' | 'targetOn') => {
     const day = body[key]
     if (day === undefined || day > today)
@@ -109,8 +122,14 @@ export async function continueAdmission(ctx: Context, services: Services, branch
     throw domainError('SAME_PERSON', '本人的入党手续须由他人办理。', 'You cannot process your own admission.')
   if (file.stage !== 'APPLICANT') await requireStageApproval(ctx, services, branch, id, body, file)
   await openAtCurrentStage(ctx, services, branch, id, file, body, ctx.account)
+  if ((body.appliedOn ?? body.activistOn ?? file.joinedOn ?? '') < ((await findGoLiveDay(ctx)) ?? ''))
+    await markImported(ctx, branch.county, id)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }
+
+/** Keeps a case out of the count of new applications. */
+export const markImported = (ctx: Context, county: string, id: string): Promise<unknown> =>
+  ctx.query(sql`update admission.way set imported = true where county = ${county} and id = ${id}`)
 
 /** Opens the candidate's case at the stage shown on the roster. @param by the account that records it */
 export async function openAtCurrentStage(
@@ -119,16 +138,19 @@ export async function openAtCurrentStage(
   branch: Node,
   id: string,
   file: CandidateRecord,
-  body: Body,
+  body: Body & { talkedOn?: string; paperSteps?: readonly PaperStep[] },
   by: { id: string | null; name: string | null },
-): Promise<void> {
-  const { memberId } = body
+): Promise<CaseDetail> {
+  const { memberId, appliedOn, talkedOn, paperSteps } = body
   const today = dayOf(ctx.now)
-  const past = buildPastAnswers(file, body, branch.county, today)
+  const past = await deferPastDeadline(ctx, buildPastAnswers(file, body, branch.county, today))
   const isApplicant = file.stage === 'APPLICANT'
-  const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
+  // Only an import has checked the dates of earlier stages.
+  const earlier = paperSteps && { ...(appliedOn && { appliedOn }), ...(talkedOn && { talkedOn }) }
+  const answers = { candidate: { memberId, name: file.name }, ...(isApplicant ? past : earlier) }
   const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
   const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }
-  const rows = (isApplicant ? [opening] : [opening, joining]).map((row) => ({ ...row, id: randomUUID(), on: today }))
-  await createCaseWithHistory(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
+  const later = (paperSteps ?? []).map((step) => ({ ...opening, ...step }))
+  const rows = [opening, ...(isApplicant ? [] : [joining]), ...later].map((row) => ({ ...row, id: randomUUID(), on: today }))
+  return createCaseWithHistory(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
 }

@@ -131,11 +131,15 @@ export function getProbationEnd({ answers, county }: Pick<AdmissionProgress, 'an
   }
 }
 
+/** Returns the day from which the application for full membership is asked for. */
+export const getRequestReminderDay = (probationEnd: string, county: string): string =>
+  addMonths(probationEnd, -ruleInteger('DEV-TIMES', 'monthsBefore', { on: probationEnd, at: county }))
+
 /** For each step, the date answers that it must not precede. */
 const precedingDates: Readonly<Record<string, readonly string[]>> = {
   talk: ['appliedOn'],
   correct: ['appliedOn'],
-  choose: ['talkedOn'],
+  choose: ['appliedOn', 'talkedOn'],
   file: ['activistOn'],
   examine: ['activistOn'],
   confirm: ['proposedOn'],
@@ -226,7 +230,7 @@ export function findNextStep(progress: AdmissionProgress, today: string): NextSt
   if (state !== 'PROBATION') return next(step, number)
   const due = examinationOn(textAnswer(answers, 'admittedOn'), Number(answers['observed'] ?? 0) + 1, county)
   const ends = getProbationEnd(progress)
-  const askOn = addMonths(ends.day, -ruleInteger('DEV-TIMES', 'monthsBefore', { on: ends.day, at: county }))
+  const askOn = getRequestReminderDay(ends.day, county)
   if (due.day < askOn && today < askOn) return next('observe', 21, due.day, due)
   return { ...next(step, number, askOn, null), latest: ends }
 }
@@ -264,7 +268,7 @@ export function listStages(progress: AdmissionProgress, today: string): Admissio
 /** For each document, its step number and the answer whose presence shows that the document exists. */
 const documentSteps = {
   application: [1, 'appliedOn'],
-  talk: [2, 'talkedOn'],
+  talk: [2, 'gist'],
   recommendation: [3, 'recommendedBy'],
   filing: [4, 'filedOn'],
   examination: [6, 'examinedOn'],

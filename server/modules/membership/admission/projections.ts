@@ -64,6 +64,8 @@ async function transferAdmission(ctx: Context, services: Services, detail: CaseD
 export const reconcileAdmissionJob = (services: Services): Job => ({
   name: 'admission.follow',
   async work(ctx, { county, id }) {
+    // Undoing an import deletes the case.
+    if ((await selectAdmissions(ctx, sql`county = ${county} and id = ${id}`)).length === 0) return
     const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
     if (detail.closedOn !== null) return
     const file = await findCandidateRecord(ctx, candidateOf(detail).memberId)

@@ -1,4 +1,4 @@
-/** Admission queries: an organisation's list, one admission in detail, the candidate's own view, and due tasks. */
+/** Admission queries: an organisation's list, one admission in detail, and the candidate's own view. */
 import type { z } from 'zod'
 import {
   loadListedAnswers,
@@ -11,19 +11,9 @@ import {
 import type { Admission, AdmissionRow, getMyAdmission, listAdmissions } from '#contract/membership/admission'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { findNodes, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import {
-  type Context,
-  DomainError,
-  type Node,
-  pageByOffset,
-  type RawBuilder,
-  type Services,
-  sql,
-  type Task,
-  type TaskSource,
-} from '#platform'
-import { type Answers, isDerivedField, isMember } from '#procedures'
+import { findGoLiveDay, findNodes, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
+import { type Answers, isDerivedField } from '#procedures'
 import { admissionApprovalDeadline, dayOf } from '#rules'
 import { canApproveAdmissions, findQuota, getBookStock } from './booklets.ts'
 import { listCorrectableDates, isCorrection } from './stepDates.ts'
@@ -51,7 +41,8 @@ type RowWithAnswers = StoredAdmission & { answers: Answers }
 
 const allAnswerKeys = Object.values(admissionProcedure.forms).flatMap((form) => Object.keys(form))
 
-async function withAnswers(ctx: Context, keys: Keys, rows: readonly StoredAdmission[]): Promise<RowWithAnswers[]> {
+/** Adds the answers of each case, and omits the cases that the caller cannot read. */
+export async function withAnswers(ctx: Context, keys: Keys, rows: readonly StoredAdmission[]): Promise<RowWithAnswers[]> {
   const cases = rows.map((row) => ({ ...row, procedure: admissionProcedure.code, version: admissionProcedure.version }))
   const answers = await loadListedAnswers(ctx, keys, cases, allAnswerKeys)
   return rows.flatMap((row) => (answers.has(row.id) ? [{ ...row, answers: answers.get(row.id) ?? {} }] : []))
@@ -65,6 +56,7 @@ const suggestedDeadline = (day: string) => ({
 
 async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Promise<z.output<typeof AdmissionRow>[]> {
   const today = dayOf(ctx.now)
+  const goLiveDay = (await findGoLiveDay(ctx)) ?? ''
   const branches = await findNodes(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
   const superiors = await superiorsOf(
     ctx,
@@ -80,7 +72,8 @@ async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Pro
     const branch = branches.find((one) => one.id === organisationId)
     const committee = ancestorsOf(branch?.path ?? '', superiors).findLast(canApproveAdmissions)
     const next = findNextStep(row, today)
-    const latest = next?.latest ?? (dueOn === null ? null : suggestedDeadline(dueOn))
+    const statutory = next?.latest ?? null
+    const latest = dueOn === null || (statutory !== null && statutory.day >= goLiveDay) ? statutory : suggestedDeadline(dueOn)
     const bare = (calculated: typeof latest) => calculated && { day: calculated.day, sentence: calculated.sentence }
     return {
       id,
@@ -98,7 +91,7 @@ async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Pro
         earliest: bare(next.earliest),
         latest: bare(latest),
         ahead: formatNextMilestone(next.number, row),
-        late: latest !== null && latest.day < today,
+        late: latest !== null && latest.day < today && latest.day >= goLiveDay,
       },
       missing: next === null ? [] : listMissingDocuments(row, today),
     }
@@ -253,7 +246,7 @@ export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseD
 }
 
 /** Finds the caller's open admission, or else their most recent one. @param which an extra SQL condition on `w` */
-async function findOwnAdmission(ctx: Context, keys: Keys, which: RawBuilder<unknown> = sql`true`): Promise<CaseDetail | undefined> {
+export async function findOwnAdmission(ctx: Context, keys: Keys, which: RawBuilder<unknown> = sql`true`): Promise<CaseDetail | undefined> {
   const [row] = await selectAdmissions(
     ctx,
     sql`member_id in (select admission.records_of(${ctx.account.id})) and ${which} order by closed_on desc nulls first, state = 'MOVED' limit 1`,
@@ -269,56 +262,4 @@ export async function getOwnAdmission(ctx: Context, keys: Keys): Promise<Returns
   const { organisationName, stateWords, next } = row
   const ask = serializeFacts([...(await listRoleFacts(ctx, detail)), ['支部书记', 'Branch secretary', secretary]])
   return { organisationName, stateWords, next, stages: listStages(progressOf(detail), dayOf(ctx.now)), ask }
-}
-
-const maxTasks = 12
-
-/**
- * Lists reminders for the branch, and for a probationary member who must request full membership. The case engine creates no tasks for
- * these steps, because they have no time limit.
- */
-export const listAdmissionTasks: TaskSource = async (ctx, keys) => {
-  const { post, account } = ctx.caller
-  const today = dayOf(ctx.now)
-  if (post === null) {
-    const detail = account?.subjectId ? await findOwnAdmission(ctx, keys, sql`state = 'PROBATION' and ask_on <= ${today}`) : undefined
-    const { number, latest = null, askOn = null } = (detail && findNextStep(progressOf(detail), today)) ?? {}
-    if (number !== 22 || latest === null) return []
-    const title = localized(
-      '预备期即将届满，请向支部提交转正申请书',
-      'Your probation ends soon. Submit your full membership application to the branch',
-    )
-    const task = {
-      key: 'admission own',
-      kind: 'admission.request',
-      title,
-      note: latest.sentence,
-      act: localized('查看进度', 'View progress'),
-    }
-    return [{ ...task, href: '/me/admission', postId: null, since: askOn, due: latest.day }]
-  }
-  if (!canAdmit(post.node) || !holds(post.role, 'take:case')) return []
-  const isDue = sql`organisation_id = ${post.node.id} and closed_on is null and ask_on <= ${today} and member_id is distinct from ${ctx.account.subjectId}`
-  const rows = await withAnswers(ctx, keys, await selectAdmissions(ctx, sql`${isDue} order by ask_on, id limit ${maxTasks}`))
-  return rows.flatMap((row): Task[] => {
-    const next = findNextStep(row, today)
-    const { candidate } = row.answers
-    if (next === null || !isMember(candidate)) return []
-    return [
-      {
-        key: `admission ${row.id}`,
-        kind: 'admission.due',
-        title: localized(`发展党员：${candidate.name}，${next.words.zh}`, `Admission of ${candidate.name}: ${next.words.en}`),
-        note:
-          next.step === 'choose'
-            ? localized('条件成熟的，可研究确定为入党积极分子。', 'Consider confirming the applicant as an activist when ready.')
-            : ((next.latest ?? next.earliest)?.sentence ?? next.words),
-        act: admissionProcedure.steps[next.step]?.words ?? next.words,
-        href: `/admissions/${row.id}?of=${post.node.id}`,
-        postId: post.id,
-        since: next.askOn,
-        due: next.latest?.day ?? null,
-      },
-    ]
-  })
 }

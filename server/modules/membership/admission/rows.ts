@@ -43,12 +43,13 @@ export interface CandidateRecord {
   education: string
   work: string
   joinedOn: string | null
+  version: number
 }
 
 /** Finds the candidate's member record. Returns undefined if it is no longer in the caller's scope. */
 export const findCandidateRecord = (ctx: Context, memberId: string): Promise<CandidateRecord | undefined> =>
   ctx.find(sql<CandidateRecord>`
-    select name, organisation_id, stage, membership, gender, born_on, ethnicity, education, work, joined_on from members.member where id = ${memberId}`)
+    select name, organisation_id, stage, membership, gender, born_on, ethnicity, education, work, joined_on, version from members.member where id = ${memberId}`)
 
 /** Temporary branches and branches of floating members cannot admit members. */
 export const canAdmit = ({ kind, ended }: Node): boolean => !ended && (kind === 'BRANCH' || kind === 'JOINT_BRANCH')

@@ -28,6 +28,7 @@ import {
   applicantTalkDeadline,
 } from '#rules'
 import { canApproveAdmissions, issueBook, voidBook } from './booklets.ts'
+import { deferPastDeadline } from './goLive.ts'
 import { findVacancy } from './mentors.ts'
 import { assertAdult, assertValidCorrection, findDateViolation } from './stepDates.ts'
 import { canAdmit, candidateOf, findCandidateRecord, assertCanAdmit, progressOf } from './rows.ts'
@@ -71,11 +72,11 @@ const onOpen: StepHooks['opens'] = async (ctx, services, { organisation: branch 
     )
   })
   assertAfterFormerMembership(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
-  return {
+  return deferPastDeadline(ctx, {
     candidate: { memberId, name: person.name.trim() },
     dueOn: applicantTalkDeadline(appliedOn, branch.county).day,
     ...(formerUntil && { formerUntil }),
-  }
+  })
 }
 
 /**
@@ -256,7 +257,7 @@ async function beforeStep(ctx: Context, detail: CaseDetail, step: string, answer
   await assertFullMembers(ctx, detail, answers)
   const vacancy = await findVacancy(ctx, detail, step, answers)
   if (vacancy !== undefined) throw domainError('WRONG_STATE', vacancy.zh, vacancy.en)
-  return (await deriveAnswersByStep[step]?.(ctx, detail, answers)) ?? {}
+  return deferPastDeadline(ctx, (await deriveAnswersByStep[step]?.(ctx, detail, answers)) ?? {})
 }
 
 /**

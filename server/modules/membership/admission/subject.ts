@@ -17,14 +17,15 @@ export const admissionSubject: Subject = {
       events.filter(({ type, data }) => type !== 'cases.case.moved' || data['procedure'] === 'admission'),
     ),
   facts: (nodes) => sql`
-    select c.organisation_id as node_id, c.on_day as day, ${memberColumns}, (c.kind = 'APPLIED')::int as applied, (c.kind = 'ADMITTED')::int as admitted,
+    select c.organisation_id as node_id, coalesce(a.day, c.on_day) as day, ${memberColumns}, (c.kind = 'APPLIED')::int as applied, (a.day is not null)::int as admitted,
       (c.kind = 'MADE_FULL')::int as made_full, (c.kind = 'DISQUALIFIED')::int as disqualified
     from (
       select county, organisation_id, member_id, on_day, kind from members.change
-      where (county, organisation_id) in (${nodes}) and kind in ('ADMITTED', 'MADE_FULL', 'DISQUALIFIED')
+      where (county, organisation_id) in (${nodes}) and kind in ('REGISTERED', 'ADMITTED', 'MADE_FULL', 'DISQUALIFIED')
       union all select w.county, w.organisation_id, w.member_id, k.opened_on, 'APPLIED'
-      from admission.way w join cases.case k on k.county = w.county and k.id = w.id where (w.county, w.organisation_id) in (${nodes})) c
-    join members.demographics m on m.county = c.county and m.id = c.member_id join organisations.organisation o on o.id = c.organisation_id`,
+      from admission.way w join cases.case k on k.county = w.county and k.id = w.id where (w.county, w.organisation_id) in (${nodes}) and not w.imported) c
+    join members.demographics m on m.county = c.county and m.id = c.member_id join organisations.organisation o on o.id = c.organisation_id
+    cross join lateral (select statistics.admitted_on(c.kind, c.on_day, m.joined_on) as day) a where c.kind <> 'REGISTERED' or a.day is not null`,
   dimensions: memberDimensions,
   metrics: {
     admitted: {
@@ -32,8 +33,8 @@ export const admissionSubject: Subject = {
       aliases: ['发展党员', '发展党员数', '新发展党员', '新党员', '入党人数', 'admissions', 'admitted'],
       unit,
       definition: {
-        zh: '期内在平台办理接收的预备党员，按支部大会通过之日统计，不含直接录入或导入名册的。年龄按当月计算。',
-        en: 'People admitted through the platform in the period, by the day of the branch’s vote; not those entered or imported into the roster. Age is as of that month.',
+        zh: '期内接收的预备党员，按支部大会通过之日统计，含入党当年录入或导入名册的。年龄按当月计算。',
+        en: 'People admitted in the period, by the day of the branch’s vote, including those entered or imported for the year in which they joined. Age is as of that month.',
       },
       sum: 'admitted',
     },
@@ -41,7 +42,10 @@ export const admissionSubject: Subject = {
       label: { zh: '新增入党申请数', en: 'Applications' },
       aliases: ['入党申请', '申请入党'],
       unit,
-      definition: { zh: '期内在平台新建的发展党员档案，按建档之日统计。', en: 'Admission files opened on the platform in the period.' },
+      definition: {
+        zh: '期内在平台新建的发展党员档案，按建档之日统计，不含导入的和上线前已在培养的。',
+        en: 'Admission files opened on the platform in the period, except those imported or begun before go-live.',
+      },
       sum: 'applied',
     },
     madeFull: {

@@ -6,6 +6,7 @@ import { nameOf } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type RawBuilder, type Secrets, sql, validationError } from '#platform'
 import {
   dayOf,
+  type DuesCategory,
   type DuesMonth,
   duesMonths,
   lastPayableMonth,
@@ -28,6 +29,14 @@ interface AssessmentRow extends Pick<Assessment, 'from' | 'monthly' | 'byName' |
   anew: boolean
   sealed: Buffer | null
 }
+
+/** The encrypted fields of imported dues. `base` is the income base in 分. */
+export interface OpeningSecret {
+  category: DuesCategory | null
+  base: number | null
+}
+
+type Opening = NonNullable<z.output<typeof DuesAccount>['imported']> & { id: string; memberId: string; place: number; sealed: Buffer }
 
 interface Affiliation {
   memberId: string
@@ -54,6 +63,8 @@ export interface Account extends Payer {
   written: AssessmentRow[]
   /** The effective assessments: those since the last restart (`anew`), by start month. */
   assessed: AssessmentRow[]
+  /** The latest imported dues, unless an assessment has restarted the account. */
+  opening: Opening | undefined
   stays: Affiliation[]
   /** The months up to the last one that may be paid today. */
   months: DuesMonth[]
@@ -74,7 +85,7 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
     from members.member m where ${which} and m.joined_on is not null order by is_at_home desc, m.pinyin, m.id`)
   const ids = payers.map(({ memberId }) => memberId)
   if (ids.length === 0) return []
-  const [written, paid, stays] = await Promise.all([
+  const [written, paid, stays, openings] = await Promise.all([
     ctx.query(sql<AssessmentRow>`
       select id, member_id, from_month as "from", until_month as until, anew, monthly::float8, sealed, by_name, on_day as "on"
       from dues.assessment where member_id = any(${ids}::uuid[]) order by place`),
@@ -86,19 +97,34 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
       where (a.county, a.member_id) in (
         select unnest(former_counties || county), id from members.member where id = any(${ids}::uuid[]))
       order by a.valid_from, a.valid_to nulls last`),
+    ctx.query(sql<Opening>`
+      select id, member_id, place, paid_until, from_month as "from", monthly::float8, sealed, by_name, on_day as "on"
+      from dues.opening where member_id = any(${ids}::uuid[]) order by place`),
   ])
   const [writtenOf, paidOf, staysOf] = [groupByMember(written), groupByMember(paid), groupByMember(stays)]
+  const openingsOf = groupByMember(openings)
   return payers.map((payer) => {
     const own = { written: writtenOf(payer), stays: staysOf(payer) }
     const all = own.written.filter(({ until }) => until === null)
     const restart = all.findLastIndex(({ anew }) => anew)
     const assessed = all.slice(Math.max(0, restart)).toSorted((a, b) => a.from.localeCompare(b.from))
-    const facts = { ...payer, ...own, assessed, relieved: reliefsIn(own.written), paid: paidOf(payer) }
+    const opening = restart < 0 ? openingsOf(payer).at(-1) : undefined
+    const facts = { ...payer, ...own, assessed: withOpening(assessed, opening), relieved: reliefsIn(own.written), paid: paidOf(payer) }
     const months = duesMonths(facts, lastPayableMonth(ruleContextAt(ctx, payer)))
     const { letterPaidUntil } = payer
-    const paidBefore = letterPaidUntil !== null && assessed[0]?.from === monthAfter(letterPaidUntil) ? letterPaidUntil : null
-    return { ...payer, ...own, assessed, months, paidUntil: paidThrough(months, thisMonth(ctx)) ?? paidBefore }
+    const paidBefore =
+      letterPaidUntil !== null && assessed[0]?.from === monthAfter(letterPaidUntil) ? letterPaidUntil : (opening?.paidUntil ?? null)
+    return { ...payer, ...own, assessed, opening, months, paidUntil: paidThrough(months, thisMonth(ctx)) ?? paidBefore }
   })
+}
+
+/** Lists the amounts that apply: the imported one until the first assessment, and none for the months that were paid on paper. */
+function withOpening(assessed: readonly AssessmentRow[], opening: Opening | undefined): readonly { from: string; monthly: number }[] {
+  if (opening === undefined) return assessed
+  const firstUnpaid = opening.paidUntil === null ? '' : monthAfter(opening.paidUntil)
+  const amounts = assessed.map(({ from, monthly }) => ({ from: from < firstUnpaid ? firstUnpaid : from, monthly }))
+  if (opening.monthly === null || amounts.some(({ from }) => from <= opening.from)) return amounts
+  return [{ from: opening.from, monthly: opening.monthly }, ...amounts]
 }
 
 function groupByMember<Row extends { memberId: string }>(rows: readonly Row[]): (payer: Payer) => Row[] {
@@ -116,9 +142,29 @@ export const listBranchAccounts = (ctx: Context, { county, id }: Node, among?: r
     sql`m.county = ${county} and m.organisation_id = ${id} and ${isInBranch} ${among === undefined ? sql`` : sql`and m.id = any(${among}::uuid[])`}`,
   )
 
+/** Loads the accounts of those of these members whom the caller may see, by member id. */
+export async function listAccounts(ctx: Context, memberIds: readonly string[]): Promise<Map<string, Account>> {
+  const accounts = await readAccounts(ctx, sql`m.id = any(${memberIds}::uuid[])`)
+  return new Map(accounts.map((account) => [account.memberId, account]))
+}
+
 /** Finds the account of a member whom the caller may see. Returns undefined for a person who was never admitted. */
 export const findAccount = async (ctx: Context, memberId: string | null): Promise<Account | undefined> =>
   (await readAccounts(ctx, sql`m.id = ${memberId}`))[0]
+
+/** Checks whether the member has an assessment or a payment on the platform. */
+export const isInUse = ({ assessed, months }: Account): boolean => assessed.length > 0 || months.some(({ paid }) => paid !== 0)
+
+/** Checks whether the branch has gone on collecting on paper since the month of the import. */
+async function isImportOutdated(ctx: Context, account: Account): Promise<boolean> {
+  const { opening, county, organisationId } = account
+  if (opening === undefined || isInUse(account)) return false
+  if (opening.paidUntil !== null && (opening.paidUntil >= thisMonth(ctx) || opening.on.startsWith(thisMonth(ctx)))) return false
+  const ledger = await ctx.find(
+    sql`select from dues.book where county = ${county} and organisation_id = ${organisationId} and clerks <> '{}'`,
+  )
+  return ledger === undefined || opening.monthly === null
+}
 
 /**
  * Returns the month (`YYYY-MM`) up to which dues are fully paid (党费交至). If no month is paid, returns the month before the first one
@@ -126,6 +172,7 @@ export const findAccount = async (ctx: Context, memberId: string | null): Promis
  */
 export async function paidUntil(ctx: Context, county: string, memberId: string): Promise<string | null> {
   const [account] = await readAccounts(ctx, sql`m.county = ${county} and m.id = ${memberId}`)
+  if (account !== undefined && (await isImportOutdated(ctx, account))) return null
   const first = account?.months.find(({ month, due }) => due > 0 && month <= thisMonth(ctx))
   return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
 }
@@ -177,9 +224,12 @@ export function assertNotTooFarAhead(month: string, when: RuleContext, path: str
 export const decryptAssessment = (secrets: Secrets, { sealed }: AssessmentRow): AssessmentSecret =>
   JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as AssessmentSecret
 
+/** Decrypts the category and income base of imported dues. */
+export const decryptOpening = (secrets: Secrets, { sealed }: Opening): OpeningSecret => JSON.parse(secrets.open(sealed)) as OpeningSecret
+
 /** Serializes an account including the dues base. Only the member and the dues clerk may see the result. */
 export async function serializeDuesAccount(ctx: Context, secrets: Secrets, account: Account): Promise<z.output<typeof DuesAccount>> {
-  const { memberId, name, written, assessed, stays, months } = account
+  const { memberId, name, written, assessed, opening, stays, months } = account
   // A month belongs to the branch that the member was in on its first day.
   const homeIn = (month: string) => stays.find(({ to }) => to === null || to > `${month}-01`)?.name ?? ''
   return {
@@ -188,6 +238,9 @@ export async function serializeDuesAccount(ctx: Context, secrets: Secrets, accou
     assessments: assessed.toReversed().map((each) => {
       const { from, monthly, byName, on } = each
       return { from, monthly, byName, on, ...decryptAssessment(secrets, each) }
+    }),
+    ...(opening && {
+      imported: { from: opening.from, monthly: opening.monthly, paidUntil: opening.paidUntil, byName: opening.byName, on: opening.on },
     }),
     reliefs: reliefsIn(written),
     months: months.map((each) => ({ ...each, home: homeIn(each.month) })),

@@ -16,12 +16,22 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { validateDuesDeclaration, duesCategories, fixedDues, monthAfter, monthlyDues, formatMonthRange, type RuleContext } from '#rules'
+import {
+  validateDuesDeclaration,
+  duesCategories,
+  fixedDues,
+  lastPayableMonth,
+  monthAfter,
+  monthlyDues,
+  formatMonthRange,
+  type RuleContext,
+} from '#rules'
 import {
   type Account,
   assertNotTooFarAhead,
   type AssessmentSecret,
   decryptAssessment,
+  decryptOpening,
   lockAndLoadAccounts,
   thisMonth,
   ruleContextAt,
@@ -32,18 +42,31 @@ type AssessmentProposal = z.output<typeof DuesBook>['people'][number]['proposed'
 
 const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
 
-/** Checks whether the year of this month has already been assessed. */
-export const isAssessed = ({ assessed }: Account, month: string): boolean => assessed.some(({ from }) => from >= januaryOf(month))
+/** Checks whether the year of this month has already been assessed. An imported amount counts for the year of its import. */
+export const isAssessed = ({ assessed, opening }: Account, month: string): boolean =>
+  assessed.some(({ from }) => from >= januaryOf(month)) ||
+  (opening !== undefined && opening.monthly !== null && opening.on >= januaryOf(month))
 
 /** Returns the earliest start month: that of the admission meeting, but not before last year. An earlier month is treated as a typo. */
-const getEarliestMonth = ({ joinedOn }: Account, { on }: RuleContext) =>
+export const getEarliestMonth = ({ joinedOn }: Account, { on }: RuleContext): string =>
   [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
 
 /** Returns the month in which a transferred member's first assessment starts: the first that their letter leaves unpaid. */
 function findStartAfterLetter(account: Account, when: RuleContext): string | undefined {
-  const { assessed, letterPaidUntil } = account
+  const { assessed, opening, letterPaidUntil } = account
   if (assessed.length > 0 || letterPaidUntil === null) return undefined
+  if (opening !== undefined && (opening.monthly !== null || opening.from > letterPaidUntil)) return undefined
   return [monthAfter(letterPaidUntil), getEarliestMonth(account, when)].toSorted().at(-1)
+}
+
+/** Returns the category and base that imported dues suggest. Undefined if the import gave only 党费交至. */
+function findImportedDeclaration(secrets: Secrets, { opening }: Account, isRural: boolean, when: RuleContext) {
+  if (opening === undefined) return undefined
+  const { category, base } = decryptOpening(secrets, opening)
+  if (opening.monthly === null && category === null) return undefined
+  const asFarmer = { category: 'FARMER', fen: opening.monthly } as const
+  const isFarmer = category === null ? isRural && validateDuesDeclaration(asFarmer, when) === undefined : category === 'FARMER'
+  return isFarmer ? asFarmer : { category, fen: base }
 }
 
 /**
@@ -66,10 +89,18 @@ export async function proposeAssessments(
     const last = latest[n]
     if (isAssessed(account, now)) return null
     if (last !== undefined) return { category: last.category, fen: last.fen, from: januaryOf(now) }
+    const { opening, probationary } = account
+    const imported = findImportedDeclaration(secrets, account, isRural, when)
+    if (imported !== undefined && opening?.monthly !== null) {
+      const goesLiveThisYear = goLiveMonth > januaryOf(now) && goLiveMonth <= lastPayableMonth(when)
+      return { ...imported, from: goesLiveThisYear ? goLiveMonth : januaryOf(now) }
+    }
     const earliest = getEarliestMonth(account, when)
     // Dues of the months before go-live were collected on paper.
-    const usualStart = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
+    const firstOwed = [opening?.from ?? (probationary ? earliest : now), earliest, goLiveMonth].toSorted().at(-1) ?? now
+    const usualStart = firstOwed < lastPayableMonth(when) ? firstOwed : lastPayableMonth(when)
     const from = findStartAfterLetter(account, when) ?? usualStart
+    if (imported !== undefined) return { ...imported, from }
     return isRural ? { category: 'FARMER', fen: usual, from } : { category: null, fen: null, from }
   })
 }

@@ -12,6 +12,7 @@ import { duesSubject } from './subject.ts'
 export { type Account as DuesAccount, listBranchAccounts, paidUntil, recordLetterDues } from './accounts.ts'
 export { collectsDues, committeesAbove, hasLedger, requireClerk } from './clerks.ts'
 export { collectDues } from './collect.ts'
+export { importOpenings, type OpeningKey, type OpeningValues, undoOpenings } from './opening.ts'
 export { bookOrder } from './orders.ts'
 export { paymentProviderHook } from './providers.ts'
 

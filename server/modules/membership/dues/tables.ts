@@ -8,6 +8,7 @@ export const tables: TableDefinition[] = [
   { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
   { table: 'dues.entry', placement: 'distributed', by: 'county', values: { kind: entryKinds, way: ways, use: uses } },
   { table: 'dues.letter', placement: 'distributed', by: 'county' },
+  { table: 'dues.opening', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
   { table: 'dues.order', placement: 'distributed', by: 'county' },
   { table: 'dues.publication', placement: 'distributed', by: 'county', open: 'sums that were published to the members below' },
 ]

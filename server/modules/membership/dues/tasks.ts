@@ -12,6 +12,8 @@ import { hasEntries, isPublished } from './publish.ts'
 type TaskContent = Pick<Task, 'title' | 'note' | 'act' | 'href'> & Partial<Pick<Task, 'since' | 'due'>> & { what: string }
 
 const localized = (zh: string, en: string) => ({ zh, en })
+/** SQL: the members whose dues are assessed or imported. */
+const payers = sql`(select member_id from dues.assessment union all select member_id from dues.opening)`
 const lastDayOf = (month: string) => addDays(`${monthAfter(month)}-01`, -1)
 
 /** Finds the first unpaid month whose collection day has been reached. */
@@ -22,7 +24,7 @@ function findFirstUnpaidMonth(ctx: Context, { day }: LedgerSettings, { months }:
 
 async function listMemberTasks(ctx: Context): Promise<TaskContent[]> {
   const { subjectId } = ctx.account
-  if ((await ctx.find(sql`select from dues.assessment where member_id = ${subjectId} limit 1`)) === undefined) return []
+  if ((await ctx.find(sql`select from ${payers} a where member_id = ${subjectId} limit 1`)) === undefined) return []
   const account = await findAccount(ctx, subjectId)
   const home = account?.isAtHome === true ? await findNode(ctx, account.organisationId) : undefined
   if (account === undefined || home === undefined || !collectsDues(home)) return []
@@ -119,7 +121,7 @@ async function listOfficerTasks(ctx: Context, node: Node): Promise<TaskContent[]
   const { isKept } = await ctx.get(sql<{ isKept: boolean }>`
     select exists (select from dues.book where county = ${node.county} and organisation_id = ${node.id})
       or exists (select from dues.entry where organisation_id = ${node.id}) or exists (select from dues.entry where other_id = ${node.id})
-      or exists (select from members.member m join dues.assessment a on a.member_id = m.id
+      or exists (select from members.member m join ${payers} a on a.member_id = m.id
         where m.county = ${node.county} and m.organisation_id = ${node.id}) as is_kept`)
   if (!isKept) return []
   const ledger = await getLedgerSettings(ctx, node)

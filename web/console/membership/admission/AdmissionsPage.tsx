@@ -8,6 +8,7 @@ import { AdmissionProgress } from '../../../shared/membership/admission/Admissio
 import { daysOf, type Face, lacking, nameAmong, type Row, stepInWords } from '../../../shared/membership/admission/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
@@ -37,9 +38,12 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
       idOf={({ id }) => id}
       adds={begins && { words: t('admission.apply') }}
       renderActions={() => (
-        <Button onClick={() => address.set({ ended: ended ? undefined : 'yes' })}>
-          {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
-        </Button>
+        <>
+          <ImportButton kind="candidates" organisationId={organisationId} />
+          <Button onClick={() => address.set({ ended: ended ? undefined : 'yes' })}>
+            {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
+          </Button>
+        </>
       )}
       panes={{
         admission: (id) => ({

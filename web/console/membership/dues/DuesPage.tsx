@@ -3,6 +3,7 @@ import { DuesLedgerPage } from '../../../shared/membership/dues/DuesLedgerPage.t
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
+import { ImportButton, useMayImport } from '../../administration/imports/ImportButton.tsx'
 import { pathTo } from '../../ui/urls.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
@@ -10,6 +11,7 @@ import type { Organisation } from '../../directory/organisations/organisation/or
 export function DuesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const { post } = useSession()
+  const mayImport = useMayImport()
   if (post !== null && post.organisationId !== organisation.id)
     return (
       <Empty text={t('dues.ownOnly')}>
@@ -18,6 +20,11 @@ export function DuesPage({ organisation }: { organisation: Organisation }) {
     )
   return (
     <div className="page">
+      {mayImport('dues', organisation.id) && (
+        <div>
+          <ImportButton kind="dues" organisationId={organisation.id} />
+        </div>
+      )}
       <DuesLedgerPage organisationId={organisation.id} />
     </div>
   )

@@ -62,7 +62,9 @@ function MyAccount(props: MyAccountProps) {
   const { account, clerks } = props
   return (
     <>
-      {account.assessments.length > 0 && <PaymentCard key={account.paidUntil} {...props} />}
+      {(account.assessments.length > 0 || typeof account.imported?.monthly === 'number') && (
+        <PaymentCard key={account.paidUntil} {...props} />
+      )}
       <DuesCalculation account={account} />
       {account.entries.length > 0 && (
         <section className="card">

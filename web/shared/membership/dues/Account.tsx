@@ -9,21 +9,33 @@ import { months, thisMonth, yuan } from './translations.ts'
 export type Account = z.output<typeof DuesAccount>
 export type Entry = z.output<typeof DuesEntry>
 
-export function DuesCalculation({ account: { assessments, reliefs } }: { account: Account }) {
+export function DuesCalculation({ account: { assessments, imported, reliefs } }: { account: Account }) {
   const t = useT()
   const language = useLanguage()
   const [latest, ...earlier] = assessments
-  if (latest === undefined) return <p className="card">{t('dues.notAssessed')}</p>
-  const setBy = ({ from, byName, on, reason }: typeof latest) =>
+  if (latest === undefined && imported === undefined) return <p className="card">{t('dues.notAssessed')}</p>
+  const setBy = ({ from, byName, on, reason }: Account['assessments'][number]) =>
     `${t('dues.setBy', { month: months(from), name: byName, day: formatDate(on, language) })} ${reason}`
   return (
     <section className="card">
       <h2>{t('dues.how')}</h2>
-      <p>
-        <b>{t('dues.monthly', { amount: yuan(latest.monthly) })}</b> · {t(categories.words[latest.category])}
-      </p>
-      <p>{t(latest.sentence)}</p>
-      <p className="quiet">{setBy(latest)}</p>
+      {latest === undefined ? (
+        <p>{imported?.monthly ? <b>{t('dues.monthly', { amount: yuan(imported.monthly) })}</b> : t('dues.notAssessed')}</p>
+      ) : (
+        <>
+          <p>
+            <b>{t('dues.monthly', { amount: yuan(latest.monthly) })}</b> · {t(categories.words[latest.category])}
+          </p>
+          <p>{t(latest.sentence)}</p>
+          <p className="quiet">{setBy(latest)}</p>
+        </>
+      )}
+      {imported && (
+        <p className="quiet">
+          {t('dues.importedBy', { name: imported.byName, day: formatDate(imported.on, language), month: months(imported.from) })}{' '}
+          {imported.paidUntil !== null && t('dues.importedUntil', { month: months(imported.paidUntil) })}
+        </p>
+      )}
       {reliefs.map(({ from, until, monthly }) => (
         <p key={`${from} ${until} ${monthly}`} className="inset">
           {t(monthly === 0 ? 'dues.exempt' : 'dues.reduced', { months: months(from, until), amount: yuan(monthly) })}

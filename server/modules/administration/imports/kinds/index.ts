@@ -3,6 +3,8 @@ import type { ImportKind } from '#contract/administration/imports'
 import type { ImportDefinition } from '../definition.ts'
 import { agenciesImport } from './agencies.ts'
 import { areasImport } from './areas.ts'
+import { candidatesImport } from './candidates.ts'
+import { duesImport } from './dues.ts'
 import { itemsImport } from './items.ts'
 import { floatingImport } from './floating.ts'
 import { meetingsImport } from './meetings.ts'
@@ -22,6 +24,8 @@ export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   organisations: organisationsImport,
   roster: rosterImport,
   national: nationalImport,
+  dues: duesImport,
+  candidates: candidatesImport,
   posts: postsImport,
   areas: areasImport,
   agencies: agenciesImport,

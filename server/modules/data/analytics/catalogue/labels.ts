@@ -86,7 +86,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   dues: [
     'party',
     '党费',
-    'entry=党费收支明细 assessment=党费核定 book=党费账户 letter=转接党费信息 order=网上交费订单 publication=党费公示',
+    'entry=党费收支明细 assessment=党费核定 book=党费账户 letter=转接党费信息 opening=期初党费信息 order=网上交费订单 publication=党费公示',
   ],
   admission: ['party', '发展党员', 'way=发展党员档案 book=入党志愿书 quota=发展党员计划'],
   transfers: ['party', '组织关系转接', 'transfer=组织关系转接'],

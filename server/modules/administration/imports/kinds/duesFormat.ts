@@ -1,0 +1,127 @@
+/** The columns of the kind `dues`, and the checks of a row that need no database. */
+import type { RowProblem } from '#contract/administration/imports'
+import { categories } from '#contract/membership/dues'
+import type { OpeningValues } from '#modules/membership/dues'
+import { formatFenAsYuan } from '#rules'
+import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
+import { compact, dateError, isBlank, matchOption, parseAmount, parseDate, rowError } from '../spreadsheet/cells.ts'
+import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
+
+export interface DuesRow {
+  member: MemberReference
+  values: OpeningValues
+}
+
+const categoryNames = categories.map((code) => categories.words[code].zh)
+const categorySynonyms = {
+  农民党员: 'FARMER',
+  在职: 'SALARY',
+  工资: 'SALARY',
+  退休: 'PENSION',
+  离休: 'PENSION',
+  个体: 'SELF_EMPLOYED',
+  低保: 'ASSISTED',
+  下岗失业: 'ASSISTED',
+} as const
+
+/** Offices write both 交 and 缴. */
+const bothSpellings = (names: string): string[] => [...new Set(`${names} ${names.replaceAll('交', '缴')}`.split(' '))]
+
+const fields: readonly ImportField[] = [
+  ...memberReferenceFields,
+  {
+    key: 'monthly',
+    heading: { zh: '每月党费', en: 'Monthly dues' },
+    synonyms: bothSpellings(
+      '月交党费 月党费 月应交党费 每月应交党费 月交纳党费 月交党费金额 月交党费额 月交纳金额 月交金额 月交纳额 月交费额 月应交额 党费标准 月党费标准 交费标准 交纳标准 党费月标准 党费金额 应交党费 党费',
+    ),
+    hint: { zh: '单位为元，如 0.5', en: 'In yuan, such as 0.5' },
+  },
+  {
+    key: 'paidUntil',
+    heading: { zh: '党费交至', en: 'Dues paid until' },
+    synonyms: bothSpellings(
+      '党费交至 党费已交至 党费交纳至 党费交至年月 党费交至月份 党费交至日期 党费交至时间 交至月份 交至年月 已交至 交至 交费截止月份',
+    ),
+    hint: { zh: '已交清的最后一个月，如 2026-06', en: 'The last month that is paid, such as 2026-06' },
+  },
+  {
+    key: 'category',
+    heading: { zh: '交纳类别', en: 'Dues category' },
+    synonyms: bothSpellings('交纳类别 交费类别 党费类别'),
+    options: categoryNames,
+    hint: { zh: '可不填；用于预填下一年度的核定', en: 'Optional; prefills next year’s assessment' },
+  },
+  {
+    key: 'base',
+    heading: { zh: '交纳基数', en: 'Income base' },
+    synonyms: bothSpellings('交纳基数 交费基数 党费基数 党费计算基数 计算基数 工资基数'),
+    sensitive: true,
+  },
+]
+
+/** A million 元. A larger number comes from a wrong column. */
+const maxFen = 100_000_000
+
+function readAmount(field: string, text: string, problems: RowProblem[]): number | null {
+  if (isBlank(text)) return null
+  const fen = parseAmount(compact(text).replace(/\/月$/, ''))
+  if (fen !== undefined && fen >= 0 && fen <= maxFen) return fen
+  problems.push(
+    rowError(
+      field,
+      `无法识别金额“${text}”。请以元为单位填写，最多两位小数，如 12.50。`,
+      `"${text}" is not a valid amount. Enter yuan with up to two decimals, such as 12.50.`,
+    ),
+  )
+  return null
+}
+
+function readPaidUntil(text: string, today: string, problems: RowProblem[]): string | null {
+  if (isBlank(text)) return null
+  const month = parseDate(text)?.slice(0, 7)
+  if (month === undefined) problems.push(dateError('paidUntil', text))
+  else if (month > `${Number(today.slice(0, 4)) + 1}-12`)
+    problems.push(
+      rowError('paidUntil', `党费交至 ${month} 晚于明年年底，请核对年份。`, `${month} is after the end of next year. Check the year.`),
+    )
+  return month ?? null
+}
+
+function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
+  const { monthly = '', paidUntil = '', category = '', base = '' } = row.cells
+  const problems: RowProblem[] = []
+  const member = readMemberReference(row, problems)
+  const values: OpeningValues = {
+    monthly: readAmount('monthly', monthly, problems),
+    paidUntil: readPaidUntil(paidUntil, today, problems),
+    category: matchOption(category, categories, categorySynonyms) ?? null,
+    base: readAmount('base', base, problems) || null,
+  }
+  if (values.category === null && !isBlank(category))
+    problems.push(
+      rowError(
+        'category',
+        `无法识别交纳类别“${category}”，请留空或填写：${categoryNames.join('；')}。`,
+        `"${category}" is not a dues category. Leave it empty or enter one of: ${categoryNames.join('; ')}.`,
+      ),
+    )
+  const display = {
+    ...row.cells,
+    name: member.name,
+    monthly: values.monthly === null ? monthly : formatFenAsYuan(values.monthly),
+    paidUntil: values.paidUntil ?? paidUntil,
+    ...(values.category !== null && { category: categories.words[values.category].zh }),
+  }
+  return { value: problems.length === 0 ? { member, values } : undefined, display, problems }
+}
+
+export const duesFormat: ImportFormat<DuesRow> = {
+  fields,
+  parse,
+  keyOf: ({ member }) => memberKeyOf(member),
+  duplicateHint: {
+    zh: '每名党员只填一行；同名的请填写身份证号。',
+    en: 'Use one row per member, and give namesakes their identity numbers.',
+  },
+}

@@ -1,0 +1,17 @@
+/** A deadline that passed before go-live makes no step overdue. */
+import { findGoLiveDay } from '#modules/directory/organisations'
+import type { Context } from '#platform'
+import type { Answers } from '#procedures'
+import { addMonths, dayOf } from '#rules'
+import { textAnswer } from './progress.ts'
+
+/** The time that an office gets to catch up. It is the platform's suggestion, not a regulation. */
+const catchUpMonths = 1
+
+/** Moves the answer `dueOn`, if it is before go-live, to a month after today or after a future go-live. */
+export async function deferPastDeadline(ctx: Context, answers: Answers): Promise<Answers> {
+  const [dueOn, today] = [textAnswer(answers, 'dueOn'), dayOf(ctx.now)]
+  const goLiveDay = dueOn === '' ? null : await findGoLiveDay(ctx)
+  if (goLiveDay === null || dueOn >= goLiveDay) return answers
+  return { ...answers, dueOn: addMonths(goLiveDay > today ? goLiveDay : today, catchUpMonths) }
+}
