@@ -1671,6 +1671,7 @@ declare module './platform/db/rows.ts' {
       version: number
       hands: string[]
       imported: boolean
+      outsideHost: string | null
     }
     'plans.kit': {
       county: string
@@ -1776,6 +1777,7 @@ declare module './platform/db/rows.ts' {
       lockedAt: string | null
       byName: string | null
       days: unknown
+      admitted: string[] | null
     }
     'statistics.count': {
       county: string
@@ -1863,6 +1865,18 @@ declare module './platform/db/rows.ts' {
       memberId: string
       paidUntil: string
     }
+    'dues.opening': {
+      county: string
+      id: string
+      memberId: string
+      place: number
+      paidUntil: string | null
+      fromMonth: string
+      monthly: number | null
+      sealed: Buffer
+      byName: string
+      onDay: string
+    }
     'dues.order': {
       county: string
       id: string
@@ -1910,6 +1924,7 @@ declare module './platform/db/rows.ts' {
       askOn: string | null
       admittedOn: string | null
       closedOn: string | null
+      imported: boolean
     }
     'transfers.transfer': {
       county: string
