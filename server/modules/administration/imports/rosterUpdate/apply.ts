@@ -1,0 +1,194 @@
+/** Applies the selected changes through the members module. Each has its own savepoint, so one that is refused fails alone. */
+import type { RosterChangeKind } from '#contract/administration/rosterUpdates'
+import type { Words } from '#contract/vocabulary'
+import {
+  assertNoPendingDecision,
+  changeMemberStatus,
+  correctIdentityNumber,
+  lockMemberStatus,
+  recordArrivals,
+  transferMembersToBranch,
+  transferOut,
+} from '#modules/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import { type Context, domainError, sql, withSavepoint } from '#platform'
+import type { ImportRun, RowResult } from '../definition.ts'
+import { explainError, isTransient } from '../isolate.ts'
+import { importPlanned, planRows, rosterImport, type RosterUndo } from '../kinds/roster.ts'
+import { rowWarning } from '../spreadsheet/cells.ts'
+import { type Change, loadComparison, rowKeyOf, saveComparison } from './comparison.ts'
+import type { UpdateRow } from './format.ts'
+import { appointSecretary } from './secretaries.ts'
+
+export interface UpdateUndo {
+  key: string
+  row: RosterUndo | undefined
+}
+
+const absencesPerBatch = 100
+
+const paperOf = ({ fileName }: ImportRun) => `名册更新：${Array.from(fileName).slice(0, 60).join('')}`
+const addsPerson = ({ kind, memberId, action }: Change) =>
+  (kind === 'NEWCOMER' && memberId === null) || (kind === 'IDENTITY' && action !== 'CORRECTED')
+const staleError = () =>
+  domainError(
+    'STALE_VERSION',
+    '比对之后该党员或党组织已有变动，请重新上传名册。',
+    'The member or organisation has changed since the comparison. Upload the roster again.',
+  )
+
+async function getActiveNode(ctx: Context, run: ImportRun, id: string | undefined) {
+  const node = id === undefined ? undefined : await findNode(ctx, id)
+  if (node === undefined || node.ended || !node.path.startsWith(run.node.path)) throw staleError()
+  return node
+}
+
+async function applyChange(ctx: Context, run: ImportRun, change: Change, value: UpdateRow | undefined): Promise<void> {
+  const { services } = run
+  const { action, on, kind } = change
+  const place = await ctx.find(sql<{ id: string; organisationId: string }>`
+    select id, organisation_id from members.member where id = ${change.memberId} and left_on is null`)
+  const branch = await getActiveNode(ctx, run, place?.organisationId)
+  const member = place && (await lockMemberStatus(ctx, branch.county, place.id))
+  if (member === undefined || (kind !== 'SECRETARY' && action !== 'DIED' && branch.id !== change.branchId)) throw staleError()
+  const { memberId } = member
+  const paper = paperOf(run)
+  if (action === 'CORRECTED') return correctIdentityNumber(ctx, services, branch, memberId, value?.row.identityNumber ?? '', paper)
+  if (action === 'APPOINTED')
+    return appointSecretary(ctx, run, await getActiveNode(ctx, run, change.targetId), { ...member, branch }, change)
+  if (action === null || action === 'MOVED_IN' || action === 'REGISTERED' || member.stage === 'FORMER') throw staleError()
+  if (action !== 'MOVED' && action !== 'MOVED_OUT')
+    return changeMemberStatus(ctx, services, branch.county, memberId, { kind: action, on, paper })
+  await assertNoPendingDecision(ctx, branch, memberId)
+  if (action === 'MOVED_OUT') await transferOut(ctx, services, branch, memberId, '其他党组织', { on, paper })
+  else await transferMembersToBranch(ctx, branch, await getActiveNode(ctx, run, change.targetId), [memberId], { on, paper })
+  ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: memberId, rows: 1 })
+}
+
+/** Applies a change and notes the result in it. */
+async function tryChange(ctx: Context, run: ImportRun, change: Change, value?: UpdateRow): Promise<void> {
+  try {
+    await withSavepoint(ctx, (part) => applyChange(part, run, change, value))
+    change.outcome = 'applied'
+  } catch (error) {
+    if (isTransient(error)) throw error
+    change.outcome = 'failed'
+    change.problem = explainError(error, run.services)
+  }
+}
+
+const needsFirstChange = {
+  zh: '此人的新增或身份证号更正未办理，本项未办理。请重新上传名册并一并勾选。',
+  en: 'This depends on adding the person or correcting their number. Upload the roster again and select both.',
+}
+
+interface Item {
+  value: UpdateRow
+  key: string
+  /** All changes of the row, selected or not. */
+  changes: Change[]
+}
+
+async function applyKinds(ctx: Context, run: ImportRun, items: readonly Item[], kinds: readonly RosterChangeKind[]): Promise<void> {
+  for (const { value, changes } of items) {
+    const first = changes.find((change) => change.kind === 'IDENTITY' || addsPerson(change))
+    for (const change of changes.filter((each) => each.selected && kinds.includes(each.kind) && !addsPerson(each))) {
+      if (first === undefined || first === change || first.outcome === 'applied') await tryChange(ctx, run, change, value)
+      else Object.assign(change, { outcome: 'failed', problem: needsFirstChange })
+    }
+  }
+}
+
+/** Adds the selected newcomers and updates the details of all other members. */
+async function storeRows(ctx: Context, run: ImportRun, items: readonly Item[]): Promise<RowResult<RosterUndo>[]> {
+  const arrivals = items.map(({ changes }) => changes.find((change) => change.selected && addsPerson(change)))
+  const rows = items.map(({ value: { row }, changes }, index) => {
+    // Where the file has no birthday or sex, they follow the corrected number.
+    if (changes.some((change) => change.action === 'CORRECTED' && change.outcome === 'applied')) return { ...row, ...row.derived }
+    const { action, on } = arrivals[index] ?? {}
+    const branchSince = action === 'MOVED_IN' ? on : action === 'ADMITTED' ? row.joinedOn : undefined
+    return branchSince === undefined ? row : { ...row, branchSince }
+  })
+  const { planned, directory } = await planRows(ctx, run, rows, true)
+  const wanted = planned.filter(({ plan }, index) => plan.outcome !== 'added' || arrivals[index] !== undefined)
+  const results = await importPlanned(ctx, run, { planned: wanted, directory }, { writes: true, isUpdate: true })
+  const added: Parameters<typeof recordArrivals>[1][number][] = []
+  for (const [index, { plan }] of planned.entries()) {
+    const arrival = arrivals[index]
+    if (arrival === undefined) continue
+    arrival.outcome = plan.outcome === 'added' ? 'applied' : 'failed'
+    if (plan.outcome !== 'added') {
+      arrival.problem = plan.problems.find(({ severity }) => severity === 'error')?.message ?? staleError().sentence
+      continue
+    }
+    for (const change of items[index]?.changes ?? []) if (change !== arrival) change.memberId = plan.id
+    if (arrival.action === 'MOVED_IN' || arrival.action === 'ADMITTED')
+      added.push({ county: plan.branch.county, memberId: plan.id, kind: arrival.action })
+  }
+  await recordArrivals(ctx, added, paperOf(run))
+  return planned.map((each) => results[wanted.indexOf(each)] ?? { outcome: 'unchanged', problems: [] })
+}
+
+/** Applies one batch of rows with their changes. A row fails if one of its changes does, which gives the uploader a task. */
+export async function applyRows(ctx: Context, run: ImportRun, values: readonly UpdateRow[]): Promise<RowResult<UpdateUndo>[]> {
+  const comparison = await loadComparison(ctx, run.services, run.id)
+  const byKey = Map.groupBy(comparison.changes, ({ key }) => key)
+  const items = values.map((value): Item => {
+    const key = rowKeyOf(run.id, value)
+    return { value, key, changes: byKey.get(key) ?? [] }
+  })
+  await applyKinds(ctx, run, items, ['IDENTITY', 'NEWCOMER', 'FULL', 'MOVE', 'DEPARTURE'])
+  const results = await storeRows(ctx, run, items)
+  await applyKinds(ctx, run, items, ['SECRETARY'])
+  await saveComparison(ctx, run.services, run.id, comparison)
+  ctx.after(() => run.services.forget())
+  return items.map(({ key, changes }, index) => {
+    const { undo, ...result }: RowResult<RosterUndo> = results[index] ?? { outcome: 'unchanged', problems: [] }
+    const isApplied = changes.some(({ outcome }) => outcome === 'applied')
+    const errors = changes.flatMap(({ problem }) => problem ?? [])
+    if (result.outcome !== 'failed')
+      result.problems.push(...errors.map((message) => ({ severity: 'error' as const, field: null, message })))
+    if (changes.some(({ selected }) => !selected))
+      result.problems.push(rowWarning('change', '未勾选的变动未办理。', 'Changes that were not selected were not applied.'))
+    const outcome = errors.length > 0 ? 'failed' : isApplied && result.outcome === 'unchanged' ? 'changed' : result.outcome
+    return { ...result, outcome, ...((isApplied || undo !== undefined) && { undo: { key, row: undo } }) }
+  })
+}
+
+/** Applies the next selected absences. @returns false when none was left */
+export async function applyAbsences(ctx: Context, run: ImportRun): Promise<boolean> {
+  const comparison = await loadComparison(ctx, run.services, run.id)
+  const waiting = comparison.changes.filter(({ selected, outcome }) => selected && outcome === null).slice(0, absencesPerBatch)
+  for (const change of waiting) {
+    if (change.kind === 'ABSENT') await tryChange(ctx, run, change)
+    // Its row failed as a whole.
+    else Object.assign(change, { outcome: 'failed', problem: staleError().sentence })
+  }
+  await saveComparison(ctx, run.services, run.id, comparison)
+  ctx.after(() => run.services.forget())
+  return waiting.length > 0
+}
+
+const inLedger = {
+  zh: '经复核的变动已记入档案，不随导入撤销。如有误，请在党员信息中更正。',
+  en: 'An approved change is on record and is not undone with the import. Correct it in the member’s record.',
+}
+
+/** Removes newcomers and restores details. Other changes stay, because posts and open cases have followed them. */
+export async function undoRows(ctx: Context, run: ImportRun, rows: readonly UpdateUndo[]): Promise<(Words | null)[]> {
+  const comparison = await loadComparison(ctx, run.services, run.id)
+  const applied = Map.groupBy(
+    comparison.changes.filter(({ outcome }) => outcome === 'applied'),
+    ({ key }) => key,
+  )
+  const undoable = rows.filter(({ key, row }) => row !== undefined && (applied.get(key) ?? []).every(addsPerson))
+  const reasons = await rosterImport.undo(
+    ctx,
+    run,
+    undoable.flatMap(({ row }) => row ?? []),
+  )
+  for (const [index, { key }] of undoable.entries())
+    if (reasons[index] === null) for (const change of applied.get(key) ?? []) change.outcome = 'undone'
+  await saveComparison(ctx, run.services, run.id, comparison)
+  return rows.map((row) => (undoable.includes(row) ? (reasons[undoable.indexOf(row)] ?? null) : inLedger))
+}

@@ -1,0 +1,135 @@
+/** Compares the whole file with the records: corrected identity numbers, absent members and secretaries. */
+import { rosterChangeKinds } from '#contract/administration/rosterUpdates'
+import { listUnlistedMembers, type UnlistedMember } from '#modules/directory/members'
+import { type Context, Scope, sql } from '#platform'
+import { dayOf, maskIdentity } from '#rules'
+import type { CheckedRows, ImportRun } from '../definition.ts'
+import { loadDirectory } from '../kinds/postsPlaces.ts'
+import { planRows } from '../kinds/roster.ts'
+import { compact, normalizeName } from '../spreadsheet/cells.ts'
+import { type Change, createChange, dateFrom, loadComparison, saveComparison } from './comparison.ts'
+import { findDifferences, type Finding, listDepartureActions } from './findings.ts'
+import type { UpdateRow } from './format.ts'
+import { listSecretaryChanges } from './secretaries.ts'
+
+/** With this many matching facts, a correction is selected by default. */
+const certainLikeness = 3
+
+/** Counts the facts in which a row agrees with a record; 0 unless the name, or birthday and phone number, are among them. */
+function scoreLikeness({ row }: UpdateRow, branchId: string, member: UnlistedMember): number {
+  const typos = Array.from(row.identityNumber.slice(0, 17)).filter((digit, index) => digit !== member.identityNumber[index]).length
+  const [hasPhone, hasBirthday] = [row.phone === member.phone, (row.bornOn ?? row.derived.bornOn) === member.bornOn]
+  if (row.name !== member.name) return Number(hasPhone && hasBirthday)
+  const hasJoinDate = row.joinedOn?.slice(0, 7) === member.joinedOn?.slice(0, 7)
+  return [hasPhone, hasBirthday, hasJoinDate, typos <= 2, branchId === member.organisationId].filter(Boolean).length
+}
+
+/** Pairs rows with an unknown number with the unlisted members whom they resemble, and compares each with that record instead. */
+async function matchCorrections(ctx: Context, run: ImportRun, findings: readonly Finding[], unlisted: Set<UnlistedMember>): Promise<void> {
+  const [byName, byPhone] = [Map.groupBy(unlisted, ({ name }) => name), Map.groupBy(unlisted, ({ phone }) => phone)]
+  const candidates = findings.flatMap((finding) => {
+    const { unmatched: value, listedIn } = finding
+    if (value === undefined) return []
+    const alike = [...new Set([...(byName.get(value.row.name) ?? []), ...(byPhone.get(value.row.phone ?? '') ?? [])])]
+    const [best, second] = alike
+      .map((member) => ({ member, score: scoreLikeness(value, listedIn, member) }))
+      .toSorted((a, b) => b.score - a.score)
+    if (best === undefined || best.score === 0) return []
+    return { finding, value, ...best, isCertain: best.score >= certainLikeness && best.score !== second?.score }
+  })
+  const pairs = candidates.toSorted((a, b) => b.score - a.score).filter(({ member }) => unlisted.delete(member))
+  const today = dayOf(ctx.now)
+  const rows = pairs.map(({ value, member }) => ({ ...value.row, identityNumber: member.identityNumber }))
+  const { planned, directory } = await planRows(ctx, run, rows, false)
+  for (const [index, { finding, value, member, isCertain }] of pairs.entries()) {
+    const found = planned[index] && findDifferences(finding.subject.key, value, planned[index], directory, today)
+    if (found === undefined) continue
+    const [was, is] = [maskIdentity(member.identityNumber), maskIdentity(value.row.identityNumber)]
+    const bornOn = value.row.bornOn ?? value.row.derived.bornOn
+    const branch = directory.get(finding.listedIn)?.name
+    const notes = [
+      { zh: `已登记：${member.name}，${was}，${member.bornOn}出生`, en: `On record: ${member.name}, ${was}, born ${member.bornOn}` },
+      { zh: `名册：${is}，${bornOn}出生，${branch}`, en: `In the file: ${is}, born ${bornOn}, ${branch}` },
+      { zh: '如为另一人，请改选办理方式', en: 'For another person, choose another action' },
+    ]
+    const correction = createChange('IDENTITY', found.subject, {
+      ...dateFrom(value.row.branchSince ?? value.changedOn, today),
+      actions: ['CORRECTED', 'MOVED_IN', 'ADMITTED', 'REGISTERED'],
+      notes,
+    })
+    Object.assign(finding, found, { changes: [correction, ...found.changes] })
+    for (const change of finding.changes) change.selected &&= isCertain
+  }
+}
+
+/** Deselects the moves that would reverse a member's last transfer, because the file may be older than it. */
+async function deselectReversals(ctx: Context, changes: readonly Change[]): Promise<void> {
+  const moves = changes.filter(({ kind }) => kind === 'MOVE')
+  const arrivals = await ctx.query(sql<{ id: string; otherId: string | null; onDay: string }>`
+    select distinct on (m.id) m.id, c.other_id, c.on_day from members.member m
+    join members.change c on c.county = m.county and c.member_id = m.id and c.organisation_id = m.organisation_id and c.kind = 'MOVED_IN'
+    where m.id = any(${moves.map(({ memberId }) => memberId)}::uuid[]) order by m.id, c.on_day desc`)
+  const byMember = new Map(arrivals.map((arrival) => [arrival.id, arrival]))
+  for (const move of moves) {
+    const { otherId, onDay } = byMember.get(move.memberId ?? '') ?? {}
+    if (otherId !== move.targetId) continue
+    move.selected = false
+    move.notes.push({
+      zh: `此人已于${onDay}从该支部转出，请核对名册是否过时`,
+      en: `The member left that branch on ${onDay}. The file may be out of date`,
+    })
+  }
+}
+
+/** Deselects an admission or full membership that a case is deciding, because applying it ends the case. */
+async function deselectOpenAdmissions(ctx: Context, changes: readonly Change[]): Promise<void> {
+  const steps = changes.filter(({ action }) => action === 'ADMITTED' || action === 'MADE_FULL')
+  const open = await ctx.query(sql<{ memberId: string }>`
+    select member_id from admission.way where closed_on is null and member_id = any(${steps.flatMap(({ memberId }) => memberId ?? [])}::uuid[])`)
+  for (const step of steps.filter(({ memberId }) => open.some((admission) => admission.memberId === memberId))) {
+    step.selected = false
+    step.notes.push({
+      zh: '发展党员流程尚未办结，宜在流程中办理；勾选后该流程终止',
+      en: 'An admission case is open. Finish it there; selecting this ends the case',
+    })
+  }
+}
+
+/** Stores the changes of a checked file. A member is absent only if their branch has rows, and no failed or skipped row may be theirs. */
+export async function compareFile(ctx: Context, run: ImportRun, checked: CheckedRows): Promise<void> {
+  const findings = checked.findings as Finding[]
+  const directory = await loadDirectory(ctx, run.node)
+  const branchIds = new Set(findings.map(({ listedIn }) => listedIn))
+  const members = await listUnlistedMembers(ctx, run.services, run.node, {
+    listedIds: findings.flatMap(({ subject }) => subject.memberId ?? []),
+    branchIds: [...branchIds],
+    names: findings.flatMap(({ unmatched }) => unmatched?.row.name ?? []),
+  })
+  const unusedNumbers = new Set(checked.unused.map(({ identityNumber = '' }) => compact(identityNumber).toUpperCase()))
+  const unusedNames = new Set(checked.unused.map(({ name = '' }) => normalizeName(name)))
+  const unlisted = new Set(members.filter(({ identityNumber }) => !unusedNumbers.has(identityNumber)))
+  await matchCorrections(ctx, run, findings, unlisted)
+  const absences = [...unlisted]
+    .filter(({ organisationId, name, isMember }) => isMember && branchIds.has(organisationId) && !unusedNames.has(name))
+    .map(({ id, name, identityNumber, organisationId, joinedOn, stage }) => {
+      const branch = { branchId: organisationId, branchName: directory.get(organisationId)?.name ?? '' }
+      const subject = { key: id, memberId: id, name, identityMasked: maskIdentity(identityNumber), joinedOn, ...branch }
+      return createChange('ABSENT', subject, {
+        ...dateFrom(undefined, dayOf(ctx.now)),
+        actions: listDepartureActions(stage),
+        action: null,
+        selected: false,
+      })
+    })
+  const ofRows = findings.flatMap((finding) => finding.changes)
+  await deselectReversals(ctx, ofRows)
+  await deselectOpenAdmissions(ctx, ofRows)
+  const changes = [...ofRows, ...(await listSecretaryChanges(ctx, run, findings, directory)), ...absences]
+  const earlier = new Map((await loadComparison(ctx, run.services, run.id)).changes.map(({ id, choices }) => [id, { ...choices, choices }]))
+  for (const change of changes) Object.assign(change, earlier.get(change.id))
+  const { omittedBranches } = await ctx.get(sql<{ omittedBranches: number }>`
+    select count(*)::int as omitted_branches from members.tally
+    where ${new Scope(run.node.path).covers(sql`path`)} and all_members > 0 and organisation_id <> all(${[...branchIds]}::uuid[])`)
+  const sorted = changes.toSorted((a, b) => rosterChangeKinds.indexOf(a.kind) - rosterChangeKinds.indexOf(b.kind))
+  await saveComparison(ctx, run.services, run.id, { changes: sorted, omittedBranches })
+}

@@ -1,0 +1,129 @@
+/** Compares single rows with their records. Differences that need the whole file are in `compare.ts`. */
+import type { RosterAction } from '#contract/administration/rosterUpdates'
+import type { Role } from '#contract/roles'
+import { holdsMembers, type MemberPlan } from '#modules/directory/members'
+import type { Node } from '#platform'
+import { addMonths, maskIdentity } from '#rules'
+import type { PlaceDirectory } from '../kinds/postsPlaces.ts'
+import { parseTitles, resolveTitle } from '../kinds/postsTitles.ts'
+import { type PlannedRow, probationMonths } from '../kinds/roster.ts'
+import { type Change, createChange, dateFrom, type Subject } from './comparison.ts'
+import type { UpdateRow } from './format.ts'
+
+type Stored = Extract<MemberPlan, { stored: unknown }>['stored']
+
+/** What the check of one row has found. */
+export interface Finding {
+  subject: Subject
+  /** The branch that the row names. */
+  listedIn: string
+  changes: Change[]
+  /** The row's titles of secretary and deputy. */
+  titles: { nodeId: string; isDeputy: boolean; roles: Role[]; phone: string | null; since: string | undefined }[]
+  /** The row of a person whose number has no record. */
+  unmatched?: UpdateRow
+}
+
+/** A probationary newcomer who joined longer ago is taken for a transfer. */
+const recentAdmissionMonths = 6
+
+/** Lists the ways in which a member at this stage can leave. */
+export const listDepartureActions = (stage: string): RosterAction[] => [
+  ...(['MOVED_OUT', 'DIED', 'SUSPENDED', 'RESIGNED', 'REMOVED', 'OTHER_END'] as const),
+  ...(stage === 'PROBATIONARY' ? (['DISQUALIFIED'] as const) : []),
+]
+
+function describeNewcomer({ row, changedOn, departure }: UpdateRow, subject: Subject, stage: string, today: string): Change[] {
+  if (departure?.isCertain === true || row.membership === 'TERMINATED') return []
+  const joinedOn = subject.joinedOn ?? today
+  const isAdmitted = stage === 'PROBATIONARY' && (row.branchSince ?? '') <= joinedOn && joinedOn >= addMonths(today, -recentAdmissionMonths)
+  return [
+    createChange('NEWCOMER', subject, {
+      ...dateFrom(row.branchSince ?? changedOn, today),
+      actions: ['MOVED_IN', 'ADMITTED', 'REGISTERED'],
+      action: isAdmitted ? 'ADMITTED' : 'MOVED_IN',
+      selected: departure === undefined,
+      notes: [{ zh: `入党日期：${row.joinedOn}`, en: `Joined on ${row.joinedOn}` }],
+    }),
+  ]
+}
+
+/** Only a plainly stated death is selected. A member marked 转出 may have gone to another branch on the platform. */
+function findDeparture({ row, departure, changedOn }: UpdateRow, subject: Subject, stored: Stored, today: string): Change | undefined {
+  const isSuspended = row.membership === 'SUSPENDED' && stored.membership === 'NORMAL'
+  if (departure === undefined && !isSuspended && row.membership !== 'TERMINATED' && row.stage !== 'FORMER') return undefined
+  return createChange('DEPARTURE', subject, {
+    ...dateFrom(changedOn, today),
+    actions: listDepartureActions(stored.stage),
+    action: departure?.action ?? (isSuspended ? 'SUSPENDED' : null),
+    selected: departure?.action === 'DIED' && departure.isCertain,
+    notes: departure === undefined ? [] : [{ zh: `名册注明：${departure.text}`, en: `The file says: ${departure.text}` }],
+  })
+}
+
+function compareRecord(value: UpdateRow, subject: Subject, stored: Stored, branch: Node | undefined, today: string): Change[] {
+  if (stored.stage === 'FORMER' || stored.membership === 'TERMINATED') return []
+  const { row, changedOn } = value
+  const changes: Change[] = []
+  const isCandidate = stored.stage !== 'FULL' && stored.stage !== 'PROBATIONARY'
+  if (isCandidate && row.joinedOn !== undefined && [undefined, 'PROBATIONARY', 'FULL'].includes(row.stage)) {
+    const notes = [{ zh: `已登记为发展人选，入党日期：${row.joinedOn}`, en: `Registered as a candidate. Joined on ${row.joinedOn}` }]
+    changes.push(createChange('NEWCOMER', subject, { ...dateFrom(row.joinedOn, today), actions: ['ADMITTED'], notes }))
+  }
+  if (stored.membership === 'SUSPENDED' && row.membership === 'NORMAL')
+    changes.push(createChange('NEWCOMER', subject, { ...dateFrom(changedOn, today), actions: ['RESTORED'], selected: false }))
+  if (stored.stage === 'PROBATIONARY' && (row.stage === 'FULL' || (row.stage === undefined && row.fullMemberOn !== undefined))) {
+    const end = addMonths(stored.joinedOn ?? today, probationMonths)
+    const written = row.fullMemberOn ?? changedOn
+    const date = dateFrom(written === end.slice(0, 7) ? undefined : written, end < today ? end : today)
+    const notes = [{ zh: `预备期满：${end}`, en: `End of probation: ${end}` }]
+    changes.push(createChange('FULL', subject, { ...date, actions: ['MADE_FULL'], selected: date.on >= end, notes }))
+  }
+  if (branch !== undefined && branch.id !== stored.organisationId) {
+    const notes = [{ zh: `转至${branch.name}`, en: `To ${branch.name}` }]
+    changes.push(
+      createChange('MOVE', subject, { ...dateFrom(changedOn ?? row.branchSince, today), actions: ['MOVED'], targetId: branch.id, notes }),
+    )
+  }
+  const departure = findDeparture(value, subject, stored, today)
+  return departure === undefined ? changes : [...changes, departure]
+}
+
+/** Returns the differences of one row, or undefined if it failed. */
+export function findDifferences(
+  key: string,
+  value: UpdateRow,
+  { entry, plan }: PlannedRow,
+  directory: PlaceDirectory,
+  today: string,
+): Finding | undefined {
+  if (plan.outcome === 'failed') return undefined
+  const { row } = value
+  const member =
+    plan.outcome === 'added' ? { ...plan.fields, id: null, organisationId: plan.branch.id } : { ...plan.stored, ...plan.changes }
+  const home = directory.get(member.organisationId)
+  const branch = entry.branch !== null && 'kind' in entry.branch && holdsMembers(entry.branch.kind) ? entry.branch : undefined
+  const subject: Subject = {
+    key,
+    memberId: member.id,
+    name: member.name,
+    identityMasked: maskIdentity(member.identityNumber),
+    branchId: member.organisationId,
+    branchName: home?.name ?? '',
+    joinedOn: member.joinedOn,
+  }
+  const changes =
+    plan.outcome === 'added'
+      ? describeNewcomer(value, subject, member.stage, today)
+      : compareRecord(value, subject, plan.stored, branch, today)
+  const isFull = member.stage === 'FULL' || changes.some(({ kind }) => kind === 'FULL')
+  const canServe = isFull && member.membership === 'NORMAL' && value.departure?.isCertain !== true
+  const place = entry.branch === null ? home : branch
+  const titles = parseTitles(canServe ? (row.partyPost ?? '') : '').flatMap((title) => {
+    const office = place && resolveTitle(title, place, directory)
+    if (office === undefined || 'zh' in office || (office.seat !== '书记' && office.seat !== '副书记')) return []
+    const phone = member.phone ?? row.phone ?? null
+    return { nodeId: office.node.id, isDeputy: office.seat === '副书记', roles: office.roles, phone, since: value.changedOn }
+  })
+  return { subject, listedIn: branch?.id ?? member.organisationId, changes, titles, ...(plan.outcome === 'added' && { unmatched: value }) }
+}

@@ -1,0 +1,76 @@
+/** The roster's columns, and those in which offices note that a member has died or left. */
+import type { RosterAction } from '#contract/administration/rosterUpdates'
+import type { ImportField, ImportFormat } from '../definition.ts'
+import { type Row, rosterImportFormat } from '../kinds/rosterFormatDerived.ts'
+import { compact, dateError, isBlank, parseDate, rowError } from '../spreadsheet/cells.ts'
+
+export interface UpdateRow {
+  row: Row
+  /** `isCertain` is false for a longer remark, which may be about another person: 配偶去世. */
+  departure?: { action: RosterAction; text: string; isCertain: boolean } | undefined
+  /** YYYY-MM-DD or YYYY-MM. */
+  changedOn?: string | undefined
+}
+
+const fields: ImportField[] = [
+  {
+    key: 'change',
+    heading: { zh: '变动情况', en: 'Change' },
+    synonyms: ['变动类型', '变动原因', '减少原因', '人员状态', '备注'],
+    hint: { zh: '如：去世、转出、除名；没有的不填', en: 'Such as 去世, 转出 or 除名; empty for other members' },
+  },
+  {
+    key: 'changedOn',
+    heading: { zh: '变动日期', en: 'Date of change' },
+    synonyms: ['变动时间', '转出日期', '转出时间', '任职日期', '任职时间'],
+  },
+  { key: 'diedOn', heading: { zh: '去世日期', en: 'Date of death' }, synonyms: ['去世时间', '死亡日期', '死亡时间'] },
+]
+
+const departureWords: [RegExp, RosterAction][] = [
+  [/去世|死亡|逝世|病故|病逝|亡故|已故/, 'DIED'],
+  [/转出|调出/, 'MOVED_OUT'],
+  [/取消预备党员资格/, 'DISQUALIFIED'],
+  [/退党/, 'RESIGNED'],
+  [/除名/, 'REMOVED'],
+  [/出党|开除党籍/, 'OTHER_END'],
+]
+
+/** Reads a remark such as 2026年8月3日因病去世. */
+function readDeparture(text = ''): Omit<UpdateRow, 'row'> {
+  const [word, action] = departureWords.find(([pattern]) => pattern.test(compact(text))) ?? []
+  if (word === undefined || action === undefined) return {}
+  const rest = compact(text)
+    .replace(word, '')
+    .replaceAll(/[已于(),。]|因病/g, '')
+  const changedOn = parseDate(rest)
+  return { departure: { action, text: text.slice(0, 60), isCertain: rest === '' || changedOn !== undefined }, changedOn }
+}
+
+export const updateFormat: ImportFormat<UpdateRow> = {
+  fields: [...rosterImportFormat.fields, ...fields],
+  keyOf: ({ row }) => rosterImportFormat.keyOf(row),
+  parse(source, today) {
+    const { cells } = source
+    const status = readDeparture(cells.membership)
+    const { value, display, problems } = rosterImportFormat.parse(
+      status.departure ? { ...source, cells: { ...cells, membership: '' } } : source,
+      today,
+    )
+    const remark = readDeparture(cells.change)
+    const noted = { departure: status.departure ?? remark.departure, changedOn: status.changedOn ?? remark.changedOn }
+    display.change = noted.departure?.text ?? cells.change ?? ''
+    for (const key of ['changedOn', 'diedOn']) {
+      const text = cells[key] ?? ''
+      if (isBlank(text)) continue
+      noted.changedOn = parseDate(text)
+      display[key] = noted.changedOn ?? text
+      if (noted.changedOn === undefined) problems.push(dateError(key, text))
+      else if (key === 'diedOn') noted.departure = { action: 'DIED', text: `${text}去世`, isCertain: true }
+    }
+    if ((noted.changedOn ?? '') > today)
+      problems.push(rowError('changedOn', `日期 ${noted.changedOn} 晚于今天，请核对。`, `${noted.changedOn} is in the future. Check it.`))
+    const isValid = value !== undefined && problems.every(({ severity }) => severity !== 'error')
+    return { value: isValid ? { row: value, ...noted } : undefined, display, problems }
+  },
+}
