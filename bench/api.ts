@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import * as imports from '#contract/administration/imports'
+import { listRosterChanges, putRosterChanges } from '#contract/administration/rosterUpdates'
 import { type Operation, placeOf, type ReturnsOf } from '#contract/operation'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { decidePostBatch } from '#contract/portal/postBatches'
 import type { Headers, Installation } from './installation.ts'
 import type { RunningServer } from './server.ts'
@@ -51,24 +53,65 @@ export const secondsSince = (start: number) => (performance.now() - start) / 100
 export async function importWorkbook(installation: Installation, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
   const { server, importer, approver } = installation
   const start = performance.now()
+  const isComplete = ({ added }: Counts) => added === rows
+  const { id, version } = await checkWorkbook(installation, kind, file, isComplete)
+  await call(server, importer, imports.commitImport, { params: { importId: id }, body: { version } })
+  await waitForStep(installation, id, isComplete)
+  if (kind === 'posts') await call(server, approver, decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
+  return secondsSince(start)
+}
+
+type Counts = imports.ImportDetail['counts']
+
+async function waitForStep(
+  { server, importer }: Installation,
+  importId: string,
+  isComplete: (counts: Counts) => boolean,
+): Promise<imports.ImportDetail> {
+  const params = { importId }
+  for (;;) {
+    const detail = await call(server, importer, imports.getImport, { params })
+    if (isComplete(detail.counts) && (detail.state === 'READY' || detail.state === 'IMPORTED')) return detail
+    if (!imports.runningImportStates.includes(detail.state)) {
+      const failed = await call(server, importer, imports.listImportRows, { params, query: { filter: 'failed', limit: '1' } })
+      throw new Error(`${detail.kind} is ${detail.state}: ${JSON.stringify([detail.counts, detail.stopReason, failed.items])}`)
+    }
+    await pause(200)
+  }
+}
+
+async function checkWorkbook(
+  installation: Installation,
+  kind: imports.ImportKind,
+  file: Buffer,
+  isComplete: (counts: Counts) => boolean,
+): Promise<imports.ImportDetail> {
+  const { server, importer } = installation
   const { id } = await call(server, importer, imports.uploadImport, buildUploadRequest(installation, kind, file))
   const params = { importId: id }
-  async function finished(): Promise<imports.ImportDetail> {
-    for (;;) {
-      const detail = await call(server, importer, imports.getImport, { params })
-      if (detail.counts.added === rows && (detail.state === 'READY' || detail.state === 'IMPORTED')) return detail
-      if (!imports.runningImportStates.includes(detail.state)) {
-        const failed = await call(server, importer, imports.listImportRows, { params, query: { filter: 'failed', limit: '1' } })
-        throw new Error(`${kind} is ${detail.state}: ${JSON.stringify([detail.counts, detail.stopReason, failed.items])}`)
-      }
-      await pause(200)
-    }
-  }
   const proposed = await call(server, importer, imports.getImportMapping, { params })
   const sheets = proposed.sheets.map(({ used, columns }) => ({ used, fields: columns.map(({ field }) => field) }))
   await call(server, importer, imports.putImportMapping, { params, body: { sheets, acknowledgeUnused: true } })
-  await call(server, importer, imports.commitImport, { params, body: { version: (await finished()).version } })
-  await finished()
-  if (kind === 'posts') await call(server, approver, decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
-  return secondsSince(start)
+  return waitForStep(installation, id, isComplete)
+}
+
+const hasNoFailures = ({ failed }: Counts) => failed === 0
+
+/** Runs a roster update from upload to result, with its approval. Absent members are transferred out. */
+export async function updateRoster(installation: Installation, file: Buffer): Promise<{ seconds: number; changes: number }> {
+  const { server, importer, approver } = installation
+  const start = performance.now()
+  const { id } = await checkWorkbook(installation, 'roster-update', file, hasNoFailures)
+  const params = { importId: id }
+  const absent = await call(server, importer, listRosterChanges, { params, query: { kind: 'ABSENT', limit: '200' } })
+  const body = { ids: absent.items.map((change) => change.id), selected: true, action: 'MOVED_OUT' }
+  const { version } = await call(server, importer, putRosterChanges, { params, body })
+  const response = await (await send(server, importer, imports.commitImport, { params, body: { version } })).text()
+  const [request] = (await call(server, approver, listAgreements, {})).others
+  if (request === undefined) throw new Error(`no approval was requested: ${response}`)
+  await call(server, approver, decideAgreement, { params: { agreementId: request.id }, body: { agreed: true } })
+  const { nextStep } = await waitForStep(installation, id, hasNoFailures)
+  if (nextStep !== null) throw new Error(nextStep.message.en)
+  const { counts } = await call(server, importer, listRosterChanges, { params })
+  return { seconds: secondsSince(start), changes: counts.reduce((sum, { selected }) => sum + selected, 0) }
 }

@@ -50,16 +50,27 @@ export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {
   )
 }
 
-export function rosterWorkbook(sizes: Sizes): Promise<Buffer> {
+/** @param isNextMonth of every 200 members one is replaced by a newcomer, one moves, one dies, one has a corrected number and one becomes secretary */
+export function rosterWorkbook(sizes: Sizes, isNextMonth = false): Promise<Buffer> {
   const headings = ['姓名', '身份证号', '所在党支部', '性别', '民族', '学历', '人员类别', '入党时间', '转正时间', '手机号', '家庭住址']
   const perBranch = sizes.members / countBranches(sizes)
-  return writeSheet(headings, sizes.members, (n) => {
+  return writeSheet(isNextMonth ? [...headings, '党内职务', '变动情况'] : headings, sizes.members, (line) => {
+    const change = isNextMonth && line % 40 === 0 ? ['new', 'moved', 'died', 'corrected', 'secretary'][(line / 40) % 5] : undefined
+    const n = change === 'new' ? sizes.members + line + 1 : line
     const bornOn = new Date(Date.UTC(1950, 0, 1 + (n % 12_000))).toISOString().slice(0, 10)
-    const serial = 101 + Math.floor(n / 12_000)
+    const serial = 101 + Math.floor(n / 12_000) + (change === 'corrected' ? 100 : 0)
     const digits = `532530${bornOn.replaceAll('-', '')}${serial}`
-    const branch = Math.floor(n / perBranch)
+    const branch = (Math.floor(line / perBranch) + Number(change === 'moved')) % countBranches(sizes)
+    const remarks = isNextMonth ? [change === 'secretary' ? '书记' : '', change === 'died' ? '去世' : ''] : []
     const person = [serial % 2 === 1 ? '男' : '女', '汉族', '大专', '正式党员', '2008-07-01', '2009-07-01', phoneOf(n)]
-    return [memberName(n), digits + checkCharacter(digits), branchName(branch), ...person, `金平县${nameOf(branch)}村${1 + (n % 200)}号`]
+    return [
+      memberName(n),
+      digits + checkCharacter(digits),
+      branchName(branch),
+      ...person,
+      `金平县${nameOf(branch)}村${1 + (n % 200)}号`,
+      ...remarks,
+    ]
   })
 }
 

@@ -80,6 +80,7 @@ import * as activation from './administration/activation.ts'
 import * as postbatches from './portal/postBatches.ts'
 import * as directory from './directory/directory.ts'
 import * as setup from './administration/setup.ts'
+import * as rosterUpdates from './administration/rosterUpdates.ts'
 import * as imports from './administration/imports.ts'
 import * as library from './media/library.ts'
 import * as playback from './media/playback.ts'
@@ -193,6 +194,7 @@ export const contracts: object[] = [
   directory,
   setup,
   imports,
+  rosterUpdates,
   library,
   playback,
   richText,

@@ -21,6 +21,8 @@ export const activationStates = vocabulary({
 /** The most codes that one request can issue: 100 printed sheets. */
 export const maxCodesAtOnce = 1000
 
+export const defaultValidDays = 14
+
 const issuers = {
   may: 'propose:post',
   within: 'post',
@@ -50,7 +52,12 @@ export const listActivationPeople = operation({
   summary: { zh: '查看人员的账号开通情况', en: 'List people with the state of their account' },
   access: issuers,
   /** `placeId`: an organisation or agency, with all below it; default: the caller's organisation. */
-  query: PageQuery.extend({ placeId: Id.optional(), q: text(60).trim().default(''), state: z.enum(activationStates).optional() }),
+  query: PageQuery.extend({
+    placeId: Id.optional(),
+    q: text(60).trim().default(''),
+    state: z.enum(activationStates).optional(),
+    reason: z.enum(['PHONE_CHANGED']).optional().describe('Only people who need a code for a new mobile number.'),
+  }),
   returns: page(ActivationPerson).extend({
     /** The caller's requests that a second person has approved: send them again to get the codes. */
     approved: z.array(z.object({ id: Id, about: Sentence, personIds: z.array(Id), validDays: z.int() })),
@@ -70,6 +77,9 @@ export const listActivationPlaces = operation({
 
 export const ActivationSlip = z.object({ name: z.string(), phoneMasked: z.string(), placeName: z.string(), code: z.string() })
 
+export const IssuedCodes = z.object({ slips: z.array(ActivationSlip), expiresAt: Moment, hasMore: z.boolean() })
+export type IssuedCodes = z.output<typeof IssuedCodes>
+
 export const issueActivationCodes = operation({
   id: 'activation.issueCodes',
   method: 'POST',
@@ -83,10 +93,10 @@ export const issueActivationCodes = operation({
      */
     personIds: z.array(Id).min(1).max(maxCodesAtOnce).optional(),
     placeId: Id.optional(),
-    validDays: z.int().min(1).max(30).default(14),
+    validDays: z.int().min(1).max(30).default(defaultValidDays),
   }),
   /** The codes are shown this once. `hasMore`: the place has more people than one request serves. */
-  returns: z.object({ slips: z.array(ActivationSlip), expiresAt: Moment, hasMore: z.boolean() }),
+  returns: IssuedCodes,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 

@@ -1,5 +1,6 @@
 /** Members: the 16 national data items, four independent status axes, and one home branch at a time. */
 import { z } from 'zod'
+import { IssuedCodes } from '../administration/activation.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Month, line, page, PageQuery, text, Version, Sentence } from '../schemas.ts'
@@ -227,7 +228,8 @@ export const putMember = operation({
   },
   params: idParams('organisationId', 'memberId'),
   body: MemberInput,
-  returns: Member,
+  /** `activation`: without SMS, the code for a changed mobile number, if the caller may issue it. It is shown this once. */
+  returns: Member.extend({ activation: IssuedCodes.optional() }),
   fails: [
     'NOT_FOUND',
     'KIND_NOT_APPLICABLE',

@@ -1,5 +1,6 @@
 /** Actions that need a second person's approval: granting privileged posts, dissolving organisations, and large exports. */
 import { z } from 'zod'
+import { IssuedCodes } from '../administration/activation.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams, Moment, Sentence, text } from '../schemas.ts'
@@ -52,7 +53,8 @@ export const decideAgreement = operation({
       path: ['reason'],
       message: '请输入驳回原因 / enter the reason for rejection',
     }),
-  returns: Agreement,
+  /** `activation`: without SMS, the code for a changed mobile number, if the caller may issue it. It is shown this once. */
+  returns: Agreement.extend({ activation: IssuedCodes.optional() }),
   fails: ['NOT_FOUND', 'PROOF_NEEDED'],
 })
 

@@ -1,5 +1,7 @@
 /** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
+import { phoneChangeHook } from '#modules/directory/members'
 import { lazySeed, type Module } from '#platform'
+import { listPhoneChangeTasks, phoneChangeHooks } from './phoneChanges.ts'
 import { routes } from './routes.ts'
 
 export const activation: Module = {
@@ -9,5 +11,7 @@ export const activation: Module = {
     { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
   ],
   handlers: routes,
+  hooks: [phoneChangeHook.implement(phoneChangeHooks)],
+  tasks: listPhoneChangeTasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

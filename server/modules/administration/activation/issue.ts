@@ -83,6 +83,7 @@ export async function issueCodes(ctx: Context, services: Services, body: Request
     codeHash: secrets.lookup('activation', `${phoneSealed && secrets.open(phoneSealed)} ${code}`),
     expiresAt,
     wrongTries: 0,
+    isDue: false,
     approved: needsApproval,
     county,
     issuedBy: ctx.account.id,
@@ -95,6 +96,12 @@ export async function issueCodes(ctx: Context, services: Services, body: Request
     return { name, phoneMasked, placeName, code }
   })
   return { slips, expiresAt: expiresAt.toISOString(), hasMore: found.length > people.length }
+}
+
+/** Notes that earlier sign-ins to an account no longer count as use. */
+export async function markReset(ctx: Context, accountId: string): Promise<void> {
+  await ctx.query(sql`
+    insert into activation.reset (account_id, at) values (${accountId}, platform.now()) on conflict (account_id) do update set at = excluded.at`)
 }
 
 /**
@@ -120,8 +127,7 @@ export async function reset(ctx: Context, services: Services, personId: string, 
     concerns: [accountId],
   })
   await services.identity.shutOut(ctx, accountId)
-  await ctx.query(sql`
-    insert into activation.reset (account_id, at) values (${accountId}, platform.now()) on conflict (account_id) do update set at = excluded.at`)
+  await markReset(ctx, accountId)
   // A code printed before the account was in use must not become valid again.
   await ctx.query(sql`delete from activation.code where person_id in (${personId}, ${accountId})`)
   ctx.audit({ operation: resetAccount.id, county, subjectId: personId, rows: 1 })

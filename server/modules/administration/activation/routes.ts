@@ -19,6 +19,7 @@ import {
 import { activate } from './activate.ts'
 import { issueCodes, reset } from './issue.ts'
 import { getPlace, listPeople, presentPerson, seesAgencies } from './people.ts'
+import { needsCodeForNewPhone } from './phoneChanges.ts'
 
 const placesShown = 15
 
@@ -29,8 +30,13 @@ function after(cursor: string | undefined) {
   return sql`(path, id) > (${path}, ${id}::uuid)`
 }
 
-async function list(ctx: Context, services: Services, { placeId, q, state, cursor, limit }: QueryOf<typeof contract.listActivationPeople>) {
-  const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}`
+async function list(
+  ctx: Context,
+  services: Services,
+  { placeId, q, state, reason, cursor, limit }: QueryOf<typeof contract.listActivationPeople>,
+) {
+  const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}
+    and ${reason === undefined ? sql`true` : needsCodeForNewPhone}`
   const people = await listPeople(ctx, await getPlace(ctx, services, placeId), where, limit + 1)
   const { items, next } = pageBy(people, limit, ({ path, id }) => `${path}~${id}`)
   const approved = (await listApproved(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {

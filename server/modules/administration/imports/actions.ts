@@ -63,6 +63,7 @@ export async function commit(ctx: Context, services: Services, id: string, versi
   const reviews = definition.requireApproval === undefined ? [] : await listReviews(ctx, services, id)
   const request = { operation: commitImport, asked: { params: { importId: id }, body: { version } } }
   if (reviews.length > 0) await definition.requireApproval?.(ctx, { ...record, node, services }, reviews, request)
+  if (record.committedAt === null) await definition.comparison?.approve(ctx, { ...record, node, services }, request)
   await ctx.query(sql`delete from imports.source where import_id = ${record.id}`)
   ctx.happened('imports.import.committed', node, record.id, { rows: record.rowsTotal })
   return startStep(ctx, record, { state: 'IMPORTING', committedAt: record.committedAt ?? ctx.now.toISOString(), dismissed: false })

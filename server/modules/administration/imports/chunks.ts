@@ -55,6 +55,7 @@ export interface StoredResult {
   display: Record<string, string>
   problems: RowProblem[]
   undo?: unknown
+  finding?: unknown
   review?: RowReview | undefined
 }
 

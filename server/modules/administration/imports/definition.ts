@@ -96,6 +96,30 @@ export interface RowResult<Undo> {
   undo?: Undo
   /** Set by `preview` for a row that needs `requireApproval`. */
   review?: RowReview | undefined
+  /** JSON that `preview` hands to `FileComparison.compare`. Stored encrypted until the row is applied. */
+  finding?: unknown
+}
+
+/** The call that is repeated once a second person has approved it. */
+export interface ImportRequest {
+  operation: Operation
+  asked: { params: Record<string, string>; body?: unknown }
+}
+
+export interface CheckedRows {
+  findings: unknown[]
+  /** The cells of the rows that failed or are skipped. */
+  unused: SourceRow['cells'][]
+}
+
+/** The steps of a kind that compares the whole file with the records. */
+interface FileComparison {
+  /** Runs at the end of every check. */
+  compare(ctx: Context, run: ImportRun, rows: CheckedRows): Promise<void>
+  /** Runs before the first commit. @throws DomainError AGREEMENT_NEEDED */
+  approve(ctx: Context, run: ImportRun, request: ImportRequest): Promise<void>
+  /** Runs after the last row, for a batch of the changes that have no row. @returns false when none was left */
+  applyRemaining(ctx: Context, run: ImportRun): Promise<boolean>
 }
 
 /** Each method gets one batch in one transaction, and returns one result per value, in the same order. */
@@ -114,12 +138,8 @@ export interface ImportDefinition<Value = unknown, Undo = unknown> {
    * Called before a commit that has rows with a `review`, and before an undo on a later day than the commit.
    * @throws DomainError AGREEMENT_NEEDED until a second person has approved the request
    */
-  requireApproval?(
-    ctx: Context,
-    run: ImportRun,
-    reviews: readonly RowReview[],
-    request: { operation: Operation; asked: { params: Record<string, string>; body?: unknown } },
-  ): Promise<void>
+  requireApproval?(ctx: Context, run: ImportRun, reviews: readonly RowReview[], request: ImportRequest): Promise<void>
+  comparison?: FileComparison
   /** Writes the rows that can be written. Rows that are already stored are `unchanged`. */
   apply(ctx: Context, run: ImportRun, values: readonly Value[]): Promise<RowResult<Undo>[]>
   /** Runs once after the last batch of `apply`. @returns what the user must know or do next, with its console address */

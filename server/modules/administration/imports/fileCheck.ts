@@ -9,6 +9,7 @@ export { limitExceeded, limits } from './spreadsheet/workbook.ts'
 export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null) => Promise<ImportFormat<unknown>>>> = {
   organisations: async () => (await import('./kinds/organisationsFormat.ts')).organisationsFormat,
   roster: async () => (await import('./kinds/rosterFormatDerived.ts')).rosterImportFormat,
+  'roster-update': async () => (await import('./rosterUpdate/format.ts')).updateFormat,
   national: async () => (await import('./kinds/nationalFormat.ts')).nationalFormat,
   dues: async () => (await import('./kinds/duesFormat.ts')).duesFormat,
   candidates: async () => (await import('./kinds/candidatesFormat.ts')).candidatesFormat,

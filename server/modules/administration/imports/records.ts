@@ -165,6 +165,7 @@ export async function updateProgress(ctx: Context, record: ImportRecord, changes
 /** Deletes the cells, results and undo data. An import that was never committed ends as DISCARDED. */
 export async function deleteRows(ctx: Context, record: ImportRecord): Promise<ImportRecord> {
   await ctx.query(sql`delete from imports.source where import_id = ${record.id}`)
+  await ctx.query(sql`delete from imports.comparison where import_id = ${record.id}`)
   await ctx.query(sql`delete from imports.chunk where import_id = ${record.id}`)
   return updateImport(ctx, record, { layoutSealed: null, ...(record.committedAt === null ? { state: 'DISCARDED', counts: {} } : {}) })
 }

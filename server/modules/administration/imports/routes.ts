@@ -1,5 +1,6 @@
 import { readAmendmentFile } from '#contract/public-services/catalogue'
 import * as contract from '#contract/administration/imports'
+import { listRosterChanges, putRosterChanges } from '#contract/administration/rosterUpdates'
 import { type Call, type Context, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { cancel, commit, dismiss, putRow, undo } from './actions.ts'
 import { withHeaders } from './describeSheet.ts'
@@ -7,6 +8,7 @@ import { readItemWorkbook } from './kinds/itemsWorkbook.ts'
 import { listRows } from './listRows.ts'
 import { putMapping } from './mapping.ts'
 import { getOwnImport, type ImportRecord, listOwnImports, openOwnImport, toDetail } from './records.ts'
+import { listChanges, putChanges } from './rosterUpdate/selection.ts'
 import { upload } from './upload.ts'
 import { type Download, planFailedRows, planTemplate, writeWorkbook, xlsxType } from './workbooks.ts'
 import { readNationalRoster } from '#contract/membership/national'
@@ -52,6 +54,8 @@ export function routes(services: Services): RouteHandler[] {
     ),
     handle(contract.listImportRows, (ctx, { params, query }) => listRows(ctx, services, params.importId, query)),
     handle(contract.putImportRow, (ctx, { params, body }) => detail(ctx, putRow(ctx, services, params.importId, params.rowId, body))),
+    handle(listRosterChanges, (ctx, { params, query }) => listChanges(ctx, services, params.importId, query)),
+    handle(putRosterChanges, (ctx, { params, body }) => detail(ctx, putChanges(ctx, services, params.importId, body))),
     handle(contract.commitImport, (ctx, { params, body }) => detail(ctx, commit(ctx, services, params.importId, body.version))),
     handle(contract.cancelImport, (ctx, { params }) => detail(ctx, cancel(ctx, params.importId))),
     handle(contract.undoImport, (ctx, { params }) => detail(ctx, undo(ctx, services, params.importId))),

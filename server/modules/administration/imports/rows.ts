@@ -69,6 +69,7 @@ export async function judgeRows({ ctx, services, definition, run }: Step, method
       Object.assign(result.display, answer.display)
       result.undo = answer.undo
       result.review = answer.review
+      result.finding = answer.finding
     }
   }
 }

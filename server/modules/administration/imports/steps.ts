@@ -2,7 +2,7 @@
 import type { Words } from '#contract/vocabulary'
 import { DomainError, advisoryLock } from '#platform'
 import { type Chunk, listChunks, maxChunkRows, passedCheck, readChunk, type RowKey, type StoredResult, writeChunk } from './chunks.ts'
-import type { RowReview } from './definition.ts'
+import type { CheckedRows, RowReview } from './definition.ts'
 import { runIsolated, Thrown } from './isolate.ts'
 import { updateProgress } from './records.ts'
 import { type Candidate, cellsOf, judgeRows, maskResult, parseStoredRow, wholeRowError, sheetAt, type Step } from './rows.ts'
@@ -52,6 +52,18 @@ async function isCurrent({ ctx, services }: Step, pass: CheckPass, chunk: Chunk)
   })
 }
 
+async function readCheckedRows({ ctx, services, record }: Step): Promise<CheckedRows> {
+  const checked: CheckedRows = { findings: [], unused: [] }
+  for (const chunk of await listChunks(ctx, record.id)) {
+    const results = await readChunk(ctx, services.secrets, chunk, 'results')
+    checked.findings.push(...results.flatMap(({ finding }) => finding ?? []))
+    if (results.every(({ finding }) => finding !== undefined)) continue
+    const rows = await readChunk(ctx, services.secrets, chunk, 'rows')
+    checked.unused.push(...rows.filter((_, index) => results[index]?.finding === undefined).map(cellsOf))
+  }
+  return checked
+}
+
 /** Previews the next batch, unless its preview is current. After the last one the import is READY. */
 export async function checkBatch(step: Step, pass: CheckPass): Promise<void> {
   const { ctx, services, record, sheets, format } = step
@@ -80,7 +92,9 @@ export async function checkBatch(step: Step, pass: CheckPass): Promise<void> {
   }
   await judgeRows(step, 'preview', candidates)
   for (const { chunk, ...parts } of checked) await writeChunk(ctx, services.secrets, chunk, 'checked', parts)
-  await updateProgress(ctx, record, batch.length === unseen.length ? { state: 'READY' } : {})
+  const isLast = batch.length === unseen.length
+  if (isLast) await step.definition.comparison?.compare(ctx, step.run, await readCheckedRows(step))
+  await updateProgress(ctx, record, isLast ? { state: 'READY' } : {})
 }
 
 /** Locks the import kind for one batch, so that two concurrent imports of that kind each see the other's stored rows. */
@@ -113,6 +127,7 @@ export async function applyBatch(step: Step): Promise<void> {
   await lockKind(step)
   const waiting = (await listChunks(ctx, record.id)).filter(({ phase }) => phase === 'checked')
   if (waiting.length === 0) {
+    if (await definition.comparison?.applyRemaining(ctx, run)) return
     const next = await definition.finish?.(ctx, run)
     const nextStep = next === undefined ? null : { message: { zh: next.message.zh, en: next.message.en }, href: next.href ?? null }
     await updateProgress(ctx, record, { state: 'IMPORTED', nextStep })

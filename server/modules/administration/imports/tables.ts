@@ -10,6 +10,7 @@ export const tables: TableDefinition[] = [
     values: { kind: importKinds, state: importStates },
     sealed: [{ column: 'layout_sealed' }],
   },
+  { table: 'imports.comparison', placement: 'local', open: 'encrypted; read only through its import', sealed: [{ column: 'sealed' }] },
   { table: 'imports.source', placement: 'local', open: 'encrypted; read only through its import', sealed: [{ column: 'sealed' }] },
   {
     table: 'imports.chunk',

@@ -4,6 +4,7 @@ import { rateLimit, handle, type RouteHandler, handleAuditedRead, type Services 
 import { correctMemberStatus } from './correct.ts'
 import * as groups from './groups.ts'
 import { queryMembers } from './list.ts'
+import { phoneChangeHook } from './phoneChanges.ts'
 import { findMembersByNumber, getMemberDetail, findOwnMemberDetail, getEncryptedNumbers } from './read.ts'
 import { transferOne } from './transfer.ts'
 import { saveMember } from './write.ts'
@@ -24,7 +25,8 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.getMember, (ctx, { node, params }) => getMemberDetail(ctx, services, node, params.memberId)),
     handle(contract.putMember, async (ctx, { node, params, body }) => {
       await saveMember(ctx, services, node, params.memberId, body)
-      return getMemberDetail(ctx, services, node, params.memberId)
+      const issued = await ctx.hooks.find(phoneChangeHook)?.issueCode(ctx, services, params.memberId)
+      return { ...(await getMemberDetail(ctx, services, node, params.memberId)), ...issued }
     }),
     handle(contract.putStanding, async (ctx, { node, params, body }) => {
       await correctMemberStatus(ctx, services, node, params.memberId, body)

@@ -40,6 +40,7 @@ import {
   assertNoProtectedPost,
   syncMembershipPosts,
 } from './membership.ts'
+import { phoneChangeHook } from './phoneChanges.ts'
 import { recountBranch } from './tallies.ts'
 
 type Input = BodyOf<typeof putMember>
@@ -116,6 +117,8 @@ export async function saveMember(ctx: Context, services: Services, branch: Node,
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
   if (accountToMove !== undefined && input.phone) await changeAccountPhone(ctx, services, accountToMove, input.phone)
+  if (accountToMove !== undefined || setsSignInPhone)
+    await ctx.hooks.find(phoneChangeHook)?.record(ctx, services, [{ id: memberId, county, accountId: accountToMove }])
   const place = hasActiveRecord(input) ? { organisationId: branch.id, groupId: input.groupId } : null
   await setAffiliation(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
   if (before !== undefined && since !== null) await correctBranchSince(ctx, branch.county, memberId, branch.id, since)

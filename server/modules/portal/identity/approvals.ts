@@ -1,6 +1,8 @@
 /** Two-person approval (双人办理): routes, and notifications for approvers and requesters. */
 import { clearVacancies, formatStaffingNotice, putVacancies, type StaffedWorkflow } from '#modules/core/staffing'
 import type { z } from 'zod'
+import { phoneChangeHook } from '#modules/directory/members'
+import { putMember } from '#contract/directory/members'
 import * as contract from '#contract/portal/agreements'
 import { holds, isOffice, roleNames } from '#contract/roles'
 import { namesOf, listAlternateApprovers } from '#modules/directory/organisations'
@@ -95,7 +97,9 @@ export const approvalRoutes = (services: Services): RouteHandler[] => [
     ctx.audit({ operation: contract.decideAgreement.id, county: decided.county, subjectId: decided.nodeId, rows: 1 })
     const [serialized] = await serializeApprovals(ctx, [decided])
     if (serialized === undefined) throw new Error('failed to serialize the approval')
-    return serialized
+    if (!body.agreed || decided.operation !== putMember.id) return serialized
+    const { memberId = '' } = (await loadOperationInput(ctx, services, decided)).params ?? {}
+    return { ...serialized, ...(await ctx.hooks.find(phoneChangeHook)?.issueCode(ctx, services, memberId)) }
   }),
   handle(contract.withdrawAgreement, (ctx, { params }) =>
     done(withdrawApproval(ctx, params.agreementId).then(() => clearVacancies(ctx, source, params.agreementId))),

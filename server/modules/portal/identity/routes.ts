@@ -282,6 +282,12 @@ export function routes(services: Services): RouteHandler[] {
       return changePassword(ctx, services, null)
     }),
     handle(contract.requestNewPhone, async (ctx, call) => {
+      if (services.zone !== 'intranet' && !(await outgoing.canSend(ctx)))
+        throw domainError(
+          'SMS_NOT_CONFIGURED',
+          '本平台尚未开通短信服务，原手机号和密码仍可登录。党员更换手机号请联系支部书记，并领取新的激活码。',
+          'SMS is not set up yet; your old number and password still work. Members ask their branch secretary for the change and a new activation code.',
+        )
       await rateLimit(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), maxPhoneChangeCodesPerDay, 86_400)
       return sendCode(ctx, call.body.phone, call)
     }),

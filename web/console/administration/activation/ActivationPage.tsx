@@ -12,9 +12,9 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
+import { NewPhoneCodes } from './NewPhoneCodes.tsx'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
-import './activation.css'
 
 type Person = ReturnsOf<typeof listActivationPeople>['items'][number]
 type State = Person['state']
@@ -87,6 +87,7 @@ export function ActivationPage() {
     <>
       {issued && <Slips issued={issued} onClose={() => setIssued(undefined)} />}
       <div className="page" style={issued && { display: 'none' }}>
+        <NewPhoneCodes />
         <People onIssued={setIssued} />
       </div>
     </>

@@ -7,6 +7,8 @@ import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
+import './activation.css'
+import '../../../shared/administration/activation/slipTranslations.ts'
 
 export type Issued = ReturnsOf<typeof issueActivationCodes>
 
@@ -17,7 +19,7 @@ export function Slips({ issued: { slips, expiresAt, hasMore }, onClose }: { issu
   const picture = useMemo(() => <QrCodeImage text={`${site}/?activate`} label={site} level="L" />, [site])
   return (
     <div className="page">
-      <div className="activation-notice">
+      <div>
         <Flex vertical gap={12} style={{ paddingBlock: 12 }}>
           <Alert
             type="success"

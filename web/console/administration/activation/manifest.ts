@@ -2,7 +2,7 @@ import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const activation = defineFeature({
-  translations: () => import('./translations.ts'),
+  translations: () => import('../../../shared/administration/activation/slipTranslations.ts'),
   pages: {
     activation: {
       title: { zh: '激活码', en: 'Activation codes' },

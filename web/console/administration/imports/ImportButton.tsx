@@ -32,7 +32,7 @@ export function ImportButton({ kind, organisationId, variant }: ImportTarget) {
   const query = new URLSearchParams({ kind, organisation: organisationId, ...(variant === undefined ? {} : { variant }) })
   return (
     <Button icon={<UploadOutlined aria-hidden />} onClick={() => navigate(`/imports?${query}`)}>
-      {t('imports.button', { kind: t(importKinds.words[kind]) })}
+      {kind === 'roster-update' ? t(importKinds.words[kind]) : t('imports.button', { kind: t(importKinds.words[kind]) })}
     </Button>
   )
 }

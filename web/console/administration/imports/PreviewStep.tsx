@@ -1,11 +1,12 @@
 /** The values as they will be stored, with corrections in place, and the commit. */
 import { Alert, Button } from 'antd'
 import { useState } from 'react'
-import { commitImport, type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
+import { commitImport, getImport, type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
-import { useAction } from '../../../shared/query.ts'
+import { useAction, useIsSaving, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { DiscardButton, FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
+import { RosterChanges } from './RosterChanges.tsx'
 import { RowEditor } from './RowEditor.tsx'
 import { RowsTable } from './RowsTable.tsx'
 
@@ -22,6 +23,10 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
   const [editing, setEditing] = useState<ImportRow>()
   const skipping = useAction(putImportRow)
   const committing = useAction(commitImport)
+  // The approval starts the import, so the page watches for it.
+  useOperation(getImport, { params }, { enabled: committing.problem?.code === 'AGREEMENT_NEEDED', refetchInterval: 5000 })
+  const isUpdate = detail.kind === 'roster-update'
+  const isSaving = useIsSaving()
   const { added, changed, unchanged, failed, skipped } = detail.counts
   const passed = added + changed + unchanged
   const isChecking = detail.state === 'CHECKING'
@@ -38,6 +43,8 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
     void skipping.run({ params: { ...params, rowId: id }, body: { skipped: outcome !== 'skipped' } }).catch(() => {})
   return (
     <>
+      {isUpdate && <RosterChanges detail={detail} />}
+      {isUpdate && <h3>{t('imports.rows.title')}</h3>}
       <Alert
         type={failed > 0 ? 'warning' : 'info'}
         showIcon
@@ -68,11 +75,11 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
       <div className="buttons">
         <Button
           type="primary"
-          disabled={passed === 0 || isChecking}
+          disabled={passed === 0 || isChecking || (isSaving && !committing.busy)}
           loading={committing.busy || isChecking}
           onClick={() => void committing.run({ params, body: { version: detail.version } }).catch(() => {})}
         >
-          {t('imports.preview.commit', { rows: passed })}
+          {isUpdate ? t('imports.changes.commit') : t('imports.preview.commit', { rows: passed })}
         </Button>
         <Button disabled={isChecking} onClick={onBack}>
           {t('imports.preview.remap')}

@@ -9,7 +9,9 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
+import { NewPhoneCodes } from '../activation/NewPhoneCodes.tsx'
 import { FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
+import { RosterChanges } from './RosterChanges.tsx'
 import { RowsTable } from './RowsTable.tsx'
 
 export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRestart: () => void }) {
@@ -36,6 +38,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
         </div>
       </>
     )
+  const isUpdate = detail.kind === 'roster-update'
   const hasRows = expiresOn !== null
   const leftRows = state === 'STOPPED' || (state === 'IMPORTED' && counts.failed > 0)
   const status = state === 'DISCARDED' ? 'info' : leftRows || counts.kept > 0 || detail.stopReason !== null ? 'warning' : 'success'
@@ -72,7 +75,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
           onConfirm={start(() => call(undoImport, { params }))}
           onCancel={() => setAskingUndo(false)}
         >
-          {t('imports.undo.effect')}
+          {t(isUpdate ? 'imports.changes.undo' : 'imports.undo.effect')}
         </ConfirmPanel>
       )}
       <FormError problem={working.problem} />
@@ -84,6 +87,8 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
           action={nextStep.href !== null && <Link href={nextStep.href.replace(/^\/console(?=\/)/, '')}>{t('imports.result.next')}</Link>}
         />
       )}
+      {(isUpdate || detail.kind === 'roster') && <NewPhoneCodes />}
+      {hasRows && isUpdate && <RosterChanges detail={detail} />}
       {hasRows && <Notices importId={detail.id} />}
       {hasRows && <RowsTable key={state} detail={detail} />}
       <p className="quiet">

@@ -1,9 +1,11 @@
 /** Form for the 16 national data items of a member. If another user has saved a newer version, the form shows it before overwriting it. */
 import { Button } from 'antd'
+import { useState } from 'react'
 import { getMember, putMember } from '#contract/directory/members'
 import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { type Issued, Slips } from '../../administration/activation/Slips.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToast } from '../../ui/toast.tsx'
@@ -26,11 +28,14 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
   const draft = useDraft<MemberFormValues>(`member.${memberId}`, saved, ['identityNumber', 'phone'])
   const saving = useAction(putMember)
   const params = { organisationId: branchId, memberId }
+  const fields = useMemberQuestions(branchId, draft, latest)
+  const [issued, setIssued] = useState<Issued>()
+  if (issued !== undefined) return <Slips issued={issued} onClose={onDone} />
 
   return (
     <Form
       draft={draft}
-      fields={useMemberQuestions(branchId, draft, latest)}
+      fields={fields}
       action={saving}
       onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
       readAgain={async () => {
@@ -38,9 +43,10 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
         const { identityNumber, phone } = draft.value
         return toMemberFormValues(await call(getMember, { params }), { identityNumber, phone })
       }}
-      onDone={(_saved, { name }) => {
+      onDone={({ activation }, { name }) => {
         toast(t('console.member.saved', { name }))
-        onDone()
+        if (activation === undefined) onDone()
+        else setIssued(activation)
       }}
       submitLabel={t(latest === null ? 'console.members.register' : 'console.save')}
       onLeave={onDone}

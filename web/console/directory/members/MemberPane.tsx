@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { getMember } from '#contract/directory/members'
 import { useOperation } from '../../../shared/query.ts'
+import { NewPhoneCodes } from '../../administration/activation/NewPhoneCodes.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { MemberForm } from './MemberForm.tsx'
 import { MemberRecord } from './MemberRecord.tsx'
@@ -29,7 +30,10 @@ function ExistingMember({ branchId, memberId }: { branchId: string; memberId: st
     <QueryBoundary request={request}>
       {(member) =>
         editing === null ? (
-          <MemberRecord member={member} onEdit={(numbers) => setEditing(toMemberFormValues(member, numbers))} />
+          <>
+            <NewPhoneCodes />
+            <MemberRecord member={member} onEdit={(numbers) => setEditing(toMemberFormValues(member, numbers))} />
+          </>
         ) : (
           <MemberForm branchId={branchId} memberId={memberId} saved={editing} latest={member} onDone={() => setEditing(null)} />
         )

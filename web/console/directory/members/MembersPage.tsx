@@ -107,6 +107,7 @@ function MemberList({ organisation }: { organisation: Organisation }) {
         <>
           {me.zone !== 'intranet' && <MemberLookup onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
+          {organisation.dissolvedOn === null && <ImportButton kind="roster-update" organisationId={organisation.id} />}
           {canEdit && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
           {exportsRoster && (
             <Button icon={<DownloadOutlined aria-hidden />} loading={roster.taking !== undefined} onClick={() => roster.take('roster')}>

@@ -13,6 +13,7 @@ import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
+import { NewPhoneCodes } from '../../administration/activation/NewPhoneCodes.tsx'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
@@ -109,6 +110,7 @@ function RosterUpload({ organisationId, uploaded }: { organisationId: string; up
         </div>
       )}
       <FormError problem={dropping.problem} />
+      <NewPhoneCodes />
     </section>
   )
 }

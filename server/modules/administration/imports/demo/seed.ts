@@ -6,6 +6,7 @@ import { runImport } from '../jobs.ts'
 import { putMapping } from '../mapping.ts'
 import { openOwnImport } from '../records.ts'
 import { upload } from '../upload.ts'
+import { seedRosterUpdate } from './rosterUpdate.ts'
 
 const file = `金平县党群活动场所统计表
 序号,名称,地点,座位,设备
@@ -62,4 +63,5 @@ async function importCsv(within: RunInTransaction, services: Services, target: P
   await within((part) => commit(part, services, id, version))
   await runImport(within, services, id)
   await within((part) => dismiss(part, id))
+  await seedRosterUpdate(within, services, node)
 }

@@ -1,6 +1,7 @@
 /** The definition of each kind of import. */
 import type { ImportKind } from '#contract/administration/imports'
 import type { ImportDefinition } from '../definition.ts'
+import { rosterUpdateImport } from '../rosterUpdate/definition.ts'
 import { agenciesImport } from './agencies.ts'
 import { areasImport } from './areas.ts'
 import { candidatesImport } from './candidates.ts'
@@ -23,6 +24,7 @@ import { studyHoursImport } from './studyHours.ts'
 export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   organisations: organisationsImport,
   roster: rosterImport,
+  'roster-update': rosterUpdateImport,
   national: nationalImport,
   dues: duesImport,
   candidates: candidatesImport,

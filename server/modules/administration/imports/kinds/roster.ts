@@ -10,6 +10,7 @@ import {
   holdsMembers,
   type MemberPlan,
   type MemberUndo,
+  phoneChangeHook,
   planMemberImport,
   type RosterEntry,
   undoMemberImport,
@@ -20,19 +21,20 @@ import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
 import { rowWarning } from '../spreadsheet/cells.ts'
 import { loadDirectory, type PlaceDirectory } from './postsPlaces.ts'
 import { proposeByRow, withdrawByRow } from './postsProposals.ts'
+import { listDuplicateWarnings } from './rosterDuplicates.ts'
 import { rosterFormat } from './rosterFormat.ts'
 import { listOffices } from './rosterOffices.ts'
 import { clearSeats, fillSeats, type SeatKey } from './rosterSeats.ts'
 import { type Row, rosterImportFormat } from './rosterFormatDerived.ts'
 
-interface Undo {
+export interface RosterUndo {
   member?: MemberUndo | undefined
   proposalIds: string[]
   seats: SeatKey[]
 }
 
 /** Source: 党章 Art. 7. */
-const probationMonths = 12
+export const probationMonths = 12
 
 /** Returns a new member's defaults for the values missing from the row, each with its preview text. */
 function assumptionsFor(row: Row, today: string) {
@@ -143,21 +145,59 @@ function describe(row: Row, plan: MemberPlan, directory: PlaceDirectory, today: 
   return { display, problems }
 }
 
-async function importRoster(ctx: Context, run: ImportRun, rows: readonly Row[], writes: boolean): Promise<RowResult<Undo>[]> {
+export interface PlannedRow {
+  row: Row
+  entry: RosterEntry
+  plan: MemberPlan
+}
+
+interface PlannedBatch {
+  planned: PlannedRow[]
+  directory: PlaceDirectory
+}
+
+/** Finds the branch and the record of each row. @param forUpdate lock the records, because the rows are stored next */
+export async function planRows(ctx: Context, run: ImportRun, rows: readonly Row[], forUpdate: boolean): Promise<PlannedBatch> {
   const today = dayOf(ctx.now)
   const directory = await loadDirectory(ctx, run.node)
+  const entries = rows.map((row) => ({ row, entry: toEntry(row, run, directory, today) }))
   const plans = await planMemberImport(
     ctx,
     run.services,
     run.node,
-    rows.map((row) => toEntry(row, run, directory, today)),
-    writes,
+    entries.map(({ entry }) => entry),
+    forUpdate,
   )
+  return { directory, planned: entries.flatMap((each, index) => (plans[index] === undefined ? [] : { ...each, plan: plans[index] })) }
+}
+
+/** Previews or stores planned rows. A roster update (`isUpdate`) handles secretaries and namesakes itself. */
+export async function importPlanned(
+  ctx: Context,
+  run: ImportRun,
+  { planned: rows, directory }: PlannedBatch,
+  { writes, isUpdate }: { writes: boolean; isUpdate: boolean },
+): Promise<RowResult<RosterUndo>[]> {
+  const today = dayOf(ctx.now)
+  const plans = rows.map(({ plan }) => plan)
+  if (isUpdate)
+    for (const plan of plans) if (plan.outcome === 'added') plan.problems = plan.problems.filter(({ field }) => field !== 'name')
+  const planned = rows.map(({ row, plan }) => ({
+    row,
+    plan,
+    offices: listOffices(row, plan, directory, { isStored: writes, omitsSecretary: isUpdate }),
+  }))
+  const duplicates = isUpdate
+    ? []
+    : await listDuplicateWarnings(
+        ctx,
+        planned.map(({ plan, offices }) => ({ plan, seats: offices.seats })),
+      )
   const memberUndos = writes ? await applyMemberImport(ctx, run.services, run.id, plans) : []
-  const planned = rows.flatMap((row, index) => {
-    const plan = plans[index]
-    return plan === undefined ? [] : { row, plan, offices: listOffices(row, plan, directory, writes) }
-  })
+  const newPhones = plans.flatMap((plan) =>
+    plan.outcome === 'changed' && 'phone' in plan.changes && !plan.stored.hasAccount ? plan.stored : [],
+  )
+  if (writes) await ctx.hooks.find(phoneChangeHook)?.record(ctx, run.services, newPhones)
   const seats = await fillSeats(
     ctx,
     planned.map(({ offices }) => offices.seats),
@@ -175,6 +215,7 @@ async function importRoster(ctx: Context, run: ImportRun, rows: readonly Row[], 
     const { display, problems } = describe(row, plan, directory, today)
     if (offices.display !== undefined) display.partyPost = offices.display
     problems.push(...[...offices.warnings, ...messages, ...warnings].map(({ zh, en }) => rowWarning('partyPost', zh, en)))
+    problems.push(...(duplicates[index] ?? []))
     const outcome = plan.outcome === 'unchanged' && added + filled.length > 0 ? 'changed' : plan.outcome
     const isWritten = writes && (outcome === 'added' || outcome === 'changed')
     return { outcome, problems, display, ...(isWritten && { undo: { member: memberUndos[index], proposalIds: ids, seats: filled } }) }
@@ -182,11 +223,11 @@ async function importRoster(ctx: Context, run: ImportRun, rows: readonly Row[], 
 }
 
 /** Undoes each row completely or not at all. Removes the posts before the member, because their unused accounts refer to the member. */
-async function undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]> {
-  const reasons = new Map<Undo, Words>()
+async function undo(ctx: Context, run: ImportRun, rows: readonly RosterUndo[]): Promise<(Words | null)[]> {
+  const reasons = new Map<RosterUndo, Words>()
   const remaining = () => rows.filter((row) => !reasons.has(row))
-  const membersOf = (some: readonly Undo[]) => some.flatMap(({ member }) => member ?? [])
-  const keep = (some: readonly Undo[], found: readonly (Words | null | undefined)[]) => {
+  const membersOf = (some: readonly RosterUndo[]) => some.flatMap(({ member }) => member ?? [])
+  const keep = (some: readonly RosterUndo[], found: readonly (Words | null | undefined)[]) => {
     for (const [index, row] of some.entries()) if (found[index]) reasons.set(row, found[index])
   }
   keep(
@@ -209,7 +250,10 @@ async function undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promis
   return rows.map((row) => reasons.get(row) ?? kept.get(row.member?.id ?? '') ?? null)
 }
 
-export const rosterImport: ImportDefinition<Row, Undo> = {
+const importRoster = async (ctx: Context, run: ImportRun, rows: readonly Row[], writes: boolean) =>
+  importPlanned(ctx, run, await planRows(ctx, run, rows, writes), { writes, isUpdate: false })
+
+export const rosterImport: ImportDefinition<Row, RosterUndo> = {
   format: () => rosterImportFormat,
   preview: async (ctx, run, rows) => (await importRoster(ctx, run, rows, false)).map(({ undo: _undo, ...result }) => result),
   apply: (ctx, run, rows) => importRoster(ctx, run, rows, true),

@@ -27,8 +27,13 @@ const noGroup = {
   en: 'This member is not in a group yet, so the group leader role is proposed at the branch.',
 }
 
-/** Lists the posts and seats that a row proposes. @param isStored false in a preview, where a new member has no record yet */
-export function listOffices(row: RosterRow, plan: MemberPlan, directory: PlaceDirectory, isStored: boolean): RowOffices {
+/** Lists the posts and seats that a row proposes. `isStored` is false in a preview, where a new member has no record yet */
+export function listOffices(
+  row: RosterRow,
+  plan: MemberPlan,
+  directory: PlaceDirectory,
+  { isStored, omitsSecretary }: { isStored: boolean; omitsSecretary: boolean },
+): RowOffices {
   const titles = parseTitles(row.partyPost ?? '')
   const result: RowOffices = { proposals: [], seats: [], warnings: [] }
   if (plan.outcome === 'failed' || titles.length === 0) return result
@@ -51,6 +56,7 @@ export function listOffices(row: RosterRow, plan: MemberPlan, directory: PlaceDi
       continue
     }
     const { node, seat, roles } = office
+    if (omitsSecretary && seat === '书记') continue
     if (seat !== null)
       result.seats.push({ node, role: seat, member: { id: member.id, name: member.name, isFull: member.stage === 'FULL' } })
     if (phone === undefined) result.warnings.push(noPhone)

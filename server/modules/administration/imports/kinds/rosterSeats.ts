@@ -4,7 +4,7 @@ import { holds } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import { type CommitteeSeat, setSeats } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
-import { dayOf } from '#rules'
+import { addDays, dayOf } from '#rules'
 import type { SeatRole } from './postsTitles.ts'
 
 export interface SeatRequest {
@@ -125,4 +125,32 @@ export async function clearSeats(ctx: Context, keys: readonly SeatKey[]): Promis
     changed.add(term)
   }
   await saveTerms(ctx, changed)
+}
+
+/** Returns those of the organisations whose latest term has begun. */
+export async function listRunningTermIds(ctx: Context, ids: readonly string[]): Promise<Set<string>> {
+  const terms = [...(await loadTerms(ctx, ids, false)).values()]
+  return new Set(terms.filter(({ startOn }) => startOn <= dayOf(ctx.now)).map(({ id }) => id))
+}
+
+/** Seats a secretary in the running term, if there is one. The predecessor's seat and the member's other seat end the day before. */
+export async function replaceSecretarySeat(
+  ctx: Context,
+  node: Node,
+  member: Pick<CommitteeSeat, 'memberId' | 'name'>,
+  day: string,
+): Promise<void> {
+  const term = (await loadTerms(ctx, [node.id], true)).get(node.id)
+  if (term === undefined || term.startOn > dayOf(ctx.now)) return
+  if (term.seats.some(({ role, memberId, until }) => role === '书记' && memberId === member.memberId && until === null)) return
+  const from = day > term.startOn ? day : term.startOn
+  const others = term.seats.flatMap((seat) => {
+    const ends = (seat.role === '书记' || seat.memberId === member.memberId) && (seat.until ?? from) >= from
+    return ends ? (seat.from < from ? [{ ...seat, until: addDays(from, -1) }] : []) : [seat]
+  })
+  term.seats = [
+    { role: '书记', memberId: member.memberId, name: member.name.slice(0, 40), from, until: null, source: 'APPOINTED' },
+    ...others,
+  ]
+  await saveTerms(ctx, new Set([term]))
 }

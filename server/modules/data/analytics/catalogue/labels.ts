@@ -113,7 +113,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   integrations: ['operator', '第三方接入', 'setting=接入设置 attempt=授权请求 download=临时下载文件'],
   payments: ['party', '党费支付', 'merchant=支付商户 payment=支付订单 bill=每日账单 difference=对账差异 statement_line=已入账流水'],
   activation: ['operator', '账号激活', 'code=激活码 reset=密码重置'],
-  imports: ['operator', '数据导入', 'import=导入任务 chunk=导入数据 source=导入文件'],
+  imports: ['operator', '数据导入', 'import=导入任务 chunk=导入数据 source=导入文件 comparison=名册比对结果'],
   setup: ['operator', '初始化', 'installation=平台初始化信息'],
   status: ['operator', '系统状态', 'backup=备份记录'],
   analytics: [

@@ -150,8 +150,8 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
     problems.push(
       warning(
         'branch',
-        '与已登记的党支部不同，导入不改变组织关系。如需调整，请办理组织关系转接。',
-        'The member is registered in another branch. An import moves nobody; use a transfer.',
+        '与已登记的党支部不同，导入不改变组织关系。如需调整，请办理组织关系转接，或在“名册更新”中勾选。',
+        'The member is registered in another branch. An import moves nobody; use a transfer, or select the move in a roster update.',
       ),
     )
   // Name and phone number decide who can sign in as a committee member, and the phone number decides who owns an account.

@@ -26,7 +26,7 @@ const reasons = {
 async function lockMembers(ctx: Context, rows: readonly MemberUndo[]): Promise<Map<string, CurrentMember>> {
   const members = await ctx.query(sql<CurrentMember>`
     select m.id, m.county, m.organisation_id, m.path, encode(m.content_hash, 'hex') as stamp,
-      (select count(*) from members.change c where c.county = m.county and c.member_id = m.id and c.kind <> 'REGISTERED')
+      (select count(*) from members.change c where c.county = m.county and c.member_id = m.id and c.kind not in ('REGISTERED', 'MOVED_IN', 'ADMITTED'))
         + (select count(*) from members.rest r where r.county = m.county and r.member_id = m.id) > 0 as has_history,
       (select count(*) from platform.account a where a.subject_id = m.id) > 0 as has_account,
       (select count(*) from platform.account a join platform.session s on s.account_id = a.id where a.subject_id = m.id) > 0 as has_signed_in

@@ -14,6 +14,7 @@ import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
+import { type Issued, Slips } from '../../../administration/activation/Slips.tsx'
 import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { pathTo } from '../../../ui/urls.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
@@ -27,6 +28,8 @@ const tones = { ASKED: 'wait', AGREED: 'wait', DONE: 'ok', REFUSED: 'late', WITH
 export function ApprovalsPage() {
   const t = useT()
   const request = useOperation(listAgreements, {})
+  const [issued, setIssued] = useState<Issued>()
+  if (issued !== undefined) return <Slips issued={issued} onClose={() => setIssued(undefined)} />
   return (
     <QueryBoundary request={request}>
       {({ others, mine, decided }) => (
@@ -36,7 +39,7 @@ export function ApprovalsPage() {
             {others.length === 0 ? (
               <Empty text={t('shared.agreements.othersNone')} />
             ) : (
-              others.map((one) => <PendingRequest key={one.id} asked={one} />)
+              others.map((one) => <PendingRequest key={one.id} onIssued={setIssued} asked={one} />)
             )}
           </section>
           <section aria-label={t('shared.agreements.mine')}>
@@ -83,12 +86,15 @@ function RequestSummary({ asked: { organisationId, organisationName, about, byNa
   )
 }
 
-function PendingRequest({ asked }: { asked: ApprovalRequest }) {
+function PendingRequest({ asked, onIssued }: { asked: ApprovalRequest; onIssued: (issued: Issued) => void }) {
   const t = useT()
   const deciding = useAction(decideAgreement)
   const [reason, setReason] = useState<string>()
   const decide = (agreed: boolean) =>
-    void deciding.run({ params: { agreementId: asked.id }, body: { agreed, reason: reason ?? '' } }).catch(() => {})
+    void deciding.run({ params: { agreementId: asked.id }, body: { agreed, reason: reason ?? '' } }).then(
+      ({ activation }) => activation && onIssued(activation),
+      () => {},
+    )
   return (
     <article className="card">
       <RequestSummary asked={asked} />

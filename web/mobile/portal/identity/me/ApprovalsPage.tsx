@@ -1,6 +1,7 @@
 /** Two-person approvals (双人办理): requests for the user to decide, and the user's own requests, which can be withdrawn while pending. */
 import { type FormEvent, useState } from 'react'
 import type { z } from 'zod'
+import type { IssuedCodes } from '#contract/administration/activation'
 import {
   type Agreement as AgreementShape,
   agreementStates,
@@ -16,12 +17,15 @@ import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { BottomSheet } from '../../../ui/BottomSheet.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import '../../../../shared/administration/activation/slipTranslations.ts'
 
 type ApprovalRequest = z.output<typeof AgreementShape>
+type Slip = IssuedCodes['slips'][number]
 
 export function ApprovalsPage() {
   const t = useT()
   const request = useOperation(listAgreements, {})
+  const [slip, setSlip] = useState<Slip>()
   return (
     <Page title={t('shared.agreements.title')} back="/">
       {request.data === undefined &&
@@ -32,7 +36,7 @@ export function ApprovalsPage() {
             <h2 id="others">{t('shared.agreements.others')}</h2>
             {request.data.others.length === 0 && <p className="nothing">{t('shared.agreements.othersNone')}</p>}
             {request.data.others.map((one) => (
-              <PendingRequestCard key={one.id} asked={one} />
+              <PendingRequestCard key={one.id} onIssued={setSlip} asked={one} />
             ))}
           </section>
           {request.data.mine.length > 0 && (
@@ -44,6 +48,15 @@ export function ApprovalsPage() {
             </section>
           )}
         </>
+      )}
+      {slip !== undefined && (
+        <BottomSheet title={t('activation.slip.code')} onClose={() => setSlip(undefined)}>
+          <p>
+            {slip.name} {slip.phoneMasked}
+          </p>
+          <h3>{slip.code.replaceAll(/\d{4}(?=\d)/g, '$& ')}</h3>
+          <p className="quiet">{t('activation.handOver')}</p>
+        </BottomSheet>
       )}
     </Page>
   )
@@ -64,12 +77,16 @@ function RequestSummary({ asked: { about, byName, madeAt, goodUntil, state } }: 
   )
 }
 
-function PendingRequestCard({ asked }: { asked: ApprovalRequest }) {
+function PendingRequestCard({ asked, onIssued }: { asked: ApprovalRequest; onIssued: (slip: Slip | undefined) => void }) {
   const t = useT()
   const { run, busy, problem } = useAction(decideAgreement)
   const [isRejecting, setRejecting] = useState(false)
   const [reason, setReason] = useState('')
-  const decide = (agreed: boolean) => void run({ params: { agreementId: asked.id }, body: { agreed, reason } }).catch(() => {})
+  const decide = (agreed: boolean) =>
+    void run({ params: { agreementId: asked.id }, body: { agreed, reason } }).then(
+      ({ activation }) => activation && onIssued(activation.slips[0]),
+      () => {},
+    )
   function reject(event: FormEvent) {
     event.preventDefault()
     decide(false)

@@ -1,0 +1,214 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { commitImport, putImportRow } from '#contract/administration/imports'
+import { listRosterChanges, putRosterChanges, type RosterChange } from '#contract/administration/rosterUpdates'
+import { getMember, listMembers } from '#contract/directory/members'
+import { getStatistics } from '#contract/membership/statistics'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { decidePostBatch } from '#contract/portal/postBatches'
+import { demoId, seatsOf } from '#modules/directory/organisations'
+import { onBehalfOf, sql } from '#platform'
+import { addDays, checkCharacter, dayOf } from '#rules'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { importFile, previewFile, readImport, undoFile } from '../../../../test/drivers/importFile.ts'
+import { readChanges, updateRoster } from '../../../../test/drivers/rosterUpdate.ts'
+import { seedRosterUpdate } from '../demo/rosterUpdate.ts'
+import { listLeaderPosts } from '../kinds/rosterDuplicates.ts'
+
+const county = '532530'
+const [east, west, south, north] = ['东村党支部', '西村党支部', '南村党支部', '北村党支部'] as const
+const today = dayOf(new Date())
+const year = Number(today.slice(0, 4)) - 1
+
+let testApp: TestApp
+let uploader: Person
+let approver: Person
+
+beforeAll(async () => {
+  testApp = await createTestApp([
+    { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county },
+    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county },
+    ...[east, west, south, north].map((name) => ({ name, kind: 'BRANCH' as const, above: '镇党委', county })),
+  ])
+  uploader = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王组' })
+  approver = await testApp.signIn('SECURITY_ADMIN', '县委', { name: '赵安' })
+  await testApp.inside(async (ctx) => {
+    for (const name of [east, '镇党委'])
+      await ctx.query(sql`
+        insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${testApp.node(name).id}, 1, '2021-03-01', '2099-01-01')`)
+    for (const projection of testApp.app.projections) if (projection.refills === true) await projection.reset(ctx)
+  })
+})
+afterAll(() => testApp.close())
+
+type Row = Record<string, string>
+let count = 100
+function newNumber(bornOn = '19600312'): string {
+  const digits = `${county}${bornOn}${(count += 2)}`
+  return digits + checkCharacter(digits)
+}
+const person = (name: string, branch: string, more: Row = {}): Row => ({
+  姓名: name,
+  身份证号: newNumber(),
+  所在党支部: branch,
+  入党日期: '1985-03-12',
+  手机号: `13600000${count}`,
+  ...more,
+})
+
+function sheet(rows: readonly Row[]) {
+  const headings = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  return { into: testApp.node('县委'), file: [headings, ...rows.map((row) => headings.map((heading) => row[heading] ?? ''))] }
+}
+async function register(rows: readonly Row[]): Promise<void> {
+  const { id, nextStep } = await importFile(testApp, uploader, {
+    kind: 'roster',
+    ...sheet(rows.map((row) => ({ ...row, 转入日期: `${year - 1}-06-01` }))),
+  })
+  if (nextStep !== null) await approver.call(decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
+}
+const update = (rows: readonly Row[], choices?: Parameters<typeof updateRoster>[3]) =>
+  updateRoster(testApp, { uploader, approver }, sheet(rows), choices)
+const summarise = (changes: readonly RosterChange[]) =>
+  changes.map(({ kind, name, outcome, problem }) => `${kind} ${name} ${problem?.zh ?? outcome}`)
+const membersOf = async (branch: string) =>
+  (await uploader.call(listMembers, { params: { organisationId: testApp.node(branch).id } })).items
+const postHoldersAt = async (name: string) =>
+  (await testApp.inside((ctx) => listLeaderPosts(ctx, [testApp.node(name).id]))).map((post) => post.name).toSorted()
+
+test('one approval applies every kind of change with its date, and the same file again changes nothing', async () => {
+  const [oldSecretary, deputy, successor, moved, dead, probationer, mistyped, left, oldWest, oldChief] = [
+    person('旧书记', east, { 党内职务: '书记' }),
+    person('副手', east, { 党内职务: '副书记' }),
+    person('新书记', east),
+    person('调动', east),
+    person('故人', east),
+    person('预备', east, { 入党日期: `${year - 1}-05-04`, 人员类别: '预备党员' }),
+    person('错号', east),
+    person('外迁', east),
+    person('西书记', west, { 党内职务: '书记' }),
+    person('镇书记', west, { 党内职务: '党委书记' }),
+  ] as const
+  await register([oldSecretary, deputy, successor, moved, dead, probationer, mistyped, left, oldWest, oldChief])
+  const rows = [
+    { ...successor, 党内职务: '书记', 变动日期: `${year}-08-01` },
+    { ...mistyped, 身份证号: newNumber('19610415') },
+    ...[oldSecretary, oldWest, oldChief].map((row) => ({ ...row, 党内职务: '' })),
+    deputy,
+    { ...moved, 所在党支部: west, 党内职务: '书记', 变动日期: `${year}-08-02` },
+    { ...dead, 备注: `${year}年8月3日因病去世` },
+    { ...probationer, 人员类别: '正式党员', 转正日期: `${year}-05-04` },
+    person('新来', west, { 党内职务: '党委书记', 转入日期: `${year}-08-05` }),
+    person('新发展', west, { 入党日期: `${year}-08-06`, 人员类别: '预备党员' }),
+  ]
+  const plain = await previewFile(testApp, uploader, { kind: 'roster', ...sheet(rows.slice(0, 2)) })
+  for (const { problems } of plain.rows) expect(JSON.stringify(problems)).toContain('请改用“名册更新”')
+
+  const done = await update(rows, { 外迁: { action: 'MOVED_OUT', on: `${year}-08-04` }, 新发展: { action: 'ADMITTED' } })
+  const expected = [
+    'IDENTITY 错号',
+    'NEWCOMER 新来',
+    'NEWCOMER 新发展',
+    'FULL 预备',
+    'MOVE 调动',
+    'SECRETARY 新书记',
+    'SECRETARY 调动',
+    'SECRETARY 新来',
+    'DEPARTURE 故人',
+    'ABSENT 外迁',
+  ]
+  expect(summarise(done.changes)).toEqual(expected.map((change) => `${change} applied`))
+  expect(done.nextStep).toBeNull()
+  expect((await approver.call(listAgreements)).decided).toHaveLength(1)
+  expect([await postHoldersAt(east), await postHoldersAt(west), await postHoldersAt('镇党委')]).toEqual([
+    ['副手', '新书记'],
+    ['调动'],
+    ['新来', '新来'],
+  ])
+  const seats = await testApp.inside((ctx) => seatsOf(ctx, [testApp.node(east).id]))
+  expect(seats).toMatchObject([{ name: '新书记', role: '书记', from: `${year}-08-01` }, { name: '副手' }])
+  const members = await membersOf(east)
+  const recordOf = (name: string) =>
+    uploader.call(getMember, {
+      params: { organisationId: testApp.node(east).id, memberId: members.find((member) => member.name === name)?.id ?? '' },
+    })
+  expect(await recordOf('错号')).toMatchObject({ bornOn: '1961-04-15' })
+  expect(await recordOf('预备')).toMatchObject({ stage: 'FULL', fullMemberOn: `${year}-05-04` })
+  const { figures } = await uploader.call(getStatistics, { params: { organisationId: testApp.node('县委').id, year } })
+  expect(figures).toMatchObject({ beginning: 10, end: 10, unexplained: [] })
+  for (const kind of ['ADMITTED', 'MOVED_IN', 'MOVED_OUT', 'DIED']) expect(JSON.stringify(figures?.changes)).toContain(kind)
+
+  const again = await update(rows)
+  expect([again.changes, again.counts.unchanged]).toEqual([[], rows.length])
+})
+
+test('a partial file, a failed row or a remark about a relative removes nobody, and undo removes a newcomer', async () => {
+  const [listed, failed, absent] = [person('在册', south), person('坏行', south), person('漏掉', south)] as const
+  await register([listed, failed, absent])
+  const rows = [{ ...listed, 备注: '配偶去世' }, { ...failed, 身份证号: '5325' }, person('要加', south), person('不加', south)]
+  const { id, changes } = await update(rows, { 不加: { selected: false } })
+  expect(summarise(changes)).toEqual(['NEWCOMER 要加 applied', 'NEWCOMER 不加 null', 'DEPARTURE 在册 null', 'ABSENT 漏掉 null'])
+  expect(changes[0]).toMatchObject({ on: today, isDateAssumed: true })
+  expect(await uploader.call(listRosterChanges, { params: { importId: id } })).toMatchObject({ omittedBranches: 2 })
+  expect(await membersOf(south)).toHaveLength(4)
+  await undoFile(testApp, uploader, id)
+  expect(await membersOf(south)).toHaveLength(3)
+})
+
+test('choices are validated and outlast a correction, and an approval covers only the selection that it describes', async () => {
+  const [stays, leaves] = [person('留下', north), person('离开', north)] as const
+  await register([stays, leaves])
+  const { id } = await previewFile(testApp, uploader, { kind: 'roster-update', ...sheet([stays]) })
+  const params = { importId: id }
+  const ids = (await readChanges(uploader, id)).map((change) => change.id)
+  const commit = ({ version }: { version: number }) => uploader.refusal(commitImport, { params, body: { version } })
+  expect(await uploader.refusal(putRosterChanges, { params, body: { ids, on: addDays(today, 2) } })).toMatchObject({
+    code: 'DATES_DISAGREE',
+  })
+  expect(await uploader.refusal(putRosterChanges, { params, body: { ids, action: 'APPOINTED' } })).toMatchObject({ code: 'INVALID' })
+  expect((await commit(await uploader.call(putRosterChanges, { params, body: { ids, selected: true } }))).detail).toContain(
+    '请为离开选择办理方式',
+  )
+  await uploader.call(putRosterChanges, { params, body: { ids, action: 'DIED' } })
+  await uploader.call(putImportRow, { params: { ...params, rowId: 0 }, body: { cells: { work: '务农' } } })
+  expect(await commit(await readImport(testApp, uploader, id))).toMatchObject({
+    code: 'AGREEMENT_NEEDED',
+    detail: expect.stringContaining('去世1人：离开'),
+  })
+  await uploader.call(putRosterChanges, { params, body: { ids, action: 'REMOVED' } })
+  const agreementId = (await approver.call(listAgreements)).others[0]?.id ?? ''
+  expect(await approver.refusal(decideAgreement, { params: { agreementId }, body: { agreed: true } })).toMatchObject({
+    code: 'STALE_VERSION',
+  })
+  await approver.call(decideAgreement, { params: { agreementId }, body: { agreed: false, reason: '已变更' } })
+})
+
+test('a namesake is not merged by default, and can be added as another person', async () => {
+  await register([person('同名', north)])
+  const rows = [person('同名', north, { 身份证号: newNumber('19881124'), 入党日期: '2010-07-01' })]
+  expect((await update(rows)).changes[0]).toMatchObject({ kind: 'IDENTITY', selected: false, outcome: null })
+  await update(rows, { 同名: { action: 'MOVED_IN' } })
+  expect((await membersOf(north)).filter(({ name }) => name === '同名')).toHaveLength(2)
+})
+
+test('a secretary whose post cannot be granted fails alone, and the predecessor stays', async () => {
+  const before = person('南书记', south, { 党内职务: '书记' })
+  await register([before])
+  const { changes, counts } = await update([
+    { ...before, 党内职务: '' },
+    person('借号', south, { 党内职务: '书记', 手机号: before['手机号'] ?? '' }),
+  ])
+  expect(summarise(changes).slice(0, 2)).toEqual([
+    expect.stringContaining('SECRETARY 借号 该手机号已由另一人使用'),
+    'NEWCOMER 借号 applied',
+  ])
+  expect([counts.failed, await postHoldersAt(south)]).toEqual([1, ['南书记']])
+})
+
+test('the demo’s file with masked numbers shows a move, a death and an absence', async () => {
+  const { services } = testApp.app
+  const posts = await testApp.inside((ctx) => services.identity.posts(ctx, uploader.accountId))
+  const caller = onBehalfOf({ id: uploader.accountId, posts }, posts[0])
+  await seedRosterUpdate((work) => testApp.inside((ctx) => ctx.as(caller, work)), services, testApp.node('县委'))
+  const changes = await readChanges(uploader, demoId('import', 'roster-update'))
+  expect(changes.map(({ kind }) => kind)).toEqual(['MOVE', 'DEPARTURE', 'ABSENT'])
+})
