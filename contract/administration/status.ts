@@ -47,4 +47,9 @@ export const getSystemStatus = operation({
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
+export const auditNames = {
+  'status.archive.exported': { zh: '整体导出数据', en: 'Export a data archive' },
+  'status.archive.imported': { zh: '并入下级平台数据', en: 'Import a data archive' },
+}
+
 export const apiTag = { name: 'status', description: '系统状态 / System status' }

@@ -2,9 +2,17 @@
 import { type Context, type Node, put, sql } from '#platform'
 import { assertTopOrganisation } from './top.ts'
 
-/** @returns YYYY-MM-DD, or null when the installation has never set one */
-export async function findGoLiveDay(ctx: Context): Promise<string | null> {
-  return (await ctx.get(sql<{ day: string | null }>`select min(day) as day from organisations.go_live`)).day
+/** Loads a lookup of the go-live day by path. A subtree that came from another installation keeps its own day. */
+export async function loadGoLiveDays(ctx: Context): Promise<(at?: Pick<Node, 'path'>) => string | null> {
+  const rows = await ctx.query(sql<{ day: string; path: string; isTop: boolean }>`
+    select g.day, o.path, o.parent_id is null as is_top
+    from organisations.go_live g join organisations.organisation o on o.id = g.organisation_id order by length(o.path) desc`)
+  return (at) => rows.find(({ path, isTop }) => isTop || at?.path.startsWith(path))?.day ?? null
+}
+
+/** @param at default: the place of the caller's post, or else the top organisation @returns YYYY-MM-DD, or null when none was ever set */
+export async function findGoLiveDay(ctx: Context, at?: Pick<Node, 'path'>): Promise<string | null> {
+  return (await loadGoLiveDays(ctx))(at ?? ctx.caller.post?.node)
 }
 
 /**
@@ -14,7 +22,7 @@ export async function findGoLiveDay(ctx: Context): Promise<string | null> {
  */
 export async function setGoLiveDay(ctx: Context, top: Pick<Node, 'id' | 'county' | 'path' | 'parentId'>, day: string): Promise<void> {
   assertTopOrganisation(top)
-  const previous = await findGoLiveDay(ctx)
+  const previous = await findGoLiveDay(ctx, top)
   if (previous === day) return
   await ctx.query(put('organisations.go_live', ['organisationId'], { organisationId: top.id, day }))
   ctx.happened('organisations.goLiveDay.set', top, top.id, { data: { day, previous } })

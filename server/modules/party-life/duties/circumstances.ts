@@ -1,7 +1,7 @@
 /** Loads the inputs of the duty calculation for many organisations at once. */
 import { listConfirmedSegments, getRecordStartDays } from '#modules/party-life/meetings'
 import { talliesOf } from '#modules/directory/members'
-import { findGoLiveDay, type OrganisationFacts } from '#modules/directory/organisations'
+import { loadGoLiveDays, type OrganisationFacts } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { type ClosedReview, closedReviews } from '#modules/party-life/reviews'
 import { addDays, type DutyContext, committeePeriods, dayOf, type RecordedSegment, dutyRecordRange } from '#rules'
@@ -18,19 +18,19 @@ export async function loadDutyInputs(
   organisations: readonly OrganisationFacts[],
   today = dayOf(ctx.now),
 ): Promise<DutyInputs[]> {
-  const [members, segments, reviews, recordStartDays, goLiveOn] = await Promise.all([
+  const [members, segments, reviews, recordStartDays, goLiveDayOf] = await Promise.all([
     countMembers(ctx, organisations),
     listConfirmedSegmentsByOrganisation(ctx, organisations, today),
     closedReviews(ctx, organisations, dutyRecordRange(today).from.slice(0, 4)),
     getRecordStartDays(ctx, organisations),
-    findGoLiveDay(ctx),
+    loadGoLiveDays(ctx),
   ])
   return organisations.map((organisation) => ({
     organisation,
     circumstances: {
       ...circumstancesOf(organisation, members.get(organisation.id) ?? { full: 0, all: 0 }, today),
       recordsFrom: recordStartDays.get(organisation.id) ?? today,
-      goLiveOn,
+      goLiveOn: goLiveDayOf(organisation),
     },
     record: withReviews(segments.get(organisation.id) ?? [], reviews.get(organisation.id) ?? []),
   }))

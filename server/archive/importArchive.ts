@@ -1,0 +1,158 @@
+/** Takes an archive into a higher installation in one transaction. The preview is the same transaction, rolled back. */
+import { createReadStream } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { lockTree, recountAll } from '#modules/directory/organisations'
+import {
+  anonymousOwner,
+  type App,
+  claimedFileOwner,
+  type Context,
+  encryptedFolder,
+  encryptFile,
+  type LocalizedText,
+  lockProjection,
+  sql,
+  storedFileKey,
+  transact,
+} from '#platform'
+import type { Progress } from '../backup/manifest.ts'
+import { fileTable, loadCatalogue, type Table } from './catalogue.ts'
+import { describeColumns } from './encryption.ts'
+import { type Archive, attachmentPath, type FileRow, openArchive, readRows } from './format.ts'
+import type { ImportPlan } from './importPlan.ts'
+import { insertRows, isImportedFile } from './insertRows.ts'
+import { matchCases } from './matchCases.ts'
+import { matchOrganisations } from './matchOrganisations.ts'
+import { matchPeople } from './matchPeople.ts'
+import { type Installation, transactAsOwner } from './installation.ts'
+import { getNamedOrganisation } from './subtree.ts'
+
+interface ImportOptions {
+  /** Id, code or name of the new superior; default: the top organisation. */
+  under?: string | undefined
+  /** Without it, the call is a preview and changes nothing. */
+  apply?: boolean | undefined
+  progress?: Progress
+}
+
+export interface ImportReport {
+  state: 'READY' | 'BLOCKED' | 'IMPORTED' | 'ALREADY_IMPORTED'
+  name: string
+  superior: string
+  /** The root's id here, which is that of the existing committee if the two were merged. Not set by a repeated import. */
+  organisationId?: string
+  conflicts: LocalizedText[]
+  notices: LocalizedText[]
+  /** The archive's tables that have rows. Those that are not imported stay readable in the archive. */
+  tables: { name: string; label: string; rows: number; isImported: boolean }[]
+}
+
+const auditOperation = 'status.archive.imported'
+const rollback = new Error('the import was rolled back')
+
+/** An older archive may lack columns, which then take their defaults. A newer one would lose data. */
+function assertKnownColumns({ manifest }: Archive, tables: readonly Table[]): void {
+  for (const table of tables) {
+    const known = new Set(describeColumns(table).map(({ name }) => name))
+    const unknown = manifest.tables.find(({ name }) => name === table.name)?.columns.find(({ name }) => !known.has(name))
+    if (unknown !== undefined)
+      throw new Error(
+        `${table.name}.${unknown.name}: 请将两个平台升级到同一版本 / unknown column; bring both installations to the same release`,
+      )
+  }
+}
+
+const wasImported = async (ctx: Context, { manifest }: Archive): Promise<boolean> =>
+  (await ctx.find(sql`
+    select from platform.audit
+    where county = ${manifest.root.areaCode.slice(0, 6)} and subject_id = ${manifest.id} and operation = ${auditOperation}`)) !== undefined
+
+/** Runs before the transaction; the nightly sweep removes the files of a failed import. @returns the sealed keys of residents' uploads, by checksum */
+async function storeFiles({ archive, services }: ImportPlan, tables: readonly Table[], progress: Progress): Promise<Map<string, Buffer>> {
+  const keys = new Map<string, Buffer>()
+  const total = archive.manifest.tables.find(({ name }) => name === fileTable)?.rows ?? 0
+  let done = 0
+  for await (const file of readRows<FileRow>(archive, fileTable)) {
+    progress('附件 / files', (done += 1), total)
+    if (!isImportedFile(file, tables)) continue
+    const [path, sha256] = [join(archive.folder, attachmentPath(file)), file.sha256.slice(2)]
+    if ([anonymousOwner, claimedFileOwner].includes(file.account_id)) {
+      const { key, encrypted } = encryptFile(await readFile(path))
+      await services.files.writeReserved(storedFileKey(sha256, encryptedFolder), [encrypted])
+      keys.set(sha256, services.secrets.seal(key.toString('base64')))
+    } else await services.files.make({ id: file.id, name: file.name, mediaType: file.media_type }, createReadStream(path))
+  }
+  return keys
+}
+
+async function rebuildTotals(ctx: Context, { projections }: App, progress: Progress): Promise<void> {
+  // The role under which projections always run.
+  await ctx.query(sql`set local role yigongli_jobs`)
+  await recountAll(ctx)
+  const derived = projections.filter(({ refills }) => refills === true)
+  for (const [n, projection] of derived.entries()) {
+    await lockProjection(ctx, projection.name)
+    await projection.reset(ctx)
+    progress('汇总 / totals', n + 1, derived.length)
+  }
+}
+
+/**
+ * Previews or imports an archive. Nothing changes unless the state is `IMPORTED`.
+ * @throws Error if the archive is damaged or from a newer release, or `under` names no organisation
+ */
+export async function importArchive(
+  installation: Installation,
+  folder: string,
+  { under, apply = false, progress = () => {} }: ImportOptions = {},
+): Promise<ImportReport> {
+  const { app } = installation
+  const { jobsPool, services } = app
+  const archive = await openArchive(folder, progress)
+  const { id, root } = archive.manifest
+  const [catalogue, top, parent] = await transact(jobsPool, (ctx) =>
+    Promise.all([loadCatalogue(ctx), getNamedOrganisation(ctx), getNamedOrganisation(ctx, under)]),
+  )
+  const tables = catalogue.tables.filter(({ isImported }) => isImported)
+  assertKnownColumns(archive, tables)
+  const plan: ImportPlan = { archive, services, top, parent, ids: new Map(), overrides: new Map(), conflicts: [], notices: [] }
+  const { conflicts, notices } = plan
+  const fileKeys = apply ? await storeFiles(plan, tables, progress) : new Map<string, Buffer>()
+
+  async function takeIn(ctx: Context): Promise<ImportReport['state']> {
+    await lockTree(ctx)
+    if (await wasImported(ctx, archive)) return 'ALREADY_IMPORTED'
+    plan.parent = await getNamedOrganisation(ctx, parent.id)
+    await matchOrganisations(ctx, plan)
+    if (conflicts.length > 0) throw rollback
+    await matchPeople(ctx, plan)
+    await matchCases(ctx, plan)
+    if (conflicts.length === 0) await insertRows(ctx, plan, tables, progress)
+    if (conflicts.length > 0 || !apply) throw rollback
+    for (const [sha256, key] of fileKeys)
+      await ctx.query(sql`update platform.blob set key_sealed = ${key} where sha256 = decode(${sha256}, 'hex')`)
+    for (const { name } of tables) await ctx.query(sql`analyze (skip_locked) ${sql.table(name)}`)
+    await rebuildTotals(ctx, app, progress)
+    const rows = archive.manifest.tables.find(({ name }) => name === 'members.member')?.rows ?? 0
+    ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows })
+    ctx.after(() => services.forget())
+    return 'IMPORTED'
+  }
+
+  const state = await transactAsOwner(installation, 'write', takeIn).catch((error: unknown): ImportReport['state'] => {
+    if (error !== rollback) throw error
+    return conflicts.length > 0 ? 'BLOCKED' : 'READY'
+  })
+  return {
+    state,
+    name: root.name,
+    superior: parent.name,
+    ...(state === 'ALREADY_IMPORTED' ? {} : { organisationId: plan.ids.get(root.id) ?? root.id }),
+    conflicts,
+    notices,
+    tables: archive.manifest.tables.flatMap(({ name, label, rows }) =>
+      rows === 0 ? [] : { name, label, rows, isImported: tables.some((table) => table.name === name) },
+    ),
+  }
+}

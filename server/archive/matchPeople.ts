@@ -1,0 +1,138 @@
+/** Finds the members, residents and accounts that both installations have, and decides which posts come along. */
+import { randomUUID } from 'node:crypto'
+import { apart, isOffice, type Role, roles } from '#contract/roles'
+import { type Context, type RawBuilder, sql } from '#platform'
+import { dayOf, maskPhone } from '#rules'
+import { inBatches, readRows } from './format.ts'
+import type { ImportPlan } from './importPlan.ts'
+
+type MemberRow = Record<'id' | 'name' | 'identity_plain' | 'identity_masked' | 'stage' | 'membership', string>
+type PersonRow = { id: string; identity_plain: string | null; proven_on: string | null }
+type AccountRow = Record<'id' | 'name' | 'phone_plain', string> & Record<'subject_id' | 'person_id' | 'closed_at', string | null>
+type PostRow = Record<'id' | 'account_id' | 'node_id', string> & { role: Role; until_day: string | null }
+
+/** Streams the archive's rows that have the same identity or phone number as a row of `select`, each with that row. */
+async function* findTwins<Theirs extends Record<string, unknown>, Ours>(
+  ctx: Context,
+  { services: { secrets } }: ImportPlan,
+  rows: AsyncIterable<Theirs>,
+  kind: 'identity' | 'phone',
+  select: RawBuilder<Ours>,
+): AsyncGenerator<[Theirs, Ours]> {
+  for await (const batch of inBatches(rows)) {
+    const byNumber = Map.groupBy(batch, (row) => String(row[`${kind}_plain`]))
+    const hashes = [...byNumber.keys()].flatMap((number) => secrets.lookups(kind, number))
+    const found = await ctx.query(sql<Ours & { sealed: Buffer }>`
+      select *, ${sql.ref(`${kind}_sealed`)} as sealed from (${select}) t where ${sql.ref(`${kind}_hash`)} = any(${hashes}::bytea[])`)
+    for (const ours of found) for (const theirs of byNumber.get(secrets.open(ours.sealed)) ?? []) yield [theirs, ours]
+  }
+}
+
+const hasLeft = ({ stage, membership }: Pick<MemberRow, 'stage' | 'membership'>): boolean =>
+  stage === 'FORMER' || membership === 'TERMINATED'
+
+/** A record that has ended gives up its number, as when a former member applies again. @returns the ids of those records */
+async function matchMembers(ctx: Context, plan: ImportPlan): Promise<Set<string | null>> {
+  const { secrets } = plan.services
+  const ended = new Set<string | null>()
+  const select = sql<Record<'id' | 'name' | 'stage' | 'membership' | 'branch', string>>`
+    select m.*, o.name as branch from members.member m join organisations.organisation o on o.id = m.organisation_id`
+  for await (const [theirs, ours] of findTwins(ctx, plan, readRows<MemberRow>(plan.archive, 'members.member'), 'identity', select)) {
+    const placeholder = randomUUID()
+    if (hasLeft(theirs)) {
+      plan.overrides.set(`members.member ${theirs.id}`, { identity_plain: placeholder, former_plain: theirs.identity_plain })
+      ended.add(theirs.id)
+    } else if (hasLeft(ours)) {
+      await ctx.query(sql`
+        update members.member set former_sealed = identity_sealed, identity_sealed = ${secrets.seal(placeholder)},
+          identity_hash = ${secrets.lookup('identity', placeholder)}, version = version + 1 where id = ${ours.id}`)
+      ended.add(ours.id)
+    } else
+      plan.conflicts.push({
+        zh: `${theirs.name}（${theirs.identity_masked}）与本平台${ours.branch}的${ours.name}身份证号相同。请在其中一个平台更正号码、办理转出或撤销导入。`,
+        en: `${theirs.name} (${theirs.identity_masked}) has the identity number of ${ours.name} in ${ours.branch} here. On one side, correct the number, transfer the member out or undo the import.`,
+      })
+  }
+  return ended
+}
+
+function mergeInto({ ids, overrides }: ImportPlan, table: string, theirId: string, ourId: string): void {
+  ids.set(theirId, ourId)
+  overrides.set(`${table} ${ourId}`, null)
+}
+
+/** Leaves out the posts that ran the old installation, and any that would run this one's top agencies. @returns the other current posts */
+async function selectPosts(ctx: Context, { archive, top, overrides, notices }: ImportPlan): Promise<PostRow[]> {
+  const { root } = archive.manifest
+  const topAgencies = await ctx.query(sql<{ id: string }>`select id from agencies.agency where area_code = ${top.areaCode}`)
+  const [kept, dropped]: [PostRow[], PostRow[]] = [[], []]
+  for await (const post of readRows<PostRow>(archive, 'platform.post')) {
+    const ranInstallation = root.parentId === null && post.node_id === root.id && [...apart, 'EXCHANGE_OFFICER'].includes(post.role)
+    const isDropped = ranInstallation || post.role === 'EXPERT' || topAgencies.some(({ id }) => id === post.node_id)
+    if (isDropped) overrides.set(`platform.post ${post.id}`, null)
+    if (post.until_day === null || post.until_day >= dayOf(ctx.now)) (isDropped ? dropped : kept).push(post)
+  }
+  for (const [role, { length }] of Map.groupBy(dropped, (post) => post.role))
+    notices.push({
+      zh: `${length} 个${roles[role].zh}岗位不并入，确有需要的请重新授予。`,
+      en: `Posts left out: ${length} × ${roles[role].en}. Grant them again if they are needed.`,
+    })
+  return kept
+}
+
+type OurAccount = { id: string; name: string; posts: { role: Role; nodeId: string }[] } & Record<
+  'subjectId' | 'personId' | 'closedAt',
+  string | null
+>
+
+/** The same phone number and name make one account, which keeps the password that it has here. */
+async function matchAccounts(ctx: Context, plan: ImportPlan, endedMembers: ReadonlySet<string | null>): Promise<void> {
+  const { archive, ids, overrides, conflicts, notices } = plan
+  const postsByAccount = Map.groupBy(await selectPosts(ctx, plan), (post) => post.account_id)
+  const select = sql<OurAccount>`
+    select a.*, (select coalesce(json_agg(json_build_object('role', role, 'nodeId', node_id)), '[]') from platform.post
+      where account_id = a.id and coalesce(until_day, 'infinity') >= platform.today()) as posts from platform.account a`
+  for await (const [theirs, ours] of findTwins(ctx, plan, readRows<AccountRow>(archive, 'platform.account'), 'phone', select)) {
+    const posts = postsByAccount.get(theirs.id) ?? []
+    const who = `${theirs.name} ${maskPhone(theirs.phone_plain)}`
+    const memberIds = [ours.subjectId, theirs.subject_id].filter((id) => id !== null && !endedMembers.has(id))
+    const isSame = ours.name === theirs.name && memberIds.length < 2 && ours.closedAt === null && theirs.closed_at === null
+    const offices = new Set([...posts, ...ours.posts].map(({ role }) => role).filter(isOffice))
+    if (!isSame && (posts.length === 0 || theirs.closed_at !== null)) {
+      overrides.set(`platform.account ${theirs.id}`, { phone_plain: theirs.id, closed_at: theirs.closed_at ?? ctx.now })
+      notices.push({
+        zh: `${who}：手机号已由${ours.name}使用。原账号没有岗位，将停用，其办件继续办理。`,
+        en: `${who}: ${ours.name} has this number here. The account has no post and is closed; its cases continue.`,
+      })
+    } else if (!isSame)
+      conflicts.push({
+        zh: `${who}：手机号已由本平台的${ours.name}使用。请在其中一个平台更换手机号，或先结束其在原平台的岗位。`,
+        en: `${who}: ${ours.name} has this number here. Change the number on one side, or end the posts in the old installation.`,
+      })
+    else if (offices.size > 1 && apart.some((role) => offices.has(role)))
+      conflicts.push({
+        zh: `${who}：系统、安全、审计管理员不得兼任其他岗位。请先结束其中一个平台的岗位。`,
+        en: `${who}: a system administrator, security administrator or auditor may hold no other office. End the post on one side.`,
+      })
+    else {
+      mergeInto(plan, 'platform.account', theirs.id, ours.id)
+      if (theirs.person_id !== null && ours.personId !== null && !ids.has(theirs.person_id))
+        mergeInto(plan, 'persons.person', theirs.person_id, ours.personId)
+      await ctx.query(sql`
+        update platform.account set subject_id = ${memberIds[0] ?? null},
+          person_id = ${ours.personId ?? ids.get(theirs.person_id ?? '') ?? theirs.person_id} where id = ${ours.id}`)
+      for (const post of posts)
+        if (ours.posts.some(({ role, nodeId }) => role === post.role && nodeId === (ids.get(post.node_id) ?? post.node_id)))
+          overrides.set(`platform.post ${post.id}`, null)
+      notices.push({ zh: `${who}：已有账号，岗位并入该账号。`, en: `${who}: has an account here, which receives the posts.` })
+    }
+  }
+}
+
+/** Call it after `matchOrganisations`. It also updates the records here that are merged. */
+export async function matchPeople(ctx: Context, plan: ImportPlan): Promise<void> {
+  const verified = sql<{ id: string }>`select * from persons.person where proven_on is not null`
+  for await (const [theirs, ours] of findTwins(ctx, plan, readRows<PersonRow>(plan.archive, 'persons.person'), 'identity', verified))
+    if (theirs.proven_on !== null) mergeInto(plan, 'persons.person', theirs.id, ours.id)
+  await matchAccounts(ctx, plan, await matchMembers(ctx, plan))
+}
