@@ -72,6 +72,7 @@ const recordWriters: Writers = {
     'directory/members/change.ts': 'status changes, checked by checkDates',
     'directory/members/bulk/apply.ts': 'imports, checked by checkDates in plan.ts',
     'directory/members/bulk/undo.ts': 'undoes an import',
+    'directory/members/bulk/update.ts': 'corrects the identity number only, with the checks of saveMember',
     'directory/members/zoneCopy.ts': 'copies records that the extranet has checked',
     'directory/members/applicants.ts': 'ends an application or corrects its past stages',
     'directory/members/groups.ts': 'sets the group only',
