@@ -2528,6 +2528,7 @@ declare module './platform/db/rows.ts' {
       county: string
       issuedBy: string
       issuedByName: string
+      isDue: boolean
     }
     'activation.reset': {
       accountId: string
@@ -2544,6 +2545,10 @@ declare module './platform/db/rows.ts' {
       rowsSealed: Buffer
       keysSealed: Buffer | null
       resultsSealed: Buffer | null
+    }
+    'imports.comparison': {
+      importId: string
+      sealed: Buffer
     }
     'imports.import': {
       id: string
