@@ -155,6 +155,8 @@ export const checklistItems = vocabulary({
   members: { zh: '党员名册', en: 'Members' },
   posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
+  workflows: { zh: '流程人员', en: 'Workflow staff' },
+  duesClerks: { zh: '党费管理员', en: 'Dues clerks' },
   catalogue: { zh: '事项目录', en: 'Service catalogue' },
   holidays: { zh: '节假日', en: 'Holidays' },
   rules: { zh: '规则默认值', en: 'Rule defaults' },

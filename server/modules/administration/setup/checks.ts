@@ -1,11 +1,13 @@
 /** The items of the go-live checklist. */
 import type { ChecklistItem } from '#contract/administration/setup'
+import { rolesWith } from '#modules/core/staffing'
 import { missingHolidayYears } from '#modules/directory/holidays'
 import { type Context, isCurrentPostSql, type Node, type Services, sql } from '#platform'
 import { countUnconfirmedDefaults } from '#modules/directory/provisions'
 import { getServiceReadiness } from '#modules/public-services/services'
 import { getSmsStatus } from '#modules/administration/sms'
 import { branchKinds } from '#rules/branches'
+import { describeBlockedWorkflows } from './workflows.ts'
 
 type Rule = readonly [applies: boolean, state: ChecklistItem['state'], zh: string, en: string]
 
@@ -112,6 +114,35 @@ async function checkServices(ctx: Context, top: Node): Promise<ChecklistItem[]> 
   ]
 }
 
+/** These gaps stop single workflows and not the whole platform, so they are never MISSING. */
+async function checkStaffing(ctx: Context, top: Node): Promise<ChecklistItem[]> {
+  const blocked = await describeBlockedWorkflows(ctx, top)
+  const { branches, withoutClerk } = await ctx.get(sql<{ branches: number; withoutClerk: number }>`
+    select count(*)::int as branches, count(*) filter (where not exists (
+      select from dues.book b join platform.post p on p.node_id = b.organisation_id and p.account_id = any(b.clerks)
+      where b.county = o.county and b.organisation_id = o.id and p.role = any(${rolesWith('keep:dues')}::text[]) and ${isCurrentPostSql}))::int as without_clerk
+    from organisations.organisation o where dissolved_on is null and kind in ('BRANCH', 'JOINT_BRANCH')`)
+  return [
+    item('workflows', { zh: '本级各项审核、审批均有人办理。', en: 'Every review and approval at this level has staff.' }, [
+      blocked.zh !== '',
+      'ADVISED',
+      blocked.zh,
+      blocked.en,
+    ]),
+    item(
+      'duesClerks',
+      { zh: '各党支部均已设置党费管理员。', en: 'Every branch has a dues clerk.' },
+      [branches === 0, 'ADVISED', '导入党支部后，由各支部设置党费管理员。', 'Each branch assigns a dues clerk after it is imported.'],
+      [
+        withoutClerk > 0,
+        'ADVISED',
+        `${withoutClerk} 个党支部未设置党费管理员，无法登记党费或导入银行流水。请支部书记在“党费收缴”中设置。`,
+        `Branches that cannot record dues or import bank statements: ${withoutClerk}. Their secretaries must assign a dues clerk.`,
+      ],
+    ),
+  ]
+}
+
 /** Lists the checklist items. @param roles the roles of today's administrators of the top organisation */
 export async function listChecks(ctx: Context, services: Services, top: Node, roles: readonly string[]): Promise<ChecklistItem[]> {
   const sms = await getSmsStatus(ctx, services)
@@ -152,6 +183,7 @@ export async function listChecks(ctx: Context, services: Services, top: Node, ro
     ),
     ...(await checkRecords(ctx)),
     ...(await checkServices(ctx, top)),
+    ...(await checkStaffing(ctx, top)),
     item('holidays', { zh: '节假日安排已录入。', en: 'The holidays are entered.' }, [
       years.length > 0,
       'ADVISED',

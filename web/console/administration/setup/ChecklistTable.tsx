@@ -10,7 +10,11 @@ import { pathOf } from '../../ui/navigation.ts'
 import { usePermittedPages } from '../../ui/permissions.ts'
 import type { Checklist } from './Settings.tsx'
 
+const keepLines = { whiteSpace: 'pre-line' } as const
 const icons = { DONE: CheckCircleOutlined, ADVISED: ExclamationCircleOutlined, MISSING: ClockCircleOutlined }
+
+/** A gap in one of these items leaves some work without a person. */
+const staffingKeys: readonly ChecklistItem['key'][] = ['posts', 'workflows', 'duesClerks']
 
 export function ChecklistTable({ checklist: { items, finished } }: { checklist: Checklist }) {
   const t = useT()
@@ -18,12 +22,14 @@ export function ChecklistTable({ checklist: { items, finished } }: { checklist: 
   const pages = usePermittedPages()()
   const finishing = useAction(finishSetup)
   const missing = items.filter(({ state }) => state === 'MISSING').length
+  const gaps = items.filter(({ key, state }) => state === 'ADVISED' && staffingKeys.includes(key))
+  const readiness = gaps.length > 0 ? 'setup.understaffed' : 'setup.ready'
 
   function linkOf({ key, state }: ChecklistItem) {
     const isPage = key === 'holidays' || key === 'rules'
-    if (isPage && !pages.includes(key)) return null
+    if (key === 'duesClerks' || (isPage && !pages.includes(key))) return null
     return (
-      <Link href={isPage ? pathOf(key, organisationId) : `/setup?step=${key}`} className="link">
+      <Link href={isPage ? pathOf(key, organisationId) : `/setup?step=${key === 'workflows' ? 'posts' : key}`} className="link">
         {t(state === 'DONE' ? 'setup.view' : 'setup.handle')}
       </Link>
     )
@@ -32,9 +38,18 @@ export function ChecklistTable({ checklist: { items, finished } }: { checklist: 
   return (
     <>
       <Alert
-        type={missing > 0 ? 'warning' : 'success'}
+        type={missing + gaps.length > 0 ? 'warning' : 'success'}
         showIcon
-        title={t(missing > 0 ? 'setup.missing' : 'setup.ready', { count: missing })}
+        title={t(missing > 0 ? 'setup.missing' : readiness, { count: missing })}
+        description={
+          missing === 0 &&
+          gaps.length > 0 &&
+          gaps.map(({ key, detail }) => (
+            <div key={key} style={keepLines}>
+              {t(detail)}
+            </div>
+          ))
+        }
       />
       <Table<ChecklistItem>
         size="middle"
@@ -54,7 +69,7 @@ export function ChecklistTable({ checklist: { items, finished } }: { checklist: 
               )
             },
           },
-          { title: t('setup.column.detail'), render: (_, { detail }) => t(detail) },
+          { title: t('setup.column.detail'), render: (_, { detail }) => <span style={keepLines}>{t(detail)}</span> },
           { title: t('setup.column.action'), width: '6em', render: (_, item) => linkOf(item) },
         ]}
       />

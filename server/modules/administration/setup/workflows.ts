@@ -1,0 +1,86 @@
+/** Finds the workflows that the present staff could not finish, before any case is opened. */
+import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
+import { formatShortage, listShortages, type RequiredStep } from '#modules/core/staffing'
+import { type Context, type LocalizedText, type Node, sql } from '#platform'
+import { belongsTo, isOffice, list, permissionOf } from '#procedures'
+import { procedures } from '#procedures/definitions'
+import { dayOf } from '#rules'
+
+type Definition = (typeof procedures)[number]
+
+/** Rectifications belong to branches. Shifts are handed over and swapped only where several people are on duty. */
+const unusedAtTop = ['rectification', 'handover', 'shift-swap']
+
+/** Leaves out the workflows of branches and communities, whose posts the checklist counts, and those that start from another record. */
+function isRunAtTop(defined: Definition, top: Node): boolean {
+  if (unusedAtTop.includes(defined.code) || !top.county.startsWith(defined.province ?? '')) return false
+  if (belongsTo(defined) === 'place') return top.kind === 'LOCAL_COMMITTEE'
+  const needsOtherUnit = Object.values(defined.sides).some((side) => isOffice(side) && ('above' in side || 'whose' in side))
+  return !needsOtherUnit && defined.area !== 'membership' && defined.local !== true
+}
+
+/** Lists the unavoidable steps of a new case. A workflow that is decided above the served area has none. */
+async function listSteps(ctx: Context, defined: Definition, top: Node, areaCode: string): Promise<RequiredStep[]> {
+  const offices = await resolveOffices(ctx, defined, { areaCode, organisationId: top.id }, {})
+  const isOfPlace = belongsTo(defined) === 'place'
+  if (Object.entries(defined.sides).some(([name, side]) => isOffice(side) && 'matter' in side && !side.ifAny && !offices.has(name)))
+    return []
+  const remaining = listRemainingSteps(defined, defined.opens.state, {}, { on: dayOf(ctx.now), at: top.county })
+  // `listShortages` gives the present staff the last steps, so the administrator counts as the author.
+  return [...remaining, ...(isOfPlace ? [] : ['open'])].flatMap((name) => {
+    const { by = defined.opens.by, notWhoDid = [] } = defined.steps[name] ?? {}
+    const [sideName = ''] = list(by)
+    const [side, place] = [defined.sides[sideName], offices.get(sideName)]
+    if (!isOffice(side) || place === undefined) return []
+    return [
+      {
+        name,
+        place,
+        permission: permissionOf(side),
+        barredIds: [],
+        separateFrom: notWhoDid,
+        escalates: notWhoDid.length > 0,
+        hasStandIn: isOfPlace,
+      },
+    ]
+  })
+}
+
+const twoPersonApproval = (place: Node): { words: LocalizedText; steps: RequiredStep[] } => ({
+  words: { zh: '双人复核（党组织调整、地方规定、导出）', en: 'Two-person approval of organisation changes, local rules and exports' },
+  steps: [
+    { name: 'agree', place, permission: 'agree:change', barredIds: [], separateFrom: ['request'] },
+    { name: 'request', place, permission: 'set:rule', barredIds: [] },
+  ],
+})
+
+/**
+ * Names the blocked workflows with their missing posts; the texts are empty if there are none. Residents' cases are checked for the first
+ * village, because the county's agencies stand in for every village alike.
+ */
+export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise<LocalizedText> {
+  const village = await ctx.find(
+    sql<{ areaCode: string }>`select area_code from agencies.agency where area_code not like '%000' order by 1 limit 1`,
+  )
+  const workflows = [twoPersonApproval(top)]
+  for (const defined of procedures.filter((each) => isRunAtTop(each, top)))
+    workflows.push({ words: defined.words, steps: await listSteps(ctx, defined, top, village?.areaCode ?? `${top.county}000000`) })
+  const blocked: { words: LocalizedText; posts: LocalizedText[] }[] = []
+  for (const { words, steps } of workflows) {
+    const posts = (await listShortages(ctx, steps)).map(formatShortage)
+    if (posts.length > 0) blocked.push({ words, posts })
+  }
+  const groupByPosts = (language: 'zh' | 'en', comma: string) =>
+    [...Map.groupBy(blocked, ({ posts }) => posts.map((post) => post[language]).join(comma))].map(([posts, group]) => ({
+      posts,
+      names: group.map(({ words }) => words[language]).join(comma),
+    }))
+  return {
+    zh: groupByPosts('zh', '，')
+      .map(({ names, posts }) => `${names}无法办结：${posts}。`)
+      .join('\n'),
+    en: groupByPosts('en', ', ')
+      .map(({ names, posts }) => `${names} cannot be finished: ${posts}.`)
+      .join('\n'),
+  }
+}
