@@ -1,0 +1,197 @@
+/** A county with two administrators: no workflow waits in silence, and the county cannot lock itself out. */
+import { randomUUID } from 'node:crypto'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { getCase, takeStep } from '#contract/core/cases'
+import { putDraft, recallArticle, submitDraft } from '#contract/media/newsEditing'
+import { getGathering } from '#contract/party-life/meetings'
+import { putRecord } from '#contract/party-life/record'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { listNotifications } from '#contract/portal/notifications'
+import { endPost, grantPost, handOverPost, listPosts } from '#contract/portal/posts'
+import { listMyTasks } from '#contract/portal/tasks'
+import type { Role } from '#contract/roles'
+import { changeMemberStatus } from '#modules/directory/members'
+import { onBehalfOf, sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { beginThemeDay } from './drivers/gathering.ts'
+import { importFile, previewFile } from './drivers/importFile.ts'
+import { articleContent } from './drivers/news.ts'
+import { handOver, listMissingPosts } from './drivers/staffing.ts'
+import { walkEveryProcedure } from './drivers/walkProcedures.ts'
+import { runJobToEnd, runQueuedJobs } from './harness/passTime.ts'
+
+let testApp: TestApp, admin: Person, security: Person, organisationId: string
+const today = dayOf(new Date())
+const adminPhone = '19900000601'
+const successor = { name: '何接任', phone: '19900000602' }
+
+beforeEach(async () => {
+  testApp = await createTestApp([
+    { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county: '430121' },
+    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county: '430121' },
+    { name: '村支部', kind: 'BRANCH', above: '镇党委', county: '430121' },
+  ])
+  admin = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '周组织', phone: adminPhone })
+  security = await testApp.signIn('SECURITY_ADMIN', '县委', { name: '孙安全' })
+  organisationId = testApp.node('县委').id
+})
+afterEach(() => testApp.close())
+
+const appoint = (role: Role, name: string, at = '县委') => testApp.signIn(role, at, { name })
+const postOf = ({ postId }: Person, at = '县委') => ({ organisationId: testApp.node(at).id, postId })
+const expire = ({ postId }: Person) => testApp.inside((ctx) => testApp.app.services.identity.endPost(ctx, postId))
+const recheck = () => runJobToEnd(testApp.app, 'staffing.recheck')
+const taskKinds = async (person: Person) => (await person.call(listMyTasks)).items.map(({ kind }) => kind)
+const noticeKinds = async (person: Person) => (await person.call(listNotifications)).items.map(({ kind }) => kind)
+
+async function submitArticle(author = admin, at = organisationId) {
+  const params = { organisationId: at, articleId: randomUUID() }
+  const { version } = await author.call(putDraft, { params, body: { version: 0, content: articleContent() } })
+  return author.call(submitDraft, { params, body: { version } })
+}
+
+async function writeMinutes() {
+  const branch = testApp.node('村支部')
+  const [hostId = ''] = await testApp.addMembers(branch, 3)
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${branch.id}`))
+  const secretary = await appoint('BRANCH_SECRETARY', '李书记', '村支部')
+  const { params } = await beginThemeDay(secretary, branch)
+  const { version, actualStart } = await secretary.call(getGathering, { params })
+  const body = { actualStart: actualStart ?? '', actualEnd: new Date().toISOString(), hostId, agenda: [], minutes: '学习。', version }
+  return secretary.call(putRecord, { params, body })
+}
+
+test('every registered workflow either can be finished in that county or says which post is missing', { timeout: 120_000 }, async () => {
+  const walks = await walkEveryProcedure(testApp, testApp.node('村支部'))
+  expect(walks.length).toBeGreaterThan(40)
+  expect(walks.flatMap(({ silentSteps }) => silentSteps)).toEqual([])
+  expect(walks.filter(({ isFinished }) => !isFinished).map(({ code }) => code)).toEqual([])
+  expect(walks.find(({ code }) => code === 'admission')?.appointed).toContain('镇党委 COMMITTEE_ADMIN')
+})
+
+test('an article names the posts for all its reviews, and the appointed people get the work', async () => {
+  const { id: caseId, notice } = await submitArticle()
+  expect(notice?.zh).toContain('县委缺少2名内容审核员，县委缺少1名审批人')
+  for (const person of [admin, security]) expect(await listMissingPosts(person)).toEqual(['县委缺少1名审批人', '县委缺少2名内容审核员'])
+  expect(JSON.stringify(await security.call(listMyTasks))).not.toMatch(new RegExp(`${caseId}|汛期|周组织`))
+  const [first, final] = [await appoint('REVIEWER', '钱初审'), await appoint('APPROVER', '吴终审')]
+  expect((await admin.call(getCase, { params: { organisationId, caseId } })).notice?.zh).toContain('县委缺少1名内容审核员，相关')
+  const second = await appoint('REVIEWER', '郑复审')
+  expect(await listMissingPosts(security)).toEqual([])
+  for (const [step, person] of Object.entries({ first, second, final })) {
+    expect(await taskKinds(person)).toContain('cases.handle')
+    const { entries } = await person.call(getCase, { params: { organisationId, caseId } })
+    const body = { step, answers: { verdict: 'PASS' }, seen: entries.length }
+    expect((await person.call(takeStep, { params: { organisationId, caseId, entryId: randomUUID() }, body })).notice).toBeUndefined()
+  }
+})
+
+test('the task arises when a post for a later step ends, and ends with the case', async () => {
+  const [, , final] = [await appoint('REVIEWER', '钱初审'), await appoint('REVIEWER', '郑复审'), await appoint('APPROVER', '吴终审')]
+  const { id: articleId, notice } = await submitArticle()
+  expect(notice).toBeUndefined()
+  await security.call(endPost, { params: postOf(final) })
+  await runQueuedJobs(testApp.app, 'staffing.recheck')
+  expect(await listMissingPosts(security)).toEqual(['县委缺少1名审批人'])
+  await admin.call(recallArticle, { params: { organisationId, articleId }, body: { reason: '不再发布', again: false } })
+  expect(await listMissingPosts(security)).toEqual([])
+})
+
+test('a step passes to the superior when its only reviewer’s post expires', async () => {
+  const reviewer = await appoint('REVIEWER', '钱初审', '镇党委')
+  await submitArticle(await appoint('COMMITTEE_ADMIN', '王镇长', '镇党委'), testApp.node('镇党委').id)
+  expect(await taskKinds(admin)).not.toContain('cases.handle')
+  await expire(reviewer)
+  await recheck()
+  expect(await taskKinds(admin)).toContain('cases.handle')
+})
+
+test('an approval and a post batch without a second person name the post, and reach a new approver', async () => {
+  await expire(admin)
+  const body = { ...successor, role: 'AUDITOR', from: today, until: null } as const
+  expect(await security.refusal(grantPost, { params: { organisationId, postId: randomUUID() }, body })).toMatchObject({
+    code: 'AGREEMENT_NEEDED',
+    detail: expect.stringContaining('县委缺少1名审批人'),
+  })
+  expect(await listMissingPosts(security)).toEqual(['县委缺少1名审批人'])
+  expect(JSON.stringify(await importFile(testApp, security, postsFile()))).toContain('县委缺少1名审批人')
+  await testApp.catchUp()
+  const approver = await appoint('APPROVER', '吴审批')
+  await recheck()
+  expect(await listMissingPosts(security)).toEqual([])
+  expect(await noticeKinds(approver)).toContain('identity.toAgree')
+  expect(await taskKinds(approver)).toContain('identity.approvePosts')
+})
+
+function postsFile() {
+  const file = [
+    ['姓名', '手机号', '所在党组织', '岗位'],
+    ['冯党务', '19900000603', '镇党委', '党委管理员'],
+  ]
+  return { kind: 'posts' as const, into: testApp.node('县委'), file }
+}
+
+test('minutes without a confirmer name the post, and follow it when it is filled and ends', async () => {
+  expect((await writeMinutes()).staffingNotice?.zh).toContain('村支部缺少1名支部记录人')
+  expect(await listMissingPosts(security)).toEqual(['村支部缺少1名支部记录人'])
+  const recorder = await appoint('RECORDER', '白记录', '村支部')
+  await recheck()
+  expect(await noticeKinds(recorder)).toContain('meetings.toConfirm')
+  expect(await listMissingPosts(security)).toEqual([])
+  await expire(recorder)
+  await recheck()
+  expect(await listMissingPosts(security)).toEqual(['村支部缺少1名支部记录人'])
+})
+
+test('the last approver’s post cannot be ended, shortened or postponed', async () => {
+  const refused = { code: 'SUCCESSOR_NEEDED' }
+  for (const person of [admin, security]) expect(await security.refusal(endPost, { params: postOf(person) })).toMatchObject(refused)
+  for (const dates of [
+    { from: today, until: addDays(today, 9) },
+    { from: addDays(today, 9), until: null },
+  ]) {
+    const body = { holderOf: admin.postId, role: 'ORG_DEPARTMENT', ...dates } as const
+    expect(await security.refusal(grantPost, { params: postOf(admin), body })).toMatchObject(refused)
+  }
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() + 9 where id = ${admin.postId}`))
+  expect(await taskKinds(security)).toContain('identity.handOver')
+  await appoint('APPROVER', '吴审批')
+  expect(await taskKinds(security)).not.toContain('identity.handOver')
+  await security.call(endPost, { params: postOf(admin) })
+})
+
+test('a branch can record the last approver’s death, which asks for a successor', async () => {
+  const [memberId = ''] = await testApp.addMembers('村支部', 1)
+  const deceased = await testApp.signIn('ORG_DEPARTMENT', '县委', { memberId })
+  await expire(admin)
+  const { accountId } = await appoint('BRANCH_SECRETARY', '李书记', '村支部')
+  const { services } = testApp.app
+  await testApp.inside(async (ctx) => {
+    const posts = await services.identity.posts(ctx, accountId)
+    const secretary = onBehalfOf({ id: accountId, name: '李书记', provenAt: ctx.now.toISOString(), posts }, posts[0] ?? null)
+    await ctx.as(secretary, (own) => changeMemberStatus(own, services, '430121', memberId, { kind: 'DIED', on: today, paper: '' }))
+  })
+  expect(await noticeKinds(security)).toContain('identity.toSucceed')
+  await appoint('ORG_DEPARTMENT', '何接任')
+  await security.call(endPost, { params: postOf(deceased) })
+  expect(await noticeKinds(security)).not.toContain('identity.toSucceed')
+})
+
+test('a hand-over gives the successor the post and its tasks, also with only two administrators', async () => {
+  await submitArticle(await appoint('EDITOR', '赵编辑'))
+  await previewFile(testApp, admin, postsFile())
+  const next = await testApp.signIn('MEMBER', '村支部', successor)
+  const toSelf = { params: postOf(admin), body: { name: '周组织', phone: adminPhone } }
+  expect(await security.refusal(handOverPost, toSelf)).toMatchObject({ code: 'INVALID' })
+  await handOver({ security, approver: admin }, postOf(admin), successor)
+  const { items } = await security.call(listPosts, { params: { organisationId } })
+  expect(items.filter(({ role }) => role === 'ORG_DEPARTMENT')).toMatchObject([{ personName: successor.name }])
+  expect(await taskKinds(next)).toEqual(expect.arrayContaining(['cases.handle', 'imports.unfinished']))
+
+  await security.refusal(handOverPost, { params: postOf(security), body: { name: '许安全', phone: '19900000604' } })
+  const [request] = (await next.call(listAgreements)).others
+  expect(await next.call(decideAgreement, { params: { agreementId: request?.id ?? '' }, body: { agreed: true } })).toMatchObject({
+    state: 'DONE',
+  })
+})
