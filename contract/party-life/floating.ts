@@ -394,7 +394,7 @@ export const auditNames = {
   'floating.hostPlace.put': { zh: '发布报到地点', en: 'Publish reporting location' },
   'floating.participation.answered': { zh: '答复参加记录异议', en: 'Reply to attendance dispute' },
   'floating.participation.disputed': { zh: '对参加记录提出异议', en: 'Dispute a record' },
-  'floating.registration.imported': { zh: '导入外出登记', en: 'Import a registration' },
+  'floating.registration.rowImported': { zh: '导入外出登记', en: 'Import a registration' },
   'floating.registration.importUndone': { zh: '撤销导入外出登记', en: 'Undo the import of a registration' },
   'floating.registration.changed': { zh: '修改外出登记', en: 'Edit registration' },
   'floating.registration.imported': { zh: '导入省外参加记录', en: 'Import out-of-province attendance' },

@@ -53,7 +53,7 @@ export async function insertImportedAbsence(ctx: Context, absence: ImportedAbsen
   const state = lostSince === null ? 'REGISTERED_OUT' : 'LOST_CONTACT'
   const origin = { imported: true, hands: [ctx.account.id], contentHash: Buffer.alloc(0) }
   await ctx.query(insert('floating.registration', { ...absence, ...origin, id, name, phoneMasked, organisationId, path, state, lostSince }))
-  recordRegistrationEvent(ctx, await refreshDeadlines(ctx, { county, id }), 'floating.registration.imported', { state })
+  recordRegistrationEvent(ctx, await refreshDeadlines(ctx, { county, id }), 'floating.registration.rowImported', { state })
   await syncMobilityStatus(ctx, county, memberId, { mobility: 'FLOW_OUT', destination: cut(destination, 80), lostSince })
   return { county, id, before }
 }
