@@ -67,7 +67,8 @@ test('every registered workflow either can be finished in that county or says wh
   expect(walks.length).toBeGreaterThan(40)
   expect(walks.flatMap(({ silentSteps }) => silentSteps)).toEqual([])
   expect(walks.filter(({ isFinished }) => !isFinished).map(({ code }) => code)).toEqual([])
-  expect(walks.find(({ code }) => code === 'admission')?.appointed).toContain('镇党委 COMMITTEE_ADMIN')
+  // The county's administrator can take one of a branch article's three reviews.
+  expect(walks.find(({ code }) => code === 'article')?.appointed).toHaveLength(2)
 })
 
 test('an article names the posts for all its reviews, and the appointed people get the work', async () => {
