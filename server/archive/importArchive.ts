@@ -132,7 +132,6 @@ export async function importArchive(
     if (conflicts.length > 0 || !apply) throw rollback
     for (const [sha256, key] of fileKeys)
       await ctx.query(sql`update platform.blob set key_sealed = ${key} where sha256 = decode(${sha256}, 'hex')`)
-    for (const { name } of tables) await ctx.query(sql`analyze (skip_locked) ${sql.table(name)}`)
     await rebuildTotals(ctx, app, progress)
     const rows = archive.manifest.tables.find(({ name }) => name === 'members.member')?.rows ?? 0
     ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows })

@@ -132,5 +132,7 @@ export async function insertRows(ctx: Context, plan: ImportPlan, tables: readonl
       }
       progress('记录 / rows', (done += batch.length), total)
     }
+    // Foreign key checks and the totals need plans for the new size.
+    await ctx.query(sql`analyze (skip_locked) ${sql.table(table.name)}`)
   }
 }

@@ -1,5 +1,5 @@
 /** The go-live day (上线日期). Duties that were due before it do not apply. */
-import { type Context, type Node, put, sql } from '#platform'
+import { type Context, type Node, put, type RawBuilder, sql } from '#platform'
 import { assertTopOrganisation } from './top.ts'
 
 /** Loads a lookup of the go-live day by path. A subtree that came from another installation keeps its own day. */
@@ -9,6 +9,11 @@ export async function loadGoLiveDays(ctx: Context): Promise<(at?: Pick<Node, 'pa
     from organisations.go_live g join organisations.organisation o on o.id = g.organisation_id order by length(o.path) desc`)
   return (at) => rows.find(({ path, isTop }) => isTop || at?.path.startsWith(path))?.day ?? null
 }
+
+/** SQL: the go-live day that applies at a path, or null. */
+export const goLiveDaySql = (path: RawBuilder<unknown>): RawBuilder<string | null> => sql`(
+  select live.day from organisations.go_live live join organisations.organisation live_root on live_root.id = live.organisation_id
+  where starts_with(${path}, live_root.path) order by length(live_root.path) desc limit 1)`
 
 /** @param at default: the place of the caller's post, or else the top organisation @returns YYYY-MM-DD, or null when none was ever set */
 export async function findGoLiveDay(ctx: Context, at?: Pick<Node, 'path'>): Promise<string | null> {

@@ -23,7 +23,7 @@ export {
 } from './hooks.ts'
 export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
-export { findGoLiveDay, loadGoLiveDays, setGoLiveDay } from './goLive.ts'
+export { findGoLiveDay, goLiveDaySql, loadGoLiveDays, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
 export { appointDemoActor, type DemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
