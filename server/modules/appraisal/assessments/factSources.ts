@@ -3,6 +3,7 @@
  * The rows cover the unit and all organisations below it, including dissolved ones: the records of a merged branch stay with that branch
  * and count once. The queries read only data that the unit itself may read, so office, experts and unit get the same values.
  */
+import { goLiveDaySql } from '#modules/directory/organisations'
 import type { Fact } from '#contract/appraisal/facts'
 import { type RawBuilder, sql } from '#platform'
 import { gatheringKinds } from '#rules'
@@ -98,7 +99,7 @@ const floating: FactSource = ({ first, last }) => sql`
       select from floating.participation p where p.county = r.county and p.member_id = r.member_id and p.path = r.path
         and attendance = 'PRESENT' and on_day between ${first} and ${last}) as took_part) p
     where r.path = o.path and r.state not in ('RETURNED', 'CLOSED') and out_on <= ${last}
-      and (p.took_part or not exists (select from organisations.go_live l where l.day > greatest(out_on, ${first}::date)))`
+      and (p.took_part or (${goLiveDaySql(sql`r.path`)} > greatest(out_on, ${first}::date)) is not true)`
 
 const guests: FactSource = ({ first, last }) => sql`
     select concat(gathering_id, on_day) as key, ${noGatherings}, on_day as day, false as lacks,

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRow } from '#contract/party-life/floating'
 import { areaNames } from '#modules/directory/areas'
-import { namesOf } from '#modules/directory/organisations'
+import { goLiveDaySql, namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type RawBuilder, sql, advisoryLock } from '#platform'
 import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDepartureAdvice, untriedTracingMethods } from '#rules'
 
@@ -46,7 +46,7 @@ export interface StoredRegistration extends FloatFacts, Place {
   passState: Row['passState']
 }
 
-const columns = sql`r.*, r.organisation_id as home_id, (select min(day) from organisations.go_live) as go_live_on, (
+const columns = sql`r.*, r.organisation_id as home_id, ${goLiveDaySql(sql`r.path`)} as go_live_on, (
     select min(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action in ('RETURN', 'CLOSE')
   ) as ended_on, (
     select min(day) from (

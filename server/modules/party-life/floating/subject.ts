@@ -1,4 +1,5 @@
 /** The analysis subject 流动党员, and the quality rules of registrations. */
+import { goLiveDaySql } from '#modules/directory/organisations'
 import { provinces } from '#contract/codes'
 import { floatReasons } from '#contract/party-life/floating'
 import { holds } from '#contract/roles'
@@ -161,7 +162,7 @@ export const qualityRules: readonly QualityRule[] = [
     findings: (nodes) => sql`
       select r.organisation_id as node_id, r.id as record_id, r.name from floating.registration r
       where (r.county, r.organisation_id) in (${nodes}) and not ${isAbsenceOver} and r.expected_back_on < platform.today() - interval '3 months'
-        and not exists (select from organisations.go_live where day >= platform.today() - interval '3 months')`,
+        and (${goLiveDaySql(sql`r.path`)} >= platform.today() - interval '3 months') is not true`,
     link: (nodeId, registrationId) => `/o/${nodeId}/floating?side=OUT&id=${registrationId}`,
   },
 ]
