@@ -51,6 +51,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     { id: demoId('import', 'hours'), node, kind: 'studyHours', variant: null, fileName: '党员培训学时登记表.csv' },
     hours,
   )
+  await seedRosterUpdate(within, services, node)
 }
 
 async function importCsv(within: RunInTransaction, services: Services, target: Parameters<typeof upload>[2], csv: string): Promise<void> {
@@ -63,5 +64,4 @@ async function importCsv(within: RunInTransaction, services: Services, target: P
   await within((part) => commit(part, services, id, version))
   await runImport(within, services, id)
   await within((part) => dismiss(part, id))
-  await seedRosterUpdate(within, services, node)
 }
