@@ -147,6 +147,7 @@ test('the archive is readable without keys, and its export is audited', async ()
   for (const expected of [memberInput.identityNumber, '19600000001', '家里遭了灾', 'status.archive.exported'])
     expect(text.includes(expected), expected).toBe(true)
   expect(text.match(/"\w*(sealed|password_hash|phone_hash|case_key)"/g)).toBeNull()
+  expect(text.includes('浏阳市'), 'an area that the county does not serve').toBe(false)
 })
 
 test.each([

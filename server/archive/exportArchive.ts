@@ -20,6 +20,7 @@ import {
 } from './format.ts'
 import { type Installation, transactAsOwner } from './installation.ts'
 import { getNamedOrganisation, type Organisation, subtreeSetsSql } from './subtree.ts'
+import { alwaysFiltered } from './tablePolicy.ts'
 
 interface Export {
   services: Services
@@ -84,7 +85,7 @@ async function* copyAttachments(ctx: Context, run: Export, table: Table): AsyncG
 
 async function writeTable(ctx: Context, run: Export, table: Table): Promise<Manifest['tables'][number]> {
   const { name, label, description } = table
-  const filter = sql.raw(run.root.parentId === null ? 'true' : table.filter)
+  const filter = sql.raw(run.root.parentId === null && !alwaysFiltered.has(name) ? 'true' : table.filter)
   let rows = 0
   async function* lines(): AsyncGenerator<string> {
     for await (const batch of name === fileTable ? copyAttachments(ctx, run, table) : selectRows(ctx, run, table, filter)) {

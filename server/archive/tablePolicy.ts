@@ -115,6 +115,15 @@ export const ownerColumns: readonly (readonly [column: string, set: string])[] =
   ['agency_id', 'own_nodes'],
 ]
 
+/** The top organisation takes all rows, except of these tables: an installation also holds areas, and maybe agencies, that it does not serve. */
+export const alwaysFiltered: ReadonlySet<string> = new Set([
+  'areas.area',
+  'agencies.agency',
+  'agencies.charge',
+  'registers.entry',
+  'platform.post',
+])
+
 const isOwnCase = 'id in (table own_cases)'
 const isOwnCounty = `county || '000000' in (table own_areas)`
 const ofOwnMerchant = 'merchant_id in (select id from payments.merchant where committee_id in (table own_nodes))'
