@@ -4,7 +4,17 @@
  */
 import { randomUUID } from 'node:crypto'
 import { holds, type Role } from '#contract/roles'
-import type { CaseDetail, EntryRow } from '#modules/core/cases'
+import {
+  type CaseDetail,
+  type EntryRow,
+  listOwnerSides,
+  resolveOffices,
+  toCaseHistory,
+  findEligibleOffice,
+  listBarredIds,
+  toContributors,
+  listRequiredSteps,
+} from '#modules/core/cases'
 import { listShortages } from '#modules/core/staffing'
 import { agencies, findStandIn } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
@@ -22,9 +32,6 @@ import {
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import type { TestApp } from '#test-app'
-import { listOwnerSides, resolveOffices, toCaseHistory } from '../../modules/core/cases/caseDetail.ts'
-import { findEligibleOffice, listBarredIds, toContributors } from '../../modules/core/cases/workflow/parties.ts'
-import { listRequiredSteps } from '../../modules/core/cases/workflow/staffing.ts'
 
 type Definition = Procedure<CompiledCondition>
 

@@ -49,7 +49,7 @@ export {
 export { isAddressed, listAddressees } from './reporting/requests.ts'
 export { submissionLinkHook } from './reporting/dueSubmissions.ts'
 export { countyAndAncestors, listPublicCaseIds } from './publicCases.ts'
-export { applicantReader, asMember, answersMentionName } from './workflow/parties.ts'
+export { findEligibleOffice, listBarredIds, toContributors, applicantReader, asMember, answersMentionName } from './workflow/parties.ts'
 export { type StepHooks, caseStepsHook } from './workflow/stepHooks.ts'
 export { type ChoiceProvider, choicesHook } from './choiceProviders.ts'
 export { leadsLocalArea, leadsOrLedLocalArea } from './community.ts'
@@ -65,12 +65,21 @@ export { createCaseKey, decryptAnswers, encryptAnswers } from './storage/answers
 export { findNearestCommittee, canTransferMembers } from './transferChoices.ts'
 export { agenciesWithStranded } from './workflow/standIns.ts'
 export { findBySecret as findCaseByReceipt } from './routes.ts'
-export { findStaffingNotice, withStaffingNotice } from './workflow/staffing.ts'
+export { listRequiredSteps, findStaffingNotice, withStaffingNotice } from './workflow/staffing.ts'
 export { serializeCase } from './serialize.ts'
 export { redactForReader, isAccused, grantReadAccess, readOfficeCase, revokeReadAccess, performStep } from './workflow/takeStep.ts'
 export { listEndedEntries } from './bookings.ts'
 export { cancelReview, type ContentReview, submitForReview, toContentReview } from './workflow/contentReview.ts'
-export { type EntryRow, findSelectedCase, readCaseUnrestricted, readCaseDetail, resolveOffices, type CaseDetail } from './caseDetail.ts'
+export {
+  listOwnerSides,
+  toCaseHistory,
+  type EntryRow,
+  findSelectedCase,
+  readCaseUnrestricted,
+  readCaseDetail,
+  resolveOffices,
+  type CaseDetail,
+} from './caseDetail.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
 export const cases: Module = {
