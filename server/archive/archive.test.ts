@@ -9,6 +9,7 @@ import { getCase, openMyCase, takeStep } from '#contract/core/cases'
 import { putItem } from '#contract/directory/directory'
 import { putMember } from '#contract/directory/members'
 import { getStatistics } from '#contract/membership/statistics'
+import { getGathering } from '#contract/party-life/meetings'
 import { getOverview } from '#contract/portal/overview'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
@@ -36,6 +37,7 @@ const memberInput = memberBody({ name: '龙正华', phone: '19600000001' })
 let county: TestApp, prefecture: TestApp
 let countyAdmin: Person, prefectureAdmin: Person, secretary: Person, neighbour: Person
 let branch: Node
+let meeting: { organisationId: string; gatheringId: string }
 let folder: string, serviceCaseId: string
 
 async function openInstallation(tree: TestOrganisation[], goLiveOn: string): Promise<TestApp> {
@@ -66,7 +68,7 @@ beforeAll(async () => {
   const [payer = '', applicant = ''] = await registerMembers(secretary, branch, 3, since)
   const [leaver = ''] = await registerMembers(secretary, branch, 1, { name: '王转出', ...since })
   await secretary.call(putMember, { params: { organisationId: branch.id, memberId }, body: memberInput })
-  await holdThemeDay(await county.signIn('RECORDER', branch), secretary, branch)
+  meeting = await holdThemeDay(await county.signIn('RECORDER', branch), secretary, branch)
   await appointDuesClerks(secretary, branch)
   for (const id of [payer, applicant]) await assessDues(secretary, branch, id, { fen: 400_000 })
   await collectDues(secretary, branch, [payer])
@@ -224,6 +226,12 @@ test('the county’s administrator signs members in, but does not run the prefec
   expect((await prefecture.stranger.ask(activate, { body })).status).toBe(200)
   for (const name of ['市委', '长沙县委']) await admin.refusal(getSystemStatus, { params: { organisationId: prefecture.node(name).id } })
   await expect(signInByName(prefecture.app, '周运维', 'SYSTEM_ADMIN')).rejects.toMatchObject({ code: 'NOT_FOUND' })
+})
+
+test('imported minutes still show a change in the database', async () => {
+  expect((await prefectureAdmin.call(getGathering, { params: meeting })).altered).toBe(false)
+  await prefecture.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = '改动' where id = ${meeting.gatheringId}`))
+  expect((await prefectureAdmin.call(getGathering, { params: meeting })).altered).toBe(true)
 })
 
 const readPhoto = async (testApp: TestApp) =>

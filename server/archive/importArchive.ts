@@ -86,6 +86,16 @@ async function storeFiles({ archive, services }: ImportPlan, tables: readonly Ta
   return keys
 }
 
+/** Confirmed minutes are checked against the digest in their latest audit row, so that digest enters this audit log too. */
+async function auditMeetingDigests(ctx: Context, archive: Archive): Promise<void> {
+  type AuditRow = Record<'operation' | 'county' | 'subject_id', string> & { purpose: string | null }
+  const latest = new Map<string, Pick<AuditRow, 'county' | 'purpose'>>()
+  for await (const { operation, subject_id: id, county, purpose } of readRows<AuditRow>(archive, 'platform.audit'))
+    if (/^meetings\.(gathering\.)?(confirmed|amended|imported)$/.test(operation) && purpose !== null) latest.set(id, { county, purpose })
+  for (const [subjectId, { county, purpose }] of latest)
+    ctx.audit({ operation: 'meetings.gathering.imported', county, subjectId, rows: 1 }, { ...ctx.caller, purpose })
+}
+
 async function rebuildTotals(ctx: Context, { projections }: App, progress: Progress): Promise<void> {
   // The role under which projections always run.
   await ctx.query(sql`set local role yigongli_jobs`)
@@ -132,6 +142,7 @@ export async function importArchive(
     if (conflicts.length > 0 || !apply) throw rollback
     for (const [sha256, key] of fileKeys)
       await ctx.query(sql`update platform.blob set key_sealed = ${key} where sha256 = decode(${sha256}, 'hex')`)
+    await auditMeetingDigests(ctx, archive)
     await rebuildTotals(ctx, app, progress)
     const rows = archive.manifest.tables.find(({ name }) => name === 'members.member')?.rows ?? 0
     ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows })

@@ -112,7 +112,9 @@ export async function insertRows(ctx: Context, plan: ImportPlan, tables: readonl
   for (const table of tables) {
     // Rows that refer to each other go in one statement.
     const size = table.foreignKeys.some((key) => key.table === table.name) ? Infinity : batchSize
-    for await (const batch of inBatches(readRows(archive, table.name, rewrite), size)) {
+    // A meeting's digest covers the account ids of its signatures.
+    const source = readRows(archive, table.name, table.name === 'meetings.signature' ? undefined : rewrite)
+    for await (const batch of inBatches(source, size)) {
       const rows = batch.flatMap((row) => {
         if (overrides.get(`cases.case ${String(row['case_id'])}`) === null) return []
         const [override, adjustment] = [overrides.get(`${table.name} ${String(row['id'])}`), adjustments[table.name]?.(row)]

@@ -43,7 +43,8 @@ async function clearForMerge(ctx: Context, { notices }: ImportPlan, id: string, 
 export async function matchOrganisations(ctx: Context, plan: ImportPlan): Promise<void> {
   const { archive, parent, ids, conflicts } = plan
   const { root } = archive.manifest
-  const rows = await Array.fromAsync(readRows<OrganisationRow>(archive, 'organisations.organisation'))
+  const rows: OrganisationRow[] = []
+  for await (const row of readRows<OrganisationRow>(archive, 'organisations.organisation')) rows.push(row)
   const known = await ctx.find(sql<{ name: string }>`
     select name_full as name from organisations.organisation where id = any(${rows.map(({ id }) => id)}::uuid[]) order by path limit 1`)
   if (known !== undefined) {

@@ -145,7 +145,8 @@ export const rowFilters: Readonly<Record<string, string>> = {
   'payments.statement_line': 'entry_id in (select id from dues.entry where organisation_id in (table own_nodes))',
   'persons.person': 'id in (table own_applicants union select person_id from platform.account where id in (table own_accounts))',
   'platform.account': 'id in (table own_accounts)',
-  'platform.audit': 'post_node_id in (table own_nodes)',
+  'platform.audit': `post_node_id in (table own_nodes)
+    or subject_id in (select id from meetings.gathering where organisation_id in (table own_nodes))`,
   'platform.post': 'node_id in (table own_nodes)',
   'provisions.provision': isOwnCounty,
   'ratings.rating': isOwnCase,
