@@ -107,7 +107,7 @@ export async function updateRoster(installation: Installation, file: Buffer): Pr
   const body = { ids: absent.items.map((change) => change.id), selected: true, action: 'MOVED_OUT' }
   const { version } = await call(server, importer, putRosterChanges, { params, body })
   const response = await (await send(server, importer, imports.commitImport, { params, body: { version } })).text()
-  const [request] = (await call(server, approver, listAgreements, {})).others
+  const [request] = (await call(server, approver, listAgreements, { params: {} })).others
   if (request === undefined) throw new Error(`no approval was requested: ${response}`)
   await call(server, approver, decideAgreement, { params: { agreementId: request.id }, body: { agreed: true } })
   const { nextStep } = await waitForStep(installation, id, hasNoFailures)

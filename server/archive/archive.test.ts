@@ -76,9 +76,7 @@ beforeAll(async () => {
   const answers = { hardship: '家里遭了灾\u2028房屋倒塌', months: 3, relief: 'EXEMPT' }
   await member.call(openMyCase, { params: { caseId }, body: { procedure: 'dues-relief', version: 1, answers } })
   const { services } = county.app
-  const photo = await (
-    await loadSharp()
-  )({ create: { width: 8, height: 8, channels: 3, background: 'red' } })
+  const photo = await loadSharp()({ create: { width: 8, height: 8, channels: 3, background: 'red' } })
     .jpeg()
     .toBuffer()
   const prepared = await services.files.prepare(photo, claimedFileOwner)

@@ -56,15 +56,14 @@ async function compareWithExisting(
       select from members.member m join admission.way w on w.member_id = m.id
       where m.county = ${branch.county} and m.organisation_id = ${branch.id} and m.name = ${row.person.name} and m.born_on = ${row.person.bornOn}
         and w.state in ('LEFT', 'REFUSED') and w.closed_on > ${firstDayOf(row)} limit 1`)
-    return (
-      discontinued && [
-        warning(
-          null,
-          '该人员已终止培养，不再导入。重新申请的，请由支部在“发展党员”中登记。',
-          'This admission was discontinued and is not imported again. The branch enters a new application under “Admissions”.',
-        ),
-      ]
-    )
+    if (discontinued === undefined) return undefined
+    return [
+      warning(
+        null,
+        '该人员已终止培养，不再导入。重新申请的，请由支部在“发展党员”中登记。',
+        'This admission was discontinued and is not imported again. The branch enters a new application under “Admissions”.',
+      ),
+    ]
   }
   const [open] = await selectAdmissions(ctx, sql`member_id = ${memberId} and closed_on is null`)
   if (open === undefined) return undefined

@@ -117,7 +117,7 @@ function readAttendance(reader: RowReader): Pick<MeetingRow, 'expected' | 'prese
   if (expected !== undefined && present === undefined)
     reader.warn(
       'present',
-      '未填实到人数，本次会议不计入到会率。',
+      '未填实到人数，本次会议不计入参会率。',
       'Without the number present, this meeting is left out of the attendance rate.',
     )
   return { expected, present, names }

@@ -162,7 +162,7 @@ test('a retired village hands over its staff, grids, cases and offline work, and
   const cases = await clerk.person.call(listCases, { params, query: { view: 'all' } })
   expect(cases.items.map(({ id }) => id).toSorted()).toEqual([open, caseId].toSorted())
   const grids = await head.person.call(listEntries, { params: { ...params, register: 'grids' }, query: {} })
-  expect(grids.items.map(({ answers }) => answers['name']).toSorted()).toEqual(['第一网格', '西塘村第一网格'])
+  expect(grids.items.map(({ answers }) => String(answers['name'])).toSorted()).toEqual(['第一网格', '西塘村第一网格'])
   expect((await readOrganisation('青禾镇西塘村党总支')).areaCode).toBe(east)
   expect((await testApp.stranger.call(getStation, { params: { stationId: agencyId(west) } })).id).toBe(agencyId(east))
   expect(JSON.stringify(await (await submitTestReport(testApp.stranger, { areaCode: west })).follow())).toContain('东塘村')

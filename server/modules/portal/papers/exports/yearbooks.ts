@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { ZipFile } from 'yazl'
 import { putYearbooksExport } from '#contract/portal/papers'
 import { getOrganisation } from '#modules/directory/organisations'
-import { type Context, type Node, Scope, sql, validationError } from '#platform'
+import { assertNoTransaction, type Context, type Node, Scope, sql, validationError } from '#platform'
 import { branchKinds } from '#rules/branches'
 import { fonts } from '../fonts.ts'
 import { fileName, type Gathering, isConfirmedRecord } from '../format.ts'
@@ -65,6 +65,7 @@ async function renderYearbook({ organisation, held, duties, records }: BranchRec
 }
 
 async function* streamZip(batches: AsyncIterable<readonly BranchRecords[]>, options: Options): AsyncGenerator<Buffer> {
+  assertNoTransaction('an archive')
   const zip = new ZipFile()
   const output = zip.outputStream as PassThrough
   async function fill(): Promise<void> {

@@ -29,15 +29,14 @@ export function PostPane({ post, onEnded }: { post: PostAssignment; onEnded: () 
       />
       {action === 'handOver' && <HandOverForm post={post} onDone={onEnded} onLeave={() => setAction(undefined)} />}
       {action === 'end' && <EndPost post={post} onEnded={onEnded} onLeave={() => setAction(undefined)} />}
-      {action === undefined &&
-        post.mayEnd && (
-          <div className="buttons">
-            {canBeHandedOver(post.role) && <Button onClick={() => setAction('handOver')}>{t('console.posts.handOver')}</Button>}
-            <Button danger onClick={() => setAction('end')}>
-              {t('console.posts.end')}
-            </Button>
-          </div>
-        )}
+      {action === undefined && post.mayEnd && (
+        <div className="buttons">
+          {canBeHandedOver(post.role) && <Button onClick={() => setAction('handOver')}>{t('console.posts.handOver')}</Button>}
+          <Button danger onClick={() => setAction('end')}>
+            {t('console.posts.end')}
+          </Button>
+        </div>
+      )}
     </>
   )
 }
