@@ -162,7 +162,7 @@ const precacheList: Plugin = {
 
 /** Matches the contract files, except those of the five centres, of the administrators' settings, and others that the phone's first page never uses. */
 const firstVisitContract =
-  /[\\/]contract[\\/](?!media[\\/]|command[\\/]|data[\\/]|csv|columnName|administration[\\/](?!setup)|education[\\/](?!timetable)|[\w-]+[\\/](?:maps|exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national|courses|quiz|questionbank))/
+  /[\\/]contract[\\/](?!media[\\/]|command[\\/]|data[\\/]|csv|columnName|administration[\\/](?!setup)|education[\\/](?!timetable)|[\w-]+[\\/](?:directory\.|postBatches|maps|exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national|courses|quiz|questionbank))/
 
 /** Bundles the code that the console needs to start and that no other app imports. It would otherwise be seventy small files. */
 const consoleStart: Rolldown.CodeSplittingGroup = {
