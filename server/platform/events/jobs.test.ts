@@ -12,6 +12,7 @@ import {
   type Pool,
   type RawBuilder,
   runJobBatch,
+  setClock,
   sql,
   transact,
 } from '#platform'
@@ -64,6 +65,15 @@ test('a killed worker’s job resumes; a live worker keeps its job, even when fr
   killed.kill('SIGKILL')
   await expect.poll(() => done).toEqual(['test.killed'])
   expect(await listQueued('test.alive')).toEqual([{ attempts: 1, lastError: null }])
+})
+
+test('a queued job runs when the clock is set to the past', async () => {
+  setClock('2020-07-01T09:00:00+08:00')
+  onTestFinished(() => setClock(process.env['CLOCK']))
+  let runs = 0
+  await transact(pool, (ctx) => addJob(ctx, 'test.past', {}))
+  await startWorker({ name: 'test.past', work: async () => void (runs += 1) })
+  await expect.poll(() => runs).toBe(1)
 })
 
 test('a stopping worker ends a long job between two batches, and the next worker continues it', async () => {
