@@ -26,7 +26,6 @@ import { Entry, entryBytes, mostRows } from '#witness'
 import { checkBucketAtStart } from '../checkFiles.ts'
 import { useDatabase, withConnection } from '../postgres.ts'
 import { startWitness } from '../witness.ts'
-import { loadZone } from '../zoneModules.ts'
 import { advanceTransactionCounter, loadDatabase } from './database.ts'
 import { copyPrivateFile, journalPath, listDataFiles, verifyFiles } from './files.ts'
 import { type Manifest, type Progress, readManifest, readPassphrase } from './manifest.ts'
@@ -77,7 +76,6 @@ export async function restoreBackup(
   if (leftovers.some((path) => !replaceable.has(path))) throw notEmptyError('DATA_DIR')
   const hasKeys = existsSync(keyFile)
   if (hasKeys && !keys.equals(await readFile(keyFile))) throw notEmptyError('KEY_FILE')
-  const folders = migrationFolders((await loadZone(config.zone)).modules)
   const lastTransaction = Math.max(Number(manifest.lastTransaction), await readLastWitnessed(config))
 
   async function load(client: pg.Client): Promise<void> {
@@ -108,6 +106,9 @@ export async function restoreBackup(
     throw error
   }
   await verifyFiles(folder, [...manifest.tables, ...manifest.files], progress).catch(refuse)
+  // Imported only now, because loading the modules takes seconds in which the folder would be unmarked.
+  const { loadZone } = await import('../zoneModules.ts')
+  const folders = migrationFolders((await loadZone(config.zone)).modules)
   const database = await useDatabase(config)
   return withConnection(database.url, async (client) => {
     if (await hasTable(client, 'migration.applied'))
