@@ -56,7 +56,10 @@ export const listActivationPeople = operation({
     placeId: Id.optional(),
     q: text(60).trim().default(''),
     state: z.enum(activationStates).optional(),
-    reason: z.enum(['PHONE_CHANGED']).optional().describe('Only people who need a code for a new mobile number.'),
+    reason: z
+      .enum(['PHONE_CHANGED', 'HOLDS_POST'])
+      .optional()
+      .describe('Only people who need a code for a new mobile number, or to work in their post.'),
   }),
   returns: page(ActivationPerson).extend({
     /** The caller's requests that a second person has approved: send them again to get the codes. */

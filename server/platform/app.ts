@@ -203,7 +203,7 @@ export async function createApp(options: AppOptions): Promise<App> {
       collectTasks(
         ctx,
         modules.flatMap((m) => m.tasks ?? []),
-        options,
+        { ...options, canSendSms: () => smsOutbox.canSend(ctx) },
       ),
     demo: options.demo,
     origin,

@@ -60,8 +60,8 @@ export const missingApproverHook =
 async function approvalNeededError(ctx: Context, id: string, { about, needs, node }: ApprovalRequest): Promise<DomainError> {
   const notice = await ctx.hooks.find(missingApproverHook)?.(ctx, { county: node.county, id })
   const approverRoles = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
-  const zh = approverRoles.map((role) => role.zh).join('或')
-  const en = approverRoles.map((role) => role.en.toLowerCase()).join(' or ')
+  const zh = new Intl.ListFormat('zh', { type: 'disjunction' }).format(approverRoles.map((role) => role.zh))
+  const en = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(approverRoles.map((role) => role.en.toLowerCase()))
   return new DomainError('AGREEMENT_NEEDED', {
     status: 409,
     keepsWrites: true,

@@ -1,6 +1,8 @@
-/** A county with two administrators: no workflow waits in silence, and the county cannot lock itself out. */
+/** A county with two administrators and no SMS: no workflow waits in silence, and the county cannot lock itself out. */
 import { randomUUID } from 'node:crypto'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { activate, issueActivationCodes, type IssuedCodes, listActivationPeople } from '#contract/administration/activation'
+import { getChecklist } from '#contract/administration/setup'
 import { getCase, takeStep } from '#contract/core/cases'
 import { putDraft, recallArticle, submitDraft } from '#contract/media/newsEditing'
 import { getGathering } from '#contract/party-life/meetings'
@@ -10,10 +12,12 @@ import { listNotifications } from '#contract/portal/notifications'
 import { endPost, grantPost, handOverPost, listPosts } from '#contract/portal/posts'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
+import { createSmsGateway } from '#modules/administration/sms'
 import { changeMemberStatus } from '#modules/directory/members'
 import { onBehalfOf, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { withApproval } from './drivers/approvals.ts'
 import { beginThemeDay } from './drivers/gathering.ts'
 import { importFile, previewFile } from './drivers/importFile.ts'
 import { articleContent } from './drivers/news.ts'
@@ -27,11 +31,14 @@ const adminPhone = '19900000601'
 const successor = { name: '何接任', phone: '19900000602' }
 
 beforeEach(async () => {
-  testApp = await createTestApp([
-    { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county: '430121' },
-    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county: '430121' },
-    { name: '村支部', kind: 'BRANCH', above: '镇党委', county: '430121' },
-  ])
+  testApp = await createTestApp(
+    [
+      { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county: '430121' },
+      { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county: '430121' },
+      { name: '村支部', kind: 'BRANCH', above: '镇党委', county: '430121' },
+    ],
+    { sms: (parts) => createSmsGateway(parts, 4000) },
+  )
   admin = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '周组织', phone: adminPhone })
   security = await testApp.signIn('SECURITY_ADMIN', '县委', { name: '孙安全' })
   organisationId = testApp.node('县委').id
@@ -115,12 +122,12 @@ test('an approval and a post batch without a second person name the post, and re
     code: 'AGREEMENT_NEEDED',
     detail: expect.stringContaining('县委缺少1名审批人'),
   })
-  expect(await listMissingPosts(security)).toEqual(['县委缺少1名审批人'])
+  expect(await listMissingPosts(security)).toEqual(['县委缺少1名审批人', '县委缺少1名组织部管理员'])
   expect(JSON.stringify(await importFile(testApp, security, postsFile()))).toContain('县委缺少1名审批人')
   await testApp.catchUp()
   const approver = await appoint('APPROVER', '吴审批')
   await recheck()
-  expect(await listMissingPosts(security)).toEqual([])
+  expect(await listMissingPosts(security)).toEqual(['县委缺少1名组织部管理员'])
   expect(await noticeKinds(approver)).toContain('identity.toAgree')
   expect(await taskKinds(approver)).toContain('identity.approvePosts')
 })
@@ -195,4 +202,64 @@ test('a hand-over gives the successor the post and its tasks, also with only two
   expect(await next.call(decideAgreement, { params: { agreementId: request?.id ?? '' }, body: { agreed: true } })).toMatchObject({
     state: 'DONE',
   })
+})
+
+function grantToNewNumber(role: Role) {
+  const input = { params: { organisationId, postId: randomUUID() }, body: { ...successor, role, from: today, until: null } }
+  return withApproval(admin, () => security.call(grantPost, input))
+}
+async function codeRequest(issuer: Person) {
+  const { items } = await issuer.call(listActivationPeople)
+  return { body: { personIds: items.filter(({ state }) => state !== 'IN_USE').map(({ id }) => id) } }
+}
+const redeem = ({ slips }: IssuedCodes) =>
+  testApp.stranger.call(activate, {
+    body: { phone: successor.phone, code: slips[0]?.code ?? '', password: 'a long password', deviceId: randomUUID() },
+  })
+
+test('an approver counts only after activation, and the ended administrator’s post is then asked for', async () => {
+  await grantToNewNumber('APPROVER')
+  const refused = { code: 'SUCCESSOR_NEEDED', detail: expect.stringContaining('激活码') as string }
+  expect(await security.refusal(endPost, { params: postOf(admin) })).toMatchObject(refused)
+  const request = await codeRequest(security)
+  const issued = await withApproval(admin, () => security.call(issueActivationCodes, request))
+  expect(await security.refusal(issueActivationCodes, request)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  expect(await security.refusal(endPost, { params: postOf(admin) })).toMatchObject(refused)
+  await redeem(issued)
+  await security.call(endPost, { params: postOf(admin) })
+  expect((await security.call(listMyTasks)).items).toContainEqual(
+    expect.objectContaining({ href: `/console/posts?at=${organisationId}&new=yes&role=ORG_DEPARTMENT` }),
+  )
+})
+
+test('issuers have a task while a post holder has neither an activated account nor a valid code', async () => {
+  await grantToNewNumber('REVIEWER')
+  for (const person of [admin, security]) expect(await taskKinds(person)).toContain('activation.postHolders')
+  expect((await admin.call(listActivationPeople, { query: { reason: 'HOLDS_POST' } })).items).toMatchObject([{ name: successor.name }])
+  await admin.call(issueActivationCodes, await codeRequest(admin))
+  expect(await taskKinds(admin)).not.toContain('activation.postHolders')
+  await testApp.inside((ctx) => ctx.query(sql`update activation.code set expires_at = platform.now() - interval '1 day'`))
+  expect(await taskKinds(admin)).toContain('activation.postHolders')
+})
+
+test.each([
+  ['ORG_DEPARTMENT', '周组织'],
+  ['SECURITY_ADMIN', '孙安全'],
+])('after a hand-over of %s to a new number, the remaining administrator issues and renews its code alone', async (role, name) => {
+  const [leaving, remaining] = role === 'ORG_DEPARTMENT' ? [admin, security] : [security, admin]
+  await security.refusal(handOverPost, { params: postOf(leaving), body: { ...successor, name } })
+  const [asked] = (await admin.call(listAgreements)).others
+  await admin.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
+  const request = await codeRequest(remaining)
+  await remaining.call(issueActivationCodes, request)
+  expect(await redeem(await remaining.call(issueActivationCodes, request))).toMatchObject({ name, posts: [{ role }] })
+  expect(asked?.about.zh).toContain('激活码')
+})
+
+test('the checklist names a township until it has an administrator', async () => {
+  const readDetail = async () =>
+    (await security.call(getChecklist, { params: { organisationId } })).items.find(({ key }) => key === 'workflows')?.detail.zh
+  expect(await readDetail()).toContain('镇党委缺少党委管理员')
+  await appoint('COMMITTEE_ADMIN', '王镇长', '镇党委')
+  expect(await readDetail()).not.toContain('镇党委')
 })

@@ -58,7 +58,7 @@ test('a wide-scope post is granted by two people and ended by one after a previe
   expect(await a11yViolations(page)).toEqual([])
   await record(page).getByRole('button', { name: '授予岗位' }).click()
   await reauthenticate(page)
-  await record(page).getByText('待复核人（组织部管理员或审批人或安全管理员）同意后办理').waitFor()
+  await record(page).getByText('待复核人（组织部管理员、审批人或安全管理员）同意后办理').waitFor()
   await saveScreenshot(page, 'console-posts-waiting')
   await record(page).getByRole('link', { name: '查看进度' }).click()
   await page.getByText('待复核', { exact: true }).first().waitFor()

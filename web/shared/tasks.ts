@@ -45,6 +45,9 @@ export const actionableNotificationsQuery = { query: { asking: 'true', limit: 20
 /** Notification kinds that are hidden from branch officers, because the review itself provides the same tasks. */
 const reviewKinds = ['reviews.toTally', 'reviews.toAssess', 'reviews.toClose']
 
+/** Notification kinds for which the server also lists a task. */
+const kindsWithTask = /^(floating|cases)\.|toApprovePosts/
+
 /** Returns the whole days overdue, 0 if the deadline passed earlier today, or undefined if it has not passed. */
 function daysLate(due: string, time = '23:59'): number | undefined {
   if (Date.now() < Date.parse(momentAt(due, time)) + 60_000) return undefined
@@ -69,10 +72,7 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
   const hiddenKinds = isOfficer ? [...reviewKinds, ...fromRecords] : []
   // Officer tasks are not shown under a member post.
   const actionable = notices.filter(
-    ({ kind }) =>
-      !kind.startsWith('floating.') &&
-      !kind.startsWith('cases.') &&
-      (isMember ? kind === committeeSeatKind && !hasOfficerPost : !hiddenKinds.includes(kind)),
+    ({ kind }) => !kindsWithTask.test(kind) && (isMember ? kind === committeeSeatKind && !hasOfficerPost : !hiddenKinds.includes(kind)),
   )
   const tasks = useOperation(listMyTasks, {}).data?.items ?? []
   const formatOverdue = (days: number | undefined) =>

@@ -3,20 +3,31 @@ import { holds, type Role, roleNames } from '#contract/roles'
 import type { Post } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
+import type { Services } from '../module.ts'
 
 const approverRoles = roleNames.filter((role) => holds(role, 'agree:post'))
 
 /**
  * Checks whether no post could be granted any more if this post ended. Other posts count only if they last at least as long as this one
- * would have. Locks the approvers' posts, so that two of them cannot end at the same time.
+ * would have. Without SMS, their holders must also have activated their accounts: a code needs two people, and can expire.
+ * Locks the approvers' posts, so that two of them cannot end at the same time.
  * @param lastDay the post's new last day; default: it ends now
  */
-export async function isLastApprover(ctx: Context, { id, role, node, until }: Post, lastDay: string | null = null): Promise<boolean> {
+export async function isLastApprover(
+  ctx: Context,
+  { outgoing, zone }: Services,
+  { id, role, node, until }: Post,
+  lastDay: string | null = null,
+): Promise<boolean> {
   if (node.parentId !== null || !approverRoles.includes(role)) return false
-  const posts = await ctx.query(sql<{ id: string; accountId: string; role: Role }>`
-    select id, account_id, role from platform.post where node_id = ${node.id} and role = any(${approverRoles}::text[])
+  const needsActivation = zone !== 'intranet' && !(await outgoing.canSend(ctx))
+  const posts = await ctx.query(sql<{ id: string; accountId: string; role: Role; canSignIn: boolean }>`
+    select id, account_id, role, exists (select from platform.account a where a.id = p.account_id and (a.password_hash is not null
+      or exists (select from platform.external_identity e where e.account_id = a.id)
+      or exists (select from platform.session s where s.account_id = a.id and s.revoked_at is null))) as can_sign_in
+    from platform.post p where node_id = ${node.id} and role = any(${approverRoles}::text[])
       and from_day <= greatest(${lastDay}::date + 1, platform.today()) and (until_day is null or until_day >= ${until}::date) order by id for update`)
-  const others = posts.filter((post) => post.id !== id)
+  const others = posts.filter((post) => post.id !== id && (post.canSignIn || !needsActivation))
   if (holds(role, 'grant:post') && !others.some((post) => holds(post.role, 'grant:post'))) return true
   return new Set(others.map(({ accountId }) => accountId)).size < 2
 }

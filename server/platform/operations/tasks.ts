@@ -24,7 +24,7 @@ export interface Task {
 }
 
 /** Tasks of the context's post, or personal tasks when it has no post. */
-export type TaskSource = (ctx: Context, keys: { secrets: Secrets; dataDir: string }) => Promise<Task[]>
+export type TaskSource = (ctx: Context, keys: { secrets: Secrets; dataDir: string; canSendSms?: () => Promise<boolean> }) => Promise<Task[]>
 
 /** Names in a sentence: the first two, and how many there are in all. @param count where not all names are known */
 export function formatNameList(names: readonly string[], count = names.length): LocalizedText {
@@ -37,11 +37,7 @@ export function formatNameList(names: readonly string[], count = names.length): 
 const sortKey = ({ grave, due, time }: Task): string => `${grave === undefined ? 1 : 0} ${due ?? '9'} ${time ?? '9'}`
 
 /** Lists severe tasks first, then by due date. A task that belongs to two of the user's posts appears once. */
-export async function collectTasks(
-  ctx: Context,
-  sources: readonly TaskSource[],
-  keys: { secrets: Secrets; dataDir: string },
-): Promise<Task[]> {
+export async function collectTasks(ctx: Context, sources: readonly TaskSource[], keys: Parameters<TaskSource>[1]): Promise<Task[]> {
   const { caller } = ctx
   const found: Task[] = []
   for (const post of [null, ...ctx.account.posts]) {

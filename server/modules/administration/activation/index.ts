@@ -2,6 +2,7 @@
 import { phoneChangeHook } from '#modules/directory/members'
 import { lazySeed, type Module } from '#platform'
 import { listPhoneChangeTasks, phoneChangeHooks } from './phoneChanges.ts'
+import { listPostHolderTasks, successorCodeApproval } from './postHolders.ts'
 import { routes } from './routes.ts'
 
 export const activation: Module = {
@@ -11,7 +12,7 @@ export const activation: Module = {
     { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
   ],
   handlers: routes,
-  hooks: [phoneChangeHook.implement(phoneChangeHooks)],
-  tasks: listPhoneChangeTasks,
+  hooks: [phoneChangeHook.implement(phoneChangeHooks), successorCodeApproval],
+  tasks: async (ctx, keys) => [...(await listPhoneChangeTasks(ctx, keys)), ...(await listPostHolderTasks(ctx, keys))],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -78,13 +78,13 @@ export async function issueCodes(ctx: Context, services: Services, body: Request
   await checkChosen(ctx, services, people, body)
   const expiresAt = new Date(ctx.now.getTime() + body.validDays * 86_400_000)
   const issued = people.map((person) => ({ person, code: String(randomInt(10 ** codeDigits)).padStart(codeDigits, '0') }))
-  const rows = issued.map(({ person: { id, phoneSealed, needsApproval, county }, code }) => ({
+  const rows = issued.map(({ person: { id, phoneSealed, privileged, county }, code }) => ({
     personId: id,
     codeHash: secrets.lookup('activation', `${phoneSealed && secrets.open(phoneSealed)} ${code}`),
     expiresAt,
     wrongTries: 0,
     isDue: false,
-    approved: needsApproval,
+    approved: privileged,
     county,
     issuedBy: ctx.account.id,
     issuedByName: ctx.account.name,

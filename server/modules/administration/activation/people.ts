@@ -2,7 +2,18 @@
 import type { z } from 'zod'
 import type { ActivationPerson } from '#contract/administration/activation'
 import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles'
-import { type Context, DomainError, isContributorSql, type Node, type RawBuilder, Scope, type Services, sql } from '#platform'
+import { rolesWith } from '#modules/core/staffing'
+import {
+  type Context,
+  DomainError,
+  isContributorSql,
+  isCurrentPostSql,
+  type Node,
+  type RawBuilder,
+  Scope,
+  type Services,
+  sql,
+} from '#platform'
 import { maskPhone } from '#rules'
 
 /** A code becomes invalid after this many wrong attempts. */
@@ -23,8 +34,18 @@ export const isInUse = sql<boolean>`(a.password_hash is not null or exists (
   select from platform.session s
   where s.account_id = a.id and s.created_at > coalesce((select at from activation.reset r where r.account_id = a.id), '-infinity')))`
 
+/** SQL: `from` and `where` for the posts `p`, with their accounts `a`, that approve posts at the top organisation. */
+export const topApprovers = sql`
+  from platform.post p join platform.account a on a.id = p.account_id join organisations.organisation o on o.id = p.node_id
+  where o.parent_id is null and p.role = any(${rolesWith('agree:post')}::text[]) and ${isCurrentPostSql}`
+
+/** SQL: only one of them has an account in use, so that no second person can approve a code. */
+export const hasSoleApprover = sql<boolean>`(select count(distinct a.id) = 1 ${topApprovers} and ${isInUse})`
+
 export type Person = Omit<z.output<typeof ActivationPerson>, 'phoneMasked'> & {
   accountId: string | null
+  /** Only an approved code opens the account. A sole approver may renew such a code, so `needsApproval` can be false. */
+  privileged: boolean
   phoneSealed: Buffer | null
   county: string
   /** The path of the person's place. Lists are sorted by it. */
@@ -61,7 +82,7 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
       group by p.account_id),
     candidate as (
       select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
-        case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as needs_approval,
+        case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as privileged,
         not ${isContributorSql({ accounts: [ctx.account.id] })} and not exists (
           select from platform.post p
           where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place)) as in_reach
@@ -74,10 +95,11 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
       where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
         and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),
     person as (
-      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.needs_approval, c.in_reach,
+      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach,
+        c.privileged and not (k.approved is true and ${ctx.post.node.parentId === null}::boolean and ${hasSoleApprover}) as needs_approval,
         coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
         coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'
-          when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.needs_approval) then 'ISSUED'
+          when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.privileged) then 'ISSUED'
           else 'LAPSED' end) as state
       from candidate c left join activation.code k on k.person_id = c.id),
     -- Places have no index here, so join them to one page only.
@@ -86,6 +108,6 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
 }
 
 export function presentPerson({ secrets }: Services, person: Person): z.output<typeof ActivationPerson> {
-  const { accountId: _accountId, county: _county, path: _path, phoneSealed, ...shown } = person
+  const { accountId: _accountId, county: _county, path: _path, privileged: _privileged, phoneSealed, ...shown } = person
   return { ...shown, phoneMasked: phoneSealed === null ? '' : maskPhone(secrets.open(phoneSealed)) }
 }

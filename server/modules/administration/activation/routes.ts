@@ -20,8 +20,10 @@ import { activate } from './activate.ts'
 import { issueCodes, reset } from './issue.ts'
 import { getPlace, listPeople, presentPerson, seesAgencies } from './people.ts'
 import { needsCodeForNewPhone } from './phoneChanges.ts'
+import { needsCodeForPost } from './postHolders.ts'
 
 const placesShown = 15
+const reasons = { PHONE_CHANGED: needsCodeForNewPhone, HOLDS_POST: needsCodeForPost }
 
 function after(cursor: string | undefined) {
   if (cursor === undefined) return sql`true`
@@ -36,7 +38,7 @@ async function list(
   { placeId, q, state, reason, cursor, limit }: QueryOf<typeof contract.listActivationPeople>,
 ) {
   const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}
-    and ${reason === undefined ? sql`true` : needsCodeForNewPhone}`
+    and ${reason === undefined ? sql`true` : reasons[reason]}`
   const people = await listPeople(ctx, await getPlace(ctx, services, placeId), where, limit + 1)
   const { items, next } = pageBy(people, limit, ({ path, id }) => `${path}~${id}`)
   const approved = (await listApproved(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {

@@ -7,7 +7,7 @@ import { countUnconfirmedDefaults } from '#modules/directory/provisions'
 import { getServiceReadiness } from '#modules/public-services/services'
 import { getSmsStatus } from '#modules/administration/sms'
 import { branchKinds } from '#rules/branches'
-import { describeBlockedWorkflows } from './workflows.ts'
+import { describeBlockedWorkflows, isUnmanagedCommittee } from './workflows.ts'
 
 type Rule = readonly [applies: boolean, state: ChecklistItem['state'], zh: string, en: string]
 
@@ -30,9 +30,7 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
         where kind <> 'FLOATING_ORG' and not exists (select from roster r where r.organisation_id = b.id)) as empty,
       (select count(*)::int from branch b
         where not exists (select from platform.post p where p.node_id = b.id and p.role = 'BRANCH_SECRETARY' and ${isCurrentPostSql})) as unled,
-      (select count(*)::int from organisations.organisation o
-        where dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
-          and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${isCurrentPostSql})) as unmanaged,
+      (select count(*)::int from organisations.organisation o where ${isUnmanagedCommittee}) as unmanaged,
       (select count(*)::int from organisations.organisation
         where dissolved_on is null and area_code like '%000' and short_name ~ '(村|社区)党?(支部|总支部?|委)$') as unplaced`)
   return [

@@ -1,7 +1,7 @@
 /** Finds the workflows that the present staff could not finish, before any case is opened. */
 import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
 import { formatShortage, listShortages, type RequiredStep } from '#modules/core/staffing'
-import { type Context, type LocalizedText, type Node, sql } from '#platform'
+import { type Context, isCurrentPostSql, type LocalizedText, type Node, sql } from '#platform'
 import { belongsTo, isOffice, list, permissionOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
@@ -54,6 +54,26 @@ const twoPersonApproval = (place: Node): { words: LocalizedText; steps: Required
   ],
 })
 
+/** SQL: organisation `o` is a committee below the top without an administrator. */
+export const isUnmanagedCommittee = sql<boolean>`dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
+  and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${isCurrentPostSql})`
+
+const maxCommitteesNamed = 30
+
+/** Names the committees below the top that have no administrator to approve their branches' cases. */
+async function listUnmanagedCommittees(ctx: Context): Promise<{ words: LocalizedText; posts: LocalizedText[] }[]> {
+  const rows = await ctx.query(sql<{ name: string }>`
+    select short_name as name from organisations.organisation o where ${isUnmanagedCommittee} order by length(path), path`)
+  if (rows.length === 0) return []
+  const names = rows.slice(0, maxCommitteesNamed).map(({ name }) => name)
+  const hasMore = rows.length > names.length
+  const missing = {
+    zh: `${names.join('、')}${hasMore ? `等${rows.length}个党（工）委` : ''}缺少党委管理员`,
+    en: `there is no committee administrator at ${names.join(', ')}${hasMore ? ` and others (${rows.length} in total)` : ''}`,
+  }
+  return [{ words: { zh: '下级党委的发展党员、组织关系转接', en: 'Admissions and transfers at lower committees' }, posts: [missing] }]
+}
+
 /**
  * Names the blocked workflows with their missing posts; the texts are empty if there are none. Residents' cases are checked for the first
  * village, because the county's agencies stand in for every village alike.
@@ -70,6 +90,7 @@ export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise
     const posts = (await listShortages(ctx, steps)).map(formatShortage)
     if (posts.length > 0) blocked.push({ words, posts })
   }
+  blocked.push(...(await listUnmanagedCommittees(ctx)))
   const groupByPosts = (language: 'zh' | 'en', comma: string) =>
     [...Map.groupBy(blocked, ({ posts }) => posts.map((post) => post[language]).join(comma))].map(([posts, group]) => ({
       posts,

@@ -1,13 +1,13 @@
 /** Tasks to fill a missing post. They name the place and the role, and nothing about the waiting record. */
 import { apart, holds, isAgency, type Role } from '#contract/roles'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import { type Post, sql, type Task, type TaskSource } from '#platform'
+import { type Context, isCurrentPostSql, type Post, sql, type Task, type TaskSource } from '#platform'
 import { formatShortage, listShortages, type RequiredStep, type Shortage } from './shortages.ts'
 
 /** The vacancies nearest to the administrator come first. The others follow as these are filled. */
 const maxTasks = 8
 
-function toTask(post: Post, shortage: Shortage, since: string): Task {
+function toTask(post: Post, shortage: Shortage, since: string | null): Task {
   const { place, role } = shortage
   const grants = holds(post.role, 'grant:post')
   const proposalPage = isAgency(place) ? '/console/directory' : '/console/post-batches'
@@ -20,11 +20,23 @@ function toTask(post: Post, shortage: Shortage, since: string): Task {
       en: `Work is waiting. ${grants ? 'Grant the role to' : 'Propose'} a person who is not yet involved in it.`,
     },
     act: { zh: '配备人员', en: 'Appoint staff' },
-    href: grants ? `/console/posts?at=${place.id}` : proposalPage,
+    href: grants ? `/console/posts?at=${place.id}&new=yes&role=${role}` : proposalPage,
     postId: post.id,
     since,
     due: null,
   }
+}
+
+/** The top organisation needs its administrator even while no record waits, because no other post can start that work. */
+async function listAdministratorTasks(ctx: Context, post: Post): Promise<Task[]> {
+  if (post.node.parentId !== null || !holds(post.role, 'grant:post')) return []
+  const role = 'ORG_DEPARTMENT'
+  const held = await ctx.find(
+    sql`select from platform.post p where p.node_id = ${post.node.id} and p.role = ${role} and ${isCurrentPostSql} limit 1`,
+  )
+  if (held !== undefined) return []
+  const note = { zh: '导入数据、调整党组织和设置规则需要该岗位。', en: 'Imports, organisation changes and local rules need this role.' }
+  return [{ ...toTask(post, { place: post.node, role, missing: 1 }, null), note }]
 }
 
 /** Lists one task for each place and role that the caller can grant or propose. Each is rechecked, so it ends as soon as the post is filled. */
@@ -45,5 +57,5 @@ export const listAppointmentTasks: TaskSource = async (ctx) => {
         .map((one) => toTask(post, one, since)),
     ),
   )
-  return tasks.flat()
+  return [...tasks.flat(), ...(await listAdministratorTasks(ctx, post))]
 }

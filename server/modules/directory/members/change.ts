@@ -114,7 +114,7 @@ export async function applyStatusChange(
   const person = await loadMemberAccounts(ctx, services, memberId)
   const gain = memberCountDelta(before, after)
   // The last approver's post cannot be ended first, and a branch may not end it. It stays until a successor is appointed.
-  const keptPosts = kind === 'DIED' ? await listLastApproverPosts(ctx, person.posts) : []
+  const keptPosts = kind === 'DIED' ? await listLastApproverPosts(ctx, services, person.posts) : []
   if (gain < 0) assertNoProtectedPost(ctx, branch, { ...person, posts: person.posts.filter((post) => !keptPosts.includes(post)) })
   await agree?.(person)
   const day = gain === 0 ? on : await effectiveDay(ctx, county, memberId, on)

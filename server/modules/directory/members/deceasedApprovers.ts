@@ -4,8 +4,8 @@ import { listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, isLastApprover, notifyAll, type Post, type Services, sql, successorNoticeKey } from '#platform'
 
 /** Lists the posts without which no further post could be granted. */
-export async function listLastApproverPosts(ctx: Context, posts: readonly Post[]): Promise<Post[]> {
-  const isLast = await Promise.all(posts.map((post) => isLastApprover(ctx, post)))
+export async function listLastApproverPosts(ctx: Context, services: Services, posts: readonly Post[]): Promise<Post[]> {
+  const isLast = await Promise.all(posts.map((post) => isLastApprover(ctx, services, post)))
   return posts.filter((_post, i) => isLast[i])
 }
 

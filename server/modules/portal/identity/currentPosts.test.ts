@@ -103,7 +103,7 @@ describe('ending a post', () => {
     expect(await securityAdmin.refusal(endPost, request)).toMatchObject({
       status: 409,
       code: 'AGREEMENT_NEEDED',
-      detail: expect.stringContaining('组织部管理员或审批人或安全管理员') as string,
+      detail: expect.stringContaining('组织部管理员、审批人或安全管理员') as string,
     })
     expect(await holds()).toBe(true)
     expect((await auditor.call(listAgreements)).others).toEqual([])

@@ -115,7 +115,7 @@ async function endCurrentPost(ctx: Context, services: Services, node: Node, post
   if (post === undefined) throw new DomainError('NOT_FOUND')
   if (!mayEnd(ctx, post.role, node.id)) throw askSuperiorError()
   const { accountId, personName, role } = post
-  await assertHasSuccessor(ctx, { ...post, node })
+  await assertHasSuccessor(ctx, services, { ...post, node })
   const name = formatPost(node, role)
   if (apart.includes(role)) {
     await requireApproval(ctx, services, {

@@ -30,7 +30,8 @@ import { grantSinglePost, serializePost } from './posts.ts'
 type HeldPost = Pick<PostRow, 'id' | 'accountId'>
 
 /** Moves a module's open work that is stored with a post. Most tasks belong to the organisation, and reach the successor without this. */
-export const postHandOverHook = defineHook<(ctx: Context, from: HeldPost, to: HeldPost) => Promise<unknown>>('identity.postHandOver')
+export const postHandOverHook =
+  defineHook<(ctx: Context, from: HeldPost, to: HeldPost, services: Services) => Promise<unknown>>('identity.postHandOver')
 
 /**
  * Requests that any holder of the post can act on. Requests under separation of duties are not listed: the staffing check sends them to the
@@ -58,6 +59,11 @@ async function moveRequests(ctx: Context, node: Node, from: HeldPost, to: HeldPo
     ctx,
     requests.map((request) => ({ ...request, accountId: to.accountId })),
   )
+}
+
+const codeRemark = {
+  zh: '交接后只剩一名管理员能登录的，由其直接为接任人发放激活码，不再复核。',
+  en: ' If only one administrator can then sign in, they issue the successor’s activation code without a further approval.',
 }
 
 /**
@@ -113,15 +119,17 @@ async function handOver(
         sql`p.account_id = ${accountId} and p.node_id = ${node.id} and p.until_day is null and p.role = any(${rolesWith('agree:post')}::text[])`,
         1,
       )
-      if (approving !== undefined) await assertHasSuccessor(ctx, { ...post, node })
+      if (approving !== undefined) await assertHasSuccessor(ctx, services, { ...post, node })
+      const isTopApprover = node.parentId === null && rolesWith('agree:post').includes(role)
+      const coversCode = isTopApprover && services.zone !== 'intranet' && !(await services.outgoing.canSend(ctx))
       // The predecessor may approve, because an office with two administrators has no other second person.
       await requireApproval(ctx, services, {
         operation: handOverPost,
         needs: 'agree:post',
         node,
         about: {
-          zh: `拟由${name}（${maskPhone(body.phone)}${remark.zh}）接替${post.personName}担任${node.name}的${roles[role].zh}，待办事项一并移交。`,
-          en: `${name} (${maskPhone(body.phone)}${remark.en}) succeeds ${post.personName} as ${roles[role].en.toLowerCase()} at ${node.name}, with the open tasks.`,
+          zh: `拟由${name}（${maskPhone(body.phone)}${remark.zh}）接替${post.personName}担任${node.name}的${roles[role].zh}，待办事项一并移交。${coversCode ? codeRemark.zh : ''}`,
+          en: `${name} (${maskPhone(body.phone)}${remark.en}) succeeds ${post.personName} as ${roles[role].en.toLowerCase()} at ${node.name}, with the open tasks.${coversCode ? codeRemark.en : ''}`,
         },
         asked: { params: { organisationId: node.id, postId }, body },
         concerns: [accountId],
@@ -131,7 +139,7 @@ async function handOver(
   const successor = await ctx.get(sql<HeldPost>`select id, account_id from platform.post where id = ${id}`)
   await endAndNotify(ctx, services, node, post)
   await moveRequests(ctx, node, post, successor)
-  for (const move of ctx.hooks.all(postHandOverHook)) await move(ctx, post, successor)
+  for (const move of ctx.hooks.all(postHandOverHook)) await move(ctx, post, successor, services)
   return granted
 }
 

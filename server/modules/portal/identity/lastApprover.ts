@@ -1,20 +1,20 @@
 /** Protects the posts without which no further post could be granted. */
 import { holds, roles } from '#contract/roles'
 import { rolesWith } from '#modules/core/staffing'
-import { type Context, DomainError, isLastApprover, type Post, sql, type Task, type TaskSource } from '#platform'
+import { type Context, DomainError, isLastApprover, type Post, type Services, sql, type Task, type TaskSource } from '#platform'
 
 /**
  * @param lastDay the post's new last day; default: it ends now
  * @throws DomainError SUCCESSOR_NEEDED
  */
-export async function assertHasSuccessor(ctx: Context, post: Post, lastDay: string | null = null): Promise<void> {
-  if (!(await isLastApprover(ctx, post, lastDay))) return
+export async function assertHasSuccessor(ctx: Context, services: Services, post: Post, lastDay: string | null = null): Promise<void> {
+  if (!(await isLastApprover(ctx, services, post, lastDay))) return
   const { zh, en } = roles[post.role]
   throw new DomainError('SUCCESSOR_NEEDED', {
     status: 409,
     sentence: {
-      zh: `${post.node.name}的这一${zh}岗位终止后，将无人授予或复核岗位。请通过“岗位交接”交给一名新的接任人。`,
-      en: `Without this ${en.toLowerCase()} at ${post.node.name}, roles could no longer be granted or approved. Hand the role over to a new person.`,
+      zh: `${post.node.name}的这一${zh}岗位终止后，将无人授予或复核岗位。请通过“岗位交接”交给一名新的接任人；已有接任人但尚不能登录的，请先发放激活码，待本人激活后再办理。`,
+      en: `Without this ${en.toLowerCase()} at ${post.node.name}, roles could no longer be granted or approved. Hand the role over to a new person. If a successor cannot sign in yet, issue an activation code and wait until it is used.`,
     },
   })
 }

@@ -148,7 +148,7 @@ export async function grantSinglePost(
   const isOutsider =
     subjectId === null &&
     (existingPosts.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
-  if (before !== undefined) await assertDatesLeaveApprover(ctx, { ...before, node }, body)
+  if (before !== undefined) await assertDatesLeaveApprover(ctx, services, { ...before, node }, body)
   // Show the approver the account's name, not the typed name.
   const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
   const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
@@ -190,11 +190,16 @@ export async function grantSinglePost(
 }
 
 /** @throws DomainError SUCCESSOR_NEEDED if the new dates suspend or shorten the last approver's post */
-async function assertDatesLeaveApprover(ctx: Context, before: Post, { from, until }: Pick<Post, 'from' | 'until'>): Promise<void> {
+async function assertDatesLeaveApprover(
+  ctx: Context,
+  services: Services,
+  before: Post,
+  { from, until }: Pick<Post, 'from' | 'until'>,
+): Promise<void> {
   const today = dayOf(ctx.now)
   if (before.until !== null && before.until < today) return
-  if (from > today && from > before.from) await assertHasSuccessor(ctx, before)
-  if (until !== null && (before.until === null || until < before.until)) await assertHasSuccessor(ctx, before, until)
+  if (from > today && from > before.from) await assertHasSuccessor(ctx, services, before)
+  if (until !== null && (before.until === null || until < before.until)) await assertHasSuccessor(ctx, services, before, until)
 }
 
 const selfGrantError = () =>

@@ -12,7 +12,8 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
-import { NewPhoneCodes } from './NewPhoneCodes.tsx'
+import { useUrlState } from '../../ui/urls.ts'
+import { DueCodes } from './NewPhoneCodes.tsx'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
 
@@ -81,13 +82,14 @@ const columnsOf = (t: typeof translate, { language, chosen, setChosen, action, i
 ]
 
 export function ActivationPage() {
+  const reason = useUrlState().get('reason') === 'HOLDS_POST' ? 'HOLDS_POST' : 'PHONE_CHANGED'
   const [issued, setIssued] = useState<Issued>()
   // The list stays mounted, so that its filters are kept while slips are printed.
   return (
     <>
       {issued && <Slips issued={issued} onClose={() => setIssued(undefined)} />}
       <div className="page" style={issued && { display: 'none' }}>
-        <NewPhoneCodes />
+        <DueCodes reason={reason} />
         <People onIssued={setIssued} />
       </div>
     </>

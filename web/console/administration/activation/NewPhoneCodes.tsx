@@ -1,4 +1,4 @@
-/** Offers the codes that members need after a change of their mobile number. Renders nothing with SMS, or when nobody waits. */
+/** Offers the codes that people need for a new mobile number or for their post. Renders nothing with SMS, or when nobody waits. */
 import { Alert, Button } from 'antd'
 import { useState } from 'react'
 import { issueActivationCodes, listActivationPeople } from '#contract/administration/activation'
@@ -9,14 +9,19 @@ import { FormError } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { type Issued, Slips } from './Slips.tsx'
 
-export function NewPhoneCodes() {
+const titles = { PHONE_CHANGED: 'activation.newPhones', HOLDS_POST: 'activation.postHolders' } as const
+
+export const NewPhoneCodes = () => <DueCodes reason="PHONE_CHANGED" />
+
+/** Names the people who wait for a code for this reason, with one button to issue the codes. */
+export function DueCodes({ reason }: { reason: keyof typeof titles }) {
   const t = useT()
   const may = usePermission()
   const { me } = useSession()
   const [issued, setIssued] = useState<Issued>()
   const issuing = useAction(issueActivationCodes)
   const enabled = me.withoutSms === true && me.zone !== 'intranet' && may('propose:post')
-  const people = useOperation(listActivationPeople, { query: { reason: 'PHONE_CHANGED', limit: 200 } }, { enabled }).data?.items ?? []
+  const people = useOperation(listActivationPeople, { query: { reason, limit: 200 } }, { enabled }).data?.items ?? []
   if (issued !== undefined) return <Slips issued={issued} onClose={() => setIssued(undefined)} />
   // Administrators come last, so that their approval does not delay the others.
   const ordinary = people.filter(({ needsApproval }) => !needsApproval)
@@ -28,7 +33,7 @@ export function NewPhoneCodes() {
       <Alert
         type="warning"
         showIcon
-        title={t('activation.newPhones', { count: next.length })}
+        title={t(titles[reason], { count: next.length })}
         description={next.map(({ name }) => name).join(' / ')}
         action={
           <Button loading={issuing.busy} onClick={issue}>

@@ -49,7 +49,7 @@ const application = (more: { areaCode?: string; procedure?: string } = {}) => ({
 })
 const read = (caseId: string) => resident.call(getMyCase, { params: { caseId } })
 const assigneeNames = async (caseId: string) => (await read(caseId)).waitsFor.map(({ name }) => name.zh)
-const staffingTasks = async () => (await admin.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.unstaffed')
+const staffingTasks = async (person: Person) => (await person.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.unstaffed')
 const moveStranded = () => runJobToEnd(testApp.app, 'cases.moveStranded')
 
 test('only the served area has agencies', async () => {
@@ -64,15 +64,18 @@ test('only the served area has agencies', async () => {
 })
 
 test('with no staff anywhere a case waits and administrators get a task, then it moves to staffed offices until decided', async () => {
+  const operator = await testApp.signIn('SYSTEM_ADMIN', '县委')
   const { id, notice } = await resident.call(openMyCase, application())
   const centre = `${township.name}便民服务中心`
   expect(notice?.zh).toContain(`${centre}暂无可办理的工作人员`)
-  expect(await staffingTasks()).toMatchObject([{ title: { zh: '1个机构有办件无人办理' } }])
+  expect(await staffingTasks(operator)).toMatchObject([{ title: { zh: '1个机构有办件无人办理' } }])
+  expect((await admin.call(listMyTasks)).items.map(({ title }) => title.zh).join()).toContain(`${centre}缺少`)
+  expect(await staffingTasks(admin), 'no second task for the same gap').toEqual([])
   expect((await admin.call(listDirectory, { params, query: { view: 'waiting' } })).items).toMatchObject([{ name: centre, receiver: null }])
 
   bureau = await deskAt(testApp, '王办事', county, 'ANY')
   await moveStranded()
-  expect(await staffingTasks()).toEqual([])
+  expect(await staffingTasks(operator)).toEqual([])
   expect(await assigneeNames(id)).toEqual(['长沙县政务服务管理局'])
   expect((await read(id)).notice?.zh).toBe(`本环节由长沙县政务服务管理局代${centre}办理。`)
   expect(await admin.call(getServiceReadiness, { params })).toMatchObject({ reportsHaveReceiver: true, applicationsHaveReceiver: true })
@@ -92,7 +95,7 @@ test('with no staff anywhere a case waits and administrators get a task, then it
   ])
   await bureau.take(id, 'examine', { fits: true })
 
-  expect(await staffingTasks(), 'no head can decide').toHaveLength(1)
+  expect(await staffingTasks(operator), 'no head can decide').toHaveLength(1)
   const head = await deskAt(testApp, '马县长', county, undefined, 'AGENCY_HEAD')
   await moveStranded()
   await head.take(id, 'grant')

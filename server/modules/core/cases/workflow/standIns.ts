@@ -1,4 +1,5 @@
 /** Cases that wait at an agency without staff: they move to the next staffed office, or the top administrators get a task. */
+import { holds } from '#contract/roles'
 import { isStaffed, type Office, receiverOf } from '#modules/directory/agencies'
 import { isTopAdministrator } from '#modules/directory/organisations'
 import { type Context, type Job, sql, type Task, forEachItem, notRecentlyFailed } from '#platform'
@@ -56,12 +57,14 @@ export const moveStrandedJob: Job = {
   },
 }
 
-/** One task for the top administrators while cases wait at agencies without staff. */
+/** One task for the top administrators while cases wait at agencies without staff, unless a task already names the missing post. */
 export async function staffingTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !isTopAdministrator(post)) return []
   const offices = await ctx.query(sql<{ name: string; count: number; since: string }>`
-    select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${strandedTurns} group by g.id order by count desc, g.path`)
+    select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${strandedTurns}
+      and not (${holds(post.role, 'propose:post')}::boolean and exists (select from staffing.vacancy v where v.source = 'case' and v.record_id = t.case_id))
+    group by g.id order by count desc, g.path`)
   if (offices.length === 0) return []
   const names = offices.slice(0, 3).map(({ name }) => name)
   return [

@@ -107,7 +107,7 @@ export async function submitPostBatch(ctx: Context, batchId: string): Promise<{ 
           en: `${count} roles submitted, but no approver is available. ${notice.en}`,
         }
       : {
-          zh: `已提交${count}个岗位，经${names.join('或')}审批后生效。`,
+          zh: `已提交${count}个岗位，经${new Intl.ListFormat('zh', { type: 'disjunction' }).format(names)}审批后生效。`,
           en: `${count} roles submitted. They take effect once ${names.join(' or ')} approves them.`,
         }
   return { message, href }

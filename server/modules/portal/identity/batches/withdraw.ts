@@ -70,7 +70,7 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
   for (const { id, role, accountId } of rows) {
     if (reasons.get(id) !== null || accountId === null || !holds(role, 'agree:post')) continue
     const post = (await services.identity.posts(ctx, accountId)).find((one) => one.id === id)
-    if (post !== undefined && (await isLastApprover(ctx, post))) reasons.set(id, lastApproverMessage)
+    if (post !== undefined && (await isLastApprover(ctx, services, post))) reasons.set(id, lastApproverMessage)
     // Ended one by one, so that the next check does not count this post.
     else await services.identity.endPost(ctx, id)
   }

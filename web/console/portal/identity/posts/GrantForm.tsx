@@ -29,20 +29,23 @@ interface GrantFormProps {
   /** Existing posts at this organisation, whose holders can be selected. */
   people: readonly PostAssignment[]
   postId: string
+  initialRole?: Role | undefined
   onDone: () => void
   /** Starts another grant with a new id. */
   onAnother: () => void
 }
 
-export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFormProps) {
+export function GrantForm({ place, people, postId, initialRole, onDone, onAnother }: GrantFormProps) {
   const t = useT()
   const localize = useLocalize()
   const { me } = useSession()
   const toast = useToast()
   const granting = useAction(grantPost)
-  const draft = useDraft<GrantValues>(`post.${postId}`, { holderOf: '', name: '', phone: '', role: '', from: useToday(), until: null }, [
-    'phone',
-  ])
+  const draft = useDraft<GrantValues>(
+    `post.${postId}`,
+    { holderOf: '', name: '', phone: '', role: initialRole ?? '', from: useToday(), until: null },
+    ['phone'],
+  )
   const { holderOf, role, from, phone } = draft.value
   const postIdByPerson = new Map(people.map((post) => [`${post.personName} ${post.phoneMasked}`, post.id]))
   const chosen = people.find(({ id }) => id === holderOf)

@@ -1,5 +1,7 @@
 /** Lists the posts at an organisation. The detail pane shows a post or grants a new one. */
+import { useState } from 'react'
 import { listPosts } from '#contract/portal/posts'
+import { roleNames } from '#contract/roles'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
@@ -17,6 +19,9 @@ export function OrganisationPostsPage() {
   const t = useT()
   const { post } = useSession()
   const address = useUrlState()
+  // A task links here with `new=yes` and the missing role.
+  const [linkedPostId] = useState(newId)
+  const linkedRole = roleNames.find((role) => role === address.get('role'))
   const columns = usePostColumns('person')
   const organisationId = address.get('at') ?? post?.organisationId ?? ''
   const request = usePagedOperation(listPosts, { params: { organisationId }, query: { limit: 100 } })
@@ -41,7 +46,14 @@ export function OrganisationPostsPage() {
           organisation.name !== '' && {
             title: t('console.posts.grantAt', { name: organisation.name }),
             body: (
-              <GrantForm place={organisation} people={rows} postId={postId} onDone={() => open()} onAnother={() => open('new', newId())} />
+              <GrantForm
+                place={organisation}
+                people={rows}
+                postId={postId === 'yes' ? linkedPostId : postId}
+                initialRole={postId === 'yes' ? linkedRole : undefined}
+                onDone={() => open()}
+                onAnother={() => open('new', newId())}
+              />
             ),
           },
       }}
