@@ -63,6 +63,9 @@ export const ethnicities = vocabulary<string>({
   '98': { zh: '外国血统中国籍人士', en: 'Chinese of foreign descent' },
 })
 
+/** The 55 groups that count as 少数民族. 其他 is not among them, because it is also stored for an unknown ethnicity. */
+export const listMinorityCodes = (): string[] => ethnicities.filter((code) => code >= '02' && code <= '56')
+
 /** Completed levels of education (学历). Source: GB/T 4658. */
 export const educations = vocabulary<string>({
   '11': { zh: '博士研究生', en: 'Doctorate' },

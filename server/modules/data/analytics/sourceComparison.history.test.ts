@@ -120,7 +120,7 @@ const oracles: Record<string, Oracle> = {
     metrics: {
       members: 'count(*)',
       young: 'count(*) filter (where years < 36)',
-      minorities: `count(*) filter (where ethnicity <> '01')`,
+      minorities: `count(*) filter (where ethnicity between '02' and '56')`,
       womenShare: `avg((gender = '2')::int)`,
     },
   },

@@ -1,5 +1,5 @@
 /** The analysis subject 党员结构, and the dimensions that other subjects about members share. */
-import { educationLevels, ethnicities } from '#contract/codes'
+import { educationLevels, ethnicities, listMinorityCodes } from '#contract/codes'
 import { genders, stages } from '#contract/directory/members'
 import { holds } from '#contract/roles'
 import { sectorDimension } from '#modules/directory/organisations'
@@ -118,7 +118,7 @@ export const membersSubject: Subject = {
       unit,
       definition: { zh: '期末党员中汉族以外的党员。', en: 'Members at the end of the period who are not Han.' },
       sum: 'n',
-      where: { dimension: 'ethnicity', values: ethnicities.filter((code) => code !== '01') },
+      where: { dimension: 'ethnicity', values: listMinorityCodes() },
     },
     young: {
       label: { zh: '35岁及以下党员数', en: 'Members aged 35 or less' },

@@ -1,4 +1,5 @@
 /** Analysis of a leading body (班子分析): its structure, vacancies, terms and coming retirements, before and after simulated moves. */
+import { listMinorityCodes } from '#contract/codes'
 import type { analyzeLeadership } from '#contract/intranet/appointments'
 import { educationTiers, sexes } from '#contract/intranet/personnel'
 import type { ReturnsOf } from '#contract/operation'
@@ -56,7 +57,7 @@ async function loadDescriber(ctx: Context, call: Call<typeof analyzeLeadership>,
       years: since === null ? null : yearsOld(since, today),
       retiresIn: bornOn === undefined ? null : retirementOf(textOf(bornOn), retiresAs).month,
       education: educationIndexOf((education.get(id) ?? []).filter(({ until }) => (until ?? today) <= today)),
-      isMinority: ethnicity === undefined ? null : ethnicity !== '01',
+      isMinority: ethnicity === undefined ? null : listMinorityCodes().some((code) => code === ethnicity),
       isMember: joinedOn !== undefined || /^(中共|中国共产党|共产)?(正式|预备)?党员$/.test(textOf(otherParty)),
     }
   }

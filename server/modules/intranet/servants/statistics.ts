@@ -1,4 +1,5 @@
 /** Civil servant statistics (公务员统计) for reporting to superiors, computed from the files as of a given date. */
+import { listMinorityCodes } from '#contract/codes'
 import { logCadreListAccess, sortEducation } from '#modules/intranet/cadres'
 import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
@@ -23,7 +24,9 @@ const yearsAhead = 5
 
 function countRow(words: LocalizedText, people: readonly Person[]) {
   const women = people.filter(({ sex }) => sex === 'FEMALE').length
-  const minorities = people.filter((person) => !['', '01'].includes(factText(latestFact(person, 'PARTICULARS'), 'ethnicity'))).length
+  const minorities = people.filter((person) =>
+    listMinorityCodes().includes(factText(latestFact(person, 'PARTICULARS'), 'ethnicity')),
+  ).length
   return { words, all: people.length, women, minorities }
 }
 

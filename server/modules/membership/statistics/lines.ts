@@ -1,4 +1,5 @@
 /** SQL for the counted rows (`line`). A figure is the sum of its rows and its name list shows the same rows, so the two always agree. */
+import { listMinorityCodes } from '#contract/codes'
 import { selectPastAndPresentSubtreeIds, organisationsOf } from '#modules/directory/organisations'
 import { type Node, type RawBuilder, sql } from '#platform'
 import { ageBandOf, yearEnd } from '#rules'
@@ -51,7 +52,7 @@ function stockLines(people: RawBuilder<unknown>, tree: RawBuilder<unknown>, node
   return sql`
     select ${prefix}::text || c.cell, p.gain, p.organisation_id, p.member_id, p.name, null::date from ${people} p
     cross join lateral (values ('stage.' || p.stage), ('members'), ('gender.' || p.gender), ('ethnicity.' || p.ethnicity),
-      (case when p.ethnicity <> '01' then 'minorities' end),
+      (case when p.ethnicity = any(${listMinorityCodes()}::text[]) then 'minorities' end),
       ('age.' || (${bands}::int[])[1 + greatest(0, least(${maxAge}::int, p.year - p.born_in))]),
       ('education.' || case when left(p.education, 1) between '1' and '8' and left(p.education, 1) <> '5' then left(p.education, 1) else '9' end)) c(cell)
     where c.cell is not null and (${isMember} or c.cell = 'stage.' || p.stage)

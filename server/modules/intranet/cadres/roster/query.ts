@@ -1,4 +1,5 @@
 /** The combined search over `cadres.summary`. Callers log the access. */
+import { ethnicities, listMinorityCodes } from '#contract/codes'
 import { educationTiers, levels, sexes } from '#contract/intranet/personnel'
 import { type Criteria, type RosterColumn, type RosterRow, textCriteria, yearCriteria } from '#contract/intranet/roster'
 import { type Context, type Node, type RawBuilder, sql, type TableRow, validationError } from '#platform'
@@ -49,7 +50,7 @@ function conditionsOf(criteria: Criteria, today: string): Condition[] {
     level && sql`s.level_index = ${levels.indexOf(level)}`,
     education && sql`s.education_index >= ${educationTiers.indexOf(education)}`,
     fullTimeEducation && sql`s.full_time_index >= ${educationTiers.indexOf(fullTimeEducation)}`,
-    minority && sql`s.ethnicity not in ('', '汉族')`,
+    minority && sql`s.ethnicity = any(${listMinorityCodes().map((code) => ethnicities.words[code]?.zh)}::text[])`,
     nonParty && sql`s.politics not like '%党员'`,
     servant && sql`s.is_servant`,
     // A file without any career is new, not that of a former cadre.
