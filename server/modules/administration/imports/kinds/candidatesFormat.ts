@@ -3,7 +3,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { stages } from '#contract/directory/members'
 import type { ImportedCandidate } from '#modules/membership/admission'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { dateError, isBlank, normalizeName, parseDate, parseIdentityNumber, rowError } from '../spreadsheet/cells.ts'
+import { dateError, isBlank, parseDate, parseIdentityNumber, rowError, splitNames } from '../spreadsheet/cells.ts'
 import { readRosterRow } from './rosterFormat.ts'
 import { rosterFields } from './rosterFormatFields.ts'
 import { parseStage } from './rosterFormatValues.ts'
@@ -111,15 +111,6 @@ function readStage({ cells }: SourceRow, problems: RowProblem[]): CandidateRow['
       problems.push(rowError(key, `请填写${heading.zh}。`, `Enter “${heading.en}”.`))
   return stage
 }
-
-/** A space separates two names, unless it only aligns a name of two characters. */
-const splitNames = (text = ''): string[] =>
-  isBlank(text)
-    ? []
-    : text
-        .split(/[、,，;；/\n]|(?<=\S{2})\s+/)
-        .map(normalizeName)
-        .filter(Boolean)
 
 function parse(row: SourceRow, today: string): ParsedRow<CandidateRow> {
   const personCells = Object.fromEntries(Object.entries(row.cells).filter(([key]) => personKeys.includes(key)))

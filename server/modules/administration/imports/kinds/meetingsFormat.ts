@@ -3,7 +3,7 @@ import { cut } from '#contract/characters'
 import { segmentKinds } from '#contract/party-life/meetingLabels'
 import { type GatheringKind, gatheringKinds } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { compact, matchOption, normalizeName, withArabicDigits } from '../spreadsheet/cells.ts'
+import { compact, matchOption, normalizeName, splitNames, withArabicDigits } from '../spreadsheet/cells.ts'
 import { column, RowReader } from './activityCells.ts'
 
 export interface MeetingRow {
@@ -79,15 +79,6 @@ function readCount(reader: RowReader, key: string): number | undefined {
   if (text !== '') reader.fail(key, `“${text}”不是人数，请填写整数。`, `"${text}" is not a number of people. Enter a whole number.`)
   return undefined
 }
-
-/** Splits a list of names, without remarks in brackets. A space inside a two-character name (张 三) separates nothing. */
-const splitNames = (text: string): string[] =>
-  text
-    .replaceAll(/[(（][^()（）]*[)）]/g, '、')
-    .replaceAll(/(?<!\p{Script=Han})(\p{Script=Han})[ 　]+(\p{Script=Han})(?!\p{Script=Han})/gu, '$1$2')
-    .split(/[\s、,，;；/。]+/)
-    .filter(Boolean)
-    .map(normalizeName)
 
 function readAttendance(reader: RowReader): Pick<MeetingRow, 'expected' | 'present' | 'names'> {
   const listed = reader.text('attendees')

@@ -37,14 +37,20 @@ export function dateError(field: string, text: string): RowProblem {
   )
 }
 
+const normalizeDots = (text: string) => text.replaceAll(/(?<=\p{Script=Han}) ?[.．•・‧∙·] ?(?=\p{Script=Han})/gu, '·')
+
 /** Removes the spaces that align two-character names, and writes the dot of minority names as U+00B7. */
 export const normalizeName = (text: string): string =>
-  text
-    .normalize('NFC')
-    .trim()
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(/(?<=\p{Script=Han}) ?[.．•・‧∙·] ?(?=\p{Script=Han})/gu, '·')
-    .replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+  normalizeDots(text.normalize('NFC').trim().replaceAll(/\s+/g, ' ')).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+
+/** Splits a list of names, without remarks in brackets. A space inside a two-character name (张 三) separates nothing. */
+export const splitNames = (text = ''): string[] =>
+  (isBlank(text) ? '' : normalizeDots(text))
+    .replaceAll(/[(（][^()（）]*[)）]/g, '、')
+    .replaceAll(/(?<!\p{Script=Han})(\p{Script=Han})[ 　]+(\p{Script=Han})(?!\p{Script=Han})/gu, '$1$2')
+    .split(/[\s、,，;；/。]+/)
+    .filter(Boolean)
+    .map(normalizeName)
 
 /** Parses a mobile number. @returns the 11 digits of a mainland mobile number, without +86, spaces or dashes; otherwise undefined */
 export const parseMobile = (text: string): string | undefined =>
