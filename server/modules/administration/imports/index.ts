@@ -25,6 +25,7 @@ export {
   rowError,
   rowWarning,
 } from './spreadsheet/cells.ts'
+export { normalizePeriods } from './spreadsheet/periods.ts'
 export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */
 export { checkFile, type FileCheck, limitExceeded } from './fileCheck.ts'

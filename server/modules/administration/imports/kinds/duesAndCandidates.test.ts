@@ -18,7 +18,7 @@ import {
   settleAdmissions,
 } from '../../../../test/drivers/admission.ts'
 import { appointDuesClerks, assessAsProposed, collectDues, fetchDuesLedger } from '../../../../test/drivers/dues.ts'
-import { importFile, type ImportWithRows, undoFile } from '../../../../test/drivers/importFile.ts'
+import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/drivers/importFile.ts'
 import { fetchYearBalance, listNamesInCell, lockYear } from '../../../../test/drivers/statistics.ts'
 
 let testApp: TestApp
@@ -112,6 +112,27 @@ test('a dues row fails for a namesake, a wrong name, a bad amount or a bad month
     ['赵期满', '', '1', '2062-06'],
   ])
   expect(errorFields(result)).toEqual(['identityNumber', 'name', 'monthly', 'monthly', 'paidUntil', 'paidUntil'])
+})
+
+test('党费交至 is the last month of a period, and errors ask for a month or point to dues relief', async () => {
+  const expected = {
+    '2026年6月底': '2026-06',
+    '2026年第二季度': '2026-06',
+    '2026年1-9月': '2026-09',
+    '2025年10月至2026年3月': '2026-03',
+    已缴至2026年上半年: '2026-06',
+    '2026年底': '2026-12',
+    '2026年全年': '2026-12',
+    '6月': '未写年份，按 2026-06',
+    '2026年13月': '最后一个月',
+    '2025年10-3月': '最后一个月',
+    '6月未交': '最后一个月',
+    免交: '党费减免',
+  }
+  const file = [['姓名', '每月党费', '党费交至'], ...Object.keys(expected).map((text) => ['李阿普', '1', text]), ['白云芬', '免缴', '']]
+  const { rows } = await previewFile(testApp, county, { kind: 'dues', into: testApp.node('甲县委'), file })
+  const results = rows.map(({ problems, display }) => problems.find(({ field }) => field !== null)?.message.zh ?? display.paidUntil)
+  expect(results).toEqual([...Object.values(expected), '党费减免'].map((text) => expect.stringContaining(text)))
 })
 
 test('dues from a roster file are collected after 党费交至 and from go-live, and can be repeated and undone', async () => {

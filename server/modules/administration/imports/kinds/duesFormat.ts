@@ -4,7 +4,8 @@ import { categories } from '#contract/membership/dues'
 import type { OpeningValues } from '#modules/membership/dues'
 import { formatFenAsYuan } from '#rules'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { compact, dateError, isBlank, matchOption, parseAmount, parseDate, rowError } from '../spreadsheet/cells.ts'
+import { compact, dateError, isBlank, matchOption, parseAmount, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { parseLastMonth } from '../spreadsheet/periods.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface DuesRow {
@@ -63,24 +64,49 @@ const fields: readonly ImportField[] = [
 /** A million 元. A larger number comes from a wrong column. */
 const maxFen = 100_000_000
 
+/** Relief needs an approval, so a file cannot grant it. */
+function findReliefError(field: string, text: string): RowProblem | undefined {
+  if (!/免|[少减][交缴]/.test(text)) return undefined
+  return rowError(
+    field,
+    `“${text}”不能导入。少交或免交的，请删去该字样，每月党费填写应交金额，再申请党费减免。`,
+    `"${text}" cannot be imported. Remove it, enter the full monthly amount, and apply for dues relief.`,
+  )
+}
+
+function monthError(text: string): RowProblem {
+  // The reader marks a number that may be January or October.
+  if (text.includes('.1或')) return dateError('paidUntil', text)
+  return rowError(
+    'paidUntil',
+    `无法识别党费交至“${text}”。请填写已交清的最后一个月，如 2026-06。`,
+    `"${text}" is not a clear month. Enter the last month that is paid, such as 2026-06.`,
+  )
+}
+
 function readAmount(field: string, text: string, problems: RowProblem[]): number | null {
   if (isBlank(text)) return null
   const fen = parseAmount(compact(text).replace(/\/月$/, ''))
   if (fen !== undefined && fen >= 0 && fen <= maxFen) return fen
   problems.push(
-    rowError(
-      field,
-      `无法识别金额“${text}”。请以元为单位填写，最多两位小数，如 12.50。`,
-      `"${text}" is not a valid amount. Enter yuan with up to two decimals, such as 12.50.`,
-    ),
+    findReliefError(field, text) ??
+      rowError(
+        field,
+        `无法识别金额“${text}”。请以元为单位填写，最多两位小数，如 12.50。`,
+        `"${text}" is not a valid amount. Enter yuan with up to two decimals, such as 12.50.`,
+      ),
   )
   return null
 }
 
 function readPaidUntil(text: string, today: string, problems: RowProblem[]): string | null {
   if (isBlank(text)) return null
-  const month = parseDate(text)?.slice(0, 7)
-  if (month === undefined) problems.push(dateError('paidUntil', text))
+  const { month, isYearAssumed } = parseLastMonth(text, today) ?? {}
+  if (month === undefined) problems.push(findReliefError('paidUntil', text) ?? monthError(text))
+  else if (isYearAssumed === true)
+    problems.push(
+      rowWarning('paidUntil', `“${text}”未写年份，按 ${month} 导入，请核对。`, `"${text}" has no year and is read as ${month}. Check it.`),
+    )
   else if (month > `${Number(today.slice(0, 4)) + 1}-12`)
     problems.push(
       rowError('paidUntil', `党费交至 ${month} 晚于明年年底，请核对年份。`, `${month} is after the end of next year. Check the year.`),
@@ -100,11 +126,12 @@ function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
   }
   if (values.category === null && !isBlank(category))
     problems.push(
-      rowError(
-        'category',
-        `无法识别交纳类别“${category}”，请留空或填写：${categoryNames.join('；')}。`,
-        `"${category}" is not a dues category. Leave it empty or enter one of: ${categoryNames.join('; ')}.`,
-      ),
+      findReliefError('category', category) ??
+        rowError(
+          'category',
+          `无法识别交纳类别“${category}”，请留空或填写：${categoryNames.join('；')}。`,
+          `"${category}" is not a dues category. Leave it empty or enter one of: ${categoryNames.join('; ')}.`,
+        ),
     )
   const display = {
     ...row.cells,
@@ -113,7 +140,7 @@ function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
     paidUntil: values.paidUntil ?? paidUntil,
     ...(values.category !== null && { category: categories.words[values.category].zh }),
   }
-  return { value: problems.length === 0 ? { member, values } : undefined, display, problems }
+  return { value: problems.every(({ severity }) => severity !== 'error') ? { member, values } : undefined, display, problems }
 }
 
 export const duesFormat: ImportFormat<DuesRow> = {
