@@ -48,6 +48,8 @@ export interface RowKey {
   key: string | null
   line: number
   duplicateOf: { sheet: number; line: number } | null
+  /** The preview depends on other rows, so every check repeats it. */
+  isRevised?: boolean
 }
 
 export interface StoredResult {

@@ -112,10 +112,13 @@ export interface CheckedRows {
   unused: SourceRow['cells'][]
 }
 
+/** New previews for the rows that look different in the whole file, by their element of `CheckedRows.findings`. */
+export type RevisedRows = Map<unknown, RowResult<never>>
+
 /** The steps of a kind that compares the whole file with the records. */
 interface FileComparison {
   /** Runs at the end of every check. */
-  compare(ctx: Context, run: ImportRun, rows: CheckedRows): Promise<void>
+  compare(ctx: Context, run: ImportRun, rows: CheckedRows): Promise<RevisedRows>
   /** Runs before the first commit. @throws DomainError AGREEMENT_NEEDED */
   approve(ctx: Context, run: ImportRun, request: ImportRequest): Promise<void>
   /** Runs after the last row, for a batch of the changes that have no row. @returns false when none was left */

@@ -2,7 +2,7 @@
 import type { Words } from '#contract/vocabulary'
 import { DomainError, advisoryLock } from '#platform'
 import { type Chunk, listChunks, maxChunkRows, passedCheck, readChunk, type RowKey, type StoredResult, writeChunk } from './chunks.ts'
-import type { CheckedRows, RowReview } from './definition.ts'
+import type { CheckedRows, RowResult, RowReview } from './definition.ts'
 import { runIsolated, Thrown } from './isolate.ts'
 import { updateProgress } from './records.ts'
 import { type Candidate, cellsOf, judgeRows, maskResult, parseStoredRow, wholeRowError, sheetAt, type Step } from './rows.ts'
@@ -46,22 +46,53 @@ function duplicateMessage({ sheets, format: { duplicateHint } }: Step, sheet: nu
 async function isCurrent({ ctx, services }: Step, pass: CheckPass, chunk: Chunk): Promise<boolean> {
   if (chunk.phase !== 'checked') return false
   const keys = await readChunk(ctx, services.secrets, chunk, 'keys')
-  return keys.every(({ key, line, duplicateOf }) => {
+  return keys.every(({ key, line, duplicateOf, isRevised }) => {
     const first = pass.findDuplicate(key, chunk.sheet, line)
-    return first?.sheet === duplicateOf?.sheet && first?.line === duplicateOf?.line
+    return isRevised !== true && first?.sheet === duplicateOf?.sheet && first?.line === duplicateOf?.line
   })
 }
 
-async function readCheckedRows({ ctx, services, record }: Step): Promise<CheckedRows> {
+/** Replaces the previews of a chunk's rows where one is given. */
+async function reviseChunk(step: Step, chunk: Chunk, previews: readonly (RowResult<never> | undefined)[]): Promise<void> {
+  const { ctx, services, sheets } = step
+  const rows = await readChunk(ctx, services.secrets, chunk, 'rows')
+  const keys = (await readChunk(ctx, services.secrets, chunk, 'keys')).map((key, index) => ({
+    ...key,
+    isRevised: previews[index] !== undefined,
+  }))
+  const results = (await readChunk(ctx, services.secrets, chunk, 'results')).map((result, index) => {
+    const [row, preview] = [rows[index], previews[index]]
+    if (row === undefined || preview === undefined) return result
+    const { display, problems } = parseStoredRow(step, sheetAt(sheets, chunk.sheet), row)
+    return {
+      ...result,
+      outcome: preview.outcome,
+      display: { ...display, ...preview.display },
+      problems: [...problems, ...preview.problems],
+    }
+  })
+  await writeChunk(ctx, services.secrets, chunk, 'checked', { keys, results })
+}
+
+/** Runs the kind's comparison of the whole file, if it has one. */
+async function compareRows(step: Step): Promise<void> {
+  const { ctx, services, record, definition, run } = step
+  if (definition.comparison === undefined) return
   const checked: CheckedRows = { findings: [], unused: [] }
+  const byChunk = new Map<Chunk, unknown[]>()
   for (const chunk of await listChunks(ctx, record.id)) {
-    const results = await readChunk(ctx, services.secrets, chunk, 'results')
-    checked.findings.push(...results.flatMap(({ finding }) => finding ?? []))
-    if (results.every(({ finding }) => finding !== undefined)) continue
+    const findings = (await readChunk(ctx, services.secrets, chunk, 'results')).map(({ finding }) => finding)
+    byChunk.set(chunk, findings)
+    checked.findings.push(...findings.filter((finding) => finding !== undefined))
+    if (!findings.includes(undefined)) continue
     const rows = await readChunk(ctx, services.secrets, chunk, 'rows')
-    checked.unused.push(...rows.filter((_, index) => results[index]?.finding === undefined).map(cellsOf))
+    checked.unused.push(...rows.filter((_, index) => findings[index] === undefined).map(cellsOf))
   }
-  return checked
+  const revised = await definition.comparison.compare(ctx, run, checked)
+  for (const [chunk, findings] of byChunk) {
+    const previews = findings.map((finding) => revised.get(finding))
+    if (previews.some(Boolean)) await reviseChunk(step, chunk, previews)
+  }
 }
 
 /** Previews the next batch, unless its preview is current. After the last one the import is READY. */
@@ -93,7 +124,7 @@ export async function checkBatch(step: Step, pass: CheckPass): Promise<void> {
   await judgeRows(step, 'preview', candidates)
   for (const { chunk, ...parts } of checked) await writeChunk(ctx, services.secrets, chunk, 'checked', parts)
   const isLast = batch.length === unseen.length
-  if (isLast) await step.definition.comparison?.compare(ctx, step.run, await readCheckedRows(step))
+  if (isLast) await compareRows(step)
   await updateProgress(ctx, record, isLast ? { state: 'READY' } : {})
 }
 

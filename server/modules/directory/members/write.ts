@@ -95,8 +95,10 @@ export async function saveMember(ctx: Context, services: Services, branch: Node,
   const person = await loadMemberAccounts(ctx, services, memberId)
   if (before === undefined && !isMember(input)) assertNoProtectedPost(ctx, branch, person)
   let accountToMove: string | undefined
+  let isCorrected = false
   if (before !== undefined) {
     const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
+    isCorrected = isOther
     const isRenamed = before.name !== input.name
     // The first sign-in uses this number and name, and a committee member can then confirm other people's records.
     const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await hasCommitteeSeat(ctx, branch, memberId))
@@ -127,6 +129,16 @@ export async function saveMember(ctx: Context, services: Services, branch: Node,
     const on = since === null ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
     await recordMemberChange(ctx, { county, memberId, organisationId: nodeId, on, kind: 'REGISTERED', gain: 1 })
   }
+  if (isCorrected)
+    await recordMemberChange(ctx, {
+      county,
+      memberId,
+      organisationId: nodeId,
+      on: today,
+      kind: 'CORRECTED',
+      gain: 0,
+      paper: '更正身份证号',
+    })
   await recountBranch(ctx, branch.county, branch.id, branch.path)
   ctx.emit({ type: `members.member.${before === undefined ? 'registered' : 'changed'}`, county, nodeId, path, subjectId: memberId })
   ctx.audit({ operation: 'members.putMember', county: branch.county, subjectId: memberId, rows: 1 })

@@ -19,7 +19,7 @@ interface LeaderPost {
 export const listLeaderPosts = (ctx: Context, nodeIds: readonly string[]): Promise<LeaderPost[]> =>
   ctx.query(sql<LeaderPost>`
     select p.id, p.node_id, p.role, a.name, a.subject_id as member_id from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = any(${nodeIds}::uuid[]) and p.role in ('BRANCH_SECRETARY', 'COMMITTEE_ADMIN', 'GUEST')
+    where p.node_id = any(${nodeIds}::uuid[]) and p.role in ('BRANCH_SECRETARY', 'COMMITTEE_ADMIN', 'GUEST', 'RECORDER')
       and (p.until_day is null or p.until_day >= platform.today()) order by a.name, p.id`)
 
 /** Returns the warnings of each row. Call it before the rows are stored. */

@@ -48,6 +48,7 @@ export function listOffices(
   const memberId = plan.outcome === 'added' && !isStored ? null : member.id
   const group = directory.get(member.groupId ?? '')
 
+  const ledNodeIds = new Set<string>()
   for (const title of titles) {
     const isGroupLeader = title.meaning === 'groupLeader'
     const office = resolveTitle(title, isGroupLeader ? (group ?? branch) : branch, directory)
@@ -56,6 +57,7 @@ export function listOffices(
       continue
     }
     const { node, seat, roles } = office
+    if (seat === '书记') ledNodeIds.add(node.id)
     if (omitsSecretary && seat === '书记') continue
     if (seat !== null)
       result.seats.push({ node, role: seat, member: { id: member.id, name: member.name, isFull: member.stage === 'FULL' } })
@@ -63,6 +65,8 @@ export function listOffices(
     else result.proposals.push(...roles.map((role) => ({ node, role, name: member.name, phone, memberId })))
     if (isGroupLeader && group === undefined && phone !== undefined) result.warnings.push(noGroup)
   }
+  // 书记兼组织委员 would get each task twice.
+  result.proposals = result.proposals.filter(({ node, role }) => role !== 'RECORDER' || !ledNodeIds.has(node.id))
   if (result.proposals.length > 0) result.display = `${row.partyPost}（岗位：${describePosts(result.proposals, branch.id)}）`
   return { ...result, warnings: [...new Set(result.warnings)] }
 }

@@ -3,13 +3,14 @@ import { rosterChangeKinds } from '#contract/administration/rosterUpdates'
 import { listUnlistedMembers, type UnlistedMember } from '#modules/directory/members'
 import { type Context, Scope, sql } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
-import type { CheckedRows, ImportRun } from '../definition.ts'
-import { loadDirectory } from '../kinds/postsPlaces.ts'
-import { planRows } from '../kinds/roster.ts'
+import type { CheckedRows, ImportRun, RevisedRows } from '../definition.ts'
+import { loadDirectory, type PlaceDirectory } from '../kinds/postsPlaces.ts'
 import { compact, normalizeName } from '../spreadsheet/cells.ts'
 import { type Change, createChange, dateFrom, loadComparison, saveComparison } from './comparison.ts'
-import { findDifferences, type Finding, listDepartureActions } from './findings.ts'
+import { type Finding, listDepartureActions } from './findings.ts'
 import type { UpdateRow } from './format.ts'
+import { previewRows } from './preview.ts'
+import { deselectFormerSecretaries, deselectLeavers, deselectLedgerReversals } from './reversals.ts'
 import { listSecretaryChanges } from './secretaries.ts'
 
 /** With this many matching facts, a correction is selected by default. */
@@ -25,7 +26,13 @@ function scoreLikeness({ row }: UpdateRow, branchId: string, member: UnlistedMem
 }
 
 /** Pairs rows with an unknown number with the unlisted members whom they resemble, and compares each with that record instead. */
-async function matchCorrections(ctx: Context, run: ImportRun, findings: readonly Finding[], unlisted: Set<UnlistedMember>): Promise<void> {
+async function matchCorrections(
+  ctx: Context,
+  run: ImportRun,
+  findings: readonly Finding[],
+  unlisted: Set<UnlistedMember>,
+  directory: PlaceDirectory,
+): Promise<RevisedRows> {
   const [byName, byPhone] = [Map.groupBy(unlisted, ({ name }) => name), Map.groupBy(unlisted, ({ phone }) => phone)]
   const candidates = findings.flatMap((finding) => {
     const { unmatched: value, listedIn } = finding
@@ -39,10 +46,12 @@ async function matchCorrections(ctx: Context, run: ImportRun, findings: readonly
   })
   const pairs = candidates.toSorted((a, b) => b.score - a.score).filter(({ member }) => unlisted.delete(member))
   const today = dayOf(ctx.now)
-  const rows = pairs.map(({ value, member }) => ({ ...value.row, identityNumber: member.identityNumber }))
-  const { planned, directory } = await planRows(ctx, run, rows, false)
+  const values = pairs.map(({ value, member }) => ({ ...value, row: { ...value.row, identityNumber: member.identityNumber } }))
+  const keys = pairs.map(({ finding }) => finding.subject.key)
+  const previews = await previewRows(ctx, run, values, keys)
+  const revised: RevisedRows = new Map()
   for (const [index, { finding, value, member, isCertain }] of pairs.entries()) {
-    const found = planned[index] && findDifferences(finding.subject.key, value, planned[index], directory, today)
+    const { finding: found, problems = [], display } = previews[index] ?? {}
     if (found === undefined) continue
     const [was, is] = [maskIdentity(member.identityNumber), maskIdentity(value.row.identityNumber)]
     const bornOn = value.row.bornOn ?? value.row.derived.bornOn
@@ -55,30 +64,13 @@ async function matchCorrections(ctx: Context, run: ImportRun, findings: readonly
     const correction = createChange('IDENTITY', found.subject, {
       ...dateFrom(value.row.branchSince ?? value.changedOn, today),
       actions: ['CORRECTED', 'MOVED_IN', 'ADMITTED', 'REGISTERED'],
+      selected: isCertain,
       notes,
     })
     Object.assign(finding, found, { changes: [correction, ...found.changes] })
-    for (const change of finding.changes) change.selected &&= isCertain
+    revised.set(finding, { outcome: 'changed', problems, display: { ...display, bornOn: bornOn ?? member.bornOn } })
   }
-}
-
-/** Deselects the moves that would reverse a member's last transfer, because the file may be older than it. */
-async function deselectReversals(ctx: Context, changes: readonly Change[]): Promise<void> {
-  const moves = changes.filter(({ kind }) => kind === 'MOVE')
-  const arrivals = await ctx.query(sql<{ id: string; otherId: string | null; onDay: string }>`
-    select distinct on (m.id) m.id, c.other_id, c.on_day from members.member m
-    join members.change c on c.county = m.county and c.member_id = m.id and c.organisation_id = m.organisation_id and c.kind = 'MOVED_IN'
-    where m.id = any(${moves.map(({ memberId }) => memberId)}::uuid[]) order by m.id, c.on_day desc`)
-  const byMember = new Map(arrivals.map((arrival) => [arrival.id, arrival]))
-  for (const move of moves) {
-    const { otherId, onDay } = byMember.get(move.memberId ?? '') ?? {}
-    if (otherId !== move.targetId) continue
-    move.selected = false
-    move.notes.push({
-      zh: `此人已于${onDay}从该支部转出，请核对名册是否过时`,
-      en: `The member left that branch on ${onDay}. The file may be out of date`,
-    })
-  }
+  return revised
 }
 
 /** Deselects an admission or full membership that a case is deciding, because applying it ends the case. */
@@ -96,7 +88,7 @@ async function deselectOpenAdmissions(ctx: Context, changes: readonly Change[]):
 }
 
 /** Stores the changes of a checked file. A member is absent only if their branch has rows, and no failed or skipped row may be theirs. */
-export async function compareFile(ctx: Context, run: ImportRun, checked: CheckedRows): Promise<void> {
+export async function compareFile(ctx: Context, run: ImportRun, checked: CheckedRows): Promise<RevisedRows> {
   const findings = checked.findings as Finding[]
   const directory = await loadDirectory(ctx, run.node)
   const branchIds = new Set(findings.map(({ listedIn }) => listedIn))
@@ -108,7 +100,7 @@ export async function compareFile(ctx: Context, run: ImportRun, checked: Checked
   const unusedNumbers = new Set(checked.unused.map(({ identityNumber = '' }) => compact(identityNumber).toUpperCase()))
   const unusedNames = new Set(checked.unused.map(({ name = '' }) => normalizeName(name)))
   const unlisted = new Set(members.filter(({ identityNumber }) => !unusedNumbers.has(identityNumber)))
-  await matchCorrections(ctx, run, findings, unlisted)
+  const revised = await matchCorrections(ctx, run, findings, unlisted, directory)
   const absences = [...unlisted]
     .filter(({ organisationId, name, isMember }) => isMember && branchIds.has(organisationId) && !unusedNames.has(name))
     .map(({ id, name, identityNumber, organisationId, joinedOn, stage }) => {
@@ -122,9 +114,15 @@ export async function compareFile(ctx: Context, run: ImportRun, checked: Checked
       })
     })
   const ofRows = findings.flatMap((finding) => finding.changes)
-  await deselectReversals(ctx, ofRows)
+  await deselectLedgerReversals(ctx, [...ofRows, ...absences])
+  await deselectLeavers(ctx, run.node, findings)
+  // The other changes of a row depend on the correction of its number.
+  for (const { changes: own } of findings)
+    if (own.some(({ kind, selected }) => kind === 'IDENTITY' && !selected)) for (const change of own) change.selected = false
   await deselectOpenAdmissions(ctx, ofRows)
-  const changes = [...ofRows, ...(await listSecretaryChanges(ctx, run, findings, directory)), ...absences]
+  const secretaries = await listSecretaryChanges(ctx, run, findings, directory)
+  await deselectFormerSecretaries(ctx, secretaries)
+  const changes = [...ofRows, ...secretaries, ...absences]
   const earlier = new Map((await loadComparison(ctx, run.services, run.id)).changes.map(({ id, choices }) => [id, { ...choices, choices }]))
   for (const change of changes) Object.assign(change, earlier.get(change.id))
   const { omittedBranches } = await ctx.get(sql<{ omittedBranches: number }>`
@@ -132,4 +130,5 @@ export async function compareFile(ctx: Context, run: ImportRun, checked: Checked
     where ${new Scope(run.node.path).covers(sql`path`)} and all_members > 0 and organisation_id <> all(${[...branchIds]}::uuid[])`)
   const sorted = changes.toSorted((a, b) => rosterChangeKinds.indexOf(a.kind) - rosterChangeKinds.indexOf(b.kind))
   await saveComparison(ctx, run.services, run.id, { changes: sorted, omittedBranches })
+  return revised
 }

@@ -22,6 +22,10 @@ export interface Change extends Subject, RosterChange {
   targetId?: string
   /** The posts that a new secretary gets, and those that end. The approver has seen both. */
   office?: { roles: Role[]; phone: string | null; outgoingPostIds: string[] }
+  /** The members whom a new secretary replaces. */
+  predecessorIds?: string[]
+  /** The change would reverse a recent one. */
+  isReversal?: boolean
   /** The uploader's choices, which outlast a new check of the file. */
   choices?: Partial<Pick<Change, 'selected' | 'action' | 'on' | 'isDateAssumed'>>
 }

@@ -16,7 +16,7 @@ const fields: ImportField[] = [
   {
     key: 'change',
     heading: { zh: '变动情况', en: 'Change' },
-    synonyms: ['变动类型', '变动原因', '减少原因', '人员状态', '备注'],
+    synonyms: ['变动类型', '人员状态'],
     hint: { zh: '如：去世、转出、除名；没有的不填', en: 'Such as 去世, 转出 or 除名; empty for other members' },
   },
   {
@@ -25,6 +25,8 @@ const fields: ImportField[] = [
     synonyms: ['变动时间', '转出日期', '转出时间', '任职日期', '任职时间'],
   },
   { key: 'diedOn', heading: { zh: '去世日期', en: 'Date of death' }, synonyms: ['去世时间', '死亡日期', '死亡时间'] },
+  { key: 'changeReason', heading: { zh: '变动原因', en: 'Reason for the change' }, synonyms: ['减少原因'], generated: true },
+  { key: 'remark', heading: { zh: '备注', en: 'Remarks' }, synonyms: ['说明', '备注说明'], generated: true },
 ]
 
 const departureWords: [RegExp, RosterAction][] = [
@@ -47,6 +49,15 @@ function readDeparture(text = ''): Omit<UpdateRow, 'row'> {
   return { departure: { action, text: text.slice(0, 60), isCertain: rest === '' || changedOn !== undefined }, changedOn }
 }
 
+/** Prefers a plain statement, and takes the date from any remark about the same departure. */
+function readRemarks(texts: readonly (string | undefined)[]): Omit<UpdateRow, 'row'> {
+  const remarks = texts.map((text) => readDeparture(text))
+  const departures = remarks.flatMap((remark) => remark.departure ?? [])
+  const departure = departures.find(({ isCertain }) => isCertain) ?? departures[0]
+  const dated = remarks.find((remark) => remark.departure?.action === departure?.action && remark.changedOn !== undefined)
+  return { departure, changedOn: dated?.changedOn }
+}
+
 export const updateFormat: ImportFormat<UpdateRow> = {
   fields: [...rosterImportFormat.fields, ...fields],
   keyOf: ({ row }) => rosterImportFormat.keyOf(row),
@@ -57,8 +68,8 @@ export const updateFormat: ImportFormat<UpdateRow> = {
       status.departure ? { ...source, cells: { ...cells, membership: '' } } : source,
       today,
     )
-    const remark = readDeparture(cells.change)
-    const noted = { departure: status.departure ?? remark.departure, changedOn: status.changedOn ?? remark.changedOn }
+    const noted = readRemarks([cells.membership, cells.change, cells.changeReason, cells.remark])
+    for (const key of ['changeReason', 'remark']) if (key in cells) display[key] = cells[key] ?? ''
     display.change = noted.departure?.text ?? cells.change ?? ''
     for (const key of ['changedOn', 'diedOn']) {
       const text = cells[key] ?? ''

@@ -14,6 +14,7 @@ import { type Change, createChange, dateFrom } from './comparison.ts'
 import type { Finding } from './findings.ts'
 
 const contestedNote = { zh: '名册中该组织有多名书记，只能勾选一人', en: 'The file names several secretaries here. Select only one' }
+const promotionNote = { zh: '本人的支部记录人岗位同时终止', en: 'Their own role as branch recorder ends' }
 
 function describeHandover(node: Node, phone: string | null, outgoing: readonly string[]): Words[] {
   const number =
@@ -62,7 +63,9 @@ export async function listSecretaryChanges(
       return post.role === 'BRANCH_SECRETARY' && (listed.has(post.memberId ?? '') || (seat === undefined && needsPost))
     })
     if (!needsSeat && !needsPost && outgoing.length === 0) return []
-    const names = [...new Set([...(needsSeat && seat ? [seat] : []), ...outgoing].map(({ name }) => name))]
+    const superseded = ownPosts.filter((post) => phone !== null && post.role === 'RECORDER' && isHeldBy(post, subject))
+    const predecessors = [...(needsSeat && seat ? [seat] : []), ...outgoing]
+    const names = [...new Set(predecessors.map(({ name }) => name))]
     const isContested = ownClaims.some((claim) => !claim.isDeputy && claim.subject !== subject)
     // A seated secretary without the post may have had it ended or refused on purpose.
     const isNew = needsSeat || (needsPost && seat === undefined)
@@ -70,9 +73,14 @@ export async function listSecretaryChanges(
       ...dateFrom(since, dayOf(ctx.now)),
       actions: ['APPOINTED'],
       targetId: nodeId,
-      office: { roles, phone, outgoingPostIds: outgoing.map(({ id }) => id) },
+      office: { roles, phone, outgoingPostIds: [...outgoing, ...superseded].map(({ id }) => id) },
+      predecessorIds: predecessors.flatMap(({ memberId }) => memberId ?? []),
       selected: isNew && !isContested && names.length <= 1 && changes.every(({ selected }) => selected),
-      notes: [...describeHandover(node, phone, names), ...(isContested ? [contestedNote] : [])],
+      notes: [
+        ...describeHandover(node, phone, names),
+        ...(superseded.length > 0 ? [promotionNote] : []),
+        ...(isContested ? [contestedNote] : []),
+      ],
     })
   })
 }
