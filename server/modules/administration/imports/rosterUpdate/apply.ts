@@ -99,8 +99,13 @@ async function applyKinds(ctx: Context, run: ImportRun, items: readonly Item[], 
   }
 }
 
-/** Adds the selected newcomers and updates the details of all other members. */
-async function storeRows(ctx: Context, run: ImportRun, items: readonly Item[]): Promise<RowResult<RosterUndo>[]> {
+/** Adds the selected newcomers and updates the details of all other members. The titles of `incumbentIds` are out of date and are ignored. */
+async function storeRows(
+  ctx: Context,
+  run: ImportRun,
+  items: readonly Item[],
+  incumbentIds: readonly string[],
+): Promise<RowResult<RosterUndo>[]> {
   const arrivals = items.map(({ changes }) => changes.find((change) => change.selected && addsPerson(change)))
   const rows = items.map(({ value: { row }, changes }, index) => {
     // Where the file has no birthday or sex, they follow the corrected number.
@@ -110,6 +115,8 @@ async function storeRows(ctx: Context, run: ImportRun, items: readonly Item[]): 
     return branchSince === undefined ? row : { ...row, branchSince }
   })
   const { planned, directory } = await planRows(ctx, run, rows, true)
+  for (const each of planned)
+    if ('stored' in each.plan && incumbentIds.includes(each.plan.stored.id)) each.row = { ...each.row, partyPost: '' }
   const wanted = planned.filter(({ plan }, index) => plan.outcome !== 'added' || arrivals[index] !== undefined)
   const results = await importPlanned(ctx, run, { planned: wanted, directory }, { writes: true, isUpdate: true })
   const added: Parameters<typeof recordArrivals>[1][number][] = []
@@ -138,7 +145,9 @@ export async function applyRows(ctx: Context, run: ImportRun, values: readonly U
     return { value, key, changes: byKey.get(key) ?? [] }
   })
   await applyKinds(ctx, run, items, ['IDENTITY', 'NEWCOMER', 'FULL', 'MOVE', 'DEPARTURE'])
-  const results = await storeRows(ctx, run, items)
+  const declined = comparison.changes.filter(({ isReversal, selected }) => isReversal === true && !selected)
+  const incumbentIds = declined.flatMap(({ predecessorIds = [] }) => predecessorIds)
+  const results = await storeRows(ctx, run, items, incumbentIds)
   await applyKinds(ctx, run, items, ['SECRETARY'])
   await saveComparison(ctx, run.services, run.id, comparison)
   ctx.after(() => run.services.forget())

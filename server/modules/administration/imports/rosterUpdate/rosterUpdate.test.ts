@@ -16,6 +16,7 @@ import { listLeaderPosts } from '../kinds/rosterDuplicates.ts'
 
 const county = '532530'
 const [east, west, south, north] = ['东村党支部', '西村党支部', '南村党支部', '北村党支部'] as const
+const hill = '山村党支部'
 const today = dayOf(new Date())
 const year = Number(today.slice(0, 4)) - 1
 
@@ -27,7 +28,7 @@ beforeAll(async () => {
   testApp = await createTestApp([
     { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county },
     { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county },
-    ...[east, west, south, north].map((name) => ({ name, kind: 'BRANCH' as const, above: '镇党委', county })),
+    ...[east, west, south, north, hill].map((name) => ({ name, kind: 'BRANCH' as const, above: '镇党委', county })),
   ])
   uploader = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王组' })
   approver = await testApp.signIn('SECURITY_ADMIN', '县委', { name: '赵安' })
@@ -211,4 +212,58 @@ test('the demo’s file with masked numbers shows a move, a death and an absence
   await seedRosterUpdate((work) => testApp.inside((ctx) => ctx.as(caller, work)), services, testApp.node('县委'))
   const changes = await readChanges(uploader, demoId('import', 'roster-update'))
   expect(changes.map(({ kind }) => kind)).toEqual(['MOVE', 'DEPARTURE', 'ABSENT'])
+})
+
+test('members of unknown ethnicity do not count as minorities', async () => {
+  await register([person('彝族', north, { 民族: '彝族' }), person('未填', north)])
+  const { figures } = await uploader.call(getStatistics, { params: { organisationId: testApp.node('县委').id, year } })
+  expect(figures?.tables.flatMap(({ rows }) => rows).find(({ cell }) => cell === 'minorities')).toMatchObject({ count: 1 })
+})
+
+test('a death is found in any of several columns of remarks', async () => {
+  const [first, second] = [person('甲故', north), person('乙故', north)] as const
+  await register([first, second])
+  const { changes } = await update([
+    { ...first, 变动情况: '', 备注: `${year}年8月去世` },
+    { ...second, 变动情况: '减少', 变动原因: '去世', 备注: `${year}年8月3日病故` },
+  ])
+  expect(changes.filter(({ selected }) => selected).map(({ action, on }) => `${action} ${on}`)).toEqual([
+    `DIED ${year}-08-01`,
+    `DIED ${year}-08-03`,
+  ])
+})
+
+test('the preview counts a corrected number as changed, without a warning about the member’s own phone', async () => {
+  const member = person('改号', north)
+  await register([member])
+  const { id, rows } = await previewFile(testApp, uploader, {
+    kind: 'roster-update',
+    ...sheet([{ ...member, 身份证号: newNumber('19610415'), 出生日期: '1961-04-15' }]),
+  })
+  expect(rows).toMatchObject([{ outcome: 'changed', problems: [] }])
+  await uploader.call(putImportRow, { params: { importId: id, rowId: 0 }, body: { cells: { name: '别人' } } })
+  expect((await readImport(testApp, uploader, id)).outcomes).toEqual(['added'])
+})
+
+test('a promoted recorder keeps only the secretary’s post, and last month’s file reverses nothing', async () => {
+  const older = [
+    person('前任', hill, { 党内职务: '书记' }),
+    person('升任', hill, { 党内职务: '组织委员' }),
+    person('误号', hill),
+    person('已走', hill),
+  ] as const
+  await register(older)
+  const newer = await update(
+    [{ ...older[0], 党内职务: '' }, { ...older[1], 党内职务: '书记' }, { ...older[2], 身份证号: newNumber() }, person('刚到', hill)],
+    { 已走: { action: 'MOVED_OUT' } },
+  )
+  expect(newer.counts.failed).toBe(0)
+  const posts = await testApp.inside((ctx) =>
+    ctx.query(sql`select role from platform.post where node_id = ${testApp.node(hill).id} and role <> 'MEMBER' and until_day is null`),
+  )
+  expect.soft(posts).toEqual([{ role: 'BRANCH_SECRETARY' }])
+  const { changes, nextStep } = await update(older)
+  expect(summarise(changes)).toEqual(['IDENTITY 误号 null', 'NEWCOMER 已走 null', 'SECRETARY 前任 null', 'ABSENT 刚到 null'])
+  for (const { notes } of changes) expect(notes.at(-1)?.zh).toContain('名册是否过时')
+  expect(nextStep).toBeNull()
 })
