@@ -2,6 +2,7 @@
 import type * as contract from '#contract/command/incidents'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
+import { buildAreaFilter } from '#modules/directory/areas'
 import { placeName } from '#modules/directory/agencies'
 import { afterCursor, type Context, invalidCursor, pageBy, type RawBuilder, type Secrets, sql, timestampKey } from '#platform'
 import { listAssignments } from './assignment.ts'
@@ -49,7 +50,7 @@ export async function listIncidents(
     figure && figureConditions(ctx)[figure],
     level && sql`i.level = ${level}`,
     source && sql`i.source = ${source}`,
-    areaCode && withinArea(sql`i.area_code`, areaCode),
+    areaCode && (await buildAreaFilter(ctx, sql`i.area_code`, areaCode, { isFigure: figure !== undefined })),
     q &&
       sql`(position(lower(${q}) in lower(concat_ws(' ', i.number, d.title, d.address, d.description, ${incidentAreaName}))) > 0
       or exists (select from incidents.entry e where ${isSituationReport} and position(lower(${q}) in lower(e.text)) > 0))`,

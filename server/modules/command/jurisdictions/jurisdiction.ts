@@ -1,6 +1,6 @@
 /** Finds the area that a post oversees, and the offices that are on call for an area. */
 import type { NamedArea } from '#contract/command/jurisdictions'
-import { areaCodePrefix } from '#modules/directory/areas'
+import { areaCodePrefix, areaKeySql } from '#modules/directory/areas'
 import { type Context, domainError, DomainError, type Node, type RawBuilder, sql } from '#platform'
 
 /**
@@ -39,7 +39,7 @@ export const withinArea = (column: RawBuilder<unknown>, outer: string): RawBuild
 export async function getAreaTrail(ctx: Context, top: string, code: string = top): Promise<NamedArea[]> {
   const trail = await ctx.query(sql<NamedArea>`
     select a.code, a.short_name as name, a.level from areas.area own join areas.area a on a.code = any(own.above || own.code)
-    where own.code = ${code} and ${top} = any(own.above || own.code) and a.code >= ${top} order by a.code`)
+    where own.code = ${areaKeySql(code)} and ${top} = any(own.above || own.code) and a.code >= ${top} order by a.code`)
   if (trail.length === 0) throw new DomainError('NOT_FOUND')
   return trail
 }

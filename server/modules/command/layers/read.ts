@@ -17,7 +17,8 @@ type Layers = ReturnsOf<typeof contract.getLayers>
  */
 export async function getMapArea(ctx: Context, code?: string): Promise<{ areaCode: string; trail: NamedArea[] }> {
   const top = await getJurisdiction(ctx)
-  return { areaCode: code ?? top.code, trail: await getAreaTrail(ctx, top.code, code) }
+  const trail = await getAreaTrail(ctx, top.code, code)
+  return { areaCode: trail.at(-1)?.code ?? top.code, trail }
 }
 
 /** One statement serves a village and the province, so its plan must depend on the area (ADR 0017). */

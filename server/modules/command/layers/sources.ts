@@ -1,7 +1,7 @@
 /** Where each layer's records come from, and which of them the caller may see. */
 import { type MapLayer, mapLayers } from '#contract/command/layers'
 import { isAgency } from '#contract/roles'
-import { withinArea } from '#modules/command/jurisdictions'
+import { buildAreaFilter } from '#modules/directory/areas'
 import { isPairedWithin, terminalStateSql } from '#modules/media/terminals'
 import { selectOpenReports } from '#modules/public-services/reports'
 import { type Context, type RawBuilder, Scope, sql } from '#platform'
@@ -75,5 +75,5 @@ export async function selectLayer(ctx: Context, layer: MapLayer, areaCode: strin
     )
   return sql`
     select ${sql.lit(layer)} as layer, r.* from (${await sources[layer](ctx)}) r ${columns}
-    where ${sql.join([withinArea(sql`r.area_code`, areaCode), ...matches], sql` and `)}`
+    where ${sql.join([await buildAreaFilter(ctx, sql`r.area_code`, areaCode), ...matches], sql` and `)}`
 }

@@ -10,6 +10,7 @@ import {
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
+import { buildAreaFilter } from '#modules/directory/areas'
 import { placeName } from '#modules/directory/agencies'
 import { type Context, invalidCursor, isId, pageBy, type RawBuilder, sql, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
@@ -48,7 +49,7 @@ export async function listWarnings(
     await concernsCaller(ctx),
     state === 'ACTIVE' ? sql`w.ended_at is null` : sql`w.ended_at is not null`,
     level === undefined ? [] : sql`w.level = ${level}`,
-    areaCode === undefined ? [] : withinArea(sql`w.area_code`, areaCode),
+    areaCode === undefined ? [] : await buildAreaFilter(ctx, sql`w.area_code`, areaCode),
     q === undefined ? [] : sql`position(${q} in concat_ws(' ', w.rule_name, a.short_name, ${placeName(sql`w.unit_id`)})) > 0`,
     cursor === undefined ? [] : sql`(w.raised_at, w.id) < (select raised_at, id from warnings.warning where id = ${cursor})`,
   ].flat()

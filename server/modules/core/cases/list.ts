@@ -1,5 +1,5 @@
 /** Lists the cases of an office or a person. Each list scans one index and returns no total count. */
-import { areaCodePrefix } from '#modules/directory/areas'
+import { buildAreaFilter } from '#modules/directory/areas'
 import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
@@ -197,12 +197,6 @@ function matchByNumber({ secrets }: Pick<Services, 'secrets'>, searchText: strin
   return undefined
 }
 
-/** SQL: true if case `k` concerns this area or an area within it. */
-function isInArea(code: string): RawBuilder<unknown> {
-  const stem = areaCodePrefix(code)
-  return stem === code ? sql`k.area_code = ${code}` : sql`starts_with(k.area_code, ${stem})`
-}
-
 const voluntaryCodes = procedures.filter((defined) => defined.voluntary).map(({ code }) => code)
 
 /**
@@ -241,7 +235,9 @@ export async function listOfficeCases(
       ...(filed === undefined ? [] : [sql`coalesce(k.filed, to_char(k.opened_on, 'YYYY')) = ${filed}`]),
       ...(closed === undefined ? [] : [sql`coalesce(to_char(k.closed_on, 'YYYY'), 'no') = ${closed}`]),
       ...(about === undefined ? [] : [sql`k.about_id = ${about}`]),
-      ...(area === undefined ? [] : [isInArea(area)]),
+      ...(area === undefined
+        ? []
+        : [await buildAreaFilter(ctx, sql`k.area_code`, area, { isFigure: counts !== undefined && view !== 'open' && view !== 'late' })]),
       ...(procedure === undefined ? [] : [sql`${procedure} in (k.procedure, ${caseKindSql})`]),
       ...(system === undefined ? [] : [sql`${caseKindSql} = any(${kindsOfSystem(system)}::text[])`]),
       ...(state === undefined ? [] : [sql`k.state = ${state}`]),

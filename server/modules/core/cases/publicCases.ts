@@ -26,6 +26,7 @@ import {
 import { findProcedure, procedures } from '#procedures/definitions'
 import { findSelectableEntry, listSelectableEntries } from '#modules/directory/registers'
 import { addDays, formatDay } from '#rules'
+import { resolveAreaCode } from '#modules/directory/areas'
 import { belongsToLocalArea } from './community.ts'
 import { choicesHook } from './choiceProviders.ts'
 import { getProcedureDefinition, latestAnswers, readCaseDetail } from './caseDetail.ts'
@@ -108,10 +109,11 @@ const isPostedAt = (
   select from (select area_code from organisations.organisation where id = k.received_by union all select area_code from agencies.agency where id = k.received_by) p
   where p.area_code not like '%000000' and p.area_code not in (${area}, ${`${area.slice(0, 9)}000`}))`
 
-const queryPublicCases = (
+const queryPublicCases = async (
   ctx: Context,
   { procedure, except, county, area, postedAt, about, cursor, limit }: QueryOf<typeof contract.listShown>,
 ): Promise<PublicCaseRow[]> => {
+  const areaKey = area && (await resolveAreaCode(ctx, area))
   const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const around = county ?? postedAt?.slice(0, 6)
   // Notices have no time of day, so they come last within their day.
@@ -122,7 +124,7 @@ const queryPublicCases = (
     where ${isPublishedToCaller} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? standaloneProcedures : procedures.map(({ code }) => code)}::text[])
       and ${except === undefined ? sql`true` : sql`k.procedure <> all(${except.split(',')}::text[])`}
       and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countyAndAncestors(county)}::text[]))`}
-      and ${area === undefined ? sql`true` : belongsToLocalArea(area)}
+      and ${areaKey === undefined ? sql`true` : belongsToLocalArea(areaKey)}
       and ${postedAt === undefined ? sql`true` : isPostedAt(postedAt)}
       and ${about === undefined ? sql`true` : sql`k.about_id = ${about}`}
       and ${day === undefined ? sql`true` : sql`(k.shown_on, ${shownAt}, k.id) < ${position}`}

@@ -6,6 +6,7 @@ import { tables } from './tables.ts'
 
 export { byName, shortName, toPinyin, personNameToPinyin } from './names.ts'
 export { type Division, isGrouping, readDivisions } from './division.ts'
+export { buildAreaFilter } from './filter.ts'
 export { putAreas }
 export { actsAsCounty, areaNames, listAreasOfLevel, areaCodePrefix } from './read.ts'
 export { areaAliasesSql, areaKeySql, currentAreaSql, listPredecessorCodes, parentCodeOf, resolveAreaCode } from './codes.ts'

@@ -1,3 +1,4 @@
+import { resolveAreaCode } from './codes.ts'
 import * as contract from '#contract/directory/areas'
 import { DomainError, handle, type RouteHandler } from '#platform'
 import { findArea, listChildren, searchAreas } from './read.ts'
@@ -9,5 +10,7 @@ export const routes = (): RouteHandler[] => [
     return area
   }),
   handle(contract.listChildAreas, async (ctx, { params }) => ({ items: await listChildren(ctx, params.code) })),
-  handle(contract.searchAreas, async (ctx, { query }) => ({ items: await searchAreas(ctx, query.q, query.within, query.limit) })),
+  handle(contract.searchAreas, async (ctx, { query }) => ({
+    items: await searchAreas(ctx, query.q, query.within && (await resolveAreaCode(ctx, query.within)), query.limit),
+  })),
 ]

@@ -1,6 +1,6 @@
 /** Reports for offices: lists, search, the detail view, and publishing by the centre. */
 import type { z } from 'zod'
-import { areaCodePrefix } from '#modules/directory/areas'
+import { areaCodePrefix, buildAreaFilter } from '#modules/directory/areas'
 import { isAccused, grantReadAccess, serializeCase, readOfficeCase, readCaseDetail } from '#modules/core/cases'
 import * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
@@ -27,17 +27,7 @@ import { withMergedText } from './merge.ts'
 import { countConditions, isOfMonth } from './statistics.ts'
 import { canReadReportsAt, isVisibleTo } from './places.ts'
 import { isSimilarReport, isAtSamePlace } from './repeats.ts'
-import {
-  areaName,
-  fixedStates,
-  hasNumber,
-  isInArea,
-  getReportRow,
-  reportStateLabel,
-  selectReports,
-  unfixedStates,
-  unitName,
-} from './row.ts'
+import { areaName, fixedStates, hasNumber, getReportRow, reportStateLabel, selectReports, unfixedStates, unitName } from './row.ts'
 import { buildReportTimeline } from './timeline.ts'
 import type { Keys } from './tokens.ts'
 
@@ -165,7 +155,7 @@ export async function listOfficeReports(
   const which = [
     toDo[view] ?? (view === 'all' ? sql`true` : sql`${counted[view]} and ${isOfMonth(ctx, month, fromMonth)}`),
     ...(view === 'waiting' ? [] : [sql`r.county = ${node.county} and (${await isVisibleTo(ctx, node)} or ${wasInvolved})`]),
-    ...(area === undefined ? [] : [isInArea(sql`r.area_code`, area)]),
+    ...(area === undefined ? [] : [await buildAreaFilter(ctx, sql`r.area_code`, area, { isFigure: view !== 'all' && !(view in toDo) })]),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
     ...(q === undefined ? [] : [await buildSearchCondition(ctx, node.county, q)]),
     afterCursor(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonestDueFirst }),

@@ -4,6 +4,7 @@ import { superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql } from '#platform'
 
 type Place = Node & { names: string[] }
+type FormerName = Pick<Node, 'id' | 'name'>
 
 const normalise = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
@@ -36,9 +37,17 @@ export class PlaceDirectory {
   readonly #byPath: Map<string, Place>
   readonly #byName: Map<string, Place[]>
   readonly #byCore: Map<string, Place[]>
+  /** The same places, with their former names too. */
+  readonly #former: PlaceDirectory | undefined
 
   /** @param places the active places at and below `root`, and those above it */
-  constructor(root: Pick<Node, 'path'>, places: readonly Place[]) {
+  constructor(root: Pick<Node, 'path'>, places: readonly Place[], formerNames: readonly FormerName[] = []) {
+    const byPlace = Map.groupBy(formerNames, ({ id }) => id)
+    const withFormerNames = (place: Place) => ({
+      ...place,
+      names: [...place.names, ...(byPlace.get(place.id) ?? []).map(({ name }) => name)],
+    })
+    this.#former = byPlace.size === 0 ? undefined : new PlaceDirectory(root, places.map(withFormerNames))
     const inside = places.filter(({ path }) => path.startsWith(root.path))
     this.#byId = new Map(places.map((place) => [place.id, place]))
     this.#byPath = new Map(places.map((place) => [place.path, place]))
@@ -78,13 +87,14 @@ export class PlaceDirectory {
   }
 
   /**
-   * Finds the one place with this full name, name or short name, or a longer or shorter form of one.
+   * Finds the one place with this full name, name or short name, or a longer or shorter form of one. Former names count only if no current one matches.
    * @param isPreferred such places are looked for first
    * @returns the place, or else an error for `field` that names the candidates
    */
   find(text: string, field: string, isPreferred: (node: Node) => boolean): Node | RowProblem {
     const preferred = this.#match(text, isPreferred)
     const found = preferred.length > 0 ? preferred : this.#match(text, () => true)
+    if (found.length === 0 && this.#former !== undefined) return this.#former.find(text, field, isPreferred)
     const [first] = found
     if (first !== undefined && found.length === 1) return first
     const some = found.slice(0, 3).map((place) => `${this.lineage(place)[1]?.name ?? ''}${place.name}`)
@@ -115,7 +125,14 @@ export async function loadDirectory(ctx: Context, root: Node): Promise<PlaceDire
   const { fingerprint } = await ctx.get(sql<{ fingerprint: string }>`
     select concat(${root.path}::text, sum(hashtextextended(concat(path, county, kind, names), 0))) as fingerprint from (${places}) p`)
   if (cached?.fingerprint === fingerprint) return cached.directory
-  const directory = new PlaceDirectory(root, await ctx.query(sql<Place>`${places}`))
+  // A name that lasted less than a day remains only in its change document. Agencies keep no history, but are named after their area.
+  const formerNames = await ctx.query(sql<FormerName>`
+    select p.id, former.name from (${places}) p, lateral (
+      select unnest(array[name_full, name, short_name]) as name from organisations.affiliation where organisation_id = p.id
+      union select organisation_name from organisations.change where organisation_id = p.id and kind = 'RENAME'
+      union select replace(g.name, a.short_name, unnest(a.former_names)) from agencies.agency g join areas.area a on a.code = g.area_code where g.id = p.id
+    ) former where former.name <> all(p.names)`)
+  const directory = new PlaceDirectory(root, await ctx.query(sql<Place>`${places}`), formerNames)
   cached = { fingerprint, directory }
   return directory
 }

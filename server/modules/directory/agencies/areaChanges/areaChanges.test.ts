@@ -9,6 +9,7 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { listEntries, putEntry } from '#contract/directory/registers'
 import { getElectionOutlook } from '#contract/membership/elections'
 import { putAct } from '#contract/portal/sync'
+import { listReports } from '#contract/public-services/dispatch'
 import { getStation } from '#contract/public-services/stations'
 import { putAreas } from '#modules/directory/areas'
 import { sql } from '#platform'
@@ -113,6 +114,7 @@ test('an import shows new, renamed, recoded and missing areas, and can be repeat
   expect(await childrenOf(street)).toEqual(['430121090001 朝阳社区', '430121090202 西塘村', '430121090201 南塘村'])
   expect((await importAreas(rows.slice(0, 4))).outcomes).toEqual(Array(4).fill('unchanged'))
   const { effects } = await preview({ kind: 'CONVERT', areaCode: street, name: '青禾街道', newCode: street })
+  expect(effects.map(({ zh }) => zh).join()).not.toContain('改设为青禾街道（')
   expect(effects.map(({ zh }) => zh).join()).toContain('青禾街道党工委')
   await undoFile(testApp, admin, done.id)
   expect([await childrenOf(town), await nearestOffice(town)]).toEqual([before, '青禾镇便民服务中心'])
@@ -140,6 +142,7 @@ test('a retired village hands over its staff, grids, cases and offline work, and
       body: { answers: grid },
     })
   const open = await clerk.open('mandate', mandateForm(), west)
+  await submitTestReport(testApp.stranger, { areaCode: west })
   const change = { kind: 'RETIRE', areaCode: west, successorCode: east } as const
   expect((await preview(change)).effects.map(({ zh }) => zh).join()).toMatch(/李站员.*1件未办结事项、1个网格.*西塘村党总支/)
   expect((await admin.refusal(putAreaChange, areaChangeRequest(topId, change))).code).toBe('AGREEMENT_NEEDED')
@@ -191,4 +194,29 @@ test('a town becomes a subdistrict with new codes, agency names and a work commi
   expect(await childrenOf(street)).toEqual(['430121090002 新城社区', '430121090201 东塘村'])
   const clerk = await deskAt(testApp, '王站员', east)
   for (const code of [east, '430121090201']) await clerk.open('mandate', mandateForm(), code)
+})
+
+test.each([east, '430121090201', street])('lists filtered by %s include the work of the retired village', async (area) => {
+  const [centre, clerk] = [await deskAt(testApp, '县受理员', county, 'ANY'), await deskAt(testApp, '赵站员', east)]
+  const reports = await centre.person.call(listReports, {
+    params: { organisationId: centre.organisationId },
+    query: { view: 'open', area },
+  })
+  const cases = await clerk.person.call(listCases, { params: { organisationId: agencyId(east) }, query: { view: 'all', area } })
+  expect([reports.items.length, cases.items.length]).toEqual([2, 4])
+})
+
+test('an import finds organisations and agencies under their former names', async () => {
+  const file = [
+    ['姓名', '手机号', '所在党组织', '岗位'],
+    ['张一', '19600000081', '青禾镇东塘村党支部', '支部书记'],
+    ['张二', '19600000082', '中共青禾镇委员会', '党委管理员'],
+    ['张三', '19600000083', '青禾镇便民服务中心', '机构负责人'],
+  ]
+  expect((await importFile(testApp, admin, { kind: 'posts', into: { id: topId }, file })).outcomes).toEqual(['added', 'added', 'added'])
+})
+
+test('the preview of a village that becomes a community names the organisations that stay rural', async () => {
+  const { effects } = await preview({ kind: 'CONVERT', areaCode: east, name: '东塘社区', newCode: '430121090003' })
+  expect(effects.map(({ zh }) => zh).join()).toMatch(/东塘村党支部.*所属领域仍为“农村”/)
 })

@@ -49,6 +49,21 @@ const renamedEffect = (name: string, newName: string): LocalizedText => ({
   en: `${name} is renamed ${newName}.`,
 })
 
+/** A rural community (农村社区) stays rural in the statistics, so the office decides the sector. */
+async function describeRuralOrganisations({ ctx, area }: AreaChangeContext): Promise<LocalizedText[]> {
+  const rural = await ctx.query(sql<{ name: string }>`
+    select short_name as name from organisations.organisation
+    where area_code = ${area.code} and sector = 'RURAL' and kind <> 'GROUP' and dissolved_on is null order by path`)
+  if (rural.length === 0) return []
+  const names = rural.map(({ name }) => name).join('、')
+  return [
+    {
+      zh: `${names}的所属领域仍为“农村”。应按社区统计的，请在党组织的基本信息中更正。`,
+      en: `The sector of ${names} stays rural. To count them as urban, correct their details.`,
+    },
+  ]
+}
+
 /** @returns undefined if nothing is left to change @throws DomainError INVALID */
 export async function planConversion(
   request: AreaChangeContext,
@@ -62,7 +77,8 @@ export async function planConversion(
   }))
     if (problem !== undefined) throw validationError('INVALID', `body.change.${field}`, problem.zh, problem.en)
   const renames = await listPartyRenames(request, after)
-  if (after === area.shortName && newCode === area.officialCode && renames.length === 0) return undefined
+  const isConverted = after === area.shortName && newCode === area.officialCode
+  if (isConverted && renames.length === 0) return undefined
 
   const today = dayOf(ctx.now)
   const effects = (await listAgencyRenames(ctx, area.code, area.shortName, after)).map((agency) =>
@@ -80,11 +96,17 @@ export async function planConversion(
     effects.push(...(change.organisationKind === undefined ? [renamedEffect(node.name, change.name)] : preview.effects))
     blockers.push(...preview.blockers)
   }
+  if (after.endsWith('社区')) effects.push(...(await describeRuralOrganisations(request)))
   return {
-    summary: {
-      zh: `${area.shortName}（${area.officialCode}）改设为${after}（${newCode}），以其命名的机构和党组织随之变更。`,
-      en: `${area.shortName} (${area.officialCode}) becomes ${after} (${newCode}), with the agencies and party organisations named after it.`,
-    },
+    summary: isConverted
+      ? {
+          zh: `${after}（${newCode}）的区划已更新，现变更仍用原地名的党组织。`,
+          en: `${after} (${newCode}) is already up to date. The party organisations that still have its former name change now.`,
+        }
+      : {
+          zh: `${area.shortName}（${area.officialCode}）改设为${after}（${newCode}），以其命名的机构和党组织随之变更。`,
+          en: `${area.shortName} (${area.officialCode}) becomes ${after} (${newCode}), with the agencies and party organisations named after it.`,
+        },
     needs: renames.length > 0 ? 'agree:change' : 'agree:post',
     effects,
     blockers,
