@@ -29,6 +29,7 @@ import {
 import { fonts } from './fonts.ts'
 import { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, formatClockTime } from './format.ts'
+import type { FullNameOf } from './signers.ts'
 import { findVoidNotice } from './voidNotice.ts'
 
 /** Writes a blank form, to be filled in by hand and taken to a counter. */
@@ -154,7 +155,7 @@ export async function writeCasePaper(
   entryId: string,
   guide: Guide,
   now: Date,
-  mark = '',
+  { mark = '', fullNameOf }: { mark: string | undefined; fullNameOf: FullNameOf },
 ): Promise<{ title: string; content: Buffer } | undefined> {
   const entry = caseDetail.entries.find(({ id }) => id === entryId)
   const title = entry?.step === 'open' ? '收件回执' : entry?.paper?.zh
@@ -209,6 +210,6 @@ export async function writeCasePaper(
     else if (last && promised?.due !== undefined && promised.due !== null) pdf.paragraph(`承诺于${formatDay(promised.due)}前办结。`, small)
   }
   pdf.paragraph(`依据：${guide.source.zh}`, note, 0)
-  pdf.closing(entry.step === 'open' ? caseDetail.office : signer, `（盖章）${formatDay(entry.on)}`)
+  pdf.closing(fullNameOf(entry.step === 'open' ? caseDetail.office : signer), `（盖章）${formatDay(entry.on)}`)
   return { title, content: await (mark === '' ? finishPdf(pdf) : pdf.finish()) }
 }

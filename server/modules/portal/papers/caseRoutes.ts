@@ -13,6 +13,7 @@ import type { Case, Guide } from './caseFormat.ts'
 import { isCertificate, writeCertificate } from './certificatePaper.ts'
 import { handlePaper } from './handlePaper.ts'
 import { type Item, writeItemForm, writeItemPaper } from './itemPaper.ts'
+import { loadSignerNames } from './signers.ts'
 import { findTransferPaperWriter } from './transferPaper.ts'
 import { fileName } from './format.ts'
 
@@ -42,8 +43,12 @@ export function caseRoutes(services: Services): RouteHandler[] {
       caseView.entries.find(({ id }) => id === entryId)?.paper?.zh,
     ]
     const mark = await hooks?.seen?.(ctx, services, await readCaseUnrestricted(ctx, services, caseView), title)
+    const fullNameOf = await loadSignerNames(ctx, caseView)
     if (item === undefined)
-      return findTransferPaperWriter(caseView, entryId, guide, ctx.now) ?? (() => writeCasePaper(caseView, entryId, guide, ctx.now, mark))
+      return (
+        findTransferPaperWriter(caseView, entryId, guide, ctx.now, fullNameOf) ??
+        (() => writeCasePaper(caseView, entryId, guide, ctx.now, { mark, fullNameOf }))
+      )
     const caseDetail = await readCaseUnrestricted(ctx, services, caseView)
     return () => writeItemPaper(caseView, caseDetail, entryId, guide, item)
   }

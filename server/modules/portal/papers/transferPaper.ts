@@ -7,6 +7,7 @@ import { type Case, type Entry, finishPdf, formOf, type Guide, answersAtEntry } 
 import { fonts } from './fonts.ts'
 import { note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay } from './format.ts'
+import type { FullNameOf } from './signers.ts'
 
 const textStyle = { size: 12, lead: 20 } as const
 const stampHeight = 20
@@ -83,7 +84,7 @@ function writeLetter(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Gu
   pdf.paragraph(`注：${how}`, note, 0)
 }
 
-function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Guide): void {
+function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Guide, fullNameOf: FullNameOf): void {
   const answers = answersAtEntry(guide, caseDetail, entry)
   const answerOf = (key: string) => answerText(answers, key)
   pdf.title('党员组织关系介绍信回执')
@@ -93,21 +94,21 @@ function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: G
   pdf.paragraph(
     `${answerOf('member') || answerOf('person')}同志的党员组织关系已转达我处，本人于${formatDay(entry.on)}到${answerOf('newBranch')}报到，特此回复。`,
   )
-  pdf.closing(answerOf('committee') || caseDetail.office, `（盖章）${formatDay(entry.on)}`)
+  pdf.closing(fullNameOf(answerOf('committee') || caseDetail.office), `（盖章）${formatDay(entry.on)}`)
   pdf.paragraph(`经办人：${entry.by.zh}`, small, 0)
   if (answerOf('receiptBy') !== '') pdf.paragraph(`请在${formatDay(answerOf('receiptBy'))}前直接寄回或传真给转出党委。`, note, 0)
 }
 
 /** @returns a function that renders this entry's document; undefined unless it is a transfer letter or receipt */
-export function findTransferPaperWriter(caseDetail: Case, entryId: string, guide: Guide, now: Date) {
+export function findTransferPaperWriter(caseDetail: Case, entryId: string, guide: Guide, now: Date, fullNameOf: FullNameOf) {
   const entry = caseDetail.entries.find(({ id }) => id === entryId)
   if (!['transfer', 'transfer-in'].includes(caseDetail.procedure) || entry === undefined || !['issue', 'arrive'].includes(entry.step))
     return undefined
   const title = entry.paper?.zh ?? ''
   return async () => {
     const pdf = new PdfDocument(await fonts(), { title, foot: `${caseDetail.words.zh}　${caseDetail.number}`, at: now })
-    const write = entry.step === 'issue' ? writeLetter : writeReceipt
-    write(pdf, caseDetail, entry, guide)
+    if (entry.step === 'issue') writeLetter(pdf, caseDetail, entry, guide)
+    else writeReceipt(pdf, caseDetail, entry, guide, fullNameOf)
     return { title, content: await finishPdf(pdf) }
   }
 }
