@@ -1,7 +1,7 @@
 import { lazy, type ReactElement, Suspense } from 'react'
-import { vocabulary } from '#contract/vocabulary'
 import type { Attached, Chosen, Member } from '#procedures'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
+import { optionsFrom } from '../../../shared/questions.ts'
 import { EntryField } from '../../ui/field/EntryField.tsx'
 import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
 import { PersonField } from '../../ui/field/PersonField.tsx'
@@ -25,7 +25,8 @@ export function ProcedureField({ error, ...props }: Props): ReactElement {
   const { field, value, onChange } = props
   const definition = { ...toFieldDefinition(field, useToday()), wide: true }
   if (definition.type === 'radios' && definition.options.length > maxRadios) {
-    const dropdown = { ...definition, type: 'one of', none: '—', options: vocabulary(field.options ?? {}) } as const
+    const choices = optionsFrom(definition.options.map((option) => [String(option.value), option.label] as const))
+    const dropdown = { ...definition, type: 'one of', none: '—', ...choices } as const
     return <FormField definition={dropdown} error={error} value={value} onChange={(next) => onChange(next === '' ? undefined : next)} />
   }
   const control = definition.type === 'custom' ? <CaseControl {...props} /> : undefined
