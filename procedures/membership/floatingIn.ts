@@ -13,7 +13,7 @@ export const floatingIn = procedure({
     'The branch checks the documents of a floating member whose home is not on this platform. They then appear on its roll calls, but not in its member count.',
   ),
   basis: 'FLOW-REG',
-  sides: { branch: { may: 'take:case' } },
+  sides: { branch: { may: 'take:case' }, machine: 'machine' },
   forms: {
     arrival: {
       person: {
@@ -49,6 +49,7 @@ export const floatingIn = procedure({
       reads: ['{home}：', '你处党员{person}同志已于{arrivedOn}到{@}报到。', '该同志于{leftOn}离开我处。', '流入期间情况：{conduct}'],
       end: 'done',
     },
+    SETTLED: { words: say('组织关系已转入', 'Membership transferred here'), end: 'done' },
     WITHDRAWN: { words: say('已撤销', 'Cancelled'), end: 'withdrawn' },
   },
   steps: {
@@ -62,6 +63,7 @@ export const floatingIn = procedure({
       anytime: true,
     },
     leave: { words: say('登记离开', 'Record departure'), from: 'HOSTED', by: 'branch', to: 'LEFT', form: 'departure', anytime: true },
+    settle: { words: say('转为本地党员', 'Became a member here'), from: 'HOSTED', by: 'machine', to: 'SETTLED', anytime: true },
     withdraw: { words: say('撤销登记', 'Cancel registration'), from: 'HOSTED', by: 'branch', to: 'WITHDRAWN', anytime: true },
   },
   whole: [],

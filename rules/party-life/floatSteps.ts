@@ -130,15 +130,15 @@ const steps = {
       en: 'Cannot report in with a suspended, revoked or expired pass. Contact your home branch.',
     },
   },
-  // A host outside the platform takes no steps, so the home side records what that host confirms.
+  // A host outside the platform takes no steps, so the home side records what that host confirms. It accepts paper, so no pass is needed.
   REPORT_OUTSIDE: {
     zh: '登记外地报到',
     en: 'record arrival elsewhere',
-    from: ['PASS_ISSUED', 'MOVED'],
+    from: ['REGISTERED_OUT', 'PASS_ISSUED', 'MOVED'],
     to: 'PARTICIPATING',
     by: ['HOME', 'MEMBER'],
     asks: { note: { zh: '请输入流入地党组织名称。', en: 'Enter the host’s name.' } },
-    needs: { pass: ['ACTIVE'], ...passEndedMessage },
+    needs: { pass: [null, 'ACTIVE', 'EXPIRED'], ...passEndedMessage },
   },
   ATTEND_OUTSIDE: {
     zh: '登记外地活动',

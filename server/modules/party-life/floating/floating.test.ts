@@ -204,7 +204,7 @@ describe('registering', () => {
     const { memberId: _own, ...body } = departureBody(memberId)
     const registrationId = randomUUID()
     const mine = await member.call(registerMyself, { params: { registrationId }, body })
-    expect(mine.registration).toMatchObject({ id: registrationId, state: 'REGISTERED_OUT', may: ['REPORT_BACK'] })
+    expect(mine.registration).toMatchObject({ id: registrationId, state: 'REGISTERED_OUT', may: ['REPORT_OUTSIDE', 'REPORT_BACK'] })
     const { items, counts } = await secretary.call(listFloating, { params: { organisationId: home }, query: { side: 'OUT', q: '' } })
     expect(items.some(({ id }) => id === registrationId)).toBe(true)
     expect(counts.REGISTERED_OUT).toBeGreaterThan(0)

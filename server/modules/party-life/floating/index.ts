@@ -4,8 +4,9 @@ import { openWorkHook } from '#modules/directory/organisations'
 import { floatingPeopleHook } from '#modules/party-life/meetings'
 import { lazySeed, type Module } from '#platform'
 import { registrationsProjection, floatingPeopleProvider, contactsProjection } from './projections.ts'
-import { findGuestBlockers, outsideGuestHooks } from './outsideGuests.ts'
+import { findGuestBlockers, outsideGuestHooks, settledGuestsProjection, settleGuestsJob } from './outsideGuests.ts'
 import { jobs } from './jobs.ts'
+import { listIssuerKeyTasks } from './keyTasks.ts'
 import { participationsProjection } from './participations.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -33,9 +34,9 @@ export const floating: Module = {
     caseStepsHook.implement('floating-in', outsideGuestHooks),
     openWorkHook.implement('floating', findGuestBlockers),
   ],
-  projections: [registrationsProjection, participationsProjection, contactsProjection],
-  jobs: () => jobs,
-  tasks: listFloatingTasks,
+  projections: [registrationsProjection, participationsProjection, contactsProjection, settledGuestsProjection],
+  jobs: (services) => [...jobs, settleGuestsJob(services)],
+  tasks: async (ctx) => [...(await listFloatingTasks(ctx)), ...(await listIssuerKeyTasks(ctx))],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seedPart),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

@@ -29,7 +29,7 @@ type Key = z.output<typeof contract.TrustedKey>
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
 /** Organisation kinds that may issue passes. Source: FLOW-PASS (基层党委); work committees act in the same role. */
-const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
+export const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 
 /**
  * Generates a committee's new signing key, effective immediately.

@@ -1,10 +1,21 @@
 /** Guests whose home branch is not on the platform. Each is an open case of the procedure `floating-in`, and has no member record. */
 import { randomUUID } from 'node:crypto'
-import { findCasesOfPerson, type StepHooks } from '#modules/core/cases'
-import { assertIdentityNumberFree } from '#modules/directory/members'
+import { applyAutomaticStep, findCasesOfPerson, readCaseDetail, type StepHooks } from '#modules/core/cases'
+import { assertIdentityNumberFree, isOnRoster } from '#modules/directory/members'
 import type { OpenWork } from '#modules/directory/organisations'
 import { refreshRosters } from '#modules/party-life/meetings'
-import { type Context, domainError, type RawBuilder, sql, validationError } from '#platform'
+import {
+  addJob,
+  type Context,
+  domainError,
+  forEachItem,
+  type Job,
+  type Projection,
+  type RawBuilder,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import type { Person } from '#procedures'
 import { isBranch } from '#rules/branches'
 
@@ -49,3 +60,38 @@ export const outsideGuestHooks: Partial<StepHooks> = {
     if (organisationId !== null) await refreshRosters(ctx, organisationId, true)
   },
 }
+
+/** SQL: the open stays of guests who now have a member record `m`. */
+const settledGuests = sql<{ county: string; id: string }>`
+  select k.county, k.id from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
+  join members.member m on m.identity_hash = c.identity_hash where ${isOutsideGuest} and ${isOnRoster}`
+
+const settleJobName = 'floating.settleGuests'
+
+/** Queues the job below as soon as a guest joins the roster. */
+export const settledGuestsProjection: Projection = {
+  name: 'floating.findSettledGuests',
+  listens: ['members.member.registered', 'members.member.changed'],
+  async apply(ctx, events) {
+    const found = await ctx.find(sql`${settledGuests} and m.id = any(${events.map(({ subjectId }) => subjectId)}::uuid[]) limit 1`)
+    if (found !== undefined) await addJob(ctx, settleJobName, {}, { key: settleJobName })
+  },
+  // Nothing to reset: the job reads the current records.
+  async reset() {},
+}
+
+/** Ends the stays of guests who have become members. Also runs at 00:10 Asia/Shanghai, for records that arrive in an archive. */
+export const settleGuestsJob = (services: Services): Job => ({
+  name: settleJobName,
+  cron: '10 16 * * *',
+  queue: 'cases.keepTime',
+  async steps(within) {
+    await forEachItem(within, await within((ctx) => ctx.query(settledGuests)), ({ county, id }) =>
+      within(async (ctx) => {
+        const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+        await applyAutomaticStep(ctx, services, detail, 'settle')
+      }),
+    )
+    return undefined
+  },
+})

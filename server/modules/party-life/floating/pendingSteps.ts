@@ -61,7 +61,7 @@ const soon = (today: string) => addDays(today, leadDays)
 const stepDefinitions: Record<PendingStep['turn'], PendingStepDefinition> = {
   ISSUE: {
     by: 'HOME_COMMITTEE',
-    when: () => sql`(r.state = 'REGISTERED_OUT' and not ${isShort()})`,
+    when: () => sql`((r.state = 'REGISTERED_OUT' or (r.state = 'MOVED' and r.issued_on is null)) and not ${isShort()})`,
     title: ({ zh, en }) => ({ zh: `${zh}的活动证待发放`, en: `Pass to be issued: ${en}` }),
     act: { zh: '发证', en: 'Issue pass' },
     filter: 'state=REGISTERED_OUT',
@@ -157,6 +157,10 @@ const stepDefinitions: Record<PendingStep['turn'], PendingStepDefinition> = {
     act: { zh: '答复异议', en: 'Reply' },
   },
 }
+
+/** SQL condition on `r`: the member waits for a first pass or a renewal. */
+export const awaitsPass = (today: string): RawBuilder<boolean> =>
+  sql`(${stepDefinitions.ISSUE.when?.(today)} or ${stepDefinitions.RENEW.when?.(today)})`
 
 /**
  * Lists floating members who are the only officer of the organisation that must act for them. They cannot act for themselves, so the

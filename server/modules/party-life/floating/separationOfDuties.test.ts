@@ -186,7 +186,7 @@ test("a secretary's own absence is handled by another secretary of the branch, o
       detail: expect.stringContaining('甲镇党委'),
     })
   const { may } = await leading.call(getRegistration, { params: { organisationId: small, registrationId } })
-  expect(may).toEqual(['REPORT_BACK'])
+  expect(may).toEqual(['REPORT_OUTSIDE', 'REPORT_BACK'])
   const step = taking('CERTIFY')
   await story.committee.call(takeStep, { ...step, params: { ...step.params, organisationId: town } })
   expect(await asked(story.committee)).toEqual(['NAME_CONTACT', 'RETURN'])
