@@ -9,6 +9,8 @@ import { getRegistration, listFlows, putRegistration, takeMyStep, takeStep } fro
 import { getGathering } from '#contract/party-life/meetings'
 import { getMyLedger } from '#contract/party-life/participations'
 import { rotateIssuerKey } from '#contract/party-life/passes'
+import { me } from '#contract/portal/identity'
+import { listMyTasks } from '#contract/portal/tasks'
 import { putAreas } from '#modules/directory/areas'
 import { setClock } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
@@ -26,6 +28,7 @@ import {
   takeStepAs,
   type TransferActor,
 } from './drivers/transfer.ts'
+import { runQueuedJobs } from './harness/passTime.ts'
 import { readPdf } from './readers/pdf.ts'
 
 const [county, today] = ['610122', '2026-09-15']
@@ -93,7 +96,7 @@ test('an organisation leaves on receipt, but only with the members named in its 
   await takeStepAs(committee, caseId, 'reissue', { reason: '名单有变' })
   expect(await textOf(committee, caseId, 'approve')).toContain('已失效')
   await takeStepAs(department, caseId, 'approve')
-  expect(await textOf(committee, caseId, 'approve')).toMatch(/党员2名.*有效期至2026年10月15日/s)
+  expect(await textOf(committee, caseId, 'approve')).toMatch(/党员2名.*有效期至2026年10月15日.*中共县委/s)
   await takeStepAs(committee, caseId, 'receipt', { receivedOn: today })
   await testApp.catchUp()
   expect(await committee.who.call(getOrganisation, { params: { organisationId: moving.entryId } })).toMatchObject({ dissolvedOn: today })
@@ -128,12 +131,15 @@ test('a member reports to a host elsewhere in the province, attends there and is
     who.call(takeStep, { params: { organisationId: at.id, registrationId, stepId: randomUUID() }, body })
   const destination = { areaCode: '610303', place: '', unit: '', fixed: true }
   await branch.who.call(putRegistration, { params, body: { memberId, reason: 'WORK', destination, outOn: '2026-02-01' } })
+  const keyTasks = async () => (await department.who.call(listMyTasks)).items.filter(({ kind }) => kind === 'floating.issuerKey')
+  expect(await keyTasks()).toMatchObject([{ title: { zh: '镇党委的发证密钥待启用' } }])
   await department.who.call(rotateIssuerKey, { params: { organisationId: committee.at.id, keyId: randomUUID() } })
-  await take(committee, { action: 'ISSUE', on: today })
+  expect(await keyTasks()).toEqual([])
   await member.call(takeMyStep, {
     params: { registrationId, stepId: randomUUID() },
     body: { action: 'REPORT_OUTSIDE', on: '2026-02-10', note: '群众路社区党委' },
   })
+  await take(committee, { action: 'ISSUE', on: today })
   const { clocks, hostName } = await branch.who.call(getRegistration, { params })
   expect([hostName, clocks.some(({ ruleId }) => ruleId === 'FLOW-ARRIVE')]).toEqual(['群众路社区党委', false])
   const attendance = { action: 'ATTEND_OUTSIDE', on: today, note: '九月党课' } as const
@@ -165,6 +171,34 @@ test('a guest from elsewhere is on the roll call and in the flows until leaving,
   expect(await textOf(branch, caseId, 'feedback')).toMatch(/文澜街道党工委.*2026年9月15日到村支部报到.*按时参加活动/s)
   await takeStepAs(branch, caseId, 'leave', { leftOn: today, conduct: '表现良好' })
   expect(await flows()).toEqual([])
+})
+
+test('a returning member gets their account back, but another person with that number does not', async () => {
+  const [leaver, phone, actors] = [await createMember('钱回乡'), '19600000071', { branch, committee }]
+  const account = await testApp.signIn('MEMBER', '村支部', { ...leaver, phone })
+  const receive = (name: string) =>
+    receiveFromElsewhere(name, actors, '蒙自市', today, { identityNumber: memberBody().identityNumber, phone })
+  const readMember = async () => {
+    const { 'x-post': _ended, ...headers } = account.headers
+    return (await testApp.app.http.inject({ url: `/api${me.path}`, headers })).json<{ member: unknown }>().member
+  }
+  await transferElsewhere(leaver, actors, '蒙自市', today)
+  await receive('钱家属')
+  expect(await readMember()).toBeNull()
+  const caseId = await receive('钱回乡')
+  expect(await readMember()).toMatchObject({ organisationName: '村支部' })
+  expect(await textOf(committee, caseId, 'arrive')).toContain('中共镇党委')
+})
+
+test('a guest’s stay ends when they become a member of any branch here', async () => {
+  const body = memberBody({ name: '吴落户' })
+  const person = { name: body.name, identityNumber: body.identityNumber, phone: '' }
+  const arrival = { person, home: '文澜街道党工委', area: await areaAnswer(branch, '蒙自'), documentNo: '13', arrivedOn: today }
+  const caseId = await openCaseAs(branch, 'floating-in', arrival)
+  await committee.who.call(putMember, { params: { organisationId: testApp.node('公司支部').id, memberId: randomUUID() }, body })
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'floating.settleGuests')
+  expect(await readCase(branch, caseId)).toMatchObject({ state: 'SETTLED', end: 'done' })
 })
 
 test('the county remits dues to its city, not to the Central Organisation Department', async () => {

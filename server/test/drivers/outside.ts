@@ -24,14 +24,20 @@ export async function transferElsewhere(member: Member, { branch, committee }: A
 }
 
 /** Receives a full member from a place outside the platform, with dues paid up to this month. @returns the case id */
-export async function receiveFromElsewhere(name: string, { branch, committee }: Actors, place: string, today: string): Promise<string> {
+export async function receiveFromElsewhere(
+  name: string,
+  { branch, committee }: Actors,
+  place: string,
+  today: string,
+  numbers = { identityNumber: memberBody().identityNumber, phone: '' },
+): Promise<string> {
   const caseId = await openCaseAs(committee, 'transfer-in', {
     issuer: `中共${place}委组织部`,
     area: await areaAnswer(committee, place),
     letterNo: '第17号',
     issuedOn: today,
     days: 30,
-    person: { name, identityNumber: memberBody().identityNumber, phone: '' },
+    person: { name, ...numbers },
     ethnicity: '01',
     education: '61',
     stage: 'FULL',

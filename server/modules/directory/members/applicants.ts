@@ -1,7 +1,7 @@
-/** An applicant's record: created from the application, released if they withdraw, and linked to their account on admission. */
+/** An applicant's record: created from the application, released if they withdraw, and linked to their account on admission or arrival. */
 import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
-import { type Context, DomainError, type Node, type Services, sql } from '#platform'
+import { type Context, DomainError, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { setAffiliation } from './affiliation.ts'
 import { parseIdentityNumber, encryptPersonalNumbers } from './personalNumbers.ts'
@@ -98,3 +98,33 @@ export const linkAccount = (ctx: Context, county: string, memberId: string): Pro
     where m.county = ${county} and m.id = ${memberId} and a.phone_hash = m.phone_hash and a.name = m.name and a.subject_id is null and a.closed_at is null
       and not exists (select from platform.post p where p.account_id = a.id)
       and not exists (select from platform.account o where o.subject_id = m.id and o.closed_at is null)`)
+
+/** SQL: account `a` has the name and phone number of member `m`, and neither is linked yet. */
+export const isMatchingAccount: RawBuilder<boolean> = sql`(a.phone_hash = m.phone_hash and a.name = m.name and a.subject_id is null and a.closed_at is null
+  and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
+  and not exists (select from platform.account o where o.subject_id = m.id and o.closed_at is null))`
+
+/**
+ * Links members to their matching accounts, and grants the MEMBER post. A record's editor can ask to change the linked account's number, so
+ * call this only in a step that two people take.
+ * @param includesStaff also links an account that holds a post; the second person must have approved that link itself
+ */
+export async function linkMatchingAccounts(
+  ctx: Context,
+  services: Services,
+  memberIds: readonly string[],
+  { includesStaff = false } = {},
+): Promise<void> {
+  const linked = await ctx.query(sql<{ accountId: string; nodeId: string; county: string; subjectId: string }>`
+    update platform.account a set subject_id = m.id from members.member m
+    where m.id = any(${memberIds}::uuid[]) and ${isMatchingAccount} and (${includesStaff} or not exists (
+      select from platform.post p where p.account_id = a.id and (p.until_day is null or p.until_day >= platform.today())))
+    returning a.id as account_id, m.organisation_id as node_id, m.county, a.subject_id`)
+  for (const { accountId, nodeId, county, subjectId } of linked) {
+    const posts = await services.identity.posts(ctx, accountId)
+    if (!posts.some(({ role, node }) => role === 'MEMBER' && node.id === nodeId))
+      await services.identity.putPost(ctx, { accountId, role: 'MEMBER', nodeId })
+    ctx.audit({ operation: 'activation.linkMemberAccount', county, subjectId, rows: 1 })
+    ctx.after(() => services.forget(accountId))
+  }
+}

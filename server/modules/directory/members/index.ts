@@ -14,7 +14,7 @@ import { qualityRules } from './quality.ts'
 export { type DemoSite, featuredCommitteeIds, listDemoSites } from './demo/branches.ts'
 export { fakeIdentityNumber } from './demo/people.ts'
 export { correctBranchSince } from './affiliation.ts'
-export { correctStageEnd, registerApplicant, linkAccount, releaseApplicant } from './applicants.ts'
+export { correctStageEnd, registerApplicant, isMatchingAccount, linkAccount, linkMatchingAccounts, releaseApplicant } from './applicants.ts'
 export { disambiguateNames } from './disambiguateNames.ts'
 export {
   type MobilityStatus,

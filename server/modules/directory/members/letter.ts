@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
 import { type Context, type Node, Scope, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
+import { linkMatchingAccounts } from './applicants.ts'
 import { saveMember } from './write.ts'
 
 interface IntroductionDetails {
@@ -42,6 +43,7 @@ export async function transferIn(
   const input = MemberInput.parse({ ...person, ...status, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
   await saveMember(ctx, services, branch, id, input)
   await ctx.query(sql`update members.change set kind = 'MOVED_IN', paper = ${paper} where county = ${branch.county} and member_id = ${id}`)
+  await linkMatchingAccounts(ctx, services, [id])
   return id
 }
 

@@ -6,6 +6,7 @@ import {
   changeMemberStatus,
   correctIdentityNumber,
   lockMemberStatus,
+  linkMatchingAccounts,
   recordArrivals,
   transferMembersToBranch,
   transferOut,
@@ -133,6 +134,11 @@ async function storeRows(
       added.push({ county: plan.branch.county, memberId: plan.id, kind: arrival.action })
   }
   await recordArrivals(ctx, added, paperOf(run))
+  await linkMatchingAccounts(
+    ctx,
+    run.services,
+    added.map(({ memberId }) => memberId),
+  )
   return planned.map((each) => results[wanted.indexOf(each)] ?? { outcome: 'unchanged', problems: [] })
 }
 

@@ -1,4 +1,6 @@
+import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listActivationPeople } from '#contract/administration/activation'
 import { commitImport, putImportRow } from '#contract/administration/imports'
 import { listRosterChanges, putRosterChanges, type RosterChange } from '#contract/administration/rosterUpdates'
 import { getMember, listMembers } from '#contract/directory/members'
@@ -266,4 +268,16 @@ test('a promoted recorder keeps only the secretary’s post, and last month’s 
   expect(summarise(changes)).toEqual(['IDENTITY 误号 null', 'NEWCOMER 已走 null', 'SECRETARY 前任 null', 'ABSENT 刚到 null'])
   for (const { notes } of changes) expect(notes.at(-1)?.zh).toContain('名册是否过时')
   expect(nextStep).toBeNull()
+})
+
+test('a newcomer takes up their earlier account, unless it holds a post', async () => {
+  const [phone, staffPhone] = ['19600000091', '19600000092']
+  await testApp.inside((ctx) =>
+    testApp.app.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '归来甲', phone, subjectId: null }),
+  )
+  await testApp.signIn('COMMITTEE_ADMIN', '镇党委', { name: '归来乙', phone: staffPhone })
+  await update([person('归来甲', north, { 手机号: phone }), person('归来乙', north, { 手机号: staffPhone })])
+  const query = { q: '归来', placeId: testApp.node(north).id }
+  const { items } = await uploader.call(listActivationPeople, { query })
+  expect(Object.fromEntries(items.map(({ name, state }) => [name, state]))).toEqual({ 归来甲: 'NOT_ISSUED', 归来乙: 'PHONE_TAKEN' })
 })
