@@ -211,7 +211,7 @@ test('an import finds organisations and agencies under their former names', asyn
     ['姓名', '手机号', '所在党组织', '岗位'],
     ['张一', '19600000081', '青禾镇东塘村党支部', '支部书记'],
     ['张二', '19600000082', '中共青禾镇委员会', '党委管理员'],
-    ['张三', '19600000083', '青禾镇便民服务中心', '机构负责人'],
+    ['张三', '19600000083', '青禾镇便民服务中心', '负责人'],
   ]
   expect((await importFile(testApp, admin, { kind: 'posts', into: { id: topId }, file })).outcomes).toEqual(['added', 'added', 'added'])
 })
