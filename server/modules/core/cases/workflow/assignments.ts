@@ -201,7 +201,7 @@ export async function reassignTurns(ctx: Context, { county, id, offices }: CaseD
 
 /**
  * Assigns a side anew, with the same deadline, if it would go to another office today.
- * @param nodeIds the offices of its pending turns, none of which has an eligible person
+ * @param nodeIds the offices of its pending turns
  */
 export async function rerouteSide(ctx: Context, detail: CaseDetail, side: string, nodeIds: readonly string[]): Promise<void> {
   const { county, id, defined, life } = detail

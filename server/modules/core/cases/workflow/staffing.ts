@@ -108,11 +108,18 @@ const hasEligiblePerson = sql`exists (
   where p.node_id = t.node_id and ${isCurrentPostSql} and p.role || ' ' || t.may = any(${grants}::text[])
     and (t.hands = '{}' or not ${isContributorSql({ accounts: sql`t.hands`, subjects: sql`t.hands` })}))`
 
+/** SQL: turn `t` went to a superior for lack of an eligible person. An overdue step differs: its own office keeps a turn too. */
+const isPassedUp = sql`(t.raised and not exists (
+  select from cases.turn own
+  where own.county = t.county and own.case_id = t.case_id and own.side = t.side and own.done_on is null and not own.raised))`
+
 export const caseStaffing: StaffedWorkflow = {
   source,
   selectAffected: (changed) => sql`
     select county, case_id from cases.turn t where done_on is null and node_id is not null
-      and ${changed === undefined ? sql`not ${hasEligiblePerson}` : sql`node_id = ${changed.id}`}`,
+      and ${changed === undefined ? sql`not ${hasEligiblePerson}` : sql`node_id = ${changed.id}`}
+    union select county, case_id from cases.turn t where done_on is null and node_id is not null and ${isPassedUp}
+      and (starts_with(t.path, ${changed?.path ?? ''}) or starts_with(${changed?.path ?? ''}, t.path))`,
   async recheck(ctx, services, { county, id }) {
     const isThisCase = sql`k.county = ${county} and k.id = ${id}`
     const open = await ctx.find(
@@ -120,11 +127,11 @@ export const caseStaffing: StaffedWorkflow = {
     )
     if (open === undefined) return clearVacancies(ctx, source, id)
     const detail = await readCaseDetail(ctx, services, isThisCase)
-    const turns = await ctx.query(sql<PendingTurn & { isStaffed: boolean }>`
-      select side, node_id, ${hasEligiblePerson} as is_staffed from cases.turn t
+    const turns = await ctx.query(sql<PendingTurn & { staysAssigned: boolean }>`
+      select side, node_id, ${hasEligiblePerson} and not ${isPassedUp} as stays_assigned from cases.turn t
       where county = ${county} and case_id = ${id} and done_on is null and node_id is not null`)
     for (const [side, own] of Map.groupBy(turns, (turn) => turn.side))
-      if (!own.some(({ isStaffed }) => isStaffed))
+      if (!own.some(({ staysAssigned }) => staysAssigned))
         await rerouteSide(
           ctx,
           detail,
