@@ -213,7 +213,11 @@ export const roles = {
   /** 内容审核员: takes the first or second review, and checks a film's rights. */
   REVIEWER: { zh: '内容审核员', en: 'Content reviewer', may: [...contentDesk, 'review:content'] },
   /** 审批人: takes the final review, and is the second person of two-person approvals. */
-  APPROVER: { zh: '审批人', en: 'Approver', may: [...contentDesk, 'agree:post', 'agree:change', 'agree:export', 'read:proposal'] },
+  APPROVER: {
+    zh: '审批人',
+    en: 'Approver',
+    may: [...contentDesk, 'agree:post', 'agree:change', 'agree:record', 'agree:export', 'read:proposal'],
+  },
   /** 考核专家: reads and scores their panel's sessions until the assessment is closed. */
   EXPERT: { zh: '考核专家', en: 'Assessing expert', may: [] },
   /** 人事干部 (intranet only): maintains the files of the cadres whom a committee manages. */
@@ -327,6 +331,7 @@ const ownOrganisationPermissions: Partial<Record<Role, readonly Permission[]>> =
 /** The narrower permissions that a wide one includes. */
 const includedPermissions: Partial<Record<Permission, readonly Permission[]>> = {
   'read:case': ['browse:case'],
+  'change:organisation': ['agree:record'],
   'take:case': ['handle:content', 'edit:content', 'review:content'],
   'decide:case': ['approve:content'],
   'publish:study': ['write:study'],

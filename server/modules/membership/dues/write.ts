@@ -194,7 +194,7 @@ function buildEntry(ctx: Context, node: Node, input: EntryInput): EntryContent |
 }
 
 /**
- * No other ledger confirms an opening balance, so a committee or department administrator approves it and its reversal.
+ * No other ledger confirms an opening balance, so an approver or another administrator approves it and its reversal.
  * @throws DomainError AGREEMENT_NEEDED
  */
 function requireOpeningApproval(
@@ -208,7 +208,7 @@ function requireOpeningApproval(
   const yuan = formatFenAsYuan(Math.abs(fen))
   return requireApproval(ctx, services, {
     operation: putEntry,
-    needs: 'change:organisation',
+    needs: 'agree:record',
     node,
     about: {
       zh: `${zh}${node.name}的党费期初余额${yuan}元（${note}）。请核对原账簿或银行对账单。`,

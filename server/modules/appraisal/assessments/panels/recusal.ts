@@ -224,7 +224,7 @@ export async function declareConflict(
     const { zh, en } = contract.conflictGrounds.words[ground]
     await requireApproval(ctx, services, {
       operation: contract.putConflict,
-      needs: 'change:organisation',
+      needs: 'agree:record',
       node: officeOf(assessment),
       about: {
         zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），其评分不再计入。`,
@@ -232,7 +232,7 @@ export async function declareConflict(
       },
       beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
       asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
-      concerns: await listOrganiserAccounts(ctx, assessment, hasInterestInSession(unit)),
+      concerns: await listOrganiserAccounts(ctx, assessment, hasInterestInSession(unit), 'agree:record'),
     })
   }
   const row = { county, assessmentId, accountId, unitId, path, ground, byName: ctx.account.name, declaredAt: ctx.now }

@@ -2,21 +2,25 @@
  * Office staff have a conflict of interest in a session if they belong to its unit, or are or were on its panel. They must not manage that
  * panel.
  */
-import { holds, roleNames } from '#contract/roles'
+import { holds, type Permission, roleNames } from '#contract/roles'
 import { domainError, type Context, isContributorSql, type RawBuilder, sql } from '#platform'
 import { accountBelongsToUnit } from '../findings.ts'
 import type { Assessment, Session } from '../read.ts'
-
-const organiserRoles = roleNames.filter((role) => holds(role, 'run:assessment', true))
 
 /** Returns a path and its ancestors: `a/b/` gives `a/` and `a/b/`. */
 const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
 
 /**
- * Lists the accounts that run assessments at the office or above it.
+ * Lists the accounts that run assessments, or hold another permission, at the office or above it.
  * @param which SQL condition on the account `a`
  */
-export async function listOrganiserAccounts(ctx: Context, { path }: Assessment, which: RawBuilder<boolean>): Promise<string[]> {
+export async function listOrganiserAccounts(
+  ctx: Context,
+  { path }: Assessment,
+  which: RawBuilder<boolean>,
+  permission: Permission = 'run:assessment',
+): Promise<string[]> {
+  const organiserRoles = roleNames.filter((role) => holds(role, permission, true))
   const rows = await ctx.query(sql<{ id: string }>`
     select distinct a.id from organisations.organisation o join platform.post p on p.node_id = o.id join platform.account a on a.id = p.account_id
     where o.path = any(${pathsAbove(path)}::text[]) and p.role = any(${organiserRoles}::text[]) and ${which}`)
