@@ -15,9 +15,12 @@ export const goLiveDaySql = (path: RawBuilder<unknown>): RawBuilder<string | nul
   select live.day from organisations.go_live live join organisations.organisation live_root on live_root.id = live.organisation_id
   where starts_with(${path}, live_root.path) order by length(live_root.path) desc limit 1)`
 
-/** @param at default: the place of the caller's post, or else the top organisation @returns YYYY-MM-DD, or null when none was ever set */
+/**
+ * @param at the record's place; default: the place of the caller's post, else the caller's branch, else the top organisation
+ * @returns YYYY-MM-DD, or null when none was ever set
+ */
 export async function findGoLiveDay(ctx: Context, at?: Pick<Node, 'path'>): Promise<string | null> {
-  return (await loadGoLiveDays(ctx))(at ?? ctx.caller.post?.node)
+  return (await loadGoLiveDays(ctx))(at ?? (ctx.caller.post ?? ctx.caller.account?.posts.find(({ role }) => role === 'MEMBER'))?.node)
 }
 
 /**

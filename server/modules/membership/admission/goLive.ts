@@ -1,6 +1,6 @@
 /** A deadline that passed before go-live makes no step overdue. */
 import { findGoLiveDay } from '#modules/directory/organisations'
-import type { Context } from '#platform'
+import type { Context, Node } from '#platform'
 import type { Answers } from '#procedures'
 import { addMonths, dayOf } from '#rules'
 import { textAnswer } from './progress.ts'
@@ -9,9 +9,9 @@ import { textAnswer } from './progress.ts'
 const catchUpMonths = 1
 
 /** Moves the answer `dueOn`, if it is before go-live, to a month after today or after a future go-live. */
-export async function deferPastDeadline(ctx: Context, answers: Answers): Promise<Answers> {
+export async function deferPastDeadline(ctx: Context, branch: Pick<Node, 'path'> | undefined, answers: Answers): Promise<Answers> {
   const [dueOn, today] = [textAnswer(answers, 'dueOn'), dayOf(ctx.now)]
-  const goLiveDay = dueOn === '' ? null : await findGoLiveDay(ctx)
+  const goLiveDay = dueOn === '' ? null : await findGoLiveDay(ctx, branch)
   if (goLiveDay === null || dueOn >= goLiveDay) return answers
   return { ...answers, dueOn: addMonths(goLiveDay > today ? goLiveDay : today, catchUpMonths) }
 }

@@ -106,7 +106,7 @@ async function listPaperSteps(ctx: Context, { row, branch }: CandidateInput, pro
   if (row.stage === 'APPLICANT') {
     const { talkedOn } = row.dates
     if (talkedOn !== undefined) return [{ step: 'talk', answers: { talkedOn } }]
-    if (applicantTalkDeadline(firstDayOf(row), branch.county).day >= ((await findGoLiveDay(ctx)) ?? '')) return []
+    if (applicantTalkDeadline(firstDayOf(row), branch.county).day >= ((await findGoLiveDay(ctx, branch)) ?? '')) return []
     problems.push(
       warning(
         'talkedOn',

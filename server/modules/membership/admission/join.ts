@@ -122,7 +122,7 @@ export async function continueAdmission(ctx: Context, services: Services, branch
     throw domainError('SAME_PERSON', '本人的入党手续须由他人办理。', 'You cannot process your own admission.')
   if (file.stage !== 'APPLICANT') await requireStageApproval(ctx, services, branch, id, body, file)
   await openAtCurrentStage(ctx, services, branch, id, file, body, ctx.account)
-  if ((body.appliedOn ?? body.activistOn ?? file.joinedOn ?? '') < ((await findGoLiveDay(ctx)) ?? ''))
+  if ((body.appliedOn ?? body.activistOn ?? file.joinedOn ?? '') < ((await findGoLiveDay(ctx, branch)) ?? ''))
     await markImported(ctx, branch.county, id)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }
@@ -143,7 +143,7 @@ export async function openAtCurrentStage(
 ): Promise<CaseDetail> {
   const { memberId, appliedOn, talkedOn, paperSteps } = body
   const today = dayOf(ctx.now)
-  const past = await deferPastDeadline(ctx, buildPastAnswers(file, body, branch.county, today))
+  const past = await deferPastDeadline(ctx, branch, buildPastAnswers(file, body, branch.county, today))
   const isApplicant = file.stage === 'APPLICANT'
   // Only an import has checked the dates of earlier stages.
   const earlier = paperSteps && { ...(appliedOn && { appliedOn }), ...(talkedOn && { talkedOn }) }

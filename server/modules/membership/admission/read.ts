@@ -11,7 +11,7 @@ import {
 import type { Admission, AdmissionRow, getMyAdmission, listAdmissions } from '#contract/membership/admission'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { findGoLiveDay, findNodes, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { findNodes, loadGoLiveDays, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
 import { type Answers, isDerivedField } from '#procedures'
 import { admissionApprovalDeadline, dayOf } from '#rules'
@@ -56,7 +56,7 @@ const suggestedDeadline = (day: string) => ({
 
 async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Promise<z.output<typeof AdmissionRow>[]> {
   const today = dayOf(ctx.now)
-  const goLiveDay = (await findGoLiveDay(ctx)) ?? ''
+  const goLiveDayOf = await loadGoLiveDays(ctx)
   const branches = await findNodes(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
   const superiors = await superiorsOf(
     ctx,
@@ -72,6 +72,7 @@ async function serializeRows(ctx: Context, rows: readonly RowWithAnswers[]): Pro
     const branch = branches.find((one) => one.id === organisationId)
     const committee = ancestorsOf(branch?.path ?? '', superiors).findLast(canApproveAdmissions)
     const next = findNextStep(row, today)
+    const goLiveDay = goLiveDayOf(branch) ?? ''
     const statutory = next?.latest ?? null
     const latest = dueOn === null || (statutory !== null && statutory.day >= goLiveDay) ? statutory : suggestedDeadline(dueOn)
     const bare = (calculated: typeof latest) => calculated && { day: calculated.day, sentence: calculated.sentence }

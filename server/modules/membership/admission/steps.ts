@@ -72,7 +72,7 @@ const onOpen: StepHooks['opens'] = async (ctx, services, { organisation: branch 
     )
   })
   assertAfterFormerMembership(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
-  return deferPastDeadline(ctx, {
+  return deferPastDeadline(ctx, branch, {
     candidate: { memberId, name: person.name.trim() },
     dueOn: applicantTalkDeadline(appliedOn, branch.county).day,
     ...(formerUntil && { formerUntil }),
@@ -257,7 +257,7 @@ async function beforeStep(ctx: Context, detail: CaseDetail, step: string, answer
   await assertFullMembers(ctx, detail, answers)
   const vacancy = await findVacancy(ctx, detail, step, answers)
   if (vacancy !== undefined) throw domainError('WRONG_STATE', vacancy.zh, vacancy.en)
-  return deferPastDeadline(ctx, (await deriveAnswersByStep[step]?.(ctx, detail, answers)) ?? {})
+  return deferPastDeadline(ctx, detail.offices.get('branch'), (await deriveAnswersByStep[step]?.(ctx, detail, answers)) ?? {})
 }
 
 /**

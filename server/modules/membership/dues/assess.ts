@@ -82,7 +82,7 @@ export async function proposeAssessments(
   const [now, when] = [thisMonth(ctx), ruleContextAt(ctx, branch)]
   const { isRural } = await ctx.get(sql<{ isRural: boolean }>`
     select sector = 'RURAL' as is_rural from organisations.organisation where id = ${branch.id}`)
-  const goLiveMonth = (await findGoLiveDay(ctx))?.slice(0, 7) ?? ''
+  const goLiveMonth = (await findGoLiveDay(ctx, branch))?.slice(0, 7) ?? ''
   const latest = accounts.map(({ assessed }) => assessed.slice(-1).map((each) => decryptAssessment(secrets, each))[0])
   const usual = latest.find((each) => each?.category === 'FARMER')?.fen ?? fixedDues(when).least
   return accounts.map((account, n) => {

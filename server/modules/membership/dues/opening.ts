@@ -1,7 +1,7 @@
 /** Imports members' monthly dues and 党费交至 from the paper ledger. No money is booked. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { findGoLiveDay } from '#modules/directory/organisations'
+import { loadGoLiveDays } from '#modules/directory/organisations'
 import { type Context, insert, type LocalizedText, type Node, type Secrets, sql } from '#platform'
 import {
   dayOf,
@@ -164,9 +164,12 @@ export async function importOpenings(
   const ids = inputs.map(({ memberId }) => memberId)
   if (writes) await lockAccounts(ctx, ids)
   const accounts = await listAccounts(ctx, ids)
-  const goLiveMonth = (await findGoLiveDay(ctx))?.slice(0, 7) ?? ''
+  const goLiveDayOf = await loadGoLiveDays(ctx)
   const plans = new Map(
-    inputs.map((input) => [input.memberId, planOpening(ctx, secrets, input, accounts.get(input.memberId), goLiveMonth)]),
+    inputs.map((input) => [
+      input.memberId,
+      planOpening(ctx, secrets, input, accounts.get(input.memberId), goLiveDayOf(input.branch)?.slice(0, 7) ?? ''),
+    ]),
   )
   if (!writes) return plans
   const planned = [...plans.values()].flatMap(({ row }) => row ?? [])

@@ -43,7 +43,7 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   const at = home?.county ?? nationalDefault.at
   const study = await loadStudyYear(ctx, services, memberId === null ? [] : [memberId], { year, at })
   const records = study.records.get(memberId ?? '') ?? []
-  const goLiveOn = await findGoLiveDay(ctx)
+  const goLiveOn = await findGoLiveDay(ctx, home)
   const learning = calculateStudyProgress(listCredits(study, memberId ?? '', goLiveOn), isLeader, year, dayOf(ctx.now), at, goLiveOn)
   const online = study.completions.get(memberId ?? '') ?? []
   return {
@@ -102,7 +102,7 @@ export async function calculateBranchLedgers(
   const roster = await rosterOf(ctx, branch)
   const memberIds = roster.map(({ memberId }) => memberId)
   const leaders = await leadersOf(ctx, branch.id, year)
-  const goLiveOn = await findGoLiveDay(ctx)
+  const goLiveOn = await findGoLiveDay(ctx, branch)
   // Hours earned at a host branch or before a transfer lie outside the caller's scope. Only totals of the caller's roster are returned.
   const wholeTree = { ...branch, path: superiorPaths(branch.path)[0] ?? branch.path }
   const study = await withBranchScope(ctx, wholeTree, (wide) => loadStudyYear(wide, services, memberIds, { year, at: branch.county }))

@@ -3,7 +3,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { kindsHeldAt } from '#contract/party-life/meetingLabels'
 import { isCommittee } from '#contract/roles'
 import { holdsMembers, type RosterMember, rosterOf } from '#modules/directory/members'
-import { findGoLiveDay } from '#modules/directory/organisations'
+import { loadGoLiveDays } from '#modules/directory/organisations'
 import {
   deleteImportedGathering,
   evaluateImportedGathering,
@@ -90,8 +90,7 @@ async function findDayError(ctx: Context, organisation: Node, heldOn: string, go
   )
 }
 
-async function planRow(ctx: Context, organisation: Node | RowProblem, row: MeetingRow, goLiveOn: string | null): Promise<Plan> {
-  if ('severity' in organisation) return failedRow(organisation)
+async function planRow(ctx: Context, organisation: Node, row: MeetingRow, goLiveOn: string | null): Promise<Plan> {
   const { name } = organisation
   const aboveBranches = isCommittee(organisation)
   const mayHold = aboveBranches ? row.branch !== '' : kindsWithDuties.includes(organisation.kind)
@@ -124,14 +123,11 @@ async function planRow(ctx: Context, organisation: Node | RowProblem, row: Meeti
 
 /** Plans each row only when it is asked for, so that it sees the rows stored before it. */
 async function* planRows(ctx: Context, { node }: ImportRun, rows: readonly MeetingRow[]): AsyncGenerator<Plan> {
-  const [directory, goLiveOn] = [await loadDirectory(ctx, node), await findGoLiveDay(ctx)]
-  for (const row of rows)
-    yield await planRow(
-      ctx,
-      row.branch === '' ? node : directory.find(row.branch, 'branch', ({ kind }) => holdsMembers(kind)),
-      row,
-      goLiveOn,
-    )
+  const [directory, goLiveDayOf] = [await loadDirectory(ctx, node), await loadGoLiveDays(ctx)]
+  for (const row of rows) {
+    const organisation = row.branch === '' ? node : directory.find(row.branch, 'branch', ({ kind }) => holdsMembers(kind))
+    yield 'severity' in organisation ? failedRow(organisation) : await planRow(ctx, organisation, row, goLiveDayOf(organisation))
+  }
 }
 
 const usedSince = {

@@ -1,7 +1,7 @@
 /** Imports study hours: a row for each session, or one total for each member. */
 import { randomUUID } from 'node:crypto'
 import type { RowProblem } from '#contract/administration/imports'
-import { findGoLiveDay } from '#modules/directory/organisations'
+import { loadGoLiveDays } from '#modules/directory/organisations'
 import { type HoursUndo, type ImportedHours, listImportedHours, putImportedHours, revertImportedHours } from '#modules/party-life/study'
 import type { Context } from '#platform'
 import { addDays, addMonths, dayOf, ruleInteger } from '#rules'
@@ -51,16 +51,18 @@ async function planRows(ctx: Context, run: ImportRun, values: readonly HoursRow[
     ctx,
     members.flatMap((member) => ('severity' in member ? [] : member.id)),
   )
-  const [today, goLiveOn] = [dayOf(ctx.now), await findGoLiveDay(ctx)]
-  const lastDay = goLiveOn === null || goLiveOn > today ? today : addDays(goLiveOn, -1)
+  const [today, goLiveDayOf] = [dayOf(ctx.now), await loadGoLiveDays(ctx)]
   const planned = new Set<string>()
-  return values.map(({ period = lastDay.slice(0, 4), title, training, hours }, index): Plan => {
+  return values.map(({ period: writtenPeriod, title, training, hours }, index): Plan => {
     const member = members[index]
     if (member === undefined) throw new Error('a row has no lookup result')
     if ('severity' in member) return failedRow(member)
     if (member.joinedOn === null)
       return failedRow(rowError('name', '该同志尚未入党，没有学习台账，请跳过该行。', 'A candidate has no study ledger. Skip this row.'))
     const { county, id: memberId, organisationId, path } = member
+    const goLiveOn = goLiveDayOf(member)
+    const lastDay = goLiveOn === null || goLiveOn > today ? today : addDays(goLiveOn, -1)
+    const period = writtenPeriod ?? lastDay.slice(0, 4)
     const year = period.slice(0, 4)
     const display = { branch: member.branch.name, year, form: training ? '集中培训' : '集体学习' }
     // A ledger rounds down, so rounding up here keeps the hours as they were written.

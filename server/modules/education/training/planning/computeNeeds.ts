@@ -30,7 +30,7 @@ async function findUntrainedSecretaries(ctx: Context, keys: Keys, branch: Node, 
     if (classes.flat().some(({ lastDay }) => lastDay >= since)) continue
     if ((await listImportedHours(ctx, [memberId])).some(({ training, countedOn }) => training && countedOn >= since)) continue
     const dueOn = addMonths(since, ruleInteger('EDU-NEW-SECRETARY', 'months', { on: since, at: branch.county }))
-    if (dueOn < ((await findGoLiveDay(ctx)) ?? '')) continue
+    if (dueOn < ((await findGoLiveDay(ctx, branch)) ?? '')) continue
     needs.push({ kind: 'NEW_SECRETARY', memberId, missingTenths: 0, dueOn })
   }
   return needs
