@@ -10,6 +10,7 @@ import { putItem } from '#contract/directory/directory'
 import { putMember } from '#contract/directory/members'
 import { getStatistics } from '#contract/membership/statistics'
 import { getGathering } from '#contract/party-life/meetings'
+import { listLedgers } from '#contract/party-life/study'
 import { getOverview } from '#contract/portal/overview'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
@@ -181,8 +182,26 @@ test('a shared identity or phone number blocks the import until it is resolved',
   )
   await prefecture.inside((ctx) => prefecture.app.services.identity.movePhone(ctx, neighbour.accountId, '19600000004'))
   const preview = await importArchive(prefecture, folder)
-  expect(formatReport(preview)).toMatch(/members.member 5[^]*仅存档[^]*审计记录[^]*将合并[^]*系统管理员[^]*--apply/)
+  expect(formatReport(preview)).toMatch(/党员基本信息 5[^]*仅存档[^]*审计记录[^]*将合并[^]*系统管理员[^]*--apply/)
   expect(await countMembers()).toBe(0)
+})
+
+test('a number that a member without an account shares with the other side is reported', async () => {
+  const { identity } = prefecture.app.services
+  const params = { organisationId: prefecture.node('邻县党支部').id, memberId: randomUUID() }
+  const body = memberBody({ name: '邻未激活', phone: '19600000003' })
+  const { version } = await neighbour.call(putMember, { params, body })
+  await prefecture.inside((ctx) => identity.movePhone(ctx, prefectureAdmin.accountId, '19600000001'))
+  expect((await importArchive(prefecture, folder)).conflicts.map(({ zh }) => zh)).toEqual([
+    expect.stringMatching(/罗组委.*邻未激活.*更换/),
+    expect.stringMatching(/龙正华.*邻部长.*更换/),
+  ])
+  await prefecture.inside((ctx) => identity.movePhone(ctx, prefectureAdmin.accountId, '19600000005'))
+  await neighbour.call(putMember, { params, body: { ...body, phone: '19600000001', version } })
+  expect(formatReport(await importArchive(prefecture, folder))).toMatch(/! .*龙正华.*邻未激活[^]*--apply/)
+  const sender = { who: await prefecture.signIn('COMMITTEE_ADMIN', '邻县党委'), at: prefecture.node('邻县党委') }
+  const home = { who: neighbour, at: prefecture.node('邻县党支部') }
+  await transferOutOfProvince({ memberId: params.memberId, name: body.name }, { branch: home, sender }, today)
 })
 
 function interrupt(step: string): void {
@@ -215,6 +234,11 @@ test('statistics, dues and the overview equal the county’s, and each side keep
     today,
     `${year - 1}-07-01`,
   ])
+})
+
+test('a prefecture’s officer reads study hours by the county’s go-live day', async () => {
+  const input = { params: { organisationId: branch.id }, query: { year: String(year - 1) } }
+  expect(await prefectureAdmin.call(listLedgers, input)).toEqual(await countyAdmin.call(listLedgers, input))
 })
 
 test('the county’s administrator signs members in, but does not run the prefecture', async () => {

@@ -129,10 +129,54 @@ async function matchAccounts(ctx: Context, plan: ImportPlan, endedMembers: Reado
   }
 }
 
+/** An account, or a member without one. */
+type PhoneUser = { name: string; isAccount: boolean; isUnlinkedAccount: boolean }
+
+async function* readPhoneUsers({ archive, ids, overrides }: ImportPlan): AsyncGenerator<PhoneUser & { phone_plain: string }> {
+  const linkedIds = new Set<string | null>()
+  for await (const { id, name, phone_plain, subject_id, closed_at } of readRows<AccountRow>(archive, 'platform.account')) {
+    if (closed_at !== null) continue
+    linkedIds.add(subject_id)
+    if (!ids.has(id) && !overrides.has(`platform.account ${id}`))
+      yield { name, phone_plain, isAccount: true, isUnlinkedAccount: subject_id === null }
+  }
+  for await (const member of readRows<MemberRow & { phone_plain: string | null }>(archive, 'members.member'))
+    if (member.phone_plain && !hasLeft(member) && !linkedIds.has(member.id))
+      yield { name: member.name, phone_plain: member.phone_plain, isAccount: false, isUnlinkedAccount: false }
+}
+
+/**
+ * Reports the numbers that a member without an account shares with the other side. Another person's account that has no member record
+ * blocks the import, because granting the member a post would link that account to the member's record.
+ */
+async function reportSharedPhones(ctx: Context, plan: ImportPlan): Promise<void> {
+  const select = sql<PhoneUser>`
+    select name, phone_hash, phone_sealed, true as is_account, subject_id is null as is_unlinked_account
+    from platform.account where closed_at is null
+    union all select name, phone_hash, phone_sealed, false, false from members.member m
+    where stage <> 'FORMER' and membership <> 'TERMINATED'
+      and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)`
+  for await (const [theirs, ours] of findTwins(ctx, plan, readPhoneUsers(plan), 'phone', select)) {
+    if (theirs.isAccount && ours.isAccount) continue
+    const who = `${theirs.name} ${maskPhone(theirs.phone_plain)}`
+    if (theirs.name !== ours.name && (theirs.isUnlinkedAccount || ours.isUnlinkedAccount))
+      plan.conflicts.push({
+        zh: `${who}：与本平台的${ours.name}手机号相同。请在其中一个平台更换手机号，或清空名册中的号码。`,
+        en: `${who}: ${ours.name} has this number here. Change the number on one side, or clear it on the roster.`,
+      })
+    else
+      plan.notices.push({
+        zh: `${who}：与本平台的${ours.name}手机号相同。一个号码只能开通一个账号；如非同一人，请在激活前更正名册。`,
+        en: `${who}: ${ours.name} has this number here. A number opens only one account; if these are two people, correct the roster before activation.`,
+      })
+  }
+}
+
 /** Call it after `matchOrganisations`. It also updates the records here that are merged. */
 export async function matchPeople(ctx: Context, plan: ImportPlan): Promise<void> {
   const verified = sql<{ id: string }>`select * from persons.person where proven_on is not null`
   for await (const [theirs, ours] of findTwins(ctx, plan, readRows<PersonRow>(plan.archive, 'persons.person'), 'identity', verified))
     if (theirs.proven_on !== null) mergeInto(plan, 'persons.person', theirs.id, ours.id)
   await matchAccounts(ctx, plan, await matchMembers(ctx, plan))
+  await reportSharedPhones(ctx, plan)
 }

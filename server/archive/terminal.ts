@@ -1,4 +1,5 @@
 /** What the two archive commands share, and the import's report as text. */
+import { tableLabel } from '#modules/data/analytics'
 import { readConfig } from '#platform'
 import { openYigongli } from '../open.ts'
 import { useExistingDatabase } from '../postgres.ts'
@@ -36,7 +37,7 @@ export function formatReport({ state, name, superior, tables, notices, conflicts
         tables.filter((table) => table.isImported === isImported),
         ({ label }) => label,
       ),
-    ].map(([label, group]) => `  ${label}: ${group.map((table) => `${table.name} ${table.rows}`).join(', ')}`)
+    ].map(([label, group]) => `  ${label}: ${group.map((table) => `${tableLabel(table.name).zh} ${table.rows}`).join(', ')}`)
   return [
     `${name} → ${superior}`,
     '并入 / imported:',

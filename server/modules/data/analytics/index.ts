@@ -6,6 +6,7 @@ import { changesProjection } from './store/changes.ts'
 import { jobs } from './store/refresh.ts'
 
 export { listScreenPins } from './analyses.ts'
+export { tableLabel } from './catalogue/labels.ts'
 export { addNotesSheet, describeAnswer, excelFormats, toCell } from './exports.ts'
 export { createInterpreter } from './interpret/interpret.ts'
 export { findRecordList } from './model.ts'
