@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Button, Progress } from 'antd'
 import type { ReactElement } from 'react'
 import { deleteExport, exportStates, getExportFile, listExports } from '#contract/portal/exports'
+import { putYearbooksExport } from '#contract/portal/papers'
 import { call, callForFile, type Problem } from '../../../shared/client.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
@@ -19,6 +20,7 @@ export function JobState({ job }: { job: Job }): ReactElement {
   const t = useT()
   const localize = useLocalize()
   const { state, done, total, bytes, failure } = job
+  const countsBranches = job.kind === putYearbooksExport.id
   return (
     <div className="export-line">
       <span role="status">
@@ -27,10 +29,10 @@ export function JobState({ job }: { job: Job }): ReactElement {
       {isActive(job) && (
         <>
           <Progress percent={Math.floor((100 * done) / Math.max(1, total))} status="normal" aria-label={localize(job.title)} />
-          <span>{t('exports.progress', { done, total })}</span>
+          <span>{t(countsBranches ? 'exports.branchProgress' : 'exports.progress', { done, total })}</span>
         </>
       )}
-      {bytes !== null && <span>{t('exports.size', { total, size: formatBytes(bytes) })}</span>}
+      {bytes !== null && <span>{t(countsBranches ? 'exports.branchSize' : 'exports.size', { total, size: formatBytes(bytes) })}</span>}
       {failure !== null && <span>{localize(failure)}</span>}
     </div>
   )

@@ -6,14 +6,14 @@ import type { Organisation } from './organisation.ts'
 import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 /** Shows the term of office and its seat holders. */
-export function TermSeats({ organisation: { term } }: { organisation: Organisation }) {
+export function TermSeats({ organisation: { term, parentId } }: { organisation: Organisation }) {
   const t = useT()
   const language = useLanguage()
   return (
     <section aria-labelledby="term">
       <h2 id="term">{t('console.term.title')}</h2>
       {term === null ? (
-        <p className="quiet">{t('console.term.none')}</p>
+        <p className="quiet">{t(parentId === null ? 'console.term.noneAtTop' : 'console.term.none')}</p>
       ) : (
         <>
           <DescriptionList
