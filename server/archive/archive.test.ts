@@ -192,7 +192,7 @@ test('a number that a member without an account shares with the other side is re
   const body = memberBody({ name: '邻未激活', phone: '19600000003' })
   const { version } = await neighbour.call(putMember, { params, body })
   await prefecture.inside((ctx) => identity.movePhone(ctx, prefectureAdmin.accountId, '19600000001'))
-  expect((await importArchive(prefecture, folder)).conflicts.map(({ zh }) => zh)).toEqual([
+  expect((await importArchive(prefecture, folder)).conflicts.map(({ zh }) => zh).toSorted()).toEqual([
     expect.stringMatching(/罗组委.*邻未激活.*更换/),
     expect.stringMatching(/龙正华.*邻部长.*更换/),
   ])
