@@ -10,11 +10,11 @@ import { putItem } from '#contract/directory/directory'
 import { putMember } from '#contract/directory/members'
 import { getStatistics } from '#contract/membership/statistics'
 import { getGathering } from '#contract/party-life/meetings'
-import { listLedgers } from '#contract/party-life/study'
 import { getOverview } from '#contract/portal/overview'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { findGoLiveDay, setGoLiveDay } from '#modules/directory/organisations'
+import { calculateBranchLedgers } from '#modules/party-life/study'
 import { claimedFileOwner, loadSharp, type Node, readStoredFile, sql } from '#platform'
 import { setCachedItems } from '#procedures/definitions'
 import { dayOf } from '#rules'
@@ -236,9 +236,13 @@ test('statistics, dues and the overview equal the county’s, and each side keep
   ])
 })
 
-test('a prefecture’s officer reads study hours by the county’s go-live day', async () => {
-  const input = { params: { organisationId: branch.id }, query: { year: String(year - 1) } }
-  expect(await prefectureAdmin.call(listLedgers, input)).toEqual(await countyAdmin.call(listLedgers, input))
+test('a prefecture’s job reads study hours by the county’s go-live day', async () => {
+  const read = (testApp: TestApp) =>
+    testApp.inside(async (ctx) => {
+      const { services } = testApp.app
+      return calculateBranchLedgers(ctx, services, (await services.hierarchy.find(ctx, branch.id)) ?? branch, String(year - 1))
+    })
+  expect(await read(prefecture)).toEqual(await read(county))
 })
 
 test('the county’s administrator signs members in, but does not run the prefecture', async () => {
