@@ -41,6 +41,8 @@ export const ActivationPerson = z.object({
   needsApproval: z.boolean(),
   /** False for the caller, and for a person who also holds a post outside the caller's scope. */
   inReach: z.boolean(),
+  /** The account that has this member's number also has their name, and belongs to no other member. */
+  canLink: z.boolean(),
   issuedByName: z.string(),
   expiresAt: Moment.nullable(),
 })
@@ -112,6 +114,17 @@ export const resetAccount = operation({
   params: idParams('personId'),
   /** The second approver reads `reason`. */
   body: z.strictObject({ reason: text(100).trim().min(1, '请填写重置原因 / give a reason') }),
+  returns: Done,
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
+})
+
+export const linkMemberAccount = operation({
+  id: 'activation.linkMemberAccount',
+  method: 'POST',
+  path: '/activation/people/:personId/link',
+  summary: { zh: '关联党员的已有账号', en: 'Link a member to their existing account' },
+  access: { ...issuers, fresh: true },
+  params: idParams('personId'),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import {
   activate,
   issueActivationCodes,
+  linkMemberAccount,
   listActivationPeople,
   listActivationPlaces,
   resetAccount,
@@ -11,6 +12,7 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { me, prove, signIn } from '#contract/portal/identity'
 import { putMember } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
+import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
@@ -102,6 +104,24 @@ test('of two members with one phone and the same ID ending, the code opens the a
   const wife = await addMember('张妻', phone, { identityNumber: '530000190012287779' })
   expect(await testApp.stranger.call(activate, attempt(phone, await issue(wife.id)))).toMatchObject({ name: '张妻' })
   expect(await stateOf('张夫')).toBe('PHONE_TAKEN')
+})
+
+test('a staff account is linked to its holder’s new member record only by two administrators above all its posts', async () => {
+  const phone = newPhone()
+  const staff = await testApp.signIn('APPROVER', '省委', { name: '何审批', phone })
+  const committee = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const [own, relative] = [await addMember('何审批', phone), await addMember('何家属', phone)]
+  const request = { params: { personId: own.id } }
+  const tasks = async () => (await admin.call(listMyTasks)).items.filter(({ kind }) => kind === 'activation.link')
+  await testApp.catchUp()
+  expect(await tasks()).toHaveLength(1)
+  expect((await admin.refusal(resetAccount, { ...request, body: { reason: '无法登录' } })).detail).toContain('关联账号')
+  expect((await admin.refusal(linkMemberAccount, { params: { personId: relative.id } })).code).toBe('WRONG_STATE')
+  expect((await committee.refusal(linkMemberAccount, request)).code).toBe('WRONG_STATE')
+  expect((await admin.refusal(linkMemberAccount, request)).code).toBe('AGREEMENT_NEEDED')
+  expect((await staff.call(me)).member).toBeNull()
+  await approve()
+  expect([(await staff.call(me)).member?.memberId, await tasks()]).toEqual([own.id, []])
 })
 
 test('a code never opens an account in use; after a reset by two people a new code does', async () => {

@@ -1,6 +1,7 @@
 /** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
 import { phoneChangeHook } from '#modules/directory/members'
 import { lazySeed, type Module } from '#platform'
+import { listLinkTasks, matchingAccountsProjection } from './link.ts'
 import { listPhoneChangeTasks, phoneChangeHooks } from './phoneChanges.ts'
 import { listPostHolderTasks, successorCodeApproval } from './postHolders.ts'
 import { routes } from './routes.ts'
@@ -13,6 +14,11 @@ export const activation: Module = {
   ],
   handlers: routes,
   hooks: [phoneChangeHook.implement(phoneChangeHooks), successorCodeApproval],
-  tasks: async (ctx, keys) => [...(await listPhoneChangeTasks(ctx, keys)), ...(await listPostHolderTasks(ctx, keys))],
+  projections: [matchingAccountsProjection],
+  tasks: async (ctx, keys) => [
+    ...(await listPhoneChangeTasks(ctx, keys)),
+    ...(await listPostHolderTasks(ctx, keys)),
+    ...(await listLinkTasks(ctx, keys)),
+  ],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

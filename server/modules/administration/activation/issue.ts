@@ -14,7 +14,7 @@ type Request = BodyOf<typeof issueActivationCodes>
 const codeDigits = 12
 
 /** Loads people by id. @throws DomainError NOT_FOUND; WRONG_STATE for the caller, or for a person with a post outside the caller's scope */
-async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]> {
+export async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]> {
   const people = await listPeople(ctx, ctx.post.node, sql`id = any(${ids}::uuid[])`, maxCodesAtOnce)
   if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
   const { name } = people.find(({ inReach }) => !inReach) ?? {}
@@ -38,8 +38,23 @@ function describe(services: Services, people: readonly Person[]) {
 
 const accountsOf = (people: readonly Person[]) => people.flatMap(({ accountId }) => accountId ?? [])
 
+/** Neither a code nor a reset helps a member whose number opens an account that is not linked to them. @throws DomainError WRONG_STATE */
+function assertPhoneNotTaken(people: readonly Person[]): void {
+  const person = people.find(({ state }) => state === 'PHONE_TAKEN')
+  if (person === undefined) return
+  const [zh, en] = person.canLink
+    ? ['确属本人账号的，请点“关联账号”。', 'If it is theirs, choose “Link account”.']
+    : ['请核对党员信息中的姓名和手机号。', 'Check the name and number in their record.']
+  throw domainError(
+    'WRONG_STATE',
+    `${person.name}：手机号已被其他账号使用。${zh}`,
+    `Another account has the number of ${person.name}. ${en}`,
+  )
+}
+
 /** Checks that the selected people may get codes. @throws DomainError WRONG_STATE, AGREEMENT_NEEDED when an administrator is among them */
 async function checkChosen(ctx: Context, services: Services, people: readonly Person[], body: Request): Promise<void> {
+  assertPhoneNotTaken(people)
   const unfit = people.find(({ state }) => !['NOT_ISSUED', 'ISSUED', 'LAPSED'].includes(state))
   if (unfit !== undefined) {
     const { zh, en } = activationStates.words[unfit.state]
@@ -110,6 +125,7 @@ export async function markReset(ctx: Context, accountId: string): Promise<void> 
  */
 export async function reset(ctx: Context, services: Services, personId: string, body: BodyOf<typeof resetAccount>): Promise<void> {
   const people = await getPeople(ctx, [personId])
+  assertPhoneNotTaken(people)
   const [person] = people
   if (person?.state !== 'IN_USE' || person.accountId === null)
     throw domainError('WRONG_STATE', '该账号尚未开通，可直接发放激活码。', 'This account is not in use; issue a code for it.')

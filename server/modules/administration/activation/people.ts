@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type { ActivationPerson } from '#contract/administration/activation'
 import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles'
 import { rolesWith } from '#modules/core/staffing'
+import { isMatchingAccount } from '#modules/directory/members'
 import {
   type Context,
   DomainError,
@@ -70,6 +71,9 @@ export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: s
 export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>, limit: number): Promise<Person[]> {
   const readsMembers = holds(ctx.post.role, 'read:member')
   const within = new Scope(place.path)
+  const isInReach = sql`not ${isContributorSql({ accounts: [ctx.account.id] })} and not exists (
+    select from platform.post p
+    where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place))`
   return ctx.query(sql<Person>`
     with place as (
       select id, path, county, short_name as name from organisations.organisation where ${ctx.scope.covers(sql`path`)}
@@ -83,19 +87,18 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
     candidate as (
       select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
         case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as privileged,
-        not ${isContributorSql({ accounts: [ctx.account.id] })} and not exists (
-          select from platform.post p
-          where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place)) as in_reach
+        ${isInReach} as in_reach, false as can_link
       from holder join platform.account a on a.id = holder.account_id where a.closed_at is null
       union all
-      select m.id, null, m.name, m.phone_sealed, m.path, '{MEMBER}',
+      select m.id, a.id, m.name, m.phone_sealed, m.path, '{MEMBER}',
         case when m.phone_hash is null then 'NO_PHONE'
-          when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false, true
-      from members.member m
+          when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false,
+        a.id is null or (${isInReach}), a.id is not null
+      from members.member m left join platform.account a on ${isMatchingAccount}
       where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
         and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),
     person as (
-      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach,
+      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach, c.can_link,
         c.privileged and not (k.approved is true and ${ctx.post.node.parentId === null}::boolean and ${hasSoleApprover}) as needs_approval,
         coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
         coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'

@@ -6,7 +6,8 @@ import { DomainError, put, requireRecentAuth, sql, type TaskSource } from '#plat
 import { issueCodes, markReset } from './issue.ts'
 import { listPeople } from './people.ts'
 
-const duePeople = sql`select person_id from activation.code where is_due and expires_at > platform.now() - interval '90 days'`
+/** SQL: the members who recently began to wait for a code or for a link to their account. */
+export const duePeople = sql`select person_id from activation.code where is_due and expires_at > platform.now() - interval '90 days'`
 
 /** SQL: a condition for `listPeople`. The person needs a code for their new number, and the caller may issue it. */
 export const needsCodeForNewPhone = sql<boolean>`id = any(array(${duePeople})) and state = 'LAPSED' and in_reach`

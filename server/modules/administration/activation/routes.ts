@@ -18,6 +18,7 @@ import {
 } from '#platform'
 import { activate } from './activate.ts'
 import { issueCodes, reset } from './issue.ts'
+import { link } from './link.ts'
 import { getPlace, listPeople, presentPerson, seesAgencies } from './people.ts'
 import { needsCodeForNewPhone } from './phoneChanges.ts'
 import { needsCodeForPost } from './postHolders.ts'
@@ -60,5 +61,6 @@ export const routes = (services: Services): RouteHandler[] => [
     issueCodes(ctx, services, personIds === undefined ? { placeId, validDays } : { personIds, validDays }),
   ),
   handle(contract.resetAccount, (ctx, { params, body }) => done(reset(ctx, services, params.personId, body))),
+  handle(contract.linkMemberAccount, (ctx, { params }) => done(link(ctx, services, params.personId))),
   handleInSteps(contract.activate, (call, within) => activate(services, call, within)),
 ]

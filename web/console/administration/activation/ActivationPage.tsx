@@ -1,6 +1,7 @@
 /** 激活码: who has an account, and printed codes for those who have never signed in. */
 import { Alert, Button, Checkbox, Flex, Input, Popconfirm, Select } from 'antd'
 import { type ReactNode, useState } from 'react'
+import { useSearch } from 'wouter'
 import { activationStates, issueActivationCodes, listActivationPeople, listActivationPlaces } from '#contract/administration/activation'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
@@ -13,6 +14,7 @@ import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { useUrlState } from '../../ui/urls.ts'
+import { LinkButton } from './LinkButton.tsx'
 import { DueCodes } from './NewPhoneCodes.tsx'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
@@ -77,7 +79,9 @@ const columnsOf = (t: typeof translate, { language, chosen, setChosen, action, i
     cell: (person) =>
       canGetCode(person)
         ? action(person.state === 'NOT_ISSUED' ? 'activation.issue' : 'activation.reissue', () => issue({ personIds: [person.id] }))
-        : person.state === 'IN_USE' && person.inReach && action('activation.reset', () => setResetting(person)),
+        : person.canLink
+          ? person.inReach && <LinkButton personId={person.id} />
+          : person.state === 'IN_USE' && person.inReach && action('activation.reset', () => setResetting(person)),
   },
 ]
 
@@ -99,7 +103,8 @@ export function ActivationPage() {
 function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
   const t = useT()
   const language = useLanguage()
-  const [filter, setFilter] = useState<Filter>({})
+  const linkedState = new URLSearchParams(useSearch()).get('state')
+  const [filter, setFilter] = useState<Filter>({ state: activationStates.find((state) => state === linkedState) })
   const [chosen, setChosen] = useState<string[]>([])
   const [validDays, setValidDays] = useState(14)
   const [resetting, setResetting] = useState<Person>()
@@ -146,6 +151,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
           style={{ width: 200 }}
           aria-label={t('activation.state')}
           placeholder={t('activation.state')}
+          value={filter.state}
           options={activationStates.map((value) => ({ value, label: t(activationStates.words[value]) }))}
           onChange={(state) => narrow({ state })}
         />
