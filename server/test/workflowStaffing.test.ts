@@ -4,6 +4,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { activate, issueActivationCodes, type IssuedCodes, listActivationPeople } from '#contract/administration/activation'
 import { getChecklist } from '#contract/administration/setup'
 import { getCase, takeStep } from '#contract/core/cases'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
+import { putEntry } from '#contract/membership/dues'
 import { putDraft, recallArticle, submitDraft } from '#contract/media/newsEditing'
 import { getGathering } from '#contract/party-life/meetings'
 import { putRecord } from '#contract/party-life/record'
@@ -13,10 +15,12 @@ import { endPost, grantPost, handOverPost, listPosts } from '#contract/portal/po
 import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
 import { createSmsGateway } from '#modules/administration/sms'
+import { requestStaffingCheck } from '#modules/core/staffing'
 import { changeMemberStatus } from '#modules/directory/members'
 import { onBehalfOf, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { nextApplicantIdentityNumber } from './drivers/admission.ts'
 import { withApproval } from './drivers/approvals.ts'
 import { beginThemeDay } from './drivers/gathering.ts'
 import { importFile, previewFile } from './drivers/importFile.ts'
@@ -113,6 +117,38 @@ test('a step passes to the superior when its only reviewer’s post expires', as
   await expire(reviewer)
   await recheck()
   expect(await taskKinds(admin)).toContain('cases.handle')
+})
+
+test('a step that went to a superior for lack of staff returns when its own organisation has a person', async () => {
+  const file = [
+    ['姓名', '身份证号', '所在党支部', '申请入党时间'],
+    ['吕申请', nextApplicantIdentityNumber('1996-02-03'), '村支部', today],
+  ]
+  await importFile(testApp, admin, { kind: 'candidates', into: testApp.node('县委'), file })
+  await recheck()
+  expect(await taskKinds(admin)).toContain('cases.handle')
+  const secretary = await appoint('BRANCH_SECRETARY', '李书记', '村支部')
+  await testApp.inside((ctx) => requestStaffingCheck(ctx, testApp.node('县委')))
+  await runQueuedJobs(testApp.app, 'staffing.recheck')
+  expect(await taskKinds(secretary)).toContain('cases.handle')
+  expect(await taskKinds(admin)).not.toContain('cases.handle')
+})
+
+test.each(['APPROVER', 'ORG_DEPARTMENT'] as const)('%s approves the county’s opening dues balance', async (role) => {
+  const approver = await appoint(role, '吴复核')
+  const body = { kind: 'CARRIED', fen: 120_000, note: '原账簿' } as const
+  const input = { params: { organisationId, entryId: randomUUID() }, body }
+  expect(await admin.refusal(putEntry, input)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  await withApproval(approver, () => admin.call(putEntry, input))
+})
+
+test('the top committee registers its own term and leaders', async () => {
+  const [memberId = ''] = await testApp.addMembers('村支部', 1)
+  const seat = { role: '书记', memberId, name: '王书记', from: today, until: null, source: 'ELECTED' } as const
+  const term = { seq: 1, startOn: today, nominalEndOn: addDays(today, 1800), extendedTo: null, seats: [seat] }
+  const body = { documentNo: '市委1号', decidedOn: today, effectiveOn: today, note: '', change: { kind: 'TERM' as const, term } }
+  await admin.call(putChange, { params: { organisationId, changeId: randomUUID() }, body })
+  expect((await admin.call(getOrganisation, { params: { organisationId } })).term?.seats).toMatchObject([{ role: '书记' }])
 })
 
 test('an approval and a post batch without a second person name the post, and reach a new approver', async () => {
