@@ -39,10 +39,10 @@ export function CounterSidebar({ desk, onTaken }: { desk: CounterState; onTaken:
           count('refused') > 0 && t('counter.refused', { count: count('refused') }),
           count('waiting') > 0 && t('counter.waiting', { count: count('waiting') }),
           node !== undefined && t(`counter.node.${node.stands}`),
+          left !== undefined && t(left === 0 ? 'counter.noneLeft' : 'counter.left', { count: left }),
           store === null || !('serviceWorker' in navigator)
             ? t('counter.keepsNothing')
             : t(desk.isReadyOffline ? 'counter.readyOffline' : 'counter.notReadyOffline'),
-          left !== undefined && t(left === 0 ? 'counter.noneLeft' : 'counter.left', { count: left }),
         ]
           .filter(Boolean)
           .join(' · ')}
