@@ -1778,6 +1778,7 @@ declare module './platform/db/rows.ts' {
       byName: string | null
       days: unknown
       admitted: string[] | null
+      countsAllNonHan: boolean
     }
     'statistics.count': {
       county: string

@@ -233,6 +233,12 @@ describe('personal data', () => {
       `with assessed as (
          insert into dues.assessment (county, id, member_id, place, from_month, monthly, sealed, by_name, on_day)
          select county, id, id, 1, '2026-01', 20, '', '白云芬', platform.today() from members.member),
+       opening as (
+         insert into dues.opening (county, id, member_id, place, from_month, monthly, sealed, by_name, on_day)
+         select county, id, id, 1, '2026-01', 20, '', '白云芬', platform.today() from members.member),
+       hours as (
+         insert into study.imported_hours (county, id, member_id, organisation_id, path, period, counted_on, title, training, minutes)
+         select county, id, id, organisation_id, path, '2026', '2026-06-30', '', false, 45 from members.member),
        arrived as (insert into dues.letter (county, id, member_id, paid_until) select county, id, id, '2025-12' from members.member),
        ordered as (
          insert into dues.order (county, id, organisation_id, path, organisation_name, member_id, name, account_id, provider, fen, months, content_hash)

@@ -49,10 +49,12 @@ const peopleOf = (stock: RawBuilder<unknown>, detail: Detail) =>
 /** Builds SQL with one row for each cell that counts a row of `people` or an organisation in `tree`. */
 function stockLines(people: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: NodeRef, year: number, prefix: string) {
   const bands = Array.from({ length: maxAge + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
+  const countsAllNonHan = sql`(
+    select counts_all_non_han from statistics.closed where county = ${node.county} and organisation_id = ${node.id} and year = ${year})`
   return sql`
     select ${prefix}::text || c.cell, p.gain, p.organisation_id, p.member_id, p.name, null::date from ${people} p
     cross join lateral (values ('stage.' || p.stage), ('members'), ('gender.' || p.gender), ('ethnicity.' || p.ethnicity),
-      (case when p.ethnicity = any(${listMinorityCodes()}::text[]) then 'minorities' end),
+      (case when p.ethnicity = any(${listMinorityCodes()}::text[]) or (p.ethnicity <> '01' and ${countsAllNonHan}) then 'minorities' end),
       ('age.' || (${bands}::int[])[1 + greatest(0, least(${maxAge}::int, p.year - p.born_in))]),
       ('education.' || case when left(p.education, 1) between '1' and '8' and left(p.education, 1) <> '5' then left(p.education, 1) else '9' end)) c(cell)
     where c.cell is not null and (${isMember} or c.cell = 'stage.' || p.stage)

@@ -13,6 +13,7 @@ import { addDays, checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { importFile, previewFile, readImport, undoFile } from '../../../../test/drivers/importFile.ts'
 import { readChanges, updateRoster } from '../../../../test/drivers/rosterUpdate.ts'
+import { listNamesInCell, lockYear } from '../../../../test/drivers/statistics.ts'
 import { seedRosterUpdate } from '../demo/rosterUpdate.ts'
 import { listLeaderPosts } from '../kinds/rosterDuplicates.ts'
 
@@ -280,4 +281,12 @@ test('a newcomer takes up their earlier account, unless it holds a post', async 
   const query = { q: '归来', placeId: testApp.node(north).id }
   const { items } = await uploader.call(listActivationPeople, { query })
   expect(Object.fromEntries(items.map(({ name, state }) => [name, state]))).toEqual({ 归来甲: 'NOT_ISSUED', 归来乙: 'PHONE_TAKEN' })
+})
+
+test('a year that an earlier release locked keeps counting 其他 among the minorities', async () => {
+  const listMinorities = () => listNamesInCell(uploader, testApp.node(north), year, 'minorities')
+  await lockYear(uploader, testApp.node('县委'), year)
+  expect(await listMinorities()).toEqual(['彝族'])
+  await testApp.inside((ctx) => ctx.query(sql`update statistics.closed set counts_all_non_han = true`))
+  expect(await listMinorities()).toContain('未填')
 })
