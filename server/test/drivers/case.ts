@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { createCaseWithHistory } from '#modules/core/cases'
 import { type Context, type Node, type Services, sql } from '#platform'
+import type { Answers } from '#procedures'
 import { addDays, dayOf } from '#rules'
 
 /** @returns the ids of the case and of the entry that produced the document */
@@ -37,6 +38,30 @@ export async function createTestCase(
     ],
   })
   return { caseId, entryId }
+}
+
+/** The same for a released film, which editors, reviewers and approvers may read. */
+export async function createTestFilm(
+  ctx: Context,
+  services: Services,
+  organisation: Node,
+  fileId: string,
+): ReturnType<typeof createTestCase> {
+  const on = dayOf(ctx.now)
+  const files = [{ fileId, name: 'a.pdf', mediaType: 'application/pdf' }]
+  const pass = { verdict: 'PASS' }
+  const steps: { step: string; side: string; answers: Answers }[] = [
+    { step: 'open', side: 'staff', answers: { title: '油茶怎么种', kind: 'COURSE', languages: ['zh'], about: '种植技术' } },
+    { step: 'approve', side: 'head', answers: { readyOn: addDays(on, 9) } },
+    { step: 'deliver', side: 'staff', answers: { minutes: 9, where: '光盘12号', reach: 'BELOW', files } },
+    { step: 'first', side: 'reviewer', answers: pass },
+    { step: 'second', side: 'reviewer', answers: pass },
+    { step: 'final', side: 'head', answers: pass },
+    { step: 'release', side: 'reviewer', answers: { owner: '县委', licence: '自有', ends: addDays(on, 90), agreed: true } },
+  ]
+  const rows = steps.map((step) => ({ ...step, id: randomUUID(), on, byName: '白云芬', nodeId: organisation.id, accountId: randomUUID() }))
+  const { id } = await createCaseWithHistory(ctx, services, { id: randomUUID(), organisation, procedure: 'film', rows })
+  return { caseId: id, entryId: rows.at(-1)?.id ?? '' }
 }
 
 /** Adds a report row for the case, so that report operations also find it. */

@@ -26,7 +26,7 @@ import { putYearbook } from '#contract/portal/papers'
 import { putRegistration } from '#contract/party-life/floating'
 import * as registers from '#contract/directory/registers'
 import { putReview } from '#contract/party-life/reviews'
-import { holds, type Role, roleNames } from '#contract/roles'
+import { editorialRoles, holds, type Role, roleNames } from '#contract/roles'
 import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { seedArticle } from '#modules/media/news'
@@ -34,7 +34,7 @@ import { sql } from '#platform'
 import { createTestAdmission } from '../drivers/admission.ts'
 import { insertTestFigureRequest } from '../drivers/analytics.ts'
 import { insertTestAssessment } from '../drivers/assessment.ts'
-import { createTestCase, insertTestReport } from '../drivers/case.ts'
+import { createTestCase, createTestFilm, insertTestReport } from '../drivers/case.ts'
 import { earlierToday } from '../drivers/gathering.ts'
 import { insertTestIncident } from '../drivers/incidents.ts'
 import { insertTestImport } from '../drivers/importFile.ts'
@@ -91,6 +91,8 @@ interface Records {
 const postBatchId = randomUUID()
 let testApp: TestApp
 const people = new Map<Role, Person>()
+/** Editorial roles read only cases about content. */
+const films = new Map<string, Pick<Records, 'caseId' | 'entryId'>>()
 const records = new Map<string, Records>()
 
 beforeAll(async () => {
@@ -160,6 +162,7 @@ beforeAll(async () => {
       body: { memberId, reason: 'WORK', destination: { areaCode: '530112', fixed: false }, outOn: '2026-01-05' },
     })
     const { caseId, entryId } = await testApp.inside((ctx) => createTestCase(ctx, testApp.app.services, testApp.node(name), fileId))
+    films.set(name, await testApp.inside((ctx) => createTestFilm(ctx, testApp.app.services, testApp.node(name), fileId)))
     await testApp.inside((ctx) => insertTestReport(ctx, caseId))
     const admissionId = await testApp.inside((ctx) => createTestAdmission(ctx, testApp.app.services, testApp.node(name), memberId))
     const [itemId, batchId] = [randomUUID(), randomUUID()]
@@ -320,6 +323,7 @@ describe('every operation', () => {
       await resetOutOfScopeLimit()
       const check = async ({ role, relation, expected }: Expectation) => {
         const params = buildPathParams(operation, testApp.node(relation).id, records.get(relation))
+        if ('caseId' in params && editorialRoles.some((each) => each === role)) Object.assign(params, films.get(relation))
         const { status } = await probe(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
         const outcome = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
         cells += 1
