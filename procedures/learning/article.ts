@@ -38,6 +38,7 @@ export const article = procedure({
   },
   basis: 'PUBLISH-REVIEW',
   sides: reviewed.sides,
+  readers: 'handle:content',
   forms: {
     article: {
       title: { words: { zh: '标题是什么？', en: 'What is its title?' }, short: { zh: '标题', en: 'Title' }, type: 'text', listed: true },

@@ -34,6 +34,7 @@ function defineReview({ form, withdrawn, ...names }: ReviewedContent): Procedure
     area: 'education',
     basis: 'PUBLISH-REVIEW',
     sides: reviewed.sides,
+    readers: 'handle:content',
     forms: {
       [form]: {
         title: { words: { zh: '标题', en: 'Title' }, type: 'text', listed: true, brought: true },

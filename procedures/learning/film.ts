@@ -55,6 +55,7 @@ export const film = procedure({
   },
   basis: 'EDU-PUSH-YN',
   sides: reviewed.sides,
+  readers: 'handle:content',
   forms: {
     topic: {
       title: { words: { zh: '片名是什么？', en: 'What is it called?' }, short: { zh: '片名', en: 'Title' }, type: 'text', listed: true },
