@@ -31,7 +31,12 @@ const isAssessmentLink = (address: string) => /^\/console\/(scheme$|\w+\?assessm
 
 /** Pages of the administrators. */
 const isSettingsLink = (address: string) =>
-  /^\/console\/(holidays|post-batches|directory|setup|sms|status|integrations|payments)\b/.test(address)
+  /^\/console\/(activation|holidays|post-batches|directory|setup|sms|status|integrations|payments)\b/.test(address)
+
+/** For security administrators only. */
+const isPostsLink = (address: string) => address.startsWith('/console/posts?post=')
+/** For the organisation department only. */
+const isIssuerKeysLink = (address: string) => address.endsWith('/floating/keys')
 
 let site: TestSite
 beforeAll(async () => {
@@ -131,6 +136,7 @@ test('every notification link opens a page, on the phone and in the console', as
   )
   const hrefs = common
     .filter((address) => !isTransfersLink(address) && !isAssessmentLink(address) && !isExpertLink(address) && !isSettingsLink(address))
+    .filter((address) => !isPostsLink(address) && !isIssuerKeysLink(address))
     .map((address) => fillLinkTemplate(address, organisationId))
   await sendNotifications(hrefs, accountId)
   await phone.goto(`${site.url}/notices`)
@@ -156,4 +162,8 @@ test('every notification link opens a page, on the phone and in the console', as
     await top.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
     await currentPageLink(top, address).waitFor()
   }
+  await top.goto(site.url + fillLinkTemplate(common.find(isIssuerKeysLink) ?? '', organisationId))
+  await top.locator('[aria-current][href$="/floating/keys"]').waitFor()
+  const security = await site.openAs('孙静', fillLinkTemplate(common.find(isPostsLink) ?? '', organisationId), { size: 'console' })
+  await currentPageLink(security, '/console/posts').waitFor()
 })
