@@ -6,8 +6,18 @@ export const commands = new Map([
   ['setup', ['server/cli/setup', '', '正式安装：生成密钥和初始化链接 / create the keys and the link to the setup wizard']],
   ['backup', ['server/cli/backup', 'FOLDER [--keep-days N]', '备份，须设置 BACKUP_PASSPHRASE / back up; needs BACKUP_PASSPHRASE']],
   ['restore', ['server/cli/restore', 'BACKUP [--check] [--keep-sessions]', '恢复到空的数据目录 / restore into an empty data folder']],
-  ['archive:export', ['server/cli/export-archive', 'FOLDER [--organisation NAME]', '以开放格式导出党组织及其下级的数据 / export a subtree in open formats']],
-  ['archive:import', ['server/cli/import-archive', 'FOLDER [--under NAME] [--apply]', '预览或并入下级平台的数据 / preview or import the archive of a lower installation']],
+  [
+    'archive:export',
+    ['server/cli/export-archive', 'FOLDER [--organisation NAME]', '以开放格式导出党组织及其下级的数据 / export a subtree in open formats'],
+  ],
+  [
+    'archive:import',
+    [
+      'server/cli/import-archive',
+      'FOLDER [--under NAME] [--apply]',
+      '预览或并入下级平台的数据 / preview or import the archive of a lower installation',
+    ],
+  ],
   ['doctor', ['server/cli/doctor', '', '检查配置、磁盘、数据库和密钥 / check settings, disk, database and keys']],
   ['files:move', ['server/cli/move-files', '[--delete]', '将磁盘上的文件迁入对象存储 / move the files on disk to the S3 bucket']],
   ['reset', ['server/cli/reset', '[--zones]', '删除演示数据 / delete the demo']],

@@ -42,6 +42,7 @@ const unlabelledEnums: readonly (readonly string[])[] = [
   ['PHONE', 'FAMILY', 'HOST', 'VISIT', 'TALK'],
   ['ISSUE', 'CERTIFY', 'RENEW', 'NAME_CONTACT', 'ARRIVE', 'CONTACT', 'RETURN', 'TRANSFER', 'ASSIGN', 'RING', 'ANSWER'],
   ['OUT', 'IN'],
+  ['PHONE_CHANGED', 'HOLDS_POST'],
   ['HOME', 'HOST', 'OPEN'],
   ['ISSUER', 'ROOT', 'PARTNER'],
   ['STANDS', 'CORRECTED'],

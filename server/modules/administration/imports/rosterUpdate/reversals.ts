@@ -1,5 +1,5 @@
 /** Deselects the changes that would reverse a recent one, because the file may be older than the records. */
-import type { RosterChangeKind } from '#contract/administration/rosterUpdates'
+import { rosterActions, type RosterChangeKind } from '#contract/administration/rosterUpdates'
 import type { Words } from '#contract/vocabulary'
 import { type Context, type Node, sql } from '#platform'
 import { addMonths, dayOf } from '#rules'
@@ -16,10 +16,14 @@ const restored = { zh: '恢复党籍', en: 'was restored' }
 const reversedEntries: Partial<Record<RosterChangeKind, Record<string, Words>>> = {
   IDENTITY: { CORRECTED: corrected },
   FULL: { CORRECTED: corrected },
-  NEWCOMER: { CORRECTED_OUT: corrected, SUSPENDED: { zh: '停止党籍', en: 'was suspended' } },
+  NEWCOMER: { CORRECTED_OUT: corrected, SUSPENDED: { zh: rosterActions.words.SUSPENDED.zh, en: 'was suspended' } },
   MOVE: { MOVED_IN: { zh: '从该支部转出', en: 'left that branch' } },
   DEPARTURE: { CORRECTED_IN: corrected, RESTORED: restored },
-  ABSENT: { MOVED_IN: { zh: '转入', en: 'arrived' }, ADMITTED: { zh: '入党', en: 'was admitted' }, RESTORED: restored },
+  ABSENT: {
+    MOVED_IN: { zh: rosterActions.words.MOVED_IN.zh, en: 'arrived' },
+    ADMITTED: { zh: '入党', en: 'was admitted' },
+    RESTORED: restored,
+  },
 }
 
 function markReversal(change: Change, day: string, event: Words): void {

@@ -200,7 +200,7 @@ export async function reassignTurns(ctx: Context, { county, id, offices }: CaseD
 }
 
 /**
- * Assigns a side anew, with the same deadline, if it would go to another office today.
+ * Reassigns a side, with the same deadline, if it would go to another office today.
  * @param nodeIds the offices of its pending turns
  */
 export async function rerouteSide(ctx: Context, detail: CaseDetail, side: string, nodeIds: readonly string[]): Promise<void> {
