@@ -31,11 +31,7 @@ test.each([
   ['web/shared/education/training/i18n/classes.zh.json', ['e2e/training'], ['e2e/holidays']],
   ['web/mobile/party-life/floating/manifest.ts', ['e2e/floating-member', 'Mobile.test.tsx'], ['dues/dues']],
   ['web/shared/client.ts', ['e2e/media', 'e2e/holidays'], ['dues/dues']],
-  [
-    'server/modules/membership/dues/orders.ts',
-    ['dues/dues', 'payments/', 'e2e/members-life', 'security/access'],
-    ['news/', 'e2e/holidays'],
-  ],
+  ['server/modules/membership/dues/orders.ts', ['dues/dues', 'payments/', 'e2e/members-life', 'security/access'], ['news/', 'e2e/sms']],
   ['server/modules/education/training/migrations/999_new.sql', ['training/exams', 'upgrade/', 'e2e/training'], ['dues/dues']],
   ['server/modules/administration/imports/readFile.worker.ts', ['imports/imports', 'e2e/imports'], ['rules/']],
   ['server/platform/db/transact.ts', ['dues/dues', 'e2e/media'], ['rules/']],
