@@ -34,7 +34,7 @@ const isSettingsLink = (address: string) =>
   /^\/console\/(activation|holidays|post-batches|directory|setup|sms|status|integrations|payments)\b/.test(address)
 
 /** For security administrators only. */
-const isPostsLink = (address: string) => address.startsWith('/console/posts?post=')
+const isPostsLink = (address: string) => address.startsWith('/console/posts?')
 /** For the organisation department only. */
 const isIssuerKeysLink = (address: string) => address.endsWith('/floating/keys')
 
@@ -164,6 +164,9 @@ test('every notification link opens a page, on the phone and in the console', as
   }
   await top.goto(site.url + fillLinkTemplate(common.find(isIssuerKeysLink) ?? '', organisationId))
   await top.locator('[aria-current][href$="/floating/keys"]').waitFor()
-  const security = await site.openAs('孙静', fillLinkTemplate(common.find(isPostsLink) ?? '', organisationId), { size: 'console' })
-  await currentPageLink(security, '/console/posts').waitFor()
+  const security = await site.openAs('孙静', '/console', { size: 'console' })
+  for (const address of common.filter(isPostsLink)) {
+    await security.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
+    await currentPageLink(security, address).waitFor()
+  }
 })
