@@ -1,9 +1,9 @@
 /** The archive on disk, as described in docs/archive.md. */
-import { createHash } from 'node:crypto'
 import { createReadStream, existsSync } from 'node:fs'
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
+import { describeFile } from '../backup/files.ts'
 import type { Progress } from '../backup/manifest.ts'
 
 const Manifest = z.object({
@@ -52,18 +52,12 @@ export async function writeEntry(
 ): Promise<string> {
   await mkdir(dirname(join(folder, path)), { recursive: true, mode: 0o700 })
   await writeFile(join(folder, path), content, { mode: 0o600 })
-  return checksumOf(join(folder, path))
+  return (await describeFile(folder, path)).sha256
 }
 
 /** Appends a line in the format of `sha256sum`. */
 export const recordChecksum = (folder: string, path: string, sha256: string): Promise<void> =>
   appendFile(join(folder, checksumFile), `${sha256}  ${path}\n`, { mode: 0o600 })
-
-async function checksumOf(path: string): Promise<string> {
-  const hash = createHash('sha256')
-  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer)
-  return hash.digest('hex')
-}
 
 /** Streams a table's rows. `readline` is not used, because it also splits at U+2028, which JSON allows in a string. */
 export async function* readRows<T = Row>(
@@ -104,7 +98,7 @@ export async function openArchive(folder: string, progress: Progress): Promise<A
   for (const [n, line] of lines.entries()) {
     const [, sha256, path] = /^([0-9a-f]{64}) {2}((?:\w+\/)*\w[\w.]*)$/.exec(line) ?? []
     if (path === undefined) throw damagedError(checksumFile)
-    if (!existsSync(join(folder, path)) || (await checksumOf(join(folder, path))) !== sha256) throw damagedError(path)
+    if (!existsSync(join(folder, path)) || (await describeFile(folder, path)).sha256 !== sha256) throw damagedError(path)
     verified.add(path)
     progress('校验 / verifying', n + 1, lines.length)
   }
