@@ -11,7 +11,7 @@ import { notify, sql, transact } from '#platform'
 import { intranetModules } from '../../server/intranet.ts'
 import { nonPagePaths } from '../../server/staticPages.ts'
 import { filesBelow } from '../../server/test/static/importGraph.ts'
-import { type TestSite, createTestSite, waitForLoaded } from './testSite.ts'
+import { type TestSite, createTestSite, navigateInApp, waitForLoaded } from './testSite.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
@@ -107,7 +107,7 @@ async function findBrokenLinks(page: Page, list: string): Promise<string[]> {
   expect(links.length).toBeGreaterThan(15)
   const isConsole = (address: string) => new URL(address, site.url).pathname.startsWith('/console')
   for (const { to, of } of links.toSorted((a, b) => Number(isConsole(a.to)) - Number(isConsole(b.to)))) {
-    if (isConsole(to) === isConsole(page.url())) await page.evaluate((address) => history.pushState(null, '', address), to)
+    if (isConsole(to) === isConsole(page.url())) await navigateInApp(page, to)
     else await page.goto(`${site.url}${to}`)
     await page.locator('h1').first().waitFor()
     await waitForLoaded(page)
