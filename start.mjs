@@ -16,6 +16,7 @@ if (args.includes('--help') || args.includes('-h')) await exitWithHelp()
 if (!isInstalled()) install()
 if (args[0] === '--station') runScript(['server/station/main.ts'], options)
 else if (args[0] === '--zones') runScript([...serverFlags, 'server/zones.ts'], options)
+else if (args[0]?.startsWith('server/cli/')) runScript([...serverFlags, ...args], options)
 else runScript(args.length > 0 ? args : [...serverFlags, 'server/main.ts'], options)
 
 /** Describes an operator command and exits, before anything is installed or loaded. Returns for other scripts, which get the flag. */

@@ -10,6 +10,7 @@ import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { addOrganisations, pathUnder } from '#modules/directory/organisations'
 import { keyFileOf, readKeys, transact } from '#platform'
+import manifest from '../package.json' with { type: 'json' }
 import { withConnection } from '../server/postgres.ts'
 import { importWorkbook, secondsSince } from './api.ts'
 import { type BenchEnvironment, createBenchEnvironment } from './environment.ts'
@@ -45,6 +46,9 @@ async function setUpPrefecture(environment: BenchEnvironment): Promise<void> {
   }).finally(() => app.close())
 }
 
+/** Linux only. `maxRSS` would include the peak of this process, which a child inherits. */
+const printMemory = `--import=data:text/javascript,import fs from 'node:fs';process.on('exit',()=>console.log(fs.readFileSync('/proc/self/status','utf8')))`
+
 async function measure(step: string, { dataDir, url }: BenchEnvironment, script: string, ...args: string[]) {
   const env = {
     ...process.env,
@@ -54,11 +58,10 @@ async function measure(step: string, { dataDir, url }: BenchEnvironment, script:
     DATABASE_URL: url,
     DEMO: '0',
   }
-  const printPeak = `--import=data:text/javascript,process.on('exit',()=>console.log('peak',process.resourceUsage().maxRSS))`
   const start = performance.now()
-  const { stdout } = await promisify(execFile)(process.execPath, [printPeak, `server/cli/${script}.ts`, ...args], { env })
-  console.error(stdout)
-  return { step, seconds: secondsSince(start), megabytes: Number(/peak (\d+)\s*$/.exec(stdout)?.[1]) / 1024 }
+  const command = [...manifest.config.server.split(' '), printMemory, `server/cli/${script}.ts`, ...args]
+  const { stdout } = await promisify(execFile)(process.execPath, command, { env })
+  return { step, seconds: secondsSince(start), megabytes: Number(/VmHWM:\s+(\d+)/.exec(stdout)?.[1]) / 1024 }
 }
 
 const scale = Number(parseArgs({ options: { scale: { type: 'string', default: '1' } } }).values.scale)

@@ -15,7 +15,7 @@ if (major < 20) {
   process.exit(1)
 }
 
-/** Flags that make the server collect garbage early, to limit its memory. */
+/** Flags that make the server and the commands collect garbage early, to limit their memory. */
 export const serverFlags = manifest.config.server.split(' ')
 
 function findPackageFolder(name) {

@@ -57,4 +57,4 @@ else if (args.includes('--help') || args.includes('-h')) console.log(describe(na
 else if (name === 'start' && args.length > (startModes.has(args[0]) ? 1 : 0)) fail(args[startModes.has(args[0]) ? 1 : 0])
 else if (name === 'start') run([...serverFlags, locate(startModes.get(args[0]) ?? commands.get(name)[0])])
 else if (commands.get(name)[1] === '' && args.length > 0) fail(args[0])
-else run([locate(commands.get(name)[0]), ...args])
+else run([...serverFlags, locate(commands.get(name)[0]), ...args])
