@@ -6,6 +6,7 @@ import { listRosterChanges, putRosterChanges } from '#contract/administration/ro
 import { type Operation, placeOf, type ReturnsOf } from '#contract/operation'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { decidePostBatch } from '#contract/portal/postBatches'
+import { withConnection } from '../server/postgres.ts'
 import type { Headers, Installation } from './installation.ts'
 import type { RunningServer } from './server.ts'
 
@@ -97,9 +98,18 @@ async function checkWorkbook(
 
 const hasNoFailures = ({ failed }: Counts) => failed === 0
 
+/** Waits for the notices and other jobs that follow the first imports. An update comes a month after them. */
+async function waitForIdle({ environment }: Installation): Promise<void> {
+  await withConnection(environment.url, async (client) => {
+    while ((await client.query('select from graphile_worker.jobs where run_at <= now() limit 1')).rowCount !== 0) await pause(500)
+    await client.query('analyze')
+  })
+}
+
 /** Runs a roster update from upload to result, with its approval. Absent members are transferred out. */
 export async function updateRoster(installation: Installation, file: Buffer): Promise<{ seconds: number; changes: number }> {
   const { server, importer, approver } = installation
+  await waitForIdle(installation)
   const start = performance.now()
   const { id } = await checkWorkbook(installation, 'roster-update', file, hasNoFailures)
   const params = { importId: id }

@@ -12,8 +12,10 @@ const memberRule = (rule: Pick<QualityRule, 'key' | 'kind' | 'label' | 'remedy'>
   link: (nodeId, memberId) => `/o/${nodeId}/members?member=${nodeId}~${memberId}`,
 })
 
-const hasTwin = (same: RawBuilder<unknown>) => sql`
-  exists (select from members.member t where ${same} and (t.county, t.id) <> (m.county, m.id) and t.left_on is null and t.membership = 'NORMAL')`
+/** `offset 0` forces the index on the name, also just after an import, when the planner's statistics describe an empty table. */
+const hasTwin = sql`exists (
+  select from (select * from members.member where plain = m.plain offset 0) t
+  where t.born_on = m.born_on and t.county = m.county and t.id <> m.id and t.left_on is null and t.membership = 'NORMAL')`
 
 export const qualityRules: readonly QualityRule[] = [
   memberRule(
@@ -54,7 +56,7 @@ export const qualityRules: readonly QualityRule[] = [
         en: 'Check the identity number. Remove a double entry, or confirm that they are two people.',
       },
     },
-    hasTwin(sql`t.plain = m.plain and t.born_on = m.born_on and t.county = m.county`),
+    hasTwin,
   ),
   memberRule(
     {
