@@ -127,6 +127,8 @@ export const Organisation = OrganisationRow.extend({
   trail: z.array(z.object({ id: Id, name: z.string(), kind: z.enum(organisationKinds) })),
   /** Thresholds the organisation meets or misses, each with its article. */
   findings: z.array(Finding),
+  /** Set for a 党工委 whose subordinates are all organisations of floating members. */
+  hostsFloatingOnly: z.literal(true).optional(),
 })
 
 /** The roles that can read an organisation's data. */

@@ -41,7 +41,7 @@ export {
   selectAncestryByMonth,
   selectChildrenInMonth,
 } from './hierarchyQueries.ts'
-export { getStoredOrganisation as getOrganisation } from './read.ts'
+export { getStoredOrganisation as getOrganisation, hostsFloatingOnly } from './read.ts'
 export { createDeparturesProjection } from './departures.ts'
 export { endGroup, groupsOf, setGroupLeader, assertGroupOfBranch, createOrRenameGroup } from './groups.ts'
 export {

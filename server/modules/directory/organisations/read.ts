@@ -4,6 +4,7 @@ import type { Organisation } from '#contract/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
 import { dayOf } from '#rules'
 import { exceptionsOn, headcountOf, evaluateThresholds } from './findings.ts'
+import { directlyBelow } from './hierarchyQueries.ts'
 import type { Kind } from './kinds.ts'
 import { superiorsOf, ancestorsOf } from './nodes.ts'
 import { visibleParticulars } from './particulars.ts'
@@ -48,7 +49,15 @@ type OrganisationDetail = z.output<typeof Organisation>
 export async function getOrganisationDetail(ctx: Context, node: Node, asOf: string | undefined): Promise<OrganisationDetail> {
   const today = dayOf(ctx.now)
   const detail = await (asOf === undefined || asOf >= today ? getToday(ctx, node, today) : getPast(ctx, node.id, asOf))
-  return { ...detail, particulars: visibleParticulars(ctx, detail.particulars) }
+  const hosts = await hostsFloatingOnly(ctx, node)
+  return { ...detail, particulars: visibleParticulars(ctx, detail.particulars), ...(hosts && { hostsFloatingOnly: true as const }) }
+}
+
+/** Checks for a 党工委 whose subordinates are all organisations of floating members. */
+export async function hostsFloatingOnly(ctx: Context, { id, kind }: Node): Promise<boolean> {
+  if (kind !== 'WORK_COMMITTEE') return false
+  const kinds = await ctx.query(sql<{ kind: string }>`select distinct kind from (${directlyBelow([id])}) o`)
+  return kinds.length === 1 && kinds[0]?.kind === 'FLOATING_ORG'
 }
 
 /** Uses one statement, plus one for member counts, because every organisation page starts with this call. */

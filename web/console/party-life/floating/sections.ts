@@ -30,7 +30,8 @@ export const sides = ['OUT', 'IN'] as const
 export type Side = (typeof sides)[number]
 
 /** Returns the default side: `IN` for organisations that only host guests. */
-export const defaultSideOf = ({ kind }: { kind: string }): Side => (kind === 'FLOATING_ORG' || kind === 'WORK_COMMITTEE' ? 'IN' : 'OUT')
+export const defaultSideOf = ({ kind, hostsFloatingOnly }: { kind: string; hostsFloatingOnly?: true | undefined }): Side =>
+  kind === 'FLOATING_ORG' || hostsFloatingOnly ? 'IN' : 'OUT'
 
 const issuerKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 
