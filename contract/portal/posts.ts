@@ -79,6 +79,7 @@ export const listPosts = operation({
   query: PageQuery,
   returns: page(HeldPost).extend({
     organisationName: z.string(),
+    grantableRoles: z.array(z.enum(roleNames)),
     /**
      * The branch's registered secretary, if they have no post yet. `asked` is true if the post has been requested from a security
      * administrator.

@@ -45,7 +45,8 @@ export async function findMemberIdByPhone(
   const found = await ctx.find(sql<{ id: string }>`
     select id from members.member m where county = ${branch.county} and organisation_id = ${branch.id} and membership = 'NORMAL'
       and ((name = ${name} and phone_hash = any(${hashes}::bytea[]))
-        or exists (select from platform.account a where a.subject_id = m.id and a.phone_hash = any(${hashes}::bytea[]) and a.closed_at is null))`)
+        or exists (select from platform.account a where a.subject_id = m.id and a.phone_hash = any(${hashes}::bytea[]) and a.closed_at is null))
+    order by name = ${name} desc limit 1`)
   return found?.id ?? null
 }
 

@@ -28,7 +28,7 @@ import {
 import { maskPhone } from '#rules'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { findSecretaryWithoutPost, grantSecretaryPost } from './offices.ts'
-import { grantSinglePost, branchRoles, serializePost } from './posts.ts'
+import { grantSinglePost, branchRoles, listGrantableRoles, serializePost } from './posts.ts'
 import { updateVacancyNotice } from './successors.ts'
 
 export interface PostRow {
@@ -89,7 +89,13 @@ async function listCurrentPosts(
   const rows = await queryCurrentPosts(ctx, sql`p.node_id = ${node.id} and ${cursorCondition(cursor)}`, limit + 1)
   const { items, next } = pageBy(rows, limit, (last) => `${last.plain ? 'plain' : 'office'}~${last.id}`)
   const secretary = await findSecretaryWithoutPost(ctx, node)
-  return { organisationName: node.name, items: items.map((row) => serializeCurrentPost(ctx, services, node, row)), next, secretary }
+  return {
+    organisationName: node.name,
+    grantableRoles: listGrantableRoles(services, node),
+    items: items.map((row) => serializeCurrentPost(ctx, services, node, row)),
+    next,
+    secretary,
+  }
 }
 
 const formatPost = (node: Node, role: Role) => ({

@@ -29,7 +29,7 @@ const branch = () => ({ organisationId: testApp.node('甲村党支部').id })
 
 async function register(name: string, phone: string | null): Promise<string> {
   const memberId = randomUUID()
-  await town.call(putMember, { params: { ...branch(), memberId }, body: memberBody({ name, phone }) })
+  await town.call(putMember, { params: { ...branch(), memberId }, body: memberBody({ name, phone, sharesPhone: true }) })
   return memberId
 }
 
@@ -144,4 +144,35 @@ test('an account created for an officer also gets a MEMBER post', async () => {
   const body = { name: '刀玉香', phone: '19700000112', role: 'RECORDER' as const, from: today, until: null }
   await securityAdmin.call(grantPost, { params: { ...branch(), postId: randomUUID() }, body })
   expect(await posts(given)).toEqual([{ role: 'MEMBER' }, { role: 'RECORDER' }])
+})
+
+const recorderGrant = (name: string, phone: string) => ({
+  params: { ...branch(), postId: randomUUID() },
+  body: { name, phone, role: 'RECORDER' as const, from: today, until: null },
+})
+
+test('a post for a member is refused if another member signs in with their number', async () => {
+  const phone = '19700000191'
+  const husband = await register('罗有福', phone)
+  await register('李秀珍', phone)
+  await testApp.signIn('MEMBER', '甲村党支部', { memberId: husband, name: '罗有福', phone })
+  expect(await securityAdmin.refusal(grantPost, recorderGrant('李秀珍', phone))).toMatchObject({ fields: [{ path: 'body.phone' }] })
+  expect((await securityAdmin.call(grantPost, recorderGrant('罗有福', phone))).role).toBe('RECORDER')
+})
+
+test('a post that links a member to an account with another name needs an approval that shows both names', async () => {
+  const phone = '19700000192'
+  await register('邓桂英', phone)
+  await testApp.signIn('GUEST', '乙村党支部', { name: '邓小军', phone })
+  const refusal = await securityAdmin.refusal(grantPost, recorderGrant('邓桂英', phone))
+  expect(refusal.code).toBe('AGREEMENT_NEEDED')
+  expect(refusal.detail).toContain('拟由邓小军（197****0192，该账号将关联党员邓桂英）')
+})
+
+test('a place lists only the roles that can be granted there', async () => {
+  const rolesAt = async (name: string) =>
+    (await securityAdmin.call(listPosts, { params: { organisationId: testApp.node(name).id } })).grantableRoles
+  expect((await rolesAt('甲村党支部')).toSorted()).toEqual(['BRANCH_SECRETARY', 'GROUP_LEADER', 'GUEST', 'MEMBER', 'RECORDER'])
+  expect(await rolesAt('甲县委')).toContain('REVIEWER')
+  expect(await rolesAt('甲县委')).not.toContain('CASE_OFFICER')
 })

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type { Post as PostShape } from '#contract/portal/identity'
 import { grantPost } from '#contract/portal/posts'
 import type { BodyOf } from '#contract/operation'
-import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#contract/roles'
+import { apart, innerRoles, isAgency, isCommittee, type Role, roleNames, roles } from '#contract/roles'
 import { requestStaffingCheck } from '#modules/core/staffing'
 import { hasMembers, findMemberIdByPhone } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
@@ -12,6 +12,7 @@ import {
   domainError,
   type Context,
   DomainError,
+  findAccountsBySubject,
   requireApproval,
   type Node,
   type Post,
@@ -76,6 +77,10 @@ export function findRoleNodeError(node: Node, role: Role): LocalizedText | undef
   return { zh, en }
 }
 
+/** Lists the roles that can be granted at a node in this zone. */
+export const listGrantableRoles = ({ zone }: Services, node: Node): Role[] =>
+  roleNames.filter((role) => (zone === 'intranet' || !innerRoles.includes(role)) && findRoleNodeError(node, role) === undefined)
+
 const hasBranches = async (ctx: Context, organisationId: string): Promise<boolean> =>
   (await ctx.find(sql`select from (${directlyBelow([organisationId])}) o where o.kind <> 'GROUP' limit 1`)) !== undefined
 
@@ -122,6 +127,7 @@ export async function grantSinglePost(
   // Link the account to the branch's member record, if any, so that the post ends with the membership.
   const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
   const subjectId = await findMemberIdByPhone(ctx, services.secrets, branch, name, phone)
+  const linksMember = subjectId !== null && (await findAccountsBySubject(ctx, [subjectId])).size === 0
   const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId })
   if (accountId === ctx.account.id) throw selfGrantError()
   const existingPosts = await ctx.query(sql<{
@@ -143,6 +149,12 @@ export async function grantSinglePost(
     existingPosts.filter((post) => post.id !== postId && post.accountId === accountId),
     role,
   )
+  const account = await ctx.get(
+    sql<{ name: string; subjectId: string | null }>`select name, subject_id from platform.account where id = ${accountId}`,
+  )
+  if (subjectId !== null && account.subjectId !== subjectId) throw phoneTakenError()
+  // A family often shares one number.
+  const linksOtherName = linksMember && account.name !== name
   // A non-member needs approval, because the number could be the granter's second phone. A branch without members has no data to protect
   // yet.
   const isOutsider =
@@ -150,11 +162,14 @@ export async function grantSinglePost(
     (existingPosts.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
   if (before !== undefined) await assertDatesLeaveApprover(ctx, services, { ...before, node }, body)
   // Show the approver the account's name, not the typed name.
-  const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
-  const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
+  let unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
+  if (linksOtherName) unproven = { zh: `，该账号将关联党员${name}`, en: `, to be linked to the member ${name}` }
   if (approve !== undefined) await approve({ accountId, name: account.name, remark: unproven })
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
-  else if ((before?.from !== from || before.until !== until) && (isOutsider || (await exceedsOneBranch(ctx, role, node)))) {
+  else if (
+    (before?.from !== from || before.until !== until) &&
+    (isOutsider || linksOtherName || (await exceedsOneBranch(ctx, role, node)))
+  ) {
     await requireApproval(ctx, services, {
       operation: grantPost,
       needs: 'agree:post',
@@ -201,6 +216,14 @@ async function assertDatesLeaveApprover(
   if (from > today && from > before.from) await assertHasSuccessor(ctx, services, before)
   if (until !== null && (before.until === null || until < before.until)) await assertHasSuccessor(ctx, services, before, until)
 }
+
+const phoneTakenError = (): DomainError =>
+  validationError(
+    'INVALID',
+    'body.phone',
+    '该手机号已由另一名党员用于登录，请先在党员信息中填写本人的手机号。',
+    'Another member signs in with this number. Enter the holder’s own number in their member record first.',
+  )
 
 const selfGrantError = () =>
   domainError(

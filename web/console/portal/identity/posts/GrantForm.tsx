@@ -4,10 +4,9 @@
  */
 import { Button } from 'antd'
 import { grantPost } from '#contract/portal/posts'
-import { innerRoles, type Role, roleNames, roles } from '#contract/roles'
+import { type Role, roles } from '#contract/roles'
 import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
@@ -28,6 +27,7 @@ interface GrantFormProps {
   place: { id: string; name: string }
   /** Existing posts at this organisation, whose holders can be selected. */
   people: readonly PostAssignment[]
+  grantableRoles: readonly Role[]
   postId: string
   initialRole?: Role | undefined
   onDone: () => void
@@ -35,10 +35,9 @@ interface GrantFormProps {
   onAnother: () => void
 }
 
-export function GrantForm({ place, people, postId, initialRole, onDone, onAnother }: GrantFormProps) {
+export function GrantForm({ place, people, grantableRoles, postId, initialRole, onDone, onAnother }: GrantFormProps) {
   const t = useT()
   const localize = useLocalize()
-  const { me } = useSession()
   const toast = useToast()
   const granting = useAction(grantPost)
   const draft = useDraft<GrantValues>(
@@ -69,7 +68,7 @@ export function GrantForm({ place, people, postId, initialRole, onDone, onAnothe
           label: t('console.posts.role'),
           hint: role === '' ? undefined : t('console.posts.then', { can: t(dynamicKey(`console.posts.can.${role}`)) }),
           none: t('console.posts.choose'),
-          options: roleNames.filter((each) => me.zone === 'intranet' || !innerRoles.includes(each)),
+          options: grantableRoles,
           nameOf: (each: Role) => localize(roles[each]),
         },
         from: { type: 'day', label: t('console.from') },

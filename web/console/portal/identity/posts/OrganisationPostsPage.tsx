@@ -49,6 +49,7 @@ export function OrganisationPostsPage() {
               <GrantForm
                 place={organisation}
                 people={rows}
+                grantableRoles={request.data?.pages[0]?.grantableRoles ?? []}
                 postId={postId === 'yes' ? linkedPostId : postId}
                 initialRole={postId === 'yes' ? linkedRole : undefined}
                 onDone={() => open()}
