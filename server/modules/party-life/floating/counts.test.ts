@@ -5,7 +5,7 @@ import type { QueryIn } from '#contract/operation'
 import { listFloating, listFlows } from '#contract/party-life/floating'
 import { sql } from '#platform'
 import { addDays } from '#rules'
-import { createTestApp, smallTree, type TestApp } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import {
   bindPassToPhone,
   createFloatingScenario,
@@ -15,6 +15,7 @@ import {
   reportInAtHost,
   today,
 } from '../../../test/drivers/floating.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
