@@ -89,3 +89,9 @@ export const poorerValueMessage = {
   zh: '所填内容不如原值详细，保留原值。确需修改的，请在该记录的页面中修改。',
   en: 'This says less than the stored value, which stays. To change it, edit the record on its page.',
 }
+
+/** Builds an error, which prevents an imported row from being stored. @param field key of the field, or null for the whole row */
+export const rowError = (field: string | null, zh: string, en: string) => ({ severity: 'error' as const, field, message: { zh, en } })
+
+/** Builds a warning for the user to review. The row is still stored. */
+export const rowWarning = (field: string | null, zh: string, en: string) => ({ severity: 'warning' as const, field, message: { zh, en } })

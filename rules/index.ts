@@ -246,5 +246,15 @@ export {
   valueForPoints,
 } from './appraisal/feedback.ts'
 export { redactApplicant, findReviewerConflict, findUnredactedName } from './appraisal/judging.ts'
-export { compact, isPlaceholder, isPoorerValue, parseAmount, parseDate, poorerValueMessage, withArabicDigits } from './cellValues.ts'
+export {
+  compact,
+  isPlaceholder,
+  isPoorerValue,
+  parseAmount,
+  parseDate,
+  poorerValueMessage,
+  rowError,
+  rowWarning,
+  withArabicDigits,
+} from './cellValues.ts'
 export * from './deprecated.ts'

@@ -1,7 +1,7 @@
 /** Finds the unit that each named row of a form means. A name that fits no unit or several gets none. */
 import type { FormNotice, RowUnit } from '#contract/data/reporting'
 import { compact } from '#modules/administration/imports'
-import { shortName } from '#modules/directory/areas'
+import { shortName, stemOf } from '#modules/directory/areas'
 
 export interface NamedUnit {
   key: string
@@ -34,8 +34,6 @@ export function placeOf(name: string): string {
       .replace(office, ''),
   )
 }
-
-const stemOf = (place: string) => place.replace(/(?<=..)(街道|社区|[州市县区镇乡村])$/, '')
 
 /** Returns a check that a cell, such as 铜厂 or 金平县铜厂乡党委, names an area. */
 export function namesArea(text: string): (area: string) => boolean {

@@ -66,3 +66,6 @@ export function byName(one: { name: string }, other: { name: string }): number {
   const [a, b] = [sortKeyOf(one.name), sortKeyOf(other.name)]
   return a === b ? 0 : a < b ? -1 : 1
 }
+
+/** Removes the kind of area from a short name: 铜厂乡 → 铜厂. At least two characters stay. */
+export const stemOf = (name: string): string => name.replace(/(?<=..)(街道|社区|[州市县区镇乡村])$/, '')

@@ -5,7 +5,7 @@ import { deleteOpenCase, readCaseDetail } from '#modules/core/cases'
 import { registerApplicant, rosterOf, setStage, undoMemberImport } from '#modules/directory/members'
 import { findGoLiveDay } from '#modules/directory/organisations'
 import { type Context, DomainError, domainError, type LocalizedText, type Node, type Services, sql, validationError } from '#platform'
-import { applicantTalkDeadline, dayOf } from '#rules'
+import { applicantTalkDeadline, dayOf, rowWarning } from '#rules'
 import { buildPastAnswers, markImported, openAtCurrentStage, type PaperStep } from './join.ts'
 import { localized, textAnswer } from './progress.ts'
 import { assertCanAdmit, findCandidateRecord, selectAdmissions } from './rows.ts'
@@ -41,7 +41,6 @@ interface CandidateResult {
   undo?: CandidateUndo
 }
 
-const warning = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'warning', field, message: { zh, en } })
 const firstDayOf = ({ dates }: ImportedCandidate): string => dates.appliedOn ?? dates.activistOn ?? ''
 
 /** Returns the warnings of a row whose admission the platform already has, or undefined if it has none. */
@@ -58,7 +57,7 @@ async function compareWithExisting(
         and w.state in ('LEFT', 'REFUSED') and w.closed_on > ${firstDayOf(row)} limit 1`)
     if (discontinued === undefined) return undefined
     return [
-      warning(
+      rowWarning(
         null,
         '该人员已终止培养，不再导入。重新申请的，请由支部在“发展党员”中登记。',
         'This admission was discontinued and is not imported again. The branch enters a new application under “Admissions”.',
@@ -70,7 +69,7 @@ async function compareWithExisting(
   const { life } = await readCaseDetail(ctx, services, sql`k.county = ${open.county} and k.id = ${open.id}`)
   const differing = Object.entries(row.dates).flatMap(([key, day]) => (textAnswer(life.answers, key) === day ? [] : key))
   return [...differing, ...(open.organisationId === branch.id ? [] : ['branch'])].map((field) =>
-    warning(
+    rowWarning(
       field,
       '与平台的记录不一致，未导入。该人员已在办理中，请在“发展党员”中办理或更正。',
       'This differs from the open admission and is not imported. Continue or correct it under “Admissions”.',
@@ -108,7 +107,7 @@ async function listPaperSteps(ctx: Context, { row, branch }: CandidateInput, pro
     if (talkedOn !== undefined) return [{ step: 'talk', answers: { talkedOn } }]
     if (applicantTalkDeadline(firstDayOf(row), branch.county).day >= ((await findGoLiveDay(ctx, branch)) ?? '')) return []
     problems.push(
-      warning(
+      rowWarning(
         'talkedOn',
         '谈话期限在上线之前，平台不再催办。支部可通过“更正谈话记录”补录。',
         'The talk was due before go-live, so it is not asked for. The branch can add it with “Correct talk record”.',
@@ -127,7 +126,7 @@ async function listPaperSteps(ctx: Context, { row, branch }: CandidateInput, pro
   if (named.length === names.length && named.length >= minimum && named.length <= keys.length)
     return [{ step, answers: Object.fromEntries(named.map((member, index) => [keys[index], member])) }]
   problems.push(
-    warning(
+    rowWarning(
       field,
       `须为本支部${minimum === 1 ? '一至两' : '两'}名正式党员，且没有同名人员。此项未导入，由支部在待办事项中指定。`,
       `This needs ${minimum === 1 ? 'one or two' : 'two'} full members of the branch without namesakes. It is not imported; the branch gets a task to name them.`,

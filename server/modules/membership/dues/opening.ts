@@ -1,6 +1,7 @@
 /** Imports members' monthly dues and 党费交至 from the paper ledger. No money is booked. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import type { RowProblem } from '#contract/administration/imports'
 import { loadGoLiveDays } from '#modules/directory/organisations'
 import { type Context, insert, type LocalizedText, type Node, type Secrets, sql } from '#platform'
 import {
@@ -11,6 +12,8 @@ import {
   formatMonthRange,
   monthAfter,
   monthlyDues,
+  rowError,
+  rowWarning,
   type RuleContext,
   validateDuesDeclaration,
 } from '#rules'
@@ -41,27 +44,20 @@ interface OpeningInput {
   values: OpeningValues
 }
 
-interface Problem {
-  severity: 'error' | 'warning'
-  field: keyof OpeningValues | null
-  message: LocalizedText
-}
-
 /** Identifies an imported row for its undo. */
 export type OpeningKey = Record<'id' | 'memberId', string>
 
 interface OpeningPlan {
   outcome: 'added' | 'changed' | 'unchanged' | 'failed'
-  problems: Problem[]
+  problems: RowProblem[]
   /** The row to write. */
   row?: OpeningKey & OpeningValues & { branch: Node; place: number; fromMonth: string }
 }
 
-const failure = (field: Problem['field'], zh: string, en: string): OpeningPlan => ({
+const failure = (field: keyof OpeningValues | null, zh: string, en: string): OpeningPlan => ({
   outcome: 'failed',
-  problems: [{ severity: 'error', field, message: { zh, en } }],
+  problems: [rowError(field, zh, en)],
 })
-const warning = (field: Problem['field'], zh: string, en: string): Problem => ({ severity: 'warning', field, message: { zh, en } })
 
 /** Calculates the amount that the rules give, if the row says enough for that. */
 function calculateMonthly({ category, base }: OpeningValues, when: RuleContext): number | null {
@@ -79,12 +75,12 @@ function findAmountError({ category, monthly }: OpeningValues, when: RuleContext
   }
 }
 
-function listWarnings(values: OpeningValues, fromMonth: string, when: RuleContext): Problem[] {
+function listWarnings(values: OpeningValues, fromMonth: string, when: RuleContext): RowProblem[] {
   const [calculated, from] = [calculateMonthly(values, when), formatMonthRange(fromMonth)]
-  const warnings: Problem[] = []
+  const warnings: RowProblem[] = []
   if (calculated !== null && calculated !== values.monthly)
     warnings.push(
-      warning(
+      rowWarning(
         'monthly',
         '每月党费与按类别和基数计算的金额不符，仍按所填金额导入，请核对。',
         'The amount differs from the one that the category and base give. It is imported as entered; check it.',
@@ -92,12 +88,16 @@ function listWarnings(values: OpeningValues, fromMonth: string, when: RuleContex
     )
   if (values.paidUntil === null)
     warnings.push(
-      warning('paidUntil', `未填写党费交至，自${from.zh}起收缴。`, `No paid-until month is given, so dues are collected from ${from.en}.`),
+      rowWarning(
+        'paidUntil',
+        `未填写党费交至，自${from.zh}起收缴。`,
+        `No paid-until month is given, so dues are collected from ${from.en}.`,
+      ),
     )
   else if (monthAfter(values.paidUntil) < fromMonth) {
     const gap = formatMonthRange(monthAfter(values.paidUntil), monthAfter(fromMonth, -1))
     warnings.push(
-      warning(
+      rowWarning(
         'paidUntil',
         `平台自${from.zh}起收缴。${gap.zh}的党费不催交，如有欠交请按原方式补交。`,
         `The platform collects from ${from.en} and does not ask for ${gap.en}. Collect any arrears as before.`,

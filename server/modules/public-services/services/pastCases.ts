@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from '#modules/core/cases'
+import { stemOf } from '#modules/directory/areas'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/pastCases'
 import { type Context, DomainError, advisoryLock, type Node, type Services, sql } from '#platform'
@@ -35,9 +36,6 @@ function indexByNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) =
   return (typed) => named.get(plain(typed)) ?? []
 }
 
-/** Shortens 铜厂乡 to 铜厂. */
-const stemOf = (name: string) => name.replace(/(?<=..)(街道|社区|[市县区镇乡村])$/, '')
-
 /** Builds a look-up for the counties, townships and villages in the office's area: by code, by name, or by parent name plus name. */
 async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: string) => NamedArea[]> {
   const areas = await ctx.query(sql<NamedArea & { own: string[]; above: string[] }>`
@@ -47,8 +45,10 @@ async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: str
     where g.id = ${office.id} and not a.is_withdrawn and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
   const index = (some: typeof areas, shorten: (name: string) => string) =>
     indexByNames(some, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + shorten(name)))])
-  // A township's seat is often a village of the same name. The township is true in both cases.
-  const withoutSeats = areas.filter(({ own, above }) => !own.some((name) => above.map(stemOf).includes(stemOf(name))))
+  // A township's seat is often a village of the same name. The township is true in both cases. 大理 still means 大理市, not 大理州.
+  const withoutSeats = areas.filter(
+    ({ own, above }) => !own.some((name) => above.some((parent) => !parent.endsWith('州') && stemOf(parent) === stemOf(name))),
+  )
   const [byName, byStem] = [index(areas, (name) => name), index(withoutSeats, stemOf)]
   return (typed) => (byName(typed).length > 0 ? byName(typed) : byStem(typed))
 }

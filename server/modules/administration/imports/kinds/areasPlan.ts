@@ -12,11 +12,11 @@ export interface AreaPlan {
   before?: StoredArea
 }
 
-/** 金河镇 and 金河街道 have the same stem, as have 永平村 and 永平社区. */
-const stemOf = (name: string) => shortName(compact(name)).replace(/(?<=.)(街道|村?社区|苏木|[镇乡村])$/, '')
+/** 金河镇 and 金河街道 have the same stem, as have 永平村 and 永平社区, or 东村 and 东社区. */
+const localStemOf = (name: string) => shortName(compact(name)).replace(/(?<=.)(街道|村?社区|苏木|[镇乡村])$/, '')
 
 /** A name without its ending, such as 金河 for 金河镇, is no rename. */
-const isSameName = (given: string, stored: string) => [shortName(compact(stored)), stemOf(stored)].includes(shortName(compact(given)))
+const isSameName = (given: string, stored: string) => [shortName(compact(stored)), localStemOf(stored)].includes(shortName(compact(given)))
 
 const failed = (row: AreaRow, field: string, { zh, en }: Words): AreaPlan => ({
   row,
@@ -47,9 +47,9 @@ class CountyPlanner {
 
   /** Finds the area that has the row's name under another code, and no row of its own. */
   #findRecoded(row: AreaRow, parent: StoredArea): StoredArea | undefined {
-    const stem = stemOf(row.name)
+    const stem = localStemOf(row.name)
     const found = this.#listUnmatched(parent).filter(
-      ({ name, officialCode }) => stemOf(name) === stem && stemOf(this.#rowsByCode.get(officialCode)?.name ?? '') !== stem,
+      ({ name, officialCode }) => localStemOf(name) === stem && localStemOf(this.#rowsByCode.get(officialCode)?.name ?? '') !== stem,
     )
     return found.length === 1 ? found[0] : found.find(({ name }) => isSameName(row.name, name))
   }
@@ -69,7 +69,7 @@ class CountyPlanner {
         zh: '本县没有这个原代码，请核对或留空。',
         en: 'This county has no such former code. Check it, or leave it empty.',
       })
-    const isHolder = holder !== undefined && stemOf(holder.name) === stemOf(row.name)
+    const isHolder = holder !== undefined && localStemOf(holder.name) === localStemOf(row.name)
     const area = former ?? (isHolder || parent === undefined ? holder : (this.#findRecoded(row, parent) ?? holder))
     if (area !== undefined && area.successorCode !== null)
       return ignored(

@@ -10,14 +10,14 @@ interface Match {
 
 type AreaIndex = ReadonlyMap<string, Division[]>
 
-const stemOf = (name: string): string => shortName(name).replace(/(?<=..)((壮族|回族|维吾尔)?自治区|地区|新区|[省市州县区盟旗])$/, '')
+const regionStemOf = (name: string): string => shortName(name).replace(/(?<=..)((壮族|回族|维吾尔)?自治区|地区|新区|[省市州县区盟旗])$/, '')
 
 /** Lists every way to read the start of a text as areas, each inside the one before. */
 function listMatches(index: AreaIndex, text: string, parent?: Division): Match[] {
   return (index.get(text.slice(0, 2)) ?? []).flatMap((area) => {
     if (parent !== undefined && !area.above.includes(parent.code)) return []
     const fullName = [area.name, shortName(area.name)].find((each) => text.startsWith(each))
-    const name = fullName ?? stemOf(area.name)
+    const name = fullName ?? regionStemOf(area.name)
     if (!text.startsWith(name)) return []
     const rest = text.slice(name.length).replace(/^[-/,、]/, '')
     // 中山路 and 东方红公司 only begin like the name of an area.

@@ -1,19 +1,9 @@
 /** Parsers for the text of one cell, and builders of row problems. Pure: shared by every kind of import. */
 import type { RowProblem } from '#contract/administration/imports'
 import type { Vocabulary, Words } from '#contract/vocabulary'
-import { checkIdentityNumber, compact, poorerValueMessage } from '#rules'
+import { checkIdentityNumber, compact, poorerValueMessage, rowError } from '#rules'
 
-export { compact, parseAmount, parseDate, withArabicDigits } from '#rules'
-
-/** Builds an error, which prevents the row from being stored. @param field key of the field, or null for the whole row */
-export const rowError = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
-
-/** Builds a warning for the user to review. The row is still stored. */
-export const rowWarning = (field: string | null, zh: string, en: string): RowProblem => ({
-  severity: 'warning',
-  field,
-  message: { zh, en },
-})
+export { compact, parseAmount, parseDate, rowError, rowWarning, withArabicDigits } from '#rules'
 
 /** Builds the warning for a cell that says less than the stored value. */
 export const poorerValueWarning = (field: string): RowProblem => ({ severity: 'warning', field, message: poorerValueMessage })

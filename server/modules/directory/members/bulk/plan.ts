@@ -5,7 +5,7 @@ import { type MemberDate, memberDates, MemberInput, standingItems } from '#contr
 import { plainItems } from '#contract/membership/national'
 import { seatsOf, superiorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, inLanguage, type Node, type LocalizedText, type Services } from '#platform'
-import { checkIdentityNumber, dayOf, maskIdentity, maskPhone, poorerValueMessage } from '#rules'
+import { checkIdentityNumber, dayOf, maskIdentity, maskPhone, poorerValueMessage, rowError, rowWarning } from '#rules'
 import { findAgeViolation } from '../candidateAge.ts'
 import { checkDates } from '../dates.ts'
 import { normalizeMemberName } from '../list.ts'
@@ -39,10 +39,8 @@ export type Plan = { problems: RowProblem[] } & (
   | { outcome: 'changed' | 'unchanged'; stored: StoredMember; changes: Partial<PlainFields>; monthOnly: MonthOnly }
 )
 
-const error = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
-const warning = (field: string | null, zh: string, en: string): RowProblem => ({ ...error(field, zh, en), severity: 'warning' })
 const failed = (...problems: RowProblem[]): Plan => ({ outcome: 'failed', problems })
-const fieldError = (field: string, message: LocalizedText | string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
+const fieldError = (field: string, message: LocalizedText | string) => rowError(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
 
 const isMonth = (date: string | null | undefined): boolean => date?.length === 7
 const firstDay = (date: string): string => (isMonth(date) ? `${date}-01` : date)
@@ -73,10 +71,12 @@ const newMemberDefaults = {
 
 function planAddition({ values, branch, defaults = {} }: RosterEntry, today: string): Plan {
   if (values.identityNumber.includes('*'))
-    return failed(error('identityNumber', '身份证号不完整，请填写完整的18位。', 'The identity number is masked; enter all 18 characters.'))
+    return failed(
+      rowError('identityNumber', '身份证号不完整，请填写完整的18位。', 'The identity number is masked; enter all 18 characters.'),
+    )
   const verdict = checkIdentityNumber(values.identityNumber)
-  if (!verdict.ok) return failed(error('identityNumber', verdict.reason.zh, verdict.reason.en))
-  if (branch === null) return failed(error('branch', '请填写所在党支部。', 'Enter the member’s branch.'))
+  if (!verdict.ok) return failed(rowError('identityNumber', verdict.reason.zh, verdict.reason.en))
+  if (branch === null) return failed(rowError('branch', '请填写所在党支部。', 'Enter the member’s branch.'))
   if ('severity' in branch) return failed(branch)
   if (!holdsMembers(branch.kind)) return failed({ severity: 'error', field: 'branch', message: noDirectMembersError(branch.name).sentence })
   const given = [...new Map([...nonEmptyEntries(defaults), ...nonEmptyEntries(values)])]
@@ -88,13 +88,13 @@ function planAddition({ values, branch, defaults = {} }: RosterEntry, today: str
     const fields = [...new Set(parsed.error.issues.map(({ path }) => String(path[0])))]
     return failed(
       ...fields.map((field) =>
-        error(field, '新增党员的此项未填写、过长或格式不正确，请核对。', 'For a new member this is missing, too long or malformed.'),
+        rowError(field, '新增党员的此项未填写、过长或格式不正确，请核对。', 'For a new member this is missing, too long or malformed.'),
       ),
     )
   }
   const fields = parsed.data
   if (fields.stage !== 'FULL' && fields.stage !== 'PROBATIONARY')
-    return failed(error('stage', '人员类别请填写“正式党员”或“预备党员”。', 'The stage must be full or probationary member.'))
+    return failed(rowError('stage', '人员类别请填写“正式党员”或“预备党员”。', 'The stage must be full or probationary member.'))
   const dateErrors = findDateErrors(fields, today)
   if (dateErrors.length > 0) return failed(...dateErrors)
   const months = given.flatMap(([field, value]) => (isDate(field) && isMonth(value) ? field : []))
@@ -113,13 +113,13 @@ function differs(stored: StoredMember, field: Exclude<keyof RosterValues, 'branc
 }
 
 const notImportableWarning = (field: string) =>
-  warning(
+  rowWarning(
     field,
     '与已登记的信息不同，此项不能通过导入修改，请在党员信息中办理。',
     'This differs from the record and is not changed by an import. Change it in the member’s record.',
   )
 const needsApprovalWarning = (field: string) =>
-  warning(
+  rowWarning(
     field,
     '此人已开通账号或担任班子职务，此项须经上级同意才能修改，本次未修改。请在党员信息中办理。',
     'This member has an account or a seat, so the change needs the superior’s agreement and was not made. Make it in the member’s record.',
@@ -139,7 +139,7 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
   )
   if (differing.has('name') && differing.has('bornOn'))
     return failed(
-      error(
+      rowError(
         'identityNumber',
         `该身份证号属于${stored.name}，姓名和出生日期都不一致。请检查是否串行；确需修改的，请在党员信息中办理。`,
         `This number is that of ${stored.name}; neither name nor birthday fits. Check whether a column has slipped.`,
@@ -148,7 +148,7 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
   const problems = [...standingItems, 'flowDestination' as const].filter((field) => differing.has(field)).map(notImportableWarning)
   if (branch !== null && ('severity' in branch || branch.id !== stored.organisationId))
     problems.push(
-      warning(
+      rowWarning(
         'branch',
         '与已登记的党支部不同，导入不改变组织关系。如需调整，请办理组织关系转接，或在“名册更新”中勾选。',
         'The member is registered in another branch. An import moves nobody; use a transfer, or select the move in a roster update.',
@@ -162,18 +162,18 @@ function planChange({ values, branch, isDegreeUnknown }: RosterEntry, stored: St
     const value = differing.get(field)
     if (value === undefined) continue
     if (field === 'phone' && value.includes('*'))
-      problems.push(warning(field, '手机号不完整，本次未修改。', 'The mobile number is masked and was not changed.'))
+      problems.push(rowWarning(field, '手机号不完整，本次未修改。', 'The mobile number is masked and was not changed.'))
     else if (poorer.includes(field)) problems.push({ severity: 'warning', field, message: poorerValueMessage })
     else if (isProtected(field)) problems.push(needsApprovalWarning(field))
     else if (MemberInput.shape[field].safeParse(field === 'bornOn' ? firstDay(value) : value).success)
       changes[field] = field === 'bornOn' ? firstDay(value) : value
-    else return failed(error(field, '此项过长或格式不正确，请核对。', 'This is too long or malformed.'))
+    else return failed(rowError(field, '此项过长或格式不正确，请核对。', 'This is too long or malformed.'))
   }
   const after = { ...stored, ...changes }
   const dateErrors = 'bornOn' in changes ? findDateErrors(after, today) : []
   if (dateErrors.length > 0) return failed(...dateErrors)
   const tooYoung = 'bornOn' in changes && findAgeViolation(after, stored.candidateSince, { on: today, at: stored.county })
-  if (tooYoung) return failed(error('bornOn', tooYoung.zh, tooYoung.en))
+  if (tooYoung) return failed(rowError('bornOn', tooYoung.zh, tooYoung.en))
   const { bornOn: _bornOn, ...otherMonths } = stored.monthOnly
   const isBornMonth = 'bornOn' in changes ? isMonth(values.bornOn) : listMonthOnly(stored, stored.monthOnly).includes('bornOn')
   const monthOnly = { ...otherMonths, ...toMonthOnly(after, isBornMonth ? ['bornOn'] : []) }
@@ -239,11 +239,11 @@ export async function planImport(
 
   return rows.map(({ entry, namesakes, stored }) => {
     const number = stored?.identityNumber ?? entry.values.identityNumber
-    if (seen.has(number)) return failed(error('identityNumber', '该人员与前面的行重复。', 'This person duplicates an earlier row.'))
+    if (seen.has(number)) return failed(rowError('identityNumber', '该人员与前面的行重复。', 'This person duplicates an earlier row.'))
     if (!number.includes('*')) seen.add(number)
     if (stored !== undefined && !stored.path.startsWith(node.path))
       return failed(
-        error(
+        rowError(
           'identityNumber',
           `该身份证号已在${node.name}以外的党支部登记。请核对号码，或办理组织关系转接。`,
           `This identity number is registered in a branch outside ${node.name}. Check it, or use a transfer.`,
@@ -252,7 +252,7 @@ export async function planImport(
     if (stored !== undefined) return planChange(entry, stored, seated.has(stored.id), today)
     if (elsewhere === undefined)
       return failed(
-        error(
+        rowError(
           'identityNumber',
           '今日与其他党组织重复的身份证号过多，暂无法新增党员。请核对名册后于明日导入。',
           'Too many of today’s identity numbers are registered elsewhere. Check the roster and import again tomorrow.',
@@ -260,7 +260,7 @@ export async function planImport(
       )
     if (elsewhere.has(number))
       return failed(
-        error(
+        rowError(
           'identityNumber',
           '该身份证号已在其他党组织登记。请核对号码，或联系上级党组织办理组织关系转接。',
           'This identity number is registered in another organisation. Check it, or ask the superior for a transfer.',
@@ -269,7 +269,7 @@ export async function planImport(
     const plan = planAddition(entry, today)
     if (plan.outcome === 'added' && namesakes.some(({ bornOn }) => bornOn === plan.fields.bornOn))
       plan.problems.push(
-        warning(
+        rowWarning(
           'name',
           '已有同名同生日但身份证号不同的党员，将按两人登记。如为同一人，请先核对号码。',
           'A member has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
@@ -278,7 +278,7 @@ export async function planImport(
     if (plan.outcome === 'added' && plan.fields.phone !== null) {
       if (phones.has(plan.fields.phone))
         plan.problems.push(
-          warning(
+          rowWarning(
             'phone',
             '与另一名党员的手机号相同，只有一人能用它开通账号。',
             'Another member has this mobile number; only one of them can open an account with it.',
