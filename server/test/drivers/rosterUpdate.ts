@@ -23,8 +23,9 @@ export async function updateRoster(
 ): Promise<ImportWithRows & { changes: RosterChange[] }> {
   const { id: importId } = await previewFile(testApp, uploader, { ...input, kind: 'roster-update' })
   const params = { importId }
-  for (const { id, name } of await readChanges(uploader, importId))
-    if (name in choices) await uploader.call(putRosterChanges, { params, body: { ids: [id], selected: true, ...choices[name] } })
+  for (const { id, name, kind } of await readChanges(uploader, importId))
+    if (name in choices && !(kind === 'DETAIL' && choices[name]?.action))
+      await uploader.call(putRosterChanges, { params, body: { ids: [id], selected: true, ...choices[name] } })
   const { version } = await uploader.call(getImport, { params })
   await withApproval(approver, () => uploader.call(commitImport, { params, body: { version } }))
   return { ...(await readImport(testApp, uploader, importId)), changes: await readChanges(uploader, importId) }

@@ -17,7 +17,8 @@ import type { ImportRun, RowResult } from '../definition.ts'
 import { explainError, isTransient } from '../isolate.ts'
 import { importPlanned, planRows, rosterImport, type RosterUndo } from '../kinds/roster.ts'
 import { rowWarning } from '../spreadsheet/cells.ts'
-import { type Change, loadComparison, rowKeyOf, saveComparison } from './comparison.ts'
+import { affectsPost, type Change, loadComparison, rowKeyOf, saveComparison } from './comparison.ts'
+import { keepSelectedDetails, storesDetail } from './details.ts'
 import type { UpdateRow } from './format.ts'
 import { appointSecretary } from './secretaries.ts'
 
@@ -57,7 +58,8 @@ async function applyChange(ctx: Context, run: ImportRun, change: Change, value: 
   if (action === 'CORRECTED') return correctIdentityNumber(ctx, services, branch, memberId, value?.row.identityNumber ?? '', paper)
   if (action === 'APPOINTED')
     return appointSecretary(ctx, run, await getActiveNode(ctx, run, change.targetId), { ...member, branch }, change)
-  if (action === null || action === 'MOVED_IN' || action === 'REGISTERED' || member.stage === 'FORMER') throw staleError()
+  if (action === null || action === 'MOVED_IN' || action === 'REGISTERED' || action === 'REPLACED' || member.stage === 'FORMER')
+    throw staleError()
   if (action !== 'MOVED' && action !== 'MOVED_OUT')
     return changeMemberStatus(ctx, services, branch.county, memberId, { kind: action, on, paper })
   await assertNoPendingDecision(ctx, branch, memberId)
@@ -83,6 +85,11 @@ const needsFirstChange = {
   en: 'This depends on adding the person or correcting their number. Upload the roster again and select both.',
 }
 
+const needsDetail = {
+  zh: '名册中的姓名或手机号与登记的不同，书记变更未办理。请一并勾选该信息变更，或改正名册后重新上传。',
+  en: 'The secretary’s name or phone number differs from the record. Select that change too, or correct the file.',
+}
+
 interface Item {
   value: UpdateRow
   key: string
@@ -94,13 +101,15 @@ async function applyKinds(ctx: Context, run: ImportRun, items: readonly Item[], 
   for (const { value, changes } of items) {
     const first = changes.find((change) => change.kind === 'IDENTITY' || addsPerson(change))
     for (const change of changes.filter((each) => each.selected && kinds.includes(each.kind) && !addsPerson(each))) {
-      if (first === undefined || first === change || first.outcome === 'applied') await tryChange(ctx, run, change, value)
+      if (change.kind === 'SECRETARY' && changes.some((each) => affectsPost(each) && each.outcome !== 'applied'))
+        Object.assign(change, { outcome: 'failed', problem: needsDetail })
+      else if (first === undefined || first === change || first.outcome === 'applied') await tryChange(ctx, run, change, value)
       else Object.assign(change, { outcome: 'failed', problem: needsFirstChange })
     }
   }
 }
 
-/** Adds the selected newcomers and updates the details of all other members. The titles of `incumbentIds` are out of date and are ignored. */
+/** Adds the selected newcomers and stores the selected details. The titles of `incumbentIds` are out of date and are ignored. */
 async function storeRows(
   ctx: Context,
   run: ImportRun,
@@ -118,6 +127,18 @@ async function storeRows(
   const { planned, directory } = await planRows(ctx, run, rows, true)
   for (const each of planned)
     if ('stored' in each.plan && incumbentIds.includes(each.plan.stored.id)) each.row = { ...each.row, partyPost: '' }
+  for (const [index, { plan }] of planned.entries()) {
+    const changes = items[index]?.changes ?? []
+    if ('stored' in plan) keepSelectedDetails(plan, changes)
+    for (const change of changes)
+      if (change.selected && change.detail)
+        Object.assign(
+          change,
+          storesDetail(plan, change.detail)
+            ? { outcome: 'applied' }
+            : { outcome: 'failed', problem: plan.outcome === 'added' ? needsFirstChange : staleError().sentence },
+        )
+  }
   const wanted = planned.filter(({ plan }, index) => plan.outcome !== 'added' || arrivals[index] !== undefined)
   const results = await importPlanned(ctx, run, { planned: wanted, directory }, { writes: true, isUpdate: true })
   const added: Parameters<typeof recordArrivals>[1][number][] = []
@@ -196,7 +217,9 @@ export async function undoRows(ctx: Context, run: ImportRun, rows: readonly Upda
     comparison.changes.filter(({ outcome }) => outcome === 'applied'),
     ({ key }) => key,
   )
-  const undoable = rows.filter(({ key, row }) => row !== undefined && (applied.get(key) ?? []).every(addsPerson))
+  const undoable = rows.filter(
+    ({ key, row }) => row !== undefined && (applied.get(key) ?? []).every((change) => addsPerson(change) || change.kind === 'DETAIL'),
+  )
   const reasons = await rosterImport.undo(
     ctx,
     run,

@@ -32,16 +32,16 @@ function describeChanges(selected: readonly Change[], language: 'zh' | 'en'): st
   const groups = rosterActions.flatMap((action) => {
     const changes = selected.filter((change) => change.action === action)
     if (changes.length === 0) return []
-    const people = changes.slice(0, action === 'APPOINTED' ? undefined : maxNames).map(({ name, branchName, on, notes }) => {
+    const people = changes.slice(0, action === 'APPOINTED' ? undefined : maxNames).map(({ name, branchName, on, notes, detail }) => {
       const facts = [
-        ...(action === 'APPOINTED' || action === 'MOVED' ? notes.map((note) => note[language]) : [branchName]),
+        ...(action === 'APPOINTED' || action === 'MOVED' || detail?.field === 'phone' ? notes.map((note) => note[language]) : [branchName]),
         ...(takesDate(action) ? [on] : []),
       ]
       return language === 'zh' ? `${name}（${facts.join('，')}）` : `${name} (${facts.join(', ')})`
     })
     const [label, isCut] = [rosterActions.words[action][language], people.length < changes.length]
     return language === 'zh'
-      ? `${label}${changes.length}人：${people.join('、')}${isCut ? '等' : ''}。`
+      ? `${label}${changes.length}${action === 'REPLACED' ? '项' : '人'}：${people.join('、')}${isCut ? '等' : ''}。`
       : `${label} (${changes.length}): ${people.join(', ')}${isCut ? ' and others' : ''}. `
   })
   return groups.join('').trim()

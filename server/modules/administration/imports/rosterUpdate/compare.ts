@@ -7,6 +7,7 @@ import type { CheckedRows, ImportRun, RevisedRows } from '../definition.ts'
 import { loadDirectory, type PlaceDirectory } from '../kinds/postsPlaces.ts'
 import { compact, normalizeName } from '../spreadsheet/cells.ts'
 import { type Change, createChange, dateFrom, loadComparison, saveComparison } from './comparison.ts'
+import { followsIdentity } from './details.ts'
 import { type Finding, listDepartureActions } from './findings.ts'
 import type { UpdateRow } from './format.ts'
 import { previewRows } from './preview.ts'
@@ -67,7 +68,7 @@ async function matchCorrections(
       selected: isCertain,
       notes,
     })
-    Object.assign(finding, found, { changes: [correction, ...found.changes] })
+    Object.assign(finding, found, { changes: [correction, ...found.changes.filter(({ detail }) => !followsIdentity(detail))] })
     revised.set(finding, { outcome: 'changed', problems, display: { ...display, bornOn: bornOn ?? member.bornOn } })
   }
   return revised

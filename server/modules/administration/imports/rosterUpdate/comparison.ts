@@ -1,5 +1,6 @@
 /** The stored comparison of a roster update: its changes, with the uploader's choices and the results. */
 import type { RosterAction, RosterChange, RosterChangeKind } from '#contract/administration/rosterUpdates'
+import type { plainItems } from '#contract/membership/national'
 import type { Role } from '#contract/roles'
 import { type Context, hashOf, put, type Services, sql } from '#platform'
 import { openJson, sealJson } from '../chunks.ts'
@@ -16,8 +17,16 @@ export interface Subject extends Pick<RosterChange, 'name' | 'identityMasked' | 
   joinedOn: string | null
 }
 
+/** A stored value, and the file's value that would replace it. */
+export interface Detail {
+  field: (typeof plainItems)[number]
+  before: string
+  after: string
+}
+
 export interface Change extends Subject, RosterChange {
   on: string
+  detail?: Detail
   /** The new branch of a move, or the organisation of a secretary. */
   targetId?: string
   /** The posts that a new secretary gets, and those that end. The approver has seen both. */
@@ -43,7 +52,10 @@ export const rowKeyOf = (importId: string, value: UpdateRow): string =>
 
 /** An admission takes the joining date, a late registration is an opening balance, and a correction has no date. */
 export const takesDate = (action: RosterAction | null): boolean =>
-  action !== 'ADMITTED' && action !== 'REGISTERED' && action !== 'CORRECTED'
+  action !== 'ADMITTED' && action !== 'REGISTERED' && action !== 'CORRECTED' && action !== 'REPLACED'
+
+/** A post is granted to a name and a phone number, so a new secretary depends on the changes of both. */
+export const affectsPost = ({ detail }: Change): boolean => detail?.field === 'name' || detail?.field === 'phone'
 
 /** Returns the effective day for a date of the file. A month counts from its first day. */
 export const dateFrom = (written: string | undefined, fallback: string): Pick<Change, 'on' | 'isDateAssumed'> => ({
@@ -57,7 +69,7 @@ export function createChange(
   subject: Subject,
   details: Pick<Change, 'actions' | 'on' | 'isDateAssumed'> & Partial<Change>,
 ): Change {
-  const id = hashOf([kind, subject.key, subject.memberId, details.targetId ?? null])
+  const id = hashOf([kind, subject.key, subject.memberId, details.targetId ?? details.detail ?? null])
     .toString('hex')
     .slice(0, 32)
   return { ...subject, id, kind, notes: [], selected: true, action: details.actions[0] ?? null, outcome: null, problem: null, ...details }

@@ -8,6 +8,7 @@ import type { PlaceDirectory } from '../kinds/postsPlaces.ts'
 import { parseTitles, resolveTitle } from '../kinds/postsTitles.ts'
 import { type PlannedRow, probationMonths } from '../kinds/roster.ts'
 import { type Change, createChange, dateFrom, type Subject } from './comparison.ts'
+import { listDetailChanges } from './details.ts'
 import type { UpdateRow } from './format.ts'
 
 type Stored = Extract<MemberPlan, { stored: unknown }>['stored']
@@ -115,7 +116,7 @@ export function findDifferences(
   const changes =
     plan.outcome === 'added'
       ? describeNewcomer(value, subject, member.stage, today)
-      : compareRecord(value, subject, plan.stored, branch, today)
+      : [...compareRecord(value, subject, plan.stored, branch, today), ...listDetailChanges(plan, subject, today)]
   const isFull = member.stage === 'FULL' || changes.some(({ kind }) => kind === 'FULL')
   const canServe = isFull && member.membership === 'NORMAL' && value.departure?.isCertain !== true
   const place = entry.branch === null ? home : branch

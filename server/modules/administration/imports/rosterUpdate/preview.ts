@@ -3,7 +3,7 @@ import type { Context } from '#platform'
 import { dayOf } from '#rules'
 import type { ImportRun, RowResult } from '../definition.ts'
 import { importPlanned, planRows } from '../kinds/roster.ts'
-import { type Change, rowKeyOf } from './comparison.ts'
+import { affectsPost, type Change, rowKeyOf } from './comparison.ts'
 import { findDifferences, type Finding } from './findings.ts'
 import type { UpdateRow } from './format.ts'
 
@@ -40,9 +40,11 @@ export async function previewRows(
     if (branch && 'severity' in branch) return { outcome: 'failed', problems: [branch] }
     if (outcome === 'added') return { outcome: changes.length > 0 ? outcome : 'unchanged', problems, display, finding }
     const covered = new Set(changes.flatMap(({ kind }) => fieldsOfKind[kind] ?? []))
+    // The plain import warns that it replaces a name or phone number. Here the change shows that.
+    const shown = new Set([...covered, ...changes.filter(affectsPost).map(({ detail }) => detail?.field)])
     return {
       outcome: changes.length > 0 ? 'changed' : outcome,
-      problems: problems.filter(({ field }) => !covered.has(field ?? '')),
+      problems: problems.filter(({ field }) => !shown.has(field ?? '')),
       display: Object.fromEntries(Object.entries(display).filter(([field]) => !covered.has(field))),
       finding,
     }

@@ -11,6 +11,7 @@ import { demoId, seatsOf } from '#modules/directory/organisations'
 import { onBehalfOf, sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { withApproval } from '../../../../test/drivers/approvals.ts'
 import { importFile, previewFile, readImport, undoFile } from '../../../../test/drivers/importFile.ts'
 import { readChanges, updateRoster } from '../../../../test/drivers/rosterUpdate.ts'
 import { listNamesInCell, lockYear } from '../../../../test/drivers/statistics.ts'
@@ -269,6 +270,43 @@ test('a promoted recorder keeps only the secretary’s post, and last month’s 
   expect(summarise(changes)).toEqual(['IDENTITY 误号 null', 'NEWCOMER 已走 null', 'SECRETARY 前任 null', 'ABSENT 刚到 null'])
   for (const { notes } of changes) expect(notes.at(-1)?.zh).toContain('名册是否过时')
   expect(nextStep).toBeNull()
+})
+
+test('a stored detail is replaced only if its change is selected and still current, and a gap is filled', async () => {
+  const member = person('搬家', hill, { 家庭住址: '新街二组' })
+  await register([member])
+  const { id: memberId = '', phoneMasked } = (await membersOf(hill)).find(({ name }) => name === '搬家') ?? {}
+  const read = () => uploader.call(getMember, { params: { organisationId: testApp.node(hill).id, memberId } })
+  const older = [{ ...member, 家庭住址: '老寨一组', 手机号: '13500009999', 工作岗位: '务农' }]
+  const { changes } = await update(older)
+  expect(await read()).toMatchObject({ address: '新街二组', phoneMasked, work: '务农' })
+  expect(changes.flatMap(({ notes }) => notes.map(({ zh }) => zh)).join()).toContain('新街二组 → 老寨一组')
+
+  const { id } = await update(older, { 搬家: {} })
+  expect(await read()).toMatchObject({ address: '老寨一组', phoneMasked: expect.stringContaining('9999') })
+  await undoFile(testApp, uploader, id)
+  expect(await read()).toMatchObject({ address: '新街二组', phoneMasked })
+
+  const params = { importId: (await previewFile(testApp, uploader, { kind: 'roster-update', ...sheet(older) })).id }
+  const ids = (await readChanges(uploader, params.importId)).filter(({ name }) => name === '搬家').map((change) => change.id)
+  const { version } = await uploader.call(putRosterChanges, { params, body: { ids, selected: true } })
+  await register([{ ...member, 家庭住址: '河边三组' }])
+  await withApproval(approver, () => uploader.call(commitImport, { params, body: { version } }))
+  expect((await readImport(testApp, uploader, params.importId)).outcomes).toEqual(['failed'])
+  expect(await read()).toMatchObject({ address: '河边三组' })
+})
+
+test('a new secretary gets no post on a phone number that is not selected', async () => {
+  const member = person('旧号', hill)
+  await register([member])
+  const rows = [{ ...member, 党内职务: '书记', 手机号: '13500009998' }]
+  const params = { importId: (await previewFile(testApp, uploader, { kind: 'roster-update', ...sheet(rows) })).id }
+  const ids = (await readChanges(uploader, params.importId)).filter(({ kind }) => kind === 'SECRETARY').map(({ id }) => id)
+  const { version } = await uploader.call(putRosterChanges, { params, body: { ids, selected: true } })
+  await withApproval(approver, () => uploader.call(commitImport, { params, body: { version } }))
+  expect((await readImport(testApp, uploader, params.importId)).outcomes).toEqual(['failed'])
+  await update(rows, { 旧号: {} })
+  expect(await postHoldersAt(hill)).toContain('旧号')
 })
 
 test('a newcomer takes up their earlier account, unless it holds a post', async () => {

@@ -10,7 +10,7 @@ import type { ImportRun } from '../definition.ts'
 import type { PlaceDirectory } from '../kinds/postsPlaces.ts'
 import { listLeaderPosts } from '../kinds/rosterDuplicates.ts'
 import { listRunningTermIds, replaceSecretarySeat } from '../kinds/rosterSeats.ts'
-import { type Change, createChange, dateFrom } from './comparison.ts'
+import { affectsPost, type Change, createChange, dateFrom } from './comparison.ts'
 import type { Finding } from './findings.ts'
 
 const contestedNote = { zh: '名册中该组织有多名书记，只能勾选一人', en: 'The file names several secretaries here. Select only one' }
@@ -75,7 +75,11 @@ export async function listSecretaryChanges(
       targetId: nodeId,
       office: { roles, phone, outgoingPostIds: [...outgoing, ...superseded].map(({ id }) => id) },
       predecessorIds: predecessors.flatMap(({ memberId }) => memberId ?? []),
-      selected: isNew && !isContested && names.length <= 1 && changes.every(({ selected }) => selected),
+      selected:
+        isNew &&
+        !isContested &&
+        names.length <= 1 &&
+        changes.every((change) => change.selected || (change.kind === 'DETAIL' && !affectsPost(change))),
       notes: [
         ...describeHandover(node, phone, names),
         ...(superseded.length > 0 ? [promotionNote] : []),
