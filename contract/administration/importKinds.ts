@@ -17,6 +17,7 @@ export const importKinds = vocabulary({
   registers: { zh: '基础台账', en: 'Registers' },
   'past-cases': { zh: '历史办件', en: 'Past cases' },
   floating: { zh: '流动党员', en: 'Floating members' },
+  'floating-in': { zh: '外地流入党员', en: 'Floating members from elsewhere' },
   meetings: { zh: '三会一课台账', en: 'Past meetings' },
   studyHours: { zh: '学时', en: 'Study hours' },
   questions: { zh: '试题', en: 'Questions' },
@@ -42,6 +43,7 @@ export const importPermissions: Readonly<Record<ImportKind, Permission>> = {
   registers: 'keep:register',
   'past-cases': 'erase:case',
   floating: 'import:member',
+  'floating-in': 'import:member',
   // Only a committee has this permission: a branch must not confirm its own records.
   meetings: 'change:organisation',
   studyHours: 'change:organisation',

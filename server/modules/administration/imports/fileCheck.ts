@@ -20,6 +20,7 @@ export const formatLoaders: Readonly<Record<ImportKind, (variant: string | null)
   items: async (variant) => (await import('./kinds/itemsDetailsFormat.ts')).getItemsFormat(variant),
   'past-cases': async () => (await import('./kinds/pastCasesFormat.ts')).pastCasesFormat,
   floating: async () => (await import('./kinds/floatingFormat.ts')).floatingFormat,
+  'floating-in': async () => (await import('./kinds/floatingInFormat.ts')).floatingInFormat,
   meetings: async () => (await import('./kinds/meetingsFormat.ts')).meetingsFormat,
   studyHours: async () => (await import('./kinds/studyHoursFormat.ts')).studyHoursFormat,
   questions: async (variant) => (await import('./kinds/questions.ts')).questionsImport.format(variant),

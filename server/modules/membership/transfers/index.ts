@@ -14,6 +14,8 @@ import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { organisationTransferHooks } from './organisationTransfer.ts'
 
+export { findAreaChoice } from './areaChoices.ts'
+
 export const transfers: Module = {
   name: 'transfers',
   tables,

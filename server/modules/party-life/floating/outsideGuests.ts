@@ -10,6 +10,7 @@ import {
   domainError,
   forEachItem,
   type Job,
+  type Node,
   type Projection,
   type RawBuilder,
   type Services,
@@ -40,21 +41,27 @@ export async function findGuestBlockers(ctx: Context, { id }: { id: string }): P
   return { effects: [], blockers: guests.length === 0 ? [] : [blocker] }
 }
 
+/** Locks the identity number. @throws DomainError IDENTITY_NUMBER_TAKEN for a member, INVALID for a current guest */
+export async function assertNewGuest(ctx: Context, services: Services, branch: Node, person: Person): Promise<void> {
+  const identityNumber = person.identityNumber.toUpperCase()
+  await assertIdentityNumberFree(ctx, services, branch, identityNumber, randomUUID())
+  const [other] = await findCasesOfPerson(ctx, sql`${services.secrets.lookups('identity', identityNumber)}::bytea[]`, isOutsideGuest)
+  if (other === undefined) return
+  throw validationError(
+    'INVALID',
+    'body.answers.person',
+    `该党员已登记流入（尾号${other.number.slice(-4)}）。更换支部的，请原支部先登记离开。`,
+    `This member is already hosted (…${other.number.slice(-4)}). That branch must record the departure first.`,
+  )
+}
+
 export const outsideGuestHooks: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(isBranch(at)),
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null || !isBranch(organisation))
       throw domainError('KIND_NOT_APPLICABLE', '流入党员由接收的支部登记，请先选择支部。', 'Select the branch that hosts the member.')
-    const identityNumber = (answers['person'] as Person).identityNumber.toUpperCase()
-    await assertIdentityNumberFree(ctx, services, organisation, identityNumber, randomUUID())
-    const [other] = await findCasesOfPerson(ctx, sql`${services.secrets.lookups('identity', identityNumber)}::bytea[]`, isOutsideGuest)
-    if (other === undefined) return {}
-    throw validationError(
-      'INVALID',
-      'body.answers.person',
-      `该党员已登记流入（尾号${other.number.slice(-4)}）。更换支部的，请原支部先登记离开。`,
-      `This member is already hosted (…${other.number.slice(-4)}). That branch must record the departure first.`,
-    )
+    await assertNewGuest(ctx, services, organisation, answers['person'] as Person)
+    return {}
   },
   async moved(ctx, _services, { organisationId }) {
     if (organisationId !== null) await refreshRosters(ctx, organisationId, true)

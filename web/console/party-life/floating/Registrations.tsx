@@ -93,7 +93,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
             onArea={(area) => address.set({ area: area?.code })}
           />
           {canEdit && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
-          {side === 'OUT' && <ImportButton kind="floating" organisationId={organisationId} />}
+          <ImportButton kind={side === 'OUT' ? 'floating' : 'floating-in'} organisationId={organisationId} />
           {isWhole && (
             <Button icon={<FileExcelOutlined aria-hidden />} loading={excel.taking !== undefined} onClick={() => excel.take(side)}>
               {t('console.floating.excel')}

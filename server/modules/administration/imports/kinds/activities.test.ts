@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type ImportKind, uploadImport } from '#contract/administration/imports'
 import { putGoLiveDay } from '#contract/directory/organisations'
-import { listFloating } from '#contract/party-life/floating'
+import { listFloating, listFlows } from '#contract/party-life/floating'
 import { getGathering, listGatherings } from '#contract/party-life/meetings'
 import { listDuties } from '#contract/party-life/duties'
 import { listLedgers } from '#contract/party-life/study'
@@ -13,6 +13,8 @@ import { putYearbooksExport } from '#contract/portal/papers'
 import { sql } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { takeStepAs } from '../../../../test/drivers/transfer.ts'
+import { memberBody } from '../../../../test/drivers/membership.ts'
 import { backdatePosts } from '../../../../test/drivers/gathering.ts'
 import { importFile, type ImportInput, type ImportWithRows, undoFile, uploadRequest } from '../../../../test/drivers/importFile.ts'
 import { runQueuedJobs } from '../../../../test/harness/passTime.ts'
@@ -152,6 +154,28 @@ test('floating members are imported once, and their deadlines run from the go-li
   await undo(first)
   expect((await list()).items).toEqual([])
   expect(await listAway()).toEqual([])
+})
+
+test('guests are imported once, stay away after leaving, and are removed by undo', async () => {
+  const guest = (name: string, area: string) => [name, memberBody().identityNumber, branch, '文澜街道党工委', area, `${year}年3月`]
+  const file = [
+    ['姓名', '身份证号', '接收党支部', '组织关系所在党组织', '流出地', '流入时间'],
+    guest('周流入', '红河州蒙自市'),
+    guest('吴流入', '浙江义乌'),
+    guest('郑流入', '外地'),
+  ]
+  const listGuests = () =>
+    testApp.inside((ctx) => ctx.query(sql<{ id: string }>`select id from cases.case where procedure = 'floating-in'`))
+  const listHomes = async () => (await secretary.call(listFlows, { params, query: { side: 'IN' } })).items.map(({ fromCode }) => fromCode)
+  const first = await load('floating-in', file)
+  expect(summarise(first)).toEqual(['added arrivedOn', 'added arrivedOn', 'failed arrivedOn area'])
+  expect((await listHomes()).toSorted()).toEqual(['330782', '532503'])
+  const [{ id } = { id: '' }] = await listGuests()
+  await takeStepAs({ who: secretary, at: testApp.node(branch) }, id, 'leave', { leftOn: today, conduct: '表现良好' })
+  await testApp.catchUp()
+  expect((await load('floating-in', file)).counts).toMatchObject({ added: 0, unchanged: 2 })
+  expect((await undoFile(testApp, department, first.id)).outcomes).toContain('kept')
+  expect([await listGuests(), await listHomes()]).toEqual([[{ id }], []])
 })
 
 test('a destination is read from full and short names, and is not guessed', async () => {

@@ -16,7 +16,7 @@ const numberTaken = rowError(
   '该身份证号已在导入范围以外登记，或曾是党员。请核对号码；重新申请入党的，请由支部在“发展党员”中登记。',
   'This number is registered outside this import, or belongs to a former member. Check it. The branch enters a new application under “Admissions”.',
 )
-const tooManyTaken = rowError(
+export const tooManyTaken = rowError(
   'identityNumber',
   '今天已有过多身份证号与其他党组织的记录重复，请核对文件后明天再导入。',
   'Too many numbers matched the records of other organisations today. Check the file and import it tomorrow.',

@@ -66,7 +66,7 @@ function readDates(reader: RowReader): Pick<FloatingRow, 'outOn' | 'expectedBack
 function checkStillAway(reader: RowReader, today: string): void {
   const status = reader.text('status')
   if (/流入(党员)?$/.test(status))
-    reader.fail('status', '流入党员请在报到时登记，请跳过该行。', 'An incoming member is registered on arrival. Skip this row.')
+    reader.fail('status', '请跳过该行，另用“外地流入党员”导入。', 'Skip this row, and import it as “Floating members from elsewhere”.')
   const returnedOn = parseDate(reader.text('returnedOn'))
   if (/已返|已回/.test(status) || (returnedOn !== undefined && returnedOn <= today))
     reader.fail(

@@ -8,6 +8,7 @@ import { candidatesImport } from './candidates.ts'
 import { duesImport } from './dues.ts'
 import { itemsImport } from './items.ts'
 import { floatingImport } from './floating.ts'
+import { floatingInImport } from './floatingIn.ts'
 import { meetingsImport } from './meetings.ts'
 import { nationalImport } from './national.ts'
 import { organisationsImport } from './organisations.ts'
@@ -36,6 +37,7 @@ export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
   registers: withShiftColumns(registersImport),
   'past-cases': pastCasesImport,
   floating: floatingImport,
+  'floating-in': floatingInImport,
   meetings: meetingsImport,
   studyHours: studyHoursImport,
   questions: questionsImport,
