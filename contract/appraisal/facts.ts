@@ -46,7 +46,7 @@ export const factWords = {
   duesCollected: organisation('党费已收月数', 'months with dues collected'),
   rectificationsDue: organisation('到期的整改事项', 'rectifications due'),
   rectificationsDone: organisation('已办结的整改事项', 'rectifications completed'),
-  admissions: member('批准接收的预备党员', 'admissions approved'),
+  admissions: member('新发展的党员', 'members admitted'),
   floatingOut: member('已登记的流出党员', 'registered outgoing members'),
   floatingTookPart: member('已在流入地参加活动的党员', 'members who attended host activities'),
   guestGatherings: member('有流入党员参加的活动', 'meetings attended by incoming members'),

@@ -63,7 +63,10 @@ const terms: FactSource = ({ last }) => sql`
     from organisations.term t cross join lateral (select coalesce(extended_to, nominal_end_on) as until) u
     where t.organisation_id = o.id and o.kind <> 'WORK_COMMITTEE' and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`
 
-/** One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers. */
+/**
+ * One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers.
+ * A month before go-live is no shortcoming, because its dues are in the paper ledger.
+ */
 const duesMonths: FactSource = ({ first, last, today }) => sql`
     with paid as (
       select m ->> 'month' as month, sum((m ->> 'fen')::bigint) as fen from dues.entry e cross join jsonb_array_elements(e.months) m
@@ -74,7 +77,7 @@ const duesMonths: FactSource = ({ first, last, today }) => sql`
     from generate_series(1, 12) n cross join lateral (select (${first}::date + n * interval '1 month')::date - 1 as ends) d
     left join paid p on p.month = to_char(ends, 'YYYY-MM')
     where ends <= ${last} and ends < ${today} and to_char(ends, 'YYYY-MM') >= (select min(month) from paid)
-      and (o.dissolved_on is null or o.dissolved_on > ends)`
+      and (o.dissolved_on is null or o.dissolved_on > ends) and (p.fen > 0 or (${goLiveDaySql(sql`o.path`)} > ends) is not true)`
 
 /** Rectifications verified in the year, and those that fell due in or before the year and were not reported as done. */
 const rectifications: FactSource = ({ first, last, today }) => sql`
@@ -86,9 +89,11 @@ const rectifications: FactSource = ({ first, last, today }) => sql`
         and due_on < ${today} and due_on <= ${last} and (done_on is null or done_on > ${last})) t on true
     where k.received_by = o.id and k.procedure = 'rectification' and (k.closed_on between ${first} and ${last} or t.due_on is not null)`
 
+/** 发展党员 as in the statistics and the quota, so a member who was imported for the year of joining counts. */
 const admissions: FactSource = ({ first, last }) => sql`
-    select w.id as key, ${noGatherings}, admitted_on as day, false as lacks, ${localizedSql(sql`'接收1名预备党员'`, sql`'One admission'`)} as what from admission.way w
-    where w.county = o.county and w.organisation_id = o.id and admitted_on between ${first} and ${last}`
+    select c.id as key, ${noGatherings}, c.on_day as day, false as lacks, ${localizedSql(sql`'接收1名预备党员'`, sql`'One admission'`)} as what from members.change c
+    where c.county = o.county and c.organisation_id = o.id and c.gain > 0 and c.on_day between ${first} and ${last}
+      and statistics.is_admission(c.county, c.id)`
 
 /** Floating members who are still away. A missing record is no shortcoming if part of the year's absence was before go-live. */
 const floating: FactSource = ({ first, last }) => sql`
@@ -101,11 +106,17 @@ const floating: FactSource = ({ first, last }) => sql`
     where r.path = o.path and r.state not in ('RETURNED', 'CLOSED') and out_on <= ${last}
       and (p.took_part or (${goLiveDaySql(sql`r.path`)} > greatest(out_on, ${first}::date)) is not true)`
 
+/** A guest from outside the platform has no participation record. On a roll call, their case id stands in for the member id. */
 const guests: FactSource = ({ first, last }) => sql`
     select concat(gathering_id, on_day) as key, ${noGatherings}, on_day as day, false as lacks,
       ${localizedSql(sql`count(*) || '名流入党员参加'`, sql`'Floating members who took part: ' || count(*)`)} as what
-    from floating.participation p where p.host_path = o.path and attendance = 'PRESENT' and on_day between ${first} and ${last}
-    group by gathering_id, on_day`
+    from (
+      select gathering_id, on_day from floating.participation where host_path = o.path and attendance = 'PRESENT'
+      union all select g.id, g.held_on from cases.case k join meetings.attendance a on a.county = k.county and a.member_id = k.id
+      join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
+      where k.received_by = o.id and k.procedure = 'floating-in' and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE')
+        and g.state in ('CONFIRMED', 'ARCHIVED')) p
+    where on_day between ${first} and ${last} group by gathering_id, on_day`
 
 /** The rows of a source that a fact counts. */
 export interface FactDefinition {
