@@ -179,13 +179,14 @@ export const lacksSecretary = (
 
 function checkSecretary(organisation: CheckedOrganisation, counts: Headcount, when: RuleContext): UncitedFinding[] {
   if (!lacksSecretary(organisation, counts, when)) return []
-  return [
-    {
-      ruleId: 'ORG-NO-COMMITTEE',
-      severity: 'DUTY',
-      said: { zh: '书记空缺：应当选举或由上级指定书记', en: 'No secretary: hold an election or request an appointment' },
-    },
-  ]
+  const said =
+    organisation.term === null
+      ? {
+          zh: '尚未登记届次和班子：请上级登记，书记空缺的应当选举或指定',
+          en: 'No term or secretary is on record: ask the superior to record them',
+        }
+      : { zh: '书记空缺：应当选举或由上级指定书记', en: 'No secretary: hold an election or request an appointment' }
+  return [{ ruleId: 'ORG-NO-COMMITTEE', severity: 'DUTY', said }]
 }
 
 function checkTerm({ county, kind, term: current }: CheckedOrganisation, today: string): UncitedFinding[] {

@@ -233,8 +233,7 @@ function evaluateDuty({ organisation, meeting, period, held, condition, today }:
   const predatesRecords = period.start < organisation.recordsFrom && today > recordingDeadline(period, when)
   const goLiveOn = organisation.goLiveOn ?? ''
   const predatesGoLive =
-    period.start < goLiveOn &&
-    (today > recordingDeadline(period, when) || !coversEnoughOfPeriod(period, when, [{ from: goLiveOn, until: null }]))
+    period.start < goLiveOn && (today > period.end || !coversEnoughOfPeriod(period, when, [{ from: goLiveOn, until: null }]))
   const excuse = predatesGoLive ? beforeGoLive : predatesRecords ? beforeRecordsBegan : undefined
   const required = ended || excuse !== undefined ? Math.min(normallyRequired, done) : normallyRequired
   const inTime = counts(valid.filter(({ lateEntry }) => !lateEntry))

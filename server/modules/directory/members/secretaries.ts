@@ -34,7 +34,10 @@ async function checkSecretary(ctx: Context, id: string): Promise<void> {
     return retractNotifications(ctx, [once])
   await notifyAll(ctx, await listAlternateApprovers(ctx, branch, 'change:organisation', { accounts: [] }), {
     kind: 'members.toSeat',
-    title: { zh: `${branch.name}书记空缺`, en: `${branch.name} has no secretary` },
+    title:
+      term === null
+        ? { zh: `${branch.name}尚未登记书记`, en: `${branch.name} has no secretary on record` }
+        : { zh: `${branch.name}书记空缺`, en: `${branch.name} has no secretary` },
     body: { zh: '请组织选举或指定书记，并登记届次和班子。', en: 'Elect or appoint a secretary, then record the term and leadership.' },
     because: { zh: `您负责${branch.name}的组织设置。`, en: `You manage the structure of ${branch.name}.` },
     href: `/console/o/${id}/changes?new=TERM`,

@@ -58,6 +58,7 @@ const branch: DutyContext = {
 test.each([
   ['is asked for when half of it remains', '2026-03-05', '2026-03-10', false, 'UPCOMING'],
   ['is not asked for when less remains', '2026-03-20', '2026-03-28', false, 'NOT_APPLICABLE'],
+  ['is not asked for once it has ended', '2026-03-05', '2026-04-01', false, 'NOT_APPLICABLE'],
   ['is never missed', '2026-03-05', '2026-06-01', false, 'NOT_APPLICABLE'],
   ['counts a meeting that was held', '2026-03-20', '2026-03-28', true, 'MET'],
   ['is a normal month when go-live is its first day', '2026-03-01', '2026-06-01', false, 'MISSED'],
@@ -65,4 +66,9 @@ test.each([
   const held = { gatheringId: 'g', groupId: null, kind: 'THEME_DAY', heldOn: '2026-03-25', valid: true, lateEntry: false }
   const [first] = calculateDuties({ ...branch, goLiveOn }, isHeld ? [held] : [], day).filter(({ ruleId }) => ruleId === 'MEET-THEME')
   expect(first).toMatchObject({ period: '2026-03', state })
+})
+
+test('a branch without a recorded term is asked for that, and not called vacant', () => {
+  const duty = calculateDuties(branch, [], '2026-03-10').find(({ ruleId }) => ruleId === 'ORG-NO-COMMITTEE')
+  expect(duty?.sentence.zh).toMatch(/^尚未登记届次和班子/)
 })
