@@ -209,6 +209,39 @@ function validatePerson({ name, identityNumber, phone }: Person): LocalizedText 
   return phone === '' || /^1\d{10}$/.test(phone) ? undefined : say('请输入11位手机号（选填）', 'Enter an 11-digit mobile number (optional)')
 }
 
+/** Returns the JSON shape that an invalid answer should have, unless it has it. Text from a spreadsheet cell counts as well-formed. */
+function findExpectedShape(type: Field<unknown>['type'], value: unknown): string | undefined {
+  const isText = typeof value === 'string'
+  const isFileList = Array.isArray(value) && value.every((file) => hasExactStringKeys(file, 'fileId', 'name', 'mediaType'))
+  const shapes: Partial<Record<typeof type, [shape: string, isWellFormed: boolean]>> = {
+    files: ['[{ fileId, name, mediaType }]', isFileList],
+    person: ['{ name, identityNumber, phone }', isPerson(value)],
+    entry: ['{ entryId, name, organisationId }', isChosen(value)],
+    member: ['{ memberId, name }', isText && !/^[\da-f-]{36}$/.test(value)],
+    spot: ['[longitude, latitude]', isText || Array.isArray(value)],
+    outline: ['[[longitude, latitude], …]', isText || Array.isArray(value)],
+    number: ['number', isText || typeof value === 'number'],
+    money: ['number', isText || typeof value === 'number'],
+    'yes/no': ['true | false', isText && !['true', 'false'].includes(value)],
+    'some of': ['string[]', Array.isArray(value)],
+  }
+  const [shape, isWellFormed] = shapes[type] ?? ['string', isText]
+  return isWellFormed ? undefined : shape
+}
+
+/** Gives API clients a more exact cause than `validateFormat`. It is separate so that the phone does not download these texts. */
+function explainFormatError({ type, words }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+  const shape = findExpectedShape(type, value)
+  if (shape !== undefined) return say(`“${words.zh}”的数据格式应为 ${shape}`, `“${words.en}” must have the shape ${shape}`)
+  if (type === 'files' && !(value as unknown[]).every(isAttached))
+    return say(`文件名最多${maxFileNameLength}个字`, `A file name can have at most ${maxFileNameLength} characters`)
+  if (typeof value !== 'number') return undefined
+  if (value < 0) return say(`“${words.zh}”不能为负数`, `“${words.en}” cannot be negative`)
+  if (type === 'money' && !Number.isInteger(value))
+    return say(`“${words.zh}”应为以分为单位的整数`, `“${words.en}” must be a whole number of fen`)
+  return undefined
+}
+
 /**
  * Returns the first validation error in a form and its field.
  * @param before answers to earlier forms
@@ -225,7 +258,7 @@ export function findViolation(
   // Check types first, because conditions assume well-formed answers.
   for (const [key, field] of Object.entries(form)) {
     const sentence = isEmpty(answers[key]) ? undefined : validateFormat(field, answers[key])
-    if (sentence !== undefined) return { key, sentence }
+    if (sentence !== undefined) return { key, sentence: explainFormatError(field, answers[key]) ?? sentence }
   }
   for (const [key, field] of getVisibleFields(form, answers)) {
     const sentence = validateAnswer(key, field, { ...earlier, ...answers }, context)
