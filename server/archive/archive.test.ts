@@ -11,6 +11,7 @@ import { putMember } from '#contract/directory/members'
 import { getStatistics } from '#contract/membership/statistics'
 import { getGathering } from '#contract/party-life/meetings'
 import { getOverview } from '#contract/portal/overview'
+import { followReport } from '#contract/public-services/reports'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { findGoLiveDay, setGoLiveDay } from '#modules/directory/organisations'
@@ -24,6 +25,7 @@ import { createTestCase } from '../test/drivers/case.ts'
 import { appointDuesClerks, assessDues, collectDues, fetchDuesLedger } from '../test/drivers/dues.ts'
 import { holdThemeDay } from '../test/drivers/gathering.ts'
 import { memberBody, registerMembers } from '../test/drivers/membership.ts'
+import { submitTestReport } from '../test/drivers/reporting.ts'
 import { fetchYearBalance, lockYear } from '../test/drivers/statistics.ts'
 import { transferOutOfProvince } from '../test/drivers/transfer.ts'
 import { signInByName } from '../test/harness/person.ts'
@@ -39,6 +41,7 @@ let county: TestApp, prefecture: TestApp
 let countyAdmin: Person, prefectureAdmin: Person, secretary: Person, neighbour: Person
 let branch: Node
 let meeting: { organisationId: string; gatheringId: string }
+let report: Awaited<ReturnType<typeof submitTestReport>>
 let folder: string, serviceCaseId: string
 
 async function openInstallation(tree: TestOrganisation[], goLiveOn: string): Promise<TestApp> {
@@ -97,6 +100,20 @@ beforeAll(async () => {
     answers: { applicant: resident, delivery: 'ELECTRONIC' },
   }
   serviceCaseId = (await member.call(openMyCase, { params: { caseId: randomUUID() }, body })).id
+  const agency = await county.inside(async (ctx) => {
+    const { id } = await ctx.get(sql<{ id: string }>`select id from agencies.agency where name = '长沙县民政局'`)
+    return services.hierarchy.find(ctx, id)
+  })
+  await county.signIn('CASE_OFFICER', agency ?? '', { name: '何经办' })
+  report = await submitTestReport(county.stranger, { areaCode: '430121002000' })
+  await county.inside((ctx) =>
+    ctx.query(sql`
+      insert into platform.agreement (county, id, operation, needs, node_id, path, about, asked_sealed, hash, account_id, post_id, by_name, concerns, fetched, state, good_until)
+      select ${branch.county}, gen_random_uuid(), 'putPost', 'agree:post', node_id, ${branch.path}, '{}', '', '', account_id, id, '李书记', '{}', false,
+        v.state, platform.now() + v.days * interval '1 day'
+      from platform.post, (values ('ASKED', 1), ('ASKED', -1), ('DONE', 1)) v (state, days)
+      where account_id = ${secretary.accountId} and role = 'BRANCH_SECRETARY'`),
+  )
   folder = await exportToFolder(county)
 
   prefecture = await openInstallation(
@@ -204,6 +221,14 @@ test('a number that a member without an account shares with the other side is re
   await transferOutOfProvince({ memberId: params.memberId, name: body.name }, { branch: home, sender }, today)
 })
 
+test('the preview counts only pending work as lost, and says who takes over the agencies', async () => {
+  const text = formatReport(await importArchive(prefecture, folder))
+  expect.soft(text.match(/未办完.*/g)).toEqual([expect.stringMatching(/：双人复核 1。/)])
+  expect.soft(text).toMatch(/1 名办事机构人员.*市委/)
+  expect.soft(text).toMatch(/机构管理.*改由.*市委/)
+  expect.soft(text).not.toContain('imported')
+})
+
 function interrupt(step: string): void {
   if (step.includes('totals')) throw new Error('interrupted')
 }
@@ -213,8 +238,17 @@ test('an interrupted or repeated import doubles nothing', async () => {
   expect(await countMembers()).toBe(0)
   expect((await importFromFolder(prefecture, folder)).id).toBe(prefecture.node('长沙县委').id)
   expect((await importArchive(prefecture, folder, { apply: true })).state).toBe('ALREADY_IMPORTED')
-  expect((await importArchive(prefecture, await exportToFolder(county), { apply: true })).state).toBe('BLOCKED')
   expect(await countMembers()).toBe(4)
+})
+
+test('a later export of a county that has joined is refused with one message', async () => {
+  const refusal = await importArchive(prefecture, await exportToFolder(county), { apply: true })
+  expect(formatReport(refusal)).toMatch(/^✗ .*县委此前已并入.*\n.*has already joined.*$/)
+  expect(await countMembers()).toBe(4)
+})
+
+test('a report’s tracking token opens it in the prefecture', async () => {
+  expect((await prefecture.stranger.call(followReport, report.token)).number).toBe(report.number)
 })
 
 async function readTotals(admin: Person, { id: organisationId }: Node, clerk: Person) {

@@ -26,6 +26,7 @@ import { matchCases } from './matchCases.ts'
 import { matchOrganisations } from './matchOrganisations.ts'
 import { matchPeople } from './matchPeople.ts'
 import { type Installation, transactAsOwner } from './installation.ts'
+import { reportPendingWork } from './pendingWork.ts'
 import { getNamedOrganisation } from './subtree.ts'
 
 interface ImportOptions {
@@ -37,7 +38,8 @@ interface ImportOptions {
 }
 
 export interface ImportReport {
-  state: 'READY' | 'BLOCKED' | 'IMPORTED' | 'ALREADY_IMPORTED'
+  /** `ALREADY_IMPORTED`: this archive is here. `ALREADY_JOINED`: its root came with another archive, so this one is refused. */
+  state: 'READY' | 'BLOCKED' | 'IMPORTED' | 'ALREADY_IMPORTED' | 'ALREADY_JOINED'
   name: string
   superior: string
   /** The root's id here, which is that of the existing committee if the two were merged. Not set by a repeated import. */
@@ -67,6 +69,14 @@ const wasImported = async (ctx: Context, { manifest }: Archive): Promise<boolean
   (await ctx.find(sql`
     select from platform.audit
     where county = ${manifest.root.areaCode.slice(0, 6)} and subject_id = ${manifest.id} and operation = ${auditOperation}`)) !== undefined
+
+/** A merged root has another id here, so the purpose of the import's audit row keeps its old one. */
+const hasJoined = async (ctx: Context, { manifest: { root } }: Archive): Promise<boolean> =>
+  (await ctx.find(sql`
+    select from organisations.organisation where id = ${root.id}
+    union all select from platform.audit
+    where county = ${root.areaCode.slice(0, 6)} and operation = ${auditOperation} and strpos(purpose, ${root.id}) > 0 limit 1`)) !==
+  undefined
 
 /** Runs before the transaction; the nightly sweep removes the files of a failed import. @returns the sealed keys of residents' uploads, by checksum */
 async function storeFiles({ archive, services }: ImportPlan, tables: readonly Table[], progress: Progress): Promise<Map<string, Buffer>> {
@@ -133,11 +143,13 @@ export async function importArchive(
   async function takeIn(ctx: Context): Promise<ImportReport['state']> {
     await lockTree(ctx)
     if (await wasImported(ctx, archive)) return 'ALREADY_IMPORTED'
+    if (await hasJoined(ctx, archive)) return 'ALREADY_JOINED'
     plan.parent = await getNamedOrganisation(ctx, parent.id)
     await matchOrganisations(ctx, plan)
     if (conflicts.length > 0) throw rollback
     await matchPeople(ctx, plan)
     await matchCases(ctx, plan)
+    await reportPendingWork(plan)
     if (conflicts.length === 0) await insertRows(ctx, plan, tables, progress)
     if (conflicts.length > 0 || !apply) throw rollback
     for (const [sha256, key] of fileKeys)
@@ -145,7 +157,8 @@ export async function importArchive(
     await auditMeetingDigests(ctx, archive)
     await rebuildTotals(ctx, app, progress)
     const rows = archive.manifest.tables.find(({ name }) => name === 'members.member')?.rows ?? 0
-    ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows })
+    const purpose = `${root.name} ${root.id}`
+    ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows }, { ...ctx.caller, purpose })
     ctx.after(() => services.forget())
     return 'IMPORTED'
   }
@@ -158,7 +171,7 @@ export async function importArchive(
     state,
     name: root.name,
     superior: parent.name,
-    ...(state === 'ALREADY_IMPORTED' ? {} : { organisationId: plan.ids.get(root.id) ?? root.id }),
+    ...(state === 'ALREADY_IMPORTED' || state === 'ALREADY_JOINED' ? {} : { organisationId: plan.ids.get(root.id) ?? root.id }),
     conflicts,
     notices,
     tables: archive.manifest.tables.flatMap(({ name, label, rows }) =>

@@ -80,15 +80,38 @@ async function selectPosts(ctx: Context, { archive, top, overrides, notices }: I
   return kept
 }
 
+/** Agencies hang below the top organisation, so they leave the scope of the county's administrators. */
+async function reportHandover({ archive, top, ids, notices }: ImportPlan, posts: readonly PostRow[]): Promise<void> {
+  const { root } = archive.manifest
+  if (root.parentId === null)
+    notices.push({
+      zh: `机构管理（含人员岗位）、行政区划、事项管理、节假日、规则默认值确认、上线日期、短信、微信支付、第三方接入、系统状态和内外网交换改由${top.name}负责，${root.name}的管理员不能再办理。`,
+      en: `These pass from ${root.name} to ${top.name}: agencies and their posts, areas, the service catalogue, holidays, confirming default rules, the go-live day, SMS, WeChat Pay, integrations, system status and the intranet exchange.`,
+    })
+  const agencyIds = new Set<unknown>()
+  for await (const { id } of readRows(archive, 'agencies.agency')) agencyIds.add(id)
+  const { size } = new Set(posts.flatMap((post) => (agencyIds.has(post.node_id) && !ids.has(post.account_id) ? post.account_id : [])))
+  if (size > 0)
+    notices.push({
+      zh: `${size} 名办事机构人员的激活码须由${top.name}的组织部管理员或安全管理员发放：在“激活码”中选择办事机构。为${root.name}批量生成时不含办事机构。`,
+      en: `Agency staff: ${size}. Only the organisation department or a security administrator of ${top.name} can issue their activation codes, by choosing the agency. A batch for ${root.name} leaves agencies out.`,
+    })
+}
+
 type OurAccount = { id: string; name: string; posts: { role: Role; nodeId: string }[] } & Record<
   'subjectId' | 'personId' | 'closedAt',
   string | null
 >
 
 /** The same phone number and name make one account, which keeps the password that it has here. */
-async function matchAccounts(ctx: Context, plan: ImportPlan, endedMembers: ReadonlySet<string | null>): Promise<void> {
+async function matchAccounts(
+  ctx: Context,
+  plan: ImportPlan,
+  keptPosts: readonly PostRow[],
+  endedMembers: ReadonlySet<string | null>,
+): Promise<void> {
   const { archive, ids, overrides, conflicts, notices } = plan
-  const postsByAccount = Map.groupBy(await selectPosts(ctx, plan), (post) => post.account_id)
+  const postsByAccount = Map.groupBy(keptPosts, (post) => post.account_id)
   const select = sql<OurAccount>`
     select a.*, (select coalesce(json_agg(json_build_object('role', role, 'nodeId', node_id)), '[]') from platform.post
       where account_id = a.id and coalesce(until_day, 'infinity') >= platform.today()) as posts from platform.account a`
@@ -177,6 +200,8 @@ export async function matchPeople(ctx: Context, plan: ImportPlan): Promise<void>
   const verified = sql<{ id: string }>`select * from persons.person where proven_on is not null`
   for await (const [theirs, ours] of findTwins(ctx, plan, readRows<PersonRow>(plan.archive, 'persons.person'), 'identity', verified))
     if (theirs.proven_on !== null) mergeInto(plan, 'persons.person', theirs.id, ours.id)
-  await matchAccounts(ctx, plan, await matchMembers(ctx, plan))
+  const posts = await selectPosts(ctx, plan)
+  await matchAccounts(ctx, plan, posts, await matchMembers(ctx, plan))
   await reportSharedPhones(ctx, plan)
+  await reportHandover(plan, posts)
 }

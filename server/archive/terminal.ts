@@ -20,7 +20,7 @@ export async function withInstallation<T>(work: (installation: Installation) => 
   }
 }
 
-const conclusions: Record<ImportReport['state'], string> = {
+const conclusions: Record<Exclude<ImportReport['state'], 'ALREADY_JOINED'>, string> = {
   READY: '✓ 预览完成，没有冲突。请先备份，再加 --apply 并入 / preview only, no conflicts; back up, then add --apply',
   BLOCKED:
     '✗ 未作任何更改。请处理以上冲突；修改原平台后须重新导出 / nothing changed; resolve the conflicts, and export again if you change the old installation',
@@ -31,6 +31,11 @@ const conclusions: Record<ImportReport['state'], string> = {
 /** The report, with the conflicts and the conclusion last. */
 export function formatReport({ state, name, superior, tables, notices, conflicts }: ImportReport): string {
   if (state === 'ALREADY_IMPORTED') return conclusions[state]
+  if (state === 'ALREADY_JOINED')
+    return [
+      `✗ ${name}此前已并入本平台，不能再次并入，未作任何更改。其后的变动请在本平台补录。`,
+      `  ${name} has already joined and cannot join again; nothing changed. Enter later changes here.`,
+    ].join('\n')
   const list = (isImported: boolean): string[] =>
     [
       ...Map.groupBy(
@@ -40,9 +45,9 @@ export function formatReport({ state, name, superior, tables, notices, conflicts
     ].map(([label, group]) => `  ${label}: ${group.map((table) => `${tableLabel(table.name).zh} ${table.rows}`).join(', ')}`)
   return [
     `${name} → ${superior}`,
-    '并入 / imported:',
+    state === 'IMPORTED' ? '已并入 / imported:' : '待并入 / to import:',
     ...list(true),
-    '仅存档，其中未办完的工作不再继续 / archive only; unfinished work in these does not continue:',
+    '仅存档的记录 / records that stay in the archive:',
     ...list(false),
     ...notices.map(({ zh, en }) => `! ${zh}\n  ${en}`),
     ...conflicts.map(({ zh, en }) => `✗ ${zh}\n  ${en}`),
