@@ -4,6 +4,8 @@ import { stages } from '#contract/directory/members'
 import type { ImportedCandidate } from '#modules/membership/admission'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { dateError, isBlank, parseDate, parseIdentityNumber, rowError, splitNames } from '../spreadsheet/cells.ts'
+import { column } from './activityCells.ts'
+import { hasHappened } from './remarks.ts'
 import { readRosterRow } from './rosterFormat.ts'
 import { rosterFields } from './rosterFormatFields.ts'
 import { parseStage } from './rosterFormatValues.ts'
@@ -44,6 +46,7 @@ const dateFields = [
 ]
 
 const namesHint = { zh: '本支部正式党员的姓名，用“、”分隔', en: 'Names of full members of the branch, separated by commas' }
+const endedHint = { zh: '仅用于识别已取消、已转出或已入党的人员，不保存', en: 'Only read to find people who are no longer candidates' }
 
 const fields: readonly ImportField[] = [
   ...rosterFields.filter(({ key }) => personKeys.includes(key)),
@@ -57,7 +60,24 @@ const fields: readonly ImportField[] = [
   ...dateFields,
   { key: 'mentors', heading: { zh: '培养联系人', en: 'Mentors' }, synonyms: ['培养人'], hint: namesHint },
   { key: 'introducers', heading: { zh: '入党介绍人', en: 'Sponsors' }, synonyms: ['介绍人'], hint: namesHint },
+  column('status', '状态 当前状态 培养状态 发展状态 人员状态 变动情况', 'Status', { generated: true, hint: endedHint }),
+  column('note', '备注 说明', 'Note', { generated: true, hint: endedHint }),
 ]
+
+/** 培训已取消 and 已递交入党申请书 end nothing. */
+const candidacyEnded =
+  /(?<=(^|资格|[\d月日号])(已经?)?被?)(取消|入党)(?!\p{Script=Han})|取消.{0,8}资格|[停终]止(培养|发展)|转出|去世|(接收|吸收|发展|转|成)为(中共)?(预备|正式)?党员/u
+
+const listEndedErrors = ({ cells }: SourceRow, today: string): RowProblem[] =>
+  ['status', 'note']
+    .filter((key) => hasHappened(cells[key], candidacyEnded, today))
+    .map((key) =>
+      rowError(
+        key,
+        '只导入仍在培养的人员，请跳过该行或修改此项。已入党的请用“党员名册”导入。',
+        'Only current candidates are imported. Skip this row or correct this cell. Import members with the member roster.',
+      ),
+    )
 
 function readDates({ cells }: SourceRow, today: string, problems: RowProblem[]): Dates {
   const dates: Dates = {}
@@ -118,6 +138,7 @@ function parse(row: SourceRow, today: string): ParsedRow<CandidateRow> {
   // The roster accepts a masked number, with which no record can be created.
   const identity = parseIdentityNumber(draft.identityNumber ?? '')
   if (!identity.ok && draft.identityNumber !== undefined) problems.push(rowError('identityNumber', identity.reason.zh, identity.reason.en))
+  problems.push(...listEndedErrors(row, today))
   const [dates, stage] = [readDates(row, today, problems), readStage(row, problems)]
   const display = { ...row.cells, ...personDisplay, ...dates, ...(stage && { stage: stages.words[stage].zh }) }
   if (!identity.ok || stage === undefined || problems.some(({ severity }) => severity === 'error'))

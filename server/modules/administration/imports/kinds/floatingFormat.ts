@@ -5,6 +5,7 @@ import { addDays, addMonths, validateDepartureDates } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { dateError, matchOption, normalizeName, parseDate, parseYesNo } from '../spreadsheet/cells.ts'
 import { column, RowReader } from './activityCells.ts'
+import { findEndedCell, readArea, returnedHome, withAreaParts } from './floatingCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface FloatingRow extends Omit<ImportedAbsence, 'county' | 'memberId' | 'areaCode' | 'place' | 'contactId'> {
@@ -18,10 +19,12 @@ const fields = [
   ...memberReferenceFields.map((field) =>
     field.key === 'branch' ? { ...field, synonyms: [...(field.synonyms ?? []), ...homeHeadings] } : field,
   ),
-  column('destination', '去向 流入地 流向 流向地 流往地 外出地点 外出去向 流动去向 流入地点 流入地址 务工地点 现居住地', 'Destination', {
-    required: true,
-    hint: { zh: '从省或市写起，如广东省深圳市宝安区', en: 'Begin with the province or city' },
-  }),
+  ...withAreaParts(
+    column('destination', '去向 流入地 流向 流向地 流往地 外出地点 外出去向 流动去向 流入地点 流入地址 务工地点 现居住地', 'Destination', {
+      required: true,
+      hint: { zh: '从省或市写起，如广东省深圳市宝安区', en: 'Begin with the province or city' },
+    }),
+  ),
   column('outOn', '外出日期 外出时间 流出日期 流出时间 流动时间', 'Departure date', { required: true }),
   column('reason', '外出原因 流动原因 流出原因 外出事由 原因', 'Reason', {
     options: floatReasons.map((reason) => floatReasons.words[reason].zh),
@@ -36,6 +39,7 @@ const fields = [
   column('contactName', '支部联系人 联系人 联系党员 结对联系人', 'Branch contact'),
   column('lastContactOn', '最近联系日期 最近联系时间 最近一次联系时间 上次联系时间 联系时间', 'Last contact'),
   column('status', '流动状态 流动类型 流动类别 状态', 'Status', { generated: true }),
+  column('ended', '是否返回 是否已返回 是否返乡 是否已返乡 返回情况 返乡情况', 'Returned', { generated: true }),
   column('returnedOn', '返回日期 返回时间 实际返回时间 返乡时间', 'Return date', { generated: true }),
   column('note', '备注', 'Note', { asShown: true }),
 ]
@@ -68,12 +72,10 @@ function checkStillAway(reader: RowReader, today: string): void {
   if (/流入(党员)?$/.test(status))
     reader.fail('status', '请跳过该行，另用“外地流入党员”导入。', 'Skip this row, and import it as “Floating members from elsewhere”.')
   const returnedOn = parseDate(reader.text('returnedOn'))
-  if (/已返|已回/.test(status) || (returnedOn !== undefined && returnedOn <= today))
-    reader.fail(
-      returnedOn === undefined ? 'status' : 'returnedOn',
-      '该党员已返回，无需登记，请跳过该行。',
-      'The member is back. Skip this row.',
-    )
+  const endedCell = /已返|已回/.test(status) ? 'status' : findEndedCell(reader, returnedHome, today)
+  const backCell = returnedOn !== undefined && returnedOn <= today ? 'returnedOn' : endedCell
+  if (backCell !== undefined)
+    reader.fail(backCell, '该党员已返回，请跳过该行；仍在外的，请修改此项。', 'The member is back. Skip this row, or correct this cell.')
   else if (returnedOn !== undefined)
     reader.warn('returnedOn', '该日期未导入，请改填在“预计返回日期”。', 'This date is not imported. Enter it as the expected return.')
   if (/失联|失去联系/.test(status))
@@ -92,7 +94,7 @@ function parse(row: SourceRow, today: string): ParsedRow<FloatingRow> {
   const value: FloatingRow = {
     member,
     ...dates,
-    destination: reader.text('destination', 120),
+    destination: readArea(reader, 'destination'),
     reason: reason ?? 'OTHER',
     unit: reader.text('unit', 80),
     fixed: fixed === true,

@@ -3,6 +3,7 @@ import type { ImportedGuest } from '#modules/party-life/floating'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { normalizeName, parseIdentityNumber, parseMobile } from '../spreadsheet/cells.ts'
 import { column, RowReader } from './activityCells.ts'
+import { findEndedCell, readArea, returnedHome, withAreaParts } from './floatingCells.ts'
 import { rosterFields } from './rosterFormatFields.ts'
 
 /** `area` and `branch` are as written in the file. */
@@ -14,23 +15,33 @@ const fields = [
   column('home', '组织关系所在党组织 组织关系所在党支部 流出地党组织 流出地党支部 原党组织 原党支部 原所在党支部', 'Home organisation', {
     required: true,
   }),
-  column('area', '流出地 来源地 组织关系所在地', 'Home area', {
-    required: true,
-    hint: { zh: '从省或市写起，如浙江省义乌市', en: 'Begin with the province or city' },
-  }),
+  ...withAreaParts(
+    column('area', '流出地 来源地 组织关系所在地', 'Home area', {
+      required: true,
+      hint: { zh: '从省或市写起，如浙江省义乌市', en: 'Begin with the province or city' },
+    }),
+  ),
   column('arrivedOn', '报到日期 报到时间 流入日期 流入时间', 'Arrival date', { required: true }),
   column('documentNo', '活动证编号 活动证号 流动党员活动证编号 证明信编号', 'Pass or letter number'),
   column('status', '流动状态 流动类型 状态', 'Status', { generated: true }),
   column('leftOn', '离开日期 离开时间 返回日期 返回时间', 'Departure date', { generated: true }),
+  column('ended', '是否离开 是否已离开 是否返回 是否已返回 是否返乡 是否已返乡', 'Has left', { generated: true }),
+  column('note', '备注', 'Note', {
+    generated: true,
+    hint: { zh: '仅用于识别已离开的党员，不保存', en: 'Only read to find guests who have left' },
+  }),
 ]
+
+const leftHost = new RegExp(`离开(?!原|家|老家)|${returnedHome.source}`, 'u')
 
 function parse(row: SourceRow, today: string): ParsedRow<GuestRow> {
   const reader = new RowReader(row, today)
   for (const { key, heading, required } of fields)
     if (required === true && reader.text(key) === '') reader.fail(key, `请填写${heading.zh}。`, `Enter “${heading.en}”.`)
-  const hasLeft = reader.pastDate('leftOn') !== undefined
-  if (hasLeft || /已[离返回]|^流出|外出/.test(reader.text('status')))
-    reader.fail(hasLeft ? 'leftOn' : 'status', '只导入仍在本地的流入党员，请跳过该行。', 'Only current guests are imported. Skip this row.')
+  const endedCell = /已[离返回]|^流出|外出/.test(reader.text('status')) ? 'status' : findEndedCell(reader, leftHost, today)
+  const leftCell = reader.pastDate('leftOn') === undefined ? endedCell : 'leftOn'
+  if (leftCell !== undefined)
+    reader.fail(leftCell, '只导入仍在本地的流入党员，请跳过该行。', 'Only current guests are imported. Skip this row.')
   const identity = parseIdentityNumber(reader.text('identityNumber'))
   if (!identity.ok) reader.fail('identityNumber', identity.reason.zh, identity.reason.en)
   const phone = parseMobile(reader.text('phone')) ?? ''
@@ -46,7 +57,7 @@ function parse(row: SourceRow, today: string): ParsedRow<GuestRow> {
     person: { name: normalizeName(reader.text('name', 40)), identityNumber: identity.ok ? identity.value : '', phone },
     branch: normalizeName(reader.text('branch')),
     home: reader.text('home', 80),
-    area: reader.text('area', 120),
+    area: readArea(reader, 'area'),
     documentNo: reader.text('documentNo', 40) || '台账未填',
     arrivedOn,
   }
