@@ -19,6 +19,7 @@ import { importPlanned, planRows, rosterImport, type RosterUndo } from '../kinds
 import { rowWarning } from '../spreadsheet/cells.ts'
 import { affectsPost, type Change, loadComparison, rowKeyOf, saveComparison } from './comparison.ts'
 import { keepSelectedDetails, storesDetail } from './details.ts'
+import { dropDepartureWarnings } from './findings.ts'
 import type { UpdateRow } from './format.ts'
 import { appointSecretary } from './secretaries.ts'
 
@@ -129,6 +130,7 @@ async function storeRows(
     if ('stored' in each.plan && incumbentIds.includes(each.plan.stored.id)) each.row = { ...each.row, partyPost: '' }
   for (const [index, { plan }] of planned.entries()) {
     const changes = items[index]?.changes ?? []
+    dropDepartureWarnings(items[index]?.value, plan)
     if ('stored' in plan) keepSelectedDetails(plan, changes)
     for (const change of changes)
       if (change.selected && change.detail)

@@ -63,7 +63,7 @@ async function matchCorrections(
       { zh: '如为另一人，请改选办理方式', en: 'For another person, choose another action' },
     ]
     const correction = createChange('IDENTITY', found.subject, {
-      ...dateFrom(value.row.branchSince ?? value.changedOn, today),
+      ...dateFrom(value.row.branchSince ?? value.arrival?.on ?? value.changedOn, today),
       actions: ['CORRECTED', 'MOVED_IN', 'ADMITTED', 'REGISTERED'],
       selected: isCertain,
       notes,

@@ -1,5 +1,6 @@
 /** Compares single rows with their records. Differences that need the whole file are in `compare.ts`. */
 import type { RosterAction } from '#contract/administration/rosterUpdates'
+import { standingItems } from '#contract/directory/members'
 import type { Role } from '#contract/roles'
 import { holdsMembers, type MemberPlan } from '#modules/directory/members'
 import type { Node } from '#platform'
@@ -34,17 +35,30 @@ export const listDepartureActions = (stage: string): RosterAction[] => [
   ...(stage === 'PROBATIONARY' ? (['DISQUALIFIED'] as const) : []),
 ]
 
-function describeNewcomer({ row, changedOn, departure }: UpdateRow, subject: Subject, stage: string, today: string): Change[] {
+const notUndoable = { zh: '此人已有档案，办理后不能撤销', en: 'This person already has a record, so this cannot be undone' }
+
+const quoteRemark = (remark: { text: string } | undefined): Change['notes'] =>
+  remark === undefined ? [] : [{ zh: `名册注明：${remark.text}`, en: `The file says: ${remark.text}` }]
+
+/** Removes the warnings that a row differs from the record, where the cause is a departure that both state. */
+export function dropDepartureWarnings(value: UpdateRow | undefined, plan: MemberPlan): void {
+  if (value === undefined || !('stored' in plan) || (plan.stored.stage !== 'FORMER' && plan.stored.membership === 'NORMAL')) return
+  if (value.departure !== undefined || value.row.membership === 'TERMINATED' || value.row.stage === 'FORMER')
+    plan.problems = plan.problems.filter(({ field }) => !standingItems.some((item) => item === field))
+}
+
+function describeNewcomer({ row, changedOn, arrival, departure }: UpdateRow, subject: Subject, stage: string, today: string): Change[] {
   if (departure?.isCertain === true || row.membership === 'TERMINATED') return []
   const joinedOn = subject.joinedOn ?? today
-  const isAdmitted = stage === 'PROBATIONARY' && (row.branchSince ?? '') <= joinedOn && joinedOn >= addMonths(today, -recentAdmissionMonths)
+  const isAdmitted =
+    stage === 'PROBATIONARY' && (row.branchSince ?? arrival?.on ?? '') <= joinedOn && joinedOn >= addMonths(today, -recentAdmissionMonths)
   return [
     createChange('NEWCOMER', subject, {
-      ...dateFrom(row.branchSince ?? changedOn, today),
+      ...dateFrom(row.branchSince ?? arrival?.on ?? changedOn, today),
       actions: ['MOVED_IN', 'ADMITTED', 'REGISTERED'],
       action: isAdmitted ? 'ADMITTED' : 'MOVED_IN',
       selected: departure === undefined,
-      notes: [{ zh: `入党日期：${row.joinedOn}`, en: `Joined on ${row.joinedOn}` }],
+      notes: [{ zh: `入党日期：${row.joinedOn}`, en: `Joined on ${row.joinedOn}` }, ...quoteRemark(departure ?? arrival)],
     }),
   ]
 }
@@ -58,7 +72,7 @@ function findDeparture({ row, departure, changedOn }: UpdateRow, subject: Subjec
     actions: listDepartureActions(stored.stage),
     action: departure?.action ?? (isSuspended ? 'SUSPENDED' : null),
     selected: departure?.action === 'DIED' && departure.isCertain,
-    notes: departure === undefined ? [] : [{ zh: `名册注明：${departure.text}`, en: `The file says: ${departure.text}` }],
+    notes: quoteRemark(departure),
   })
 }
 
@@ -68,11 +82,16 @@ function compareRecord(value: UpdateRow, subject: Subject, stored: Stored, branc
   const changes: Change[] = []
   const isCandidate = stored.stage !== 'FULL' && stored.stage !== 'PROBATIONARY'
   if (isCandidate && row.joinedOn !== undefined && [undefined, 'PROBATIONARY', 'FULL'].includes(row.stage)) {
-    const notes = [{ zh: `已登记为发展人选，入党日期：${row.joinedOn}`, en: `Registered as a candidate. Joined on ${row.joinedOn}` }]
+    const notes = [
+      notUndoable,
+      { zh: `已登记为发展人选，入党日期：${row.joinedOn}`, en: `Registered as a candidate. Joined on ${row.joinedOn}` },
+    ]
     changes.push(createChange('NEWCOMER', subject, { ...dateFrom(row.joinedOn, today), actions: ['ADMITTED'], notes }))
   }
   if (stored.membership === 'SUSPENDED' && row.membership === 'NORMAL')
-    changes.push(createChange('NEWCOMER', subject, { ...dateFrom(changedOn, today), actions: ['RESTORED'], selected: false }))
+    changes.push(
+      createChange('NEWCOMER', subject, { ...dateFrom(changedOn, today), actions: ['RESTORED'], selected: false, notes: [notUndoable] }),
+    )
   if (stored.stage === 'PROBATIONARY' && (row.stage === 'FULL' || (row.stage === undefined && row.fullMemberOn !== undefined))) {
     const end = addMonths(stored.joinedOn ?? today, probationMonths)
     const written = row.fullMemberOn ?? changedOn
@@ -81,9 +100,14 @@ function compareRecord(value: UpdateRow, subject: Subject, stored: Stored, branc
     changes.push(createChange('FULL', subject, { ...date, actions: ['MADE_FULL'], selected: date.on >= end, notes }))
   }
   if (branch !== undefined && branch.id !== stored.organisationId) {
-    const notes = [{ zh: `转至${branch.name}`, en: `To ${branch.name}` }]
+    const notes = [{ zh: `转至${branch.name}`, en: `To ${branch.name}` }, ...quoteRemark(value.arrival)]
     changes.push(
-      createChange('MOVE', subject, { ...dateFrom(changedOn ?? row.branchSince, today), actions: ['MOVED'], targetId: branch.id, notes }),
+      createChange('MOVE', subject, {
+        ...dateFrom(changedOn ?? row.branchSince ?? value.arrival?.on, today),
+        actions: ['MOVED'],
+        targetId: branch.id,
+        notes,
+      }),
     )
   }
   const departure = findDeparture(value, subject, stored, today)

@@ -1,13 +1,16 @@
 /** The roster's columns, and those in which offices note that a member has died or left. */
 import type { RosterAction } from '#contract/administration/rosterUpdates'
 import type { ImportField, ImportFormat } from '../definition.ts'
+import { findEvent } from '../kinds/remarks.ts'
 import { type Row, rosterImportFormat } from '../kinds/rosterFormatDerived.ts'
-import { compact, dateError, isBlank, parseDate, rowError } from '../spreadsheet/cells.ts'
+import { dateError, isBlank, parseDate, rowError } from '../spreadsheet/cells.ts'
 
 export interface UpdateRow {
   row: Row
-  /** `isCertain` is false for a longer remark, which may be about another person: 配偶去世. */
+  /** `isCertain` is false for a longer remark, which may be a plan or hearsay: 拟转出. */
   departure?: { action: RosterAction; text: string; isCertain: boolean } | undefined
+  /** A remark such as 7月15日转入. */
+  arrival?: { text: string; on: string | undefined } | undefined
   /** YYYY-MM-DD or YYYY-MM. */
   changedOn?: string | undefined
 }
@@ -39,23 +42,31 @@ const departureWords: [RegExp, RosterAction][] = [
 ]
 
 /** Reads a remark such as 2026年8月3日因病去世. */
-function readDeparture(text = ''): Omit<UpdateRow, 'row'> {
-  const [word, action] = departureWords.find(([pattern]) => pattern.test(compact(text))) ?? []
-  if (word === undefined || action === undefined) return {}
-  const rest = compact(text)
-    .replace(word, '')
-    .replaceAll(/[已于(),。]|因病/g, '')
-  const changedOn = parseDate(rest)
-  return { departure: { action, text: text.slice(0, 60), isCertain: rest === '' || changedOn !== undefined }, changedOn }
+function readDeparture(today: string, text = ''): Omit<UpdateRow, 'row'> {
+  for (const [word, action] of departureWords) {
+    const event = findEvent(text, word, today)
+    if (event === undefined) continue
+    const changedOn = event.isPlain || (event.on ?? '') <= today ? event.on : undefined
+    return { departure: { action, text: text.slice(0, 60), isCertain: event.isPlain }, changedOn }
+  }
+  return {}
+}
+
+function readArrival(texts: readonly (string | undefined)[], today: string): UpdateRow['arrival'] {
+  const arrivals = texts.flatMap((text = '') => {
+    const event = findEvent(text, /转入|调入/, today)
+    return event === undefined ? [] : { text: text.slice(0, 60), on: (event.on ?? '') <= today ? event.on : undefined }
+  })
+  return arrivals.find(({ on }) => on !== undefined) ?? arrivals[0]
 }
 
 /** Prefers a plain statement, and takes the date from any remark about the same departure. */
-function readRemarks(texts: readonly (string | undefined)[]): Omit<UpdateRow, 'row'> {
-  const remarks = texts.map((text) => readDeparture(text))
+function readRemarks(texts: readonly (string | undefined)[], today: string): Omit<UpdateRow, 'row'> {
+  const remarks = texts.map((text) => readDeparture(today, text))
   const departures = remarks.flatMap((remark) => remark.departure ?? [])
   const departure = departures.find(({ isCertain }) => isCertain) ?? departures[0]
   const dated = remarks.find((remark) => remark.departure?.action === departure?.action && remark.changedOn !== undefined)
-  return { departure, changedOn: dated?.changedOn }
+  return { departure, changedOn: dated?.changedOn, arrival: readArrival(texts, today) }
 }
 
 export const updateFormat: ImportFormat<UpdateRow> = {
@@ -63,18 +74,19 @@ export const updateFormat: ImportFormat<UpdateRow> = {
   keyOf: ({ row }) => rosterImportFormat.keyOf(row),
   parse(source, today) {
     const { cells } = source
-    const status = readDeparture(cells.membership)
+    const status = readDeparture(today, cells.membership)
     const { value, display, problems } = rosterImportFormat.parse(
       status.departure ? { ...source, cells: { ...cells, membership: '' } } : source,
       today,
     )
-    const noted = readRemarks([cells.membership, cells.change, cells.changeReason, cells.remark])
+    const noted = readRemarks([cells.membership, cells.change, cells.changeReason, cells.remark], today)
     for (const key of ['changeReason', 'remark']) if (key in cells) display[key] = cells[key] ?? ''
     display.change = noted.departure?.text ?? cells.change ?? ''
     for (const key of ['changedOn', 'diedOn']) {
       const text = cells[key] ?? ''
       if (isBlank(text)) continue
       noted.changedOn = parseDate(text)
+      if (noted.arrival) noted.arrival.on = noted.changedOn
       display[key] = noted.changedOn ?? text
       if (noted.changedOn === undefined) problems.push(dateError(key, text))
       else if (key === 'diedOn') noted.departure = { action: 'DIED', text: `${text}去世`, isCertain: true }

@@ -4,7 +4,7 @@ import { dayOf } from '#rules'
 import type { ImportRun, RowResult } from '../definition.ts'
 import { importPlanned, planRows } from '../kinds/roster.ts'
 import { affectsPost, type Change, rowKeyOf } from './comparison.ts'
-import { findDifferences, type Finding } from './findings.ts'
+import { dropDepartureWarnings, findDifferences, type Finding } from './findings.ts'
 import type { UpdateRow } from './format.ts'
 
 /** The fields that a change sets. The plain import's warning that it leaves them alone does not apply. */
@@ -31,6 +31,7 @@ export async function previewRows(
     values.map(({ row }) => row),
     false,
   )
+  for (const [index, { plan }] of batch.planned.entries()) dropDepartureWarnings(values[index], plan)
   const results = await importPlanned(ctx, run, batch, { writes: false, isUpdate: true })
   return results.map(({ outcome, problems, display = {} }, index) => {
     const [value, planned] = [values[index], batch.planned[index]]

@@ -100,7 +100,7 @@ test('one approval applies every kind of change with its date, and the same file
     ...[oldSecretary, oldWest, oldChief].map((row) => ({ ...row, 党内职务: '' })),
     deputy,
     { ...moved, 所在党支部: west, 党内职务: '书记', 变动日期: `${year}-08-02` },
-    { ...dead, 备注: `${year}年8月3日因病去世` },
+    { ...dead, 人员类别: '正式党员', 党籍状态: '正常', 备注: `${year}年8月3日因病去世` },
     { ...probationer, 人员类别: '正式党员', 转正日期: `${year}-05-04` },
     person('新来', west, { 党内职务: '党委书记', 转入日期: `${year}-08-05` }),
     person('新发展', west, { 入党日期: `${year}-08-06`, 人员类别: '预备党员' }),
@@ -144,6 +144,7 @@ test('one approval applies every kind of change with its date, and the same file
 
   const again = await update(rows)
   expect([again.changes, again.counts.unchanged]).toEqual([[], rows.length])
+  expect(JSON.stringify([done.rows, again.rows])).not.toMatch(/与已登记的|保持原值/)
 })
 
 test('a partial file, a failed row or a remark about a relative removes nobody, and undo removes a newcomer', async () => {
@@ -151,7 +152,7 @@ test('a partial file, a failed row or a remark about a relative removes nobody, 
   await register([listed, failed, absent])
   const rows = [{ ...listed, 备注: '配偶去世' }, { ...failed, 身份证号: '5325' }, person('要加', south), person('不加', south)]
   const { id, changes } = await update(rows, { 不加: { selected: false } })
-  expect(summarise(changes)).toEqual(['NEWCOMER 要加 applied', 'NEWCOMER 不加 null', 'DEPARTURE 在册 null', 'ABSENT 漏掉 null'])
+  expect(summarise(changes)).toEqual(['NEWCOMER 要加 applied', 'NEWCOMER 不加 null', 'ABSENT 漏掉 null'])
   expect(changes[0]).toMatchObject({ on: today, isDateAssumed: true })
   expect(await uploader.call(listRosterChanges, { params: { importId: id } })).toMatchObject({ omittedBranches: 2 })
   expect(await membersOf(south)).toHaveLength(4)
@@ -319,6 +320,20 @@ test('a newcomer takes up their earlier account, unless it holds a post', async 
   const query = { q: '归来', placeId: testApp.node(north).id }
   const { items } = await uploader.call(listActivationPeople, { query })
   expect(Object.fromEntries(items.map(({ name, state }) => [name, state]))).toEqual({ 归来甲: 'NOT_ISSUED', 归来乙: 'PHONE_TAKEN' })
+})
+
+test('an admitted candidate is marked as not undoable, and a newcomer’s remark gives the date', async () => {
+  const [candidate, resigned] = [person('人选', hill, { 入党日期: today, 人员类别: '预备党员' }), person('退出', hill)] as const
+  await register([resigned])
+  await importFile(testApp, uploader, { kind: 'candidates', ...sheet([{ ...candidate, 人员类别: '', 申请入党日期: '2020-01-05' }]) })
+  const { changes, rows } = await update(
+    [candidate, person('迁入', hill, { 备注: '1月1日转入' }), { ...resigned, 人员类别: '正式党员', 备注: '退党' }],
+    { 人选: {}, 退出: {} },
+  )
+  expect(summarise(changes).slice(0, 3)).toEqual(['NEWCOMER 人选 applied', 'NEWCOMER 迁入 applied', 'DEPARTURE 退出 applied'])
+  expect.soft(changes[0]?.notes[0]?.zh).toContain('不能撤销')
+  expect.soft(changes[1]).toMatchObject({ on: `${year + 1}-01-01`, isDateAssumed: false, notes: [{}, { zh: '名册注明：1月1日转入' }] })
+  expect(JSON.stringify(rows)).not.toMatch(/与已登记的|保持原值/)
 })
 
 test('a year that an earlier release locked keeps counting 其他 among the minorities', async () => {
