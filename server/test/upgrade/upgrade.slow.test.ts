@@ -1,17 +1,22 @@
 /** Data from released versions upgrades to this version without loss. The fixtures come from makeFixture.ts; add one for each release. */
-import { randomBytes, randomUUID } from 'node:crypto'
+import { randomBytes, randomInt, randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { putPack } from '#contract/party-life/study'
+import { getPack, putPack } from '#contract/party-life/study'
 import { me } from '#contract/portal/identity'
 import { putAct } from '#contract/portal/sync'
+import { listMyTasks } from '#contract/portal/tasks'
+import type { Role } from '#contract/roles'
 import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
-import { type App, type Config, migrate, migrationFolders, type Module, platformTables, readConfig, setClock } from '#platform'
+import { type App, type Config, migrate, migrationFolders, type Module, platformTables, readConfig, setClock, transact } from '#platform'
+import { dayOf } from '#rules'
 import { openYigongli } from '../../open.ts'
 import { assertZone } from '../../zone.ts'
 import { loadZone } from '../../zoneModules.ts'
+import { takeContentStep } from '../drivers/editorial.ts'
+import { approvePack } from '../drivers/studyPack.ts'
 import { runQueuedJobs } from '../harness/passTime.ts'
 import { Person } from '../harness/person.ts'
 import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
@@ -53,6 +58,21 @@ function missingFrom(lines: string[], others: string[]): string[] {
   const known = new Set(others)
   return lines.filter((line) => !known.has(line))
 }
+
+/** Gives a new account a post, and signs it in. */
+async function appoint({ jobsPool, services, http }: App, role: Role, nodeId: string): Promise<Person> {
+  const phone = `198${randomInt(10_000_000, 100_000_000)}`
+  const [accountId, postId, deviceId] = [randomUUID(), randomUUID(), randomUUID()]
+  const token = await transact(jobsPool, async (ctx) => {
+    await services.identity.addPeople(ctx, [
+      { accountId, name: '何新任', phone, subjectId: null, postId, role, nodeId, from: dayOf(ctx.now) },
+    ])
+    return services.identity.openSession(ctx, accountId, deviceId, '手机')
+  })
+  return new Person(http, { accountId, postId, deviceId, memberId: null, token })
+}
+
+const reviewRoles = { first: 'REVIEWER', second: 'REVIEWER', final: 'APPROVER' } as const
 
 describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', isStranded = false, replaced = [], scenarios = [] }) => {
   const database = `upgrade_${randomBytes(5).toString('hex')}`
@@ -195,7 +215,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
       await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
     })
 
-    test('publishes a study pack at once only if its first release did', async () => {
+    test('publishes a study pack at once only if its first release did, and otherwise after three reviews', async () => {
       const admin = new Person(upgraded.app, await signInDemoUser(upgraded.app, '19900000032'))
       const organisationId = (await admin.call(me)).posts.find(({ role }) => role === 'ORG_DEPARTMENT')?.organisationId ?? ''
       const pack = await admin.call(putPack, {
@@ -203,6 +223,33 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
         body: { title: '党章导读', minutes: 30, parts: [{ id: randomUUID(), kind: 'ARTICLE', title: '总纲', text: '正文' }] },
       })
       expect(pack.isPublished).toBe(release !== 'ed29c51e')
+      if (pack.isPublished) return
+      await approvePack(pack.id, await Promise.all(Object.values(reviewRoles).map((role) => appoint(upgraded, role, organisationId))))
+      expect(await admin.call(getPack, { params: { packId: pack.id } })).toMatchObject({ isPublished: true })
+    })
+
+    // The first release had no articles.
+    if (release === '148b933') return
+
+    test.each([
+      { state: 'FIRST', steps: ['first', 'second', 'final'] },
+      { state: 'FINAL', steps: ['final'] },
+    ] as const)('gives an article that was waiting in $state to newly appointed people, who publish it', async ({ state, steps }) => {
+      const [params] = await query<{ organisationId: string; caseId: string }>(
+        url,
+        `select t.node_id as "organisationId", k.id as "caseId" from cases.case k join cases.turn t on t.case_id = k.id and t.done_on is null
+        join organisations.organisation o on o.id = t.node_id
+        where k.procedure = 'article' and k.state = '${state}' order by length(o.path), k.id limit 1`,
+      )
+      if (params === undefined) throw new Error('the fixture has no such article')
+      let reached: string = state
+      for (const step of steps) {
+        const person = await appoint(upgraded, reviewRoles[step], params.organisationId)
+        const tasks = (await person.call(listMyTasks)).items.map(({ title }) => title.zh)
+        expect(tasks.join('\n'), step).toMatch(/^资讯.*待[初复终]审$/m)
+        reached = await takeContentStep(person, params, step)
+      }
+      expect(reached).toMatch(/^SHOWN/)
     })
   })
 })
