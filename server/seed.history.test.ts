@@ -1,7 +1,9 @@
 /** Checks the demo with its history, because much of it is inserted in bulk. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type App, type RawBuilder, sql, transact } from '#platform'
+import { listImports } from '#contract/administration/imports'
 import { getSeatedSession } from '#contract/appraisal/sessions'
+import { searchAreas } from '#contract/directory/areas'
 import { getMyDues } from '#contract/membership/dues'
 import { listMyTasks } from '#contract/portal/tasks'
 import { demoId } from '#modules/directory/organisations'
@@ -59,6 +61,17 @@ test.each([
 test('the history leaves this month for 盘文亮 to pay', async () => {
   const { account } = await (await signIn('19900000004', 'MEMBER')).call(getMyDues)
   expect(account?.paidUntil).toBe(addMonths(dayOf(new Date()), -1).slice(0, 7))
+})
+
+test.each(['dues', 'candidates', 'meetings', 'studyHours', 'floating'] as const)('杨志强 has a finished import of %s', async (kind) => {
+  const { items } = await (await signIn('19900000032', 'ORG_DEPARTMENT')).call(listImports, { query: { kind } })
+  expect(items).toMatchObject([{ state: 'IMPORTED', counts: { failed: 0, unchanged: 0 } }])
+  expect(items[0]?.counts.added).toBeGreaterThan(1)
+})
+
+test.each(['安和新村', '和顺新村'])('the former village %s leads to the community that replaced it', async (q) => {
+  const { items } = await new Person(app.http).call(searchAreas, { query: { q, within: '532530000000' } })
+  expect(items).toMatchObject([{ shortName: '和顺社区', officialCode: '532530208091' }])
 })
 
 test('the history lets the first three experts on the sign-in page score 昭通 today', async () => {

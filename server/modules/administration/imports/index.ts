@@ -46,4 +46,5 @@ export const imports: Module = {
   jobs,
   tasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,5 +1,5 @@
 /** Agencies (办事机构): government offices and stations by area, and the matters that each is responsible for. */
-import { type Module, transact } from '#platform'
+import { lazySeed, type Module, transact } from '#platform'
 import { routes } from './routes.ts'
 import { agencyId, seedMissingAgencies, seed, seedPart } from './seed.ts'
 import { tables } from './tables.ts'
@@ -36,6 +36,8 @@ export {
   writeAgency,
 } from './save.ts'
 export { registerSyncHook, syncRegister } from './syncRegister.ts'
+
+export const seedAreaChanges = lazySeed(async () => (await import('./demo/areaChanges.ts')).seedAreaChanges)
 
 export const agencies: Module = {
   name: 'agencies',

@@ -1,6 +1,6 @@
 /** The demo: 金平县委组织部 has imported the meeting rooms of its county town and the hours of a class, through the same steps as a user. */
 import { demoId, findNode } from '#modules/directory/organisations'
-import { type Context, onBehalfOf, type Services, sql, type RunInTransaction } from '#platform'
+import { type Context, type Node, onBehalfOf, type Services, sql, type RunInTransaction } from '#platform'
 import { commit, dismiss } from '../actions.ts'
 import { runImport } from '../jobs.ts'
 import { putMapping } from '../mapping.ts'
@@ -16,18 +16,23 @@ const file = `金平县党群活动场所统计表
 4,县融媒体中心演播厅,县城文化路8号,约五十人,音响
 `
 
-export async function seed(ctx: Context, services: Services): Promise<void> {
+/** Returns the county committee, and a way to act as its administrator on the sign-in page. */
+export async function getCountyImporter(ctx: Context, services: Services): Promise<{ node: Node; within: RunInTransaction }> {
   const node = await findNode(ctx, demoId('committee', '532530000000'))
   if (node === undefined) throw new Error('the demo has no county committee of 金平')
   const { postId, ...account } = await ctx.get(sql<{ id: string; name: string; postId: string }>`
     select a.id, a.name, p.id as post_id from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = ${node.id} and p.role = 'ORG_DEPARTMENT' order by p.id limit 1`)
+    where p.node_id = ${node.id} and p.role = 'ORG_DEPARTMENT' order by p.granted_at, p.id limit 1`)
   const posts = await services.identity.posts(ctx, account.id)
   const caller = onBehalfOf(
     { ...account, posts },
     posts.find((post) => post.id === postId),
   )
-  const within: RunInTransaction = (work) => ctx.as(caller, work)
+  return { node, within: (work) => ctx.as(caller, work) }
+}
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
+  const { node, within } = await getCountyImporter(ctx, services)
   await importCsv(
     within,
     services,
@@ -54,7 +59,13 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await seedRosterUpdate(within, services, node)
 }
 
-async function importCsv(within: RunInTransaction, services: Services, target: Parameters<typeof upload>[2], csv: string): Promise<void> {
+/** Takes a file through all steps, and dismisses the task that reports the result. */
+export async function importCsv(
+  within: RunInTransaction,
+  services: Services,
+  target: Parameters<typeof upload>[2],
+  csv: string,
+): Promise<void> {
   const { id } = target
   await upload(within, services, target, Buffer.from(csv))
   const proposed = await within((part) => openOwnImport(part, services, id))

@@ -16,7 +16,13 @@ const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({
   en: sentences.map(({ en }) => en).join(' '),
 })
 
-async function planChange(ctx: Context, services: Services, top: Node, change: contract.AreaChange): Promise<AreaChangePlan | undefined> {
+/** @returns undefined if the change is already applied @throws DomainError INVALID */
+export async function planChange(
+  ctx: Context,
+  services: Services,
+  top: Node,
+  change: contract.AreaChange,
+): Promise<AreaChangePlan | undefined> {
   assertTopOrganisation(top)
   const areas = await listCountyAreas(ctx, change.areaCode)
   const area = findByCode(areas, change.areaCode)
@@ -60,6 +66,17 @@ export async function putAreaChange(
     asked: { params: { organisationId: top.id }, body },
     matter: [change.areaCode],
   })
+  await applyPlan(ctx, services, top, plan, body)
+}
+
+/** Applies a change that has been checked, and records it. */
+export async function applyPlan(
+  ctx: Context,
+  services: Services,
+  top: Node,
+  plan: AreaChangePlan,
+  { change, ...document }: BodyOf<typeof contract.putAreaChange>,
+): Promise<void> {
   await plan.apply(document)
   ctx.happened('agencies.area.changed', top, top.id, { person: null, data: { ...change, ...document } })
   ctx.after(() => services.forget())
