@@ -1,4 +1,4 @@
-/** Demo history: 金平县委组织部 has imported the paper ledgers of one branch, which no tour and no other history uses. */
+/** Demo history: 金平县委组织部 has imported the paper ledgers of one branch, which no tour uses. */
 import type { ImportKind } from '#contract/administration/importKinds'
 import { seedAreaChanges } from '#modules/directory/agencies'
 import { demoId, findNode, seatsOf } from '#modules/directory/organisations'
@@ -27,9 +27,10 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   const residents = members.filter(({ stage, mobility }) => stage === 'FULL' && mobility === 'RESIDENT')
   const seated = (await seatsOf(ctx, [branch.id])).map(({ name }) => name)
   const leavers = residents.filter(({ name }) => !seated.includes(name)).slice(-2)
+  const mentors = members.filter((member) => member.stage === 'FULL' && !leavers.includes(member)).map(({ name }) => name)
   const ledgers = [
     buildDues(members, today),
-    buildCandidates(seated.slice(0, 2).join('、'), today),
+    buildCandidates(mentors.slice(0, 2).join('、'), today),
     await buildMeetings(ctx, branch, seated[0] ?? '', members.length),
     buildFloating(leavers, seated[0] ?? '', today),
   ]
