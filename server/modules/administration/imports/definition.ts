@@ -26,6 +26,8 @@ export interface ImportField {
   sensitive?: boolean
   /** Free text: a number or date is read as the spreadsheet program displays it, such as 0.5% or 7月1日. */
   asShown?: boolean
+  /** The numbers depend on a unit or period in the heading or title; see spreadsheet/measures.ts. */
+  measure?: 'monthlyDues' | 'monthlyIncome' | 'studyHours'
   /** The template has no column for this field. */
   generated?: boolean
 }

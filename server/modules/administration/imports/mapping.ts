@@ -44,6 +44,8 @@ function checkColumns(fields: readonly ImportField[], sheet: ImportSheet, path: 
   }
 }
 
+const countMapped = ({ columns }: ImportSheet): number => columns.filter(({ field }) => field !== null).length
+
 const leavesContentOut = ({ used, rows, columns }: ImportSheet): boolean =>
   used ? columns.some(({ field, filled }) => field === null && filled > 0) : rows > 0
 
@@ -64,6 +66,11 @@ function validateMapping(fields: readonly ImportField[], sheets: readonly Import
     checkColumns(fields, result, `body.sheets.${index}.fields`)
     return result
   })
+  if (!mapped.some(({ used }) => used)) {
+    // A sheet that lacks a required column is proposed as unused, so name that column.
+    const [best] = mapped.filter(({ rows, note }) => rows > 0 && note === null).toSorted((a, b) => countMapped(b) - countMapped(a))
+    if (best !== undefined && mapping.acknowledgeUnused) checkColumns(fields, { ...best, used: true }, 'body.sheets')
+  }
   if (!mapping.acknowledgeUnused && mapped.some(leavesContentOut))
     throw validationError(
       'INVALID',

@@ -2,11 +2,19 @@
 import type { RowProblem } from '#contract/administration/imports'
 import type { ImportField, ParsedRow, RowResult, SourceRow } from '../definition.ts'
 import { compact, dateError, isBlank, parseDate, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { findYearInTitle } from '../spreadsheet/periods.ts'
+import type { TitleField } from '../spreadsheet/tables.ts'
 
 /** Declares a column. @param headings the Chinese heading, then its synonyms, separated by spaces */
 export function column(key: string, headings: string, en: string, more: Partial<ImportField> = {}): ImportField {
   const [zh = '', ...synonyms] = headings.split(' ')
   return { key, heading: { zh, en }, synonyms, ...more }
+}
+
+/** The year of a ledger, from a column or from the title. */
+export const yearField: TitleField = {
+  ...column('year', '年度 年份 学习年度', 'Year', { hint: { zh: '用于未写年份的日期', en: 'For dates without a year' } }),
+  fromTitle: findYearInTitle,
 }
 
 /** The result of a row that the database rules out. */
@@ -52,9 +60,10 @@ export class RowReader {
   /**
    * Reads a day or month that is not in the future. 3月5日 is the latest such day, with a warning.
    * @param year the year of such a date, if the row gives it
+   * @param written the text to read, if it differs from the cell
    */
-  pastDate(key: string, year?: string): string | undefined {
-    const text = this.text(key).replace(/(?<=[\d日号])\s*([(（]?(星期|周)[一二三四五六日天]|[上中下]午|晚|(?<=日)\d\d?[:：时点]).*$/s, '')
+  pastDate(key: string, year?: string, written = this.text(key)): string | undefined {
+    const text = written.replace(/(?<=[\d日号])\s*([(（]?(星期|周)[一二三四五六日天]|[上中下]午|晚|(?<=日)\d\d?[:：时点]).*$/s, '')
     if (text === '') return undefined
     const thisYear = Number(this.#today.slice(0, 4))
     const lacksYear = /^\d\d?月/.test(compact(text))

@@ -13,6 +13,9 @@ export interface AreaRow {
 const parseAreaCode = (text: string): string | undefined =>
   /^'?(\d{2}|\d{4}|\d{6}|\d{9}|\d{12}|\d{12}[12]\d\d)(?:\.0+)?$/.exec(compact(text))?.[1]?.slice(0, 12).padEnd(12, '0')
 
+/** Official tables write some rare characters with private-use code points. */
+const strayCharacter = /[^\p{L}\p{M}\p{N}\p{Co}()（）·•・.．、“”#○—－-]/u
+
 const codeError = (field: string, text: string) =>
   rowError(
     field,
@@ -51,6 +54,10 @@ export const areasFormat: ImportFormat<AreaRow> = {
     if (formerCode === undefined) problems.push(codeError('formerCode', formerText))
     if (isBlank(name) || name.length > 40 || !/\p{Script=Han}/u.test(name))
       problems.push(rowError('name', '请填写中文名称，不超过40个字。', 'Enter a Chinese name of at most 40 characters.'))
+    else if (strayCharacter.test(name))
+      problems.push(
+        rowError('name', '名称中有多余的符号或乱码，请只填写地名。', 'The name has stray symbols. Enter only the name of the place.'),
+      )
     const value = code === undefined || formerCode === undefined || problems.length > 0 ? undefined : { code, name, formerCode }
     return { value, display: { code: code ?? codeText, name, formerCode: formerCode ?? formerText }, problems }
   },

@@ -26,11 +26,13 @@ async function importDues(ctx: Context, run: ImportRun, rows: readonly DuesRow[]
     return member === undefined || 'severity' in member ? [] : { memberId: member.id, branch: member.branch, values }
   })
   const plans = await importOpenings(ctx, run.services.secrets, inputs, writes)
-  return members.map((member) => {
+  return members.map((member, index) => {
     if ('severity' in member) return { outcome: 'failed', problems: [member] }
     const { outcome = 'failed', problems = [], row } = plans.get(member.id) ?? {}
+    const { category = null, base = null } = rows[index]?.values ?? {}
+    const isFromRow = category !== null && category !== 'FARMER' && base !== null
     // An earlier import's amount stays hidden: only the member and the dues clerk may read it.
-    const monthly = outcome === 'added' ? (row?.monthly ?? null) : null
+    const monthly = outcome === 'added' || isFromRow ? (row?.monthly ?? null) : null
     const display = { branch: member.branch.name, ...(monthly !== null && { monthly: formatFenAsYuan(monthly) }) }
     return { outcome, problems, display, ...(row && { undo: { id: row.id, memberId: row.memberId } }) }
   })

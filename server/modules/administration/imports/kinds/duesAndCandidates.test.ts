@@ -1,6 +1,6 @@
 /** A county goes live on 1 July 2026 and imports its dues, candidates and probationary members. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { ImportKind } from '#contract/administration/imports'
+import { getImportMapping, type ImportKind } from '#contract/administration/imports'
 import { listAdmissions, putQuota } from '#contract/membership/admission'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setGoLiveDay } from '#modules/directory/organisations'
@@ -133,6 +133,23 @@ test('党费交至 is the last month of a period, and errors ask for a month or 
   const { rows } = await previewFile(testApp, county, { kind: 'dues', into: testApp.node('甲县委'), file })
   const results = rows.map(({ problems, display }) => problems.find(({ field }) => field !== null)?.message.zh ?? display.paidUntil)
   expect(results).toEqual([...Object.values(expected), '党费减免'].map((text) => expect.stringContaining(text)))
+})
+
+test('a file that lacks a column is told which one', async () => {
+  const preview = (...file: string[][]) => previewFile(testApp, county, { kind: 'dues', into: testApp.node('甲县委'), file })
+  await expect(preview(['每月党费', '党费交至'], ['5', '2026-06'])).rejects.toThrow(/缺少必填列“姓名”|required column “Name”/)
+  const { id } = await preview(['姓名', '月应交', '1月', '2月'], ['李阿普', '5', '5', '5'])
+  const { notices } = await county.call(getImportMapping, { params: { importId: id } })
+  expect(JSON.stringify(notices)).toContain('没有“党费交至”列')
+})
+
+test('the preview shows an amount calculated from the row, but not the amount of an earlier import', async () => {
+  const headings = ['姓名', '每月党费', '交纳类别', '交纳基数']
+  const first = await load('dues', [headings, ['李阿普', '5'], ['陈新', '5']])
+  const file = [headings, ['李阿普', 'n/a', '在职', '3250'], ['陈新', '', '', '3250']]
+  const { rows } = await previewFile(testApp, county, { kind: 'dues', into: testApp.node('甲县委'), file })
+  await undoFile(testApp, county, first.id)
+  expect(rows.map(({ display }) => display.monthly)).toEqual(['32.50', ''])
 })
 
 test('dues from a roster file are collected after 党费交至 and from go-live, and can be repeated and undone', async () => {

@@ -5,7 +5,8 @@ import type { OpeningValues } from '#modules/membership/dues'
 import { formatFenAsYuan } from '#rules'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, dateError, isBlank, matchOption, parseAmount, rowError, rowWarning } from '../spreadsheet/cells.ts'
-import { parseLastMonth } from '../spreadsheet/periods.ts'
+import { parseLastMonth, parseYear } from '../spreadsheet/periods.ts'
+import { yearField } from './activityCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface DuesRow {
@@ -34,9 +35,10 @@ const fields: readonly ImportField[] = [
     key: 'monthly',
     heading: { zh: '每月党费', en: 'Monthly dues' },
     synonyms: bothSpellings(
-      '月交党费 月党费 月应交党费 每月应交党费 月交纳党费 月交党费金额 月交党费额 月交纳金额 月交金额 月交纳额 月交费额 月应交额 党费标准 月党费标准 交费标准 交纳标准 党费月标准 党费金额 应交党费 党费',
+      '月交党费 月党费 月应交党费 每月应交党费 月交纳党费 月交党费金额 月交党费额 月交纳金额 月交金额 月交纳额 月交费额 月应交额 月应交 每月应交 月应交金额 月党费标准 党费月标准 党费标准 交费标准 交纳标准 党费金额 应交党费 党费 年应交党费 全年应交党费 季度应交党费',
     ),
     hint: { zh: '单位为元，如 0.5', en: 'In yuan, such as 0.5' },
+    measure: 'monthlyDues',
   },
   {
     key: 'paidUntil',
@@ -45,6 +47,10 @@ const fields: readonly ImportField[] = [
       '党费交至 党费已交至 党费交纳至 党费交至年月 党费交至月份 党费交至日期 党费交至时间 交至月份 交至年月 已交至 交至 交费截止月份',
     ),
     hint: { zh: '已交清的最后一个月，如 2026-06', en: 'The last month that is paid, such as 2026-06' },
+    whenAbsent: {
+      zh: '不读取各月的交费记录。请增加该列，填写已交清的最后一个月',
+      en: 'payments by month are not read. Add this column with the last month that is paid',
+    },
   },
   {
     key: 'category',
@@ -58,7 +64,9 @@ const fields: readonly ImportField[] = [
     heading: { zh: '交纳基数', en: 'Income base' },
     synonyms: bothSpellings('交纳基数 交费基数 党费基数 党费计算基数 计算基数 工资基数'),
     sensitive: true,
+    measure: 'monthlyIncome',
   },
+  { ...yearField, generated: true },
 ]
 
 /** A million 元. A larger number comes from a wrong column. */
@@ -84,30 +92,65 @@ function monthError(text: string): RowProblem {
   )
 }
 
-function readAmount(field: string, text: string, problems: RowProblem[]): number | null {
-  if (isBlank(text)) return null
-  const fen = parseAmount(compact(text).replace(/\/月$/, ''))
-  if (fen !== undefined && fen >= 0 && fen <= maxFen) return fen
-  problems.push(
-    findReliefError(field, text) ??
-      rowError(
-        field,
-        `无法识别金额“${text}”。请以元为单位填写，最多两位小数，如 12.50。`,
-        `"${text}" is not a valid amount. Enter yuan with up to two decimals, such as 12.50.`,
-      ),
+function amountError(field: string, text: string): RowProblem {
+  if (/\(.*[月季年]度?\)$/.test(compact(text)))
+    return rowError(
+      field,
+      `无法确定“${text}”是每月金额还是合计。请把原表的表头改为“每月党费”“党费（元/季）”或“党费（元/年）”后重新上传。`,
+      `"${text}" may be a monthly amount or a total. In the original file, change the heading to 每月党费, 党费（元/季） or 党费（元/年） and upload again.`,
+    )
+  return rowError(
+    field,
+    `无法识别金额“${text}”。请以元为单位填写，如 12.50。`,
+    `"${text}" is not a valid amount. Enter yuan, such as 12.50.`,
   )
-  return null
 }
 
-function readPaidUntil(text: string, today: string, problems: RowProblem[]): string | null {
+const monthsPerPeriod: Record<string, number> = { 季: 3, 半年: 6, 年: 12 }
+const fenExponents: Record<string, number> = { 千: 5, 万: 6 }
+
+/** Reads 分, with the fraction that a formula may leave. Only an income can be in 千元 or 万元. */
+function parseFen(field: string, text: string): number | undefined {
+  const [, digits, scale = ''] = /^(\d+(?:\.\d+)?)([千万])?元?$/.exec(text) ?? []
+  return digits === undefined || (scale !== '' && field !== 'base') ? parseAmount(text) : Number(`${digits}e${fenExponents[scale] ?? 2}`)
+}
+
+/** Reads 分 per month. The warnings quote no amount, because an income is masked after the import. */
+function readAmount(field: 'monthly' | 'base', text: string, problems: RowProblem[]): number | null {
   if (isBlank(text)) return null
-  const { month, isYearAssumed } = parseLastMonth(text, today) ?? {}
+  const [, amount = '', period = ''] = /^(.*?)(?:[/每](月|季|半年|年)度?)?$/.exec(compact(text)) ?? []
+  const months = monthsPerPeriod[period] ?? 1
+  const fen = (parseFen(field, amount) ?? -1) / months
+  if (fen < 0 || fen > maxFen) {
+    problems.push(findReliefError(field, text) ?? amountError(field, text))
+    return null
+  }
+  if (months > 1 && field === 'monthly' && !Number.isInteger(fen)) {
+    problems.push(
+      rowError(
+        field,
+        `“${text}”不能平均分到${months}个月。请填写每月金额，如 1元/月。`,
+        `"${text}" does not divide into ${months} equal months. Enter the monthly amount, such as 1元/月.`,
+      ),
+    )
+    return null
+  }
+  if (months > 1)
+    problems.push(rowWarning(field, `已按${months}个月折算为每月金额，请核对。`, `The amount is divided by ${months} months. Check it.`))
+  else if (!Number.isInteger(fen))
+    problems.push(rowWarning(field, '已四舍五入到分，请核对。', 'The amount is rounded to two decimals. Check it.'))
+  return Math.round(fen)
+}
+
+function readPaidUntil({ paidUntil: text = '', year }: SourceRow['cells'], today: string, problems: RowProblem[]): string | null {
+  if (isBlank(text)) return null
+  const { month, isYearAssumed } = parseLastMonth(text, today, parseYear(year)) ?? {}
   if (month === undefined) problems.push(findReliefError('paidUntil', text) ?? monthError(text))
   else if (isYearAssumed === true)
     problems.push(
       rowWarning('paidUntil', `“${text}”未写年份，按 ${month} 导入，请核对。`, `"${text}" has no year and is read as ${month}. Check it.`),
     )
-  else if (month > `${Number(today.slice(0, 4)) + 1}-12`)
+  if (month !== undefined && month > `${Number(today.slice(0, 4)) + 1}-12`)
     problems.push(
       rowError('paidUntil', `党费交至 ${month} 晚于明年年底，请核对年份。`, `${month} is after the end of next year. Check the year.`),
     )
@@ -120,7 +163,7 @@ function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
   const member = readMemberReference(row, problems)
   const values: OpeningValues = {
     monthly: readAmount('monthly', monthly, problems),
-    paidUntil: readPaidUntil(paidUntil, today, problems),
+    paidUntil: readPaidUntil(row.cells, today, problems),
     category: matchOption(category, categories, categorySynonyms) ?? null,
     base: readAmount('base', base, problems) || null,
   }
@@ -133,10 +176,19 @@ function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
           `"${category}" is not a dues category. Leave it empty or enter one of: ${categoryNames.join('; ')}.`,
         ),
     )
+  if (isBlank(monthly) && isBlank(category) && values.base !== null)
+    problems.push(
+      rowWarning(
+        'category',
+        '只有交纳基数，无法计算每月党费。请填写交纳类别（如在职、退休）或每月党费。',
+        'The base alone does not give the monthly dues. Enter the dues category, such as 在职 or 退休, or the amount.',
+      ),
+    )
   const display = {
     ...row.cells,
     name: member.name,
     monthly: values.monthly === null ? monthly : formatFenAsYuan(values.monthly),
+    ...(values.base !== null && { base: formatFenAsYuan(values.base) }),
     paidUntil: values.paidUntil ?? paidUntil,
     ...(values.category !== null && { category: categories.words[values.category].zh }),
   }

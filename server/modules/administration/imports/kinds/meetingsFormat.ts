@@ -4,7 +4,8 @@ import { segmentKinds } from '#contract/party-life/meetingLabels'
 import { type GatheringKind, gatheringKinds } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, matchOption, normalizeName, splitNames, withArabicDigits } from '../spreadsheet/cells.ts'
-import { column, RowReader } from './activityCells.ts'
+import { parseYear } from '../spreadsheet/periods.ts'
+import { column, RowReader, yearField } from './activityCells.ts'
 
 export interface MeetingRow {
   branch: string
@@ -45,6 +46,7 @@ const fields = [
   }),
   column('onLeave', '请假人员 请假党员', 'On leave'),
   column('absentees', '缺席人员 缺席党员 缺席人员及原因 缺勤人员 未到人员', 'Absent'),
+  { ...yearField, generated: true },
 ]
 
 const kindPatterns: Record<GatheringKind, RegExp> = {
@@ -74,7 +76,7 @@ function readKinds(reader: RowReader, sheet: string): GatheringKind[] {
 
 function readCount(reader: RowReader, key: string): number | undefined {
   const text = reader.text(key)
-  const digits = /^(\d{1,4})[人名]?$/.exec(withArabicDigits(compact(text)))?.[1]
+  const digits = /^(\d{1,4})(?:\.0+)?[人名]?$/.exec(withArabicDigits(compact(text)))?.[1]
   if (digits !== undefined) return Number(digits)
   if (text !== '') reader.fail(key, `“${text}”不是人数，请填写整数。`, `"${text}" is not a number of people. Enter a whole number.`)
   return undefined
@@ -116,8 +118,11 @@ function readAttendance(reader: RowReader): Pick<MeetingRow, 'expected' | 'prese
 
 function parse(row: SourceRow, today: string): ParsedRow<MeetingRow> {
   const reader = new RowReader(row, today)
-  const heldOn = reader.pastDate('heldOn') ?? ''
+  const year = parseYear(row.cells.year)
+  const heldOn = reader.pastDate('heldOn', year) ?? ''
   if (heldOn.length !== 10) reader.fail('heldOn', '请填写召开日期，精确到日。', 'Enter the day of the meeting.')
+  else if (year !== undefined && !heldOn.startsWith(year))
+    reader.warn('heldOn', `该日期不在${year}年，请核对年份。`, `This is not in ${year}. Check the year.`)
   else if (Number(heldOn.slice(0, 4)) < Number(today.slice(0, 4)) - 1)
     reader.warn('heldOn', '该日期早于去年，请核对年份。', 'This is before last year. Check the year.')
   const kinds = readKinds(reader, row.sheet)

@@ -1,7 +1,9 @@
 /** The columns of the kind `studyHours`, and the checks of a row that need no database. */
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, parseAmount } from '../spreadsheet/cells.ts'
-import { column, RowReader } from './activityCells.ts'
+import { privateStudy } from '../spreadsheet/measures.ts'
+import { lastDayOfRange, parseYear } from '../spreadsheet/periods.ts'
+import { column, RowReader, yearField } from './activityCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface HoursRow {
@@ -16,20 +18,38 @@ export interface HoursRow {
 /** A larger number is probably minutes or points. */
 const maxHours = 1000
 
+function readHours(reader: RowReader): number {
+  const text = compact(reader.text('hours')).replace(/个?[学课]时$/, '')
+  if (privateStudy.test(text))
+    reader.fail(
+      'hours',
+      '表中有网络学习或自学，这部分不计入。请把其余学时单列为“集中学习”后重新上传。',
+      'The sheet has online or private study, which does not count. Put the other hours in a column 集中学习 and upload again.',
+    )
+  if (/(分钟?|小时|天|次)$/.test(text))
+    reader.fail(
+      'hours',
+      `“${text}”的单位不是学时。请折算为学时，并删去表头中的单位。`,
+      `"${text}" is not in study hours. Convert it and remove the unit from the heading.`,
+    )
+  const hours = (/^\d+\.\d+$/.test(text) ? Math.round(Number(`${text}e2`)) : (parseAmount(text) ?? -1)) / 100
+  if (hours < 0 || hours > maxHours)
+    reader.fail('hours', `请填写0至${maxHours}的学时数，如12.5。`, `Enter 0 to ${maxHours} study hours, such as 12.5.`)
+  return hours
+}
+
 function parse(row: SourceRow, today: string): ParsedRow<HoursRow> {
   const reader = new RowReader(row, today)
   const member = readMemberReference(row, reader.problems)
-  const hours = (parseAmount(compact(reader.text('hours')).replace(/个?[学课]时$/, '')) ?? -1) / 100
-  if (hours < 0 || hours > maxHours)
-    reader.fail('hours', `请填写0至${maxHours}的学时数，如12.5。`, `Enter 0 to ${maxHours} study hours, such as 12.5.`)
-  const year = /^(20\d\d)(年度?)?$/.exec(compact(reader.text('year')))?.[1]
+  const hours = readHours(reader)
+  const year = parseYear(reader.text('year'))
   if (reader.text('year') !== '' && (year === undefined || year > today))
     reader.fail('year', '请填写4位年份，不能晚于今年。', 'Enter a four-digit year that has begun.')
-  const date = reader.pastDate('date', year)
+  const date = reader.pastDate('date', year, lastDayOfRange(reader.text('date')))
   if (date?.startsWith(year ?? '') === false)
     reader.fail('date', '日期不在所填年度内，请核对。', 'The date is not in the given year. Check both.')
   const form = reader.text('form')
-  if (/网络|网上|在线|自学/.test(form))
+  if (privateStudy.test(form))
     reader.fail(
       'form',
       '网络学习和自学不计入集体学习和集中培训学时，请跳过该行。',
@@ -45,13 +65,15 @@ export const studyHoursFormat: ImportFormat<HoursRow> = {
     ...memberReferenceFields,
     column(
       'hours',
-      '学时 学时数 累计学时 已学学时 已完成学时 完成学时 总学时 合计学时 学时合计 年度学时 学习学时 培训学时 课时',
+      '学时 集中学习学时 集体学习学时 集中学时 集中学习 集体学习 线下学时 学时数 累计学时 已学学时 已完成学时 完成学时 总学时 合计学时 学时合计 年度学时 学习学时 培训学时 课时',
       'Study hours',
-      { required: true },
+      { required: true, measure: 'studyHours' },
     ),
-    column('year', '年度 年份 学习年度', 'Year', {
+    {
+      ...yearField,
       hint: { zh: '年度和日期都不填的，计入上线前一天所在的年度', en: 'Without a year or date: the year of the day before go-live' },
-    }),
+      whenAbsent: { zh: '未填日期的学时计入上线前一天所在的年度', en: 'hours without a date count for the year of the day before go-live' },
+    },
     column('date', '学习日期 学习时间 培训日期 培训时间 结束日期 截止日期 日期 时间 月份', 'Date', {
       hint: { zh: '累计学时可不填', en: 'Optional for a total' },
     }),

@@ -67,6 +67,14 @@ export function unusedSheet(sheet: Sheet, missing: readonly ImportField[]): Noti
   )
 }
 
+export const assumedMonthly = (sheet: Sheet): Notice =>
+  warning(
+    sheet,
+    null,
+    '的党费列未注明周期，按每月金额导入。如为合计，请在表头注明“（元/年）”或“（元/季）”后重新上传。',
+    'the dues column names no period and is read as monthly. If it holds totals, add （元/年） or （元/季） to its heading and upload again.',
+  )
+
 export const missingColumns = (sheet: Sheet, missing: readonly ImportField[]): Notice =>
   error(sheet, `缺少${namesOf(missing).zh}列，请选择对应的列。`, `choose a column for ${namesOf(missing).en}.`)
 

@@ -31,14 +31,37 @@ export function normalizePeriods(memo: string, on: string): string {
     .replaceAll(/全年|(?<!\d)1年/g, '12个月')
 }
 
+/** Reads a cell that holds only a year: 2026, 2026年度. */
+export const parseYear = (text = ''): string | undefined => /^(20\d\d)(年度?)?$/.exec(compact(text))?.[1]
+
+/** Finds the year that a title is about; the date of filling in the sheet does not count. Several years are joined with 、. */
+export function findYearInTitle(title: string): string | undefined {
+  const plain = compact(title).replace(/(填[表报写]|制表|打印|导出|上报|统计|^)(日期|时间).*|^(备?注|说明):.*/, '')
+  if (parseYear(plain) === undefined && parseDate(plain.replaceAll(/[()]/g, '')) !== undefined) return undefined
+  return [...new Set(plain.match(/(?<!\d)20\d\d(?![\d级届人名元号〕])/g))].join('、') || undefined
+}
+
+/** Reduces a range of days to its last day: 2026年3月2日-4日 becomes 2026年3月4日. Any other text is returned as it is. */
+export function lastDayOfRange(text: string): string {
+  const range = /^(\d{4}年)?(\d\d?)月(\d\d?)[日号]?[-~—–至到]{1,2}(\d{4}年)?(?:(\d\d?)月)?(\d\d?)[日号]$/.exec(compact(text))
+  if (range === null) return text
+  const [, year = '', month, day, lastYear = year, lastMonth = month, lastDay] = range
+  const order = lastYear.localeCompare(year) || Number(lastMonth) - Number(month) || Number(lastDay) - Number(day)
+  return order < 0 ? text : `${lastYear}${lastMonth}月${lastDay}日`
+}
+
 /** A month without a year belongs to last year if it would otherwise be further ahead than this. */
 const maxMonthsAhead = 6
 
-/** Reads the last month (YYYY-MM) of a date or period: 2027年6月底, 2027年第二季度, 2027年1-9月, 6月. Undefined for any other text. */
-export function parseLastMonth(text: string, today: string): { month: string; isYearAssumed: boolean } | undefined {
+/**
+ * Reads the last month (YYYY-MM) of a date or period: 2027年6月底, 2027年第二季度, 2027年1-9月, 6月. Undefined for any other text.
+ * @param defaultYear the year of a text that names none
+ */
+export function parseLastMonth(text: string, today: string, defaultYear?: string): { month: string; isYearAssumed: boolean } | undefined {
   if (text.length > 100) return undefined
   const plain = compact(text)
     .replace(/^已?[交缴]?纳?[至到]/, '')
+    .replace(/^(全年|年[底末])$/, '12月')
     .replace(/(?<=.)年(年?[底末]|全年)$/, '年12月')
     .replace(/[底末止]$|(?<=月)\d\d?[日号]$/, '')
   const date = parseDate(plain)
@@ -48,6 +71,6 @@ export function parseLastMonth(text: string, today: string): { month: string; is
   if (last === undefined || (lastYear === undefined && Number(first) > Number(last))) return undefined
   const year = lastYear ?? firstYear
   const isLastYear = Number(last) - Number(today.slice(5, 7)) > maxMonthsAhead
-  const month = parseDate(`${year ?? Number(today.slice(0, 4)) - Number(isLastYear)}-${last}`)
+  const month = parseDate(`${year ?? defaultYear ?? Number(today.slice(0, 4)) - Number(isLastYear)}-${last}`)
   return month === undefined ? undefined : { month, isYearAssumed: year === undefined }
 }

@@ -3,6 +3,7 @@ import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definit
 import { findCellError, listAnnotationWarnings } from './cellProblems.ts'
 import { compact, endsInZeros, hasRoundedNumbers } from './cells.ts'
 import { findHeader, type Header, headerAround, headerAt, HeadingMatcher, headingsOf, holdsValues } from './headers.ts'
+import { listMeasures, withMeasure } from './measures.ts'
 import * as notices from './notices.ts'
 import type { Notice } from './notices.ts'
 import { type Row, type Sheet, shownText, type Workbook } from './workbook.ts'
@@ -39,6 +40,13 @@ export interface TitleField extends ImportField {
 const isTitleField = (field: ImportField): field is TitleField => 'fromTitle' in field
 const widthOf = (sheet: Sheet) => sheet.rows.reduce((width, row) => Math.max(width, row.cells.length), 0)
 const textsOf = (row: Row) => row.cells.filter((text) => text !== '')
+const titlesOf = (sheet: Sheet, { firstLine }: Header) => [
+  ...sheet.rows
+    .filter(({ line }) => line < firstLine)
+    .flatMap(textsOf)
+    .toReversed(),
+  sheet.name,
+]
 
 /** Returns the values that titles give to fields without a column. The first title that names one wins. */
 function valuesInTitles(fields: readonly ImportField[], columns: SheetMapping['columns'], titles: readonly string[]) {
@@ -83,8 +91,7 @@ export function proposeMapping(workbook: Workbook, fields: readonly ImportField[
   const matcher = new HeadingMatcher(fields)
   return workbook.sheets.map((sheet) => {
     const { columns, ...header } = proposeColumns(sheet, fields, matcher, options)
-    const titles = sheet.rows.filter(({ line }) => line < header.firstLine).flatMap(textsOf)
-    const defaults = valuesInTitles(fields, columns, [...titles.toReversed(), sheet.name])
+    const defaults = valuesInTitles(fields, columns, titlesOf(sheet, header))
     const use =
       notices.findReasonToSkip(sheet) === undefined &&
       columns.some((key) => key !== null) &&
@@ -157,7 +164,7 @@ const listScaledUnits = (
 function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetMapping, rows: SourceRow[]): Notice[] {
   const matcher = new HeadingMatcher(fields)
   const width = widthOf(sheet)
-  const dateKeys = new Set(fields.filter(({ heading }) => /日期|时间|年月|哪天/.test(heading.zh)).map(({ key }) => key))
+  const dateKeys = new Set(fields.filter(({ heading }) => /日期|时间|年月|哪天|交至/.test(heading.zh)).map(({ key }) => key))
   const shownKeys = new Set(fields.filter(({ asShown }) => asShown).map(({ key }) => key))
   const mergedLines = new Set(sheet.merges.filter(({ left, right }) => right - left >= 2).map(({ top }) => top))
   const annotations = Map.groupBy(sheet.annotations ?? [], ({ line }) => line)
@@ -169,6 +176,8 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
   let { columns, defaults, lastLine } = mapping
   let headings = headingsOf(sheet, mapping, width)
   let units = listScaledUnits(fields, columns, headings)
+  const titles = titlesOf(sheet, mapping)
+  let measures = listMeasures(fields, columns, headings, titles)
   let previous: SourceRow | undefined
   const isRounded = hasRoundedNumbers(sheet.rows.map(({ cells }) => cells[mapping.columns.indexOf('identityNumber')] ?? ''))
   const headerRow = sheet.rows.find(({ line }) => line === mapping.firstLine)
@@ -187,6 +196,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
       headings = headingsOf(sheet, isSame ? mapping : header, width)
       columns = isSame ? mapping.columns : matcher.assign(headings)
       units = listScaledUnits(fields, columns, headings)
+      measures = listMeasures(fields, columns, headings, titles)
       // Only the first row of a taller header may have been repeated.
       lastLine = isSame ? Math.min(header.lastLine, headerAround(sheet, matcher, index).lastLine) : header.lastLine
       if (isSame) skipped.push(row)
@@ -218,6 +228,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
       continue
     }
     const cells = cellsOf(row, columns, { dateKeys, shownKeys }, sheet.generated ? undefined : previous)
+    for (const measure of measures) cells[measure.key] = withMeasure(cells[measure.key] ?? '', measure)
     for (const [key, unit] of units) if (/^[\d.,一二两三四五六七八九十]+个?$/.test(compact(cells[key] ?? ''))) cells[key] += unit
     for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
     if (isRounded && endsInZeros(cells.identityNumber ?? ''))
@@ -233,6 +244,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
     ...(sheet.notices ?? []).map((message): Notice => ({ severity: 'warning', sheet: sheet.name, line: null, message })),
     ...notices.defaultsUsed(sheet, fields, mapping.defaults, null),
     ...[...unused.values()].map((entry) => notices.unusedColumn(sheet, entry, serialHeading.test(compact(entry.heading)))),
+    ...(measures.some(({ isAssumedMonthly }) => isAssumedMonthly) ? [notices.assumedMonthly(sheet)] : []),
     ...found,
     ...notices.skippedRows(sheet, skipped),
     ...notices.unreadObjects(sheet),
