@@ -28,6 +28,7 @@ import {
   takeStepAs,
   type TransferActor,
 } from './drivers/transfer.ts'
+import { changeOrganisation } from './drivers/analytics.ts'
 import { runQueuedJobs } from './harness/passTime.ts'
 import { readPdf } from './readers/pdf.ts'
 
@@ -71,6 +72,7 @@ test.each([
   const sent = await transferElsewhere(await createMember('王转出'), { branch, committee }, place, today)
   expect(await answersOf(sent, 'issue')).toMatchObject({ distance, days })
   expect(await textOf(committee, sent, 'issue')).toContain(`中共${place}委组织部：`)
+  expect(await textOf(committee, sent, 'issue')).toContain('通讯地址、电话：陕西省西安市蓝田县')
   expect(await answersOf(await receiveFromElsewhere('李转入', { branch, committee }, place, today), 'open')).toMatchObject({ distance })
 })
 
@@ -97,6 +99,7 @@ test('an organisation leaves on receipt, but only with the members named in its 
   expect(await textOf(committee, caseId, 'approve')).toContain('已失效')
   await takeStepAs(department, caseId, 'approve')
   expect(await textOf(committee, caseId, 'approve')).toMatch(/党员2名.*有效期至2026年10月15日.*中共县委/s)
+  expect(await textOf(committee, caseId, 'approve')).toMatch(/通讯地址、电话：陕西省西安市蓝田县.*回执联.*中共镇党委.*厂总支连同党员2名/s)
   await takeStepAs(committee, caseId, 'receipt', { receivedOn: today })
   await testApp.catchUp()
   expect(await committee.who.call(getOrganisation, { params: { organisationId: moving.entryId } })).toMatchObject({ dissolvedOn: today })
@@ -187,7 +190,7 @@ test('a returning member gets their account back, but another person with that n
   expect(await readMember()).toBeNull()
   const caseId = await receive('钱回乡')
   expect(await readMember()).toMatchObject({ organisationName: '村支部' })
-  expect(await textOf(committee, caseId, 'arrive')).toContain('中共镇党委')
+  expect(await textOf(committee, caseId, 'arrive')).toMatch(/回执第17号中共.*中共镇党委/s)
 })
 
 test('a guest’s stay ends when they become a member of any branch here', async () => {
@@ -203,4 +206,25 @@ test('a guest’s stay ends when they become a member of any branch here', async
 
 test('the county remits dues to its city, not to the Central Organisation Department', async () => {
   expect((await fetchDuesLedger(department.who, testApp.node('县委'))).superior.name).toBe('西安市委组织部')
+})
+
+test('issued documents keep their names after the committee is renamed', async () => {
+  const moving = organisationAnswer(testApp.node('公司支部'))
+  const request = { moving, area: await areaAnswer(committee, '蒙自'), addressee: '蒙自市委组织部', documentNo: '镇党发〔2026〕10号' }
+  const sent = await openCaseAs(committee, 'transfer-whole-out', request)
+  await takeStepAs(department, sent, 'approve')
+  const received = await receiveFromElsewhere('周转入', { branch, committee }, '蒙自市', today)
+  const readAll = async () => [
+    await textOf(committee, sent, 'open'),
+    await textOf(committee, sent, 'approve'),
+    await textOf(committee, received, 'arrive'),
+  ]
+  const issued = await readAll()
+  setClock('2026-09-16T00:30:00+08:00')
+  const staff = { admin: department.who, approver: await testApp.signIn('ORG_DEPARTMENT', '县委') }
+  await changeOrganisation(testApp.app, staff, committee.at.id, '2026-09-16', { kind: 'RENAME', name: '街道党委', shortName: '街道党委' })
+  expect(await readAll()).toEqual(issued)
+  await takeStepAs(committee, sent, 'reissue', { reason: '党委更名' })
+  await takeStepAs(department, sent, 'approve')
+  expect(await textOf(committee, sent, 'approve')).toContain('寄回街道党委')
 })

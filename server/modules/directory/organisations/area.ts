@@ -1,4 +1,5 @@
 /** The area 所在行政区划 of an organisation, and who may choose it. */
+import { isGrouping } from '#modules/directory/areas'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 
 /**
@@ -29,4 +30,15 @@ export async function withGeographicCounty<Place extends Pick<Node, 'id' | 'coun
     sql<{ county: string }>`select left(area_code, 6) as county from organisations.organisation where id = ${node.id}`,
   )
   return { ...node, ...found }
+}
+
+/** Returns the postal address and telephone for an organisation's letters. The area's full name stands in for a missing address. */
+export async function getReturnAddress(ctx: Context, id: string): Promise<string> {
+  const { particulars, areaCode } = await ctx.get(sql<{ particulars: { postalAddress?: string; contactPhone?: string }; areaCode: string }>`
+    select particulars, area_code from organisations.organisation where id = ${id}`)
+  const areas = await ctx.query(sql<{ code: string; name: string }>`
+    select line.code, line.name from areas.area a join areas.area line on line.code = any(a.above || a.code)
+    where a.code = ${areaCode} order by cardinality(line.above)`)
+  const areaName = [...new Set(areas.filter(({ code }) => !isGrouping(code)).map(({ name }) => name))].join('')
+  return [particulars.postalAddress || areaName, particulars.contactPhone].filter(Boolean).join('，')
 }

@@ -6,7 +6,7 @@ import { tables } from './tables.ts'
 import { organisationsSubject } from './subject.ts'
 
 export { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
-export { withGeographicCounty } from './area.ts'
+export { getReturnAddress, withGeographicCounty } from './area.ts'
 export { applyCorrections, type Basics, basicsOf, type Correctable, listSubtree } from './correct.ts'
 export { toFounding } from './founding.ts'
 export { addOpeningTerms, listLatestTerms, type OpeningTerm, registerOrganisations, removeOpeningTerms, removeUnused } from './register.ts'

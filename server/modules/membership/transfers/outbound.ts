@@ -11,7 +11,7 @@ import {
   transferMembersToBranch,
   transferOut,
 } from '#modules/directory/members'
-import { findNode, getOrganisation, listAlternateApprovers } from '#modules/directory/organisations'
+import { findNode, getOrganisation, getReturnAddress, listAlternateApprovers } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, type Node, type Services, sql, notifyAll, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#modules/party-life/reviews'
@@ -95,8 +95,8 @@ async function buildLetter(ctx: Context, detail: CaseDetail): Promise<Answers> {
     getIntroductionDetails(scopedCtx, county, member.memberId),
   )
   const reviewed = await withBranchScope(ctx, committee, (scopedCtx) => lastReviewOf(scopedCtx, county, member.memberId))
-  const { nameFull, particulars } = await getOrganisation(ctx, committee.id)
-  const issuerContact = [particulars.postalAddress, particulars.contactPhone].filter(Boolean).join('，')
+  const { nameFull } = await getOrganisation(ctx, committee.id)
+  const issuerContact = await getReturnAddress(ctx, committee.id)
   const wanted = rows.at(-1)?.answers['wanted']
   const to = (await findChosenNode(ctx, life.answers, 'committee'))?.county ?? outsideAreaOf(life.answers)
   const { days, day, sentence } = letterValidity({

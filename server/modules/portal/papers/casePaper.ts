@@ -30,6 +30,7 @@ import { fonts } from './fonts.ts'
 import { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, formatClockTime } from './format.ts'
 import type { FullNameOf } from './signers.ts'
+import { writeOrganisationSlip } from './transferPaper.ts'
 import { findVoidNotice } from './voidNotice.ts'
 
 /** Writes a blank form, to be filled in by hand and taken to a counter. */
@@ -149,13 +150,14 @@ export function fillTemplate(reads: readonly string[], guide: Guide, caseDetail:
 /**
  * Writes the document that an entry issued, or the receipt for the opening entry.
  * @param mark footer text that identifies this copy
+ * @param returnAddress given for the transfer of a whole organisation, whose letter ends with a receipt slip
  */
 export async function writeCasePaper(
   caseDetail: Case,
   entryId: string,
   guide: Guide,
   now: Date,
-  { mark = '', fullNameOf }: { mark: string | undefined; fullNameOf: FullNameOf },
+  { mark = '', returnAddress, fullNameOf }: { mark: string | undefined; returnAddress: string | undefined; fullNameOf: FullNameOf },
 ): Promise<{ title: string; content: Buffer } | undefined> {
   const entry = caseDetail.entries.find(({ id }) => id === entryId)
   const title = entry?.step === 'open' ? '收件回执' : entry?.paper?.zh
@@ -211,5 +213,9 @@ export async function writeCasePaper(
   }
   pdf.paragraph(`依据：${guide.source.zh}`, note, 0)
   pdf.closing(fullNameOf(entry.step === 'open' ? caseDetail.office : signer), `（盖章）${formatDay(entry.on)}`)
+  if (returnAddress !== undefined && reads !== undefined) {
+    const letter = { number: caseDetail.number, sender: fullNameOf(caseDetail.office), returnAddress }
+    writeOrganisationSlip(pdf, answersAtEntry(guide, caseDetail, entry), letter)
+  }
   return { title, content: await (mark === '' ? finishPdf(pdf) : pdf.finish()) }
 }

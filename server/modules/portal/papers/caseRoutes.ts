@@ -1,6 +1,7 @@
 /** Routes for case PDFs. They read the case with the caller's permissions, so a PDF shows only what the caller may see. */
 import { caseStepsHook, readCaseUnrestricted } from '#modules/core/cases'
 import { signCaseCertificate } from '#modules/core/certificates'
+import { getReturnAddress } from '#modules/directory/organisations'
 import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
 import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
@@ -43,11 +44,13 @@ export function caseRoutes(services: Services): RouteHandler[] {
       caseView.entries.find(({ id }) => id === entryId)?.paper?.zh,
     ]
     const mark = await hooks?.seen?.(ctx, services, await readCaseUnrestricted(ctx, services, caseView), title)
-    const fullNameOf = await loadSignerNames(ctx, caseView)
+    const { asIssued, fullNameOf } = await loadSignerNames(ctx, caseView, entryId)
+    const senderId = guide.code === 'transfer-whole-out' ? caseView.organisationId : null
+    const returnAddress = senderId === null ? undefined : await getReturnAddress(ctx, senderId)
     if (item === undefined)
       return (
-        findTransferPaperWriter(caseView, entryId, guide, ctx.now, fullNameOf) ??
-        (() => writeCasePaper(caseView, entryId, guide, ctx.now, { mark, fullNameOf }))
+        findTransferPaperWriter(asIssued, entryId, guide, ctx.now, fullNameOf) ??
+        (() => writeCasePaper(asIssued, entryId, guide, ctx.now, { mark, returnAddress, fullNameOf }))
       )
     const caseDetail = await readCaseUnrestricted(ctx, services, caseView)
     return () => writeItemPaper(caseView, caseDetail, entryId, guide, item)

@@ -2,6 +2,7 @@
  * PDFs of the transfer letter (党员组织关系介绍信), in the standard three parts on one page, and of its separate receipt. Source:
  * TRF-RECEIPT.
  */
+import { numberInParts } from '#contract/core/cases'
 import { type Answers, isChosen, isMember, isPerson } from '#procedures'
 import { type Case, type Entry, finishPdf, formOf, type Guide, answersAtEntry } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
@@ -11,6 +12,7 @@ import type { FullNameOf } from './signers.ts'
 
 const textStyle = { size: 12, lead: 20 } as const
 const stampHeight = 20
+const slipHeight = 190
 const blankDay = '　　　年　　月　　日'
 
 const answerText = (answers: Answers, key: string): string => {
@@ -28,6 +30,34 @@ function voidNotice(caseDetail: Case, entry: Entry): string {
   return later.some(({ step }) => ['expire', 'refuse', 'cancel', 'lapse'].includes(step)) ? '本介绍信已失效，不能凭此转接。' : ''
 }
 
+function writeCutLine(pdf: PdfDocument, label: string): void {
+  pdf.gap(6)
+  pdf.centred(`${'- '.repeat(14)}（${label}）${' -'.repeat(14)}`, note)
+  pdf.gap(6)
+}
+
+function writeSlipText(pdf: PdfDocument, sender: string, subject: string): void {
+  pdf.paragraph(`${sender}：`, textStyle, 0)
+  pdf.paragraph(`${subject}已转达我处，特此回复。`, textStyle)
+  pdf.gap(stampHeight)
+  pdf.right(`（盖章）${blankDay}`, textStyle)
+  pdf.paragraph('经办人：　　　　　　　　联系电话：', note, 0)
+}
+
+/** Ends the letter for a whole organisation with the return address and a receipt slip. */
+export function writeOrganisationSlip(
+  pdf: PdfDocument,
+  answers: Answers,
+  letter: { number: string; sender: string; returnAddress: string },
+): void {
+  pdf.paragraph(`转出党委通讯地址、电话：${letter.returnAddress}`, note, 0)
+  pdf.keep(slipHeight)
+  writeCutLine(pdf, '回执联由此撕下')
+  pdf.centred('整建制转接介绍信回执联', small, true)
+  pdf.right(`办件编号　${numberInParts(letter.number)}`, note, 0)
+  writeSlipText(pdf, letter.sender, `${answerText(answers, 'moving')}连同党员${answerText(answers, 'count')}名的组织关系`)
+}
+
 function writeLetter(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Guide): void {
   const answers = answersAtEntry(guide, caseDetail, entry)
   const answerOf = (key: string) => answerText(answers, key)
@@ -42,15 +72,10 @@ function writeLetter(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Gu
     pdf.centred(title, small, true)
     pdf.right(`${place}　第${answerOf('letterNo')}号`, note, 0)
   }
-  const cutLine = (label: string) => {
-    pdf.gap(6)
-    pdf.centred(`${'- '.repeat(14)}（${label}）${' -'.repeat(14)}`, note)
-    pdf.gap(6)
-  }
   part('党员介绍信存根', '第一联')
   pdf.paragraph(`${name}同志系中共${chosen('stage')}，组织关系由${answerOf('fromBranch')}转到${to}。`, textStyle)
   pdf.right(day, textStyle)
-  cutLine('加盖骑缝章')
+  writeCutLine(pdf, '加盖骑缝章')
   part('中国共产党党员组织关系介绍信', '第二联')
   if (ended !== '') pdf.centred(ended, textStyle, true)
   pdf.paragraph(`${to}：`, textStyle, 0)
@@ -70,13 +95,9 @@ function writeLetter(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: Gu
   pdf.right(`${answerOf('issuer')}（盖章）`, textStyle)
   pdf.right(day, textStyle)
   pdf.paragraph(`党员原所在基层党委通讯地址、电话：${answerOf('issuerContact')}`, note, 0)
-  cutLine('回执联由此撕下')
+  writeCutLine(pdf, '回执联由此撕下')
   part('中国共产党党员组织关系介绍信回执联', '第三联')
-  pdf.paragraph(`${answerOf('issuer')}：`, textStyle, 0)
-  pdf.paragraph(`${name}同志的党员组织关系已转达我处，特此回复。`, textStyle)
-  pdf.gap(stampHeight)
-  pdf.right(`（盖章）${blankDay}`, textStyle)
-  pdf.paragraph('经办人：　　　　　　　　联系电话：', note, 0)
+  writeSlipText(pdf, answerOf('issuer'), `${name}同志的党员组织关系`)
   const how =
     answerOf('where') === 'INSIDE'
       ? '接收支部在平台确认报到后，回执自动送达，无需邮寄。'
@@ -88,7 +109,9 @@ function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: G
   const answers = answersAtEntry(guide, caseDetail, entry)
   const answerOf = (key: string) => answerText(answers, key)
   pdf.title('党员组织关系介绍信回执')
-  pdf.right(`第${answerOf('letterNo')}号`, small, 0)
+  // A number copied from a paper letter may be complete already: 第17号, 蒙组介〔2026〕17号.
+  const letterNo = answerOf('letterNo')
+  pdf.right(letterNo.endsWith('号') ? letterNo : `第${letterNo}号`, small, 0)
   pdf.gap(8)
   pdf.paragraph(`${answerOf('issuer')}：`, undefined, 0)
   pdf.paragraph(
