@@ -20,6 +20,8 @@ export const Field = z.object({
       z.object({ answered: z.array(z.string()).readonly() }),
     ])
     .optional(),
+  /** Choice of a province: pages omit the installation's own, although it is a valid answer. */
+  otherProvince: z.literal(true).optional(),
   long: z.literal(true).optional(),
   /** Text field: only digits and hyphens. */
   telephone: z.literal(true).optional(),

@@ -115,6 +115,8 @@ export interface Field<C = Condition> {
     | { answered: readonly string[] }
   /** For `member`: allows any person on the organisation's own roster, including suspended members and people not yet admitted. */
   onFile?: true
+  /** For `one of` with province codes: the pages omit the installation's own province. The API accepts it. */
+  otherProvince?: true
   /** For `text`: allows the length of an article. */
   long?: true
   /** For `text`: must be a telephone number. */

@@ -85,6 +85,7 @@ const destination = {
     short: say('省份', 'Province'),
     type: 'one of',
     options: provinces.words,
+    otherProvince: true,
     when: 'answers.where == "OUTSIDE"',
   },
   addressee: {

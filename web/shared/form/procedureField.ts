@@ -2,6 +2,7 @@ import { type CompiledCondition, type Field, getMaxTextLength } from '#procedure
 import { isLargeText } from '../appearance.ts'
 import { yearsAround } from '../core/cases/fieldInput.ts'
 import { translate } from '../i18n.ts'
+import { isInProvince } from '../installation.ts'
 import { optionsInOrder } from '../options.ts'
 import type { FieldDefinition, ValueProps } from './fields.ts'
 
@@ -49,7 +50,9 @@ export function toFieldDefinition(field: Field<CompiledCondition>, today: string
     }
     case 'one of':
     case 'some of': {
-      const options = optionsInOrder(field.options ?? {}).map(([value, text]) => ({ value, label: translate(text) }))
+      const options = optionsInOrder(field.options ?? {})
+        .filter(([value]) => field.otherProvince !== true || !isInProvince(value))
+        .map(([value, text]) => ({ value, label: translate(text) }))
       return { type: type === 'one of' ? 'radios' : 'checkboxes', ...caption, options }
     }
     case 'person':
