@@ -2,9 +2,14 @@
 import { fireEvent, screen, within } from '@testing-library/dom'
 import { describe, expect, test, vi } from 'vitest'
 import { navigate } from 'wouter/use-browser-location'
+import { getProcedure } from '#contract/core/procedures'
 import * as floating from '#contract/party-life/floating'
 import { demoId } from '#modules/directory/organisations'
+import type { CompiledCondition, Field } from '#procedures'
 import { addDays, dayOf } from '#rules'
+import { call } from '../shared/client.ts'
+import { toFieldDefinition } from '../shared/form/procedureField.ts'
+import { refreshInstallation } from '../shared/installation.ts'
 import mobile from '../shared/i18n/zh/mobile.json'
 import { fill, press, setUpPages, textsOf, waitForLoaded } from '../test/renderPages.tsx'
 import { features } from './features.ts'
@@ -79,6 +84,32 @@ test('an empty month says that it has no gatherings', async () => {
   await render('/meetings', member)
   for (let month = 0; month < 4; month += 1) await press('下个月')
   await expect.poll(() => textsOf('[data-state=empty]').join()).toContain('本月暂无会议')
+})
+
+test.each([
+  ['/me/phone', /联系支部书记.*激活码/],
+  ['/me/password', /密码至少 10 位/],
+])('without SMS, %s offers no SMS code', async (path, text) => {
+  await render(path, member)
+  // The demo always has SMS.
+  const demoFetch = fetch
+  vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
+    const response = await demoFetch(url, init)
+    return url === '/api/me' ? Response.json({ ...((await response.json()) as object), withoutSms: true, hasPassword: true }) : response
+  })
+  await waitForLoaded()
+  await refetch()
+  expect(document.body.textContent).toMatch(text)
+  expect(document.body.textContent).not.toContain('验证码')
+})
+
+test('a transfer to another province does not offer the installation’s own', async () => {
+  await render('/me', member)
+  await refreshInstallation()
+  const { forms } = await call(getProcedure, { params: { code: 'transfer' } })
+  const offered = JSON.stringify(toFieldDefinition(forms['ask']?.['province'] as Field<CompiledCondition>, dayOf(new Date())))
+  expect(offered).toContain('陕西省')
+  expect(offered).not.toContain('云南省')
 })
 
 describe('concurrent edits', () => {

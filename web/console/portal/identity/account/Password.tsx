@@ -32,7 +32,7 @@ export function Password() {
         onDone={() => toast(t('shared.password.saved'))}
         submitLabel={t('shared.password.save')}
       />
-      {me.hasPassword && me.zone !== 'intranet' && (
+      {me.hasPassword && me.zone !== 'intranet' && me.withoutSms !== true && (
         <>
           <p>{t('shared.password.has')}</p>
           <FormError problem={removing.problem} />

@@ -4,12 +4,14 @@ import { changePhone, requestNewPhone } from '#contract/portal/identity'
 import { parsePhoneNumber } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 
 export function NewPhone() {
   const t = useT()
+  const { me } = useSession()
   const codeRequest = useAction(requestNewPhone)
   const changing = useAction(changePhone)
   const [phone, setPhone] = useState('')
@@ -33,9 +35,9 @@ export function NewPhone() {
 
   return (
     <Page title={t('mobile.newPhone.title')} back="/me">
-      {done ? (
+      {done || me.withoutSms === true ? (
         <p className="card" role="status">
-          {t('mobile.newPhone.done')}
+          {t(done ? 'mobile.newPhone.done' : 'mobile.newPhone.withoutSms')}
         </p>
       ) : (
         <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>

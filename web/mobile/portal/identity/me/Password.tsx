@@ -61,7 +61,7 @@ export function Password() {
           {t('shared.password.save')}
         </button>
       </form>
-      {me.hasPassword && (
+      {me.hasPassword && me.withoutSms !== true && (
         <section className="card">
           <p>{t('shared.password.has')}</p>
           <button type="button" className="button outline wide" disabled={removing.busy} onClick={() => void remove().catch(() => {})}>

@@ -85,6 +85,7 @@ function ChannelSettings({ choices, channels }: { choices: z.output<typeof Notif
   const language = useLanguage()
   const digest = useAction(putNotificationChoices)
   const sms = useAction(putSms)
+  const { me } = useSession()
   return (
     <section aria-labelledby="where">
       <h2 id="where">{t('mobile.reminders.where')}</h2>
@@ -99,13 +100,15 @@ function ChannelSettings({ choices, channels }: { choices: z.output<typeof Notif
         {choices.digest && (
           <>
             <PushSwitch channels={channels} />
-            <Switch
-              name={t('mobile.reminders.sms')}
-              hint={t(channels.onlyShown ? 'mobile.reminders.smsShown' : 'mobile.reminders.smsHint')}
-              on={channels.sms}
-              disabled={sms.busy}
-              onChange={(on) => void sms.run({ body: { on } }).catch(() => {})}
-            />
+            {me.withoutSms !== true && (
+              <Switch
+                name={t('mobile.reminders.sms')}
+                hint={t(channels.onlyShown ? 'mobile.reminders.smsShown' : 'mobile.reminders.smsHint')}
+                on={channels.sms}
+                disabled={sms.busy}
+                onChange={(on) => void sms.run({ body: { on } }).catch(() => {})}
+              />
+            )}
           </>
         )}
       </div>
