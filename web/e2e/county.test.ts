@@ -17,6 +17,7 @@ test("a county's override to two theme days a month is listed with its document 
   const record = page.locator('.beside-record')
   await record.getByRole('button', { name: '设置本级规定' }).click()
   await record.getByLabel('至少').fill('2')
+  expect(await record.getByLabel('生效日期', { exact: true }).inputValue()).not.toBe('')
   await record.getByLabel('生效日期', { exact: true }).fill('2199-01-01')
   await page.keyboard.press('Enter')
   await record.getByLabel('依据文件').fill('金组发〔2026〕9号')

@@ -2,7 +2,16 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/directory/provisions'
-import { gatheringKindForRule, type Parameter, parametersOf, formatRuleParameters, formatParameterValue, withParameter } from '#rules'
+import {
+  addDays,
+  dayOf,
+  gatheringKindForRule,
+  type Parameter,
+  parametersOf,
+  formatRuleParameters,
+  formatParameterValue,
+  withParameter,
+} from '#rules'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -78,7 +87,8 @@ function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone
   const localize = useLocalize()
   const action = useAction(putProvision)
   const [id] = useState(() => newIdFor(`provision.${organisation.id}.${rule.id}`))
-  const saved = { params: rule.params as typeof rule.params | null, from: null as string | null, source: '', article: '' }
+  const tomorrow = addDays(dayOf(new Date()), 1)
+  const saved = { params: rule.params as typeof rule.params | null, from: tomorrow as string | null, source: '', article: '' }
   const draft = useDraft(`provision.${id}`, saved)
   const { from, source } = draft.value
   const params = draft.value.params ?? rule.params
