@@ -37,8 +37,9 @@ const readItem = async (name: string) => (await security.call(getChecklist, { pa
 test('two administrators are told which work lacks which post, and can still finish the set-up', async () => {
   const item = await readItem('workflows')
   expect(item?.state).toBe('ADVISED')
-  expect(item?.detail.zh).toMatch(/双人复核[^。]*县委缺少1名审批人/)
-  expect(item?.detail.zh).toMatch(/资讯[^。]*县委缺少2名内容审核员/)
+  expect(item?.detail.zh).toMatch(/^县委缺少1名审批人：双人复核/m)
+  expect(item?.detail.zh).toMatch(/^县委缺少2名内容审核员：.*资讯/m)
+  expect(item?.detail.zh.match(/名(审批人|内容审核员)/g)).toHaveLength(2)
   await admin.call(finishSetup, { params })
 })
 

@@ -1,6 +1,6 @@
 /** Finds the workflows that the present staff could not finish, before any case is opened. */
 import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
-import { formatShortage, listShortages, type RequiredStep } from '#modules/core/staffing'
+import { formatShortage, listShortages, type RequiredStep, type Shortage } from '#modules/core/staffing'
 import { type Context, isCurrentPostSql, type LocalizedText, type Node, sql } from '#platform'
 import { belongsTo, isOffice, list, permissionOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
@@ -60,22 +60,34 @@ export const isUnmanagedCommittee = sql<boolean>`dissolved_on is null and parent
 
 const maxCommitteesNamed = 30
 
-/** Names the committees below the top that have no administrator to approve their branches' cases. */
-async function listUnmanagedCommittees(ctx: Context): Promise<{ words: LocalizedText; posts: LocalizedText[] }[]> {
+/** Names the committees below the top that have no administrator. Only steps under separation of duties pass up at once. */
+async function listUnmanagedCommittees(ctx: Context): Promise<LocalizedText[]> {
   const rows = await ctx.query(sql<{ name: string }>`
     select short_name as name from organisations.organisation o where ${isUnmanagedCommittee} order by length(path), path`)
   if (rows.length === 0) return []
   const names = rows.slice(0, maxCommitteesNamed).map(({ name }) => name)
   const hasMore = rows.length > names.length
-  const missing = {
-    zh: `${names.join('、')}${hasMore ? `等${rows.length}个党（工）委` : ''}缺少党委管理员`,
-    en: `there is no committee administrator at ${names.join(', ')}${hasMore ? ` and others (${rows.length} in total)` : ''}`,
+  const line = {
+    zh: `${names.join('、')}${hasMore ? `等${rows.length}个党（工）委` : ''}缺少党委管理员：发展党员、组织关系转接的审批暂由上级办理，培训需求等事项暂无人办理。`,
+    en: `There is no committee administrator at ${names.join(', ')}${hasMore ? ` and others (${rows.length} in total)` : ''}: the superior approves admissions and transfers, while other work, such as training requests, waits.`,
   }
-  return [{ words: { zh: '下级党委的发展党员、组织关系转接', en: 'Admissions and transfers at lower committees' }, posts: [missing] }]
+  return [line]
+}
+
+const maxWorkflowsNamed = 3
+
+function formatMissingPost(shortage: Shortage, workflows: readonly LocalizedText[]): LocalizedText {
+  const post = formatShortage(shortage)
+  const named = workflows.slice(0, maxWorkflowsNamed)
+  const more = workflows.length - named.length
+  return {
+    zh: `${post.zh}：${named.map(({ zh }) => zh).join('，')}${more > 0 ? `等${workflows.length}项业务` : ''}无法办结。`,
+    en: `${post.en}: ${named.map(({ en }) => en).join(', ')}${more > 0 ? ` and ${more} more` : ''} cannot be finished.`,
+  }
 }
 
 /**
- * Names the blocked workflows with their missing posts; the texts are empty if there are none. Residents' cases are checked for the first
+ * Gives one line per missing post, with its workflows; the texts are empty if there are none. Residents' cases are checked for the first
  * village, because the county's agencies stand in for every village alike.
  */
 export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise<LocalizedText> {
@@ -85,23 +97,14 @@ export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise
   const workflows = [twoPersonApproval(top)]
   for (const defined of procedures.filter((each) => isRunAtTop(each, top)))
     workflows.push({ words: defined.words, steps: await listSteps(ctx, defined, top, village?.areaCode ?? `${top.county}000000`) })
-  const blocked: { words: LocalizedText; posts: LocalizedText[] }[] = []
-  for (const { words, steps } of workflows) {
-    const posts = (await listShortages(ctx, steps)).map(formatShortage)
-    if (posts.length > 0) blocked.push({ words, posts })
-  }
-  blocked.push(...(await listUnmanagedCommittees(ctx)))
-  const groupByPosts = (language: 'zh' | 'en', comma: string) =>
-    [...Map.groupBy(blocked, ({ posts }) => posts.map((post) => post[language]).join(comma))].map(([posts, group]) => ({
-      posts,
-      names: group.map(({ words }) => words[language]).join(comma),
-    }))
-  return {
-    zh: groupByPosts('zh', '，')
-      .map(({ names, posts }) => `${names}无法办结：${posts}。`)
-      .join('\n'),
-    en: groupByPosts('en', ', ')
-      .map(({ names, posts }) => `${names} cannot be finished: ${posts}.`)
-      .join('\n'),
-  }
+  const byPost = new Map<string, Shortage & { blocked: LocalizedText[] }>()
+  for (const { words, steps } of workflows)
+    for (const shortage of await listShortages(ctx, steps)) {
+      const key = `${shortage.place.id} ${shortage.role}`
+      const { missing = 0, blocked = [] } = byPost.get(key) ?? {}
+      byPost.set(key, { ...shortage, missing: Math.max(missing, shortage.missing), blocked: [...blocked, words] })
+    }
+  const posts = [...byPost.values()].toSorted((a, b) => a.place.path.localeCompare(b.place.path))
+  const lines = [...posts.map((post) => formatMissingPost(post, post.blocked)), ...(await listUnmanagedCommittees(ctx))]
+  return { zh: lines.map(({ zh }) => zh).join('\n'), en: lines.map(({ en }) => en).join('\n') }
 }

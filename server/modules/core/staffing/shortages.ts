@@ -97,7 +97,8 @@ function levelOf(place: Node): keyof typeof levelRoles {
 }
 
 /** Chooses the narrowest post with the permission: at this place, or at the nearest superior where such a post exists. */
-async function suggestPost(ctx: Context, placeId: string, permission: Permission): Promise<Omit<Shortage, 'missing'> | undefined> {
+async function suggestPost(ctx: Context, placeId: string, step: RequiredStep): Promise<Omit<Shortage, 'missing'> | undefined> {
+  const { permission, escalates = false } = step
   const [place] = await findPlaces(ctx, [placeId])
   if (place === undefined) return undefined
   const able = rolesWith(permission).toSorted((a, b) => permissionsOf(a, true).length - permissionsOf(b, true).length)
@@ -105,7 +106,9 @@ async function suggestPost(ctx: Context, placeId: string, permission: Permission
   const narrow = level === 'committee' || level === 'local' ? able.find((role) => editorialRoles.includes(role)) : undefined
   const usual = narrow ?? levelRoles[level].find((role) => able.includes(role))
   const isForSuperior = usual === undefined && level !== 'local' && able.some((one) => holds(one, permission))
-  if (place.parentId !== null && (place.ended || isForSuperior)) return suggestPost(ctx, place.parentId, permission)
+  // Content reviews pass up to the local committee, whose reviewers serve all its organisations.
+  const isReviewedAbove = escalates && permission.endsWith(':content') && (level === 'branch' || level === 'committee')
+  if (place.parentId !== null && (place.ended || isForSuperior || isReviewedAbove)) return suggestPost(ctx, place.parentId, step)
   const role = usual ?? able.find((one) => one === 'COMMITTEE_ADMIN') ?? able[0]
   return role && { place, role }
 }
@@ -130,7 +133,7 @@ export async function listShortages(ctx: Context, steps: readonly RequiredStep[]
       filled.push(slot)
       continue
     }
-    const post = await suggestPost(ctx, slot.place.id, slot.permission)
+    const post = await suggestPost(ctx, slot.place.id, slot)
     if (post === undefined) continue
     const key = `${post.place.id} ${post.role}`
     const vacancy = vacancies.get(key) ?? { ...post, stepsByPerson: [] as Slot[][] }
