@@ -39,7 +39,7 @@ export const ActivationPerson = z.object({
   state: z.enum(activationStates),
   /** An administrator: a second person must approve their code. */
   needsApproval: z.boolean(),
-  /** False for the caller, and for a person who also holds a post outside the caller's scope. */
+  /** False for the caller (unless `canLink`), and for a person who also holds a post outside the caller's scope. */
   inReach: z.boolean(),
   /** The account that has this member's number also has their name, and belongs to no other member. */
   canLink: z.boolean(),

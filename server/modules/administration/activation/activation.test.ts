@@ -119,7 +119,7 @@ test('a staff account is linked to its holder’s new member record only by two 
   expect((await admin.refusal(linkMemberAccount, { params: { personId: relative.id } })).code).toBe('WRONG_STATE')
   expect((await committee.refusal(linkMemberAccount, request)).code).toBe('WRONG_STATE')
   expect((await admin.refusal(linkMemberAccount, request)).code).toBe('AGREEMENT_NEEDED')
-  expect((await staff.call(me)).member).toBeNull()
+  expect([(await staff.call(me)).member, await tasks()]).toEqual([null, []])
   await approve()
   expect([(await staff.call(me)).member?.memberId, await tasks()]).toEqual([own.id, []])
 })

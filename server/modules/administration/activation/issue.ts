@@ -19,10 +19,11 @@ export async function getPeople(ctx: Context, ids: readonly string[]): Promise<P
   if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
   const { name } = people.find(({ inReach }) => !inReach) ?? {}
   if (name === undefined) return people
+  const [zh, en] = ctx.post.node.parentId === null ? ['另一名组织部管理员或安全管理员', 'another'] : ['上级管理员', 'a higher']
   throw domainError(
     'WRONG_STATE',
-    `${name}是您本人，或在您的管理范围之外另有岗位，请由上级管理员办理。`,
-    `${name} is you, or also holds a role outside your scope. Ask a higher administrator.`,
+    `${name}是您本人，或在您的管理范围之外另有岗位，请由${zh}办理。`,
+    `${name} is you, or also holds a role outside your scope. Ask ${en} administrator.`,
   )
 }
 

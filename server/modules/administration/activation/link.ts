@@ -5,7 +5,7 @@ import { isMatchingAccount, linkMatchingAccounts } from '#modules/directory/memb
 import { grantGuestPosts } from '#modules/party-life/floating'
 import { type Context, domainError, formatNameList, type Projection, requireApproval, type Services, sql, type TaskSource } from '#platform'
 import { getPeople } from './issue.ts'
-import { listPeople, presentPerson } from './people.ts'
+import { awaitsApproval, listPeople, presentPerson } from './people.ts'
 import { duePeople } from './phoneChanges.ts'
 
 /** @throws DomainError AGREEMENT_NEEDED until a second person has approved; WRONG_STATE, NOT_FOUND */
@@ -57,7 +57,8 @@ export const matchingAccountsProjection: Projection = {
 export const listLinkTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'propose:post') || (await ctx.find(sql`${duePeople} limit 1`)) === undefined) return []
-  const people = await listPeople(ctx, post.node, sql`id = any(array(${duePeople})) and can_link and in_reach`, maxCodesAtOnce)
+  const needsLink = sql`id = any(array(${duePeople})) and can_link and in_reach and not ${awaitsApproval(linkMemberAccount)}`
+  const people = await listPeople(ctx, post.node, needsLink, maxCodesAtOnce)
   if (people.length === 0) return []
   const { zh, en } = formatNameList(
     people.map(({ name }) => name),

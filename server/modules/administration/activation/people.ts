@@ -43,6 +43,11 @@ export const topApprovers = sql`
 /** SQL: only one of them has an account in use, so that no second person can approve a code. */
 export const hasSoleApprover = sql<boolean>`(select count(distinct a.id) = 1 ${topApprovers} and ${isInUse})`
 
+/** SQL: a condition for `listPeople`. A request of this operation for the person's account awaits its second person. */
+export const awaitsApproval = (operation: { id: string }): RawBuilder<boolean> => sql`((account_id = any(array(
+  select unnest(g.concerns) from platform.agreement g
+  where g.operation = ${operation.id} and g.state = 'ASKED' and g.good_until > platform.now()))) is true)`
+
 export type Person = Omit<z.output<typeof ActivationPerson>, 'phoneMasked'> & {
   accountId: string | null
   /** Only an approved code opens the account. A sole approver may renew such a code, so `needsApproval` can be false. */
@@ -71,7 +76,7 @@ export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: s
 export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>, limit: number): Promise<Person[]> {
   const readsMembers = holds(ctx.post.role, 'read:member')
   const within = new Scope(place.path)
-  const isInReach = sql`not ${isContributorSql({ accounts: [ctx.account.id] })} and not exists (
+  const hasAllPostsInScope = sql`not exists (
     select from platform.post p
     where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place))`
   return ctx.query(sql<Person>`
@@ -87,13 +92,14 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
     candidate as (
       select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
         case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as privileged,
-        ${isInReach} as in_reach, false as can_link
+        not ${isContributorSql({ accounts: [ctx.account.id] })} and ${hasAllPostsInScope} as in_reach, false as can_link
       from holder join platform.account a on a.id = holder.account_id where a.closed_at is null
       union all
       select m.id, a.id, m.name, m.phone_sealed, m.path, '{MEMBER}',
         case when m.phone_hash is null then 'NO_PHONE'
           when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false,
-        a.id is null or (${isInReach}), a.id is not null
+        -- Callers may ask to link their own account: a link gives out no code, and a second person approves it.
+        a.id is null or (${hasAllPostsInScope}), a.id is not null
       from members.member m left join platform.account a on ${isMatchingAccount}
       where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
         and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),

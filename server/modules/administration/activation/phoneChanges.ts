@@ -1,10 +1,10 @@
 /** Codes for members whose mobile number changes while there is no SMS. The usual limits on issuers apply; what they leave becomes a task. */
-import { defaultValidDays, maxCodesAtOnce } from '#contract/administration/activation'
+import { defaultValidDays, issueActivationCodes, maxCodesAtOnce } from '#contract/administration/activation'
 import { holds } from '#contract/roles'
 import type { PhoneChangeHooks } from '#modules/directory/members'
 import { DomainError, put, requireRecentAuth, sql, type TaskSource } from '#platform'
 import { issueCodes, markReset } from './issue.ts'
-import { listPeople } from './people.ts'
+import { awaitsApproval, listPeople } from './people.ts'
 
 /** SQL: the members who recently began to wait for a code or for a link to their account. */
 export const duePeople = sql`select person_id from activation.code where is_due and expires_at > platform.now() - interval '90 days'`
@@ -46,7 +46,12 @@ export const phoneChangeHooks: PhoneChangeHooks = {
 export const listPhoneChangeTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'propose:post') || (await ctx.find(sql`${duePeople} limit 1`)) === undefined) return []
-  const { length } = await listPeople(ctx, post.node, needsCodeForNewPhone, maxCodesAtOnce)
+  const { length } = await listPeople(
+    ctx,
+    post.node,
+    sql`${needsCodeForNewPhone} and not ${awaitsApproval(issueActivationCodes)}`,
+    maxCodesAtOnce,
+  )
   if (length === 0) return []
   return [
     {

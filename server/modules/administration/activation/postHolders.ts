@@ -1,9 +1,9 @@
 /** Post holders who cannot sign in without SMS. Their work waits until they get a code. */
-import { maxCodesAtOnce } from '#contract/administration/activation'
+import { issueActivationCodes, maxCodesAtOnce } from '#contract/administration/activation'
 import { holds, ofMembership } from '#contract/roles'
 import { postHandOverHook } from '#modules/portal/identity'
 import { formatNameList, sql, type TaskSource } from '#platform'
-import { hasSoleApprover, isInUse, listPeople, topApprovers } from './people.ts'
+import { awaitsApproval, hasSoleApprover, isInUse, listPeople, topApprovers } from './people.ts'
 import { needsCodeForNewPhone } from './phoneChanges.ts'
 
 /** SQL: a condition for `listPeople`. The person holds a post and needs a code that the caller may issue. New numbers have their own task. */
@@ -14,7 +14,7 @@ export const needsCodeForPost = sql<boolean>`account_id is not null and not (rol
 export const listPostHolderTasks: TaskSource = async (ctx, { canSendSms }) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'propose:post') || (await canSendSms?.()) !== false) return []
-  const people = await listPeople(ctx, post.node, needsCodeForPost, maxCodesAtOnce)
+  const people = await listPeople(ctx, post.node, sql`${needsCodeForPost} and not ${awaitsApproval(issueActivationCodes)}`, maxCodesAtOnce)
   if (people.length === 0) return []
   const { zh, en } = formatNameList(people.map(({ name }) => name))
   return [

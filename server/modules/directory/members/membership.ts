@@ -95,8 +95,12 @@ export async function requirePhoneChangeApproval(
   // The new number's owner gets all of the account's posts.
   const protectedPost = findProtectedPost(ctx, branch, posts)
   if (protectedPost !== undefined) {
-    const zh = `该人员兼任${protectedPost.node.name}的${roles[protectedPost.role].zh}，支部无权修改其登录手机号。请先由安全管理员终止该岗位，再按新号码授予。`
-    const en = `This person is also ${roles[protectedPost.role].en.toLowerCase()} at ${protectedPost.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to end that post and give it to the new number.`
+    const advice =
+      protectedPost.node.parentId === null && holds(protectedPost.role, 'agree:post')
+        ? { zh: '通过“岗位交接”将该岗位暂交他人，改号并登录后再交回', en: 'hand that role to a colleague until the new number is in use' }
+        : { zh: '终止该岗位，再按新号码授予', en: 'end that post and give it to the new number' }
+    const zh = `该人员兼任${protectedPost.node.name}的${roles[protectedPost.role].zh}，支部无权修改其登录手机号。请先由安全管理员${advice.zh}。`
+    const en = `This person is also ${roles[protectedPost.role].en.toLowerCase()} at ${protectedPost.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to ${advice.en}.`
     throw validationError('ASK_SUPERIOR', 'body.phone', zh, en)
   }
   const phone = maskPhone(body.phone)
@@ -151,9 +155,12 @@ export async function requireSuperiorApproval(
   before: Pick<RecordedIdentity, 'name' | 'identityMasked'>,
   { operation, memberId, body, what, accounts }: ProposedChange,
 ): Promise<void> {
+  // The top administrator has no superior, so an approver (审批人) may also decide on their record.
+  const posts = (await Promise.all(accounts.map((accountId) => services.identity.posts(ctx, accountId)))).flat()
+  const isTopAdministrator = posts.some(({ role, node }) => node.parentId === null && holds(role, 'change:organisation'))
   await requireApproval(ctx, services, {
     operation,
-    needs: 'change:organisation',
+    needs: isTopAdministrator ? 'agree:record' : 'change:organisation',
     node: { id, path, county },
     about: {
       zh: `${name}的${before.name}（${before.identityMasked}）：${what.zh}。请对照批准文件。`,
@@ -229,8 +236,8 @@ const askSuperiorError = ({ role, node }: Post) =>
   new DomainError('ASK_SUPERIOR', {
     status: 409,
     sentence: {
-      zh: `该人员兼任${node.name}的${roles[role].zh}。请先由${apart.includes(role) ? '安全管理员' : '上级党组织'}终止该岗位，再变更党籍状态。`,
-      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) ? 'security administrator' : 'superior organisation'} to end that role first.`,
+      zh: `该人员兼任${node.name}的${roles[role].zh}。请先由${apart.includes(role) || node.parentId === null ? '安全管理员' : '上级党组织'}终止该岗位，再变更党籍状态。`,
+      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) || node.parentId === null ? 'security administrator' : 'superior organisation'} to end that role first.`,
     },
     fields: [{ path: 'body.membership', message: '请先终止岗位 / end the role first' }],
   })
