@@ -8,7 +8,7 @@ export {
   requireApproval,
   withdrawApproval,
 } from './approvals.ts'
-export { isLastApprover, successorNoticeKey } from './auth/lastApprover.ts'
+export { isLastApprover, leavesSoleApprover, successorNoticeKey } from './auth/lastApprover.ts'
 export { requireRecentAuth } from './operations/authorize.ts'
 export { type Contributors, isContributorSql } from './operations/guards.ts'
 export { parseJoseHeader, readJson } from './operations/body.ts'

@@ -1,9 +1,16 @@
 /** A county with two administrators and no SMS: no workflow waits in silence, and the county cannot lock itself out. */
 import { randomUUID } from 'node:crypto'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { activate, issueActivationCodes, type IssuedCodes, listActivationPeople } from '#contract/administration/activation'
+import {
+  activate,
+  issueActivationCodes,
+  type IssuedCodes,
+  linkMemberAccount,
+  listActivationPeople,
+} from '#contract/administration/activation'
 import { getChecklist } from '#contract/administration/setup'
 import { getCase, takeStep } from '#contract/core/cases'
+import { putMember } from '#contract/directory/members'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import { putEntry } from '#contract/membership/dues'
 import { putDraft, recallArticle, submitDraft } from '#contract/media/newsEditing'
@@ -24,6 +31,7 @@ import { nextApplicantIdentityNumber } from './drivers/admission.ts'
 import { withApproval } from './drivers/approvals.ts'
 import { beginThemeDay } from './drivers/gathering.ts'
 import { importFile, previewFile } from './drivers/importFile.ts'
+import { memberBody } from './drivers/membership.ts'
 import { articleContent } from './drivers/news.ts'
 import { handOver, listMissingPosts } from './drivers/staffing.ts'
 import { walkEveryProcedure } from './drivers/walkProcedures.ts'
@@ -78,8 +86,8 @@ test('every registered workflow either can be finished in that county or says wh
   expect(walks.length).toBeGreaterThan(40)
   expect(walks.flatMap(({ silentSteps }) => silentSteps)).toEqual([])
   expect(walks.filter(({ isFinished }) => !isFinished).map(({ code }) => code)).toEqual([])
-  // The county's administrator can take one of a branch article's three reviews.
-  expect(walks.find(({ code }) => code === 'article')?.appointed).toHaveLength(2)
+  // The county's administrator takes the first review here, so the final one needs an approver.
+  expect(walks.find(({ code }) => code === 'article')?.appointed).toEqual(['县委 REVIEWER', '县委 REVIEWER', '县委 APPROVER'])
 })
 
 test('an article names the posts for all its reviews, and the appointed people get the work', async () => {
@@ -99,13 +107,20 @@ test('an article names the posts for all its reviews, and the appointed people g
   }
 })
 
+test('a branch’s article names the posts at the county, where it waits', async () => {
+  const { notice } = await submitArticle(await appoint('BRANCH_SECRETARY', '李书记', '村支部'), testApp.node('村支部').id)
+  expect(notice?.zh).toMatch(/^县委缺少2名内容审核员，相关/)
+  for (const name of ['钱初审', '郑复审']) await appoint('REVIEWER', name)
+  expect(await listMissingPosts(security)).toEqual([])
+})
+
 test('the task arises when a post for a later step ends, and ends with the case', async () => {
-  const [, , final] = [await appoint('REVIEWER', '钱初审'), await appoint('REVIEWER', '郑复审'), await appoint('APPROVER', '吴终审')]
+  const [, second] = [await appoint('REVIEWER', '钱初审'), await appoint('REVIEWER', '郑复审'), await appoint('APPROVER', '吴终审')]
   const { id: articleId, notice } = await submitArticle()
   expect(notice).toBeUndefined()
-  await security.call(endPost, { params: postOf(final) })
+  await security.call(endPost, { params: postOf(second) })
   await runQueuedJobs(testApp.app, 'staffing.recheck')
-  expect(await listMissingPosts(security)).toEqual(['县委缺少1名审批人'])
+  expect(await listMissingPosts(security)).toEqual(['县委缺少1名内容审核员'])
   await admin.call(recallArticle, { params: { organisationId, articleId }, body: { reason: '不再发布', again: false } })
   expect(await listMissingPosts(security)).toEqual([])
 })
@@ -205,10 +220,63 @@ test('the last approver’s post cannot be ended, shortened or postponed', async
   await security.call(endPost, { params: postOf(admin) })
 })
 
-test('a branch can record the last approver’s death, which asks for a successor', async () => {
+test('the only approver of changes is handed over, and ends only when two other people can approve', async () => {
+  const approver = await appoint('APPROVER', '吴审批')
+  const params = postOf(approver)
+  expect((await security.refusal(endPost, { params })).code).toBe('SUCCESSOR_NEEDED')
+  expect((await security.refusal(handOverPost, { params, body: { name: '周组织', phone: adminPhone } })).code).toBe('SUCCESSOR_NEEDED')
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() + 9 where id = ${approver.postId}`))
+  expect(await taskKinds(security)).toContain('identity.handOver')
+  const { id: postId } = await handOver({ security, approver: admin }, params, successor)
+  await appoint('ORG_DEPARTMENT', '郑组织')
+  await security.call(endPost, { params: { organisationId, postId } })
+})
+
+test('a hand-over refuses a name that differs from the account’s, and mentions no code while two approvers remain', async () => {
+  const params = postOf(await appoint('APPROVER', '吴审批'))
+  await testApp.signIn('REVIEWER', '县委', successor)
+  const misnamed = await security.refusal(handOverPost, { params, body: { ...successor, name: '何别人' } })
+  expect.soft(misnamed.code).toBe('INVALID')
+  expect.soft(JSON.stringify(misnamed)).toContain('body.name')
+  expect((await security.refusal(handOverPost, { params, body: successor })).detail).toMatch(/一并移交。复核结果/)
+})
+
+test('the only administrator links their own member record, and the guide’s staff can change it', async () => {
+  const [approver, secretary] = [await appoint('APPROVER', '吴审批'), await appoint('BRANCH_SECRETARY', '李书记', '村支部')]
+  const params = { organisationId: testApp.node('村支部').id, memberId: randomUUID() }
+  const body = memberBody({ name: '周组织', phone: adminPhone })
+  const { version } = await secretary.call(putMember, { params, body })
+  const approveAs = async (person: Person) => {
+    const agreementId = (await person.call(listAgreements)).others[0]?.id ?? ''
+    return person.call(decideAgreement, { params: { agreementId }, body: { agreed: true } })
+  }
+  await testApp.catchUp()
+  expect(await taskKinds(admin)).toContain('activation.link')
+  expect((await admin.refusal(linkMemberAccount, { params: { personId: params.memberId } })).code).toBe('AGREEMENT_NEEDED')
+  expect((await admin.call(listAgreements)).others).toEqual([])
+  await approveAs(security)
+
+  const corrected = { ...body, identityNumber: memberBody({}).identityNumber }
+  await secretary.refusal(putMember, { params, body: { ...corrected, version } })
+  expect((await approveAs(approver)).state).toBe('DONE')
+
+  const renumbered = { name: '周组织', phone: '19900000605' }
+  const change = { params, body: { ...corrected, ...renumbered, version: version + 1 } }
+  expect((await secretary.refusal(putMember, change)).detail).toContain('岗位交接')
+  expect((await security.refusal(handOverPost, { params: postOf(admin), body: renumbered })).code).toBe('INVALID')
+  const deputy = await testApp.signIn('REVIEWER', '县委', successor)
+  const { id: postId } = await handOver({ security, approver }, postOf(admin), successor)
+  await secretary.refusal(putMember, change)
+  const code = (await approveAs(deputy)).activation?.slips[0]?.code ?? ''
+  const attempt = { phone: renumbered.phone, code, password: 'a long password', deviceId: randomUUID() }
+  expect((await testApp.stranger.call(activate, { body: attempt })).accountId).toBe(admin.accountId)
+  await handOver({ security, approver }, { organisationId, postId }, renumbered)
+})
+
+test.each(['ORG_DEPARTMENT', 'APPROVER'] as const)('a branch can record the last %s’s death, which asks for a successor', async (role) => {
   const [memberId = ''] = await testApp.addMembers('村支部', 1)
-  const deceased = await testApp.signIn('ORG_DEPARTMENT', '县委', { memberId })
-  await expire(admin)
+  const deceased = await testApp.signIn(role, '县委', { memberId })
+  if (role === 'ORG_DEPARTMENT') await expire(admin)
   const { accountId } = await appoint('BRANCH_SECRETARY', '李书记', '村支部')
   const { services } = testApp.app
   await testApp.inside(async (ctx) => {
@@ -217,7 +285,7 @@ test('a branch can record the last approver’s death, which asks for a successo
     await ctx.as(secretary, (own) => changeMemberStatus(own, services, '430121', memberId, { kind: 'DIED', on: today, paper: '' }))
   })
   expect(await noticeKinds(security)).toContain('identity.toSucceed')
-  await appoint('ORG_DEPARTMENT', '何接任')
+  await appoint(role, '何接任')
   await security.call(endPost, { params: postOf(deceased) })
   expect(await noticeKinds(security)).not.toContain('identity.toSucceed')
 })
@@ -258,6 +326,8 @@ test('an approver counts only after activation, and the ended administrator’s 
   const refused = { code: 'SUCCESSOR_NEEDED', detail: expect.stringContaining('激活码') as string }
   expect(await security.refusal(endPost, { params: postOf(admin) })).toMatchObject(refused)
   const request = await codeRequest(security)
+  await security.refusal(issueActivationCodes, request)
+  expect(await taskKinds(security)).not.toContain('activation.postHolders')
   const issued = await withApproval(admin, () => security.call(issueActivationCodes, request))
   expect(await security.refusal(issueActivationCodes, request)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   expect(await security.refusal(endPost, { params: postOf(admin) })).toMatchObject(refused)
@@ -295,7 +365,7 @@ test.each([
 test('the checklist names a township until it has an administrator', async () => {
   const readDetail = async () =>
     (await security.call(getChecklist, { params: { organisationId } })).items.find(({ key }) => key === 'workflows')?.detail.zh
-  expect(await readDetail()).toContain('镇党委缺少党委管理员')
+  expect(await readDetail()).toMatch(/镇党委缺少党委管理员：.*组织关系转接.*由上级办理.*培训需求/)
   await appoint('COMMITTEE_ADMIN', '王镇长', '镇党委')
   expect(await readDetail()).not.toContain('镇党委')
 })

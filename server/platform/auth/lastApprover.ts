@@ -7,19 +7,22 @@ import type { Services } from '../module.ts'
 
 const approverRoles = roleNames.filter((role) => holds(role, 'agree:post'))
 
+type ApproverPost = { accountId: string; role: Role }
+
+const countPeople = (posts: readonly ApproverPost[]): number => new Set(posts.map(({ accountId }) => accountId)).size
+
+const isTopApprover = ({ node, role }: Post): boolean => node.parentId === null && approverRoles.includes(role)
+
 /**
- * Checks whether no post could be granted any more if this post ended. Other posts count only if they last at least as long as this one
- * would have. Without SMS, their holders must also have activated their accounts: a code needs two people, and can expire.
- * Locks the approvers' posts, so that two of them cannot end at the same time.
- * @param lastDay the post's new last day; default: it ends now
+ * Lists the other approvers' posts that last at least as long as this one would have. Without SMS, their holders must also have activated
+ * their accounts: a code needs two people, and can expire. Locks the posts, so that two of them cannot end at the same time.
  */
-export async function isLastApprover(
+async function listOtherApprovers(
   ctx: Context,
   { outgoing, zone }: Services,
-  { id, role, node, until }: Post,
-  lastDay: string | null = null,
-): Promise<boolean> {
-  if (node.parentId !== null || !approverRoles.includes(role)) return false
+  { id, node, until }: Post,
+  lastDay: string | null,
+): Promise<ApproverPost[]> {
   const needsActivation = zone !== 'intranet' && !(await outgoing.canSend(ctx))
   const posts = await ctx.query(sql<{ id: string; accountId: string; role: Role; canSignIn: boolean }>`
     select id, account_id, role, exists (select from platform.account a where a.id = p.account_id and (a.password_hash is not null
@@ -27,9 +30,23 @@ export async function isLastApprover(
       or exists (select from platform.session s where s.account_id = a.id and s.revoked_at is null))) as can_sign_in
     from platform.post p where node_id = ${node.id} and role = any(${approverRoles}::text[])
       and from_day <= greatest(${lastDay}::date + 1, platform.today()) and (until_day is null or until_day >= ${until}::date) order by id for update`)
-  const others = posts.filter((post) => post.id !== id && (post.canSignIn || !needsActivation))
-  if (holds(role, 'grant:post') && !others.some((post) => holds(post.role, 'grant:post'))) return true
-  return new Set(others.map(({ accountId }) => accountId)).size < 2
+  return posts.filter((post) => post.id !== id && (post.canSignIn || !needsActivation))
+}
+
+/** Checks whether fewer than two people at the top could sign in and approve posts if this post ended now. */
+export const leavesSoleApprover = async (ctx: Context, services: Services, post: Post): Promise<boolean> =>
+  isTopApprover(post) && countPeople(await listOtherApprovers(ctx, services, post, null)) < 2
+
+/**
+ * Checks whether no post could be granted any more if this post ended. An APPROVER is also the last if no second person would remain for
+ * organisation changes, local rules and exports.
+ * @param lastDay the post's new last day; default: it ends now
+ */
+export async function isLastApprover(ctx: Context, services: Services, post: Post, lastDay: string | null = null): Promise<boolean> {
+  if (!isTopApprover(post)) return false
+  const others = await listOtherApprovers(ctx, services, post, lastDay)
+  if (holds(post.role, 'grant:post') && !others.some(({ role }) => holds(role, 'grant:post'))) return true
+  return countPeople(post.role === 'APPROVER' ? others.filter(({ role }) => holds(role, 'agree:change')) : others) < 2
 }
 
 /** The key of the notification that asks for a successor to a post. */

@@ -3,7 +3,7 @@ import { roles } from '#contract/roles'
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, isLastApprover, notifyAll, type Post, type Services, sql, successorNoticeKey } from '#platform'
 
-/** Lists the posts without which no further post could be granted. */
+/** Lists the posts that cannot end without a successor. */
 export async function listLastApproverPosts(ctx: Context, services: Services, posts: readonly Post[]): Promise<Post[]> {
   const isLast = await Promise.all(posts.map((post) => isLastApprover(ctx, services, post)))
   return posts.filter((_post, i) => isLast[i])
@@ -20,10 +20,10 @@ export async function keepUntilSuccessor(ctx: Context, { identity }: Services, {
       en: `The ${roles[role].en.toLowerCase()} at ${node.name} is recorded as deceased`,
     },
     body: {
-      zh: '请核实后联系运维人员，用 npm run first 补设管理员，再由安全管理员终止原岗位。',
-      en: 'Verify this, and ask the operator to add a successor with npm run first. A security administrator then ends the old role.',
+      zh: '请核实后办理岗位交接。凑不齐两人的，请运维人员用 npm run first 补设管理员，再由安全管理员终止原岗位。',
+      en: 'Verify this, and hand the role over. If only one administrator is left, ask the operator to add a successor with npm run first. A security administrator then ends the old role.',
     },
-    because: { zh: '授予岗位须有两名管理员。', en: 'Granting roles takes two administrators.' },
+    because: { zh: '双人复核需要该岗位。', en: 'Two-person approval needs this role.' },
     href: role === 'SECURITY_ADMIN' ? '/me' : `/console/posts?post=${id}`,
     once: successorNoticeKey(id),
   })

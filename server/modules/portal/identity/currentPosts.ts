@@ -107,8 +107,8 @@ const askSuperiorError = () =>
   new DomainError('ASK_SUPERIOR', {
     status: 403,
     sentence: {
-      zh: '同级岗位须由上级党组织终止，平台管理岗位须由安全管理员终止；党员岗位随组织关系保留。',
-      en: 'Roles at your level are ended by the parent organisation, and platform roles by the security administrator. The member role follows membership.',
+      zh: '同级岗位须由上级党组织或安全管理员终止，平台管理岗位须由安全管理员终止；党员岗位随组织关系保留。',
+      en: 'Roles at your level are ended by the parent organisation or the security administrator, and platform roles by the security administrator. The member role follows membership.',
     },
   })
 

@@ -11,6 +11,7 @@ import {
   handle,
   hashOf,
   isCurrentPostSql,
+  leavesSoleApprover,
   type Node,
   type Notice,
   notify,
@@ -66,6 +67,28 @@ const codeRemark = {
   en: ' If only one administrator can then sign in, they issue the successor’s activation code without a further approval.',
 }
 
+/** A mistyped number must not select another person's account. @throws DomainError INVALID */
+function assertSameName(typedName: string, accountName: string): void {
+  if (typedName.trim() === accountName) return
+  throw validationError(
+    'INVALID',
+    'body.name',
+    '姓名与该手机号的账号不一致，请核对姓名和手机号。',
+    'The account with this number has another name. Check the name and the number.',
+  )
+}
+
+/** A second account would take the new number, so that the member's own account could never move to it. @throws DomainError INVALID */
+async function assertNotMember(ctx: Context, { accountId }: HeldPost): Promise<void> {
+  if ((await ctx.find(sql`select from platform.account where id = ${accountId} and subject_id is not null`)) === undefined) return
+  throw validationError(
+    'INVALID',
+    'body.phone',
+    '该人员是在册党员，请由所在支部在党员信息中修改手机号。同名的另一人接任的，请直接授予岗位。',
+    'The holder is on the roster, so their branch changes their number. For another person of the same name, grant the role instead.',
+  )
+}
+
 /**
  * Hands a post over as of today. Idempotent.
  * @throws DomainError NOT_FOUND, INVALID, SAME_PERSON, POSTS_SEPARATE, SUCCESSOR_NEEDED, AGREEMENT_NEEDED
@@ -105,6 +128,7 @@ async function handOver(
       '这是现任人员的手机号，请填写接任人的手机号。',
       'This is the present holder’s number. Enter the successor’s.',
     )
+  if (account === undefined && body.name === post.personName) await assertNotMember(ctx, post)
   const { id = uuidFromHash(hashOf([postId, 'successor'])), from = dayOf(ctx.now) } = held ?? {}
   const granted = await grantSinglePost(
     ctx,
@@ -113,6 +137,7 @@ async function handOver(
     id,
     { ...body, role, from, until: null },
     async ({ accountId, name, remark }) => {
+      assertSameName(body.name, name)
       // A successor who already approves here does not replace the lost second person.
       const [approving] = await queryCurrentPosts(
         ctx,
@@ -120,8 +145,8 @@ async function handOver(
         1,
       )
       if (approving !== undefined) await assertHasSuccessor(ctx, services, { ...post, node })
-      const isTopApprover = node.parentId === null && rolesWith('agree:post').includes(role)
-      const coversCode = isTopApprover && services.zone !== 'intranet' && !(await services.outgoing.canSend(ctx))
+      const needsCode = services.zone !== 'intranet' && !(await services.outgoing.canSend(ctx))
+      const coversCode = needsCode && (await leavesSoleApprover(ctx, services, { ...post, node }))
       // The predecessor may approve, because an office with two administrators has no other second person.
       await requireApproval(ctx, services, {
         operation: handOverPost,

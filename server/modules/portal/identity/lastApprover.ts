@@ -1,7 +1,12 @@
-/** Protects the posts without which no further post could be granted. */
+/** Protects the posts without which no further post could be granted, or no change approved. */
 import { holds, roles } from '#contract/roles'
 import { rolesWith } from '#modules/core/staffing'
 import { type Context, DomainError, isLastApprover, type Post, type Services, sql, type Task, type TaskSource } from '#platform'
+
+const describeLoss = (role: Post['role']) =>
+  role === 'APPROVER'
+    ? { zh: '将无人复核党组织调整、地方规定和导出', en: 'organisation changes, local rules and exports can no longer be approved' }
+    : { zh: '将无人授予或复核岗位', en: 'roles can no longer be granted or approved' }
 
 /**
  * @param lastDay the post's new last day; default: it ends now
@@ -13,8 +18,8 @@ export async function assertHasSuccessor(ctx: Context, services: Services, post:
   throw new DomainError('SUCCESSOR_NEEDED', {
     status: 409,
     sentence: {
-      zh: `${post.node.name}的这一${zh}岗位终止后，将无人授予或复核岗位。请通过“岗位交接”交给一名新的接任人；已有接任人但尚不能登录的，请先发放激活码，待本人激活后再办理。`,
-      en: `Without this ${en.toLowerCase()} at ${post.node.name}, roles could no longer be granted or approved. Hand the role over to a new person. If a successor cannot sign in yet, issue an activation code and wait until it is used.`,
+      zh: `${post.node.name}的这一${zh}岗位终止后，${describeLoss(post.role).zh}。请通过“岗位交接”交给一名新的接任人；已有接任人但尚不能登录的，请先发放激活码，待本人激活后再办理。`,
+      en: `Without this ${en.toLowerCase()} at ${post.node.name}, ${describeLoss(post.role).en}. Hand the role over to a new person. If a successor cannot sign in yet, issue an activation code and wait until it is used.`,
     },
   })
 }
@@ -29,13 +34,14 @@ export const listExpiryTasks: TaskSource = async (ctx) => {
   const expiring = await ctx.query(sql<Pick<Post, 'id' | 'role' | 'until'> & { name: string }>`
     select p.id, p.role, p.until_day as until, a.name from platform.post p join platform.account a on a.id = p.account_id
     where ${isApprover} and p.until_day between platform.today() and platform.today() + ${warningDays}::int and (
-      select count(distinct account_id) < 2 or not bool_or(role = 'SECURITY_ADMIN') from platform.post
+      select count(distinct account_id) filter (where p.role <> 'APPROVER' or role = any(${rolesWith('agree:change')}::text[])) < 2
+        or not bool_or(role = 'SECURITY_ADMIN') from platform.post
       where ${isApprover} and from_day <= p.until_day + 1 and (until_day is null or until_day > p.until_day))`)
   return expiring.map(({ id, role, until, name }): Task => ({
     key: `identity.handOver ${id}`,
     kind: 'identity.handOver',
     title: { zh: `${name}的${roles[role].zh}岗位即将到期`, en: `${name}’s role as ${roles[role].en.toLowerCase()} ends soon` },
-    note: { zh: '到期后将无人授予或复核岗位。', en: 'After that, roles can no longer be granted or approved.' },
+    note: { zh: `到期后${describeLoss(role).zh}。`, en: `After that, ${describeLoss(role).en}.` },
     act: { zh: '岗位交接', en: 'Hand over' },
     href: `/console/posts?post=${id}`,
     postId: post.id,

@@ -14,8 +14,8 @@ interface Row {
 }
 
 const lastApproverMessage = {
-  zh: '撤回后将无人复核岗位，请在岗位管理中办理岗位交接。',
-  en: 'No approver of roles would be left. Hand the role over on the Roles page.',
+  zh: '撤回后将缺少复核人，请在岗位管理中办理岗位交接。',
+  en: 'Too few approvers would be left. Hand the role over on the Roles page.',
 }
 
 function findReasonToKeep({ role, isHeld, hasSignedIn }: Row): Words | null {
