@@ -268,6 +268,7 @@ declare module './platform/db/rows.ts' {
       nameFull: string
       name: string
       shortName: string
+      formerKind: string | null
     }
     'organisations.change': {
       id: string
@@ -321,6 +322,7 @@ declare module './platform/db/rows.ts' {
       leaderId: string | null
       particulars: unknown
       establishedPrecision: string
+      arrivedOn: string | null
     }
     'organisations.term': {
       organisationId: string

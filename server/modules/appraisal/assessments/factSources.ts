@@ -52,7 +52,11 @@ const gatherings: FactSource = ({ first, last }) => sql`
     where g.county = o.county and g.organisation_id = o.id and g.held_on between ${first} and ${last} and g.state in ('CONFIRMED', 'ARCHIVED')
     group by g.county, g.id`
 
-const existsOn = (day: string) => sql`o.established_on <= ${day} and (o.dissolved_on is null or o.dissolved_on > ${day})`
+const existsOn = (day: string) =>
+  sql`greatest(o.established_on, o.arrived_on) <= ${day} and (o.dissolved_on is null or o.dissolved_on > ${day})`
+
+const kindOn = (day: string) => sql`coalesce((
+    select a.former_kind from organisations.affiliation a where a.organisation_id = o.id and a.valid_from <= ${day} and a.valid_to > ${day}), o.kind)`
 
 const branches: FactSource = ({ last }) => sql`
     select 1 as key, ${noGatherings}, o.established_on as day, false as lacks, ${localizedSql(sql`'成立'`, sql`'Founded'`)} as what
@@ -61,7 +65,7 @@ const branches: FactSource = ({ last }) => sql`
 const terms: FactSource = ({ last }) => sql`
     select 1 as key, ${noGatherings}, start_on as day, until < ${last} as lacks, ${localizedSql(sql`'任期至' || until`, sql`'In office until ' || until`)} as what
     from organisations.term t cross join lateral (select coalesce(extended_to, nominal_end_on) as until) u
-    where t.organisation_id = o.id and o.kind <> 'WORK_COMMITTEE' and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`
+    where t.organisation_id = o.id and ${kindOn(last)} <> 'WORK_COMMITTEE' and start_on <= ${last} and ${existsOn(last)} order by seq desc limit 1`
 
 /**
  * One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers.

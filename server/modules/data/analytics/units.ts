@@ -9,7 +9,8 @@ import { type Context, type RawBuilder, Scope, sql } from '#platform'
  * department or a company's committee. An agency that leads an area is named after it.
  */
 export const selectUnits: RawBuilder<unknown> = sql`
-  select o.id, o.county, o.parent_id, o.path, o.short_name, o.area_code, false as is_agency, o.established_on, o.dissolved_on,
+  select o.id, o.county, o.parent_id, o.path, o.short_name, o.area_code, false as is_agency,
+    greatest(o.established_on, o.arrived_on) as established_on, o.dissolved_on,
     case when o.kind = 'LOCAL_COMMITTEE' or (${leadsOrLedLocalArea}) then (select a.level from areas.area a where a.code = o.area_code) end as level
   from organisations.organisation o where o.kind <> 'GROUP'
   union all

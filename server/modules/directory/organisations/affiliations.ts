@@ -21,6 +21,12 @@ async function restartAffiliations(ctx: Context, which: RawBuilder<boolean>, day
 export const recordRename = (ctx: Context, id: string, day: string): Promise<number> =>
   restartAffiliations(ctx, sql<boolean>`o.id = ${id}`, day)
 
+/** Keeps the organisation's kind in the periods before `day`. Call it before storing the new kind. */
+export const recordFormerKind = (ctx: Context, id: string, day: string): Promise<unknown> =>
+  ctx.query(sql`
+    update organisations.affiliation a set former_kind = o.kind from organisations.organisation o
+    where o.id = ${id} and a.organisation_id = o.id and a.former_kind is null and a.valid_from < ${day}`)
+
 /**
  * Moves a subtree to a new path with set-based SQL.
  * @returns the number of active organisations moved

@@ -7,6 +7,7 @@ import { resolveAreaCode } from '#modules/directory/areas'
 import { type Context, DomainError, type Node, relation, sql, validationError } from '#platform'
 import { formatDayWithYear, addDays, dayOf } from '#rules'
 import { findAreaProblem } from './area.ts'
+import { recordArrival } from './arrival.ts'
 import { lockTree } from './change.ts'
 import { toFounding } from './founding.ts'
 import { isWithin } from './paths.ts'
@@ -22,6 +23,8 @@ export const basicsOf = (organisation: Basics): Basics =>
 interface Correction {
   before: StoredOrganisation
   after: Basics
+  /** For an organisation that was entered as if it had always been here: the day on which it transferred in. */
+  arrivedOn?: string
 }
 
 /** An organisation with the latest founding date that its history allows, or null when there is no limit. */
@@ -52,10 +55,12 @@ export async function applyCorrections(ctx: Context, corrections: readonly Corre
     path,
     county: rekeyed.has(id) ? after.areaCode.slice(0, 6) : county,
   }))
+  for (const { before, arrivedOn } of corrections) if (arrivedOn !== undefined) await recordArrival(ctx, before, arrivedOn)
   const changed = relation('organisations.organisation', rows)
   await ctx.query(sql`
-    update organisations.affiliation a set valid_from = n.established_on from ${changed} n
-    where a.organisation_id = n.id and a.valid_from <> n.established_on
+    update organisations.affiliation a set valid_from = greatest(n.established_on, o.arrived_on)
+    from ${changed} n join organisations.organisation o on o.id = n.id
+    where a.organisation_id = n.id and a.valid_from <> greatest(n.established_on, o.arrived_on)
       and a.valid_from = (select min(valid_from) from organisations.affiliation where organisation_id = n.id)`)
   await ctx.query(sql`
     update organisations.organisation o

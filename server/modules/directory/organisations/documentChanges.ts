@@ -2,7 +2,7 @@
 import { formatDayWithYear, addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
 import { toPinyin } from '#modules/directory/areas'
-import { recordRename } from './affiliations.ts'
+import { recordFormerKind, recordRename } from './affiliations.ts'
 import { ineligibleHoldersHook, memberNamesHook } from './hooks.ts'
 import { thresholdRuleIds } from './findings.ts'
 import { checkKindChange } from './kindChange.ts'
@@ -40,6 +40,7 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
     async apply() {
       const { name, shortName } = change
       const named = { kind, name, shortName, nameFull: fullName(name), ...toPinyin(shortName) }
+      if (kind !== organisation.kind) await recordFormerKind(ctx, organisation.id, document.effectiveOn)
       await ctx.query(update('organisations.organisation', { id: organisation.id }, named))
       await recordRename(ctx, organisation.id, document.effectiveOn)
       emitOrganisationEvent(ctx, 'renamed', organisation, {

@@ -2,7 +2,7 @@
 import { type Context, type Node, put, type RawBuilder, sql } from '#platform'
 import { assertTopOrganisation } from './top.ts'
 
-/** Loads a lookup of the go-live day by path. A subtree that came from another installation keeps its own day. */
+/** Loads a lookup of the go-live day by path. A subtree that came from outside the installation keeps its own day. */
 export async function loadGoLiveDays(ctx: Context): Promise<(at?: Pick<Node, 'path'>) => string | null> {
   const rows = await ctx.query(sql<{ day: string; path: string; isTop: boolean }>`
     select g.day, o.path, o.parent_id is null as is_top

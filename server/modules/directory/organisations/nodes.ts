@@ -41,7 +41,7 @@ export async function superiorsOf(ctx: Context, paths: readonly string[], asOf?:
     asOf === undefined
       ? sql`select id, short_name as name, kind, path, county from organisations.organisation where path = any(${wanted}::text[])`
       : sql`
-          select o.id, a.short_name as name, o.kind, a.path, o.county from organisations.affiliation a
+          select o.id, a.short_name as name, coalesce(a.former_kind, o.kind) as kind, a.path, o.county from organisations.affiliation a
           join organisations.organisation o on o.id = a.organisation_id
           where a.path = any(${wanted}::text[]) and a.valid_from <= ${asOf} and (a.valid_to is null or a.valid_to > ${asOf})`
   return new Map((await ctx.query(query)).map((row) => [row.path, row]))

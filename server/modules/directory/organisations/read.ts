@@ -31,10 +31,9 @@ const countsOn = (day: string) => sql`
   (select count(*)::int from organisations.affiliation a where a.parent_id = o.id and ${isValidOn(day)}) as children,
   (select count(*)::int from organisations.affiliation a where a.path > o.path and a.path < rtrim(o.path, '/') || '0' and ${isValidOn(day)}) as below`
 
-/** SQL: the stored columns, with name, parent and path as of the day. */
-const asOfColumns = (
-  day: string,
-) => sql`o.id, a.name, a.short_name, o.kind, a.parent_id, o.area_code, o.county, a.path, a.name_full, o.org_code, o.sector,
+/** SQL: the stored columns, with name, kind, parent and path as of the day. */
+const asOfColumns = (day: string) => sql`o.id, a.name, a.short_name, coalesce(a.former_kind, o.kind) as kind,
+  a.parent_id, o.area_code, o.county, a.path, a.name_full, o.org_code, o.sector,
   o.unit_situation, o.units, o.particulars, o.established_on, o.established_precision,
   case when o.dissolved_on <= ${day} then o.dissolved_on end as dissolved_on, o.version`
 
@@ -44,7 +43,7 @@ type OrganisationDetail = z.output<typeof Organisation>
  * Loads an organisation with its ancestors, term and threshold findings.
  * @param node may come from a cache and be a few seconds old
  * @param asOf a past day returns the state on that day; thresholds are evaluated only for today
- * @throws DomainError NOT_FOUND for a day before its founding
+ * @throws DomainError NOT_FOUND for a day before its founding or arrival
  */
 export async function getOrganisationDetail(ctx: Context, node: Node, asOf: string | undefined): Promise<OrganisationDetail> {
   const today = dayOf(ctx.now)

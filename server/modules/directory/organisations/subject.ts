@@ -12,14 +12,15 @@ const { GROUP: _group, ...countedKinds } = organisationKinds.words
 export const organisationsSubject: Subject = {
   key: 'organisations',
   label: { zh: '党组织', en: 'Organisations' },
-  sources: ['organisations.organisation'],
+  sources: ['organisations.organisation', 'organisations.affiliation'],
   isStock: true,
   listens: ['organisations.organisation.'],
   changedNodes: async (_ctx, events) =>
     events.flatMap(({ nodeId, data }) => [nodeId, data['newId']].flatMap((id) => (typeof id === 'string' ? [{ nodeId: id }] : []))),
   facts: (nodes) => sql`
-    select o.id as node_id, o.established_on as day, o.dissolved_on as until_day, o.kind, o.sector, 1 as n
-    from organisations.organisation o where (o.county, o.id) in (${nodes}) and o.kind <> 'GROUP'`,
+    select o.id as node_id, a.valid_from as day, a.valid_to as until_day, coalesce(a.former_kind, o.kind) as kind, o.sector, 1 as n
+    from organisations.organisation o join organisations.affiliation a on a.organisation_id = o.id
+    where (o.county, o.id) in (${nodes}) and o.kind <> 'GROUP'`,
   dimensions: {
     kind: { label: { zh: '组织类别', en: 'Type' }, aliases: ['类别', '类型'], values: countedKinds },
     sector: sectorDimension,

@@ -35,7 +35,9 @@ export const OrganisationCopy = z.strictObject({
   dissolvedOn: Day.nullable(),
   children: z.int(),
   below: z.int(),
-  affiliations: z.array(z.strictObject({ ...affiliationFields, validFrom: Day, validTo: Day.nullable() })),
+  affiliations: z.array(
+    z.strictObject({ ...affiliationFields, validFrom: Day, validTo: Day.nullable(), formerKind: z.enum(organisationKinds).optional() }),
+  ),
   terms: z.array(z.strictObject({ seq: z.int(), startOn: Day, nominalEndOn: Day, extendedTo: Day.nullable(), seats: z.array(Seat) })),
   exceptions: z.array(
     z.strictObject({ ruleId: z.string(), documentNo: z.string(), reason: z.string(), fromDay: Day, untilDay: Day.nullable() }),
@@ -49,7 +51,8 @@ export const listOrganisationCopies = (ctx: Context, ids: readonly string[]) =>
     select id, parent_id, path, name_full, name, short_name, org_code, kind, sector, unit_situation, units, county, area_code, particulars,
       established_on, established_precision, dissolved_on, children, below,
       (select coalesce(jsonb_agg(jsonb_build_object('parentId', a.parent_id, 'path', a.path, 'nameFull', a.name_full, 'name', a.name,
-        'shortName', a.short_name, 'validFrom', valid_from, 'validTo', valid_to) order by valid_from), '[]')
+        'shortName', a.short_name, 'validFrom', valid_from, 'validTo', valid_to)
+        || jsonb_strip_nulls(jsonb_build_object('formerKind', former_kind)) order by valid_from), '[]')
         from organisations.affiliation a where organisation_id = o.id) as affiliations,
       (select coalesce(jsonb_agg(jsonb_build_object('seq', seq, 'startOn', start_on, 'nominalEndOn', nominal_end_on, 'extendedTo', extended_to,
         'seats', seats) order by seq), '[]') from organisations.term where organisation_id = o.id) as terms,
@@ -64,7 +67,11 @@ export async function storeOrganisationCopy(ctx: Context, id: string, { affiliat
     select id, path from organisations.organisation where id = any(${named}::uuid[])`)
   const withKnownParent = <T extends { parentId: string | null }>(row: T): T =>
     existing.some((one) => one.id === row.parentId) ? row : { ...row, parentId: null }
-  const parts = { affiliation: affiliations.map(withKnownParent), term: terms, exception: exceptions }
+  const parts = {
+    affiliation: affiliations.map((row) => ({ ...withKnownParent(row), formerKind: row.formerKind ?? null })),
+    term: terms,
+    exception: exceptions,
+  }
   await Promise.all([
     ctx.query(put('organisations.organisation', ['id'], { id, ...withKnownParent(copy), ...toPinyin(copy.shortName) })),
     ...Object.entries(parts).flatMap(([part, rows]) => [

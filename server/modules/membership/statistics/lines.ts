@@ -19,12 +19,12 @@ export const relatedOrganisationIds = (node: NodeRef, county: string | null = nu
  * @param among a relation of organisation ids
  */
 export const organisationsAtYearEnd = (among: RawBuilder<unknown>, year: number): RawBuilder<unknown> => sql`
-  select o.county, o.id, c.turn, c.known is not null as is_whole, coalesce(c.stood, a.path) as stood, coalesce(c.kind, o.kind) as kind,
+  select o.county, o.id, c.turn, c.known is not null as is_whole, coalesce(c.stood, a.path) as stood, coalesce(c.kind, a.former_kind, o.kind) as kind,
     coalesce(c.name, a.short_name) as name, coalesce(c.living, a.has_begun and coalesce(a.valid_to > ${yearEnd(year)}, true)) as living
   from (${among}) among join organisations.organisation o on o.id = among.id and o.kind <> 'GROUP'
   left join statistics.closed c on c.county = o.county and c.organisation_id = o.id and c.year = ${year}
   cross join lateral (
-    select path, short_name, valid_to, valid_from <= ${yearEnd(year)} as has_begun from organisations.affiliation
+    select path, short_name, former_kind, valid_to, valid_from <= ${yearEnd(year)} as has_begun from organisations.affiliation
     where organisation_id = o.id order by has_begun desc, abs(valid_from - ${yearEnd(year)}::date) limit 1) a`
 
 /** Builds SQL for an organisation's subtree at the end of a year. After the snapshot, backdated changes cannot add to it. */

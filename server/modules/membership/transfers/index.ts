@@ -3,7 +3,7 @@ import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
 import { lazySeed, handle, handleAuditedRead, type Module } from '#platform'
 import { listAreaChoices } from './areaChoices.ts'
-import { organisationInboundHooks, organisationOutboundHooks } from './outsideOrganisationTransfer.ts'
+import { organisationInboundHooks, organisationOutboundHooks, undoArrivalTasks } from './outsideOrganisationTransfer.ts'
 import { inboundHooks } from './inbound.ts'
 import { exportSignedFile, importSignedFile } from './files.ts'
 import { transferProjection, recheckTransfersJob } from './projections.ts'
@@ -42,6 +42,9 @@ export const transfers: Module = {
   ],
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],
-  tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),
+  tasks: async (ctx) =>
+    ctx.caller.post === null
+      ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))]
+      : [...(await stuckTasks(ctx)), ...(await undoArrivalTasks(ctx))],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -1,9 +1,19 @@
 /** Effects of transferring a whole organisation to or from a committee outside the platform. */
 import { randomUUID } from 'node:crypto'
+import { holds } from '#contract/roles'
 import { canTransferMembers, type CaseDetail, type StepHooks } from '#modules/core/cases'
 import { listNewlyEntered, recordAsTransferredIn, transferOut } from '#modules/directory/members'
-import { carryOutChange, findNodes, lockTree, openWorkHook, selectActiveSubtreeIds } from '#modules/directory/organisations'
-import { type Context, domainError, type Node, type Services, sql, validationError } from '#platform'
+import {
+  applyCorrections,
+  basicsOf,
+  carryOutChange,
+  findNodes,
+  listSubtree,
+  lockTree,
+  openWorkHook,
+  selectActiveSubtreeIds,
+} from '#modules/directory/organisations'
+import { type Context, domainError, type Node, type Services, sql, type Task, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { dayOf, letterValidity, transferReceiptDeadline } from '#rules'
 import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
@@ -83,6 +93,7 @@ export const organisationOutboundHooks: Partial<StepHooks> = {
     if (step === 'receipt') assertReceiptAfterLetter(detail, textAnswer(answers, 'receivedOn'))
     if (step !== 'approve') return {}
     const moving = await movingOf(ctx, detail)
+    await assertNoOpenWork(ctx, moving)
     const { day } = letterValidity({ issuedOn: dayOf(ctx.now), from: moving.county, to: outsideAreaOf(detail.life.answers) })
     return { ...(await describeRoster(ctx, moving)), validUntil: day }
   },
@@ -104,11 +115,27 @@ async function listArrivals(ctx: Context, moving: Node, answers: Answers): Retur
   )
 }
 
+/** An arrival removes the organisation from earlier years, so it must have no past here. @throws DomainError INVALID */
+async function assertNoEarlierMembers(ctx: Context, moving: Node, answers: Answers): Promise<void> {
+  const earlier = await ctx.find(sql`
+    select from organisations.organisation o join members.change c on c.county = o.county and c.organisation_id = o.id
+    where o.id in (${selectActiveSubtreeIds(moving.path)}) and c.gain = 1
+      and (o.arrived_on is not null or (c.recorded_at at time zone 'Asia/Shanghai')::date < ${textAnswer(answers, 'issuedOn')}) limit 1`)
+  if (earlier === undefined) return
+  throw validationError(
+    'INVALID',
+    'body.answers.moving',
+    `${moving.name}此前已有党员在册。请选择新补录的党组织；个别党员请用“登记外地转入”。`,
+    `${moving.name} already had members here. Select the newly entered organisation, or transfer the members one by one.`,
+  )
+}
+
 export const organisationInboundHooks: Partial<StepHooks> = {
   ...sharedHooks,
   async opens(ctx, _services, { organisation }, answers) {
     const moving = await getMovingOrganisation(ctx, requireCommittee(organisation), answers)
     await listArrivals(ctx, moving, answers)
+    await assertNoEarlierMembers(ctx, moving, answers)
     return distanceAnswer(moving.county, outsideAreaOf(answers))
   },
   brings: (_ctx, { county, life }, step) =>
@@ -117,7 +144,40 @@ export const organisationInboundHooks: Partial<StepHooks> = {
     await saveTransferRow(ctx, detail)
     if (!added.some(({ step }) => step === 'approve')) return
     const { answers } = detail.life
-    const arrivals = await listArrivals(ctx, await movingOf(ctx, detail), answers)
-    await recordAsTransferredIn(ctx, arrivals, textAnswer(answers, 'receivedOn'), letterTitle + textAnswer(answers, 'letterNo'))
+    await lockTree(ctx)
+    const [moving, arrivedOn] = [await movingOf(ctx, detail), textAnswer(answers, 'receivedOn')]
+    const arrivals = await listArrivals(ctx, moving, answers)
+    await assertNoEarlierMembers(ctx, moving, answers)
+    const corrections = (await listSubtree(ctx, moving.path)).map((before) => ({ before, after: basicsOf(before), arrivedOn }))
+    await applyCorrections(ctx, corrections)
+    await recordAsTransferredIn(ctx, arrivals, arrivedOn, letterTitle + textAnswer(answers, 'letterNo'))
   },
+}
+
+/** No import can be undone after this many days. */
+const undoTaskDays = 30
+
+/** Returns a task for each organisation that is still stored although its transfer to this committee was refused or withdrawn. */
+export async function undoArrivalTasks(ctx: Context): Promise<Task[]> {
+  const { post } = ctx
+  if (!holds(post.role, 'decide:case', true) || !canTransferMembers(post.node)) return []
+  const rows = await ctx.query(sql<{ id: string; name: string; since: string }>`
+    select o.id, o.short_name as name, max(k.closed_on) as since
+    from cases.case k join organisations.organisation o on o.id = k.about_id and o.dissolved_on is null and o.arrived_on is null
+    where k.received_by = ${post.node.id} and k.procedure = 'transfer-whole-in'
+    group by o.id having every(k.closed_on is not null) and max(k.closed_on) >= platform.today() - ${undoTaskDays}::int`)
+  return rows.map(({ id, name, since }) => ({
+    key: `transfers undo ${post.id} ${id}`,
+    kind: 'transfers.undoArrival',
+    title: { zh: `${name}未转入，导入待撤销`, en: `${name} was not transferred in: undo its imports` },
+    note: {
+      zh: '该组织及其党员仍计入统计。请上传人依次撤销党费、党员名册、党组织的导入，或重新登记介绍信。',
+      en: 'It and its members still count in the statistics. The uploader must undo the dues, roster and organisation imports in that order, or register the letter again.',
+    },
+    act: { zh: '查看导入记录', en: 'View imports' },
+    href: '/console/imports',
+    postId: post.id,
+    since,
+    due: null,
+  }))
 }

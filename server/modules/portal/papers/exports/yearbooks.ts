@@ -30,7 +30,7 @@ const maxBranches = 3000
 /** SQL: the branches that existed in the year or have meetings in it, including those dissolved since. */
 const branchesOf = (node: Node, year: number) => sql`
   organisations.organisation o where ${new Scope(node.path).covers(sql`o.path`)} and o.kind = any(${[...branchKinds, 'GENERAL_BRANCH']}::text[])
-    and ((o.established_on <= ${`${year}-12-31`} and (o.dissolved_on is null or o.dissolved_on > ${`${year}-01-01`})) or exists (
+    and ((greatest(o.established_on, o.arrived_on) <= ${`${year}-12-31`} and (o.dissolved_on is null or o.dissolved_on > ${`${year}-01-01`})) or exists (
       select from meetings.gathering g where g.county = o.county and g.organisation_id = o.id and g.held_on between ${`${year}-01-01`} and ${`${year}-12-31`}))`
 
 /** Reads one branch per batch, so that only one yearbook is in memory. */
