@@ -85,7 +85,7 @@ export const getTransferFile = operation({
   id: 'transfers.getTransferFile',
   method: 'GET',
   path: '/organisations/:organisationId/transfers/:caseId/file',
-  summary: { zh: '下载发往外省的介绍信或回执（签名文件）', en: 'Download the signed letter or receipt for another province' },
+  summary: { zh: '下载发往外地的介绍信或回执（签名文件）', en: 'Download the signed letter or receipt for a place outside the platform' },
   access: committeeAccess,
   params: idParams('organisationId', 'caseId'),
   returns: z.unknown(),

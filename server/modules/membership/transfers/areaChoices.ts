@@ -66,3 +66,6 @@ export function outsideAreaOf({ area, province }: Answers): string | null {
 /** Returns the answer `distance`, or no answer if the other area is unknown. */
 export const distanceAnswer = (county: string, other: string | null): Answers =>
   other === null ? {} : { distance: areaDistance(county, other) }
+
+/** Checks whether a transfer goes to a civilian organisation outside the platform. Its letter can also be sent as a signed file. */
+export const goesToOutsideArea = ({ where }: Answers): boolean => where === 'OUTSIDE' || where === 'ELSEWHERE'

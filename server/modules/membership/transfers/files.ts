@@ -22,7 +22,7 @@ import {
 import { type Member, type Person, getCaseState } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf } from '#rules'
-import { distanceAnswer } from './areaChoices.ts'
+import { distanceAnswer, goesToOutsideArea, outsideAreaOf } from './areaChoices.ts'
 import { validateLetter } from './inbound.ts'
 import { requireTransferable } from './outbound.ts'
 import { requireCommittee, textAnswer } from './row.ts'
@@ -95,7 +95,7 @@ export async function exportSignedFile(
 ): Promise<{ text: string; name: string }> {
   const { whole, reader } = await readOfficeCase(ctx, services, node, caseId)
   const { procedure, life, rows } = whole
-  if (procedure === 'transfer' && getCaseState(life) === 'AWAY' && life.answers['where'] === 'OUTSIDE' && reader.sides.includes('sender')) {
+  if (procedure === 'transfer' && getCaseState(life) === 'AWAY' && goesToOutsideArea(life.answers) && reader.sides.includes('sender')) {
     const letter = await buildLetter(ctx, services, whole)
     return { text: await signFile(services.secrets, fileTypes.letter, letter), name: `组织关系介绍信-${letter.name}.jws` }
   }
@@ -103,8 +103,8 @@ export async function exportSignedFile(
   if (arrival === undefined)
     throw domainError(
       'WRONG_STATE',
-      '仅可下载发往外省的有效介绍信或外省党员报到后的回执，且须由经办党委下载。',
-      'Only the handling committee can download signed files: valid letters to other provinces, and receipts for members who have arrived from them.',
+      '仅可下载发往外地的有效介绍信或外地党员报到后的回执，且须由经办党委下载。',
+      'Only the handling committee can download signed files: valid letters to places outside the platform, and receipts for members who have arrived from them.',
     )
   const { name } = life.answers['person'] as Person
   const receipt = {
@@ -148,12 +148,13 @@ async function importReceipt(ctx: Context, services: Services, node: Node, file:
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${node.id})`)
   const read = found && (await readOfficeCase(ctx, services, node, found.id, true))
   const isItsLetter = read?.whole.rows.some(({ answers }) => answers['letterNo'] === letterNo) === true
-  const { member, province } = read?.whole.life.answers ?? {}
+  const { member } = read?.whole.life.answers ?? {}
   if (
     read === undefined ||
     !isItsLetter ||
     ![(member as Member).name, ...(read.whole.formerNames ?? [])].includes(name) ||
-    province !== partner.area
+    !goesToOutsideArea(read.whole.life.answers) ||
+    outsideAreaOf(read.whole.life.answers)?.slice(0, 2) !== partner.area
   )
     throw validationError(
       'NOT_FOUND',

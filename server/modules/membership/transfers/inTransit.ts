@@ -8,6 +8,7 @@ import { type Context, type Node, pageByOffset, Scope, type LocalizedText, type 
 import { type Answers, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, countDaysInclusive } from '#rules'
+import { goesToOutsideArea } from './areaChoices.ts'
 import { inboundProcedures, stalledStates, textAnswer, inTransitStates } from './row.ts'
 
 const isOpenWithin = ({ path }: Node) => {
@@ -78,7 +79,7 @@ export async function listTransfersInTransit(
     const isInbound = inboundProcedures.includes(procedure)
     const validUntil = (inTransitStates.includes(state) || state === 'EXPIRED' ? textAnswer(answers, 'validUntil') : '') || null
     const file =
-      state === 'AWAY' && answers['where'] === 'OUTSIDE'
+      state === 'AWAY' && goesToOutsideArea(answers)
         ? ('LETTER' as const)
         : state === 'ARRIVED' && 'signedBy' in answers
           ? ('RECEIPT' as const)

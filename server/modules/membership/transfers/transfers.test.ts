@@ -26,6 +26,7 @@ import { withApproval } from '../../../test/drivers/approvals.ts'
 import { assessDues, collectDues, appointDuesClerks, fetchDuesLedger } from '../../../test/drivers/dues.ts'
 import { bindPassToPhone, presentPass } from '../../../test/drivers/floating.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
+import { areaAnswer } from '../../../test/drivers/outside.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
 import * as drive from '../../../test/drivers/transfer.ts'
@@ -516,6 +517,24 @@ describe('outside the province', () => {
     await confirmArrival(home, coming)
     expect(await there()).toMatchObject([{ joinedOn: '2005-07-01', stage: 'FULL' }])
     expect(await fileOf(receiver, coming)).toMatchObject({ letterNo: '44-9', receivedOn: today() })
+  })
+
+  test('a place chosen by its area also exchanges signed files, with the partner of that area only', async () => {
+    const { branch, sender } = actors
+    const send = async (name: string, place: string) => {
+      const to = { where: 'ELSEWHERE', area: await areaAnswer(branch, place), addressee: `${place}委组织部` }
+      const caseId = await openCaseAs(branch, 'transfer', { member: await createMember(name), ...to, cause: 'WORK' })
+      await drive.confirmTransfer(branch, caseId)
+      await approveTransfer(sender, caseId)
+      const { letterNo } = await fileOf(sender, caseId)
+      const receipt = { letterNo, name, receiver: '长安镇党委', receivedOn: today() }
+      return { caseId, file: await signAsPartner('yigongli-transfer-receipt+jws', receipt) }
+    }
+    const near = await send('罗邻县', '蒙自市')
+    await expect(importFile(sender, near.file)).rejects.toThrow('NOT_FOUND')
+    await takeStepAs(sender, near.caseId, 'cancel', { reason: '不去了' })
+    const far = await send('罗伙伴', '东莞市')
+    expect(await importFile(sender, far.file)).toBe(far.caseId)
   })
 
   test.each([
