@@ -211,7 +211,9 @@ describe('transfer to another county', () => {
 describe('transfer of a secretary', () => {
   test('vacates the seat from today and notifies the superior until a new secretary is entered', async () => {
     const [, , memberId = ''] = people
+    expect(await notificationTitles(town)).toContain(`${old}尚未登记书记`)
     await setSecretary(old, memberId)
+    await testApp.catchUp()
     const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })
     expect((await branch()).findings.map(({ ruleId }) => ruleId)).not.toContain('ORG-NO-COMMITTEE')
     await town.call(transferMember, transferRequest(memberId, next))
