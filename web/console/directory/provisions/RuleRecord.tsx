@@ -4,7 +4,6 @@ import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/directory/provisions'
 import {
   addDays,
-  dayOf,
   gatheringKindForRule,
   type Parameter,
   parametersOf,
@@ -21,6 +20,7 @@ import { Field } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { Form } from '../../ui/field/Form.tsx'
+import { useToday } from '../../ui/field/today.ts'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { DefaultNotice } from './Defaults.tsx'
@@ -87,7 +87,7 @@ function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone
   const localize = useLocalize()
   const action = useAction(putProvision)
   const [id] = useState(() => newIdFor(`provision.${organisation.id}.${rule.id}`))
-  const tomorrow = addDays(dayOf(new Date()), 1)
+  const tomorrow = addDays(useToday(), 1)
   const saved = { params: rule.params as typeof rule.params | null, from: tomorrow as string | null, source: '', article: '' }
   const draft = useDraft(`provision.${id}`, saved)
   const { from, source } = draft.value
