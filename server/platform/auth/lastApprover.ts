@@ -39,7 +39,7 @@ export const leavesSoleApprover = async (ctx: Context, services: Services, post:
 
 /**
  * Checks whether no post could be granted any more if this post ended. An APPROVER is also the last if no second person would remain for
- * organisation changes, local rules and exports.
+ * changes that need `agree:change`.
  * @param lastDay the post's new last day; default: it ends now
  */
 export async function isLastApprover(ctx: Context, services: Services, post: Post, lastDay: string | null = null): Promise<boolean> {

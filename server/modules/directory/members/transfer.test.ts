@@ -212,6 +212,8 @@ describe('transfer of a secretary', () => {
   test('vacates the seat from today and notifies the superior until a new secretary is entered', async () => {
     const [, , memberId = ''] = people
     expect(await notificationTitles(town)).toContain(`${old}尚未登记书记`)
+    // An earlier test put an administrator at the branch itself, who would be notified instead.
+    await testApp.inside((ctx) => ctx.query(sql`delete from platform.post where node_id = ${id(old)} and role = 'COMMITTEE_ADMIN'`))
     await setSecretary(old, memberId)
     await testApp.catchUp()
     const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })
