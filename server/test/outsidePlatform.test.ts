@@ -101,6 +101,7 @@ test('an organisation leaves on receipt, but only with the members named in its 
   expect(await textOf(committee, caseId, 'approve')).toMatch(/党员2名.*有效期至2026年10月15日.*中共县委/s)
   expect(await textOf(committee, caseId, 'approve')).toMatch(/通讯地址、电话：陕西省西安市蓝田县.*回执联.*中共镇党委.*厂总支连同党员2名/s)
   await takeStepAs(committee, caseId, 'receipt', { receivedOn: today })
+  expect(await textOf(committee, caseId, 'approve')).toContain('本介绍信已使用')
   await testApp.catchUp()
   expect(await committee.who.call(getOrganisation, { params: { organisationId: moving.entryId } })).toMatchObject({ dissolvedOn: today })
   expect(await fetchBalance()).toMatchObject({ unexplained: 0, reasons: { BRANCH_OUT: -2 } })

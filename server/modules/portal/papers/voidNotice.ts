@@ -12,6 +12,7 @@ const lapsedStates: Readonly<Record<string, readonly string[]>> = { mandate: ['E
 export function findVoidNotice({ procedure, version, state, stateWords, end, entries }: Case, entry: Entry): string | undefined {
   const isReplaced = entry.step !== 'open' && entries.slice(entries.indexOf(entry) + 1).some(({ step }) => step === 'reissue')
   if (procedure === 'transfer-whole-out' && isReplaced) return '已申请重开，本文书已失效，仅供存档'
+  if (procedure === 'transfer-whole-out' && entry.step === 'approve' && end === 'done') return '本介绍信已使用，仅供存档'
   const hasLapsed = end === 'withdrawn' || (end === 'refused' && entry.step !== 'open') || lapsedStates[procedure]?.includes(state) === true
   const decision = findProcedure(procedure, version)?.states[state]?.paper
   const isDecision = decision !== undefined && decision.zh === entry.paper?.zh
