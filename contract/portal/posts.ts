@@ -18,6 +18,8 @@ export const grantPost = operation({
       phone: Phone.optional(),
       name: line(40).optional(),
       holderOf: Id.optional(),
+      /** Refuses a number whose account has another name. By default the post goes to that account. */
+      checkName: z.boolean().optional(),
       role: z.enum(roleNames),
       from: Day,
       until: Day.nullable(),

@@ -67,17 +67,6 @@ const codeRemark = {
   en: ' If only one administrator can then sign in, they issue the successor’s activation code without a further approval.',
 }
 
-/** A mistyped number must not select another person's account. @throws DomainError INVALID */
-function assertSameName(typedName: string, accountName: string): void {
-  if (typedName.trim() === accountName) return
-  throw validationError(
-    'INVALID',
-    'body.name',
-    '姓名与该手机号的账号不一致，请核对姓名和手机号。',
-    'The account with this number has another name. Check the name and the number.',
-  )
-}
-
 /** A second account would take the new number, so that the member's own account could never move to it. @throws DomainError INVALID */
 async function assertNotMember(ctx: Context, { accountId }: HeldPost): Promise<void> {
   if ((await ctx.find(sql`select from platform.account where id = ${accountId} and subject_id is not null`)) === undefined) return
@@ -135,9 +124,8 @@ async function handOver(
     services,
     node,
     id,
-    { ...body, role, from, until: null },
+    { ...body, role, from, until: null, checkName: true },
     async ({ accountId, name, remark }) => {
-      assertSameName(body.name, name)
       // A successor who already approves here does not replace the lost second person.
       const [approving] = await queryCurrentPosts(
         ctx,

@@ -176,3 +176,11 @@ test('a place lists only the roles that can be granted there', async () => {
   expect(await rolesAt('甲县委')).toContain('REVIEWER')
   expect(await rolesAt('甲县委')).not.toContain('CASE_OFFICER')
 })
+
+test('with `checkName`, a mistyped number does not appoint its owner', async () => {
+  const phone = '19700000193'
+  await testApp.signIn('MEMBER', '甲村党支部', { memberId: await register('孙有才', phone), name: '孙有才', phone })
+  const { params, body } = recorderGrant('周小梅', phone)
+  const refusal = await securityAdmin.refusal(grantPost, { params, body: { ...body, checkName: true } })
+  expect(refusal).toMatchObject({ fields: [{ path: 'body.name', message: expect.stringContaining('孙有才') }] })
+})

@@ -155,6 +155,7 @@ export async function grantSinglePost(
   if (subjectId !== null && account.subjectId !== subjectId) throw phoneTakenError()
   // A family often shares one number.
   const linksOtherName = linksMember && account.name !== name
+  if (body.checkName === true && account.name !== name && !linksOtherName) throw otherNameError(account.name)
   // A non-member needs approval, because the number could be the granter's second phone. A branch without members has no data to protect
   // yet.
   const isOutsider =
@@ -223,6 +224,14 @@ const phoneTakenError = (): DomainError =>
     'body.phone',
     '该手机号已由另一名党员用于登录，请先在党员信息中填写本人的手机号。',
     'Another member signs in with this number. Enter the holder’s own number in their member record first.',
+  )
+
+const otherNameError = (accountName: string): DomainError =>
+  validationError(
+    'INVALID',
+    'body.name',
+    `该手机号的账号姓名为${accountName}，请核对姓名和手机号。`,
+    `The account with this number has the name ${accountName}. Check the name and the number.`,
   )
 
 const selfGrantError = () =>

@@ -78,7 +78,7 @@ export function GrantForm({ place, people, grantableRoles, postId, initialRole, 
       action={granting}
       onSend={async ({ until }) => {
         if (role === '' || from === null) return
-        const holder = chosen ? { holderOf } : { name, phone }
+        const holder = chosen ? { holderOf } : { name, phone, checkName: true }
         await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until } })
       }}
       onDone={() => {
