@@ -3,6 +3,7 @@ import { rosterActions } from '#contract/administration/rosterUpdates'
 import { type Context, domainError, findAccountsBySubject, requireApproval } from '#platform'
 import type { ImportRequest, ImportRun } from '../definition.ts'
 import { type Change, loadComparison, takesDate } from './comparison.ts'
+import { headingOf } from './details.ts'
 
 /** People named per action. Every new secretary is named, because the approval grants their post. */
 const maxNames = 20
@@ -35,6 +36,7 @@ function describeChanges(selected: readonly Change[], language: 'zh' | 'en'): st
     const people = changes.slice(0, action === 'APPOINTED' ? undefined : maxNames).map(({ name, branchName, on, notes, detail }) => {
       const facts = [
         ...(action === 'APPOINTED' || action === 'MOVED' || detail?.field === 'phone' ? notes.map((note) => note[language]) : [branchName]),
+        ...(detail && detail.field !== 'phone' ? [headingOf(detail.field)?.[language]] : []),
         ...(takesDate(action) ? [on] : []),
       ]
       return language === 'zh' ? `${name}（${facts.join('，')}）` : `${name} (${facts.join(', ')})`

@@ -1,6 +1,6 @@
 /** Compares the whole file with the records: corrected identity numbers, absent members and secretaries. */
 import { rosterChangeKinds } from '#contract/administration/rosterUpdates'
-import { listUnlistedMembers, type UnlistedMember } from '#modules/directory/members'
+import { listMemberLinks, listUnlistedMembers, type UnlistedMember } from '#modules/directory/members'
 import { type Context, Scope, sql } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
 import type { CheckedRows, ImportRun, RevisedRows } from '../definition.ts'
@@ -88,6 +88,27 @@ async function deselectOpenAdmissions(ctx: Context, changes: readonly Change[]):
   }
 }
 
+/** A placeholder number may fill a whole column. */
+const maxPhoneUsers = 3
+
+/** Adds a note to a new phone number that another member has on record, or gets from the same file. */
+async function noteSharedPhones(ctx: Context, { services: { secrets } }: ImportRun, findings: readonly Finding[]): Promise<void> {
+  const claims = findings.flatMap(({ changes, unmatched }) =>
+    changes.flatMap((change) => {
+      const phone = change.detail?.field === 'phone' ? change.detail.after : change.memberId === null && unmatched?.row.phone
+      return phone ? { id: change.memberId, name: change.name, phone, change } : []
+    }),
+  )
+  const replacements = claims.filter(({ change }) => change.kind === 'DETAIL')
+  const hashes = replacements.flatMap(({ phone }) => secrets.lookups('phone', phone))
+  const byPhone = Map.groupBy([...(await listMemberLinks(ctx, secrets, hashes, [])), ...claims], ({ phone }) => phone)
+  for (const { id, phone, change } of replacements) {
+    const names = (byPhone.get(phone) ?? []).slice(0, maxPhoneUsers).flatMap((user) => (user.id === id ? [] : user.name))
+    if (names.length > 0)
+      change.notes.push({ zh: `与${names.join('、')}的手机号相同，请核对`, en: `This is also the number of ${names.join(', ')}. Check it` })
+  }
+}
+
 /** Stores the changes of a checked file. A member is absent only if their branch has rows, and no failed or skipped row may be theirs. */
 export async function compareFile(ctx: Context, run: ImportRun, checked: CheckedRows): Promise<RevisedRows> {
   const findings = checked.findings as Finding[]
@@ -121,6 +142,7 @@ export async function compareFile(ctx: Context, run: ImportRun, checked: Checked
   for (const { changes: own } of findings)
     if (own.some(({ kind, selected }) => kind === 'IDENTITY' && !selected)) for (const change of own) change.selected = false
   await deselectOpenAdmissions(ctx, ofRows)
+  await noteSharedPhones(ctx, run, findings)
   const secretaries = await listSecretaryChanges(ctx, run, findings, directory)
   await deselectFormerSecretaries(ctx, secretaries)
   const changes = [...ofRows, ...secretaries, ...absences]

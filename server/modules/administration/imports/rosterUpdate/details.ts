@@ -26,8 +26,11 @@ const listOverwrites = ({ stored, changes }: StoredPlan): Detail[] =>
     return before && after && before !== after ? { field, before, after } : []
   })
 
+/** Returns the name of a field, as in the roster's heading. */
+export const headingOf = (field: Detail['field']): Words | undefined => rosterFields.find(({ key }) => key === field)?.heading
+
 function describeDetail({ field, before, after }: Detail): Words {
-  const heading = rosterFields.find(({ key }) => key === field)?.heading
+  const heading = headingOf(field)
   const values = (language: 'zh' | 'en') =>
     [before, after].map((value) => (field === 'phone' ? maskPhone(value) : (codeNames[field]?.[value]?.[language] ?? value))).join(' → ')
   return { zh: `${heading?.zh}：${values('zh')}`, en: `${heading?.en}: ${values('en')}` }

@@ -47,8 +47,22 @@ export function dropDepartureWarnings(value: UpdateRow | undefined, plan: Member
     plan.problems = plan.problems.filter(({ field }) => !standingItems.some((item) => item === field))
 }
 
-function describeNewcomer({ row, changedOn, arrival, departure }: UpdateRow, subject: Subject, stage: string, today: string): Change[] {
-  if (departure?.isCertain === true || row.membership === 'TERMINATED') return []
+/** 从昆明转出 and 已转回 may describe the way into the branch. */
+const inboundTransfer = /[从由自][^本我\d，,]*[转调]出|[转调]回|[至到][本我]/
+
+/** Checks whether a row says that the person has left and has not come back. */
+function hasLeft({ row, changedOn, arrival, departure }: UpdateRow): boolean {
+  if (departure?.isCertain === true || row.membership === 'TERMINATED') return true
+  if (departure?.hasHappened !== true) return false
+  if (departure.action !== 'MOVED_OUT') return true
+  if (inboundTransfer.test(departure.text)) return false
+  const arrivedOn = arrival?.on ?? row.branchSince
+  return arrivedOn === undefined || changedOn === undefined ? arrival === undefined : arrivedOn < changedOn
+}
+
+function describeNewcomer(value: UpdateRow, subject: Subject, stage: string, today: string): Change[] {
+  if (hasLeft(value)) return []
+  const { row, changedOn, arrival, departure } = value
   const joinedOn = subject.joinedOn ?? today
   const isAdmitted =
     stage === 'PROBATIONARY' && (row.branchSince ?? arrival?.on ?? '') <= joinedOn && joinedOn >= addMonths(today, -recentAdmissionMonths)
@@ -94,9 +108,9 @@ function compareRecord(value: UpdateRow, subject: Subject, stored: Stored, branc
     )
   if (stored.stage === 'PROBATIONARY' && (row.stage === 'FULL' || (row.stage === undefined && row.fullMemberOn !== undefined))) {
     const end = addMonths(stored.joinedOn ?? today, probationMonths)
-    const written = row.fullMemberOn ?? changedOn
+    const written = row.fullMemberOn ?? value.fullMembership?.on ?? changedOn
     const date = dateFrom(written === end.slice(0, 7) ? undefined : written, end < today ? end : today)
-    const notes = [{ zh: `预备期满：${end}`, en: `End of probation: ${end}` }]
+    const notes = [{ zh: `预备期满：${end}`, en: `End of probation: ${end}` }, ...quoteRemark(value.fullMembership)]
     changes.push(createChange('FULL', subject, { ...date, actions: ['MADE_FULL'], selected: date.on >= end, notes }))
   }
   if (branch !== undefined && branch.id !== stored.organisationId) {
@@ -142,7 +156,7 @@ export function findDifferences(
       ? describeNewcomer(value, subject, member.stage, today)
       : [...compareRecord(value, subject, plan.stored, branch, today), ...listDetailChanges(plan, subject, today)]
   const isFull = member.stage === 'FULL' || changes.some(({ kind }) => kind === 'FULL')
-  const canServe = isFull && member.membership === 'NORMAL' && value.departure?.isCertain !== true
+  const canServe = isFull && member.membership === 'NORMAL' && !hasLeft(value)
   const place = entry.branch === null ? home : branch
   const titles = parseTitles(canServe ? (row.partyPost ?? '') : '').flatMap((title) => {
     const office = place && resolveTitle(title, place, directory)

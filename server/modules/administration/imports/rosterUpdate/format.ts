@@ -5,12 +5,19 @@ import { findEvent } from '../kinds/remarks.ts'
 import { type Row, rosterImportFormat } from '../kinds/rosterFormatDerived.ts'
 import { dateError, isBlank, parseDate, rowError } from '../spreadsheet/cells.ts'
 
+interface DatedRemark {
+  text: string
+  on: string | undefined
+}
+
 export interface UpdateRow {
   row: Row
   /** `isCertain` is false for a longer remark, which may be a plan or hearsay: 拟转出. */
-  departure?: { action: RosterAction; text: string; isCertain: boolean } | undefined
+  departure?: { action: RosterAction; text: string; isCertain: boolean; hasHappened?: boolean } | undefined
   /** A remark such as 7月15日转入. */
-  arrival?: { text: string; on: string | undefined } | undefined
+  arrival?: DatedRemark | undefined
+  /** A remark such as 7月25日转正. */
+  fullMembership?: DatedRemark | undefined
   /** YYYY-MM-DD or YYYY-MM. */
   changedOn?: string | undefined
 }
@@ -47,17 +54,17 @@ function readDeparture(today: string, text = ''): Omit<UpdateRow, 'row'> {
     const event = findEvent(text, word, today)
     if (event === undefined) continue
     const changedOn = event.isPlain || (event.on ?? '') <= today ? event.on : undefined
-    return { departure: { action, text: text.slice(0, 60), isCertain: event.isPlain }, changedOn }
+    return { departure: { action, text: text.slice(0, 60), isCertain: event.isPlain, hasHappened: event.hasHappened }, changedOn }
   }
   return {}
 }
 
-function readArrival(texts: readonly (string | undefined)[], today: string): UpdateRow['arrival'] {
-  const arrivals = texts.flatMap((text = '') => {
-    const event = findEvent(text, /转入|调入/, today)
+function findDatedRemark(texts: readonly (string | undefined)[], word: RegExp, today: string): DatedRemark | undefined {
+  const remarks = texts.flatMap((text = '') => {
+    const event = findEvent(text, word, today)
     return event === undefined ? [] : { text: text.slice(0, 60), on: (event.on ?? '') <= today ? event.on : undefined }
   })
-  return arrivals.find(({ on }) => on !== undefined) ?? arrivals[0]
+  return remarks.find(({ on }) => on !== undefined) ?? remarks[0]
 }
 
 /** Prefers a plain statement, and takes the date from any remark about the same departure. */
@@ -66,7 +73,12 @@ function readRemarks(texts: readonly (string | undefined)[], today: string): Omi
   const departures = remarks.flatMap((remark) => remark.departure ?? [])
   const departure = departures.find(({ isCertain }) => isCertain) ?? departures[0]
   const dated = remarks.find((remark) => remark.departure?.action === departure?.action && remark.changedOn !== undefined)
-  return { departure, changedOn: dated?.changedOn, arrival: readArrival(texts, today) }
+  return {
+    departure,
+    changedOn: dated?.changedOn,
+    arrival: findDatedRemark(texts, /转入|调入/, today),
+    fullMembership: findDatedRemark(texts, /转正|转为正式党员/, today),
+  }
 }
 
 export const updateFormat: ImportFormat<UpdateRow> = {
@@ -87,6 +99,7 @@ export const updateFormat: ImportFormat<UpdateRow> = {
       if (isBlank(text)) continue
       noted.changedOn = parseDate(text)
       if (noted.arrival) noted.arrival.on = noted.changedOn
+      if (noted.fullMembership && key === 'changedOn') noted.fullMembership.on = noted.changedOn
       display[key] = noted.changedOn ?? text
       if (noted.changedOn === undefined) problems.push(dateError(key, text))
       else if (key === 'diedOn') noted.departure = { action: 'DIED', text: `${text}去世`, isCertain: true }

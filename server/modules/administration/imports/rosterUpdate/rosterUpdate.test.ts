@@ -336,6 +336,40 @@ test('an admitted candidate is marked as not undoable, and a newcomer’s remark
   expect(JSON.stringify(rows)).not.toMatch(/与已登记的|保持原值/)
 })
 
+test('a person without a record who has left is no newcomer, and a remark dates a full membership', async () => {
+  const probationer = person('期满', hill, { 入党日期: `${year - 1}-05-04`, 人员类别: '预备党员' })
+  await register([probationer])
+  const rows = [
+    { ...probationer, 人员类别: '正式党员', 备注: `${year}年7月25日转正` },
+    person('走了', hill, { 备注: `${year}.7.20转出至昆明`, 党内职务: '书记' }),
+    person('来过', hill, { 备注: `${year}.1.5转入，${year}.7.20转出` }),
+    person('将走', hill, { 备注: '拟转出' }),
+    person('回来', hill, { 备注: `${year}.1.5转出，${year}.7.20转入` }),
+    person('外来', hill, { 备注: `${year}.7.20从昆明转出` }),
+  ]
+  const { id } = await previewFile(testApp, uploader, { kind: 'roster-update', ...sheet(rows) })
+  const changes = (await readChanges(uploader, id)).filter(({ kind }) => kind !== 'ABSENT')
+  expect.soft(changes.map(({ name }) => name)).toEqual(['将走', '回来', '外来', '期满'])
+  expect(changes.find(({ kind }) => kind === 'FULL')).toMatchObject({
+    on: `${year}-07-25`,
+    notes: [{}, { zh: `名册注明：${year}年7月25日转正` }],
+  })
+})
+
+test('an approval names a changed field without its value, and the other users of a new phone number', async () => {
+  const [member, owner] = [person('换号', hill, { 家庭住址: '新街二组' }), person('机主', north)] as const
+  await register([member, owner])
+  const phone = { 手机号: owner['手机号'] ?? '' }
+  const rows = [{ ...member, ...phone, 家庭住址: '老寨一组' }, person('同号', hill, { ...phone, 身份证号: newNumber('19700101') })]
+  const params = { importId: (await previewFile(testApp, uploader, { kind: 'roster-update', ...sheet(rows) })).id }
+  const ids = (await readChanges(uploader, params.importId)).filter(({ kind }) => kind === 'DETAIL').map(({ id }) => id)
+  const { version } = await uploader.call(putRosterChanges, { params, body: { ids, selected: true } })
+  const { detail } = await uploader.refusal(commitImport, { params, body: { version } })
+  expect.soft(detail).toContain('与机主、同号的手机号相同')
+  expect.soft(detail).toMatch(/换号（山村党支部，[^）]*住[址地]）/)
+  expect(detail).not.toContain('老寨')
+})
+
 test('a year that an earlier release locked keeps counting 其他 among the minorities', async () => {
   const listMinorities = () => listNamesInCell(uploader, testApp.node(north), year, 'minorities')
   await lockYear(uploader, testApp.node('县委'), year)
