@@ -48,8 +48,13 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
       <Alert
         type={failed > 0 ? 'warning' : 'info'}
         showIcon
-        title={t('imports.preview.summary', { counts: countsText(detail) })}
-        description={t(failed > 0 ? 'imports.preview.withFailed' : 'imports.preview.notStored')}
+        title={t(isUpdate ? 'imports.preview.differences' : 'imports.preview.summary', { counts: countsText(detail) })}
+        description={
+          <>
+            {isUpdate && <p>{t('imports.preview.onlySelected')}</p>}
+            {failed > 0 ? t('imports.preview.withFailed') : !isUpdate && t('imports.preview.notStored')}
+          </>
+        }
       />
       <Notices importId={detail.id} />
       <RowsTable

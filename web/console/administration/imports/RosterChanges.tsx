@@ -60,7 +60,7 @@ export function RosterChanges({ detail }: { detail: ImportDetail }) {
       {isOpen && items.length > 0 && <BulkChoices items={items} choose={choose} />}
       <FormError problem={saving.problem} />
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll a wide table */}
-      <div className="import-rows" role="group" tabIndex={0} aria-label={t('imports.changes.title')}>
+      <div className="import-rows import-changes" role="group" tabIndex={0} aria-label={t('imports.changes.title')}>
         <Table<RosterChange>
           size="small"
           rowKey="id"
@@ -167,8 +167,8 @@ function useColumns(isOpen: boolean, choose: Choose): TableColumnsType<RosterCha
   )
   return [
     { title: t('imports.changes.name'), render: (_, change) => renderName(change) },
-    { title: t('imports.changes.branch'), dataIndex: 'branchName' },
-    { title: t('imports.changes.kind'), render: (_, { kind }) => t(rosterChangeKinds.words[kind]) },
+    { title: t('imports.changes.branch'), dataIndex: 'branchName', className: 'import-wrapped' },
+    { title: t('imports.changes.kind'), className: 'import-wrapped', render: (_, { kind }) => t(rosterChangeKinds.words[kind]) },
     { title: t('imports.changes.action'), render: (_, change) => renderAction(change) },
     { title: t('imports.changes.date'), render: (_, change) => renderDate(change) },
     { title: t('imports.rows.outcome'), hidden: isOpen, render: (_, change) => renderOutcome(change) },
