@@ -34,6 +34,7 @@ test('keys and first share one key file, and a key file of another installation 
   const rescue = (phone: string) => run('first.ts', '--name=王芳', `--phone=${phone}`, '--role=ORG_DEPARTMENT')
   await expect(rescue('19900000102')).rejects.toThrow('不能兼任')
   expect((await rescue('19900000103')).stdout).toContain('王芳已任组织部管理员')
+  expect((await run('first.ts', '--name=李错号', '--phone=19900000103', '--role=ORG_DEPARTMENT')).stdout).toMatch(/王芳已任.*不是李错号/s)
   expect((await run('password.ts', '19900000103')).stdout).toContain('王芳的登录密码')
   expect((await readdir(folder)).filter((file) => file.includes('keys'))).toEqual(['production-keys.json'])
 

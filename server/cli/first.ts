@@ -67,10 +67,14 @@ async function ensureTopOrganisation(ctx: Context, services: Services, { organis
 
 /**
  * Appoints an administrator at the top organisation. Repeating it adds no second post.
- * @returns the number of people who can approve posts afterwards
+ * @returns the account's name, which an existing account keeps, and the number of people who can approve posts afterwards
  * @throws Error if the person holds an incompatible post
  */
-async function appointAdministrator(ctx: Context, services: Services, input: CliOptions): Promise<number> {
+async function appointAdministrator(
+  ctx: Context,
+  services: Services,
+  input: CliOptions,
+): Promise<{ name: string; administrators: number }> {
   const nodeId = await ensureTopOrganisation(ctx, services, input)
   const accountId = await services.identity.ensureAccount(ctx, {
     id: randomUUID(),
@@ -78,6 +82,7 @@ async function appointAdministrator(ctx: Context, services: Services, input: Cli
     phone: input.phone,
     subjectId: null,
   })
+  const { name } = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
   const top = await ctx.get(sql<{ name: string; county: string; path: string }>`
     select short_name as name, county, path from organisations.organisation where id = ${nodeId}`)
   const posts = await services.identity.posts(ctx, accountId)
@@ -98,8 +103,8 @@ async function appointAdministrator(ctx: Context, services: Services, input: Cli
       accountId: admin.accountId,
       kind: 'identity.post',
       title: {
-        zh: `${input.name}已任${top.name}${roles[input.role].zh}`,
-        en: `${input.name} is now ${roles[input.role].en.toLowerCase()} at ${top.name}`,
+        zh: `${name}已任${top.name}${roles[input.role].zh}`,
+        en: `${name} is now ${roles[input.role].en.toLowerCase()} at ${top.name}`,
       },
       body: {
         zh: '该岗位由运维人员在服务器上授予。如有疑问，请立即核实。',
@@ -110,7 +115,7 @@ async function appointAdministrator(ctx: Context, services: Services, input: Cli
       once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
     })),
   )
-  return new Set(admins.filter(({ role }) => role !== 'AUDITOR').map((admin) => admin.accountId)).size
+  return { name, administrators: new Set(admins.filter(({ role }) => role !== 'AUDITOR').map((admin) => admin.accountId)).size }
 }
 
 try {
@@ -119,8 +124,12 @@ try {
     if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
     const app = await openYigongli(config, url)
     try {
-      const administrators = await transact(pool, (ctx) => appointAdministrator(ctx, app.services, input))
-      console.log(`${input.name}已任${roles[input.role].zh} / ${input.name} now has the role “${roles[input.role].en}”`)
+      const { name, administrators } = await transact(pool, (ctx) => appointAdministrator(ctx, app.services, input))
+      console.log(`${name}已任${roles[input.role].zh} / ${name} now has the role “${roles[input.role].en}”`)
+      if (name !== input.name)
+        console.log(
+          `! 该手机号的账号姓名不是${input.name}，号码有误的请终止该岗位 / the account has another name; end the role if the number is wrong`,
+        )
       if (config.zone === 'intranet') console.log(await issuePassword(app, input.phone))
       else if (config.smsUrl === undefined)
         console.log(`未配置短信的，请生成登录密码 / SMS is not configured, so create a password: npm run password -- ${input.phone}`)
