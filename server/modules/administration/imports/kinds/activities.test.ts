@@ -130,6 +130,17 @@ test('imported hours count and can be corrected, and none are owed for the month
   expect(await readLedger('张三', year + 1)).toMatchObject({ learning: { missingTenths: 320 } })
 })
 
+test('hours of two quarters add up, and a replacement or an overlap warns', async () => {
+  await goLive(`${year}-07-01`)
+  const loadHours = (period: string, hours: number) =>
+    load('studyHours', [[`${year}年${period}学时统计`], ['姓名', '学时'], ['王五', hours]])
+  expect([await loadHours('第一季度', 8), await loadHours('第二季度', 6)].flatMap(summarise)).toEqual(['added', 'added'])
+  const { items } = await secretary.call(listLedgers, { params, query: { year: `${year}` } })
+  expect(items.find(({ name }) => name === '王五')).toMatchObject({ importedTenths: 140 })
+  expect((await loadHours('第二季度', 7)).rows[0]?.problems[0]?.message.zh).toContain('已导入的6学时')
+  expect(summarise(await loadHours('上半年', 15))).toEqual(['added hours'])
+})
+
 test('floating members are imported once, and their deadlines run from the go-live day', async () => {
   await goLive(today)
   const file = [

@@ -1,9 +1,11 @@
-/** Columns, cell checks and row results that the ledgers of meetings, study hours and floating members share. */
+/** Columns, cell checks and row results that the ledgers (台账) share. */
 import type { RowProblem } from '#contract/administration/imports'
-import type { ImportField, ParsedRow, RowResult, SourceRow } from '../definition.ts'
+import { cut } from '#contract/characters'
+import type { ImportField, ImportFormat, ParsedRow, RowResult, SourceRow } from '../definition.ts'
 import { compact, dateError, isBlank, parseDate, rowError, rowWarning } from '../spreadsheet/cells.ts'
-import { findYearInTitle } from '../spreadsheet/periods.ts'
+import { findYearInTitle, subjectOfTitle } from '../spreadsheet/periods.ts'
 import type { TitleField } from '../spreadsheet/tables.ts'
+import { organisationInTitle } from './rosterFormatValues.ts'
 
 /** Declares a column. @param headings the Chinese heading, then its synonyms, separated by spaces */
 export function column(key: string, headings: string, en: string, more: Partial<ImportField> = {}): ImportField {
@@ -15,6 +17,41 @@ export function column(key: string, headings: string, en: string, more: Partial<
 export const yearField: TitleField = {
   ...column('year', '年度 年份 学习年度', 'Year', { hint: { zh: '用于未写年份的日期', en: 'For dates without a year' } }),
   fromTitle: findYearInTitle,
+}
+
+/** Finds the branch in a title such as 2026年上半年东关村党支部会议台账. Any subject may follow its name. */
+function findBranchInTitle(title: string): string | undefined {
+  if (subjectOfTitle(title) === '') return undefined
+  const plain = title.replaceAll(/\d{4}\s*年度?|第?[1-4一二三四]季度|[上下]半年|[\d一二三四五六七八九十至-]+月份?/g, ' ')
+  const name = organisationInTitle((/^.*?支部(?!副?书记)(委员会)?/s.exec(plain) ?? /^.*?党总支(?!部?副?书记)/s.exec(plain))?.[0] ?? '')
+  return /^(全.|农?村|社区)党?支部|三会一课|台账/.test(name ?? '') ? undefined : name
+}
+
+const unstoredNote = column('note', '备注 说明 备注说明 情况说明', 'Note', {
+  generated: true,
+  asShown: true,
+  hint: { zh: '仅用于核对，不保存', en: 'Shown for checking, and not stored' },
+})
+
+/**
+ * Adds the rules of every ledger. The title may name the branch. A remark may contradict its row, so it becomes a warning, unless the
+ * format stores it in its own field `note`.
+ */
+export function ledgerFormat<Value>(format: ImportFormat<Value>): ImportFormat<Value> {
+  const fields = format.fields.map((field) => (field.key === 'branch' ? { ...field, fromTitle: findBranchInTitle } : field))
+  if (fields.some(({ key }) => key === 'note')) return { ...format, fields }
+  function parse(row: SourceRow, today: string): ParsedRow<Value> {
+    const parsed = format.parse(row, today)
+    const note = cut(row.cells.note ?? '', 200)
+    if (isBlank(note) || parsed.problems.some(({ field }) => field === 'note')) return parsed
+    const warning = rowWarning(
+      'note',
+      `备注“${note}”不保存，请核对本行是否需要修改或跳过。`,
+      `The note "${note}" is not stored. Check whether to correct or skip this row.`,
+    )
+    return { ...parsed, problems: [...parsed.problems, warning] }
+  }
+  return { ...format, fields: [...fields, unstoredNote], parse }
 }
 
 /** The result of a row that the database rules out. */

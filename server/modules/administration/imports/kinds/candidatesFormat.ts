@@ -4,7 +4,9 @@ import { stages } from '#contract/directory/members'
 import type { ImportedCandidate } from '#modules/membership/admission'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { dateError, isBlank, parseDate, parseIdentityNumber, rowError, splitNames } from '../spreadsheet/cells.ts'
-import { column } from './activityCells.ts'
+import { subjectOfTitle } from '../spreadsheet/periods.ts'
+import type { TitleField } from '../spreadsheet/tables.ts'
+import { column, ledgerFormat } from './activityCells.ts'
 import { hasHappened } from './remarks.ts'
 import { readRosterRow } from './rosterFormat.ts'
 import { rosterFields } from './rosterFormatFields.ts'
@@ -48,6 +50,16 @@ const dateFields = [
 const namesHint = { zh: '本支部正式党员的姓名，用“、”分隔', en: 'Names of full members of the branch, separated by commas' }
 const endedHint = { zh: '仅用于识别已取消、已转出或已入党的人员，不保存', en: 'Only read to find people who are no longer candidates' }
 
+/** The stage that everyone in the list has reached. A row's own stage, or the date of a later stage, wins. */
+const listStageField: TitleField = {
+  ...column('listStage', '名册类别', 'Stage of the list', { generated: true }),
+  fromTitle(title) {
+    const subject = subjectOfTitle(title)
+    const named = ['申请人', '积极分子', '发展对象'].filter((name) => subject.includes(name))
+    return named.length === 1 && !/拟|推荐|人选|计划/.test(subject) ? named[0] : undefined
+  },
+}
+
 const fields: readonly ImportField[] = [
   ...rosterFields.filter(({ key }) => personKeys.includes(key)),
   {
@@ -58,10 +70,23 @@ const fields: readonly ImportField[] = [
     hint: { zh: '不填时按已填的日期确定', en: 'Follows from the dates when empty' },
   },
   ...dateFields,
-  { key: 'mentors', heading: { zh: '培养联系人', en: 'Mentors' }, synonyms: ['培养人'], hint: namesHint },
-  { key: 'introducers', heading: { zh: '入党介绍人', en: 'Sponsors' }, synonyms: ['介绍人'], hint: namesHint },
+  {
+    key: 'mentors',
+    heading: { zh: '培养联系人', en: 'Mentors' },
+    synonyms: ['培养人', '培养联系人1', '培养联系人一', '培养人1'],
+    hint: namesHint,
+  },
+  {
+    key: 'introducers',
+    heading: { zh: '入党介绍人', en: 'Sponsors' },
+    synonyms: ['介绍人', '入党介绍人1', '入党介绍人一', '介绍人1'],
+    hint: namesHint,
+  },
   column('status', '状态 当前状态 培养状态 发展状态 人员状态 变动情况', 'Status', { generated: true, hint: endedHint }),
-  column('note', '备注 说明', 'Note', { generated: true, hint: endedHint }),
+  column('secondMentor', '培养联系人2 培养联系人二 培养人2', 'Second mentor', { generated: true }),
+  column('secondIntroducer', '入党介绍人2 入党介绍人二 介绍人2', 'Second sponsor', { generated: true }),
+  column('stageOn', '确定日期 确定时间', 'Date of the stage', { generated: true }),
+  listStageField,
 ]
 
 /** 培训已取消 and 已递交入党申请书 end nothing. */
@@ -104,10 +129,30 @@ function readDates({ cells }: SourceRow, today: string, problems: RowProblem[]):
 
 const requiredDates = { APPLICANT: ['appliedOn'], ACTIVIST: ['activistOn'], DEVELOPMENT_TARGET: ['activistOn', 'targetOn'] }
 
+/** Copies 确定日期 to the date of the stage that the row or its title names. */
+function withStageDate(row: SourceRow, problems: RowProblem[]): SourceRow {
+  const { stageOn = '', stage = '', listStage = '' } = row.cells
+  if (isBlank(stageOn)) return row
+  const [named, other] = new Set([stage, listStage].flatMap((text) => parseStage(text) ?? []))
+  if (other === undefined && (named === 'ACTIVIST' || named === 'DEVELOPMENT_TARGET')) {
+    const key = named === 'ACTIVIST' ? 'activistOn' : 'targetOn'
+    return isBlank(row.cells[key] ?? '') ? { ...row, cells: { ...row.cells, [key]: stageOn } } : row
+  }
+  problems.push(
+    rowError(
+      'stageOn',
+      '无法判断是哪个阶段的日期。请把该列匹配为“确定积极分子日期”或“列为发展对象日期”。',
+      'The stage of this date is unclear. Match the column to “Activist since” or “Development target since”.',
+    ),
+  )
+  return row
+}
+
 function readStage({ cells }: SourceRow, problems: RowProblem[]): CandidateRow['stage'] | undefined {
   const isFilled = (key: string) => !isBlank(cells[key] ?? '')
   const reached = isFilled('targetOn') ? 'DEVELOPMENT_TARGET' : isFilled('activistOn') ? 'ACTIVIST' : 'APPLICANT'
-  const stage = isFilled('stage') ? candidateStages.find((each) => each === parseStage(cells.stage ?? '')) : reached
+  const implied = candidateStages.findLast((each) => each === reached || each === parseStage(cells.listStage ?? ''))
+  const stage = isFilled('stage') ? candidateStages.find((each) => each === parseStage(cells.stage ?? '')) : implied
   if (stage === undefined) {
     problems.push(
       rowError(
@@ -128,7 +173,13 @@ function readStage({ cells }: SourceRow, problems: RowProblem[]): CandidateRow['
     )
   for (const { key, heading } of dateFields)
     if (requiredDates[stage].includes(key) && !isFilled(key))
-      problems.push(rowError(key, `请填写${heading.zh}。`, `Enter “${heading.en}”.`))
+      problems.push(
+        rowError(
+          key,
+          `请填写${heading.zh}；不是${stages.words[stage].zh}的，请修改人员类别。`,
+          `Enter “${heading.en}”, or correct the stage.`,
+        ),
+      )
   return stage
 }
 
@@ -139,7 +190,8 @@ function parse(row: SourceRow, today: string): ParsedRow<CandidateRow> {
   const identity = parseIdentityNumber(draft.identityNumber ?? '')
   if (!identity.ok && draft.identityNumber !== undefined) problems.push(rowError('identityNumber', identity.reason.zh, identity.reason.en))
   problems.push(...listEndedErrors(row, today))
-  const [dates, stage] = [readDates(row, today, problems), readStage(row, problems)]
+  const dated = withStageDate(row, problems)
+  const [dates, stage] = [readDates(dated, today, problems), readStage(dated, problems)]
   const display = { ...row.cells, ...personDisplay, ...dates, ...(stage && { stage: stages.words[stage].zh }) }
   if (!identity.ok || stage === undefined || problems.some(({ severity }) => severity === 'error'))
     return { value: undefined, display, problems }
@@ -150,8 +202,8 @@ function parse(row: SourceRow, today: string): ParsedRow<CandidateRow> {
     branch: draft.branchAsWritten ?? draft.branch,
     stage,
     dates,
-    mentors: splitNames(row.cells.mentors),
-    introducers: splitNames(row.cells.introducers),
+    mentors: [row.cells.mentors, row.cells.secondMentor].flatMap(splitNames),
+    introducers: [row.cells.introducers, row.cells.secondIntroducer].flatMap(splitNames),
   }
   return {
     value,
@@ -160,4 +212,4 @@ function parse(row: SourceRow, today: string): ParsedRow<CandidateRow> {
   }
 }
 
-export const candidatesFormat: ImportFormat<CandidateRow> = { fields, parse, keyOf: ({ person }) => person.identityNumber }
+export const candidatesFormat: ImportFormat<CandidateRow> = ledgerFormat({ fields, parse, keyOf: ({ person }) => person.identityNumber })

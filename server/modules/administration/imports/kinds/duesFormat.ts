@@ -6,7 +6,7 @@ import { formatFenAsYuan } from '#rules'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, dateError, isBlank, matchOption, parseAmount, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { parseLastMonth, parseYear } from '../spreadsheet/periods.ts'
-import { yearField } from './activityCells.ts'
+import { ledgerFormat, yearField } from './activityCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface DuesRow {
@@ -62,7 +62,7 @@ const fields: readonly ImportField[] = [
   {
     key: 'base',
     heading: { zh: '交纳基数', en: 'Income base' },
-    synonyms: bothSpellings('交纳基数 交费基数 党费基数 党费计算基数 计算基数 工资基数'),
+    synonyms: bothSpellings('交纳基数 交费基数 党费基数 党费计算基数 计算基数 工资基数 月工资基数'),
     sensitive: true,
     measure: 'monthlyIncome',
   },
@@ -111,6 +111,7 @@ const fenExponents: Record<string, number> = { 千: 5, 万: 6 }
 
 /** Reads 分, with the fraction that a formula may leave. Only an income can be in 千元 or 万元. */
 function parseFen(field: string, text: string): number | undefined {
+  if (/^\d[角毛]$/.test(text)) return Number(text[0]) * 10
   const [, digits, scale = ''] = /^(\d+(?:\.\d+)?)([千万])?元?$/.exec(text) ?? []
   return digits === undefined || (scale !== '' && field !== 'base') ? parseAmount(text) : Number(`${digits}e${fenExponents[scale] ?? 2}`)
 }
@@ -195,7 +196,7 @@ function parse(row: SourceRow, today: string): ParsedRow<DuesRow> {
   return { value: problems.every(({ severity }) => severity !== 'error') ? { member, values } : undefined, display, problems }
 }
 
-export const duesFormat: ImportFormat<DuesRow> = {
+export const duesFormat: ImportFormat<DuesRow> = ledgerFormat({
   fields,
   parse,
   keyOf: ({ member }) => memberKeyOf(member),
@@ -203,4 +204,4 @@ export const duesFormat: ImportFormat<DuesRow> = {
     zh: '每名党员只填一行；同名的请填写身份证号。',
     en: 'Use one row per member, and give namesakes their identity numbers.',
   },
-}
+})

@@ -7,7 +7,8 @@ import { hasHappened } from './remarks.ts'
 /** Lets an area also be split over three columns, as in 流向 above 省, 市 and 县. `field` then takes the province. */
 export function withAreaParts(field: ImportField): ImportField[] {
   const { key, heading, synonyms = [] } = field
-  const headingsOf = (levels: string) => [heading.zh, ...synonyms].flatMap((name) => levels.split(' ').map((level) => name + level))
+  const names = [heading.zh, ...synonyms].flatMap((name) => (name.endsWith('地') ? [name, name.slice(0, -1)] : name))
+  const headingsOf = (levels: string) => names.flatMap((name) => levels.split(' ').map((level) => name + level))
   const part = (en: string, zh: string, otherLevels: string): ImportField => ({
     key: key + en,
     heading: { zh: `${heading.zh}（${zh}）`, en: `${heading.en} (${en.toLowerCase()})` },

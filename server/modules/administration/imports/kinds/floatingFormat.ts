@@ -4,7 +4,8 @@ import type { ImportedAbsence } from '#modules/party-life/floating'
 import { addDays, addMonths, validateDepartureDates } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { dateError, matchOption, normalizeName, parseDate, parseYesNo } from '../spreadsheet/cells.ts'
-import { column, RowReader } from './activityCells.ts'
+import { parseYear } from '../spreadsheet/periods.ts'
+import { column, ledgerFormat, RowReader, yearField } from './activityCells.ts'
 import { findEndedCell, readArea, returnedHome, withAreaParts } from './floatingCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
@@ -42,6 +43,7 @@ const fields = [
   column('ended', '是否返回 是否已返回 是否返乡 是否已返乡 返回情况 返乡情况', 'Returned', { generated: true }),
   column('returnedOn', '返回日期 返回时间 实际返回时间 返乡时间', 'Return date', { generated: true }),
   column('note', '备注', 'Note', { asShown: true }),
+  { ...yearField, generated: true },
 ]
 
 const reasonSynonyms = { 打工: 'WORK', 工作: 'WORK', 就业: 'WORK', 创业: 'BUSINESS', 上学: 'STUDY', 读书: 'STUDY', 学习: 'STUDY' } as const
@@ -53,14 +55,15 @@ function readDates(reader: RowReader): Pick<FloatingRow, 'outOn' | 'expectedBack
     reader.warn(key, `只有年月，按${day}导入。`, `Only the month is given. It is imported as ${day}.`)
     return day
   }
-  const outOn = toDay('outOn', reader.pastDate('outOn')) ?? ''
+  const year = parseYear(reader.text('year'))
+  const outOn = toDay('outOn', reader.pastDate('outOn', year)) ?? ''
   if (outOn === '') reader.fail('outOn', '请填写外出日期。', 'Enter the departure date.')
   const back = reader.text('expectedBackOn').replace(/^(长期|[待未不]定|不确定|不详)$/, '')
   const expectedBackOn = toDay('expectedBackOn', parseDate(back))
   if (back !== '' && expectedBackOn === null) reader.problems.push(dateError('expectedBackOn', back))
   if (validateDepartureDates({ outOn, expectedBackOn }) !== undefined)
     reader.fail('expectedBackOn', '预计返回日期早于外出日期，请核对。', 'The return is before the departure. Check both dates.')
-  const lastContactOn = toDay('lastContactOn', reader.pastDate('lastContactOn'))
+  const lastContactOn = toDay('lastContactOn', reader.pastDate('lastContactOn', year))
   if ((lastContactOn ?? outOn) < outOn.slice(0, 7))
     reader.fail('lastContactOn', '联系日期早于外出日期，请核对或留空。', 'The contact is before the departure. Correct or clear it.')
   return { outOn, expectedBackOn, lastContactOn }
@@ -71,7 +74,8 @@ function checkStillAway(reader: RowReader, today: string): void {
   const status = reader.text('status')
   if (/流入(党员)?$/.test(status))
     reader.fail('status', '请跳过该行，另用“外地流入党员”导入。', 'Skip this row, and import it as “Floating members from elsewhere”.')
-  const returnedOn = parseDate(reader.text('returnedOn'))
+  const year = parseYear(reader.text('year')) ?? today.slice(0, 4)
+  const returnedOn = parseDate(reader.text('returnedOn').replace(/^(?=\d\d?月)/, `${year}年`))
   const endedCell = /已返|已回/.test(status) ? 'status' : findEndedCell(reader, returnedHome, today)
   const backCell = returnedOn !== undefined && returnedOn <= today ? 'returnedOn' : endedCell
   if (backCell !== undefined)
@@ -105,4 +109,4 @@ function parse(row: SourceRow, today: string): ParsedRow<FloatingRow> {
   return reader.finish(value, { ...shownDates, reason: floatReasons.words[value.reason].zh, note: value.note })
 }
 
-export const floatingFormat: ImportFormat<FloatingRow> = { fields, parse, keyOf: ({ member }) => memberKeyOf(member) }
+export const floatingFormat: ImportFormat<FloatingRow> = ledgerFormat({ fields, parse, keyOf: ({ member }) => memberKeyOf(member) })

@@ -2,8 +2,10 @@
 import type { ImportedGuest } from '#modules/party-life/floating'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { normalizeName, parseIdentityNumber, parseMobile } from '../spreadsheet/cells.ts'
-import { column, RowReader } from './activityCells.ts'
+import { parseYear } from '../spreadsheet/periods.ts'
+import { column, ledgerFormat, RowReader, yearField } from './activityCells.ts'
 import { findEndedCell, readArea, returnedHome, withAreaParts } from './floatingCells.ts'
+import { listNameWarnings } from './rosterFormat.ts'
 import { rosterFields } from './rosterFormatFields.ts'
 
 /** `area` and `branch` are as written in the file. */
@@ -26,10 +28,7 @@ const fields = [
   column('status', '流动状态 流动类型 状态', 'Status', { generated: true }),
   column('leftOn', '离开日期 离开时间 返回日期 返回时间', 'Departure date', { generated: true }),
   column('ended', '是否离开 是否已离开 是否返回 是否已返回 是否返乡 是否已返乡', 'Has left', { generated: true }),
-  column('note', '备注', 'Note', {
-    generated: true,
-    hint: { zh: '仅用于识别已离开的党员，不保存', en: 'Only read to find guests who have left' },
-  }),
+  { ...yearField, generated: true },
 ]
 
 const leftHost = new RegExp(`离开(?!原|家|老家)|${returnedHome.source}`, 'u')
@@ -39,7 +38,8 @@ function parse(row: SourceRow, today: string): ParsedRow<GuestRow> {
   for (const { key, heading, required } of fields)
     if (required === true && reader.text(key) === '') reader.fail(key, `请填写${heading.zh}。`, `Enter “${heading.en}”.`)
   const endedCell = /已[离返回]|^流出|外出/.test(reader.text('status')) ? 'status' : findEndedCell(reader, leftHost, today)
-  const leftCell = reader.pastDate('leftOn') === undefined ? endedCell : 'leftOn'
+  const year = parseYear(reader.text('year'))
+  const leftCell = reader.pastDate('leftOn', year) === undefined ? endedCell : 'leftOn'
   if (leftCell !== undefined)
     reader.fail(leftCell, '只导入仍在本地的流入党员，请跳过该行。', 'Only current guests are imported. Skip this row.')
   const identity = parseIdentityNumber(reader.text('identityNumber'))
@@ -47,21 +47,23 @@ function parse(row: SourceRow, today: string): ParsedRow<GuestRow> {
   const phone = parseMobile(reader.text('phone')) ?? ''
   if (phone === '' && reader.text('phone') !== '')
     reader.warn('phone', '不是11位手机号，未导入。', 'This is not a mobile number and is not imported.')
-  const date = reader.pastDate('arrivedOn') ?? ''
+  const date = reader.pastDate('arrivedOn', year) ?? ''
   const arrivedOn = date.length === 7 ? `${date}-01` : date
   if (arrivedOn !== date)
     reader.warn('arrivedOn', `只有年月，按${arrivedOn}导入。`, `Only the month is given. It is imported as ${arrivedOn}.`)
   if (identity.ok && arrivedOn < identity.bornOn)
     reader.fail('arrivedOn', '报到日期早于出生日期，请核对年份。', 'The arrival is before the date of birth. Check the year.')
+  const name = normalizeName(reader.text('name', 40).replace(/(?<=.)[(（][男女][)）]$/s, ''))
+  reader.problems.push(...listNameWarnings(name))
   const value: GuestRow = {
-    person: { name: normalizeName(reader.text('name', 40)), identityNumber: identity.ok ? identity.value : '', phone },
+    person: { name, identityNumber: identity.ok ? identity.value : '', phone },
     branch: normalizeName(reader.text('branch')),
     home: reader.text('home', 80),
     area: readArea(reader, 'area'),
     documentNo: reader.text('documentNo', 40) || '台账未填',
     arrivedOn,
   }
-  return reader.finish(value, { phone, documentNo: value.documentNo, ...(arrivedOn && { arrivedOn }) })
+  return reader.finish(value, { name, phone, documentNo: value.documentNo, ...(arrivedOn && { arrivedOn }) })
 }
 
-export const floatingInFormat: ImportFormat<GuestRow> = { fields, parse, keyOf: ({ person }) => person.identityNumber }
+export const floatingInFormat: ImportFormat<GuestRow> = ledgerFormat({ fields, parse, keyOf: ({ person }) => person.identityNumber })

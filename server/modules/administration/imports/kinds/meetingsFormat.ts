@@ -5,7 +5,7 @@ import { type GatheringKind, gatheringKinds } from '#rules'
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, matchOption, normalizeName, splitNames, withArabicDigits } from '../spreadsheet/cells.ts'
 import { parseYear } from '../spreadsheet/periods.ts'
-import { column, RowReader, yearField } from './activityCells.ts'
+import { column, ledgerFormat, RowReader, yearField } from './activityCells.ts'
 
 export interface MeetingRow {
   branch: string
@@ -28,7 +28,9 @@ const fields = [
   column('branch', '党支部 党支部名称 支部名称 支部 所在党支部 所在支部 所属支部 党组织 党组织名称 召开单位', 'Branch', {
     whenAbsent: { zh: '均作为导入单位的会议', en: 'All meetings belong to the organisation of this import' },
   }),
-  column('heldOn', '召开日期 会议日期 会议时间 召开时间 活动日期 活动时间 开展时间 开展日期 日期 时间', 'Date', { required: true }),
+  column('heldOn', '召开日期 实际召开日期 实际召开时间 会议日期 会议时间 召开时间 活动日期 活动时间 开展时间 开展日期 日期 时间', 'Date', {
+    required: true,
+  }),
   column('kinds', '会议类型 会议类别 活动类型 活动类别 组织生活类型 三会一课类型 会议种类 类型 类别', 'Type', {
     hint: { zh: `${kindNames}；合并召开的用顿号分隔`, en: 'Separate the types of a combined meeting with 、' },
     whenAbsent: { zh: '按会议主题或工作表名称识别', en: 'Read from the title or the name of the sheet' },
@@ -116,6 +118,9 @@ function readAttendance(reader: RowReader): Pick<MeetingRow, 'expected' | 'prese
   return { expected, present, names }
 }
 
+/** 取消预备党员资格 and 延期转正 are items on the agenda. */
+const notHeld = /[未没][能有]?(召开|举行|开会)|取消(?!.{0,10}资格)|延期(?!转正)/
+
 function parse(row: SourceRow, today: string): ParsedRow<MeetingRow> {
   const reader = new RowReader(row, today)
   const year = parseYear(row.cells.year)
@@ -125,6 +130,12 @@ function parse(row: SourceRow, today: string): ParsedRow<MeetingRow> {
     reader.warn('heldOn', `该日期不在${year}年，请核对年份。`, `This is not in ${year}. Check the year.`)
   else if (Number(heldOn.slice(0, 4)) < Number(today.slice(0, 4)) - 1)
     reader.warn('heldOn', '该日期早于去年，请核对年份。', 'This is before last year. Check the year.')
+  if (notHeld.test(reader.text('note')))
+    reader.fail(
+      'note',
+      '未召开的会议请跳过；已召开的，请填写实际召开日期并清空备注。',
+      'Skip a meeting that was not held. Otherwise enter its actual date and clear the note.',
+    )
   const kinds = readKinds(reader, row.sheet)
   const kindsText = kinds.map((kind) => segmentKinds.words[kind].zh).join('、')
   const group = kinds.includes('GROUP_MEETING') ? reader.text('group', 40) : ''
@@ -145,7 +156,7 @@ function parse(row: SourceRow, today: string): ParsedRow<MeetingRow> {
   return reader.finish(value, { title, heldOn: heldOn || reader.text('heldOn'), kinds: kindsText || reader.text('kinds') })
 }
 
-export const meetingsFormat: ImportFormat<MeetingRow> = {
+export const meetingsFormat: ImportFormat<MeetingRow> = ledgerFormat({
   fields,
   parse,
   keyOf: ({ branch, heldOn, kinds, group, title }) =>
@@ -154,4 +165,4 @@ export const meetingsFormat: ImportFormat<MeetingRow> = {
     zh: '同一天的同类会议只计一次；不同党小组的会议请填写“党小组”。',
     en: 'A type counts once a day. For group meetings, name the group.',
   },
-}
+})

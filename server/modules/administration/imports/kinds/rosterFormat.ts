@@ -81,6 +81,12 @@ const coded: Readonly<Record<string, { parse(text: string): string | undefined; 
   mobility: { parse: yesNo('FLOW_OUT', 'RESIDENT') },
 }
 
+/** Warns about a name that may include a remark or a lost character. */
+export const listNameWarnings = (name: string): RowProblem[] =>
+  /[\d?？\uFFFD(（、,，/]/.test(name)
+    ? [rowWarning('name', `姓名“${name}”含有数字或标点，请核对。`, `The name "${name}" has a digit or a punctuation mark. Check it.`)]
+    : []
+
 function readTexts({ cells }: SourceRow, draft: Draft, problems: RowProblem[]): void {
   for (const [key, max] of Object.entries(maxLengths) as [keyof typeof maxLengths, number][]) {
     const written = cells[key] ?? ''
@@ -98,14 +104,7 @@ function readTexts({ cells }: SourceRow, draft: Draft, problems: RowProblem[]): 
       )
   }
   if (draft.name === undefined) problems.push(rowError('name', '请填写姓名。', 'Enter the name.'))
-  else if (/[\d?？\uFFFD(（、,，/]/.test(draft.name))
-    problems.push(
-      rowWarning(
-        'name',
-        `姓名“${draft.name}”含有数字或标点，请核对。`,
-        `The name "${draft.name}" has a digit or a punctuation mark. Check it.`,
-      ),
-    )
+  else problems.push(...listNameWarnings(draft.name))
   if (draft.branch !== undefined && shortBranchName(draft.branch) !== draft.branch) {
     draft.branchAsWritten = draft.branch
     draft.branch = shortBranchName(draft.branch)

@@ -9,19 +9,22 @@ import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
 import { rowError, rowWarning } from '../spreadsheet/cells.ts'
 import { failedRow } from './activityCells.ts'
 import { findRowMembers } from './memberLookup.ts'
-import { type HoursRow, studyHoursFormat } from './studyHoursFormat.ts'
+import { coverageOf, type HoursRow, studyHoursFormat } from './studyHoursFormat.ts'
 
-/** Returns the day of a year, month or day that is nearest to `day`. */
-function nearestDayIn(period: string, day: string): string {
-  const first = `${period}-01-01`.slice(0, 10)
-  if (day.startsWith(period)) return day
-  return day < first || period === first ? first : addDays(addMonths(first, period.length === 4 ? 12 : 1), -1)
+/** Returns the day of a range of months or days that is nearest to `day`. */
+function nearestDayIn(first: string, last: string, day: string): string {
+  if (day < first) return `${first}-01`.slice(0, 10)
+  const end = last.length === 7 ? addDays(addMonths(`${last}-01`, 1), -1) : last
+  return day < end ? day : end
 }
 
 /** Warns where hours may count twice: beside a total that includes them, or beside records made on the platform. */
 function listOverlapWarnings(row: ImportedHours, others: readonly ImportedHours[], goLiveOn: string | null): RowProblem[] {
-  const includes = (total: ImportedHours, part: ImportedHours) => total.title === '' && part.period.startsWith(total.period)
-  if (others.some((other) => other.id !== row.id && other.training === row.training && (includes(other, row) || includes(row, other))))
+  function overlaps(other: ImportedHours): boolean {
+    const [a, b] = [coverageOf(row), coverageOf(other)]
+    return (a.isTotal || b.isTotal) && a.first.slice(0, b.last.length) <= b.last && b.first.slice(0, a.last.length) <= a.last
+  }
+  if (others.some((other) => other.id !== row.id && other.training === row.training && overlaps(other)))
     return [
       rowWarning(
         'hours',
@@ -37,6 +40,15 @@ function listOverlapWarnings(row: ImportedHours, others: readonly ImportedHours[
       'This is after go-live. Check that the platform has not recorded it already.',
     ),
   ]
+}
+
+function replacementWarning(storedMinutes: number, hourLength: number): RowProblem {
+  const hours = Math.floor((storedMinutes * 10) / hourLength) / 10
+  return rowWarning(
+    'hours',
+    `本行替换已导入的${hours}学时。如需累加，请填写不同的学习日期或学习内容。`,
+    `This replaces ${hours} imported hours. To add to them, enter another date or content.`,
+  )
 }
 
 type Plan = RowResult<never> & { change?: { row: ImportedHours; before: number | null } }
@@ -65,10 +77,14 @@ async function planRows(ctx: Context, run: ImportRun, values: readonly HoursRow[
     const period = writtenPeriod ?? lastDay.slice(0, 4)
     const year = period.slice(0, 4)
     const display = { branch: member.branch.name, year, form: training ? '集中培训' : '集体学习' }
+    const { first, last } = coverageOf({ period, title })
+    if (first > today)
+      return failedRow(
+        rowError('months', '该期间尚未开始，请核对年度和统计期间。', 'This period has not begun. Check the year and the months.'),
+      )
+    const hourLength = ruleInteger('EDU-HOUR-LENGTH', 'minutes', { on: `${year}-01-01`, at: county })
     // A ledger rounds down, so rounding up here keeps the hours as they were written.
-    const minutes = Math.ceil(
-      (Math.round(hours * 100) * ruleInteger('EDU-HOUR-LENGTH', 'minutes', { on: `${year}-01-01`, at: county })) / 100,
-    )
+    const minutes = Math.ceil((Math.round(hours * 100) * hourLength) / 100)
     const own = known.filter((each) => each.memberId === memberId)
     const stored = own.find((each) => each.period === period && each.title === title && each.training === training)
     if (minutes === (stored?.minutes ?? 0)) return { outcome: 'unchanged', display, problems: [] }
@@ -83,7 +99,7 @@ async function planRows(ctx: Context, run: ImportRun, values: readonly HoursRow[
       organisationId,
       path,
       period,
-      countedOn: nearestDayIn(period, lastDay),
+      countedOn: nearestDayIn(first, last, lastDay),
       title,
       training,
       ...stored,
@@ -91,8 +107,10 @@ async function planRows(ctx: Context, run: ImportRun, values: readonly HoursRow[
     }
     planned.add(row.id)
     known.push(row)
+    const problems = listOverlapWarnings(row, own, goLiveOn)
+    if (stored !== undefined) problems.unshift(replacementWarning(stored.minutes, hourLength))
     const change = { row, before: stored?.minutes ?? null }
-    return { outcome: stored === undefined ? 'added' : 'changed', display, problems: listOverlapWarnings(row, own, goLiveOn), change }
+    return { outcome: stored === undefined ? 'added' : 'changed', display, problems, change }
   })
 }
 

@@ -2,8 +2,9 @@
 import type { ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, parseAmount } from '../spreadsheet/cells.ts'
 import { privateStudy } from '../spreadsheet/measures.ts'
-import { lastDayOfRange, parseYear } from '../spreadsheet/periods.ts'
-import { column, RowReader, yearField } from './activityCells.ts'
+import { findMonths, findMonthsInTitle, lastDayOfRange, parseYear } from '../spreadsheet/periods.ts'
+import type { TitleField } from '../spreadsheet/tables.ts'
+import { column, ledgerFormat, RowReader, yearField } from './activityCells.ts'
 import { memberKeyOf, type MemberReference, memberReferenceFields, readMemberReference } from './memberReference.ts'
 
 export interface HoursRow {
@@ -38,6 +39,35 @@ function readHours(reader: RowReader): number {
   return hours
 }
 
+const monthsField: TitleField = {
+  ...column('months', '统计期间 季度', 'Months', {
+    generated: true,
+    hint: {
+      zh: '不同期间的学时累加；年初以来的累计数请留空',
+      en: 'Hours of different periods add up. Leave this empty for a running total',
+    },
+  }),
+  fromTitle: findMonthsInTitle,
+}
+
+/** Hours for a part of the year carry its months in their title, as in 合计（1-3月）, so that another part does not replace them. */
+function readTitle(reader: RowReader, date: string | undefined): string {
+  const [title, text] = [reader.text('title', 200), reader.text('months', 40)]
+  if (date !== undefined || text === '') return title
+  if (findMonths(text) === undefined)
+    reader.fail('months', '请填写季度或月份，如 第一季度、1-3月。', 'Enter a quarter or months, such as 第一季度 or 1-3月.')
+  const months = findMonthsInTitle(text.replace(/^\d{4}年/, ''))
+  return months === undefined ? title : `${title || '合计'}（${months}）`
+}
+
+/** Returns the first and the last month (YYYY-MM) or day that hours cover, and whether they are the total of that time. */
+export function coverageOf({ period, title }: { period: string; title: string }): { first: string; last: string; isTotal: boolean } {
+  if (period.length > 4) return { first: period, last: period, isTotal: title === '' }
+  const suffix = /（[\d-]+月）$/.exec(title)?.[0] ?? ''
+  const [first = '', last = ''] = (findMonths(suffix) ?? [1, 12]).map((month) => `${period}-${String(month).padStart(2, '0')}`)
+  return { first, last, isTotal: title === '' || title === `合计${suffix}` }
+}
+
 function parse(row: SourceRow, today: string): ParsedRow<HoursRow> {
   const reader = new RowReader(row, today)
   const member = readMemberReference(row, reader.problems)
@@ -56,11 +86,11 @@ function parse(row: SourceRow, today: string): ParsedRow<HoursRow> {
       'Online and private study do not count towards the required hours. Skip this row.',
     )
   const training = /培训|轮训|党校/.test(form)
-  const value = { member, period: date ?? year, title: reader.text('title', 200), training, hours }
+  const value = { member, period: date ?? year, title: readTitle(reader, date), training, hours }
   return reader.finish(value, { date: date ?? reader.text('date') })
 }
 
-export const studyHoursFormat: ImportFormat<HoursRow> = {
+export const studyHoursFormat: ImportFormat<HoursRow> = ledgerFormat({
   fields: [
     ...memberReferenceFields,
     column(
@@ -82,8 +112,9 @@ export const studyHoursFormat: ImportFormat<HoursRow> = {
       options: ['集体学习', '集中培训'],
       whenAbsent: { zh: '按集体学习导入', en: 'Imported as collective study' },
     }),
+    monthsField,
   ],
   parse,
   keyOf: ({ member, period, title, training }) => [memberKeyOf(member), period, title, training].join(' '),
   duplicateHint: { zh: '同一人的多次学习，请分别填写学习日期或学习内容。', en: 'Give each session of a member its date or content.' },
-}
+})

@@ -34,11 +34,32 @@ export function normalizePeriods(memo: string, on: string): string {
 /** Reads a cell that holds only a year: 2026, 2026年度. */
 export const parseYear = (text = ''): string | undefined => /^(20\d\d)(年度?)?$/.exec(compact(text))?.[1]
 
+/** Returns what a title says about its rows: no footnote, and no date of filling in the sheet. */
+export function subjectOfTitle(title: string): string {
+  const plain = compact(title)
+    .replace(/(填[表报写]|制表|打印|导出|上报|统计|^)(日期|时间).*|^(备?注|(填表)?说明):.*/, '')
+    .replace(/(\d{4}[年./-])?\d[\d月日./-]{0,5}(填[表报写]|制表|打印|导出|上报|更新)(?=\)|$)/, '')
+  return parseYear(plain) === undefined && parseDate(plain.replaceAll(/[()]/g, '')) !== undefined ? '' : plain
+}
+
+/** Finds the one range of months (1 to 12) that a text names: 第二季度, 上半年, 1-5月, 3月. */
+export function findMonths(text: string): [first: number, last: number] | undefined {
+  // Without relative periods, the reference day has no effect.
+  const plain = normalizePeriods(text.replaceAll(/[本当上下]个?[月季]/g, '').replace(/前(.)个?季/, '1-$1季'), '2000-01-01')
+  const [match, ...others] = plain.matchAll(/(?<!\d)(?:(\d\d?)月?[-、](?:\d{4}年)?)?(\d\d?)月/g)
+  const [first, last] = [Number(match?.[1] ?? match?.[2]), Number(match?.[2])]
+  return others.length === 0 && first >= 1 && first <= last && last <= 12 ? [first, last] : undefined
+}
+
+/** Writes the part of a year that a title is about as 4-6月 or 3月. A running total (截至6月) is about the whole year. */
+export function findMonthsInTitle(title: string): string | undefined {
+  const months = findMonths(subjectOfTitle(title).replaceAll(/截[至止][^)]*|月([底末]|\d\d?日)/g, ''))
+  return months === undefined || months[1] - months[0] === 11 ? undefined : `${[...new Set(months)].join('-')}月`
+}
+
 /** Finds the year that a title is about; the date of filling in the sheet does not count. Several years are joined with 、. */
 export function findYearInTitle(title: string): string | undefined {
-  const plain = compact(title).replace(/(填[表报写]|制表|打印|导出|上报|统计|^)(日期|时间).*|^(备?注|说明):.*/, '')
-  if (parseYear(plain) === undefined && parseDate(plain.replaceAll(/[()]/g, '')) !== undefined) return undefined
-  return [...new Set(plain.match(/(?<!\d)20\d\d(?![\d级届人名元号〕])/g))].join('、') || undefined
+  return [...new Set(subjectOfTitle(title).match(/(?<!\d)20\d\d(?![\d级届人名元号〕])/g))].join('、') || undefined
 }
 
 /** Reduces a range of days to its last day: 2026年3月2日-4日 becomes 2026年3月4日. Any other text is returned as it is. */
@@ -61,6 +82,7 @@ export function parseLastMonth(text: string, today: string, defaultYear?: string
   if (text.length > 100) return undefined
   const plain = compact(text)
     .replace(/^已?[交缴]?纳?[至到]/, '')
+    .replace(/^\d\d?$/, '$&月')
     .replace(/^(全年|年[底末])$/, '12月')
     .replace(/(?<=.)年(年?[底末]|全年)$/, '年12月')
     .replace(/[底末止]$|(?<=月)\d\d?[日号]$/, '')
