@@ -14,9 +14,21 @@
 import { type Threshold, parseThreshold, minimumFor } from '../thresholds.ts'
 import { withCitation as withSource } from '../cite.ts'
 import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
-import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
+import { electionReminderDay } from '../deadlines.ts'
 import { branchKinds, isBranch } from '../directory/branches.ts'
 import { datedFindings, type Headcount, type CheckedOrganisation } from '../directory/findings.ts'
+import {
+  beforeGoLive,
+  beforeRecordsBegan,
+  describeExempt,
+  describeMet,
+  describeNotApplicable,
+  dissolvedEarly,
+  type DutyProgress,
+  type DutyState,
+  evaluateUnmet,
+  recordingDeadline,
+} from './dutyProgress.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
 import {
   daysCovered,
@@ -40,7 +52,7 @@ import {
   upcomingOverrideDays,
 } from '../rule.ts'
 
-export type DutyState = 'NOT_APPLICABLE' | 'UPCOMING' | 'DUE_SOON' | 'MET' | 'MET_LATE_ENTRY' | 'MISSED' | 'EXEMPT'
+export type { DutyState }
 
 export interface DutyContext extends CheckedOrganisation {
   /** First day on which the organisation no longer exists. */
@@ -287,74 +299,6 @@ function coversEnoughOfPeriod(period: Period, when: RuleContext, spans: readonly
 function limitPerGroup(segments: readonly RecordedSegment[], most: number): RecordedSegment[] {
   const byGroup = Map.groupBy(segments, ({ groupId, gatheringId }) => groupId ?? gatheringId)
   return [...byGroup.values()].flatMap((of) => of.slice(0, most))
-}
-
-interface DutyProgress {
-  when: RuleContext
-  meeting: MeetingRule
-  period: Period
-  required: number
-  done: number
-  late: number
-  invalid: number
-  few: number
-  today: string
-}
-
-/** Describes the progress: 2026年第一季度应召开支部党员大会1次，已有1次. */
-function describeProgress({ meeting, period, required, done, late, invalid, few }: DutyProgress): LocalizedText {
-  const name = nameOfPeriod(period)
-  const lateZh = late > 0 ? `（补录${late}次）` : ''
-  const lateEn = late > 0 ? ` (${late} entered late)` : ''
-  const invalidZh = invalid > 0 ? `，另有${invalid}次因到会人数不足不计入` : ''
-  const invalidEn = invalid > 0 ? `, ${invalid} more not valid` : ''
-  const fewZh = few > 0 ? `，其中${few}次到会不足半数（无最低人数要求）` : ''
-  const fewEn = few > 0 ? `, ${few} with less than half present (no rule states a minimum)` : ''
-  return {
-    zh: `${name.zh}应${meeting.activity.zh}${required}次，已有${done}次${lateZh}${fewZh}${invalidZh}`,
-    en: `${meeting.activity.en}, ${name.en}: ${done} of ${required}${lateEn}${fewEn}${invalidEn}`,
-  }
-}
-
-const join = (a: LocalizedText, b: LocalizedText): LocalizedText => ({ zh: `${a.zh}${b.zh}`, en: `${a.en}${b.en}` })
-
-const describeMet = (progress: DutyProgress) => join(describeProgress(progress), { zh: '，已完成', en: ': completed' })
-const describeExempt = (progress: DutyProgress) =>
-  join(describeProgress(progress), { zh: '；上级已批准例外，本期不作要求', en: ': exemption approved' })
-
-/** Returns the state of an unmet duty, and a message with the missing count and the deadline. */
-function evaluateUnmet(progress: DutyProgress): readonly [DutyState, LocalizedText] {
-  const { when, period, required, done, today } = progress
-  const missing = required - done
-  if (today > recordingDeadline(period, when))
-    return ['MISSED', join(describeProgress(progress), { zh: `，缺${missing}次`, en: `: ${missing} missed` })]
-  if (today > period.end) {
-    const message = {
-      zh: `，缺${missing}次；已召开的请于${formatDayWithYear(recordingDeadline(period, when)).zh}前录入`,
-      en: `: ${missing} outstanding; record any held meetings by ${recordingDeadline(period, when)}`,
-    }
-    return ['DUE_SOON', join(describeProgress(progress), message)]
-  }
-  const said = { zh: `，尚缺${missing}次，请于${formatDayWithYear(period.end).zh}前完成`, en: `: ${missing} due by ${period.end}` }
-  return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(describeProgress(progress), said)]
-}
-
-/** Returns the last day on which a meeting of the period can be recorded in time. */
-const recordingDeadline = ({ end }: Period, when: RuleContext) => addDays(end, ruleInteger('MEET-LATE-ENTRY', 'withinDays', when))
-
-const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -ruleInteger('DUTY-DUE-SOON', per, when))
-
-const dissolvedEarly: LocalizedText = { zh: '党支部已于期末前撤销', en: 'The branch was dissolved' }
-const beforeGoLive: LocalizedText = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
-const beforeRecordsBegan: LocalizedText = { zh: '党支部尚未启用平台记录', en: 'The branch was not yet using the platform' }
-
-function describeNotApplicable({ meeting, period }: DutyProgress, absent: LocalizedText | undefined): LocalizedText {
-  const name = nameOfPeriod(period)
-  const because = absent ?? { zh: '党支部存续时间不足本期一半', en: 'The branch existed for less than half of the time' }
-  return {
-    zh: `${name.zh}${because.zh}，不要求${meeting.activity.zh}`,
-    en: `${because.en} in ${name.en}: no ${meeting.activity.en} is required`,
-  }
 }
 
 /** Builds the duty for a rule without a required number. It only shows the meetings held. */
