@@ -2532,6 +2532,7 @@ declare module './platform/db/rows.ts' {
       issuedBy: string
       issuedByName: string
       isDue: boolean
+      awaitsLink: boolean
     }
     'activation.reset': {
       accountId: string

@@ -1,12 +1,11 @@
 /** Links a member to an account that they already have, such as a staff account. A branch can type any name and number, so two administrators decide. */
 import { linkMemberAccount, maxCodesAtOnce } from '#contract/administration/activation'
-import { holds, roles } from '#contract/roles'
+import { holds, ofMembership, roles } from '#contract/roles'
 import { isMatchingAccount, linkMatchingAccounts } from '#modules/directory/members'
 import { grantGuestPosts } from '#modules/party-life/floating'
 import { type Context, domainError, formatNameList, type Projection, requireApproval, type Services, sql, type TaskSource } from '#platform'
 import { getPeople } from './issue.ts'
 import { awaitsApproval, listPeople, presentPerson } from './people.ts'
-import { duePeople } from './phoneChanges.ts'
 
 /** @throws DomainError AGREEMENT_NEEDED until a second person has approved; WRONG_STATE, NOT_FOUND */
 export async function link(ctx: Context, services: Services, personId: string): Promise<void> {
@@ -38,26 +37,40 @@ export async function link(ctx: Context, services: Services, personId: string): 
   await ctx.query(sql`update activation.code set person_id = ${personId} where person_id = ${person.accountId}`)
 }
 
-/** Marks members with a matching account as due, so that the task list need not compare every member with every account. */
+/** Marks members with a matching account, so that the task list need not compare every member with every account. */
 export const matchingAccountsProjection: Projection = {
   name: 'activation.matchAccounts',
   listens: ['members.member.registered', 'members.member.changed'],
   async apply(ctx, events) {
     await ctx.query(sql`
-      insert into activation.code (person_id, county, code_hash, expires_at, approved, is_due, issued_by, issued_by_name)
+      insert into activation.code (person_id, county, code_hash, expires_at, approved, awaits_link, issued_by, issued_by_name)
       select m.id, m.county, ${Buffer.alloc(1)}, platform.now(), false, true, a.id, '' from members.member m join platform.account a on ${isMatchingAccount}
       where m.id = any(${events.map(({ subjectId }) => subjectId)}::uuid[])
-      on conflict (person_id) do update set is_due = true, expires_at = excluded.expires_at`)
+      on conflict (person_id) do update set awaits_link = true, expires_at = excluded.expires_at`)
   },
   // Nothing to reset: replayed events are compared with the current records.
   async reset() {},
 }
 
+/** Lists the members in scope whose matching account was marked recently, or holds an office. A grant emits no event to mark it by. */
+async function listMatchedMemberIds(ctx: Context): Promise<string[]> {
+  const matches = sql`select m.id from members.member m join platform.account a on ${isMatchingAccount} where ${ctx.scope.covers(sql`m.path`)}`
+  const rows = await ctx.query(sql<{ id: string }>`
+    ${matches} and m.id = any(array(
+      select person_id from activation.code where (awaits_link or is_due) and expires_at > platform.now() - interval '90 days'))
+    union ${matches} and exists (
+      select from platform.post p
+      where p.account_id = a.id and p.role <> all(${ofMembership}::text[]) and (p.until_day is null or p.until_day >= platform.today()))`)
+  return rows.map(({ id }) => id)
+}
+
 /** One task for an administrator while members in their reach wait for a link. */
 export const listLinkTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || !holds(post.role, 'propose:post') || (await ctx.find(sql`${duePeople} limit 1`)) === undefined) return []
-  const needsLink = sql`id = any(array(${duePeople})) and can_link and in_reach and not ${awaitsApproval(linkMemberAccount)}`
+  if (post === null || !holds(post.role, 'propose:post') || !holds(post.role, 'read:member')) return []
+  const ids = await listMatchedMemberIds(ctx)
+  if (ids.length === 0) return []
+  const needsLink = sql`id = any(${ids}::uuid[]) and can_link and in_reach and not ${awaitsApproval(linkMemberAccount)}`
   const people = await listPeople(ctx, post.node, needsLink, maxCodesAtOnce)
   if (people.length === 0) return []
   const { zh, en } = formatNameList(

@@ -3,8 +3,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { activate, issueActivationCodes, type IssuedCodes, listActivationPeople } from '#contract/administration/activation'
 import { putMember } from '#contract/directory/members'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { grantPost } from '#contract/portal/posts'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createSmsGateway } from '#modules/administration/sms'
+import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { importFile } from '../../../test/drivers/importFile.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
@@ -64,4 +66,36 @@ test('a change by a secretary or an import is a task for the issuers until the c
   expect([items.length, await hasTask()]).toEqual([2, true])
   await admin.call(issueActivationCodes, { body: { personIds: items.map(({ id }) => id) } })
   expect(await hasTask()).toBe(false)
+})
+
+const listTitles = async (kind: string) =>
+  (await admin.call(listMyTasks)).items.flatMap((task) => (task.kind === kind ? task.title.zh : []))
+
+test('a post granted to a member without an account is a task to link the new account', async () => {
+  const holder = { name: '何审批', phone: '19600000009' }
+  await addMember(holder.name, holder.phone)
+  await testApp.catchUp()
+  const security = await testApp.signIn('SECURITY_ADMIN', '省委')
+  await security.refusal(grantPost, {
+    params: { organisationId: testApp.node('省委').id, postId: randomUUID() },
+    body: { ...holder, role: 'APPROVER', from: dayOf(new Date()), until: null },
+  })
+  await approve()
+  await testApp.catchUp()
+  expect(await listTitles('activation.link')).toEqual(['党员何审批已有账号，待关联'])
+})
+
+test('a returned officer whose unused account is linked again needs a code for the post, not for a new number', async () => {
+  const { identity } = testApp.app.services
+  const account = { id: randomUUID(), name: '王记录', phone: '19600000010' }
+  await testApp.inside((ctx) => identity.ensureAccount(ctx, { ...account, subjectId: null }))
+  const { id } = await addMember(account.name, account.phone)
+  await testApp.catchUp()
+  expect((await listTitles('activation.link')).join()).toContain(account.name)
+  await testApp.inside(async (ctx) => {
+    await identity.ensureAccount(ctx, { ...account, subjectId: id })
+    await identity.putPost(ctx, { accountId: account.id, role: 'RECORDER', nodeId: testApp.node('甲村党支部').id })
+  })
+  expect(await hasTask()).toBe(false)
+  expect((await admin.call(listActivationPeople, { query: { reason: 'HOLDS_POST' } })).items.map((one) => one.id)).toContain(id)
 })

@@ -6,8 +6,8 @@ import { DomainError, put, requireRecentAuth, sql, type TaskSource } from '#plat
 import { issueCodes, markReset } from './issue.ts'
 import { awaitsApproval, listPeople } from './people.ts'
 
-/** SQL: the members who recently began to wait for a code or for a link to their account. */
-export const duePeople = sql`select person_id from activation.code where is_due and expires_at > platform.now() - interval '90 days'`
+/** SQL: the members who recently began to wait for a code for a new number. */
+const duePeople = sql`select person_id from activation.code where is_due and expires_at > platform.now() - interval '90 days'`
 
 /** SQL: a condition for `listPeople`. The person needs a code for their new number, and the caller may issue it. */
 export const needsCodeForNewPhone = sql<boolean>`id = any(array(${duePeople})) and state = 'LAPSED' and in_reach`
@@ -57,7 +57,7 @@ export const listPhoneChangeTasks: TaskSource = async (ctx) => {
     {
       key: `activation ${post.id}`,
       kind: 'activation.phoneChanged',
-      title: { zh: `${length}名党员更换了手机号，待发放激活码`, en: `Members who need a code for a new number: ${length}` },
+      title: { zh: `${length}名党员登记了新手机号，待发放激活码`, en: `Members who need a code for a new number: ${length}` },
       note: { zh: '短信未开通，本人须凭激活码登录。', en: 'Without SMS, they sign in with an activation code.' },
       act: { zh: '生成激活码', en: 'Issue codes' },
       href: '/console/activation',
