@@ -1,6 +1,5 @@
 /** The desktop app for offices: the organisation tree on the left, the current page in the middle, and a detail pane on the right. */
 import { type ComponentType, Fragment, lazy, type ReactNode, Suspense } from 'react'
-import { holds } from '#contract/roles'
 import { useBranding } from '../shared/branding.tsx'
 import { useT } from '../shared/i18n.ts'
 import { LocalRules } from '../shared/localRules.ts'
@@ -12,6 +11,7 @@ import './ui/list/list.css'
 import './party-life/meetings/gathering/gathering.css'
 import { isOfflineEnabled, ConsoleOfflineSync } from './core/cases/counter/offlineMode.ts'
 import { Frame } from './frame/Frame.tsx'
+import { findInitialPost } from './frame/initialPost.ts'
 import { ThemeProvider } from './frame/ThemeProvider.tsx'
 import { ToastProvider } from './ui/toast.tsx'
 
@@ -41,7 +41,7 @@ export function Console({ around: Around = Fragment }: { around?: ComponentType<
     <ThemeProvider>
       <SessionGate
         face="console"
-        prefers={(post) => holds(post.role, 'read:organisation')}
+        prefers={(post, _index, posts) => post === findInitialPost(posts)}
         signInNotice={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
       >
         <LocalRules />

@@ -95,7 +95,7 @@ export function prefetchCurrentUser(queries: QueryClient): void {
 interface SessionGateProps {
   face: 'mobile' | 'console' | 'screen'
   /** Picks the initial post if none has been selected on this device. */
-  prefers?: (post: Post) => boolean
+  prefers?: (post: Post, index: number, posts: readonly Post[]) => boolean
   /** Shown above the sign-in form. */
   signInNotice?: ReactNode
   /** Renders the app for a visitor. `hasEnded` is true if this device had a session and the user did not sign out here. */
@@ -123,7 +123,7 @@ export function SessionGate({ face, prefers, signInNotice, renderVisitor, childr
     me === undefined
       ? null
       : (me.posts.find(({ id }) => id === postId) ??
-        me.posts.find((p) => prefers?.(p) ?? true) ??
+        me.posts.find(prefers ?? isSelectablePost) ??
         me.posts.find(isSelectablePost) ??
         me.posts[0] ??
         null)
