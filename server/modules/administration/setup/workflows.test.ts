@@ -5,8 +5,10 @@ import { activate, issueActivationCodes, listActivationPeople } from '#contract/
 import { finishSetup, getChecklist } from '#contract/administration/setup'
 import { putClerks } from '#contract/membership/dues'
 import { decidePostBatch, listPostBatches } from '#contract/portal/postBatches'
+import { followReport, putReport } from '#contract/public-services/reports'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
+import { sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withApproval } from '../../../test/drivers/approvals.ts'
 import { importFile } from '../../../test/drivers/importFile.ts'
@@ -77,9 +79,28 @@ test('a branch without a dues clerk is counted until it has one', async () => {
   expect((await readItem('duesClerks'))?.state).toBe('DONE')
 })
 
-test('with the guide’s agency staff too, no workflow is blocked', async () => {
-  const county = '430121000000'
+const county = '430121000000'
+
+test('a reporter is told that the office has no staff, until it has', async () => {
+  const token = { params: { tokenId: randomUUID() }, secret: randomUUID() }
+  const { code: areaCode } = await testApp.inside((ctx) =>
+    ctx.get(sql<{ code: string }>`select min(code) as code from areas.area where code like '430121%' and code not like '%000'`),
+  )
+  await testApp.stranger.call(putReport, { params: token.params, body: { secret: token.secret, what: '路灯不亮', areaCode } })
+  const readStatus = async () => (await testApp.stranger.call(followReport, token)).now?.zh
+  expect.soft(await readStatus()).toMatch(/前办理。.*暂无工作人员/)
   await deskAt(testApp, '周办事', county, 'ANY')
-  for (const matter of ['ANY', 'DISCIPLINE', undefined]) await deskAt(testApp, '吴负责', county, matter, 'AGENCY_HEAD')
+  expect(await readStatus()).toMatch(/前办理。$/)
+})
+
+test('the discipline office, the government and a branch’s recorder are named until the guide’s staff is complete', async () => {
+  await deskAt(testApp, '吴负责', county, 'ANY', 'AGENCY_HEAD')
+  const item = await readItem('workflows')
+  expect(item?.state).toBe('ADVISED')
+  for (const line of [/信访室缺少1名.*办事员：检举控告/, /人民政府缺少1名.*负责人/, /机关支部缺少支部记录人/])
+    expect(item?.detail.zh).toMatch(line)
+  await deskAt(testApp, '郑信访', county, 'DISCIPLINE')
+  await deskAt(testApp, '王负责', county, undefined, 'AGENCY_HEAD')
+  await testApp.signIn('RECORDER', '机关支部')
   expect((await readItem('workflows'))?.detail.zh).toBe('本级各项审核、审批均有人办理。')
 })

@@ -1,6 +1,7 @@
 /** Finds the workflows that the present staff could not finish, before any case is opened. */
 import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
-import { formatShortage, listShortages, type RequiredStep, type Shortage } from '#modules/core/staffing'
+import { formatShortage, listShortages, type RequiredStep, rolesWith, type Shortage } from '#modules/core/staffing'
+import { agencyId, findPlaces } from '#modules/directory/agencies'
 import { type Context, isCurrentPostSql, type LocalizedText, type Node, sql } from '#platform'
 import { belongsTo, isOffice, list, permissionOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
@@ -46,13 +47,49 @@ async function listSteps(ctx: Context, defined: Definition, top: Node, areaCode:
   })
 }
 
-const twoPersonApproval = (place: Node): { words: LocalizedText; steps: RequiredStep[] } => ({
+type Workflow = { words: LocalizedText; steps: RequiredStep[] }
+
+const twoPersonApproval = (place: Node): Workflow => ({
   words: { zh: '双人复核（党组织调整、地方规定、导出）', en: 'Two-person approval of organisation changes, local rules and exports' },
   steps: [
     { name: 'agree', place, permission: 'agree:change', barredIds: [], separateFrom: ['request'] },
     { name: 'request', place, permission: 'set:rule', barredIds: [] },
   ],
 })
+
+/** Work that `listSteps` misses, because its office is chosen for each case or only some cases reach it. These offices have no stand-in. */
+const reservedWork = [
+  { matter: 'DISCIPLINE', permission: 'take:case', words: { zh: '检举控告', en: 'Misconduct complaints' } },
+  { matter: undefined, permission: 'decide:case', words: { zh: '须由本级政府决定的事项', en: 'Cases that the government decides' } },
+] as const
+
+async function listReservedWork(ctx: Context, top: Node): Promise<Workflow[]> {
+  if (top.kind !== 'LOCAL_COMMITTEE') return []
+  return Promise.all(
+    reservedWork.map(async ({ matter, permission, words }) => {
+      const places = await findPlaces(ctx, [agencyId(`${top.county}000000`, matter)])
+      return { words, steps: places.map((place) => ({ name: 'handle', place, permission, barredIds: [] })) }
+    }),
+  )
+}
+
+const maxBranchesNamed = 10
+
+/** Names the branches without a recorder in which no second officer can confirm the minutes. */
+async function listBranchesWithoutRecorder(ctx: Context): Promise<LocalizedText[]> {
+  const rows = await ctx.query(sql<{ name: string }>`
+    select short_name as name from organisations.organisation o where dissolved_on is null and kind in ('BRANCH', 'JOINT_BRANCH') and (
+      select count(distinct p.account_id) < 2 and count(*) filter (where p.role = 'RECORDER') = 0 from platform.post p
+      where p.node_id = o.id and p.role = any(${rolesWith('confirm:gathering')}::text[]) and ${isCurrentPostSql}) order by path`)
+  if (rows.length === 0) return []
+  const names = rows.slice(0, maxBranchesNamed).map(({ name }) => name)
+  const hasMore = rows.length > names.length
+  const line = {
+    zh: `${names.join('、')}${hasMore ? `等${rows.length}个党支部` : ''}缺少支部记录人：会议记录须由另一人确认，上级也无人确认时无法办结。`,
+    en: `There is no recorder at ${names.join(', ')}${hasMore ? ` and others (${rows.length} in total)` : ''}: minutes need a second person, and wait unless the superior can confirm them.`,
+  }
+  return [line]
+}
 
 /** SQL: organisation `o` is a committee below the top without an administrator. */
 export const isUnmanagedCommittee = sql<boolean>`dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
@@ -94,7 +131,7 @@ export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise
   const village = await ctx.find(
     sql<{ areaCode: string }>`select area_code from agencies.agency where area_code not like '%000' order by 1 limit 1`,
   )
-  const workflows = [twoPersonApproval(top)]
+  const workflows = [twoPersonApproval(top), ...(await listReservedWork(ctx, top))]
   for (const defined of procedures.filter((each) => isRunAtTop(each, top)))
     workflows.push({ words: defined.words, steps: await listSteps(ctx, defined, top, village?.areaCode ?? `${top.county}000000`) })
   const byPost = new Map<string, Shortage & { blocked: LocalizedText[] }>()
@@ -105,6 +142,10 @@ export async function describeBlockedWorkflows(ctx: Context, top: Node): Promise
       byPost.set(key, { ...shortage, missing: Math.max(missing, shortage.missing), blocked: [...blocked, words] })
     }
   const posts = [...byPost.values()].toSorted((a, b) => a.place.path.localeCompare(b.place.path))
-  const lines = [...posts.map((post) => formatMissingPost(post, post.blocked)), ...(await listUnmanagedCommittees(ctx))]
+  const lines = [
+    ...posts.map((post) => formatMissingPost(post, post.blocked)),
+    ...(await listUnmanagedCommittees(ctx)),
+    ...(await listBranchesWithoutRecorder(ctx)),
+  ]
   return { zh: lines.map(({ zh }) => zh).join('\n'), en: lines.map(({ en }) => en).join('\n') }
 }

@@ -10,6 +10,7 @@ import {
   assertValidAnswers,
   type CaseDetail,
 } from '#modules/core/cases'
+import { isStaffed } from '#modules/directory/agencies'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
 import {
@@ -68,6 +69,18 @@ const canTakeStep = ({ part, ownCaseId }: Token, step: string): boolean => part 
  */
 const discipline = { name: { zh: '纪委监委', en: 'The discipline office' }, phone: '12388' }
 
+/** SQL: the case waits only for agencies that have no staff for its next step. */
+const lacksStaff = ({ county, id }: CaseDetail) => sql<boolean>`(
+  select bool_and(g.id is not null and not ${isStaffed(sql`g.id`, sql`t.may`)}) is true
+  from cases.turn t left join agencies.agency g on g.id = t.node_id
+  where t.county = ${county} and t.case_id = ${id} and t.done_on is null and t.node_id is not null)`
+
+/** The sentence names no office, so a complaint can show it too. */
+const addStaffingNote = ({ zh, en }: LocalizedText): LocalizedText => ({
+  zh: `${zh}该单位在平台上暂无工作人员，已提醒管理员安排，您无需重复提交。`,
+  en: `${en} This office has no staff on the platform yet; the administrators have been told, and you need not report again.`,
+})
+
 /** Returns the token holder's view of a report. */
 export async function trackReport(ctx: Context, keys: Keys, token: Token): Promise<TrackedReport> {
   const detail = await loadCaseForToken(ctx, keys, token)
@@ -78,7 +91,8 @@ export async function trackReport(ctx: Context, keys: Keys, token: Token): Promi
     ctx.find(sql<Row>`
       select *, ${areaName(sql`r.area_code`)} as own, ${areaName(sql`r.shown_area`)} as shown from reports.report r where county = ${county} and id = ${id}`),
     ctx.find(
-      sql<{ phone: string }>`select phone from agencies.agency where id = ${(!joined && offices.get(side)?.id) || detail.receivedBy}`,
+      sql<{ phone: string; lacksStaff: boolean }>`
+        select phone, ${lacksStaff(detail)} as lacks_staff from agencies.agency where id = ${(!joined && offices.get(side)?.id) || detail.receivedBy}`,
     ),
   ])
   const view = await serializeCase(ctx, detail, { ...applicantReader(detail), own: !joined && !row?.others })
@@ -87,8 +101,10 @@ export async function trackReport(ctx: Context, keys: Keys, token: Token): Promi
     for (const who of view.waitsFor) who.name = discipline.name
   }
   const steps = view.steps.map(({ step }) => step).filter((step) => step !== 'withdraw' && canTakeStep(token, step))
+  const timeline = buildReportTimeline(detail, view, ctx.now)
   const all = {
-    ...buildReportTimeline(detail, view, ctx.now),
+    ...timeline,
+    now: timeline.now !== null && office?.lacksStaff === true ? addStaffingNote(timeline.now) : timeline.now,
     id,
     number,
     category: row?.category ?? personComplaintCode,
