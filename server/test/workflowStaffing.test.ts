@@ -224,7 +224,10 @@ test('the only approver of changes is handed over, and ends only when two other 
   const approver = await appoint('APPROVER', '吴审批')
   const params = postOf(approver)
   expect((await security.refusal(endPost, { params })).code).toBe('SUCCESSOR_NEEDED')
-  expect((await security.refusal(handOverPost, { params, body: { name: '周组织', phone: adminPhone } })).code).toBe('SUCCESSOR_NEEDED')
+  expect(await security.refusal(handOverPost, { params, body: { name: '周组织', phone: adminPhone } })).toMatchObject({
+    code: 'SUCCESSOR_NEEDED',
+    detail: expect.stringContaining('不承担本级复核'),
+  })
   await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() + 9 where id = ${approver.postId}`))
   expect(await taskKinds(security)).toContain('identity.handOver')
   const { id: postId } = await handOver({ security, approver: admin }, params, successor)

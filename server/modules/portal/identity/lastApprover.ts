@@ -18,8 +18,8 @@ export async function assertHasSuccessor(ctx: Context, services: Services, post:
   throw new DomainError('SUCCESSOR_NEEDED', {
     status: 409,
     sentence: {
-      zh: `${post.node.name}的这一${zh}岗位终止后，${describeLoss(post.role).zh}。请通过“岗位交接”交给一名新的接任人；已有接任人但尚不能登录的，请先发放激活码，待本人激活后再办理。`,
-      en: `Without this ${en.toLowerCase()} at ${post.node.name}, ${describeLoss(post.role).en}. Hand the role over to a new person. If a successor cannot sign in yet, issue an activation code and wait until it is used.`,
+      zh: `${post.node.name}的这一${zh}岗位终止后，${describeLoss(post.role).zh}。“岗位交接”的接任人须是目前不承担本级复核的人员，请勿选择现任组织部管理员、安全管理员或审批人。已有接任人但尚不能登录的，请先发放激活码，待本人激活后再办理。`,
+      en: `Without this ${en.toLowerCase()} at ${post.node.name}, ${describeLoss(post.role).en}. Hand the role over to a person who does not already approve at this level. If a successor cannot sign in yet, issue an activation code and wait until it is used.`,
     },
   })
 }
