@@ -1,6 +1,6 @@
 /** Links a member to an account that they already have, such as a staff account. A branch can type any name and number, so two administrators decide. */
 import { linkMemberAccount, maxCodesAtOnce } from '#contract/administration/activation'
-import { holds, ofMembership, roles } from '#contract/roles'
+import { holds, roles } from '#contract/roles'
 import { isMatchingAccount, linkMatchingAccounts } from '#modules/directory/members'
 import { grantGuestPosts } from '#modules/party-life/floating'
 import { type Context, domainError, formatNameList, type Projection, requireApproval, type Services, sql, type TaskSource } from '#platform'
@@ -40,27 +40,27 @@ export async function link(ctx: Context, services: Services, personId: string): 
 /** Marks members with a matching account, so that the task list need not compare every member with every account. */
 export const matchingAccountsProjection: Projection = {
   name: 'activation.matchAccounts',
-  listens: ['members.member.registered', 'members.member.changed'],
+  listens: ['members.member.registered', 'members.member.changed', 'identity.post.granted'],
   async apply(ctx, events) {
+    // The subject is a member, or the account that got a post.
+    const ids = sql`${events.map(({ subjectId }) => subjectId)}::uuid[]`
+    const matches = sql`select m.id, m.county, a.id as account_id from members.member m join platform.account a on ${isMatchingAccount}`
     await ctx.query(sql`
       insert into activation.code (person_id, county, code_hash, expires_at, approved, awaits_link, issued_by, issued_by_name)
-      select m.id, m.county, ${Buffer.alloc(1)}, platform.now(), false, true, a.id, '' from members.member m join platform.account a on ${isMatchingAccount}
-      where m.id = any(${events.map(({ subjectId }) => subjectId)}::uuid[])
+      select id, county, ${Buffer.alloc(1)}, platform.now(), false, true, account_id, ''
+      from (${matches} where m.id = any(${ids}) union ${matches} where a.id = any(${ids})) found
       on conflict (person_id) do update set awaits_link = true, expires_at = excluded.expires_at`)
   },
   // Nothing to reset: replayed events are compared with the current records.
   async reset() {},
 }
 
-/** Lists the members in scope whose matching account was marked recently, or holds an office. A grant emits no event to mark it by. */
+/** Lists the marked members in scope who are still not linked. */
 async function listMatchedMemberIds(ctx: Context): Promise<string[]> {
-  const matches = sql`select m.id from members.member m join platform.account a on ${isMatchingAccount} where ${ctx.scope.covers(sql`m.path`)}`
   const rows = await ctx.query(sql<{ id: string }>`
-    ${matches} and m.id = any(array(
-      select person_id from activation.code where (awaits_link or is_due) and expires_at > platform.now() - interval '90 days'))
-    union ${matches} and exists (
-      select from platform.post p
-      where p.account_id = a.id and p.role <> all(${ofMembership}::text[]) and (p.until_day is null or p.until_day >= platform.today()))`)
+    select m.id from members.member m join platform.account a on ${isMatchingAccount}
+    where ${ctx.scope.covers(sql`m.path`)} and m.id = any(array(
+      select person_id from activation.code where (awaits_link or is_due) and expires_at > platform.now() - interval '90 days'))`)
   return rows.map(({ id }) => id)
 }
 

@@ -188,6 +188,7 @@ export async function grantSinglePost(
   await requestStaffingCheck(ctx, node)
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
   if (subjectId !== null) await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
+  ctx.emit({ type: 'identity.post.granted', county: node.county, nodeId: node.id, path: node.path, subjectId: accountId })
   ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
   const { zh, en } = roles[role]
