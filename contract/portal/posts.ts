@@ -18,7 +18,7 @@ export const grantPost = operation({
       phone: Phone.optional(),
       name: line(40).optional(),
       holderOf: Id.optional(),
-      /** Refuses a number whose account has another name. By default the post goes to that account. */
+      /** Refuses a number that belongs to another name. By default the post goes to the number's account. */
       checkName: z.boolean().optional(),
       role: z.enum(roleNames),
       from: Day,

@@ -83,7 +83,7 @@ const staleApprovalError = () =>
 /**
  * Returns only if a second person has approved exactly this request. Call it before any write. The caller's earlier request with the same
  * `matter` is withdrawn, because the approver could not tell which of the two is meant.
- * @throws DomainError PROOF_NEEDED, and AGREEMENT_NEEDED after the request was stored
+ * @throws DomainError PROOF_NEEDED, SAME_PERSON, and AGREEMENT_NEEDED after the request was stored
  */
 export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, request: ApprovalRequest): Promise<void> {
   const {
@@ -100,10 +100,13 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
   requireRecentAuth(ctx.account)
   // Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data.
   const hash = hashOf([operation.id, asked, fetched ? null : about])
-  const existing = await ctx.find(sql<{ id: string; state: string }>`
-    select id, state from platform.agreement where county = ${node.county} and account_id = ${ctx.account.id} and hash = ${hash}
+  const existing = await ctx.find(sql<{ id: string; state: string; decidedBy: string | null }>`
+    select id, state, decided_by from platform.agreement where county = ${node.county} and account_id = ${ctx.account.id} and hash = ${hash}
       and state in ('ASKED', 'AGREED') and good_until > ${ctx.now} order by made_at desc limit 1 for update`)
   if (existing?.state === 'AGREED') {
+    // The person concerned may have got their account after the request.
+    if (concerns.includes(existing.decidedBy ?? ''))
+      throw domainError('SAME_PERSON', '该申请涉及您本人，请由其他人员复核。', 'This request concerns you. Another person must approve it.')
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${existing.id}`)
     return
   }

@@ -51,8 +51,8 @@ export async function findMemberIdByPhone(
 }
 
 /**
- * Lists members in any organisation who have this phone number and no account yet. Only for a caller who has proved that they own the
- * number.
+ * Lists members in any organisation who have this phone number and no account yet. Show them only to a caller who has proved
+ * that they own the number.
  */
 export async function listUnlinkedMembersByPhone(ctx: Context, secrets: Secrets, phone: string) {
   const rows = await ctx.query(sql<{ id: string; name: string; organisationId: string; identitySealed: Buffer }>`

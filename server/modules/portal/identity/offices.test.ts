@@ -184,3 +184,26 @@ test('with `checkName`, a mistyped number does not appoint its owner', async () 
   const refusal = await securityAdmin.refusal(grantPost, { params, body: { ...body, checkName: true } })
   expect(refusal).toMatchObject({ fields: [{ path: 'body.name', message: expect.stringContaining('孙有才') }] })
 })
+
+test('a request for a post neither creates nor links an account before its approval', async () => {
+  const phone = '19700000194'
+  expect((await securityAdmin.refusal(grantPost, recorderGrant('黄海滔', phone))).code).toBe('AGREEMENT_NEEDED')
+  expect.soft(await testApp.inside((ctx) => testApp.app.services.identity.findAccount(ctx, phone))).toBeUndefined()
+  expect((await securityAdmin.refusal(grantPost, recorderGrant('邓桂英', '19700000192'))).code).toBe('AGREEMENT_NEEDED')
+})
+
+test('with `checkName`, the number of a member without an account cannot go to another name', async () => {
+  await register('吴长江', '19700000195')
+  const { params, body } = recorderGrant('周立新', '19700000195')
+  expect((await securityAdmin.refusal(grantPost, { params, body: { ...body, checkName: true } })).code).toBe('INVALID')
+})
+
+test('a person who gets an account after the request still cannot approve their own post', async () => {
+  const person = { name: '韩新任', phone: '19700000196' }
+  await securityAdmin.refusal(grantPost, recorderGrant(person.name, person.phone))
+  const { others } = await department.call(listAgreements)
+  const params = { agreementId: others.find(({ about }) => about.zh.includes(person.name))?.id ?? '' }
+  const grantee = await testApp.signIn('ORG_DEPARTMENT', '省委', person)
+  expect((await grantee.refusal(decideAgreement, { params, body: { agreed: true } })).code).toBe('SAME_PERSON')
+  expect((await department.call(decideAgreement, { params, body: { agreed: true } })).state).toBe('DONE')
+})

@@ -1,18 +1,16 @@
 /** Grants posts with separation of duties: users cannot grant posts to themselves, and the three administrators (三员) hold no other role. */
-import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type { Post as PostShape } from '#contract/portal/identity'
 import { grantPost } from '#contract/portal/posts'
 import type { BodyOf } from '#contract/operation'
 import { apart, innerRoles, isAgency, isCommittee, type Role, roleNames, roles } from '#contract/roles'
 import { requestStaffingCheck } from '#modules/core/staffing'
-import { hasMembers, findMemberIdByPhone } from '#modules/directory/members'
+import { hasMembers } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
 import {
   domainError,
   type Context,
   DomainError,
-  findAccountsBySubject,
   requireApproval,
   type Node,
   type Post,
@@ -24,6 +22,7 @@ import {
 } from '#platform'
 import { dayOf, formatDayWithYear, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
+import { identifyGrantee } from './grantee.ts'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
@@ -126,9 +125,9 @@ export async function grantSinglePost(
   const { identity } = services
   // Link the account to the branch's member record, if any, so that the post ends with the membership.
   const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
-  const subjectId = await findMemberIdByPhone(ctx, services.secrets, branch, name, phone)
-  const linksMember = subjectId !== null && (await findAccountsBySubject(ctx, [subjectId])).size === 0
-  const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId })
+  const grantee = await identifyGrantee(ctx, services, branch, { name, phone }, body.checkName)
+  const { subjectId, linksOtherName } = grantee
+  let { accountId } = grantee
   if (accountId === ctx.account.id) throw selfGrantError()
   const existingPosts = await ctx.query(sql<{
     id: string
@@ -149,13 +148,6 @@ export async function grantSinglePost(
     existingPosts.filter((post) => post.id !== postId && post.accountId === accountId),
     role,
   )
-  const account = await ctx.get(
-    sql<{ name: string; subjectId: string | null }>`select name, subject_id from platform.account where id = ${accountId}`,
-  )
-  if (subjectId !== null && account.subjectId !== subjectId) throw phoneTakenError()
-  // A family often shares one number.
-  const linksOtherName = linksMember && account.name !== name
-  if (body.checkName === true && account.name !== name && !linksOtherName) throw otherNameError(account.name)
   // A non-member needs approval, because the number could be the granter's second phone. A branch without members has no data to protect
   // yet.
   const isOutsider =
@@ -165,7 +157,7 @@ export async function grantSinglePost(
   // Show the approver the account's name, not the typed name.
   let unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
   if (linksOtherName) unproven = { zh: `，该账号将关联党员${name}`, en: `, to be linked to the member ${name}` }
-  if (approve !== undefined) await approve({ accountId, name: account.name, remark: unproven })
+  if (approve !== undefined) await approve({ accountId, name: grantee.name, remark: unproven })
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
   else if (
     (before?.from !== from || before.until !== until) &&
@@ -176,14 +168,16 @@ export async function grantSinglePost(
       needs: 'agree:post',
       node,
       about: {
-        zh: `拟由${account.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
-        en: `Appoint ${account.name} (${maskPhone(phone)}${unproven.en}) as ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
+        zh: `拟由${grantee.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
+        en: `Appoint ${grantee.name} (${maskPhone(phone)}${unproven.en}) as ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
       },
       asked: { params: { organisationId: node.id, postId }, body },
-      matter: [node.id, accountId, role],
+      matter: [node.id, phone, role],
       concerns: [accountId],
     })
   }
+  // Only now, because a request that waits for approval commits its writes.
+  accountId = await identity.ensureAccount(ctx, { id: accountId, name, phone, subjectId })
   await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
   await requestStaffingCheck(ctx, node)
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
@@ -218,22 +212,6 @@ async function assertDatesLeaveApprover(
   if (from > today && from > before.from) await assertHasSuccessor(ctx, services, before)
   if (until !== null && (before.until === null || until < before.until)) await assertHasSuccessor(ctx, services, before, until)
 }
-
-const phoneTakenError = (): DomainError =>
-  validationError(
-    'INVALID',
-    'body.phone',
-    '该手机号已由另一名党员用于登录，请先在党员信息中填写本人的手机号。',
-    'Another member signs in with this number. Enter the holder’s own number in their member record first.',
-  )
-
-const otherNameError = (accountName: string): DomainError =>
-  validationError(
-    'INVALID',
-    'body.name',
-    `该手机号的账号姓名为${accountName}，请核对姓名和手机号。`,
-    `The account with this number has the name ${accountName}. Check the name and the number.`,
-  )
 
 const selfGrantError = () =>
   domainError(
