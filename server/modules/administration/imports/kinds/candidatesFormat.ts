@@ -91,7 +91,7 @@ const fields: readonly ImportField[] = [
 
 /** 培训已取消 and 已递交入党申请书 end nothing. */
 const candidacyEnded =
-  /(?<=(^|资格|[\d月日号])(已经?)?被?)(取消|入党)(?!\p{Script=Han})|取消.{0,8}资格|[停终]止(培养|发展)|转出|去世|(接收|吸收|发展|转|成)为(中共)?(预备|正式)?党员/u
+  /(?<=(^|资格|[\d月日号])(已经?)?被?)(取消|入党)(?!\p{Script=Han})|取消.{0,8}资格|([停终]止|不再)(培养|发展)|放弃(?!\p{Script=Han})|转出|去世|(接收|吸收|发展|转|成)为(中共)?(预备|正式)?党员/u
 
 const listEndedErrors = ({ cells }: SourceRow, today: string): RowProblem[] =>
   ['status', 'note']

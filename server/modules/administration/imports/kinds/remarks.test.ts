@@ -40,7 +40,7 @@ test.each([
     kind: 'candidates',
     format: candidatesFormat,
     cells: { 申请入党日期: '2026-01-05' },
-    ended: '状态:已取消 备注:已转出至西安 备注:7月已入党 备注:取消积极分子资格 备注:已接收为预备党员',
+    ended: '状态:已取消 备注:已转出至西安 备注:7月已入党 备注:取消积极分子资格 备注:考察不合格，不再培养 备注:已放弃 备注:已接收为预备党员',
     current: '状态:培养中 备注:拟转出 备注:其父已入党 备注:已递交入党申请书 备注:入党积极分子 备注:培训已取消',
   },
 ])('$kind imports only the people who still belong in the ledger', async ({ format, cells, ended, current }) => {
