@@ -105,7 +105,8 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
       and state in ('ASKED', 'AGREED') and good_until > ${ctx.now} order by made_at desc limit 1 for update`)
   if (existing?.state === 'AGREED') {
     // The person concerned may have got their account after the request.
-    if (concerns.includes(existing.decidedBy ?? ''))
+    const isConcerned = sql`select from platform.account a where a.id = ${existing.decidedBy} and ${isContributorSql({ accounts: concerns })}`
+    if (!fetched && concerns.length > 0 && (await ctx.find(isConcerned)) !== undefined)
       throw domainError('SAME_PERSON', '该申请涉及您本人，请由其他人员复核。', 'This request concerns you. Another person must approve it.')
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${existing.id}`)
     return

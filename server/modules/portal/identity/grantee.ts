@@ -1,7 +1,7 @@
-/** Works out whose account a typed name and number mean. It writes nothing. */
+/** Works out whose account a typed name and number mean. */
 import { randomUUID } from 'node:crypto'
 import { findMemberIdByPhone, listUnlinkedMembersByPhone } from '#modules/directory/members'
-import { type Context, type DomainError, type Node, type Services, sql, validationError } from '#platform'
+import { type Context, DomainError, type Node, type Services, sql, validationError } from '#platform'
 
 interface Grantee {
   /** The account of the number, or an id for a new one. */
@@ -40,6 +40,7 @@ const otherMemberError = (): DomainError =>
   )
 
 /**
+ * Writes nothing.
  * @param checkName refuses a number that belongs to an account or a member with another name
  * @throws DomainError INVALID, also if another member signs in with the named member's number
  */
@@ -62,4 +63,14 @@ export async function identifyGrantee(
   const linksOtherName = subjectId !== null && account.subjectId === null && account.name !== name
   if (checkName && account.name !== name && !linksOtherName) throw otherNameError(account.name)
   return { accountId: account.id, name: account.name, subjectId, linksOtherName }
+}
+
+/** Creates or links the account. Idempotent. @throws DomainError STALE_VERSION if the number got another account meanwhile */
+export async function saveGrantee(
+  ctx: Context,
+  { identity }: Services,
+  { accountId, name, subjectId }: Grantee,
+  phone: string,
+): Promise<void> {
+  if ((await identity.ensureAccount(ctx, { id: accountId, name, phone, subjectId })) !== accountId) throw new DomainError('STALE_VERSION')
 }

@@ -5,7 +5,7 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { putMember, revealIdentity } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
-import { endPost, grantPost, listPosts, putOffice } from '#contract/portal/posts'
+import { endPost, grantPost, handOverPost, listPosts, putOffice } from '#contract/portal/posts'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
@@ -185,7 +185,7 @@ test('with `checkName`, a mistyped number does not appoint its owner', async () 
   expect(refusal).toMatchObject({ fields: [{ path: 'body.name', message: expect.stringContaining('孙有才') }] })
 })
 
-test('a request for a post neither creates nor links an account before its approval', async () => {
+test('a request that does not match the roster neither creates nor links an account before its approval', async () => {
   const phone = '19700000194'
   expect((await securityAdmin.refusal(grantPost, recorderGrant('黄海滔', phone))).code).toBe('AGREEMENT_NEEDED')
   expect.soft(await testApp.inside((ctx) => testApp.app.services.identity.findAccount(ctx, phone))).toBeUndefined()
@@ -206,4 +206,15 @@ test('a person who gets an account after the request still cannot approve their 
   const grantee = await testApp.signIn('ORG_DEPARTMENT', '省委', person)
   expect((await grantee.refusal(decideAgreement, { params, body: { agreed: true } })).code).toBe('SAME_PERSON')
   expect((await department.call(decideAgreement, { params, body: { agreed: true } })).state).toBe('DONE')
+})
+
+test('an administrator cannot approve a post for their own member record under a second number', async () => {
+  const phone = '19700000197'
+  await register('马两号', phone)
+  const own = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '马两号' })
+  const { postId } = await testApp.signIn('RECORDER', '甲村党支部')
+  const request = { params: { ...branch(), postId }, body: { name: '马两号', phone } }
+  expect((await securityAdmin.refusal(handOverPost, request)).code).toBe('AGREEMENT_NEEDED')
+  const isAsked = async (person: Person) => (await person.call(listAgreements)).others.some(({ about }) => about.zh.includes('马两号'))
+  expect([await isAsked(own), await isAsked(department)]).toEqual([false, true])
 })

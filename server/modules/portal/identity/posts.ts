@@ -22,7 +22,7 @@ import {
 } from '#platform'
 import { dayOf, formatDayWithYear, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
-import { identifyGrantee } from './grantee.ts'
+import { identifyGrantee, saveGrantee } from './grantee.ts'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
@@ -126,8 +126,7 @@ export async function grantSinglePost(
   // Link the account to the branch's member record, if any, so that the post ends with the membership.
   const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
   const grantee = await identifyGrantee(ctx, services, branch, { name, phone }, body.checkName)
-  const { subjectId, linksOtherName } = grantee
-  let { accountId } = grantee
+  const { accountId, subjectId, linksOtherName } = grantee
   if (accountId === ctx.account.id) throw selfGrantError()
   const existingPosts = await ctx.query(sql<{
     id: string
@@ -157,6 +156,12 @@ export async function grantSinglePost(
   // Show the approver the account's name, not the typed name.
   let unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
   if (linksOtherName) unproven = { zh: `，该账号将关联党员${name}`, en: `, to be linked to the member ${name}` }
+  // A request that waits for approval commits its writes, so only an account that matches the roster is saved first. It lets the
+  // approval recognise the same person under another number.
+  if (subjectId !== null && !linksOtherName) {
+    await saveGrantee(ctx, services, grantee, phone)
+    if (role !== 'MEMBER') await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
+  }
   if (approve !== undefined) await approve({ accountId, name: grantee.name, remark: unproven })
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
   else if (
@@ -172,12 +177,11 @@ export async function grantSinglePost(
         en: `Appoint ${grantee.name} (${maskPhone(phone)}${unproven.en}) as ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
       },
       asked: { params: { organisationId: node.id, postId }, body },
-      matter: [node.id, phone, role],
+      matter: [node.id, services.secrets.lookup('phone', phone).toString('hex'), role],
       concerns: [accountId],
     })
   }
-  // Only now, because a request that waits for approval commits its writes.
-  accountId = await identity.ensureAccount(ctx, { id: accountId, name, phone, subjectId })
+  await saveGrantee(ctx, services, grantee, phone)
   await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
   await requestStaffingCheck(ctx, node)
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
