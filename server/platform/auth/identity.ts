@@ -218,6 +218,11 @@ export class Identity {
     return account?.id
   }
 
+  /** Sets the name of an account, if it exists. */
+  async renameAccount(ctx: Context, accountId: string, name: string): Promise<void> {
+    await ctx.query(sql`update platform.account set name = ${name} where id = ${accountId} and name <> ${name}`)
+  }
+
   /** Replaces the account's sign-in phone number. */
   async movePhone(ctx: Context, accountId: string, phone: string): Promise<void> {
     await ctx.query(sql`

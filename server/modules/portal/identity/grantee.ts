@@ -14,6 +14,11 @@ interface Grantee {
   linksOtherName: boolean
 }
 
+/** SQL: account `a` has no record and no post, and was never signed in to. A mistyped grant leaves such an account. */
+const isUnused = sql<boolean>`(a.subject_id is null and a.person_id is null and a.password_hash is null
+  and not exists (select from platform.session s where s.account_id = a.id)
+  and not exists (select from platform.post p where p.account_id = a.id and (p.until_day is null or p.until_day >= platform.today())))`
+
 const phoneTakenError = (): DomainError =>
   validationError(
     'INVALID',
@@ -26,8 +31,8 @@ const otherNameError = (accountName: string): DomainError =>
   validationError(
     'INVALID',
     'body.name',
-    `该手机号的账号姓名为${accountName}，请核对姓名和手机号。`,
-    `The account with this number has the name ${accountName}. Check the name and the number.`,
+    `该手机号的账号姓名为${accountName}，请核对姓名和手机号。原姓名有误且从未登录的，请先终止其岗位。`,
+    `The account with this number has the name ${accountName}. Check the name and the number. If that name is wrong and the account was never used, end its roles first.`,
   )
 
 /** Names no member, because a security administrator cannot read the roster. */
@@ -41,7 +46,7 @@ const otherMemberError = (): DomainError =>
 
 /**
  * Writes nothing.
- * @param checkName refuses a number that belongs to an account or a member with another name
+ * @param checkName refuses a number that belongs to an account or a member with another name; an unused account takes the typed name
  * @throws DomainError INVALID, also if another member signs in with the named member's number
  */
 export async function identifyGrantee(
@@ -52,12 +57,12 @@ export async function identifyGrantee(
   checkName = false,
 ): Promise<Grantee> {
   const subjectId = await findMemberIdByPhone(ctx, secrets, branch, name, phone)
-  const account = await ctx.find(sql<{ id: string; name: string; subjectId: string | null }>`
-    select id, name, subject_id from platform.account where phone_hash = any(${secrets.lookups('phone', phone)}::bytea[])`)
-  if (account === undefined) {
+  const account = await ctx.find(sql<{ id: string; name: string; subjectId: string | null; isUnused: boolean }>`
+    select id, name, subject_id, ${isUnused} as is_unused from platform.account a where phone_hash = any(${secrets.lookups('phone', phone)}::bytea[])`)
+  if (account === undefined || (checkName && account.isUnused)) {
     const members = checkName ? await listUnlinkedMembersByPhone(ctx, secrets, phone) : []
     if (members.length > 0 && members.every((member) => member.name !== name)) throw otherMemberError()
-    return { accountId: randomUUID(), name, subjectId, linksOtherName: false }
+    return { accountId: account?.id ?? randomUUID(), name, subjectId, linksOtherName: false }
   }
   if (subjectId !== null && account.subjectId !== null && account.subjectId !== subjectId) throw phoneTakenError()
   const linksOtherName = subjectId !== null && account.subjectId === null && account.name !== name
@@ -65,12 +70,13 @@ export async function identifyGrantee(
   return { accountId: account.id, name: account.name, subjectId, linksOtherName }
 }
 
-/** Creates or links the account. Idempotent. @throws DomainError STALE_VERSION if the number got another account meanwhile */
+/** Creates, renames or links the account. Idempotent. @throws DomainError STALE_VERSION if the number got another account meanwhile */
 export async function saveGrantee(
   ctx: Context,
   { identity }: Services,
   { accountId, name, subjectId }: Grantee,
   phone: string,
 ): Promise<void> {
+  await identity.renameAccount(ctx, accountId, name)
   if ((await identity.ensureAccount(ctx, { id: accountId, name, phone, subjectId })) !== accountId) throw new DomainError('STALE_VERSION')
 }

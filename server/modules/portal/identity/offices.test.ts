@@ -9,6 +9,7 @@ import { endPost, grantPost, handOverPost, listPosts, putOffice } from '#contrac
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
@@ -217,4 +218,17 @@ test('an administrator cannot approve a post for their own member record under a
   expect((await securityAdmin.refusal(handOverPost, request)).code).toBe('AGREEMENT_NEEDED')
   const isAsked = async (person: Person) => (await person.call(listAgreements)).others.some(({ about }) => about.zh.includes('马两号'))
   expect([await isAsked(own), await isAsked(department)]).toEqual([false, true])
+})
+
+test('an unused account takes the corrected name once its post has ended', async () => {
+  const grantTo = (name: string) => {
+    const { params, body } = recorderGrant(name, '19700000198')
+    return { params, body: { ...body, checkName: true } }
+  }
+  const [mistyped, corrected] = [grantTo('卫晓东'), grantTo('卫小东')]
+  await withApproval(department, () => securityAdmin.call(grantPost, mistyped))
+  expect((await securityAdmin.refusal(grantPost, corrected)).code).toBe('INVALID')
+  await securityAdmin.call(endPost, { params: mistyped.params })
+  await withApproval(department, () => securityAdmin.call(grantPost, corrected))
+  expect((await town.call(listPosts, { params: branch() })).items.map(({ personName }) => personName)).toContain('卫小东')
 })
