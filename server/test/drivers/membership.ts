@@ -18,7 +18,9 @@ function nextIdentityNumber(): string {
   const day = new Date(Date.UTC(1900, 0, 1 + (sequence % 300))).toISOString().slice(0, 10).replaceAll('-', '')
   const digits = `530000${day}${String(Math.floor(sequence / 300)).padStart(3, '0')}`
   const sum = weights.reduce((total, weight, i) => total + weight * Number(digits[i]), 0)
-  return `${digits}${'10X98765432'.charAt(sum % 11)}`
+  const number = `${digits}${'10X98765432'.charAt(sum % 11)}`
+  // An import takes a column whose numbers end in 000 as rounded by Excel.
+  return number.endsWith('000') ? nextIdentityNumber() : number
 }
 
 /** Builds the request body of a full member with default values. */
