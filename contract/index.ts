@@ -73,6 +73,8 @@ import * as schemes from './appraisal/schemes.ts'
 import * as tasks from './portal/tasks.ts'
 import * as holidays from './directory/holidays.ts'
 import * as sms from './administration/sms.ts'
+import * as announcements from './administration/announcements.ts'
+import * as forms from './administration/forms.ts'
 import * as integrations from './administration/integrations.ts'
 import * as payments from './administration/payments.ts'
 import * as status from './administration/status.ts'
@@ -186,6 +188,8 @@ export const contracts: object[] = [
   audit,
   holidays,
   sms,
+  announcements,
+  forms,
   integrations,
   payments,
   status,

@@ -43,6 +43,8 @@ import { imports } from '#modules/administration/imports'
 import { setup } from '#modules/administration/setup'
 import { status } from '#modules/administration/status'
 import { sms } from '#modules/administration/sms'
+import { announcements } from '#modules/administration/announcements'
+import { forms } from '#modules/administration/forms'
 import { integrations } from '#modules/administration/integrations'
 import { payments } from '#modules/administration/payments'
 import { library } from '#modules/media/library'
@@ -116,6 +118,8 @@ export const modules: readonly Module[] = [
   status,
   integrations,
   payments,
+  announcements,
+  forms,
   analytics,
   quality,
   reporting,

@@ -4,6 +4,8 @@ import { imports } from './administration/imports/manifest.ts'
 import { setup } from './administration/setup/manifest.ts'
 import { integrations } from './administration/integrations/manifest.ts'
 import { sms } from './administration/sms/manifest.ts'
+import { announcements } from './administration/announcements/manifest.ts'
+import { forms } from './administration/forms/manifest.ts'
 import { status } from './administration/status/manifest.ts'
 import { assessments } from './appraisal/assessments/manifest.ts'
 import { roster } from './command/roster/manifest.ts'
@@ -59,6 +61,8 @@ export const features = [
   imports,
   setup,
   sms,
+  announcements,
+  forms,
   integrations,
   status,
   assessments,

@@ -1,6 +1,8 @@
 /** The phone app's features. Add a new feature's manifest here. */
 import { integrations } from './administration/integrations/manifest.ts'
 import { sms } from './administration/sms/manifest.ts'
+import { announcements } from './administration/announcements/manifest.ts'
+import { forms } from './administration/forms/manifest.ts'
 import { assessments } from './appraisal/assessments/manifest.ts'
 import { roster } from './command/roster/manifest.ts'
 import { incidents } from './command/incidents/manifest.ts'
@@ -40,6 +42,8 @@ import type { Feature } from './ui/feature.ts'
 
 export const features: Feature[] = [
   sms,
+  announcements,
+  forms,
   integrations,
   assessments,
   cases,

@@ -1,0 +1,1 @@
+export const apiTag = { name: 'announcements', description: '通知公告 / Announcements' }

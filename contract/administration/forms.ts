@@ -1,0 +1,1 @@
+export const apiTag = { name: 'forms', description: '表单 / Forms' }

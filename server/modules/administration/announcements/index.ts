@@ -1,0 +1,3 @@
+import type { Module } from '#platform'
+
+export const announcements: Module = { name: 'announcements', tables: [], handlers: () => [] }

@@ -1,0 +1,3 @@
+import type { Module } from '#platform'
+
+export const forms: Module = { name: 'forms', tables: [], handlers: () => [] }

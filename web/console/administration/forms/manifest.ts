@@ -1,0 +1,3 @@
+import { defineFeature } from '../../ui/feature.ts'
+
+export const forms = defineFeature({ pages: {} })
