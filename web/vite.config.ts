@@ -160,9 +160,19 @@ const precacheList: Plugin = {
   },
 }
 
-/** Matches the contract files, except those of the five centres, of the administrators' settings, and others that the phone's first page never uses. */
-const firstVisitContract =
-  /[\\/]contract[\\/](?!media[\\/]|command[\\/]|data[\\/]|csv|columnName|administration[\\/](?!setup)|education[\\/](?!timetable)|[\w-]+[\\/](?:directory\.|postBatches|maps|exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national|courses|quiz|questionbank))/
+/** The contract files that the phone's first page uses. Any other loads with the pages that import it. */
+const firstVisitFiles = [
+  'node',
+  'roles',
+  'steps',
+  'administration/setup',
+  'core/(cases|procedures)',
+  'directory/(agencies|holidays|members|provisions)',
+  'media/news',
+  'party-life/(attendance|ballots|duties|floating|meetings|plans|record|study)',
+  'portal/(identity|merge|notifications|packages|sync|tasks)',
+]
+const firstVisitContract = new RegExp(`/contract/(${firstVisitFiles.join('|')})\\.ts$`.replaceAll('/', String.raw`[\\/]`))
 
 /** Bundles the code that the console needs to start and that no other app imports. It would otherwise be seventy small files. */
 const consoleStart: Rolldown.CodeSplittingGroup = {
