@@ -30,6 +30,7 @@ export {
   isChosen,
   getMaxTextLength,
   attachmentLimits,
+  maxTableRows,
   isMember,
   isLocalizedText,
   getMemberAnswers,
@@ -117,3 +118,14 @@ export { parseDateText } from './engine/spreadsheet.ts'
 export * from './deprecated.ts'
 export { languages } from './engine/languages.ts'
 export { findWaiverStep } from './engine/waiver.ts'
+export {
+  compileDesign,
+  conditionTestsOf,
+  designLimits,
+  type DesignColumn,
+  type DesignField,
+  type FormDesign,
+  prefillSourcesOf,
+} from './forms/design.ts'
+export { checkDesign, type DesignFault } from './forms/checkDesign.ts'
+export { listFormTemplates } from './forms/templates.ts'

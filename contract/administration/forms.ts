@@ -1,1 +1,384 @@
+/** An office's own forms (自定义表单): drafts, published versions, replies and totals. */
+import { z } from 'zod'
+import { acting, browsing } from '../core/cases.ts'
+import { operation } from '../operation.ts'
+import { Day, Done, Id, idParams, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Collection, Design, designFieldTypes, formAudiences } from './formDesign.ts'
+
+export const formStates = vocabulary({
+  DRAFT: { zh: '草稿', en: 'Draft' },
+  IN_REVIEW: { zh: '待审核', en: 'Awaiting approval' },
+  OPEN: { zh: '收集中', en: 'Open' },
+  CLOSED: { zh: '已停止', en: 'Closed' },
+})
+
+export const replyStates = vocabulary({
+  SUBMITTED: { zh: '已提交', en: 'Submitted' },
+  PENDING: { zh: '审批中', en: 'Awaiting approval' },
+  RETURNED: { zh: '已退回', en: 'Returned' },
+  APPROVED: { zh: '已同意', en: 'Approved' },
+  REFUSED: { zh: '已驳回', en: 'Rejected' },
+  WITHDRAWN: { zh: '已撤回', en: 'Withdrawn' },
+})
+
+const Answers = z.record(z.string().max(40), z.unknown())
+const FormVersion = z.int().min(1).max(1000)
+
+const FormRow = z.object({
+  id: Id,
+  title: z.string(),
+  audience: z.enum(formAudiences),
+  anonymous: z.boolean(),
+  state: z.enum(formStates),
+  /** The version that new replies use; null until one is released. */
+  liveVersion: z.int().nullable(),
+  closesOn: Day.nullable(),
+  /** Counted replies: submitted, awaiting approval or approved. */
+  replies: z.int(),
+  updatedAt: Moment,
+})
+
+const OfficeForm = FormRow.extend({
+  /** The draft. Respondents see it only after it is published. */
+  design: Design,
+  revision: Version,
+  hasUnpublishedChanges: z.boolean(),
+  mayReadReplies: z.boolean(),
+  /** Oldest first. `request` is the burden approval of a collection, an `info-request` case. */
+  versions: z.array(
+    z.object({
+      version: z.int(),
+      design: Design,
+      publishedAt: Moment,
+      collection: Collection.nullable(),
+      request: z.object({ caseId: Id, state: z.string(), stateWords: Sentence }).nullable(),
+    }),
+  ),
+})
+
+const ReplyRow = z.object({
+  id: Id,
+  formId: Id,
+  title: z.string(),
+  version: z.int(),
+  state: z.enum(replyStates),
+  /** The organisation in whose name it was sent; null for a personal reply. */
+  organisationId: Id.nullable(),
+  /** These three are null for an anonymous reply. */
+  organisationName: z.string().nullable(),
+  senderName: z.string().nullable(),
+  submittedAt: Moment.nullable(),
+  /** The due date that it answers, in a periodic collection. */
+  period: Day.nullable(),
+})
+
+const Reply = ReplyRow.extend({
+  design: Design,
+  answers: Answers,
+  revision: Version,
+  mayEdit: z.boolean(),
+  mayWithdraw: z.boolean(),
+  /** The approval is a `form-approval` case with the id of the reply. */
+  approval: z
+    .object({
+      waitsFor: z.string().nullable(),
+      history: z.array(z.object({ words: Sentence, by: z.string(), on: Day, opinion: z.string() })),
+    })
+    .nullable(),
+})
+
+const formPath = '/organisations/:organisationId/forms/:formId'
+const formParams = idParams('organisationId', 'formId')
+const existing = { ...acting, afterEnd: true } as const
+const Search = text(60).optional()
+
+export const listForms = operation({
+  id: 'forms.listForms',
+  method: 'GET',
+  path: '/organisations/:organisationId/forms',
+  summary: { zh: '查询本单位的表单', en: 'List an office’s forms' },
+  access: existing,
+  params: idParams('organisationId'),
+  query: PageQuery.extend({ q: Search, state: z.enum(formStates).optional() }),
+  returns: page(FormRow),
+})
+
+export const getForm = operation({
+  id: 'forms.getForm',
+  method: 'GET',
+  path: formPath,
+  summary: { zh: '查询表单草稿及版本', en: 'Get a form’s draft and versions' },
+  access: existing,
+  params: formParams,
+  returns: OfficeForm,
+  fails: ['NOT_FOUND'],
+})
+
+export const putForm = operation({
+  id: 'forms.putForm',
+  method: 'PUT',
+  path: formPath,
+  summary: { zh: '保存表单草稿', en: 'Save a form’s draft' },
+  access: acting,
+  params: formParams,
+  body: z.strictObject({ design: Design, revision: Version.default(0) }),
+  returns: OfficeForm,
+  fails: ['NOT_FOUND', 'ID_TAKEN', 'STALE_VERSION'],
+})
+
+export const deleteForm = operation({
+  id: 'forms.deleteForm',
+  method: 'DELETE',
+  path: formPath,
+  summary: { zh: '删除未发布的表单', en: 'Delete a form that was never released' },
+  access: existing,
+  params: formParams,
+  returns: Done,
+  fails: ['WRONG_STATE'],
+})
+
+/** Faults of the draft are reported under `body.design`. A collection is released only when its burden approval is given. */
+export const publishForm = operation({
+  id: 'forms.publishForm',
+  method: 'POST',
+  path: `${formPath}/versions`,
+  summary: { zh: '发布表单新版本', en: 'Publish the draft as a new version' },
+  access: acting,
+  params: formParams,
+  body: z.strictObject({ revision: Version, closesOn: Day.nullable().optional(), collection: Collection.optional() }),
+  returns: OfficeForm,
+  fails: ['NOT_FOUND', 'STALE_VERSION', 'WRONG_STATE'],
+})
+
+/** A collection can only be closed here. To reopen or extend it, publish it again. */
+export const putFormStatus = operation({
+  id: 'forms.putFormStatus',
+  method: 'PUT',
+  path: `${formPath}/status`,
+  summary: { zh: '停止或恢复收集，设置截止日期', en: 'Close or reopen a form, or set its closing date' },
+  access: acting,
+  params: formParams,
+  body: z.strictObject({ open: z.boolean(), closesOn: Day.nullable().optional() }),
+  returns: OfficeForm,
+  fails: ['NOT_FOUND', 'WRONG_STATE'],
+})
+
+export const getRequestedForm = operation({
+  id: 'forms.getRequestedForm',
+  method: 'GET',
+  path: '/organisations/:organisationId/cases/:caseId/requested-form',
+  summary: { zh: '查询报表任务所附的表单', en: 'Get the form of a report request, if it has one' },
+  access: browsing,
+  params: idParams('organisationId', 'caseId'),
+  returns: z.object({ form: z.object({ id: Id, version: z.int(), design: Design }).nullable() }),
+  fails: ['NOT_FOUND'],
+})
+
+const PeriodQuery = z.strictObject({ period: Day.optional() })
+
+export const listReplies = operation({
+  id: 'forms.listReplies',
+  method: 'GET',
+  path: `${formPath}/replies`,
+  summary: { zh: '查询表单的填写记录', en: 'List the replies to a form' },
+  access: existing,
+  params: formParams,
+  query: PageQuery.extend({ ...PeriodQuery.shape, q: Search, state: z.enum(replyStates).optional() }),
+  returns: page(ReplyRow.extend({ answers: Answers })),
+  fails: ['NOT_FOUND'],
+})
+
+const ColumnTotal = z.object({
+  key: z.string(),
+  label: z.string(),
+  type: z.enum(designFieldTypes),
+  /** Replies, or rows of a table, that have a value. */
+  answered: z.int(),
+  numbers: z.object({ sum: z.number(), average: z.number(), min: z.number(), max: z.number() }).nullable(),
+  options: z.array(z.object({ key: z.string(), label: z.string(), count: z.int() })),
+})
+
+export const getTotals = operation({
+  id: 'forms.getTotals',
+  method: 'GET',
+  path: `${formPath}/totals`,
+  summary: { zh: '汇总各版本的填写结果', en: 'Add up the replies of all versions' },
+  access: existing,
+  params: formParams,
+  query: PeriodQuery,
+  returns: z.object({
+    /** Replies that are submitted, awaiting approval or approved. Only these are added up. */
+    counted: z.int(),
+    states: z.array(z.object({ state: z.enum(replyStates), count: z.int() })),
+    /** True while an anonymous survey has fewer than three replies. No answers are shown until then. */
+    withheld: z.boolean(),
+    /** The due dates of a periodic collection so far, newest first. */
+    periods: z.array(Day),
+    /** For a collection, in the given or else the current period. */
+    units: z.object({ expected: z.int(), missing: z.int() }).nullable(),
+    fields: z.array(ColumnTotal.extend({ columns: z.array(ColumnTotal) })),
+  }),
+  fails: ['NOT_FOUND'],
+})
+
+export const listMissingUnits = operation({
+  id: 'forms.listMissingUnits',
+  method: 'GET',
+  path: `${formPath}/missing-units`,
+  summary: { zh: '查询未报送单位', en: 'List the units that have not answered a collection' },
+  access: existing,
+  params: formParams,
+  query: PageQuery.extend({ ...PeriodQuery.shape, q: Search }),
+  returns: page(z.object({ id: Id, name: z.string(), hasAccount: z.boolean() })),
+  fails: ['NOT_FOUND'],
+})
+
+export const exportReplies = operation({
+  id: 'forms.exportReplies',
+  method: 'GET',
+  path: `${formPath}/workbook`,
+  summary: { zh: '导出汇总和明细（Excel）', en: 'Export totals and replies to Excel' },
+  access: existing,
+  params: formParams,
+  query: PeriodQuery.extend({ only: z.enum(['totals']).optional() }),
+  returns: z.unknown(),
+  fails: ['NOT_FOUND', 'AGREEMENT_NEEDED'],
+})
+
+const FillableForm = z.object({
+  id: Id,
+  version: z.int(),
+  design: Design,
+  ownerName: z.string(),
+  /** The organisation for which the caller answers; null for a personal reply. */
+  organisationId: Id.nullable(),
+  organisationName: z.string().nullable(),
+  isOpen: z.boolean(),
+  closesOn: Day.nullable(),
+  /** The current due date of a collection. */
+  dueOn: Day.nullable(),
+  prefilled: Answers,
+  /** The sender's latest reply in this period, unless it was rejected or withdrawn. */
+  replyId: Id.nullable(),
+  /** Admits an anonymous reply. It is the same for every respondent. */
+  ticket: z.string().nullable(),
+})
+
+export const listMyForms = operation({
+  id: 'forms.listMyForms',
+  method: 'GET',
+  path: '/me/forms',
+  summary: { zh: '查询本人各岗位可填写的表单（每岗位最近 100 个）', en: 'List the open forms of all my posts (the latest 100 for each)' },
+  access: { self: true },
+  returns: z.object({ items: z.array(FillableForm) }),
+})
+
+export const getMyForm = operation({
+  id: 'forms.getMyForm',
+  method: 'GET',
+  path: '/me/forms/:formId',
+  summary: { zh: '查询待填写的表单', en: 'Get a form to fill in' },
+  access: { self: true },
+  params: idParams('formId'),
+  query: z.strictObject({ organisationId: Id.optional() }),
+  returns: FillableForm,
+  fails: ['NOT_FOUND'],
+})
+
+export const listMyReplies = operation({
+  id: 'forms.listMyReplies',
+  method: 'GET',
+  path: '/me/form-replies',
+  summary: { zh: '查询本人及本单位的填写记录', en: 'List my replies and those of my offices' },
+  access: { self: true },
+  query: PageQuery,
+  returns: page(ReplyRow),
+})
+
+const replyPath = '/me/form-replies/:replyId'
+
+export const putReply = operation({
+  id: 'forms.putReply',
+  method: 'PUT',
+  path: replyPath,
+  summary: { zh: '提交或修改填写内容', en: 'Submit or correct a reply' },
+  access: { self: true },
+  offline: true,
+  params: idParams('replyId'),
+  body: z.strictObject({
+    formId: Id,
+    version: FormVersion,
+    organisationId: Id.nullable().default(null),
+    answers: Answers,
+    /** 0 for a new reply; for a correction, the revision that the sender saw. */
+    revision: Version.default(0),
+    /** When the sender submitted it. A reply written before the form closed is accepted for seven days. */
+    deviceAt: Moment.optional(),
+  }),
+  returns: Reply,
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'STALE_VERSION'],
+})
+
+export const getReply = operation({
+  id: 'forms.getReply',
+  method: 'GET',
+  path: replyPath,
+  summary: { zh: '查询填写详情（填写人、审批人或发布单位）', en: 'Get a reply as its sender, an approver or the publishing office' },
+  access: { self: true },
+  params: idParams('replyId'),
+  returns: Reply,
+  fails: ['NOT_FOUND'],
+})
+
+export const getReplyFile = operation({
+  id: 'forms.getReplyFile',
+  method: 'GET',
+  path: `${replyPath}/files/:fileId`,
+  summary: { zh: '下载填写记录的附件', en: 'Download an attachment of a reply' },
+  access: { self: true },
+  params: idParams('replyId', 'fileId'),
+  returns: z.unknown(),
+  fails: ['NOT_FOUND'],
+})
+
+export const withdrawReply = operation({
+  id: 'forms.withdrawReply',
+  method: 'PUT',
+  path: `${replyPath}/withdrawal`,
+  summary: { zh: '撤回填写记录', en: 'Withdraw a reply' },
+  access: { self: true },
+  params: idParams('replyId'),
+  returns: Reply,
+  fails: ['NOT_FOUND', 'WRONG_STATE'],
+})
+
+/** It is not an offline command, because a command's receipt names its author. */
+export const putAnonymousReply = operation({
+  id: 'forms.putAnonymousReply',
+  method: 'POST',
+  path: '/forms/:formId/anonymous-replies',
+  summary: { zh: '提交匿名问卷', en: 'Submit an anonymous reply' },
+  access: { public: true },
+  nameless: true,
+  params: idParams('formId'),
+  /** `replyId` makes a retry count once. It is in the body, so that no access log holds it. */
+  body: z.strictObject({ replyId: Id, ticket: text(64), version: FormVersion, answers: Answers, deviceAt: Moment.optional() }),
+  returns: Done,
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN'],
+})
+
 export const apiTag = { name: 'forms', description: '表单 / Forms' }
+
+export const auditNames = {
+  'forms.form.saved': { zh: '保存表单草稿', en: 'Save form draft' },
+  'forms.form.deleted': { zh: '删除表单', en: 'Delete form' },
+  'forms.form.published': { zh: '发布表单', en: 'Publish form' },
+  'forms.form.closed': { zh: '停止表单收集', en: 'Close form' },
+  'forms.form.reopened': { zh: '恢复表单收集或调整截止日期', en: 'Reopen form or change its closing date' },
+  'forms.reply.submitted': { zh: '提交表单', en: 'Submit reply' },
+  'forms.reply.withdrawn': { zh: '撤回填写记录', en: 'Withdraw reply' },
+  'forms.getReply': { zh: '查看表单填写详情', en: 'View reply' },
+  'forms.listReplies': { zh: '查看表单填写记录', en: 'List replies' },
+  'forms.exportReplies': { zh: '导出表单数据', en: 'Export replies' },
+}

@@ -141,6 +141,8 @@ function validateFormat(field: Field<CompiledCondition>, value: unknown): Locali
   if (type === 'files') {
     const maxFiles = attachmentLimits[field.pages === true ? 'pages' : 'files']
     const isValid = Array.isArray(value) && value.length <= maxFiles && value.every(isAttached)
+    if (isValid && field.photos === true && !value.every(({ mediaType }) => mediaType.startsWith('image/')))
+      return say('请上传图片', 'Upload pictures only')
     return isValid ? undefined : say(`最多${maxFiles}个文件，请重新上传`, `Upload no more than ${maxFiles} files`)
   }
   if (type === 'spot')
@@ -152,6 +154,7 @@ function validateFormat(field: Field<CompiledCondition>, value: unknown): Locali
         )
   if (type === 'outline') return validateOutline(value)
   if (type === 'own') return undefined
+  if (type === 'table') return validateTable(field, value)
   if (type === 'entry') return isChosen(value) ? undefined : say('请从列表中选择', 'Choose from the list')
   if (type === 'member') return isMember(value) ? undefined : say('请从名单中选择', 'Choose from the list')
   if (type === 'number' || type === 'money') return validateNumber(field, value)
@@ -171,6 +174,23 @@ function validateFormat(field: Field<CompiledCondition>, value: unknown): Locali
     return say('电话应为 3 至 20 位数字或短横线，如 0873-5221234', 'Phone number must be 3 to 20 digits or hyphens, e.g. 0873-5221234')
   const max = getMaxTextLength({ long })
   return value.length <= max ? undefined : say(`最多${max}个字`, `At most ${max} characters`)
+}
+
+/** Maximum number of rows in the answer to a table field. */
+export const maxTableRows = 100
+
+const isRowList = (value: unknown): value is Answers[] =>
+  Array.isArray(value) && value.every((row) => typeof row === 'object' && row !== null && !Array.isArray(row))
+
+function validateTable({ columns = {} }: Field<CompiledCondition>, rows: unknown): LocalizedText | undefined {
+  if (!isRowList(rows) || rows.length > maxTableRows) return say(`最多${maxTableRows}行`, `At most ${maxTableRows} rows`)
+  for (const [index, row] of rows.entries())
+    for (const [key, column] of Object.entries(columns)) {
+      const fault = validateAnswer(key, column, row)
+      if (fault !== undefined)
+        return say(`第${index + 1}行“${column.words.zh}”：${fault.zh}`, `Row ${index + 1}, “${column.words.en}”: ${fault.en}`)
+    }
+  return undefined
 }
 
 const maxOutlineMetres = 50_000
@@ -223,6 +243,7 @@ function findExpectedShape(type: Field<unknown>['type'], value: unknown): string
     number: ['number', isText || typeof value === 'number'],
     money: ['number', isText || typeof value === 'number'],
     'yes/no': ['true | false', isText && !['true', 'false'].includes(value)],
+    table: ['[{ column: answer }]', isRowList(value)],
     'some of': ['string[]', Array.isArray(value)],
   }
   const [shape, isWellFormed] = shapes[type] ?? ['string', isText]

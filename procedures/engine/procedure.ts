@@ -33,6 +33,7 @@ export const kindOf = (code: string): string => code.split('.')[0] ?? code
  * - `number`: a number; `money`: integer 分; `yes/no`: a boolean; `some of`: a list of strings
  * - `person`: a `Person`; `member`: a `Member`; `entry`: a `Chosen`; `files`: a list of `Attached`
  * - `spot`, `outline`: map coordinates (geometry.ts)
+ * - `table`: a list of rows, each with the answers to the field's `columns`. Only offices' own forms use it (procedures/forms).
  * - `own`: custom data, such as a vote tally. The owning module validates it in its step hooks and shows it on its own page.
  *   Members who appear in it as a list of `Member` may not decide the case.
  */
@@ -53,6 +54,7 @@ export const fieldTypes = [
   'spot',
   'outline',
   'own',
+  'table',
 ] as const
 
 /** The subject of a case, as entered in a form. */
@@ -126,6 +128,10 @@ export interface Field<C = Condition> {
   fractions?: true
   /** For `files`: they are pages of documents, so more files are allowed. */
   pages?: true
+  /** For `files`: accepts only pictures. */
+  photos?: true
+  /** For `table`: the fields of one row. */
+  columns?: Form<C>
   optional?: true
   /** Asked only when a clerk enters the case for the applicant. */
   atCounter?: true

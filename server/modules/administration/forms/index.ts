@@ -1,3 +1,9 @@
-import type { Module } from '#platform'
+import { operationsOf } from '#contract'
+import * as contract from '#contract/administration/forms'
+import { DomainError, handle, type Module } from '#platform'
 
-export const forms: Module = { name: 'forms', tables: [], handlers: () => [] }
+export const forms: Module = {
+  name: 'forms',
+  tables: [],
+  handlers: () => operationsOf([contract]).map((operation) => handle(operation, () => Promise.reject(new DomainError('NOT_FOUND')))),
+}
