@@ -2,6 +2,8 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, Version } from '../schemas.ts'
+import { ChoiceFilter } from './choiceFilter.ts'
+import { Field } from './procedures.ts'
 
 /** Form values by field name. Their types are in procedures/engine/procedure.ts. */
 const Answers = z.record(z.string().max(60), z.unknown())
@@ -261,6 +263,23 @@ export const listOpenable = operation({
   returns: z.object({ codes: z.array(z.string()) }),
 })
 
+export const getCaseListLayout = operation({
+  id: 'cases.getCaseListLayout',
+  method: 'GET',
+  path: '/procedures/:code/list-layout',
+  summary: { zh: '查询事项列表的栏目和筛选项', en: "Get the columns and filters of a procedure's case list" },
+  access: { public: true },
+  params: z.strictObject({ code: z.string().max(60) }),
+  returns: z.object({
+    /** The columns, in order. Those with options can be used in `choices`. */
+    fields: z.record(z.string(), Field),
+    /** The field to which `from` and `until` apply. Null for the day of submission. */
+    dayField: z.string().nullable(),
+    states: z.record(z.string(), Sentence),
+  }),
+  fails: ['NOT_FOUND'],
+})
+
 export const listCases = operation({
   id: 'cases.listCases',
   method: 'GET',
@@ -304,6 +323,15 @@ export const listCases = operation({
      * Matches the case number, or the subject's name, identity number or phone. Also searches the topic of the office's newest 500 cases.
      */
     q: line(60).optional(),
+    /**
+     * Needs `procedure`. Returns all columns of its list layout, and makes `q` search those of the whole list. One request examines at most
+     * 2,000 cases, so follow `next` even after an empty page. `choices`, `from` and `until` imply it.
+     */
+    table: z.literal('yes').optional(),
+    choices: ChoiceFilter.optional(),
+    /** The first and last day of the layout's `dayField`. */
+    from: Day.optional(),
+    until: Day.optional(),
   }),
   /** `receivedBy` is the receiving office. A superior opens the case under this id, or with `below` under `openAt`. */
   returns: page(CaseRow.extend({ receivedBy: Id, receivedByName: z.string().optional(), openAt: Id.optional() })),

@@ -1,6 +1,7 @@
 /** Registers (名册): lists of resources such as rooms, teachers and equipment. They are defined in procedures/registers. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
+import { ChoiceFilter } from '../core/choiceFilter.ts'
 import { Field } from '../core/procedures.ts'
 import { Day, Id, idParams, line, page, PageQuery, Sentence, Version } from '../schemas.ts'
 
@@ -73,6 +74,7 @@ export const listEntries = operation({
     q: line(60).optional(),
     /** Includes entries that are no longer in use. */
     ended: z.literal('yes').optional(),
+    choices: ChoiceFilter.optional(),
   }),
   returns: page(Entry).extend({ total: z.int() }),
   fails: ['NOT_FOUND'],

@@ -114,7 +114,7 @@ async function submitCase(who: string, path: string, answers: FormAnswers): Prom
   await fillForm(form, answers)
   await form.locator('button[type=submit]').click()
   // A personal case belongs to the user and does not appear in the organisation's list.
-  await page.locator('.beside-record .time-line').or(page.getByText('提交成功')).first().waitFor()
+  await page.locator('.beside-record .time-line, .class-heading').or(page.getByText('提交成功')).first().waitFor()
   return page
 }
 

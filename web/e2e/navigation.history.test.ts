@@ -118,7 +118,7 @@ test('no menu entry of a demo role is blank, refused or empty', { timeout }, asy
 
 test('an old address redirects with its query, and the big screen opens from the menu', async () => {
   const page = await site.openAs('王海燕', '/console/making?kind=training-class&view=waiting', { size: 'console' })
-  await expect.poll(() => page.url()).toBe(`${site.url}/console/classes?kind=training-class&view=waiting`)
+  await expect.poll(() => page.url()).toBe(`${site.url}/console/training?kind=training-class&view=waiting`)
   await goToConsolePage(page, '年度计划')
   await page.waitForURL(/\/year$/)
   await goToConsolePage(page, '大屏')

@@ -63,10 +63,10 @@ async function serializeCaseRows(
   services: Keys,
   rows: readonly CaseListRow[],
   actsFor: ActsForSide,
-  waiting = false,
+  { waiting = false, fields }: { waiting?: boolean; fields?: readonly string[] | undefined } = {},
 ): Promise<CaseListItem[]> {
   const today = dayOf(ctx.now)
-  const listed = await loadListedAnswers(ctx, services, rows)
+  const listed = await loadListedAnswers(ctx, services, rows, fields)
   return rows.map(({ version, key: _key, receivedBy, stands, dueAt, ...row }) => {
     const defined = getProcedureDefinition(row.procedure, version)
     const { words, steps } = defined
@@ -202,12 +202,14 @@ const voluntaryCodes = procedures.filter((defined) => defined.voluntary).map(({ 
 /**
  * Lists an office's cases. The `waiting` view is sorted by due date. The other views (all cases it took part in, or the cases behind a
  * statistic) show the newest first.
+ * @param fields the columns of a table, which also gets the offices' names
  */
 export async function listOfficeCases(
   ctx: Context,
   services: Keys,
   node: Node,
   { view, below, month, fromMonth, procedure, system, state, closed, filed, about, area, q, cursor, limit }: QueryOf<typeof listCases>,
+  fields?: readonly string[],
 ): Promise<ReturnsOf<typeof listCases>> {
   const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const counts =
@@ -273,11 +275,14 @@ export async function listOfficeCases(
             from cases.turn t ${joinCase(filters)} where t.node_id = ${node.id} and t.first
               and ${day === undefined ? sql`true` : sql`(t.since, t.case_id) < (${day}::date, ${id}::uuid)`}
             order by t.since desc, t.case_id desc limit ${limit + 1}`)
-  const pageRows = includesBelow ? await addOffices(ctx, node, rows.slice(0, limit)) : rows.slice(0, limit)
+  const pageRows =
+    includesBelow || (fields !== undefined && counts === undefined)
+      ? await addOffices(ctx, node, rows.slice(0, limit))
+      : rows.slice(0, limit)
   const last = rows.length > limit ? pageRows.at(-1) : undefined
   const acts = holds(ctx.post.role, 'take:case', ctx.post.node.id === node.id)
   const actsFor: ActsForSide = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
-  const items = await serializeCaseRows(ctx, services, pageRows, actsFor, q === undefined && view === 'waiting')
+  const items = await serializeCaseRows(ctx, services, pageRows, actsFor, { waiting: q === undefined && view === 'waiting', fields })
   const excluded = await findExcludedCaseIds(ctx, services, pageRows)
   return {
     items: pageRows.flatMap(({ receivedBy: first, procedure: code, version }, i) => {

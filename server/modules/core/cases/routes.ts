@@ -41,7 +41,9 @@ import {
 import { eraseCase } from './storage/erase.ts'
 import { assertRetentionOver } from './storage/retention.ts'
 import { getProcedureGuide, summarizeProcedure } from './guide.ts'
-import { isOwnCase, listOfficeCases, listOwnCases } from './list.ts'
+import { isOwnCase, listOwnCases } from './list.ts'
+import { getListLayout } from './lists/layout.ts'
+import { listFilteredCases } from './lists/table.ts'
 import { assertNotOwnCase } from './workflow/validateStep.ts'
 import { putLease, hashCaseSecret } from './numbers.ts'
 import { getRequestedProcedure, validateOpeningForm, createCase, findReplayedCase } from './open.ts'
@@ -138,6 +140,11 @@ export function routes(services: Services): RouteHandler[] {
       if (!services.demo && query.version === undefined && findItem(params.code)?.example === true) throw new DomainError('NOT_FOUND')
       return Promise.resolve(getProcedureGuide(params.code, query.version))
     }),
+    handle(contract.getCaseListLayout, (_ctx, { params }) => {
+      const defined = findProcedure(params.code)
+      if (defined === undefined) throw new DomainError('NOT_FOUND')
+      return Promise.resolve(getListLayout(defined))
+    }),
     handle(shown.listShown, (ctx, { query }) => listPublicCases(ctx, services, query)),
     handle(shown.getShown, (ctx, { params }) => getPublicCase(ctx, services, params.caseId)),
     handle(shown.getShownFile, async (ctx, { params, answer }) => {
@@ -190,7 +197,7 @@ export function routes(services: Services): RouteHandler[] {
       return serializeCase(ctx, next, { ...applicantReader(next), bySecret: true })
     }),
     handleAuditedRead(contract.listCases, services, async (ctx, { node, query }) =>
-      listOfficeCases(ctx, services, node, query.q === undefined ? query : { ...query, q: await resolveCaseNumber(ctx, query.q) }),
+      listFilteredCases(ctx, services, node, query.q === undefined ? query : { ...query, q: await resolveCaseNumber(ctx, query.q) }),
     ),
     handle(counter.getCounterKey, (_ctx, { node }) =>
       Promise.resolve({ key: services.secrets.lookups('counter key', node.id)[0]?.toString('base64') ?? '' }),

@@ -19,6 +19,7 @@ import { procedures } from '#procedures/definitions'
 import { formatDay, dayOf, isDay, type LocalizedText } from '#rules'
 import { overdueOfficesSql, formatStillWaiting } from './workflow/overdue.ts'
 import { findExcludedCaseIds, isTurnForCaller, loadListedAnswers } from './list.ts'
+import { getCaseSubject } from './lists/subjects.ts'
 import { listDueSubmissions } from './reporting/dueSubmissions.ts'
 import { formatTimeOfDay } from './serialize.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
@@ -54,7 +55,7 @@ const proceduresWithOwnPage = procedures.flatMap(({ code, page }) => (page === u
 
 export async function listCaseTasks(ctx: Context, keys: Parameters<TaskSource>[1]): Promise<Task[]> {
   const { post } = ctx.caller
-  if (post === null) return listPersonalTasks(ctx)
+  if (post === null) return listPersonalTasks(ctx, keys)
   if (!holds(post.role, 'handle:content', true)) return []
   const all = (await Promise.all([listPendingRows(ctx), listFollowedRows(ctx)])).flat()
   // A grouped task shows no names, so only single cases need the exclusion check.
@@ -225,10 +226,11 @@ function formatAnswer({ forms }: Procedure<CompiledCondition>, key: string, answ
   return options?.[answer] ?? { zh: answer, en: answer }
 }
 
-async function listPersonalTasks(ctx: Context): Promise<Task[]> {
+async function listPersonalTasks(ctx: Context, keys: Parameters<TaskSource>[1]): Promise<Task[]> {
   const { personId, subjectId } = ctx.account
   const rows = await ctx.query(sql<{
     id: string
+    county: string
     procedure: string
     version: number
     state: string
@@ -236,19 +238,22 @@ async function listPersonalTasks(ctx: Context): Promise<Task[]> {
     since: string
     due: string | null
   }>`
-    select k.id, k.procedure, k.version, k.state, t.side, t.since, t.due_on as due from cases.turn t
+    select k.id, k.county, k.procedure, k.version, k.state, t.side, t.since, t.due_on as due from cases.turn t
     join cases.case k on k.county = t.county and k.id = t.case_id where t.person_id = any(${[personId, subjectId]}::uuid[]) and t.done_on is null order by t.due_on`)
+  const answers = await loadListedAnswers(ctx, keys, rows)
   return rows.flatMap(({ id, procedure, version, state, side, since, due }): Task[] => {
     const defined = getProcedureDefinition(procedure, version)
     const { words, states } = defined
     const [step, next] = getAwaitedSteps(defined, state).find(([, { by }]) => list(by).includes(side)) ?? []
     if (next === undefined) return []
+    const subject = getCaseSubject(defined, answers.get(id) ?? {})
+    const status = states[state]?.words ?? words
     return [
       {
         key: `cases ${id} ${state}`,
         kind: 'cases.answer',
         title: { zh: `${words.zh}：${next.words.zh}`, en: `${words.en}: ${next.words.en}` },
-        note: states[state]?.words ?? words,
+        note: subject === '' ? status : { zh: `${subject}（${status.zh}）`, en: `${subject} (${status.en})` },
         act: next.words,
         href: `/cases/${id}?step=${step}`,
         postId: null,

@@ -1,8 +1,9 @@
 /** Reading entries: the newest version of each, inside a scope. */
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/directory/registers'
+import { findChoiceProblem, parseChoices } from '#contract/core/choiceFilter'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
 import { findRegister } from '#procedures/definitions'
 
 export type Entry = ReturnsOf<typeof contract.putEntry>
@@ -27,8 +28,11 @@ async function queryEntries(
   ctx: Context,
   condition: RawBuilder<unknown>,
   register: string,
-  { q, ended, cursor, limit }: QueryOf<typeof contract.listEntries>,
+  { q, ended, choices: filter, cursor, limit }: QueryOf<typeof contract.listEntries>,
 ) {
+  const choices = parseChoices(filter)
+  const problem = findChoiceProblem(choices, findRegister(register)?.fields ?? {})
+  if (problem !== undefined) throw validationError('INVALID', 'choices', problem.zh, problem.en)
   // Sort by tree position, then by end day, which puts shifts in date order.
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const order = (entry: string) =>
@@ -42,6 +46,7 @@ async function queryEntries(
     [
       sql`e.register = ${register} and e.latest and not e.gone and ${condition}`,
       ...(ended === undefined ? [sql`(e.until_on is null or e.until_on >= platform.today())`] : []),
+      ...choices.map(([key, option]) => sql`e.answers -> ${key}::text @> to_jsonb(${option}::text)`),
       ...terms.map((word) => sql`(position(${word} in e.found_by) > 0 or position(${word} in ${placeName(sql`e.organisation_id`)}) > 0)`),
     ],
     sql` and `,

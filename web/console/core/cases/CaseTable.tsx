@@ -35,7 +35,7 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
   const query = { view: 'all' as const, procedure, limit: 50, ...(filed === undefined ? {} : { filed }) }
   const request = usePagedOperation(listCases, { params: { organisationId }, query })
-  const columns = useCaseColumns(guide)
+  const columns = useCaseColumns(listedQuestionsOf(guide))
   const rows = request.data?.items ?? []
   if (guide === undefined) return null
   return (
@@ -72,7 +72,7 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
  * Returns the `listed` questions of the opening form. Ignores their conditions, because a list row lacks the answers needed to evaluate
  * them.
  */
-export const listedQuestionsOf = (guide: Guide | undefined) =>
+const listedQuestionsOf = (guide: Guide | undefined) =>
   Object.entries(guide === undefined ? {} : formOf(guide, guide.opens)).filter(([, { listed }]) => listed === true)
 
 /** Summarises a case for a mixed list: the procedure name and the `listed` answers. */
@@ -85,11 +85,12 @@ export function CaseSummaryText({ row: { procedure, words, said } }: { row: Row 
   return [localize(words), ...answers].join(' · ')
 }
 
-export function useCaseColumns(guide: Guide | undefined): Column<Row>[] {
+/** Builds a column for each question, and a last one for the state. */
+export function useCaseColumns(questions: ReturnType<typeof listedQuestionsOf>): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    ...listedQuestionsOf(guide).map(([key, field]): Column<Row> => {
+    ...questions.map(([key, field]): Column<Row> => {
       return {
         key,
         title: localize(field.short ?? field.words),

@@ -2,9 +2,8 @@
 import { type ComponentType, useState } from 'react'
 import { Redirect, useLocation, useSearch } from 'wouter'
 import { listCases } from '#contract/core/cases'
-import { getProcedure, listProcedures } from '#contract/core/procedures'
+import { listProcedures } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
-import type { Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import { findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
@@ -18,14 +17,14 @@ import { pageAt, pathOf } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import { formatChoices, useChoiceFilters, useOptionFilter } from '../../ui/list/choiceFilters.ts'
+import { useFirstMatches } from '../../ui/list/useFirstMatches.ts'
 import { NewCaseForm } from './NewCaseForm.tsx'
 import { CaseDetailPane } from './CaseDetailPane.tsx'
-import { listedQuestionsOf, useCaseColumns } from './CaseTable.tsx'
+import { useLayoutColumns, useListLayout } from './listLayout.tsx'
 import { useCreateLabel } from './createLabel.ts'
 import './translations.ts'
 
-type Row = ReturnsOf<typeof listCases>['items'][number]
 type ProcedureSummary = ReturnsOf<typeof listProcedures>['items'][number]
 
 /** These levels answer requests, ask for training and book visits. They send no requests, hold no classes and run no halls. */
@@ -95,6 +94,11 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
   // The URL parameter `say.<key>=…` prefills that question in a new case.
   const prefills = [...search].filter(([name]) => name.startsWith('say.'))
   const kind = kinds.find(({ code }) => code === search.get('kind')) ?? kinds.find(({ code }) => code === usual)
+  const layout = useListLayout(kind?.code ?? '')
+  const optionFilter = useOptionFilter()
+  const choiceFilters = useChoiceFilters(layout.fields)
+  const dayField = layout.fields[layout.dayField ?? '']
+  const dayName = dayField === undefined ? t('lists.submitted') : localize(dayField.short ?? dayField.words)
   const filters = useFilters({
     kind: {
       type: 'one of',
@@ -103,7 +107,17 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       nameOf: (code) => localize(kinds.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual,
       spread: true,
-      clears: ['case', 'new', 'about', 'closed', 'state', ...prefills.map(([name]) => name)],
+      clears: [
+        'case',
+        'new',
+        'about',
+        'closed',
+        'state',
+        'from',
+        'until',
+        ...Object.keys(choiceFilters),
+        ...prefills.map(([name]) => name),
+      ],
     },
     view: {
       type: 'one of',
@@ -113,32 +127,27 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       usual: 'all',
     },
     q: { type: 'text', label: t('frame.search'), clears: ['case'] },
+    state: optionFilter(t('console.cases.state'), layout.states),
+    ...choiceFilters,
+    from: { type: 'day', label: t('listFilters.from', { name: dayName }) },
+    until: { type: 'day', label: t('listFilters.until', { name: dayName }) },
     // A figure links to its cases with this and `state`.
     closed: { type: 'given', label: t('console.cases.ofFigure'), words: t('console.cases.ofFigure'), clears: ['state'] },
   })
-  const { kind: code, view, q, closed } = filters.chosen
-  const state = closed && filters.address.get('state')
-  const guide = useOperation(getProcedure, { params: { code }, query: {} }, { enabled: code !== '' }).data
-  const request = usePagedOperation(
-    listCases,
-    {
-      params: { organisationId },
-      query: { view: view === 'waiting' ? 'waiting' : 'all', procedure: code, below: 'yes', q, closed, state, limit: 50 },
-    },
-    { enabled: code !== '' },
+  const { kind: code, view, q, closed, state, from, until } = filters.chosen
+  const narrowing = { q, closed, state, from, until, choices: formatChoices(filters) }
+  const request = useFirstMatches(
+    usePagedOperation(
+      listCases,
+      {
+        params: { organisationId },
+        query: { ...narrowing, view: view === 'waiting' ? 'waiting' : 'all', procedure: code, below: 'yes', table: 'yes', limit: 50 },
+      },
+      { enabled: code !== '' && !layout.isLoading },
+    ),
   )
   const rows = request.data?.items ?? []
-  const columns = useColumns(
-    guide,
-    rows.some(({ name }) => name !== ''),
-  )
-  if (rows.some(({ receivedBy, receivedByName }) => receivedByName && receivedBy !== organisationId))
-    columns.splice(-1, 0, {
-      key: 'office',
-      title: t('frame.office'),
-      cell: ({ receivedByName }) => receivedByName ?? '—',
-      hideWhenNarrow: true,
-    })
+  const columns = useLayoutColumns(code, layout, rows)
   const officeOf = (caseId: string) => rows.find(({ id }) => id === caseId)?.openAt ?? organisationId
   if (kind === undefined) return null
   const begins = kind.begins === null ? kind.of === 'chosen' : mayBegin(kind)
@@ -147,7 +156,7 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       label={localize(kind.words)}
       filters={filters}
       request={request}
-      empty={t('console.cases.noneYet')}
+      empty={t(filters.narrowed ? 'listFilters.noMatch' : 'console.cases.noneYet')}
       columns={columns}
       idOf={({ id }) => id}
       adds={begins && { words: createLabel(kind) }}
@@ -181,15 +190,6 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       <p className="toolbar quiet">{localize(kind.about)}</p>
     </ListPage>
   )
-}
-
-/** @param named whether the cases are about people and need a name column */
-function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
-  const t = useT()
-  const answerColumns = useCaseColumns(guide)
-  return named && !listedQuestionsOf(guide).some(([, { type }]) => type === 'member')
-    ? [{ key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> }, ...answerColumns]
-    : answerColumns
 }
 
 export const TransferCasesPage = () => <WorkAreaPage only="transfer" />

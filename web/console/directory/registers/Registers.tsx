@@ -1,5 +1,6 @@
 /** Registers (名册) of an organisation and its subtree. Shows one register at a time, with a detail pane for an entry. */
 import { Button } from 'antd'
+import { Redirect, useSearch } from 'wouter'
 import { isAgency } from '#contract/roles'
 import { getRegisterBook, putRegisterExport } from '#contract/portal/papers'
 import { listEntries, listRegisters } from '#contract/directory/registers'
@@ -12,7 +13,10 @@ import { useSession } from '../../../shared/session.tsx'
 import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
 import { useExport } from '../../portal/exports/useExport.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { pageTitle } from '../../ui/navigation.ts'
+import { pageTitle, pathOf } from '../../ui/navigation.ts'
+import { useUrlState } from '../../ui/urls.ts'
+import { useMenu } from '../../ui/useMenu.ts'
+import { formatChoices, useChoiceFilters } from '../../ui/list/choiceFilters.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -21,6 +25,7 @@ import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { EntryForm, EntryRecord } from './EntryRecord.tsx'
 import { type Entry, fieldsOf, type Register } from './register.ts'
+import { registerPages } from './registerPages.ts'
 
 interface RegistersProps {
   organisationId: string
@@ -52,14 +57,23 @@ function SingleRegister({ register }: { register: string }) {
 
 function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersProps) {
   const request = useOperation(listRegisters, {})
+  const search = useSearch()
+  // A register's own page shows the post's organisation, so a lower one has all its registers here.
+  const isOwn = useSession().post?.organisationId === organisationId
+  const menuPages = useMenu().groups.flatMap(({ entries }) => entries.flatMap(({ pages }) => pages))
+  const findOwnPage = (code: string) => menuPages.find((page) => isOwn && page === registerPages[code])
+  const linked = findOwnPage(new URLSearchParams(search).get('register') ?? '')
+  if (linked !== undefined) return <Redirect to={`${pathOf(linked, organisationId)}?${search}`} replace />
   return (
     <QueryBoundary request={request}>
       {({ items }) => (
         <RegisterEntries
           organisationId={organisationId}
-          registers={items.filter(({ keptBy, isPlace, regional }) =>
-            regional ? leadsArea : keptBy === null || (keptBy === 'agencies') === ofAgency || (isPlace && leadsArea),
-          )}
+          registers={items
+            .filter(({ code }) => findOwnPage(code) === undefined)
+            .filter(({ keptBy, isPlace, regional }) =>
+              regional ? leadsArea : keptBy === null || (keptBy === 'agencies') === ofAgency || (isPlace && leadsArea),
+            )}
         />
       )}
     </QueryBoundary>
@@ -71,6 +85,10 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
   const localize = useLocalize()
   const may = usePermission()
   const { post } = useSession()
+  const address = useUrlState()
+  const register = registers.find((each) => each.code === address.get('register')) ?? registers[0]
+  const fields = Object.entries(register === undefined ? {} : fieldsOf(register))
+  const choiceFilters = useChoiceFilters(Object.fromEntries(fields.filter(([, { listed }]) => listed === true)))
   const filters = useFilters({
     register: {
       type: 'one of',
@@ -79,13 +97,14 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
       nameOf: (code) => localize(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual: registers[0]?.code ?? '',
       spread: true,
-      clears: ['entry', 'new'],
+      clears: ['entry', 'new', ...Object.keys(choiceFilters)],
     },
     q: { type: 'text', label: t('console.registers.search') },
+    ...choiceFilters,
     ended: { type: 'yes', is: 'yes', label: t('console.registers.ended') },
   })
-  const { register: code, ...query } = filters.chosen
-  const register = registers.find((each) => each.code === code)
+  const { register: code, q, ended } = filters.chosen
+  const query = { q, ended, choices: formatChoices(filters) }
   const params = { organisationId, register: code }
   const request = usePagedOperation(listEntries, { params, query: { ...query, limit: 100 } })
   const columns = useColumns(register)
@@ -98,7 +117,7 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
   // Agencies above a station draw its grids on the map page (地图) instead.
   const canAdd = canManage && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
   // The workbook has the whole register, so a filtered list is exported as it is shown.
-  const isWhole = query.q === undefined && query.ended === undefined
+  const isWhole = !filters.narrowed
   return (
     <ListPage
       label={localize(register.words)}

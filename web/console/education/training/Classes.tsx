@@ -8,6 +8,7 @@ import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
 import { parseMonth } from '../../../shared/months.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -67,6 +68,7 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
       adds={mayOpen && { words: t('classes.new') }}
       panes={{
         class: () => undefined,
+        case: (caseId) => ({ title: t('classes.list'), body: <CaseDetailPane organisationId={organisationId} caseId={caseId} /> }),
         new: (_id, open) => ({
           title: t('classes.new'),
           body: (

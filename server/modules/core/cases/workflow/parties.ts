@@ -98,7 +98,7 @@ export function officeReader(
  * organisation, the post needs the permission of a side or of `readers`. A party superior cannot read confidential (`sealed`) or voluntary
  * cases of lower nodes.
  */
-export const mayReadProcedure = ({ post }: Context, defined: Definition, node: Pick<Node, 'id'>): boolean =>
+export const mayReadProcedure = ({ post }: Pick<Context, 'post'>, defined: Definition, node: Pick<Node, 'id'>): boolean =>
   (post.node.id === node.id || (defined.voluntary !== true && (defined.sealed !== true || isAgency(post.node)))) &&
   (defined.confided !== undefined
     ? post.node.id === node.id && node.id === agencyId(`${post.node.county}000000`, defined.confided)

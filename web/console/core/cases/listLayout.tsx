@@ -1,0 +1,50 @@
+/** The columns of a procedure's case list, from the layout that the server derives from its definition. */
+import { getCaseListLayout, type listCases } from '#contract/core/cases'
+import type { ReturnsOf } from '#contract/operation'
+import type { CompiledCondition, Form } from '#procedures'
+import { formatDate, formatDeadline } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import type { Column } from '../../ui/list/DataTable.tsx'
+import { useCaseColumns } from './CaseTable.tsx'
+import '../../ui/list/filterTranslations.ts'
+
+type Row = ReturnsOf<typeof listCases>['items'][number]
+type Layout = ReturnsOf<typeof getCaseListLayout>
+
+/** @returns `isLoading` is true while filters in the URL cannot be checked yet */
+export function useListLayout(code: string): Layout & { isLoading: boolean } {
+  const { data, isLoading } = useOperation(getCaseListLayout, { params: { code } }, { enabled: code !== '' })
+  return { fields: {}, dayField: null, states: {}, ...data, isLoading }
+}
+
+/** Builds the columns: person, answers, office, dates and state. Beside an open case, only the first answers and the state remain. */
+export function useLayoutColumns(code: string, { fields, dayField }: Layout, rows: readonly Row[]): Column<Row>[] {
+  const t = useT()
+  const language = useLanguage()
+  const questions = Object.entries(fields as unknown as Form<CompiledCondition>)
+  const columns = useCaseColumns(questions).map((column, n): Column<Row> => ({ ...column, hideWhenNarrow: n > 2 && n < questions.length }))
+  const office: Column<Row> = { key: '.office', title: t('frame.office'), cell: (row) => row.receivedByName ?? '—', hideWhenNarrow: true }
+  if (code === 'transfer') columns.splice(1, 0, { ...office, title: t('listFilters.origin') })
+  else columns.splice(-1, 0, office)
+  if (dayField === null)
+    columns.splice(-1, 0, {
+      key: '.opened',
+      title: t('lists.submitted'),
+      cell: (row) => formatDate(row.openedOn, language),
+      hideWhenNarrow: true,
+    })
+  if (rows.some(({ due, agreed }) => due !== null && !agreed)) {
+    const title = t('console.cases.caseDue')
+    columns.push({
+      key: '.due',
+      title,
+      cell: ({ due, time }) => (due === null ? '—' : formatDeadline(due, time, language)),
+      exportAs: { [title]: ({ due, time }) => [due, time].join(' ') },
+      hideWhenNarrow: true,
+    })
+  }
+  if (rows.some(({ name }) => name !== '') && !questions.some(([, { type }]) => type === 'member'))
+    columns.unshift({ key: '.name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> })
+  return columns
+}
