@@ -81,7 +81,7 @@ const prefixes = productCode.flatMap((code) => matches(code, /"(\p{Script=Han}+)
 const isPhrase = (text: string): boolean =>
   phrases.has(text) || prefixes.some((prefix) => text.startsWith(prefix) && phrases.has(text.slice(prefix.length)))
 
-const areasCode = read('web/console/ui/areas.ts')
+const areasCode = read('web/console/ui/areas.ts') + read('web/console/ui/menuEntries.ts')
 const manifests = files.filter((path) => /^web\/(console|intranet)\/.*manifest\.tsx?$/.test(path)).map(readCode)
 
 /** In a menu path that starts with a work area of the console, the next part must come from a feature of that area. */

@@ -127,8 +127,8 @@ export const cases = defineFeature({
       load: loadCaseList,
     },
     classes: {
-      title: { zh: '培训管理', en: 'Training requests' },
-      keywords: 'peixunguanli pxgl 培训班',
+      title: { zh: '报名与需求', en: 'Enrolments and needs' },
+      keywords: 'baomingyuxuqiu bmyxq peixunguanli pxgl 培训管理',
       area: areas.training,
       order: 10,
       audiences: partyOffices,
