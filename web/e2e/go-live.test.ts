@@ -86,13 +86,15 @@ async function solveReport(county: County): Promise<void> {
   await resident.getByRole('radio', { name: '基本满意' }).check()
   await press(resident, '提交')
   // One report in twenty is drawn for a second check.
-  if ((await resident.getByRole('heading', { name: /^(已解决|中心复查中)$/ }).innerText()) !== '已解决') {
+  await resident.getByRole('heading', { name: '已解决' }).waitFor()
+  const spotCheck = resident.getByText('受理中心正在核查办理质量')
+  if (await spotCheck.isVisible()) {
     await dispatcher.reload()
     await press(dispatcher, '复查通过')
     await dispatcher.getByLabel('说明（居民可见）').fill('现场已清理')
     await press(dispatcher, '复查通过')
+    await spotCheck.waitFor({ state: 'detached' })
   }
-  await resident.getByRole('heading', { name: '已解决' }).waitFor()
   await close(resident, dispatcher, community, worker)
 }
 

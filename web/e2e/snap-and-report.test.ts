@@ -164,13 +164,15 @@ test('an offline photo report is solved after a wrong assignment and an incomple
   await phone.getByRole('radio', { name: '基本满意' }).check()
   await press(phone, '提交')
   // One report in twenty is sampled for a second check.
-  if ((await phone.getByRole('heading', { name: /^(已解决|中心复查中)$/ }).innerText()) !== '已解决') {
+  await phone.getByRole('heading', { name: '已解决' }).waitFor()
+  const spotCheck = phone.getByText('受理中心正在核查办理质量')
+  if (await spotCheck.isVisible()) {
     await centre.reload()
     await press(centre, '复查通过')
     await centre.getByLabel('说明（居民可见）').fill('看过了')
     await press(centre, '复查通过')
+    await spotCheck.waitFor({ state: 'detached' })
   }
-  await phone.getByRole('heading', { name: '已解决' }).waitFor()
   await checkPage(phone, 'reports-solved')
   await centre.context().close()
 

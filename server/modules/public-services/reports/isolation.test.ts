@@ -115,6 +115,8 @@ test('the first reporter cannot read the follow-ups of a merged report or overri
   await urban.take(his.id, 'fix', note)
   await his.say({ step: 'confirm' })
   expect((await read(centre, his.id)).row.state).toBe('CHECK')
+  expect(await his.follow()).toMatchObject({ stateWords: { zh: '已解决' }, now: { zh: expect.stringContaining('无需操作') } })
+  expect((await hers.follow()).stateWords.zh, 'she objected').toBe('中心复查中')
   await hers.withdraw()
   expect(JSON.stringify(await read(centre, his.id))).not.toContain('阳台')
   expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])

@@ -9,7 +9,7 @@ import { metresBetween } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
 import { getRoutingRules } from './routingRules.ts'
 import { findArea, isCommunity, townshipOf } from './places.ts'
-import { areaName, isInArea, excludedStates, reportStateLabel, unfixedStates, unitName } from './row.ts'
+import { areaName, isInArea, excludedStates, residentStateLabel, unfixedStates, unitName } from './row.ts'
 
 export type PublicReport = z.output<typeof contract.PublicReport>
 
@@ -43,9 +43,9 @@ export function isShownIn(area: string): RawBuilder<unknown> {
 export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, offset = 0): Promise<PublicReport[]> {
   // A generic query plan would read and sort all reports of the county (ADR 0017).
   await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
-  const rows = await ctx.query(sql<PublicReport>`
-    select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
-  return rows.map((row) => ({ ...row, stateWords: reportStateLabel(row.state) }))
+  const rows = await ctx.query(sql<PublicReport & { solved: boolean | null }>`
+    select ${publicColumns}, r.solved from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
+  return rows.map(({ solved, ...row }) => ({ ...row, stateWords: residentStateLabel({ ...row, solved }) }))
 }
 
 type DelistedReport = Pick<PublicReport, 'number' | 'state' | 'madeOn'> & { mergedInto: string | null }

@@ -46,6 +46,10 @@ export const excludedStates = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', '
 
 export const reportStateLabel = (state: string): LocalizedText => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
 
+/** The state as residents see it. A report that its reporter confirmed is resolved, even while the centre checks it. */
+export const residentStateLabel = ({ state, solved }: { state: string; solved: boolean | null }): LocalizedText =>
+  reportStateLabel(state === 'CHECK' && solved === true ? 'CONFIRMED' : state)
+
 /** Builds SQL for the short name of an area. */
 export const areaName = (code: RawBuilder<unknown>) => sql`(select a.short_name from areas.area a where a.code = ${code} collate "default")`
 export const unitName = placeName(sql`r.unit_id`)

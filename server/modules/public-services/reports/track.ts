@@ -30,7 +30,7 @@ import { dayOf } from '#rules'
 import { screenForAccusation } from './accused.ts'
 import { promoteNextReporter, splitMergedReport, extractFollowUps } from './reopen.ts'
 import { claimReportFiles } from './submit.ts'
-import { areaName, getReportRow, type StoredReport, selectReports } from './row.ts'
+import { areaName, getReportRow, residentStateLabel, type StoredReport, selectReports } from './row.ts'
 import { formatCurrentStatus, buildReportTimeline } from './timeline.ts'
 import { findEncryptedReporter, type Keys, decryptReporter, withRecordAccess, type Token, maskReporter } from './tokens.ts'
 
@@ -81,6 +81,19 @@ const addStaffingNote = ({ zh, en }: LocalizedText): LocalizedText => ({
   en: `${en} This office has no staff on the platform yet; the administrators have been told, and you need not report again.`,
 })
 
+const spotCheckNote: LocalizedText = {
+  zh: '受理中心正在核查办理质量，您无需操作。',
+  en: 'The centre is checking the quality of the work. You need not do anything.',
+}
+
+/** Explains a check by the centre, unless this resident asked for it. */
+function describeSpotCheck(row: Row | undefined, { rows }: CaseDetail, token: Token): Partial<TrackedReport> {
+  if (row?.state !== 'CHECK') return {}
+  const ownStep = rows.findLast(({ side, answers }) => side === 'reporter' && isOwn(token, answers))?.step
+  const hasObjected = ownStep === 'dispute' || (ownStep === 'reopen' && token.part === 'JOINED')
+  return hasObjected ? {} : { stateWords: residentStateLabel(row), now: spotCheckNote, late: false }
+}
+
 /** Returns the token holder's view of a report. */
 export async function trackReport(ctx: Context, keys: Keys, token: Token): Promise<TrackedReport> {
   const detail = await loadCaseForToken(ctx, keys, token)
@@ -117,10 +130,12 @@ export async function trackReport(ctx: Context, keys: Keys, token: Token): Promi
     phone: row === undefined ? discipline.phone : (office?.phone ?? ''),
     unsealed: (await findEncryptedReporter(ctx, token))?.unsealed ?? [],
   }
-  if (!joined || row === undefined) return all
+  const spotCheck = describeSpotCheck(row, detail, token)
+  if (!joined || row === undefined) return { ...all, ...spotCheck }
   const own = await withOwnReport(ctx, keys, token, async (_part, { rows: [first] }) => first?.answers)
   return {
     ...redactForJoiner({ ...all, now: formatCurrentStatus(detail, view, true) }, detail, row),
+    ...spotCheck,
     ...(own && { what: (own['what'] as string | undefined) ?? '', before: getAttachedFiles(own), after: all.after }),
   }
 }
