@@ -60,6 +60,21 @@ export const isFact = (name: string): name is Fact => facts.some((fact) => fact 
 /** Lists the distinct facts that a formula uses, in order of appearance. */
 export const factsIn = (formula = ''): Fact[] => [...new Set(formula.match(/[A-Za-z_]\w*/g))].filter(isFact)
 
+/** Writes `generalMet / generalOwed` as 已召开党员大会 ÷ 应召开党员大会. */
+export const formulaToChinese = (formula: string): string =>
+  formula
+    .replaceAll('/', '÷')
+    .replaceAll('*', '×')
+    .replaceAll(/[A-Za-z_]\w*/g, (name) => (isFact(name) ? factWords[name].zh : name))
+
+/** The reverse of `formulaToChinese`. It also reads full-width signs, and leaves an unknown name as it is. */
+export const formulaFromChinese = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .replaceAll('÷', '/')
+    .replaceAll('×', '*')
+    .replaceAll(/\p{Script=Han}+/gu, (name) => facts.find((fact) => factWords[fact].zh === name) ?? name)
+
 /** One of the rows that a fact counts. It names no member. */
 export const FactRow = z.object({
   organisationName: z.string(),

@@ -65,6 +65,8 @@ function parseFormula(formula: string): AstNode {
     const start = Math.min(error.range?.start ?? 0, formula.length)
     const [range, sign] = [{ start, end: start + 1 }, formula[start]]
     if (sign === undefined) throw new FormulaError(range, '公式不完整。', 'The formula is incomplete.')
+    const name = /^\p{Script=Han}{2,}/u.exec(formula.slice(start))?.[0]
+    if (name !== undefined) throw unknownFactError({ range: { start, end: start + name.length } }, name)
     const plain = { '÷': '/', '×': '*', '=': '==' }[sign] ?? sign.normalize('NFKC')
     throw plain === sign
       ? new FormulaError(range, `此处不能使用“${sign}”。`, `Unexpected “${sign}”.`)
@@ -72,7 +74,7 @@ function parseFormula(formula: string): AstNode {
   }
 }
 
-function unknownFactError({ range }: AstNode, name: string): FormulaError {
+function unknownFactError({ range }: Pick<AstNode, 'range'>, name: string): FormulaError {
   const suggestion = facts.find((fact) => fact.toLowerCase().startsWith(name.toLowerCase().slice(0, Math.max(name.length - 2, 3))))
   return suggestion === undefined
     ? new FormulaError(range, `数据项“${name}”不存在，请从列表中选择。`, `Unknown data item “${name}”. Select one from the list.`)

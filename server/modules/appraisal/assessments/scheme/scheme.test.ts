@@ -58,6 +58,7 @@ describe('a formula', () => {
   })
 
   test.for([
+    ['themeMet / »应开展党日«', '数据项“应开展党日”不存在'],
     ['themeMet / »themeOwd«', '是否为 themeOwed'],
     ['themeMet »÷« themeOwed', '改为“/”'],
     ['min»（«1, themeMet)', '改为“(”'],

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Indicator as Declared, Scheme as Whole } from '#contract/appraisal/assessments'
-import { factsIn } from '#contract/appraisal/facts'
+import { factsIn, formulaToChinese } from '#contract/appraisal/facts'
 import type { SchemeFault, Simulation } from '#contract/appraisal/schemes'
 import { fullMarks, formatPoints, type LocalizedText } from '#rules'
 import { findUnnegatedMatch, indicatorTexts } from './burden.ts'
@@ -134,7 +134,13 @@ export function findRangeFaults({ indicators }: Scheme, { units }: z.output<type
 export function formatSchemeFault({ indicators }: Scheme, { place, says, span }: Fault): LocalizedText {
   const indicator = indicators[place ?? -1]
   if (indicator === undefined) return says
-  const [zh, en] = span === undefined ? ['', ''] : [`，公式第${span.from + 1}个字符`, `, character ${span.from + 1} of its formula`]
+  const [zh, en] =
+    span === undefined
+      ? ['', '']
+      : [
+          `，公式第${formulaToChinese(indicator.formula?.slice(0, span.from) ?? '').length + 1}个字符`,
+          `, character ${span.from + 1} of its formula`,
+        ]
   return { zh: `${indicator.code} ${indicator.name}${zh}：${says.zh}`, en: `${indicator.code} ${indicator.name}${en}: ${says.en}` }
 }
 
@@ -158,7 +164,7 @@ export function describeSchemeChanges(previous: SchemeVersion, current: SchemeVe
       `${old.formula ?? '—'} → ${one.formula ?? '—'}`,
     ]
     addIf(old.weight !== one.weight, `${label}：分值 ${weights}`, `${label}: weight ${weights}`)
-    addIf(old.formula !== one.formula, `${label}：公式 ${formulas}`, `${label}: formula ${formulas}`)
+    addIf(old.formula !== one.formula, `${label}：公式 ${formulaToChinese(formulas)}`, `${label}: formula ${formulas}`)
     const rest = [old, one].map((each) => ({ ...each, weight: 0, formula: '' }))
     addIf(
       !isDeepStrictEqual(rest[0], rest[1]),

@@ -1,9 +1,9 @@
 /** Formula input. Highlights the position of an error or describes a valid formula, and lists the facts that the user can insert. */
-import { useId, useRef } from 'react'
+import { useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { facts, factsIn, factTopics, factWords } from '#contract/appraisal/facts'
+import { facts, factsIn, factTopics, factWords, formulaFromChinese, formulaToChinese } from '#contract/appraisal/facts'
 import { formulaInWords } from '../../../../shared/appraisal/assessments/assessed/translations.ts'
-import { dynamicKey, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../../shared/i18n.ts'
 import type { Fault, Indicator } from './edit.ts'
 
 interface Props {
@@ -16,11 +16,20 @@ export function FormulaField({ indicator: { kind, formula = '' }, fault, onChang
   const [t, id] = [useT(), useId()]
   const field = useRef<HTMLTextAreaElement>(null)
   const [span, used] = [fault?.span, factsIn(formula)]
+  const isChinese = useLanguage() === 'zh'
+  const display = (part: string): string => (isChinese ? formulaToChinese(part) : part)
+  // The text stays as typed, so that the caret does not jump.
+  const [typed, setTyped] = useState('')
+  const text = formulaFromChinese(typed) === formula ? typed : display(formula)
+  function changeText(value: string) {
+    setTyped(value)
+    onChange(value === '' ? undefined : formulaFromChinese(value))
+  }
   /** Replaces the selected text with a fact name. */
   function insertFact(name: string) {
-    const { selectionStart: from = formula.length, selectionEnd: to = from } = field.current ?? {}
-    const before = `${formula.slice(0, from).replace(/[\w)*/+-]$/, '$& ')}${name}`
-    flushSync(() => onChange(before + formula.slice(to)))
+    const { selectionStart: from = text.length, selectionEnd: to = from } = field.current ?? {}
+    const before = `${text.slice(0, from).replace(/[^\s(]$/, '$& ')}${display(name)}`
+    flushSync(() => changeText(before + text.slice(to)))
     field.current?.focus()
     field.current?.setSelectionRange(before.length, before.length)
   }
@@ -37,22 +46,22 @@ export function FormulaField({ indicator: { kind, formula = '' }, fault, onChang
         autoComplete="off"
         aria-invalid={fault !== undefined}
         aria-describedby={`${id}-said`}
-        value={formula}
-        onChange={({ target }) => onChange(target.value === '' ? undefined : target.value)}
+        value={text}
+        onChange={({ target }) => changeText(target.value)}
       />
       <div id={`${id}-said`} aria-live="polite">
         {span !== undefined && (
           <pre aria-hidden="true">
-            {formula.slice(0, span.from)}
-            <mark>{formula.slice(span.from, span.to) || ' '}</mark>
-            {formula.slice(span.to)}
+            {display(formula.slice(0, span.from))}
+            <mark>{display(formula.slice(span.from, span.to)) || ' '}</mark>
+            {display(formula.slice(span.to))}
           </pre>
         )}
         {fault === undefined ? (
-          <p>{formulaInWords(formula)}</p>
+          formulaInWords(formula) !== text && <p>{formulaInWords(formula)}</p>
         ) : (
           <p className="wrong">
-            {span !== undefined && t('schemes.edit.atCharacter', { n: span.from + 1 })}
+            {span !== undefined && t('schemes.edit.atCharacter', { n: display(formula.slice(0, span.from)).length + 1 })}
             {t(fault.says)}
           </p>
         )}
@@ -69,7 +78,6 @@ export function FormulaField({ indicator: { kind, formula = '' }, fault, onChang
                   key={fact}
                   type="button"
                   className="chip"
-                  title={fact}
                   data-on={used.includes(fact) ? '' : undefined}
                   onClick={() => insertFact(fact)}
                 >
