@@ -53,7 +53,6 @@ export function RuleSheet({ ruleId, sentence, duty, onClose }: RuleSheetProps) {
               [t('mobile.why.article'), rule.citation],
               [t('mobile.why.rule'), rule.name],
               [t('mobile.why.scope'), scopeName(rule.scope)],
-              [t('mobile.why.version'), `${rule.id} · ${rule.version}`],
             ]}
           />
         )}

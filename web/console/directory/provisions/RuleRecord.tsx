@@ -39,7 +39,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const language = useLanguage()
   const may = usePermission()
   const [isEditing, setEditing] = useState(false)
-  const { name, citation, configurable, params, general, provisions, id, version } = rule
+  const { name, citation, configurable, params, general, provisions } = rule
   const leadsArea = organisation.kind === 'LOCAL_COMMITTEE' || organisation.parentId === null
   const canOverride = configurable && leadsArea && may('set:rule') && parametersOf(general).length > 0
   return (
@@ -51,7 +51,6 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
           [t('console.rules.says'), localize(formatRuleParameters(params))],
           [t('console.rules.general'), localize(formatRuleParameters(general))],
           [t('console.rule.citation'), citation],
-          [t('console.rule.version'), `${id} · ${version}`],
         ]}
       />
       {provisions.length > 0 && (

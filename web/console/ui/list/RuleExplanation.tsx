@@ -50,12 +50,6 @@ export function RuleCitation({ ruleId, version }: RuleExplanationProps) {
             <dt>{t('console.rule.scope')}</dt>
             <dd>{scopes.includes(rule.scope) ? t(dynamicKey(`console.scope.${rule.scope}`)) : rule.scope}</dd>
           </div>
-          <div>
-            <dt>{t('console.rule.version')}</dt>
-            <dd>
-              {rule.id} · {rule.version}
-            </dd>
-          </div>
         </dl>
       )}
     </QueryBoundary>
