@@ -58,6 +58,21 @@ test.each([
   expect(prefectures).toHaveLength(16)
 })
 
+test('every finished class had learners', async () => {
+  const empty = await queryRows(sql`
+    select o.name from cases.case k join organisations.organisation o on o.id = k.organisation_id
+    where k.procedure = 'training-class' and k.closed_on is not null
+      and not exists (select from cases.case e where e.about_id = k.id and e.procedure = 'enrolment')`)
+  expect(empty).toEqual([])
+})
+
+test('a course lasts at most a minute for 40 characters, and five for each other chapter', async () => {
+  const inflated = await queryRows(sql`
+    select title from study.pack where minutes > (
+      select sum(case when part ->> 'kind' = 'ARTICLE' then ceil(length(part ->> 'text') / 40.0) else 5 end) from jsonb_array_elements(parts) part)`)
+  expect(inflated).toEqual([])
+})
+
 test('the history leaves this month for 盘文亮 to pay', async () => {
   const { account } = await (await signIn('19900000004', 'MEMBER')).call(getMyDues)
   expect(account?.paidUntil).toBe(addMonths(dayOf(new Date()), -1).slice(0, 7))

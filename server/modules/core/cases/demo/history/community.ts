@@ -25,11 +25,21 @@ HOUSING | 住房和城乡建设局 | 临街房屋外墙砖脱落 | 已设置围�
 URBAN | 城市管理局 | 集市占道经营影响通行 | 已划定临时经营区，道路恢复畅通
 EMERGENCY | 应急管理局 | 出租房电动自行车违规充电 | 排查出租房32户，隐患已整改`)
 
-/** Problem and result, for a unit of any kind. */
+/** Problem and result, for a branch's volunteers. */
 const jointWork = parseTable(`
 排水沟淤堵，需增派人手清理 | 已组织党员清理排水沟300米
 独居老人住房漏雨，需协助修缮 | 已更换破损瓦片
 集市日车辆乱停，需协助疏导 | 已安排人员轮流值守`)
+
+/** A word of a department's name, and a problem within its remit with the result. */
+const departmentWork = parseTable(`
+财政 | 部分农户惠农补贴未到账 | 已更正7户的银行账号并补发
+民政 | 困难家庭突发重病，急需救助 | 已入户核实并发放临时救助金
+残疾人 | 重度残疾人家中缺少无障碍设施 | 已安装坡道和扶手
+卫生 | 行动不便的老人无法参加体检 | 已安排家庭医生上门体检
+人力资源 | 务工人员反映工资被拖欠 | 已督促用工单位结清工资
+政务服务 | 高龄老人无法到窗口办事 | 已上门办理9件
+纪 | 群众对集体收支公开内容有疑问 | 已核对账目并当面答复`)
 
 /** Topic, reason, plan. */
 const topics = parseTable(`
@@ -161,7 +171,8 @@ export function branchScripts(at: Node, members: readonly Member[], host: Node, 
 /** A whistle and a project of a community in which this unit took part. */
 export function partnerScripts(unit: Node, community: Node, n: number, today: string): CaseScript[] {
   const [called, started] = [toWeekday(addDays(today, -16 - n)), toWeekday(addDays(today, -60 - n * 2))]
-  const [what, result] = cycle(jointWork, n)
+  const ownWork = [...departmentWork, ...whistles.map((row) => row.slice(1))].find(([word = '']) => unit.name.includes(word))
+  const [what, result] = ownWork?.slice(1) ?? cycle(jointWork, n)
   return [
     {
       procedure: 'whistle',

@@ -10,7 +10,7 @@ import { dutyScripts, requestScripts } from './officeWork.ts'
 import { articleScripts, disclosureScripts, filmScripts } from './publications.ts'
 import { listDemoVillages } from './spread.ts'
 import { partySchoolScript, talentScripts } from './talents.ts'
-import { classScripts, branchTrainingScripts, visitScripts } from './training.ts'
+import { classScripts, branchTrainingScripts, learnerScripts, visitScripts } from './training.ts'
 import { writeScripts } from './write.ts'
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
@@ -63,5 +63,6 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       ...branchScripts(branch, members, nearestCommunity(branch), n, today),
     )
   }
+  for (const [n, holder] of [...committees, ...prefectures].entries()) scripts.push(...(await learnerScripts(ctx, holder, n, branches)))
   await writeScripts(ctx, services, scripts)
 }

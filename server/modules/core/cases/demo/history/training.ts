@@ -1,8 +1,10 @@
 /** Demo history of training classes and visits to exhibition halls. */
+import { rosterOf } from '#modules/directory/members'
+import { listNodes } from '#modules/directory/organisations'
 import { demoPersonName } from '#modules/directory/registers'
-import type { Node } from '#platform'
+import type { Context, Node } from '#platform'
 import type { Member } from '#procedures'
-import { addDays } from '#rules'
+import { addDays, dayOf } from '#rules'
 import { demoCaseId, demoRegisterChoice } from '../demoCase.ts'
 import { type CaseScript, cycle, toWeekday } from './script.ts'
 
@@ -30,9 +32,35 @@ function describeClass(at: Node, n: number, i: number, today: string) {
 export const classScripts = (at: Node, n: number, today: string): CaseScript[] =>
   [0, 1, 2].map((i) => {
     const { on, choice, schedule } = describeClass(at, n, i, today)
-    const answers = { ...schedule, subject: choice.name, whom: '基层党组织书记、委员和党员骨干', places: 40 + (n % 3) * 10 }
+    const answers = { ...schedule, subject: choice.name, whom: '基层党组织书记、委员和党员骨干', places: 30 + (n % 3) * 5 }
     return { id: choice.entryId, procedure: 'training-class', at, on, answers, steps: [] }
   })
+
+const pastEnrolments = (at: Node, members: readonly Member[], { on, choice, schedule }: ReturnType<typeof describeClass>): CaseScript[] =>
+  members.map((member) => ({
+    procedure: 'enrolment',
+    at,
+    on,
+    answers: { class: choice, member },
+    steps: [
+      ['tell', 0, schedule],
+      ['place', 1],
+      ['end', 22],
+      ['attended', 23],
+    ],
+  }))
+
+/** Fills the two finished classes of `classScripts` with members of the holder's branches, other than the demo users' own. */
+export async function learnerScripts(ctx: Context, holder: Node, n: number, ownBranches: readonly Node[]): Promise<CaseScript[]> {
+  const branches = (await listNodes(ctx, holder.path, ['BRANCH'])).filter(({ id }) => !ownBranches.some((own) => own.id === id))
+  const scripts: CaseScript[] = []
+  for (const branch of branches) {
+    if (scripts.length >= 24 + (n % 3) * 8) break
+    const members = (await rosterOf(ctx, branch)).slice(0, 4).map(({ memberId, name }) => ({ memberId, name }))
+    scripts.push(...[1, 2].flatMap((i) => pastEnrolments(branch, members, describeClass(holder, n, i, dayOf(ctx.now)))))
+  }
+  return scripts
+}
 
 function visit(host: Node, who: string, heads: number, on: string): CaseScript {
   const hall = demoRegisterChoice('halls', host.id, 100, `${host.name}党建展厅`)
@@ -55,7 +83,6 @@ export const visitScripts = (at: Node, n: number, today: string): CaseScript[] =
 
 /** A branch's training need, enrolments and visit. @param n the number with which `classScripts` was called for the holder */
 export function branchTrainingScripts(at: Node, members: readonly Member[], holder: Node, n: number, today: string): CaseScript[] {
-  const { on, choice, schedule } = describeClass(holder, n, 1, today)
   const upcoming = describeClass(holder, n, 0, today)
   return [
     {
@@ -65,18 +92,7 @@ export function branchTrainingScripts(at: Node, members: readonly Member[], hold
       answers: { subject: upcoming.choice.name.replace('班', ''), people: 3 + n },
       steps: [['offer', 1, { class: upcoming.choice }]],
     },
-    ...members.map((member): CaseScript => ({
-      procedure: 'enrolment',
-      at,
-      on,
-      answers: { class: choice, member },
-      steps: [
-        ['tell', 0, schedule],
-        ['place', 1],
-        ['end', 22],
-        ['attended', 23],
-      ],
-    })),
+    ...pastEnrolments(at, members, describeClass(holder, n, 1, today)),
     { ...visit(holder, at.name, 9 + n, toWeekday(addDays(today, -3 - n))), procedure: 'branch-visit', at },
   ]
 }
