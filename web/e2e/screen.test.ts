@@ -14,6 +14,7 @@ import { dayOf, momentOn } from '#rules'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
 import { Person, signInAs } from '../../server/test/harness/person.ts'
 import { submitTestReport } from '../../server/test/drivers/reporting.ts'
+import { listOverflowingNumbers, showProvinceTotals } from './screenTotals.ts'
 import { shareSession } from './signInDevice.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
@@ -419,6 +420,17 @@ describe('display sizes and language', () => {
       if (name !== '4k') await saveScreenshot(page, `screen-${name}-dark`)
     }
   })
+
+  test.each([provincePath, '/screen/governance', '/screen/boards/overview'])(
+    'the numbers on %s fit their tiles at the totals of a real province',
+    async (path) => {
+      const page = await openScreen('dark', path)
+      await showProvinceTotals(page)
+      await saveScreenshot(page, `screen-totals-${path.split('/').at(-1)}`)
+      await expect.poll(() => listOverflowingNumbers(page), { timeout: 10_000 }).toEqual([])
+      await page.unrouteAll({ behavior: 'ignoreErrors' })
+    },
+  )
 
   test('all parts stay visible at 200% zoom and at phone width', async () => {
     const page = await openScreen()

@@ -30,9 +30,8 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
   const t = useT()
   const nameOf = useLineName(governance)
   const currentArea = toAreaFigures(governance)
-  const size = digitCountStyle(
-    [reportsLine, residentCasesLine].flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)),
-  )
+  const allLines = [reportsLine, ...governance.systems.map(({ code }) => code)]
+  const size = digitCountStyle(allLines.flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)))
   const row = (line: string) => (
     <tr key={line} className={line === residentCasesLine || line === reportsLine ? 'systems-sum' : undefined}>
       <th scope="row">
