@@ -13,6 +13,7 @@ export const roles = {
     zh: '组织部管理员',
     en: 'Organisation department administrator',
     may: [
+      'send:announcement',
       'read:case',
       'take:case',
       'read:register',
@@ -52,6 +53,7 @@ export const roles = {
     zh: '党委管理员',
     en: 'Committee administrator',
     may: [
+      'send:announcement',
       'read:case',
       'take:case',
       'read:register',
@@ -93,6 +95,7 @@ export const roles = {
     zh: '支部书记',
     en: 'Branch secretary',
     may: [
+      'send:announcement',
       'read:case',
       'take:case',
       'read:register',
@@ -136,6 +139,7 @@ export const roles = {
     zh: '支部记录人',
     en: 'Branch recorder',
     may: [
+      'send:announcement',
       'read:case',
       'take:case',
       'read:register',

@@ -32,6 +32,7 @@ export const importedSchemas: Readonly<Record<string, string>> = {
 
 /** Schemas and tables that are exported, but not imported. */
 export const archiveOnly: Readonly<Record<string, string>> = {
+  announcements: '通知公告',
   assessments: '年度考核',
   boards: '大屏',
   jurisdictions: '应急状态',
@@ -79,7 +80,7 @@ const exclusions: Readonly<Record<string, string>> = {
   'computed from the exported records': `analytics duties overview staffing statistics.count study.learned training.computation training.need
     cases.calendar platform.event`,
   'temporary data; its results are exported': `identity imports sync papers library.upload_part live.segment partners.delivery
-    exhibition.kiosk_step`,
+    exhibition.kiosk_step announcements.delivery`,
   'settings or operating state of the installation': `exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
     platform.job_failure platform.outgoing platform.pending_key platform.projection platform.rekeyed platform.video_room platform.video_stay
     platform.witness_end`,

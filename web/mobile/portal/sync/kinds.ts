@@ -47,6 +47,7 @@ const commandKinds = {
   'assessments.putSessionNote': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
   'floating.putDoorCheck': { page: gatheringPage('/door'), form: true },
   'incidents.putFieldUpdate': { page: () => '/incidents', form: true },
+  'announcements.signAnnouncement': { page: () => '/announcements' },
   'study.finishChapter': { page: ({ params }) => `/study/${params['packId']}` },
   'training.checkIn': { page: ({ params }) => `/training/${params['classId']}` },
   'training.putRollCall': { page: ({ params }) => `/training/${params['classId']}/roll/${params['organisationId']}` },
