@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { reading } from '../core/cases.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 export const electedOffices = vocabulary({
   MEMBER: { zh: '委员', en: 'Committee member' },
@@ -179,6 +179,67 @@ export const getElectionPaper = operation({
   query: z.object({ paper: z.string().max(60).default('') }),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ENDED'],
+})
+
+/** The kinds of organisation whose members elect a committee. */
+export const electingKinds = ['GRASSROOTS_COMMITTEE', 'GENERAL_BRANCH', 'BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG'] as const
+
+export const termStatuses = vocabulary({
+  ENDED: { zh: '已届满', en: 'Ended' },
+  ENDING: { zh: '即将届满', en: 'Ending soon' },
+  IN_OFFICE: { zh: '任期内', en: 'In office' },
+  EXEMPT: { zh: '已批准例外', en: 'Exception approved' },
+  NONE: { zh: '未登记届次', en: 'No term on record' },
+})
+
+/** `CURRENT` is `NOT_STARTED` plus `RUNNING`, which includes by-elections and requests for an extension. */
+export const termViews = vocabulary({
+  CURRENT: { zh: '待换届及在办', en: 'Due or in progress' },
+  ENDED: termStatuses.words.ENDED,
+  ENDING: termStatuses.words.ENDING,
+  NOT_STARTED: { zh: '待启动', en: 'Not started' },
+  RUNNING: { zh: '办理中', en: 'In progress' },
+  ALL: { zh: '全部', en: 'All' },
+})
+
+const subtree = ['own', 'child'] as const
+
+export const listTerms = operation({
+  id: 'elections.listTerms',
+  method: 'GET',
+  path: '/organisations/:organisationId/terms',
+  summary: { zh: '查询本级及下级的任期和换届进度', en: 'List the terms and open elections of an organisation and its subordinates' },
+  access: {
+    may: 'read:overview',
+    within: 'organisationId',
+    expect: { ORG_DEPARTMENT: subtree, COMMITTEE_ADMIN: subtree, BRANCH_SECRETARY: subtree, RECORDER: subtree },
+  },
+  params: idParams('organisationId'),
+  query: PageQuery.extend({
+    view: z.enum(termViews).default('CURRENT'),
+    q: text(60).default(''),
+    kind: z.enum(electingKinds).optional(),
+    /** Only terms that end on or before this day. */
+    endsBy: Day.optional(),
+  }),
+  returns: page(
+    z.object({
+      id: Id,
+      name: z.string(),
+      kind: z.enum(electingKinds),
+      trail: z.string(),
+      seq: z.int().nullable(),
+      /** The last day, including an approved extension. */
+      endOn: Day.nullable(),
+      isExtended: z.boolean(),
+      status: z.enum(termStatuses),
+      /** Pass `openAt` to `getCase` as the organisation. */
+      election: z.object({ caseId: Id, stage: Sentence, openAt: Id }).nullable(),
+    }),
+  ).extend({
+    /** The rows of each view under the other filters. Only on the first page. */
+    totals: z.record(z.enum(termViews), z.int()).nullable(),
+  }),
 })
 
 export const apiTag = { name: 'elections', description: '换届选举 / Elections' }

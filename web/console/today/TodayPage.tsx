@@ -1,23 +1,21 @@
 /**
- * The workbench (工作台): the user's tasks, the branch's duties, key figures, trends, warnings, and upcoming gatherings.
+ * The workbench (工作台): key figures, the user's tasks, the branch's duties, trends, warnings, and upcoming gatherings.
  */
-import { listNotifications } from '#contract/portal/notifications'
+import { Link } from 'wouter'
 import { formatDate } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
-import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { TaskTitle } from '../../shared/TaskTitle.tsx'
-import { usePendingTasks, actionableNotificationsQuery } from '../../shared/tasks.ts'
 import { useToday } from '../ui/field/today.ts'
-import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { usePermission } from '../ui/permissions.ts'
-import { PlaceLink } from '../ui/PlaceLink.tsx'
-import { WorkbenchFigures } from '../portal/overview/WorkbenchFigures.tsx'
+import { pageTitle } from '../ui/navigation.ts'
+import { pathTo } from '../ui/urls.ts'
+import { WorkbenchFigures, WorkbenchTrends } from '../portal/overview/WorkbenchFigures.tsx'
 import { NeedsHelpSection } from './NeedsHelpSection.tsx'
 import { Figures } from './Figures.tsx'
 import { innerRoles } from '#contract/roles'
 import { UpcomingGatherings } from './UpcomingGatherings.tsx'
 import { OwnDuties } from './OwnDuties.tsx'
+import { TaskSection } from './TaskSection.tsx'
 import './today.css'
 
 export function TodayPage() {
@@ -33,13 +31,21 @@ export function TodayPage() {
   const note = may('run:system') ? 'console.today.machine' : post ? me.posts.length > 1 && 'console.noDomain' : 'console.noPost'
   return (
     <div className="page today overview">
-      <p className="quiet">
-        {formatDate(today, language)}
-        {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
-      </p>
+      <div className="today-head">
+        <p className="quiet">
+          {formatDate(today, language)}
+          {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
+        </p>
+        {canReadOrganisations && may('read:overview') && me.zone !== 'intranet' && (
+          <Link href={pathTo(post.organisationId, 'duties')} className="button outline">
+            {t(pageTitle('duties'))}
+          </Link>
+        )}
+      </div>
+      {hasFigures && me.zone !== 'intranet' && <WorkbenchFigures organisationId={post.organisationId} />}
       <TaskSection quiet={canReadOrganisations && may('read:gathering')} />
       {canReadOrganisations && may('write:gathering') && <OwnDuties organisationId={post.organisationId} />}
-      {hasFigures && me.zone !== 'intranet' && <WorkbenchFigures organisationId={post.organisationId} />}
+      {hasFigures && me.zone !== 'intranet' && <WorkbenchTrends organisationId={post.organisationId} />}
       {hasFigures && <Figures organisationId={post.organisationId} />}
       <div className="overview-columns">
         {canReadOrganisations && !may('write:gathering') && may('read:duty') && <NeedsHelpSection organisationId={post.organisationId} />}
@@ -49,45 +55,5 @@ export function TodayPage() {
         <p className="note">{t(note)}</p>
       )}
     </div>
-  )
-}
-
-/** @param quiet hides the section when there are no tasks, for pages that have other content */
-function TaskSection({ quiet }: { quiet: boolean }) {
-  const t = useT()
-  const { post, choosePost } = useSession()
-  const request = useOperation(listNotifications, actionableNotificationsQuery)
-  // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
-  const tasks = usePendingTasks().filter(({ votes }) => !votes)
-  if (quiet && request.data !== undefined && tasks.length === 0) return null
-  return (
-    <section aria-labelledby="turns">
-      <h2 id="turns">{t('console.today.turns')}</h2>
-      <QueryBoundary request={request}>
-        {() =>
-          tasks.length === 0 ? (
-            <p className="quiet">{t('console.today.noTurns')}</p>
-          ) : (
-            <ul className="to-do card lined">
-              {tasks.map(({ key, note, act, href, postId, ...titleProps }) => (
-                <li key={key}>
-                  <div>
-                    <b>
-                      <TaskTitle {...titleProps} />
-                    </b>
-                    <p>{note}</p>
-                  </div>
-                  {href !== null && (
-                    <PlaceLink href={href} className="button" onClick={() => postId && postId !== post?.id && choosePost(postId)}>
-                      {act}
-                    </PlaceLink>
-                  )}
-                </li>
-              ))}
-            </ul>
-          )
-        }
-      </QueryBoundary>
-    </section>
   )
 }

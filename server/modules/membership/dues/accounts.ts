@@ -74,10 +74,11 @@ export interface Account extends Payer {
 export const ruleContextAt = (ctx: Context, { county }: { county: string }): RuleContext => ({ on: dayOf(ctx.now), at: county })
 export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
 
-const isInBranch = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
+/** SQL condition: member `m` pays dues to a branch today. */
+export const isInBranch = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
   and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null))`
 
-/** Loads dues accounts. @param which an SQL condition on member `m` */
+/** Loads dues accounts. monthlyDuesSql.ts repeats the calculation. @param which an SQL condition on member `m` */
 async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
   const payers = await ctx.query(sql<Payer>`
     select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isInBranch} as is_at_home,

@@ -26,7 +26,7 @@ export type LedgerSettings = Pick<LedgerView, 'collects' | 'keeps' | 'arranges' 
   clerks: LedgerView['officers']
 }
 
-const collectingKinds = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+export const collectingKinds = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 const receivingKinds = ['LOCAL_COMMITTEE', 'ORG_DEPT', 'WORK_COMMITTEE', 'GRASSROOTS_COMMITTEE']
 const clerkRoles = roleNames.filter((role) => holds(role, 'keep:dues', true))
 

@@ -11,6 +11,7 @@ import { createPaymentOrder, payForTest, handlePaymentCallback } from './orders.
 import { prepareLedgerExport, writeBankFile, writePublication, writeReceipt } from './documents.ts'
 import { listPublications, publishDues } from './publish.ts'
 import { getOwnDues, getLedgerView } from './read.ts'
+import { summariseDues } from './summary.ts'
 import { writeLedgerEntry } from './write.ts'
 
 async function prepareReceipt(ctx: Context, entryId: string, condition: RawBuilder<unknown>) {
@@ -25,6 +26,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.tellPaid, (ctx, { params, body }) => done(handlePaymentCallback(ctx, services, params.code, body))),
   handle(contract.payForTest, (ctx, { params }) => payForTest(ctx, services, params.orderId)),
   handle(contract.getBook, (ctx, { node }) => getLedgerView(ctx, services.secrets, node)),
+  handle(contract.getDuesSummary, (ctx, { node, query }) => summariseDues(ctx, node, query)),
   handle(contract.putClerks, (ctx, { node, body }) => done(appointClerks(ctx, node, body))),
   handle(contract.putBankAccount, (ctx, { node, body }) => done(setBankAccount(ctx, node, body))),
   handle(contract.putAssessments, async (ctx, { node, params, body }) => {

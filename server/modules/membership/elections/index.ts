@@ -1,6 +1,6 @@
 /** Elections (换届选举): step hooks and documents for procedures/membership/election.ts. Source: 基层组织选举工作条例 (2020). */
 import { caseStepsHook } from '#modules/core/cases'
-import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
+import { getElection, getElectionOutlook, getElectionPaper, listTerms } from '#contract/membership/elections'
 import { openElectionHook } from '#modules/directory/organisations'
 import { handlePaper } from '#modules/portal/papers'
 import { lazySeed, handle, type Module } from '#platform'
@@ -10,11 +10,13 @@ import { serializeElection, readElection } from './read.ts'
 import { getOutlook, hasOpenElection } from './request.ts'
 import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
 import { electionHooks } from './steps.ts'
+import { listTermsBelow } from './terms.ts'
 
 export const elections: Module = {
   name: 'elections',
   tables: [],
   handlers: (services) => [
+    handle(listTerms, (ctx, { node, query }) => listTermsBelow(ctx, node, query)),
     handle(getElectionOutlook, (ctx, { node }) => getOutlook(ctx, node)),
     handle(getElection, async (ctx, { node, params, query }) =>
       serializeElection(ctx, await readElection(ctx, services, node, params.caseId), query.on),

@@ -1,4 +1,5 @@
 /** The key figures and trends on the workbench: party building for a party post, and its own work for a government office. */
+import type { ReactNode } from 'react'
 import { residentSystem } from '#contract/portal/measures'
 import { countCases, getOverview, incidentSystem } from '#contract/portal/overview'
 import { useT } from '../../../shared/i18n.ts'
@@ -13,33 +14,26 @@ import { PartyFigures, PartyTrends } from './PartyFigures.tsx'
 import { countOf, listPath, toKeyFigure, viewsOf } from './subjects.ts'
 import { usePartName } from './usePartName.ts'
 
-export function WorkbenchFigures({ organisationId }: { organisationId: string }) {
-  const may = usePermission()
-  if (may('read:overview')) return <PartySummary organisationId={organisationId} />
-  return (
-    <>
-      <OfficeFigures organisationId={organisationId} />
-      {may('read:governance') && (
-        <div className="overview-columns">
-          <CaseTrend organisationId={organisationId} subject={residentSystem} />
-          <CaseTrend organisationId={organisationId} subject="reports" />
-        </div>
-      )}
-    </>
-  )
+/** The cards above the tasks. */
+export function WorkbenchFigures({ organisationId }: { organisationId: string }): ReactNode {
+  const isParty = usePermission()('read:overview')
+  const request = useOperation(getOverview, { params: { organisationId } }, { enabled: isParty })
+  if (!isParty) return <OfficeFigures organisationId={organisationId} />
+  return <QueryBoundary request={request}>{(overview) => <PartyFigures overview={overview} />}</QueryBoundary>
 }
 
-function PartySummary({ organisationId }: { organisationId: string }) {
-  const request = useOperation(getOverview, { params: { organisationId } })
+/** The charts below the tasks. */
+export function WorkbenchTrends({ organisationId }: { organisationId: string }): ReactNode {
+  const may = usePermission()
+  const { data } = useOperation(getOverview, { params: { organisationId } }, { enabled: may('read:overview') })
+  if (may('read:overview')) return data && <PartyTrends overview={data} />
   return (
-    <QueryBoundary request={request}>
-      {(overview) => (
-        <>
-          <PartyFigures overview={overview} />
-          <PartyTrends overview={overview} />
-        </>
-      )}
-    </QueryBoundary>
+    may('read:governance') && (
+      <div className="overview-columns">
+        <CaseTrend organisationId={organisationId} subject={residentSystem} />
+        <CaseTrend organisationId={organisationId} subject="reports" />
+      </div>
+    )
   )
 }
 

@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query'
 import { Tree, type TreeDataNode } from 'antd'
-import { type AriaAttributes, type Key, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
+import { type AriaAttributes, type ComponentType, type Key, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
 import type { z } from 'zod'
 import { getOrganisation, listChildOrganisations, type OrganisationRow } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
@@ -8,12 +8,15 @@ import { queryOptionsFor, useOperation } from '../../../../shared/query.ts'
 import { Failed } from '../../../../shared/states.tsx'
 import './tree.css'
 
-type TreeOrganisation = Pick<z.output<typeof OrganisationRow>, 'id' | 'shortName' | 'children' | 'below'>
+export type TreeOrganisation = z.output<typeof OrganisationRow>
 
 interface TreeViewProps {
   root: TreeOrganisation
   selectedId: string
   onChoose: (organisationId: string) => void
+  label?: string
+  /** Follows each name, instead of the number of subordinates. */
+  Columns?: ComponentType<{ organisation: TreeOrganisation; isRoot: boolean }>
 }
 
 const reveal = (element: HTMLElement | null): void => {
@@ -21,7 +24,7 @@ const reveal = (element: HTMLElement | null): void => {
 }
 
 /** The organisations below `root`, loaded one level at a time and expanded to show the selection. */
-export function TreeView({ root, selectedId, onChoose }: TreeViewProps): ReactElement {
+export function TreeView({ root, selectedId, onChoose, label, Columns }: TreeViewProps): ReactElement {
   const t = useT()
   const [open, setOpen] = useState([root.id])
   const activeKey = useRef<Key | null>(null)
@@ -41,19 +44,23 @@ export function TreeView({ root, selectedId, onChoose }: TreeViewProps): ReactEl
   })
   const failed = levels.find(({ data, error }) => data === undefined && error !== null)
 
-  const toNode = ({ id, shortName: name, children, below }: TreeOrganisation, level: number): TreeDataNode & AriaAttributes => ({
-    key: id,
-    isLeaf: children === 0,
-    'aria-level': level,
-    'aria-label': children > 0 ? t('console.tree.item', { name, children, below }) : name,
-    title: (
-      <span className="tree-title" data-id={id} title={name} ref={id === selectedId ? reveal : undefined}>
-        <span>{name}</span>
-        {children > 0 && <small>{below === children ? below : `${children} / ${below}`}</small>}
-      </span>
-    ),
-    children: levels[open.indexOf(id)]?.data?.items.map((child) => toNode(child, level + 1)),
-  })
+  const toNode = (organisation: TreeOrganisation, level: number): TreeDataNode & AriaAttributes => {
+    const { id, shortName: name, children, below } = organisation
+    return {
+      key: id,
+      isLeaf: children === 0,
+      'aria-level': level,
+      'aria-label': children > 0 ? t('console.tree.item', { name, children, below }) : name,
+      title: (
+        <span className="tree-title" data-id={id} title={name} ref={id === selectedId ? reveal : undefined}>
+          <span>{name}</span>
+          {Columns && <Columns organisation={organisation} isRoot={level === 1} />}
+          {!Columns && children > 0 && <small>{below === children ? below : `${children} / ${below}`}</small>}
+        </span>
+      ),
+      children: levels[open.indexOf(id)]?.data?.items.map((child) => toNode(child, level + 1)),
+    }
+  }
 
   /** antd's Enter would only expand a committee. */
   function chooseOnEnter(event: KeyboardEvent): void {
@@ -66,7 +73,7 @@ export function TreeView({ root, selectedId, onChoose }: TreeViewProps): ReactEl
   return (
     <div className="tree" ref={container} onKeyDownCapture={chooseOnEnter}>
       <Tree
-        aria-label={t('console.tree.title')}
+        aria-label={label ?? t('console.tree.title')}
         blockNode
         virtual={false}
         motion={false}

@@ -1,0 +1,41 @@
+/** `readAccounts` and `duesMonths` in SQL, for sums over a county. Change them together; summary.test.ts compares their results. */
+import { type RawBuilder, sql } from '#platform'
+
+/** The monthly amounts of member `p`. Each applies from the month `since` and before the month `until`. */
+const rates = sql`
+  with written as (select * from dues.assessment where member_id = p.id and until_month is null),
+  opening as (
+    select from_month, monthly, to_char(to_date(paid_until, 'YYYY-MM') + 31, 'YYYY-MM') as first_unpaid from dues.opening
+    where member_id = p.id and not exists (select from written where anew) order by place desc limit 1),
+  assessed as (
+    select greatest(from_month, (select first_unpaid from opening)) as since, from_month, place, monthly from written
+    where place >= (select coalesce(max(place), 0) from written where anew))
+  select since, lead(since, 1, '9999-99') over (order by since, from_month, place) as until, monthly from (
+    select * from assessed
+    union all select from_month, from_month, 0, monthly from opening o
+      where monthly is not null and not exists (select from assessed where since <= o.from_month)) r`
+
+/** The month is not in a gap between two of the member's branches. */
+const isAtHome = sql`(
+  select bool_or(a.valid_to is null or a.valid_to > to_date(month, 'YYYY-MM')) is not false from members.affiliation a
+  where a.county = any(p.former_counties || p.county) and a.member_id = p.id and to_char(a.valid_from, 'YYYY-MM') <= month)`
+
+const relief = sql`(
+  select monthly from dues.assessment where member_id = p.id and month between from_month and until_month order by place desc limit 1)`
+
+/**
+ * SQL: `id`, `month` and the amount due in 分 (`fen`) for each member in the relation `payer`, which the enclosing statement defines.
+ * `offset 0` evaluates the flags once per member, so that most months need no lookup.
+ * @param months YYYY-MM
+ */
+export const selectMonthlyDues = (months: readonly string[]): RawBuilder<unknown> => sql`
+  select p.id, month, least(rate.monthly, case when p.has_relief then ${relief} end)::int as fen
+  from (
+    select p.*, to_char(p.joined_on, 'YYYY-MM') as joined_in,
+      exists (select from dues.assessment where member_id = p.id and until_month is not null) as has_relief,
+      exists (select from members.affiliation a
+        where a.county = any(p.former_counties || p.county) and a.member_id = p.id and a.valid_to is not null) as has_moved
+    from payer p offset 0) p
+  cross join lateral (${rates}) rate
+  join unnest(${months}::text[]) month on month >= rate.since and month < rate.until
+  where month >= p.joined_in and (not p.has_moved or ${isAtHome})`

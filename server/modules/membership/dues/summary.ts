@@ -1,0 +1,128 @@
+/** Dues receivable, received and unpaid (应收、实收、欠交) by subordinate and month. Amounts are in 分. */
+import type { z } from 'zod'
+import { type DuesTotals, type getDuesSummary, maxSummaryMembers } from '#contract/membership/dues'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { organisationDisplayOrder } from '#modules/directory/organisations'
+import { type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { fixedDues, monthAfter, ruleInteger } from '#rules'
+import { isInBranch, ruleContextAt, thisMonth } from './accounts.ts'
+import { collectingKinds, hasLedger, listLedgersBelow } from './clerks.ts'
+import { selectMonthlyDues } from './monthlyDuesSql.ts'
+
+type Summary = ReturnsOf<typeof getDuesSummary>
+
+/** A part of one unit's totals. */
+interface Sums {
+  unit: string
+  /** Null for all twelve months. */
+  month: string | null
+  received?: number
+  unpaid?: number
+  credit?: number
+  owing?: number
+  /** Members who pay by income, and those of them whose branch does not remit to the caller. */
+  earners?: number
+  indirectEarners?: number
+}
+
+/** Prepayment and backdating together (FEE-TIMES) cannot date an entry earlier than this before the month that it pays. */
+const maxMonthsEarly = 24
+
+const isUnder = (node: Node, path: RawBuilder<unknown>) => new Scope(node.path).covers(path)
+
+/** SQL: the path segment of the direct subordinate that contains `path`; empty for the organisation itself. */
+const unitOf = (node: Node, path: RawBuilder<unknown>) => sql`split_part(substr(${path}, ${node.path.length + 1}::int), '/', 1)`
+
+/** A branch without a clerk collects on paper, so the platform does not know what its members owe. */
+const selectBranches = (node: Node) => sql`
+  select o.id, o.county, ${unitOf(node, sql`o.path`)} as unit, coalesce(b.clerks <> '{}', false) as has_clerk
+  from organisations.organisation o left join dues.book b on b.county = o.county and b.organisation_id = o.id
+  where ${isUnder(node, sql`o.path`)} and o.dissolved_on is null and o.kind = any(${collectingKinds}::text[])`
+
+const selectPayers = (node: Node) => sql`
+  select m.id, m.county, m.former_counties, m.joined_on, m.organisation_id, b.unit
+  from (${selectBranches(node)}) b join members.member m on m.county = b.county and m.organisation_id = b.id
+  where b.has_clerk and ${isUnder(node, sql`m.path`)} and m.joined_on is not null and ${isInBranch}`
+
+const listUnits = (ctx: Context, node: Node) =>
+  ctx.query(sql<{ unit: string; id: string; name: string; branches: number; ledgers: number }>`
+    select ${unitOf(node, sql`path`)} as unit, id, short_name as name, coalesce(c.branches, 0) as branches, coalesce(c.ledgers, 0) as ledgers
+    from organisations.organisation left join (
+      select unit, count(*)::int as branches, count(*) filter (where has_clerk)::int as ledgers from (${selectBranches(node)}) b group by unit
+    ) c on c.unit = ${unitOf(node, sql`path`)}
+    where id = ${node.id} or parent_id = ${node.id} order by ${organisationDisplayOrder}`)
+
+/**
+ * Money counts in the ledger that received it, and unpaid months at the member's current branch (ADR 0036). One statement reads both, so
+ * that a payment made meanwhile counts once.
+ */
+async function listSums(ctx: Context, node: Node, months: readonly string[]): Promise<Sums[]> {
+  const [first = ''] = months
+  const elapsed = months.filter((month) => month <= thisMonth(ctx))
+  const { most } = fixedDues(ruleContextAt(ctx, node))
+  const remitters = hasLedger(ctx.post.node) ? (await listLedgersBelow(ctx, ctx.post.node)).map(({ id }) => id) : []
+  const parts = sql`jsonb_to_recordset(e.months) as part(month text, fen int)`
+  const paysForPeriod = sql`e.kind = 'DUES' and e.on_day >= ${`${monthAfter(first, -maxMonthsEarly)}-01`} and part.month = any(${months}::text[])`
+  await ctx.query(sql`set local work_mem = '64MB'`)
+  const rows = await ctx.query(sql<{ sums: Sums }>`
+    with payer as materialized (${selectPayers(node)}),
+    due as materialized (${selectMonthlyDues(elapsed)}),
+    receipt as materialized (
+      select ${unitOf(node, sql`e.path`)} as unit, e.organisation_id, e.member_id, part.month, part.fen
+      from dues.entry e, ${parts} where ${isUnder(node, sql`e.path`)} and ${paysForPeriod}),
+    balance as materialized (
+      select id, month, sum(fen) as fen from (
+        select id, month, fen from due
+        union all select member_id, month, -fen from receipt
+        union all select e.member_id, part.month, -part.fen from payer p join dues.entry e on e.member_id = p.id, ${parts}
+          where not (${isUnder(node, sql`e.path`)}) and ${paysForPeriod}
+      ) x where month <= ${thisMonth(ctx)} group by id, month having sum(fen) <> 0)
+    select to_jsonb(s) as sums from (
+      select unit, month, sum(fen) as received, sum(fen) filter (where month > ${thisMonth(ctx)}) as credit
+      from receipt group by unit, rollup(month)) s
+    union all select to_jsonb(s) from (
+      select unit, month, sum(greatest(fen, 0)) as unpaid, sum(greatest(-fen, 0)) as credit, count(distinct id) filter (where fen > 0) as owing
+      from balance join payer using (id) group by unit, rollup(month)) s
+    union all select to_jsonb(s) from (
+      select unit, null as month, count(distinct id) as earners, count(*) filter (where organisation_id <> all(${remitters}::uuid[])) as "indirectEarners"
+      from (
+        select unit, organisation_id, id from payer where id in (select id from due where fen > ${most})
+        union select unit, organisation_id, member_id from receipt where fen > ${most}
+      ) x group by unit) s`)
+  return rows.map(({ sums }) => sums)
+}
+
+const add = (rows: readonly Sums[], name: Exclude<keyof Sums, 'unit' | 'month'>): number =>
+  rows.reduce((sum, row) => sum + (row[name] ?? 0), 0)
+
+/** Withholds amounts that would reveal an income, as a publication does, except from the committee that receives the money. */
+function toFigures(rows: readonly Sums[], months: readonly string[], minEarners: number): Pick<Summary, 'total' | 'months'> {
+  const isWithheld = add(rows, 'indirectEarners') > 0 && add(rows, 'earners') < minEarners
+  const totalsOf = (month: string | null): z.output<typeof DuesTotals> => {
+    const own = rows.filter((row) => row.month === month)
+    const [received, unpaid, credit] = [add(own, 'received'), add(own, 'unpaid'), add(own, 'credit')]
+    return { owing: add(own, 'owing'), amounts: isWithheld ? null : { due: received + unpaid - credit, received, unpaid, credit } }
+  }
+  return { total: totalsOf(null), months: months.map((month) => ({ month, ...totalsOf(month) })) }
+}
+
+/** Sums the twelve months that end with `until`. Above `maxMembers` paying members, it lists the subordinates without figures. */
+export async function summariseDues(
+  ctx: Context,
+  node: Node,
+  { until = thisMonth(ctx) }: QueryOf<typeof getDuesSummary>,
+  maxMembers: number = maxSummaryMembers,
+): Promise<Summary> {
+  const months = Array.from({ length: 12 }, (_, n) => monthAfter(until, n - 11))
+  const [units, excess] = await Promise.all([listUnits(ctx, node), ctx.find(sql`${selectPayers(node)} offset ${maxMembers} limit 1`)])
+  const sums = excess === undefined ? await listSums(ctx, node, months) : []
+  const byUnit = Map.groupBy(sums, ({ unit }) => unit)
+  const minEarners = ruleInteger('FEE-PUBLISH', 'min', ruleContextAt(ctx, node))
+  const figuresOf = (rows: readonly Sums[] = []) =>
+    excess === undefined ? toFigures(rows, months, minEarners) : { total: null, months: [] }
+  const items = units
+    .filter(({ unit, branches }) => branches > 0 || byUnit.has(unit))
+    .map(({ unit, ...row }) => ({ ...row, ...figuresOf(byUnit.get(unit)) }))
+  ctx.audit({ operation: 'dues.getSummary', county: node.county, subjectId: node.id, rows: 1 })
+  return { ...figuresOf(sums), items }
+}

@@ -1,0 +1,79 @@
+import type { ReactElement } from 'react'
+import { listNotifications } from '#contract/portal/notifications'
+import { useT } from '../../shared/i18n.ts'
+import { useOperation } from '../../shared/query.ts'
+import { useSession } from '../../shared/session.tsx'
+import { actionableNotificationsQuery, type PendingTask, usePendingTasks } from '../../shared/tasks.ts'
+import { TaskTitle } from '../../shared/TaskTitle.tsx'
+import { PlaceLink } from '../ui/PlaceLink.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
+import { findTaskKind, groupTasks } from './taskGroups.ts'
+
+/**
+ * 待办事项, grouped by kind. Only the most urgent task has a filled button.
+ * @param quiet hides the section when there are no tasks, for pages that have other content
+ */
+export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null {
+  const t = useT()
+  const { post } = useSession()
+  const request = useOperation(listNotifications, actionableNotificationsQuery)
+  // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
+  const tasks = usePendingTasks().filter(({ votes }) => !votes)
+  if (quiet && request.data !== undefined && tasks.length === 0) return null
+  const groups = groupTasks(tasks, (task) => t(findTaskKind(task, post?.organisationId ?? '') ?? 'overview.tasks.other'))
+  const late = tasks.filter((task) => task.late !== undefined).length
+  return (
+    <section aria-labelledby="turns">
+      <header className="task-head">
+        <h2 id="turns">{t('console.today.turns')}</h2>
+        {tasks.length > 0 && <span className="quiet">{t('overview.tasks.total', { value: tasks.length })}</span>}
+        {late > 0 && <span className="late">{t('overview.tasks.late', { value: late })}</span>}
+      </header>
+      <QueryBoundary request={request}>
+        {() =>
+          tasks.length === 0 ? (
+            <p className="quiet">{t('console.today.noTurns')}</p>
+          ) : (
+            <div className="task-groups">
+              {groups.map(([name, own], place) => (
+                <div key={name}>
+                  <h3>
+                    {name} <span>{own.length}</span>
+                  </h3>
+                  <ul className="to-do">
+                    {own.map((task, n) => (
+                      <TaskRow key={task.key} task={task} isNext={place === 0 && n === 0} />
+                    ))}
+                  </ul>
+                </div>
+              ))}
+            </div>
+          )
+        }
+      </QueryBoundary>
+    </section>
+  )
+}
+
+function TaskRow({ task: { title, grave, late, note, act, href, postId }, isNext }: { task: PendingTask; isNext: boolean }): ReactElement {
+  const { post, choosePost } = useSession()
+  return (
+    <li>
+      <div>
+        <b>
+          <TaskTitle title={title} grave={grave} late={late} />
+        </b>
+        <p>{note}</p>
+      </div>
+      {href !== null && (
+        <PlaceLink
+          href={href}
+          className={isNext ? 'button' : 'task-link'}
+          onClick={() => postId && postId !== post?.id && choosePost(postId)}
+        >
+          {act}
+        </PlaceLink>
+      )}
+    </li>
+  )
+}
