@@ -281,9 +281,13 @@ export const systems: readonly { code: string; words: Words; kinds: readonly str
   {
     code: 'community',
     words: { zh: '共建议事', en: 'Community partnership' },
-    kinds: ['whistle', 'co-building', 'project', 'project-say', 'topic', 'topic-say'],
+    kinds: ['whistle', 'co-building', 'project', 'project-say', 'wish', 'topic', 'topic-say'],
   },
-  { code: 'openness', words: { zh: '资讯与公开', en: 'News and disclosure' }, kinds: ['article', 'disclosure', 'open-question'] },
+  {
+    code: 'openness',
+    words: { zh: '资讯与公开', en: 'News and disclosure' },
+    kinds: ['article', 'disclosure', 'open-question', 'village-decision'],
+  },
   {
     code: 'branch',
     words: { zh: '支部事务', en: 'Branch affairs' },

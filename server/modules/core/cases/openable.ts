@@ -22,7 +22,8 @@ export async function findOpeningSide(
   areaCode?: string,
 ): Promise<string | undefined> {
   const { opens, sides, agencies } = defined
-  if (isOfOrganisation(defined) ? isAgency(node) && agencies !== true : !isAgency(node)) return undefined
+  // A resident's case for a selected community is entered by that community, and any other area case by an agency.
+  if (isOfOrganisation(defined) ? isAgency(node) && agencies !== true : isAgency(node) === (defined.local === true)) return undefined
   const allowed = list(opens.by).filter((name) => {
     const office = sides[name]
     return isOffice(office) && holds(ctx.post.role, permissionOf(office), ctx.post.node.id === node.id)

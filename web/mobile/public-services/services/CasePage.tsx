@@ -16,6 +16,7 @@ import { Page } from '../../ui/Page.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { getCommandPage } from '../../portal/sync/kinds.ts'
+import { WishSummary } from '../partnerships/WishSummary.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
@@ -141,6 +142,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
           afterwards={
             <Suspense>
               {of !== null && panel && <panel.Panel organisationId={of} caseDetail={caseData} />}
+              {caseData.procedure === 'wish' && <WishSummary organisationId={of} caseDetail={caseData} />}
               {of === null && caseData.procedure === 'talent' && caseData.certified && caseData.end === null && (
                 <Link href="/talent" className="button outline wide">
                   {t('mobile.services.byCard')}

@@ -12,7 +12,7 @@ import { Channels } from '../../../ui/feed/Channels.tsx'
 import { Feed } from '../../../ui/feed/Feed.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
-const listedElsewhere = ['article', 'disclosure', 'film']
+const listedElsewhere = ['article', 'disclosure', 'film', 'wish']
 
 export function NoticesPage(): ReactElement {
   const t = useT()

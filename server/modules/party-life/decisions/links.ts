@@ -1,0 +1,108 @@
+/** Links from a matter to its meetings and disclosures, and back. */
+import type { ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/party-life/decisions'
+import { holds, isCommittee } from '#contract/roles'
+import { type CaseDetail, readCaseDetail, readOfficeCase } from '#modules/core/cases'
+import { findNode } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, type Services, sql, type TableRow } from '#platform'
+import { getAwaitedSteps, getCaseState } from '#procedures'
+import { findProcedure } from '#procedures/definitions'
+import { disclosureIdOf, isDisclosureStage } from './disclosures.ts'
+import {
+  type AgendaItem,
+  getMeetingKind,
+  isAboutMatter,
+  listCandidateItems,
+  type MeetingLink,
+  type MeetingStage,
+  meetingStages,
+} from './meetings.ts'
+import { findMeetingOutcome, findStageEntry } from './stages.ts'
+
+type Stages = ReturnsOf<typeof contract.listDecisionStages>
+type Stage = Stages['items'][number]
+type Links = ReturnsOf<typeof contract.listLinkedDecisions>
+
+const maxSearchedMatters = 100
+
+const caseHref = (id: string, organisationId: string, procedure: string): string =>
+  `/cases/${id}?of=${organisationId}&kind=${procedure}&area=governance`
+
+/** Finds the party meeting that the matter waits for, with its agenda item if one is already planned or held. */
+async function findAwaitedMeeting(
+  ctx: Context,
+  { defined, life, receivedBy }: CaseDetail,
+): Promise<{ stage: MeetingStage; village: Node; item: AgendaItem | undefined } | undefined> {
+  const [[step] = []] = getAwaitedSteps(defined, getCaseState(life))
+  const stage = meetingStages.find((each) => each === step)
+  const village = stage && (await findNode(ctx, receivedBy))
+  if (stage === undefined || village === undefined) return undefined
+  const items = await listCandidateItems(ctx, village, stage, life.answers)
+  return { stage, village, item: items.findLast((item) => isAboutMatter(item, life.answers)) }
+}
+
+/** Returns the path of a prefilled plan, or null if the caller cannot plan this meeting. */
+async function findPlanHref(ctx: Context, village: Node, stage: MeetingStage, title: string): Promise<string | null> {
+  const kind = await getMeetingKind(ctx, village, stage)
+  const mayPlan = ctx.post.node.id === village.id && holds(ctx.post.role, 'write:gathering', true)
+  if (!mayPlan || (kind === 'GENERAL_MEETING' && isCommittee(village))) return null
+  return `/meetings/plan?${new URLSearchParams({ kind, title: `${contract.decisionStages.words[stage].zh}：${title}`, item: title }).toString()}`
+}
+
+async function describeStage(ctx: Context, detail: CaseDetail, stage: Stage['stage']): Promise<Pick<Stage, 'on' | 'summary' | 'href'>> {
+  const entry = findStageEntry(detail, stage)
+  if (entry === undefined || !isDisclosureStage(stage)) {
+    const { on = null, summary = null, href = null } = (await findMeetingOutcome(ctx, detail, stage)) ?? {}
+    return { on, summary, href }
+  }
+  const id = disclosureIdOf(entry)
+  const { state, version, shownOn } = await ctx.get(sql<Pick<TableRow<'cases.case'>, 'state' | 'version' | 'shownOn'>>`
+    select state, version, shown_on from cases.case where id = ${id}`)
+  const summary = findProcedure('disclosure', version)?.states[state]?.words ?? null
+  return { on: shownOn ?? entry.on, summary, href: caseHref(id, detail.receivedBy, 'disclosure') }
+}
+
+/**
+ * Lists the six stages of a matter.
+ * @throws DomainError NOT_FOUND
+ */
+export async function listDecisionStages(ctx: Context, services: Services, node: Node, caseId: string): Promise<Stages> {
+  const { whole: detail } = await readOfficeCase(ctx, services, node, caseId)
+  if (detail.procedure !== 'village-decision') throw new DomainError('NOT_FOUND')
+  const title = String(detail.life.answers['title']).trim()
+  const awaited = await findAwaitedMeeting(ctx, detail)
+  const items: Stage[] = []
+  for (const stage of contract.decisionStages) {
+    const row: Stage = { stage, ...(await describeStage(ctx, detail, stage)), planHref: null }
+    if (awaited?.stage !== stage) items.push(row)
+    else if (awaited.item === undefined) items.push({ ...row, planHref: await findPlanHref(ctx, awaited.village, awaited.stage, title) })
+    else items.push({ ...row, on: awaited.item.day, href: `/meetings/${awaited.item.organisationId}/${awaited.item.gatheringId}` })
+  }
+  return { title, items }
+}
+
+/** Finds the stage that a meeting or disclosure completed, or that a meeting is expected to complete. */
+async function findStageOfRecord(ctx: Context, detail: CaseDetail, recordId: string): Promise<Stage['stage'] | undefined> {
+  const linked = contract.decisionStages.find((stage) => {
+    const entry = findStageEntry(detail, stage)
+    return entry && [disclosureIdOf(entry), (entry.answers['meeting'] as MeetingLink | undefined)?.gatheringId].includes(recordId)
+  })
+  if (linked !== undefined) return linked
+  const awaited = await findAwaitedMeeting(ctx, detail)
+  return awaited?.item?.gatheringId === recordId ? awaited.stage : undefined
+}
+
+/** Lists the matters to which a meeting or disclosure of this organisation belongs, as far as the caller may read them. */
+export async function listLinkedDecisions(ctx: Context, services: Services, node: Node, recordId: string): Promise<Links> {
+  const matters = await ctx.query(sql<{ id: string }>`
+    select id from cases.case where received_by in (${node.id}, ${node.parentId}) and procedure = 'village-decision' and cases.sees(county, id)
+    order by opened_on desc, id limit ${maxSearchedMatters}`)
+  const items: Links['items'] = []
+  for (const { id } of matters) {
+    const detail = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
+    const stage = await findStageOfRecord(ctx, detail, recordId)
+    if (stage !== undefined)
+      items.push({ title: String(detail.life.answers['title']), stage, href: caseHref(id, detail.receivedBy, detail.procedure) })
+  }
+  return { items }
+}

@@ -1,0 +1,28 @@
+import type { ComponentType, ReactNode } from 'react'
+import { decisionStages, listLinkedDecisions } from '#contract/party-life/decisions'
+import { holds } from '#contract/roles'
+import type { CrossAppLinkProps } from '../../CrossAppLink.tsx'
+import { useT } from '../../i18n.ts'
+import { useOperation } from '../../query.ts'
+import { useSession } from '../../session.tsx'
+import './decisions.css'
+import './translations.ts'
+
+interface DecisionLinksProps {
+  /** A meeting or a disclosure. */
+  record: { id: string; organisationId: string }
+  PlaceLink: ComponentType<CrossAppLinkProps>
+}
+
+/** Links back to the 四议两公开 matters that a record belongs to. */
+export function DecisionLinks({ record: { id, organisationId }, PlaceLink }: DecisionLinksProps): ReactNode {
+  const t = useT()
+  const { post } = useSession()
+  const enabled = post !== null && holds(post.role, 'take:case')
+  const request = useOperation(listLinkedDecisions, { params: { organisationId, recordId: id } }, { enabled })
+  return request.data?.items.map(({ title, stage, href }) => (
+    <PlaceLink key={href} href={href} className="card decision-link">
+      {t('decisions.link', { title, stage: t(decisionStages.words[stage]) })}
+    </PlaceLink>
+  ))
+}
