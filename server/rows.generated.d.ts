@@ -1504,6 +1504,17 @@ declare module './platform/db/rows.ts' {
       lookAgainOn: string
       remindedOn: string | null
     }
+    'duties.reminder': {
+      county: string
+      organisationId: string
+      ruleId: string
+      period: string
+      batchId: string
+      sentAt: string
+      sentBy: string
+      senderName: string
+      senderOrganisation: string
+    }
     'floating.copy': {
       county: string
       id: string

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { gatheringWriters, segmentKinds } from './meetings.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, Moment, Month, page, PageQuery, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, Moment, Month, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 export const dutyStates = vocabulary({
   NOT_APPLICABLE: { zh: '不适用', en: 'Not applicable' },
@@ -21,6 +21,9 @@ export const dutyGroups = {
   OPEN: ['UPCOMING', 'DUE_SOON'],
   /** All duties that apply: the denominator of a completion rate. */
   ASKED: ['MET', 'MET_LATE_ENTRY', 'UPCOMING', 'DUE_SOON', 'MISSED'],
+  UNMET: ['UPCOMING', 'DUE_SOON', 'MISSED'],
+  /** `ASKED` and the exempt duties. */
+  APPLICABLE: ['MET', 'MET_LATE_ENTRY', 'UPCOMING', 'DUE_SOON', 'MISSED', 'EXEMPT'],
 } as const
 
 export const Duty = z.object({
@@ -44,6 +47,8 @@ export const Duty = z.object({
   done: z.int(),
   gatheringIds: z.array(Id),
   why: Sentence,
+  /** Who reminded the organisation of this duty, and when. Absent if no superior has. */
+  reminder: z.object({ at: Moment, name: z.string(), organisationName: z.string() }).optional(),
 })
 
 export const dutyReaders = {
@@ -54,6 +59,23 @@ export const dutyReaders = {
   MEMBER: ['own'],
 } as const
 
+export const DutyFilter = z.strictObject({
+  /** `DONE`: met, including by late entry. `OPEN`: neither met nor missed yet. */
+  state: z.enum([...dutyStates, 'DONE', 'OPEN', 'ASKED', 'UNMET', 'APPLICABLE']).optional(),
+  ruleId: z.string().max(40).optional(),
+  /** As in `Duty.period`. */
+  period: z.string().max(7).optional(),
+  from: Day.optional(),
+  until: Day.optional(),
+  /** Only duties whose period ends in this month. */
+  endsIn: Month.optional(),
+  /** `own` only this organisation; `below` its whole subtree. */
+  reach: z.enum(['own', 'below']).default('own'),
+  /** Part of the organisation's name. */
+  q: text(40).optional(),
+  reminded: z.enum(['true', 'false']).optional(),
+})
+
 export const listDuties = operation({
   id: 'duties.listDuties',
   method: 'GET',
@@ -61,19 +83,7 @@ export const listDuties = operation({
   summary: { zh: '查询党组织及其下级的应办事项', en: 'List the duties of an organisation and its subordinates' },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
-  query: PageQuery.extend({
-    /** `DONE`: met, including by late entry. `OPEN`: neither met nor missed yet. */
-    state: z.enum([...dutyStates, 'DONE', 'OPEN', 'ASKED']).optional(),
-    ruleId: z.string().max(40).optional(),
-    /** As in `Duty.period`. */
-    period: z.string().max(7).optional(),
-    from: Day.optional(),
-    until: Day.optional(),
-    /** Only duties whose period ends in this month. */
-    endsIn: Month.optional(),
-    /** `own` only this organisation; `below` its whole subtree. */
-    reach: z.enum(['own', 'below']).default('own'),
-  }),
+  query: PageQuery.extend(DutyFilter.shape),
   returns: page(Duty),
 })
 

@@ -1,6 +1,8 @@
 import { listGroups, putGroup } from '#contract/directory/groups'
+import { applyMemberEdits, previewMemberEdits } from '#contract/directory/memberEdits'
 import * as contract from '#contract/directory/members'
 import { rateLimit, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
+import { applyEdits, previewEdits } from './bulk/edit.ts'
 import { correctMemberStatus } from './correct.ts'
 import * as groups from './groups.ts'
 import { queryMembers } from './list.ts'
@@ -28,6 +30,8 @@ export function routes(services: Services): RouteHandler[] {
       const issued = await ctx.hooks.find(phoneChangeHook)?.issueCode(ctx, services, params.memberId)
       return { ...(await getMemberDetail(ctx, services, node, params.memberId)), ...issued }
     }),
+    handleAuditedRead(previewMemberEdits, services, (ctx, { node, body }) => previewEdits(ctx, services, node, body)),
+    handle(applyMemberEdits, (ctx, { node, body }) => applyEdits(ctx, services, node, body)),
     handle(contract.putStanding, async (ctx, { node, params, body }) => {
       await correctMemberStatus(ctx, services, node, params.memberId, body)
       return getMemberDetail(ctx, services, node, params.memberId)

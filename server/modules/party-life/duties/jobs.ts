@@ -27,6 +27,7 @@ import {
   type DutySuggestion,
   formatDutySuggestion,
 } from '#rules'
+import { isReminderOfDuty } from './read.ts'
 import { dutyBatchSize, recompute } from './recompute.ts'
 
 export const jobs: Job[] = [
@@ -63,6 +64,10 @@ interface EndingDuty {
   why: Notice['body']
 }
 
+/** The prefix of the keys of all notifications about one duty. */
+export const noticeKeyOf = ({ organisationId, ruleId, period }: Pick<EndingDuty, 'organisationId' | 'ruleId' | 'period'>): string =>
+  `duties.reminder:${organisationId}:${ruleId}:${period}`
+
 /** Returns the roles to remind and the lead times in days, longest first. Source: DUTY-REMIND. */
 function getReminderSettings(): { daysBefore: number[]; roles: Role[] } {
   const { daysBefore, roles } = rule('DUTY-REMIND', nationalDefault).params
@@ -86,8 +91,10 @@ export async function sendDutyReminders(ctx: Context, batchSize = dutyBatchSize)
       select distinct d.county, d.organisation_id from duties.duty d join duties.outlook o on o.county = d.county and o.organisation_id = d.organisation_id
       where ${endsSoon} and o.reminded_on is distinct from ${today} limit ${batchSize})
     returning organisation_id as id`)
-  const endings = await ctx.query(sql<EndingDuty>`
-    select d.county, d.organisation_id, d.rule_id, d.period, d.period_start, d.period_end, d.why from duties.duty d
+  const endings = await ctx.query(sql<EndingDuty & { remindedOn: string | null }>`
+    select d.county, d.organisation_id, d.rule_id, d.period, d.period_start, d.period_end, d.why,
+      (r.sent_at at time zone 'Asia/Shanghai')::date as reminded_on
+    from duties.duty d left join duties.reminder r on ${isReminderOfDuty}
     where ${endsSoon} and d.organisation_id = any(${branches.map(({ id }) => id)}::uuid[])`)
   const items = Map.groupBy(endings, ({ organisationId }) => organisationId)
   const planned = Map.groupBy(await listPlannedForDuties(ctx, endings), ({ organisationId }) => organisationId)
@@ -95,14 +102,12 @@ export async function sendDutyReminders(ctx: Context, batchSize = dutyBatchSize)
     const notices = await Promise.all(
       some.map(async ({ id }) => {
         const [node, recipients] = await Promise.all([findNode(part, id), listPostHolders(part, id, roles)])
-        const reminders = (items.get(id) ?? []).map((item) => {
+        const reminders = (items.get(id) ?? []).flatMap((item) => {
           const days = daysBefore.findLast((n) => item.periodEnd <= addDays(today, n)) ?? 0
-          return buildReminder(
-            node,
-            item,
-            days,
-            suggestForDuty({ ...item, kind: gatheringKindForRule(item.ruleId) ?? '' }, planned.get(id) ?? [], today),
-          )
+          // A superior's reminder stands in for the current lead time. The next one replaces it in the inbox.
+          if (item.remindedOn !== null && item.periodEnd <= addDays(item.remindedOn, days)) return []
+          const suggestion = suggestForDuty({ ...item, kind: gatheringKindForRule(item.ruleId) ?? '' }, planned.get(id) ?? [], today)
+          return { ...buildReminder(node, item, days, suggestion), ...(item.remindedOn !== null && { insteadOf: noticeKeyOf(item) }) }
         })
         return recipients.flatMap((accountId) => reminders.map((each) => ({ accountId, ...each })))
       }),
@@ -113,7 +118,7 @@ export async function sendDutyReminders(ctx: Context, batchSize = dutyBatchSize)
 }
 
 /** Lists the gatherings that these branches have planned in the periods of the given duties. */
-async function listPlannedForDuties(ctx: Context, endings: readonly EndingDuty[]): Promise<PlannedGathering[]> {
+export async function listPlannedForDuties(ctx: Context, endings: readonly EndingDuty[]): Promise<PlannedGathering[]> {
   const [first] = endings
   if (first === undefined) return []
   const from = endings.reduce((start, { periodStart }) => (periodStart < start ? periodStart : start), first.periodStart)
@@ -123,7 +128,7 @@ async function listPlannedForDuties(ctx: Context, endings: readonly EndingDuty[]
 }
 
 /** Returns the link for a suggestion: the gathering, its edit form with the kind added, or a new plan for the suggested day. */
-function suggestionHref(organisationId: string, kind: string, suggestion: DutySuggestion<PlannedGathering>): string {
+export function suggestionHref(organisationId: string, kind: string, suggestion: DutySuggestion<PlannedGathering>): string {
   if (suggestion.how === 'PLAN') return `/meetings/plan?kind=${kind}&day=${suggestion.day}`
   const { id } = suggestion.gathering
   return suggestion.how === 'TOGETHER' ? `/meetings/${organisationId}/${id}/edit?kind=${kind}` : `/meetings/${organisationId}/${id}`
@@ -147,6 +152,6 @@ function buildReminder(
       en: `You are secretary or recorder of ${name}; reminded once, ${days} ${days === 1 ? 'day' : 'days'} before the end.`,
     },
     href: suggestionHref(item.organisationId, gatheringKindForRule(item.ruleId) ?? '', suggestion),
-    once: `duties.reminder:${item.organisationId}:${item.ruleId}:${item.period}:${days}`,
+    once: `${noticeKeyOf(item)}:${days}`,
   }
 }

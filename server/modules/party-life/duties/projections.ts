@@ -26,6 +26,14 @@ function abandonedKey({ type, county, nodeId: id, data }: Event): { county: stri
   return typeof data.oldCounty === 'string' ? [{ county: data.oldCounty, id }] : []
 }
 
+/** Moves an organisation's reminders to its current county, or deletes them if it was removed. */
+const rekeyReminders = (ctx: Context, { county, id }: { county: string; id: string }): Promise<unknown> =>
+  ctx.query(sql`
+    with old as (delete from duties.reminder where county = ${county} and organisation_id = ${id} returning *)
+    insert into duties.reminder (county, organisation_id, rule_id, period, batch_id, sent_at, sent_by, sender_name, sender_organisation)
+    select o.county, o.id, r.rule_id, r.period, r.batch_id, r.sent_at, r.sent_by, r.sender_name, r.sender_organisation
+    from old r join organisations.organisation o on o.id = r.organisation_id on conflict do nothing`)
+
 export const dutiesProjection: Projection = {
   name: 'duties.followRecords',
   listens: [
@@ -41,6 +49,7 @@ export const dutiesProjection: Projection = {
   ],
   async apply(ctx, events) {
     for (const event of events) await updatePathsAfterMove(ctx, event, ['duties.duty', 'duties.outlook'])
+    for (const key of events.flatMap(abandonedKey)) await rekeyReminders(ctx, key)
     await deleteDuties(ctx, events.flatMap(abandonedKey))
     if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)
     else await recompute(ctx, [...new Set(events.flatMap(affectedOrganisationIds))])

@@ -1,12 +1,24 @@
 /** Scoped duty queries: lists, counts and dashboard totals. */
 import type { z } from 'zod'
 import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDuties } from '#contract/party-life/duties'
+import type { countDuties } from '#contract/party-life/supervision'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, type MeasureSource, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, citeRuleVersion, dayOf, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
 
-type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind'> & { path: string }
+type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind' | 'reminder'> & {
+  path: string
+  reminder: z.output<typeof Duty>['reminder'] | null
+}
+
+/** SQL: joins the reminder `r` to the duty `d`. */
+export const isReminderOfDuty = sql`(r.county, r.organisation_id, r.rule_id, r.period) = (d.county, d.organisation_id, d.rule_id, d.period)`
+
+/** SQL: `Duty.reminder` of the duty `d`, or null. */
+export const reminderSql = sql`(
+  select jsonb_build_object('at', r.sent_at, 'name', r.sender_name, 'organisationName', r.sender_organisation)
+  from duties.reminder r where ${isReminderOfDuty})`
 
 interface Cursor {
   path: string
@@ -37,11 +49,10 @@ export const describeDutyRule = (ruleId: string, version = '') => {
 }
 
 const statesOf = (filter: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
-  filter === 'DONE' || filter === 'OPEN' || filter === 'ASKED' ? dutyGroups[filter] : [filter]
+  filter in dutyGroups ? dutyGroups[filter as keyof typeof dutyGroups] : [filter]
 
-/** Lists the duties of a node or its subtree, ordered by organisation and then by latest period first. */
-export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
-  const after = query.cursor === undefined ? undefined : decodeCursor(query.cursor)
+/** SQL: the condition on the duty `d` that the list and its counts share. */
+function matchesFilter(node: Node, query: QueryOf<typeof countDuties>): RawBuilder<boolean> {
   const conditions: RawBuilder<boolean>[] = [
     query.reach === 'own' ? sql<boolean>`county = ${node.county} and organisation_id = ${node.id}` : new Scope(node.path).covers(sql`path`),
     ...(query.state === undefined ? [] : [sql<boolean>`state = any(${statesOf(query.state)}::text[])`]),
@@ -56,6 +67,32 @@ export async function list(ctx: Context, node: Node, query: QueryOf<typeof listD
     ...(query.period === undefined ? [] : [sql<boolean>`period = ${query.period}`]),
     ...(query.from === undefined ? [] : [sql<boolean>`period_end >= ${query.from}`]),
     ...(query.until === undefined ? [] : [sql<boolean>`period_start <= ${query.until}`]),
+  ]
+  if (query.reminded !== undefined)
+    conditions.push(sql`exists (select from duties.reminder r where ${isReminderOfDuty}) = ${query.reminded === 'true'}`)
+  if (query.q)
+    conditions.push(sql`exists (select from organisations.organisation o
+      where o.id = d.organisation_id and (strpos(o.short_name, ${query.q}) > 0 or strpos(o.name, ${query.q}) > 0))`)
+  return sql<boolean>`${sql.join(conditions, sql` and `)}`
+}
+
+/** Counts the rows that `list` returns for this filter, by rule and state. */
+export async function countListed(ctx: Context, node: Node, query: QueryOf<typeof countDuties>): Promise<ReturnsOf<typeof countDuties>> {
+  const rows = await ctx.query(sql<Pick<Row, 'ruleId' | 'state'> & { count: number }>`
+    select rule_id, state, count(*)::int as count from duties.duty d where ${matchesFilter(node, query)} group by 1, 2 order by 1, 2`)
+  return {
+    items: rows.map((row) => {
+      const { ruleName, kind } = describeDutyRule(row.ruleId)
+      return { ...row, ruleName, kind }
+    }),
+  }
+}
+
+/** Lists the duties of a node or its subtree, ordered by organisation and then by latest period first. */
+export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
+  const after = query.cursor === undefined ? undefined : decodeCursor(query.cursor)
+  const conditions: RawBuilder<boolean>[] = [
+    matchesFilter(node, query),
     ...(after === undefined
       ? []
       : [
@@ -64,14 +101,16 @@ export async function list(ctx: Context, node: Node, query: QueryOf<typeof listD
         ]),
   ]
   const rows = await ctx.query(sql<Row>`
-    select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version
-    from duties.duty where ${sql.join(conditions, sql` and `)} order by path, period_end desc, rule_id limit ${query.limit + 1}`)
+    select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version,
+      ${reminderSql} as reminder
+    from duties.duty d where ${sql.join(conditions, sql` and `)} order by path, period_end desc, rule_id limit ${query.limit + 1}`)
   const page = rows.slice(0, query.limit)
   const last = rows.length > query.limit ? page.at(-1) : undefined
   const names = await namesOf(ctx, [...new Set(page.map((row) => row.organisationId))])
   return {
-    items: page.map(({ path: _path, ...row }) => ({
+    items: page.map(({ path: _path, reminder, ...row }) => ({
       ...row,
+      ...(reminder && { reminder }),
       ...describeDutyRule(row.ruleId, row.ruleVersion),
       organisationName: names.get(row.organisationId) ?? '',
     })),

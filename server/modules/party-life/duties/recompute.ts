@@ -6,6 +6,7 @@ import { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFac
 import { type Context, type DemoPart, put, relation, type Services, sql } from '#platform'
 import { dayOf, calculateDuties, kindsWithDuties, nextRecalculationDay, type CalculatedDuty } from '#rules'
 import { loadDutyInputs } from './circumstances.ts'
+import { isReminderOfDuty } from './read.ts'
 
 /** Number of organisations per batch. */
 export const dutyBatchSize = 250
@@ -108,9 +109,12 @@ async function recomputeBatch(ctx: Context, organisations: readonly Organisation
   }))
   await Promise.all([
     ctx.query(put('duties.duty', ['county', 'organisationId', 'ruleId', 'period'], changed)),
+    // The reminder goes too: a duty without a period, such as an election, returns under the same key.
     ctx.query(sql`
-      delete from duties.duty d using ${relation('duties.duty', obsolete)} g
-      where (d.county, d.organisation_id, d.rule_id, d.period) = (g.county, g.organisation_id, g.rule_id, g.period)`),
+      with deleted as (
+        delete from duties.duty d using ${relation('duties.duty', obsolete)} g
+        where (d.county, d.organisation_id, d.rule_id, d.period) = (g.county, g.organisation_id, g.rule_id, g.period) returning d.*)
+      delete from duties.reminder r using deleted d where ${isReminderOfDuty}`),
     // Store the next date on which each organisation's duties may change without an event.
     ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], outlookRows)}
       where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),

@@ -1,7 +1,9 @@
 import * as contract from '#contract/party-life/duties'
+import * as supervision from '#contract/party-life/supervision'
 import { handle, type RouteHandler } from '#platform'
 import { listBranchesNeedingHelp } from './warnings.ts'
-import { list, countDutiesByState } from './read.ts'
+import { list, countDutiesByState, countListed } from './read.ts'
+import { sendReminders, withdrawReminders } from './supervision.ts'
 import { listMembersToCall } from './callList.ts'
 
 export const routes = (): RouteHandler[] => [
@@ -9,4 +11,12 @@ export const routes = (): RouteHandler[] => [
   handle(contract.summariseDuties, (ctx, { node, query }) => countDutiesByState(ctx, node, query.on)),
   handle(contract.listToHelp, (ctx, { node, query }) => listBranchesNeedingHelp(ctx, node, query)),
   handle(contract.listToRing, (ctx, { node }) => listMembersToCall(ctx, node)),
+  handle(supervision.countDuties, (ctx, { node, query }) => countListed(ctx, node, query)),
+  handle(supervision.putReminders, (ctx, { node, params, body }) => {
+    const sender = { accountId: ctx.account.id, name: ctx.account.name, organisationId: ctx.post.node.id }
+    return sendReminders(ctx, node, { id: params.batchId, duties: body.duties, sender })
+  }),
+  handle(supervision.withdrawReminders, async (ctx, { node, params }) => ({
+    withdrawn: await withdrawReminders(ctx, node, params.batchId),
+  })),
 ]

@@ -5,5 +5,11 @@ import type { TableDefinition } from '#platform'
 
 export const tables: TableDefinition[] = [
   { table: 'duties.duty', placement: 'distributed', by: 'county', values: { state: dutyStates }, open: 'no persons' },
+  {
+    table: 'duties.reminder',
+    placement: 'distributed',
+    by: 'county',
+    open: 'names only the sending official, read together with duties.duty',
+  },
   { table: 'duties.outlook', placement: 'distributed', by: 'county', open: 'no persons' },
 ]

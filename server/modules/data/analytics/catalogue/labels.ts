@@ -74,7 +74,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
     '民主评议',
     'review=民主评议 amendment=评议结果更正 box=评议投票 keeper=监票人 oath=重温誓词记录 person=党员评议结果 talk=谈心谈话 voter=评议投票人',
   ],
-  duties: ['party', '组织生活督办', 'duty=应办事项 outlook=应办事项复核日期'],
+  duties: ['party', '组织生活督办', 'duty=应办事项 reminder=督办提醒 outlook=应办事项复核日期'],
   floating: [
     'party',
     '流动党员',
