@@ -49,6 +49,8 @@ import * as participations from './party-life/participations.ts'
 import * as particulars from './directory/particulars.ts'
 import * as partners from './public-services/partners.ts'
 import * as passes from './party-life/passes.ts'
+import * as decisions from './party-life/decisions.ts'
+import * as partnerships from './public-services/partnerships.ts'
 import * as plans from './party-life/plans.ts'
 import * as posts from './portal/posts.ts'
 import * as procedures from './core/procedures.ts'
@@ -183,6 +185,8 @@ export const contracts: object[] = [
   overview,
   ratings,
   savings,
+  decisions,
+  partnerships,
   talents,
   ...legacyContracts,
   audit,

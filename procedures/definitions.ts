@@ -8,6 +8,8 @@ import { project } from './community/project.ts'
 import { projectSay, topicSay } from './community/residentComment.ts'
 import { topic } from './community/topic.ts'
 import { neighbour, volunteerHours } from './community/volunteering.ts'
+import { wish } from './community/wish.ts'
+import { villageDecision } from './governance/villageDecision.ts'
 import { whistle } from './community/whistle.ts'
 import { compileProcedure, compileRegister } from './engine/conditions.ts'
 import { disclosure } from './governance/disclosure.ts'
@@ -123,6 +125,8 @@ export const written: readonly Procedure[] = [
   project,
   projectSay,
   topic,
+  wish,
+  villageDecision,
   topicSay,
   neighbour,
   volunteerHours,

@@ -21,6 +21,8 @@ import { registerMeasures, overview } from '#modules/portal/overview'
 import { papers } from '#modules/portal/papers'
 import { partners } from '#modules/public-services/partners'
 import { persons } from '#modules/directory/persons'
+import { decisions } from '#modules/party-life/decisions'
+import { partnerships } from '#modules/public-services/partnerships'
 import { plans } from '#modules/party-life/plans'
 import { provisions } from '#modules/directory/provisions'
 import { ratings } from '#modules/public-services/ratings'
@@ -96,6 +98,8 @@ export const modules: readonly Module[] = [
   duties,
   floating,
   plans,
+  decisions,
+  partnerships,
   papers,
   statistics,
   dues,

@@ -40,6 +40,8 @@ import { transfers } from './membership/transfers/manifest.ts'
 import { duties } from './party-life/duties/manifest.ts'
 import { floating } from './party-life/floating/manifest.ts'
 import { meetings } from './party-life/meetings/manifest.ts'
+import { decisions } from './party-life/decisions/manifest.ts'
+import { partnerships } from './public-services/partnerships/manifest.ts'
 import { plans } from './party-life/plans/manifest.ts'
 import { questionbank } from './party-life/questionbank/manifest.ts'
 import { reviews } from './party-life/reviews/manifest.ts'
@@ -87,6 +89,8 @@ export const features = [
   duties,
   floating,
   meetings,
+  decisions,
+  partnerships,
   plans,
   reviews,
   study,

@@ -25,6 +25,8 @@ import { transfers } from './membership/transfers/manifest.ts'
 import { branch } from './party-life/branch/manifest.ts'
 import { floating } from './party-life/floating/manifest.ts'
 import { meetings } from './party-life/meetings/manifest.ts'
+import { decisions } from './party-life/decisions/manifest.ts'
+import { partnerships } from './public-services/partnerships/manifest.ts'
 import { plans } from './party-life/plans/manifest.ts'
 import { reviews } from './party-life/reviews/manifest.ts'
 import { study } from './party-life/study/manifest.ts'
@@ -60,6 +62,8 @@ export const features: Feature[] = [
   branch,
   floating,
   meetings,
+  decisions,
+  partnerships,
   plans,
   reviews,
   study,

@@ -26,9 +26,9 @@ export const pageKinds: Partial<Record<PageId, readonly string[]>> = {
   classes: ['enrolment', 'training-need'],
   visits: ['visit', 'branch-visit', 'exhibition-hall'],
   whistles: ['whistle'],
-  projects: ['project', 'co-building', 'project-say'],
+  projects: ['project', 'wish', 'co-building', 'project-say'],
   topics: ['topic', 'topic-say', 'neighbour', 'volunteer-hours'],
-  disclosures: ['disclosure', 'open-question'],
+  disclosures: ['disclosure', 'open-question', 'village-decision'],
   inspections: ['inspection'],
 }
 

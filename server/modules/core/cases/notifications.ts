@@ -63,7 +63,7 @@ export const caseNotificationsProjection: Projection = {
     if (changed.length > 0) await recheckCasesAt(ctx, changed)
     const ids = [...new Set(events.filter(({ type }) => type.startsWith('cases.')).map(({ subjectId }) => subjectId))]
     const moved = await ctx.query(sql<MovedCase>`
-      select k.county, k.id, k.number, k.procedure, k.version, k.state, k.organisation_id, who.account_id, who.tells,
+      select k.county, k.id, k.number, k.procedure, k.version, k.state, coalesce(k.organisation_id, k.received_by) as organisation_id, who.account_id, who.tells,
         (select coalesce(max(e.place), 0)::int from cases.entry e where e.county = k.county and e.case_id = k.id and e.state <> k.state) as arrived
       from cases.case k join lateral (
         select a.id as account_id, 'applicant' as tells, 1 as n from platform.account a where a.person_id = k.applicant_id and a.closed_at is null

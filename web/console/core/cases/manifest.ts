@@ -158,13 +158,13 @@ export const cases = defineFeature({
     },
     projects: {
       title: { zh: '共建共驻', en: 'Partnerships' },
-      keywords: 'gongjiangongzhu gjgz',
+      keywords: 'gongjiangongzhu gjgz 需求清单 资源清单 项目清单',
       area: areas.governance,
       order: 40,
       audiences: [...localLeaders, 'branch', ...departments],
       path: '/projects',
       needs: ['take:case'],
-      load: loadCaseList,
+      load: async () => (await import('../../public-services/partnerships/PartnershipsPage.tsx')).PartnershipsPage,
     },
     topics: {
       title: { zh: '议事与志愿服务', en: 'Forum and volunteering' },

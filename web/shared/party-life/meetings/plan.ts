@@ -59,12 +59,13 @@ export function newPlan(
 export function withSuggestions(plan: PlanValues, search: URLSearchParams): PlanValues {
   const time = (name: string) => /^([01]\d|2[0-3]):[0-5]\d$/.exec(search.get(name) ?? '')?.[0]
   const lecturer = search.get('lecturer')
+  const item = lecturer === null ? search.get('item') : translate(formatLectureItem(lecturer))
   return {
     ...plan,
     title: search.get('title'),
     from: time('from') ?? plan.from,
     until: time('until') ?? plan.until,
-    agenda: lecturer === null ? plan.agenda : [{ id: newId(), title: translate(formatLectureItem(lecturer)), note: '' }],
+    agenda: item === null ? plan.agenda : [{ id: newId(), title: item, note: '' }],
   }
 }
 

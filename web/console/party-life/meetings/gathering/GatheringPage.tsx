@@ -16,6 +16,8 @@ import { usePermission } from '../../../ui/permissions.ts'
 import { GatheringDocuments } from '../../../portal/papers/GatheringDocuments.tsx'
 import { AmendmentSection } from './AmendmentSection.tsx'
 import { ConfirmSection } from './ConfirmSection.tsx'
+import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
+import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { FulfilledDuties } from './FulfilledDuties.tsx'
 import { Heading } from './Heading.tsx'
 import { RemoteContributions } from './RemoteContributions.tsx'
@@ -87,6 +89,7 @@ function GatheringContent({ gathering }: { gathering: Gathering }) {
             <ConfirmSection gathering={gathering} onEdit={can('record') && !editing ? () => setEditing(true) : undefined} />
           )}
           {isGatheringUpcoming(gathering.state) && <AttendanceReplies heading="h3" roster={gathering.roster} />}
+          <DecisionLinks record={gathering} PlaceLink={PlaceLink} />
           <RemoteContributions gathering={gathering} />
           {can('plan') && <OpenToGuestsSwitch gathering={gathering} />}
           {gathering.state === 'IN_PROGRESS' && isRecording && <SignInCode gathering={gathering} />}

@@ -21,6 +21,8 @@ import { RuleSheet } from '../../../ui/RuleSheet.tsx'
 import { GatheringDocuments } from '../../../portal/papers/GatheringDocuments.tsx'
 import { GatheringActions } from './GatheringActions.tsx'
 import { Contributions } from './Contributions.tsx'
+import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
+import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { FulfilledDuties } from './FulfilledDuties.tsx'
 import { type Gathering, type GatheringPath, isPresent, postHasPermission, gatheringHref } from './gathering.ts'
 import { MyAttendanceStatus } from './MyAttendanceStatus.tsx'
@@ -76,6 +78,7 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
         </p>
       )}
       {isGatheringConfirmed(gathering.state) && postHasPermission(post, 'read:duty') && <FulfilledDuties gathering={gathering} />}
+      <DecisionLinks record={gathering} PlaceLink={PlaceLink} />
       <Notice gathering={gathering} />
       {gathering.may.includes('callRoll') && (
         <Link href={`${gatheringHref(gathering)}/door`} className="year-link">
