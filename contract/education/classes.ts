@@ -106,7 +106,15 @@ export const listClasses = operation({
   summary: { zh: '查询本级、下级的培训班和上级正在报名的培训班', en: 'List own and subordinate classes, and superiors’ open ones' },
   access: followerAccess,
   params: idParams('organisationId'),
-  query: PageQuery.extend({ own: z.literal('true').optional() }),
+  query: PageQuery.extend({
+    own: z.literal('true').optional(),
+    state: line(60).optional(),
+    /** Searches the title, audience, venue and organiser. With `q`, `from` or `until`, one request examines 2,000 classes; `next` continues. */
+    q: line(60).optional(),
+    /** The period in which the class starts. */
+    from: Day.optional(),
+    until: Day.optional(),
+  }),
   returns: page(TrainingClass),
 })
 

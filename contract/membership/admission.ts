@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Field } from '../core/procedures.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, largePageQuery, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, largePageQuery, line, Sentence } from '../schemas.ts'
 
 export const stepMarks = vocabulary({
   DONE: { zh: '已完成', en: 'Completed' },
@@ -145,7 +145,13 @@ export const listAdmissions = operation({
   summary: { zh: '查询发展党员列表', en: 'List admissions' },
   access: readAccess,
   params: idParams('organisationId'),
-  query: largePageQuery(200).extend({ ended: z.enum(['yes']).optional() }),
+  query: largePageQuery(200).extend({
+    ended: z.enum(['yes']).optional(),
+    /** Only admissions in this state, whether it is open or ended. */
+    state: line(60).optional(),
+    /** Part of the name of the candidate or the branch. */
+    q: line(60).optional(),
+  }),
   returns: z.object({
     /** Earliest due date first. Ended admissions are listed newest first. */
     items: z.array(AdmissionRow),

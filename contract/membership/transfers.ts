@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, largePageQuery, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, largePageQuery, line, Sentence } from '../schemas.ts'
 
 export const transferFiles = vocabulary({
   LETTER: { zh: '下载电子签名介绍信', en: 'Download signed letter' },
@@ -25,7 +25,12 @@ export const listTransfers = operation({
   summary: { zh: '查询在途的组织关系转接（滞留的在前）', en: 'List pending transfers, stuck ones first' },
   access: committeeAccess,
   params: idParams('organisationId'),
-  query: largePageQuery(200),
+  query: largePageQuery(200).extend({
+    /** Searches the member, both organisations and the current step. One request examines 2,000 transfers; `next` continues. */
+    q: line(60).optional(),
+    /** Only stuck transfers. The totals ignore both filters. */
+    stuck: z.literal('yes').optional(),
+  }),
   returns: z.object({
     next: z.string().nullable(),
     items: z.array(

@@ -149,7 +149,7 @@ describe('a subsidy application', () => {
   })
 
   test('can be returned for correction only once, and validation errors name the field', async () => {
-    const { id, number } = await apply()
+    const { id } = await apply()
     expect(await stepError('town', id, 'return')).toMatchObject({ fields: [{ path: 'body.answers.what' }] })
     await takeStepAs('town', id, 'return', { what: '请补残疾人证号' })
     const mine = await resident.call(contract.getMyCase, { params: { caseId: id } })
@@ -159,8 +159,7 @@ describe('a subsidy application', () => {
     })
     await testApp.catchUp()
     // The applicant must be notified even when their own opening event is processed in the same batch.
-    expect((await resident.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(
-      `残疾人两项补贴（尾号${number.slice(-4)}）：待补正`,
+    expect((await resident.call(listNotifications)).items.find(({ href }) => href === `/cases/${id}`)?.title.zh).toBe('残疾人两项补贴（李阿香）：待补正',
     )
     const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'correct', answers: applicationBody().answers, seen: 2 } }
     const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }

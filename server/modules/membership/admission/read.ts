@@ -11,7 +11,7 @@ import {
 import type { Admission, AdmissionRow, getMyAdmission, listAdmissions } from '#contract/membership/admission'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { findNodes, loadGoLiveDays, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { findNodes, loadGoLiveDays, nameOf, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
 import { type Answers, isDerivedField } from '#procedures'
 import { admissionApprovalDeadline, dayOf } from '#rules'
@@ -103,12 +103,16 @@ export async function listAdmissionsAt(
   ctx: Context,
   keys: Keys,
   node: Node,
-  { ended, ...paging }: QueryOf<typeof listAdmissions>,
+  { ended, state, q, ...paging }: QueryOf<typeof listAdmissions>,
 ): Promise<ReturnsOf<typeof listAdmissions>> {
   const { clause, toPage } = pageByOffset(paging)
   const due = sql`coalesce(ask_on, (select k.due_on from cases.case k where k.county = w.county and k.id = w.id))`
-  const which = ended ? sql`closed_on is not null order by closed_on desc` : sql`closed_on is null order by ${due}`
-  const { items, next } = toPage(await selectAdmissions(ctx, sql`${isWithin(node)} and ${which}, id ${clause}`))
+  const isNamed = sql`(position(${q} in ${nameOf(sql`w.organisation_id`)}) > 0
+    or exists (select from members.member m where m.id = w.member_id and position(${q} in m.name) > 0))`
+  const filters = sql`${state === undefined ? sql`true` : sql`w.state = ${state}`} and ${q === undefined ? sql`true` : isNamed}`
+  const isEnded = state === undefined ? ended !== undefined : admissionProcedure.states[state]?.end !== undefined
+  const which = isEnded ? sql`closed_on is not null order by closed_on desc` : sql`closed_on is null order by ${due}`
+  const { items, next } = toPage(await selectAdmissions(ctx, sql`${isWithin(node)} and ${filters} and ${which}, id ${clause}`))
   // Only the branch itself starts an admission. A superior who started it could not approve it later.
   const begins = canAdmit(node) && node.id === ctx.post.node.id
   const mayJoin = begins && !ended && holds(ctx.post.role, 'write:member')

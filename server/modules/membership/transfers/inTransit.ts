@@ -1,5 +1,5 @@
 /** Transfers in transit (在途转接): lists open transfers into or out of an organisation's subtree, and marks the stuck ones. */
-import { loadListedAnswers } from '#modules/core/cases'
+import { containsWords, filterPages, loadListedAnswers } from '#modules/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listTransfers } from '#contract/membership/transfers'
@@ -54,7 +54,21 @@ function getStuckReason({ state, due, stuckOn }: Row, validUntil: string | null,
 
 const nameIn = (answers: Answers, key: string): string => (isChosen(answers[key]) ? answers[key].name : textAnswer(answers, key))
 
-export async function listTransfersInTransit(
+export function listTransfersInTransit(
+  ctx: Context,
+  keys: Pick<Services, 'secrets'>,
+  node: Node,
+  query: QueryOf<typeof listTransfers>,
+): Promise<ReturnsOf<typeof listTransfers>> {
+  if (query.q === undefined) return loadPage(ctx, keys, node, query)
+  return filterPages(
+    query,
+    (paging) => loadPage(ctx, keys, node, { ...query, ...paging }),
+    ({ name, from, to, waitsAt, stateWords }) => containsWords([name, from, to, waitsAt, stateWords.zh, stateWords.en], query.q),
+  )
+}
+
+async function loadPage(
   ctx: Context,
   keys: Pick<Services, 'secrets'>,
   node: Node,
@@ -69,7 +83,7 @@ export async function listTransfersInTransit(
     from transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
     join lateral (
       select node_id from cases.turn u where ${ofCase} and ${new Scope(node.path).covers(sql`u.path`)} order by length(u.path), u.since desc limit 1) here on true
-    where ${isOpenWithin(node)} order by t.stuck_on, t.id ${clause}`)
+    where ${isOpenWithin(node)} and (${query.stuck === undefined} or t.stuck_on <= platform.today()) order by t.stuck_on, t.id ${clause}`)
   const { items: rows, next } = toPage(found)
   const listed = await loadListedAnswers(ctx, keys, rows, ['validUntil', 'where', 'signedBy'])
   const { total, stuck } = await countTransfers(ctx, node)

@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import * as contract from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
+import { withCaseSubjects } from '#modules/core/cases'
 import {
   domainError,
   loadChannelSettings,
@@ -44,10 +45,12 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
         from platform.notification where account_id = ${ctx.account.id} and ${afterCursor(query.cursor, { at: sql`at`, id: sql`id` })}
           and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}
         order by at desc, id desc limit ${query.limit + 1}`)
-      const unreadQuery = ctx.last(sql<{ unread: number }>`
+      const unreadQuery = ctx.query(sql<{ unread: number }>`
         select count(*)::int as unread from platform.notification where account_id = ${ctx.account.id} and read_at is null`)
       const [rows, [count]] = await Promise.all([pageQuery, unreadQuery])
-      return { ...pageOf(rows, query.limit), unread: count?.unread ?? 0 }
+      const { items, next } = pageOf(rows, query.limit)
+      // Personnel records are shown only through audited operations.
+      return { items: zone === 'intranet' ? items : await withCaseSubjects(ctx, { secrets }, items), next, unread: count?.unread ?? 0 }
     }),
     handle(contract.readNotification, async (ctx, { params }) => {
       const read = await ctx.last(sql<{ id: string }>`

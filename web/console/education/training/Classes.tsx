@@ -10,6 +10,9 @@ import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
+import { useListLayout } from '../../core/cases/listLayout.tsx'
+import { useOptionFilter } from '../../ui/list/choiceFilters.ts'
+import { useFirstMatches } from '../../ui/list/useFirstMatches.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -33,27 +36,36 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
   const language = useLanguage()
   const [, navigate] = useLocation()
   const mayOpen = usePermission()('publish:study')
+  const optionFilter = useOptionFilter()
+  const { states } = useListLayout('training-class')
   const filters = useFilters({
     view: {
       type: 'one of',
       label: t('classes.view'),
       options: ['list', 'calendar'],
-      nameOf: (view: string) => t(view === 'list' ? 'classes.views.list' : 'classes.views.calendar'),
+      nameOf: (each: string) => t(each === 'list' ? 'classes.views.list' : 'classes.views.calendar'),
       usual: 'list',
       spread: true,
     },
+    q: { type: 'text', label: t('frame.search') },
+    state: optionFilter(t('classes.state'), states),
+    from: { type: 'day', label: t('listFilters.from', { name: t('listFilters.firstDay') }) },
+    until: { type: 'day', label: t('listFilters.until', { name: t('listFilters.firstDay') }) },
   })
-  const request = usePagedOperation(listClasses, { params: { organisationId }, query: { limit: 100 } })
+  const { view, ...query } = filters.chosen
+  const request = useFirstMatches(usePagedOperation(listClasses, { params: { organisationId }, query: { ...query, limit: 100 } }))
+  const organiserOf = (classId: string) => request.data?.items.find(({ id }) => id === classId)?.organisationId ?? organisationId
   return (
     <ListPage
       label={t('classes.list')}
       filters={filters}
       request={request}
-      empty={t('classes.empty')}
+      empty={t(filters.narrowed ? 'listFilters.noMatch' : 'classes.empty')}
       idOf={(row) => row.id}
       columns={[
         { key: 'title', title: t('classes.title'), cell: (row) => <b>{row.title}</b> },
         { key: 'days', title: t('classes.days'), cell: (row) => formatClassDays(row, language) },
+        { key: 'room', title: t('listFilters.room'), hideWhenNarrow: true, cell: (row) => row.roomName },
         { key: 'owner', title: t('classes.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
         { key: 'hours', title: t('classes.hours'), number: true, hideWhenNarrow: true, cell: (row) => row.hours },
         { key: 'admitted', title: t('classes.admitted'), number: true, cell: (row) => `${row.admittedCount} / ${row.places}` },
@@ -68,7 +80,7 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
       adds={mayOpen && { words: t('classes.new') }}
       panes={{
         class: () => undefined,
-        case: (caseId) => ({ title: t('classes.list'), body: <CaseDetailPane organisationId={organisationId} caseId={caseId} /> }),
+        case: (caseId) => ({ title: t('classes.list'), body: <CaseDetailPane organisationId={organiserOf(caseId)} caseId={caseId} /> }),
         new: (_id, open) => ({
           title: t('classes.new'),
           body: (
@@ -82,7 +94,7 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
         }),
       }}
     >
-      {filters.chosen.view === 'calendar' && <ClassCalendar classes={request.data?.items ?? []} />}
+      {view === 'calendar' && <ClassCalendar classes={request.data?.items ?? []} />}
     </ListPage>
   )
 }

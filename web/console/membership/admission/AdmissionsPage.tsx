@@ -10,7 +10,9 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
-import { useUrlState } from '../../ui/urls.ts'
+import { useListLayout } from '../../core/cases/listLayout.tsx'
+import { useOptionFilter } from '../../ui/list/choiceFilters.ts'
+import { useFilters } from '../../ui/list/filters.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -22,9 +24,12 @@ const consoleComponents: Face = { Form: CaseForm, Link: PlaceLink }
 
 export function AdmissionsPage({ organisation: { id: organisationId } }: { organisation: Organisation }) {
   const t = useT()
-  const address = useUrlState()
+  const optionFilter = useOptionFilter()
+  const { states } = useListLayout('admission')
+  const filters = useFilters({ q: { type: 'text', label: t('listFilters.candidate') }, state: optionFilter(t('admission.stands'), states) })
+  const { address, chosen } = filters
   const ended = address.get('ended') !== undefined
-  const request = usePagedOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
+  const request = usePagedOperation(listAdmissions, { params: { organisationId }, query: { ...chosen, ...(ended && { ended: 'yes' }) } })
   const items = request.data?.items ?? []
   const { begins = false, toJoin = [], quota = null, books = null } = request.data?.pages[0] ?? {}
   const columns = useColumns(items, organisationId, ended)
@@ -33,14 +38,15 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
     <ListPage
       label={t('admission.title')}
       request={request}
-      empty={t(ended ? 'admission.noneEnded' : 'admission.none')}
+      filters={filters}
+      empty={t(filters.narrowed ? 'listFilters.noMatch' : ended ? 'admission.noneEnded' : 'admission.none')}
       columns={columns}
       idOf={({ id }) => id}
       adds={begins && { words: t('admission.apply') }}
       renderActions={() => (
         <>
           <ImportButton kind="candidates" organisationId={organisationId} />
-          <Button onClick={() => address.set({ ended: ended ? undefined : 'yes' })}>
+          <Button onClick={() => address.set({ ended: ended ? undefined : 'yes', state: undefined })}>
             {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
           </Button>
         </>

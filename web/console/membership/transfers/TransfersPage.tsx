@@ -14,6 +14,9 @@ import '../../../shared/membership/transfers/translations.ts'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import '../../ui/list/filterTranslations.ts'
+import { useFirstMatches } from '../../ui/list/useFirstMatches.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -27,7 +30,11 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   const t = useT()
   const canOpen = useCanOpenCase()
   const isOwn = useSession().post?.organisationId === organisationId
-  const request = usePagedOperation(listTransfers, { params: { organisationId } })
+  const filters = useFilters({
+    q: { type: 'text', label: t('frame.search') },
+    stuck: { type: 'yes', is: 'yes', label: t('listFilters.stuckOnly') },
+  })
+  const request = useFirstMatches(usePagedOperation(listTransfers, { params: { organisationId }, query: filters.chosen }))
   const columns = useColumns()
   // Remember each case's organisation, so that the detail pane stays open after the case ends and leaves the list.
   const [organisationByCase] = useState(() => new Map<string, string>())
@@ -38,7 +45,8 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
     <ListPage
       label={t('transfers.title')}
       request={request}
-      empty={t('transfers.none')}
+      filters={filters}
+      empty={t(filters.narrowed ? 'listFilters.noMatch' : 'transfers.none')}
       columns={columns}
       idOf={({ caseId }) => caseId}
       totals={request.data && t('transfers.totals', { ...request.data.pages[0] })}
@@ -92,7 +100,8 @@ function useColumns(): Column<Row>[] {
   const day = (value: string | null) => (value === null ? '—' : formatDate(value, language))
   return [
     { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'way', title: t('transfers.way'), cell: ({ from, to }) => `${from} → ${to}` },
+    { key: 'from', title: t('listFilters.origin'), cell: ({ from }) => from },
+    { key: 'to', title: t('listFilters.destination'), cell: ({ to }) => to },
     {
       key: 'stands',
       title: t('transfers.stands'),

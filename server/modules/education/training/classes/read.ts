@@ -7,7 +7,7 @@ import {
   type TrainingClass,
 } from '#contract/education/classes'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { type CaseDetail, loadListedAnswers, readCaseDetail } from '#modules/core/cases'
+import { assertPeriod, type CaseDetail, containsWords, filterPages, loadListedAnswers, readCaseDetail } from '#modules/core/cases'
 import { nameOf, selectActiveSubtreeIds, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
 import { isRevokedEnrolment } from '#modules/party-life/study'
 import {
@@ -93,17 +93,35 @@ export function serializeClass(
   return { ...row, ...toSchedule(answers), stateName: stateNameOf(procedure, row.state) }
 }
 
-/** Lists the most recently announced first. */
-export async function listClasses(
+/** Lists the most recently announced first. @throws DomainError INVALID for a reversed period */
+export function listClasses(
   ctx: Context,
   keys: Keys,
   node: Node,
-  { cursor, limit, own }: QueryOf<typeof listClassesOperation>,
+  query: QueryOf<typeof listClassesOperation>,
+): Promise<ReturnsOf<typeof listClassesOperation>> {
+  const { q, from, until } = query
+  if ((q ?? from ?? until) === undefined) return loadClassPage(ctx, keys, node, query)
+  assertPeriod(query)
+  return filterPages(
+    query,
+    (paging) => loadClassPage(ctx, keys, node, { ...query, ...paging }),
+    ({ title, audience, roomName, organisationName, firstDay }) =>
+      firstDay >= (from ?? firstDay) && firstDay <= (until ?? firstDay) && containsWords([title, audience, roomName, organisationName], q),
+  )
+}
+
+async function loadClassPage(
+  ctx: Context,
+  keys: Keys,
+  node: Node,
+  { cursor, limit, own, state }: QueryOf<typeof listClassesOperation>,
 ): Promise<ReturnsOf<typeof listClassesOperation>> {
   const [day, id] = cursor?.split('~') ?? []
   if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
   const rows = await ctx.query(
     selectClasses(sql`${isVisibleFrom(node)} and (${own === undefined} or k.received_by = ${node.id})
+      and ${state === undefined ? sql`true` : sql`k.state = ${state}`}
       and ${cursor === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
       order by k.opened_on desc, k.id desc limit ${limit + 1}`),
   )
