@@ -12,6 +12,7 @@ import { wish } from './community/wish.ts'
 import { villageDecision } from './governance/villageDecision.ts'
 import { whistle } from './community/whistle.ts'
 import { compileProcedure, compileRegister } from './engine/conditions.ts'
+import { formApproval } from './forms/formApproval.ts'
 import { disclosure } from './governance/disclosure.ts'
 import { event } from './governance/event.ts'
 import { figure } from './governance/figure.ts'
@@ -102,6 +103,7 @@ export const written: readonly Procedure[] = [
   infoRequest,
   infoAnswer,
   infoObjection,
+  formApproval,
   report,
   complaint,
   badReview,
