@@ -9,6 +9,7 @@ import { startOffline } from '../shared/offline/offline.ts'
 import { startWebApp } from '../shared/start.tsx'
 import { Mobile } from './Mobile.tsx'
 import { canQueueOnMobile, hasUserInput } from './portal/sync/kinds.ts'
+import { watchInstallPrompt } from './portal/install/installPrompt.ts'
 import { features } from './features.ts'
 import { registerMenus } from './ui/menu.ts'
 
@@ -18,6 +19,7 @@ if (!isKiosk) startOffline(hasUserInput, canQueueOnMobile)
 registerMenus(features)
 registerCasePanels(features)
 startBranding()
+watchInstallPrompt()
 void startWebApp({
   name: 'mobile',
   zh: { shared: zhShared, mobile: zhMobile },

@@ -18,6 +18,7 @@ export const identity: Feature = {
     page('/me/password', async () => (await chunk()).Password),
     page('/me/reminders', async () => (await chunk()).Reminders),
     page('/me/:name', async () => (await chunk()).MyGroup),
+    page('/install', async () => (await import('../install/InstallPage.tsx')).InstallPage, { public: true }),
     page('/agreements', async () => (await chunk()).ApprovalsPage),
   ],
   menu: [
@@ -60,5 +61,6 @@ export const identity: Feature = {
     },
     { section: 'looks', order: 10, href: '/notices', title: { zh: '通知', en: 'Notifications' } },
     { section: 'looks', order: 20, href: '/me/reminders', title: { zh: '提醒设置', en: 'Reminders' } },
+    { section: 'looks', order: 90, href: '/install', title: { zh: '添加到桌面', en: 'Add to home screen' }, keywords: '安装 主屏幕 app' },
   ],
 }

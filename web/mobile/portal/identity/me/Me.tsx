@@ -11,6 +11,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { LinkList } from '../../../ui/LinkList.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
 import { profileSections, menuEntries } from '../../../ui/menu.ts'
+import '../../install/translations.ts'
 
 export function Me() {
   const t = useT()
@@ -53,6 +54,7 @@ export function Me() {
       />
       <LinkList
         rows={[
+          { href: '/install', name: t('install.title') },
           { href: '/help/', name: t('signIn.help') },
           { href: '/terms', name: t('signIn.terms') },
           { href: '/privacy', name: t('signIn.privacy') },
