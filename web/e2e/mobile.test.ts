@@ -200,14 +200,14 @@ describe('a gathering', () => {
     // The record has a vote. A wrong total is reported while the user types.
     await recorderPhone.getByRole('link', { name: '填写记录' }).click()
     await waitForHeading(recorderPhone, '会议记录')
-    await recorderPhone.getByLabel('讨论情况及结论').fill('从下月起两人一组，每天两班。')
-    await recorderPhone.getByRole('button', { name: '添加表决' }).click()
+    await recorderPhone.getByLabel('讨论情况及结论').first().fill('从下月起两人一组，每天两班。')
+    await recorderPhone.getByRole('button', { name: '第 1 项议题：添加表决' }).click()
     const agree = await recorderPhone.getByLabel('赞成', { exact: true }).inputValue()
     await recorderPhone.getByLabel('反对').fill('9')
     await recorderPhone.getByLabel('会议记录', { exact: true }).fill('会议通过了冬季巡边排班。')
     expect(await recorderPhone.locator('.vote').getByRole('status').textContent()).toContain('票数合计')
     await recorderPhone.getByLabel('反对').fill('0')
-    // The host and the end time have no guessed defaults. The error for a missing value scrolls into view.
+    // An end that is still to come is not filled in. The error for a missing value scrolls into view.
     await recorderPhone.getByRole('button', { name: '签名并保存' }).click()
     const missing = recorderPhone.getByRole('alert').filter({ hasText: '请选择结束时间' })
     await expect.poll(() => missing.evaluate((line) => line.getBoundingClientRect().top)).toBeGreaterThan(0)

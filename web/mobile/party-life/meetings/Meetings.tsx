@@ -51,6 +51,11 @@ export function Meetings() {
   const elsewhere = listScope === 'mine' ? (myGatherings.data?.elsewhere ?? []) : []
   const atHosts = toAttendanceRecords({ items: [], elsewhere }).filter(({ kinds }) => kind === '' || kinds.includes(kind))
   const now = today()
+  const planQuery = new URLSearchParams({
+    ...(kind !== '' && { kind }),
+    ...(month > now.slice(0, 7) && { day: firstDayOfMonth(month) }),
+  }).toString()
+  const planHref = planQuery === '' ? '/meetings/plan' : `/meetings/plan?${planQuery}`
   const isNext = (row: Row) => !isGatheringFinished(row.state) && dayOf(new Date(row.plannedStart)) >= now
   const next = rows.filter(isNext).sort((a, b) => a.plannedStart.localeCompare(b.plannedStart))
   const past = rows.filter((row) => !isNext(row)).sort((a, b) => b.plannedStart.localeCompare(a.plannedStart))
@@ -60,7 +65,7 @@ export function Meetings() {
       back="/party"
       aside={
         canPlan && (
-          <Link href="/meetings/plan" className="button small">
+          <Link href={planHref} className="button small">
             <Icon name="plus" />
             {t('mobile.meetings.plan')}
           </Link>
@@ -102,10 +107,7 @@ export function Meetings() {
       {request.data !== undefined && rows.length + atHosts.length === 0 && (
         <Empty text={t(canPlan ? 'mobile.meetings.emptyOffice' : 'mobile.meetings.empty')}>
           {canPlan && (
-            <Link
-              href={`/meetings/plan${month >= now.slice(0, 7) ? `?day=${month === now.slice(0, 7) ? now : firstDayOfMonth(month)}` : ''}`}
-              className="button small"
-            >
+            <Link href={planHref} className="button small">
               {t('mobile.meetings.plan')}
             </Link>
           )}

@@ -36,23 +36,13 @@ export interface PlanValues extends Pick<Gathering, 'id' | 'segments' | 'mode' |
   lecturer?: string
 }
 
-const planDefaults = { mode: 'ONSITE' as const, place: '', plannedStart: momentAt('2000-01-01', '19:30') }
-
 export const segmentsOf = (kinds: readonly Kind[]) =>
   segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => ({ id: newId(), kind }))
 
-/**
- * Returns the initial values of a new plan.
- * @param like the gathering to copy the time, place and mode from
- */
-export function newPlan(
-  day: string,
-  kinds: readonly Kind[],
-  like: Pick<Gathering, 'mode' | 'place' | 'plannedStart'> = planDefaults,
-): PlanValues {
-  const { mode, place, plannedStart } = like
+/** Returns the initial values of a new plan. */
+export function newPlan(day: string, kinds: readonly Kind[]): PlanValues {
   const emptyFields = { groupId: '', hostId: '', hostName: '', agenda: [], guests: [] }
-  return { id: newId(), title: null, segments: segmentsOf(kinds), mode, place, day, from: timeOf(plannedStart), until: '', ...emptyFields }
+  return { id: newId(), title: null, segments: segmentsOf(kinds), mode: 'ONSITE', place: '', day, from: '19:30', until: '', ...emptyFields }
 }
 
 /** Fills in the `title`, `from`, `until` and `lecturer` that a link suggests, for example to watch a broadcast together. */

@@ -18,6 +18,12 @@ import { useGatheringColumns } from './columns.tsx'
 /** Kinds of organisation that hold their own gatherings, in addition to committees. */
 const kindsWithGatherings = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
+/** Passes the chosen day and the list's kind to the plan form. */
+function planSearch(day: string | undefined, kind: string | undefined): string {
+  const search = new URLSearchParams({ ...(day && { day }), ...(kind && { kind }) }).toString()
+  return search === '' ? '' : `?${search}`
+}
+
 /** Shows gatherings (会议和活动) as a month calendar or a filtered list. */
 export function GatheringsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
@@ -70,7 +76,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
   const columns = useGatheringColumns(organisation.children > 0)
   const mayPlan = may('write:gathering', organisation.id) && (kindsWithGatherings.includes(organisation.kind) || isCommittee(organisation))
   const plan = (day?: string) =>
-    navigate(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
+    navigate(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${planSearch(day, address.get('kind'))}`)
   return (
     <div className="page">
       <ListToolbar

@@ -1,4 +1,4 @@
-/** Form to plan a gathering: kinds, time, place and agenda. Defaults come from the branch's previous gathering. */
+/** Form to plan a gathering: kinds, time, place and agenda. A new plan is prefilled. */
 import { type FormEvent, useEffect, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, notifyGathering, putGathering, segmentKinds, startGathering } from '#contract/party-life/meetings'
@@ -37,9 +37,11 @@ import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { GuestFields } from './Guests.tsx'
+import { type PlanDraft, type PrefillSources, usePrefilledPlan } from './usePrefilledPlan.ts'
 
 /** The search range for the branch's previous gathering. */
-const backDays = 120
+const backDays = 400
+const aheadDays = 60
 
 const parseKinds = (texts: readonly string[]): Kind[] => segmentKinds.filter((kind) => texts.includes(kind))
 
@@ -52,7 +54,7 @@ export function Plan() {
   const rejected = useRejectedCommand(putGathering, { gatheringId: search.get('again') ?? '' })
   const organisationId = post?.organisationId ?? ''
   const canWrite = postHasPermission(post, 'write:gathering', organisationId)
-  const query = { reach: 'own' as const, from: addDays(today(), -backDays), until: addDays(today(), backDays), limit: 20 }
+  const query = { reach: 'own' as const, from: addDays(today(), -backDays), until: addDays(today(), aheadDays), limit: 100 }
   const last = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: canWrite })
   if (!canWrite || !open || last.isPending) {
     return (
@@ -64,7 +66,7 @@ export function Plan() {
   const requestedKinds = parseKinds(search.getAll('kind'))
   const kinds = requestedKinds.length === 0 && post?.organisationKind === 'GROUP' ? ['GROUP_MEETING' as const] : requestedKinds
   const day = /^\d{4}-\d{2}-\d{2}$/.exec(search.get('day') ?? '')?.[0] ?? today()
-  const previous = last.data?.items[0]
+  const fixed = [...['from', 'until'].filter((name) => search.has(name)), ...(search.has('lecturer') ? ['agenda'] : [])]
   return (
     <PlanForm
       organisationId={organisationId}
@@ -72,10 +74,10 @@ export function Plan() {
       draft={`plan.${rejected?.id ?? [...kinds, ...search.getAll('title')].join('.')}`}
       given={
         rejected === undefined
-          ? withSuggestions(newPlan(day, kinds, previous), search)
+          ? withSuggestions(newPlan(day, kinds), search)
           : toPlanValues({ ...withPlanDefaults(rejected.body), id: rejected.params.gatheringId })
       }
-      placeBefore={previous?.place}
+      sources={rejected === undefined ? { history: last.data?.items ?? [], fixed } : undefined}
       refused={rejected?.problem}
     />
   )
@@ -117,35 +119,40 @@ interface PlanFormProps {
   before?: Gathering
   /** Initial form values. */
   given: PlanValues
-  /** The place of the previous gathering. */
-  placeBefore?: string | undefined
+  sources?: PrefillSources | undefined
   /** The error of a rejected submission. */
   refused: Problem | undefined
 }
 
-function PlanForm({ organisationId, draft: name, before, given, placeBefore, refused }: PlanFormProps) {
+function PlanForm({ organisationId, draft: name, before, given, sources, refused }: PlanFormProps) {
   const t = useT()
   const { post, me } = useSession()
   const [, navigate] = useLocation()
   const [first] = useState(given)
   // Keep the version from when the form opened, so that concurrent changes are merged instead of overwritten.
   const [version] = useState(before?.version)
-  const draft = useDraft(name, me.accountId, first)
+  const stored = useDraft<PlanDraft>(name, me.accountId, first)
   // Discard a draft whose date has passed.
   useEffect(() => {
-    if (draft.changed && draft.value.day < today()) draft.clear()
+    if (stored.changed && stored.value.day < today()) stored.clear()
     // oxlint-disable-next-line react/exhaustive-deps -- once, when it opens
   }, [])
   const isGroup = post?.organisationKind === 'GROUP'
   const aboveBranches = before?.aboveBranches ?? (post !== null && isCommittee({ kind: post.organisationKind }))
   const saving = useAsyncAction(save)
   const problem = saving.problem ?? refused ?? null
-  const planning = usePlanForm({ organisationId, aboveBranches, isGroup }, draft, problem)
-  const { plan, kinds, agenda, fields, error } = planning
-  const sameMonthGatherings = useSameMonth(organisationId, plan.day, kinds)
   const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }, { enabled: !isGroup && !aboveBranches })
   const committee = useOperation(getOrganisation, { params: { organisationId }, query: {} }, { enabled: aboveBranches })
   const hosts = people.data?.items ?? committee.data?.term?.seats.map(({ memberId, name: host }) => ({ id: memberId, name: host })) ?? []
+  const draft = usePrefilledPlan(
+    stored,
+    organisationId,
+    hosts.map(({ id }) => id),
+    sources,
+  )
+  const planning = usePlanForm({ organisationId, aboveBranches, isGroup }, draft, problem)
+  const { plan, kinds, agenda, fields, error } = planning
+  const sameMonthGatherings = useSameMonth(organisationId, plan.day, kinds)
   // A past date means the meeting was already held. Send no invitations and go straight to the roll-call.
   const isAlreadyHeld = before === undefined && plan.day !== '' && plan.day < today()
 
@@ -228,7 +235,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
             fields={{
               ...fields,
               day: { ...fields.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
-              place: { ...fields.place, hint: plan.place !== '' && plan.place === placeBefore ? t('mobile.plan.placeHint') : undefined },
+              place: { ...fields.place, hint: draft.placeHint },
               hostId: {
                 type: 'one of',
                 label: t('mobile.plan.host'),
@@ -239,6 +246,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
           />
         </section>
         <h2>{t('mobile.meeting.agenda')}</h2>
+        {draft.agendaHint !== undefined && <p className="quiet">{draft.agendaHint}</p>}
         {plan.agenda.length > 0 && (
           <ol className="card agenda-edit">
             {plan.agenda.map((item, n) => (
