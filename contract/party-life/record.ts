@@ -18,6 +18,9 @@ const confirmers = {
   GUEST: ['own'],
 } as const
 
+/** The most photos and other attachments of one record. */
+export const maxRecordFiles = 20
+
 export const RecordInput = z.strictObject({
   actualStart: Moment,
   actualEnd: Moment,
@@ -26,7 +29,7 @@ export const RecordInput = z.strictObject({
   speeches: z.array(Speech).max(500).default([]),
   minutes: text(50000),
   resolutions: z.array(ResolutionInput).max(50).default([]),
-  fileIds: z.array(Id).max(20).default([]),
+  fileIds: z.array(Id).max(maxRecordFiles).default([]),
   /** Needed when the record is written later than the rule allows (补录). */
   lateReason: text(200).default(''),
   /** True to sign the submitted record as its recorder. */
@@ -135,7 +138,7 @@ export const archiveGathering = operation({
 })
 
 /** The fields of a confirmed record that can be amended. */
-export const amendable = ['minutes', 'attendance', 'actualStart', 'actualEnd', 'agenda', 'votes', 'place', 'title'] as const
+export const amendable = ['minutes', 'attendance', 'actualStart', 'actualEnd', 'agenda', 'votes', 'place', 'title', 'attachment'] as const
 
 export const amendGathering = operation({
   id: 'meetings.amendGathering',
@@ -149,9 +152,9 @@ export const amendGathering = operation({
   params: idParams('organisationId', 'gatheringId', 'amendmentId'),
   body: z.strictObject({
     field: z.enum(amendable),
-    /** The member, for `attendance`; the item of the agenda, for `agenda` and `votes`. */
+    /** The member, for `attendance`; the item of the agenda, for `agenda` and `votes`; the file to remove, for `attachment`. */
     of: Id.nullable().default(null),
-    /** Depends on `field`: a text, a time on the same day, an attendance state, or votes as `9 1 0` (for, against, abstained). */
+    /** By `field`: a text, a time on the same day, an attendance state, votes as `9 1 0` (for, against, abstained), or empty for a file. */
     new: text(50000),
     reason: line(200),
   }),

@@ -12,7 +12,7 @@ import type { EncryptedStore } from './encryptedStore.ts'
  */
 export async function sendFiles(store: EncryptedStore, { body }: PendingCommand): Promise<void> {
   const { answers = {}, fileIds = [] } = (body ?? {}) as { answers?: Answers; fileIds?: string[] }
-  const photos = fileIds.map((fileId) => ({ fileId, name: `${fileId}.jpg` }))
+  const photos = fileIds.map((fileId) => ({ fileId, name: '照片.jpg' }))
   for (const { fileId, name } of [...getAttachedFiles(answers), ...photos]) {
     const file = await store.file(fileId)
     if (file === undefined) continue

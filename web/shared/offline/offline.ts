@@ -204,7 +204,7 @@ async function runSync(fetching: boolean, since: number): Promise<void> {
 
 /** Uploads a command's scans or photos before it. The upload code is lazy-loaded, because few commands have files. */
 async function deliver(store: EncryptedStore, sent: PendingCommand): ReturnType<typeof httpTransport.deliver> {
-  if (sent.operation === openCase.id || sent.operation === 'incidents.putFieldUpdate')
+  if ([openCase.id, putRecord.id, 'incidents.putFieldUpdate'].includes(sent.operation))
     await (await import('./files.ts').catch(() => Promise.reject(new ServerUnavailableError()))).sendFiles(store, sent)
   return httpTransport.deliver(sent)
 }

@@ -127,9 +127,14 @@ function mergeFields(gathering: GatheringDetail, command: PendingCommand): Gathe
     command.operation === recording.putRecord.id
       ? withRecordDefaults(command.body as BodyIn<typeof recording.putRecord>)
       : withPlanDefaults(command.body as BodyIn<typeof meetings.putGathering>)
-  const { version: _version, fileIds: _fileIds, sign: _sign, ...mine } = sent
+  const { version: _version, sign: _sign, ...mine } = sent
   const { fields } = merge(command.base as Fields | undefined, mine, content(gathering))
-  return evaluate({ ...gathering, ...fields })
+  const { fileIds, ...merged } = fields
+  // A file that the server does not list yet is a photo on this phone.
+  const files = (fileIds as string[] | undefined)?.map(
+    (fileId) => gathering.files.find((file) => file.fileId === fileId) ?? { fileId, name: '', mediaType: 'image/jpeg' },
+  )
+  return evaluate({ ...gathering, ...merged, files: files ?? gathering.files })
 }
 
 /** The data that a prediction needs besides the gathering. */

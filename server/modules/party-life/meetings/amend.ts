@@ -48,11 +48,12 @@ export interface FormattedAmendment {
 
 const untranslated = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(empty)' } : { zh: text, en: text })
 
-/** Formats a stored value: an attendance state, a timestamp, votes such as `9 1 0`, or text. */
+/** Formats a stored value: an attendance state, a timestamp, votes such as `9 1 0`, an attachment's number, or text. */
 function formatValue(field: Amendment['field'], value: string): LocalizedText {
   if (field === 'attendance')
     return value === 'EXPECTED' ? { zh: '未登记', en: 'not marked' } : lowerFirstLetter(attendanceStates.words[value as Attendance])
   if (field === 'actualStart' || field === 'actualEnd') return untranslated(timeFormat.format(new Date(value)))
+  if (field === 'attachment') return value === '' ? { zh: '已删除', en: 'removed' } : { zh: `附件${value}`, en: `attachment ${value}` }
   if (field !== 'votes') return untranslated(value)
   const [agree, against, abstain] = value.split(' ')
   return { zh: `赞成${agree}、反对${against}、弃权${abstain}`, en: `${agree} for, ${against} against, ${abstain} abstained` }
@@ -73,6 +74,7 @@ export function formatAmendment(
   const vote = resolutions.find(({ itemId }) => itemId === of)?.title ?? item
   const what: Record<Amendment['field'], LocalizedText> = {
     title: { zh: '名称', en: 'title' },
+    attachment: { zh: '照片或附件', en: 'photo or attachment' },
     place: { zh: '地点', en: 'place' },
     minutes: { zh: '会议记录', en: 'minutes' },
     actualStart: { zh: '开始时间', en: 'start' },
@@ -89,6 +91,18 @@ const invalidTargetError = () =>
   validationError('INVALID', 'body.of', '请选择需更正的人员或项目。', 'Select the person or item to correct.')
 
 /**
+ * Returns the number of the attachment to remove, from 1.
+ * @throws DomainError INVALID if the record lacks the file, WRONG_STATE once it is archived
+ */
+function getRemovableFileNumber({ state, fileIds }: StoredGathering, fileId: string | null, newValue: string): number {
+  if (state === 'ARCHIVED')
+    throw validationError('WRONG_STATE', 'body.field', '记录已归档，不能删除照片或附件。', 'Files cannot be removed from archived minutes.')
+  if (fileId === null || !fileIds.includes(fileId)) throw invalidTargetError()
+  if (newValue !== '') throw invalidValueError('照片或附件仅可删除，此项请留空。', 'A file can only be removed. Leave this empty.')
+  return fileIds.indexOf(fileId) + 1
+}
+
+/**
  * Validates an amendment and returns the field's current value.
  * @throws DomainError INVALID if the member or item is not in the record, or the new value is invalid
  */
@@ -100,6 +114,7 @@ function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { fi
       '导入的记录不能更正时间和到会情况，请联系导入人撤销后重新导入。',
       'Times and attendance of an imported record cannot be amended. Ask the importer to undo and repeat the import.',
     )
+  if (field === 'attachment') return String(getRemovableFileNumber(gathering, of, newValue))
   if (field === 'attendance') {
     const row = roster.find(({ memberId }) => memberId === of)
     if (row === undefined) throw invalidTargetError()
@@ -173,6 +188,7 @@ async function writeAmendedValue(
     await storeVerdicts(ctx, gathering, countRoster(roster))
     await set(sql`resolutions = ${resolutions}::jsonb`)
   } else if (field === 'votes') await set(sql`resolutions = ${resolutions}::jsonb`)
+  else if (field === 'attachment') await set(sql`file_ids = array_remove(file_ids, ${of}::uuid)`)
   else if (field === 'agenda') {
     await set(sql`agenda = ${JSON.stringify(gathering.agenda.map((item) => (item.id === of ? { ...item, note: newValue } : item)))}::jsonb`)
   } else if (field === 'actualStart') await set(sql`actual_start = ${new Date(newValue)}`)

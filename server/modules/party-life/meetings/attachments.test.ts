@@ -1,13 +1,16 @@
-/** Tests that only the people who can read a record can open its attachments. */
+/** Tests a record's photos and other attachments: access, printing and removal. */
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
-import { getBranchLife, getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
-import { putRecord } from '#contract/party-life/record'
+import { getBranchLife, getGathering, getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
+import { amendGathering, archiveGathering, confirmGathering, putRecord } from '#contract/party-life/record'
+import { getPaper } from '#contract/portal/papers'
+import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 
 let testApp: TestApp
 let recorder: Person
@@ -29,10 +32,10 @@ async function upload(name: string, body: Buffer = pdf): Promise<string> {
 }
 
 /**
- * Creates a gathering whose record has this attachment.
+ * Creates a gathering whose record has these attachments.
  * @returns its path parameters
  */
-async function createRecordWithFile(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string) {
+async function createRecordWithFile(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', ...fileIds: string[]) {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const [start, end] = [-7200_000, -3600_000].map((ms) => new Date(Date.now() + ms).toISOString()) as [string, string]
   await recorder.call(putGathering, {
@@ -48,7 +51,7 @@ async function createRecordWithFile(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fil
       hostId: memberIds[0] ?? '',
       agenda: [],
       minutes: '清理河道。',
-      fileIds: [fileId],
+      fileIds,
       version,
     },
   })
@@ -101,4 +104,52 @@ test('the branch page shows a member their fellow members, and photos only of co
   expect((await member.call(getBranchLife, { params })).photos).toMatchObject([{ gatheringId, fileId }])
   const guest = await testApp.signIn('GUEST', '甲村党支部')
   expect((await guest.call(getBranchLife, { params })).members).toEqual([])
+})
+
+/** Creates a record with two photos, which a second recorder confirms. */
+async function createConfirmedRecord() {
+  const picture = () => sharp({ create: { width: 80, height: 60, channels: 3, background: 'green' } })
+  const second = await upload('植树.webp', await picture().webp().toBuffer())
+  const first = await upload('合影.png', await picture().png().toBuffer())
+  const params = await createRecordWithFile('THEME_DAY', first, second)
+  const confirmer = await testApp.signIn('RECORDER', '甲村党支部', { memberId: memberIds[2] ?? '' })
+  const { version } = await confirmer.call(getGathering, { params })
+  await confirmer.call(confirmGathering, { params, body: { version } })
+  return { params, first, second, confirmer, secretary: await testApp.signIn('BRANCH_SECRETARY', '甲村党支部') }
+}
+
+test('photos keep their order and are printed in the minutes', async () => {
+  const { params, first, second, secretary } = await createConfirmedRecord()
+  expect((await secretary.call(getGathering, { params })).files).toMatchObject([{ fileId: first }, { fileId: second }])
+  const { body } = await secretary.ask(getPaper, { params, query: { kind: 'MINUTES' } })
+  expect((body as Buffer).toString('latin1').match(/DCTDecode/g)).toHaveLength(2)
+})
+
+test('two people can remove a photo from a confirmed record until it is archived, and its digest still verifies', async () => {
+  const { params, first, second, secretary, confirmer } = await createConfirmedRecord()
+  const removalOf = (of: string) => ({
+    params: { ...params, amendmentId: randomUUID() },
+    body: { field: 'attachment' as const, of, new: '', reason: '误传' },
+  })
+  expect(await secretary.refusal(amendGathering, removalOf(randomUUID()))).toMatchObject({ fields: [{ path: 'body.of' }] })
+  const removal = removalOf(first)
+  expect(await secretary.refusal(amendGathering, removal)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  await withApproval(confirmer, () => secretary.call(amendGathering, removal))
+  expect(await secretary.call(getGathering, { params })).toMatchObject({
+    altered: false,
+    files: [{ fileId: second }],
+    amendments: [{ words: { old: { zh: '附件1' }, new: { zh: '已删除' } } }],
+  })
+  expect(await secretary.refusal(getGatheringFile, { params: { ...params, fileId: first } })).toMatchObject({ status: 404 })
+  await secretary.call(archiveGathering, { params })
+  expect(await secretary.refusal(amendGathering, removalOf(second))).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('the secretary has a task to archive a record that another person confirmed, until it is archived', async () => {
+  const { params, secretary } = await createConfirmedRecord()
+  const hasTask = async (person: Person) =>
+    (await person.call(listMyTasks)).items.some(({ key }) => key === `meetings.toArchive:${params.gatheringId}`)
+  expect([await hasTask(secretary), await hasTask(recorder)]).toEqual([true, false])
+  await secretary.call(archiveGathering, { params })
+  expect(await hasTask(secretary)).toBe(false)
 })

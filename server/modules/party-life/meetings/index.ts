@@ -12,6 +12,7 @@ import {
   memberNamesProjection,
   getOpenMeetingWork,
 } from './projections.ts'
+import { listArchiveTasks } from './archiveTasks.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -62,7 +63,7 @@ export const meetings: Module = {
     openWorkHook.implement('meetings', getOpenMeetingWork),
     roomKindsHook.implement('gathering', gatheringRoomKind),
   ],
-  tasks: listVideoTasks,
+  tasks: async (ctx) => [...(await listVideoTasks(ctx)), ...(await listArchiveTasks(ctx))],
   measures,
   projections: [
     organisationMovesProjection,

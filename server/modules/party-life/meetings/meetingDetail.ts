@@ -44,7 +44,7 @@ export async function getGatheringDetail(ctx: Context, organisation: MeetingScop
     fileIds.length === 0
       ? []
       : await ctx.query(sql<z.output<typeof Gathering>['files'][number]>`
-    select id as "fileId", name, media_type from platform.file where id = any(${fileIds}::uuid[])`)
+    select id as "fileId", name, media_type from platform.file where id = any(${fileIds}::uuid[]) order by array_position(${fileIds}::uuid[], id)`)
   const sameNames = await disambiguateNames(ctx, county, roster, !isMemberOrGuest(ctx))
   const headcount = countRoster(roster)
   const verdicts = confirmedStates.includes(row.state) ? await listStoredVerdicts(ctx, county, id) : liveVerdicts(row, headcount)

@@ -3,6 +3,7 @@ import { gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life
 import { toChineseNumeral } from '#rules'
 import { addVerificationFooter, type ReaderOptions } from './verification.ts'
 import { type Cell, centred, type PdfDocument, small } from './pdfDocument.ts'
+import type { RecordPhotos } from './recordPhotos.ts'
 import { formatVote } from './votes.ts'
 import {
   formatDateWithWeekday,
@@ -155,13 +156,18 @@ function writeAmendments(pdf: PdfDocument, gathering: Gathering): void {
 /** Height of the signatures and the line below them. */
 const endHeight = small.lead * 4
 
-function writeAttachments(pdf: PdfDocument, { files }: Gathering): void {
+function writeAttachments(pdf: PdfDocument, { files }: Gathering, photos: RecordPhotos): void {
   if (files.length === 0) return
   pdf.heading('附件', small)
-  files.forEach(({ name }, i) => pdf.paragraph(`${i + 1}. ${name}`, small, undefined, i === files.length - 1 ? endHeight : 0))
+  const images = [...photos.values()]
+  const names = files.filter(({ fileId }) => !photos.has(fileId)).map(({ name }) => name)
+  if (images.length > 0) names.push(`活动照片（${images.length}张）`)
+  names.forEach((name, i) => pdf.paragraph(`${i + 1}. ${name}`, small, undefined, i === names.length - 1 ? endHeight : 0))
+  for (let i = 0; i < images.length; i += 2) pdf.photoRow(images.slice(i, i + 2), i + 2 >= images.length ? endHeight : 0)
 }
 
-export function writeMinutes(pdf: PdfDocument, gathering: Gathering, reader: ReaderOptions): void {
+/** @param photos printed below the list of attachments; any other file is only named */
+export function writeMinutes(pdf: PdfDocument, gathering: Gathering, reader: ReaderOptions, photos: RecordPhotos = new Map()): void {
   const isConfirmed = isConfirmedRecord(gathering)
   pdf.title(gathering.organisationName, `${kindsOf(gathering)}记录${isConfirmed ? '' : '（未确认稿）'}`)
   pdf.table([70, 154, 70, 154], summaryRows(gathering, reader))
@@ -178,7 +184,7 @@ export function writeMinutes(pdf: PdfDocument, gathering: Gathering, reader: Rea
     pdf.paragraph(gathering.minutes, small, undefined, bare ? endHeight : 0)
   }
   writeAmendments(pdf, gathering)
-  writeAttachments(pdf, gathering)
+  writeAttachments(pdf, gathering, photos)
   if (gathering.imported === true) pdf.paragraph(`本记录由${gathering.confirmedByName}从台账导入，以原始记录为准。`, small)
   else {
     writeSignatures(pdf, gathering)

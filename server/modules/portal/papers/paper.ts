@@ -3,6 +3,7 @@ import { paperKinds } from '#contract/portal/papers'
 import { domainError, WorkerThread } from '#platform'
 import { type ReaderOptions, shortDigest } from './verification.ts'
 import type { PdfOptions } from './pdfDocument.ts'
+import type { RecordPhotos } from './recordPhotos.ts'
 import { dayOf, fileName, type Gathering } from './format.ts'
 
 export type PaperKind = (typeof paperKinds)[number]
@@ -28,6 +29,7 @@ export interface RenderRequest {
   reader: ReaderOptions
   now: Date
   options: PdfOptions
+  photos: RecordPhotos | undefined
 }
 export type RenderResult = Uint8Array | { failed: string }
 
@@ -39,6 +41,7 @@ export async function writePaper(
   kind: PaperKind,
   reader: ReaderOptions,
   now: Date,
+  photos?: RecordPhotos,
 ): Promise<{ name: string; content: Buffer }> {
   assertHasContent(gathering, kind)
   const digestLabel = kind === 'MINUTES' || kind === 'RESOLUTIONS' ? [shortDigest(gathering)] : []
@@ -48,7 +51,7 @@ export async function writePaper(
     at: new Date(gathering.actualEnd ?? gathering.plannedStart),
     voidNotice: gathering.state === 'CANCELLED' ? '会议已取消，本文书已作废' : undefined,
   }
-  const result = await renderWorker.ask({ gathering, kind, reader, now, options })
+  const result = await renderWorker.ask({ gathering, kind, reader, now, options, photos })
   if ('failed' in result) throw new Error(result.failed)
   return {
     name: fileName([gathering.organisationName, dayOf(gathering), gathering.title, paperKinds.words[kind].zh], 'pdf'),

@@ -301,6 +301,15 @@ export class PdfDocument {
     this.#pen.code(url, page.left, this.#y, side)
   }
 
+  /** Draws one or two JPEG images side by side, uncropped. @param tail height to keep free below them on the same page */
+  photoRow(images: readonly Uint8Array[], tail = 0): void {
+    const fit: [number, number] = [(textWidth - cellPadding) / 2, 160]
+    this.keep(fit[1] + cellPadding + tail)
+    for (const [i, image] of images.entries())
+      this.#doc.image(Buffer.from(image), page.left + i * (fit[0] + cellPadding), this.#y, { fit, align: 'center', valign: 'center' })
+    this.#y += fit[1] + cellPadding
+  }
+
   /** Embeds a file, uncompressed so that it can be extracted without a PDF parser. */
   attach(name: string, type: string, text: string): void {
     const { at } = this.#options

@@ -9,11 +9,11 @@ import { PdfDocument } from './pdfDocument.ts'
 import { writeSignInSheet } from './signInSheet.ts'
 import { formatDay, dayOfMoment } from './format.ts'
 
-async function render({ gathering, kind, reader, now, options }: RenderRequest): Promise<Buffer> {
+async function render({ gathering, kind, reader, now, options, photos }: RenderRequest): Promise<Buffer> {
   const pdf = new PdfDocument(await fonts(), options)
   if (kind === 'NOTICE') writeNotice(pdf, gathering, reader, formatDay(dayOfMoment(now.toISOString())))
   else if (kind === 'SIGN_IN_SHEET') writeSignInSheet(pdf, gathering, reader)
-  else if (kind === 'MINUTES') writeMinutes(pdf, gathering, reader)
+  else if (kind === 'MINUTES') writeMinutes(pdf, gathering, reader, photos)
   else writeResolutions(pdf, gathering, reader)
   return pdf.finish()
 }

@@ -21,6 +21,7 @@ import * as feeds from './feeds.ts'
 import { handlePaper } from './handlePaper.ts'
 import { excel, dutyLedger, writeFloatingWorkbook, gatheringLedger, type Ledger, writeRegisterWorkbook, yearLedger } from './ledgers.ts'
 import { writeStudyLedger } from './learning.ts'
+import { loadRecordPhotos } from './recordPhotos.ts'
 import { writePaper } from './paper.ts'
 import { writeLetter, writePass } from './passPaper.ts'
 import { fileName } from './format.ts'
@@ -77,7 +78,10 @@ export function routes(services: Services): RouteHandler[] {
       const gathering = await gatheringAt(ctx, node, params.gatheringId)
       ctx.audit({ operation: 'papers.getPaper', county: node.county, subjectId: gathering.id, rows: Math.max(1, gathering.roster.length) })
       const tellsReasons = post !== null && holds(post.role, 'write:gathering', post.node.id === node.id)
-      return () => writePaper(gathering, query.kind, { origin, tellsReasons }, ctx.now)
+      return async (within) => {
+        const photos = query.kind === 'MINUTES' ? await loadRecordPhotos(services, within, gathering) : undefined
+        return writePaper(gathering, query.kind, { origin, tellsReasons }, ctx.now, photos)
+      }
     }),
     handlePaper(
       contract.getGatheringLedger,

@@ -5,6 +5,7 @@ import { particulars } from '#contract/directory/particulars'
 import type { getOrganisation } from '#modules/directory/organisations'
 import { toChineseNumeral } from '#rules'
 import type { Fonts } from './fonts.ts'
+import type { RecordPhotos } from './recordPhotos.ts'
 import { writeMinutes } from './minutes.ts'
 import type { ReaderOptions } from './verification.ts'
 import { centred, note, PdfDocument, small } from './pdfDocument.ts'
@@ -109,9 +110,9 @@ export class Yearbook {
     open.forEach((row, i) => pdf.paragraph(`${i + 1}. ${row.ruleName}：${removeDigitSpacing(row.why.zh)}`, note, note.size * 2))
   }
 
-  record(gathering: Gathering, day: string): void {
+  record(gathering: Gathering, day: string, photos?: RecordPhotos): void {
     this.#begin(gathering.title, `record-${gathering.id}`, formatDay(day).slice(5))
-    writeMinutes(this.#sheet, gathering, this.#reader)
+    writeMinutes(this.#sheet, gathering, this.#reader, photos)
   }
 
   /** Adds the list of planned gatherings that have no confirmed record. */

@@ -31,6 +31,7 @@ import {
 import { YearbookBundle } from './bundle.ts'
 import { fonts } from './fonts.ts'
 import { writeDutyWorkbook, writeGatheringWorkbook } from './ledgers.ts'
+import { loadRecordPhotos } from './recordPhotos.ts'
 import { writePaper } from './paper.ts'
 import type { ReaderOptions } from './verification.ts'
 import { fileName, type Gathering, isConfirmedRecord } from './format.ts'
@@ -208,7 +209,8 @@ class YearbookBuilder {
     records: AsyncIterable<{ record: Gathering; day: string }>,
     held: readonly GatheringSummary[],
   ): AsyncGenerator<Buffer> {
-    for await (const { record, day } of records) book.record(record, day)
+    for await (const { record, day } of records)
+      book.record(record, day, await loadRecordPhotos(this.#services, (work) => this.#within(work), record))
     book.without(held.filter((one) => !isConfirmedRecord(one)))
     yield await book.finish()
   }
@@ -232,10 +234,11 @@ class YearbookBuilder {
     const all: Gathering[] = []
     let bytes = 0
     for await (const { record, day } of records) {
-      book.record(record, day)
+      const photos = await loadRecordPhotos(this.#services, (work) => this.#within(work), record)
+      book.record(record, day, photos)
       all.push(record)
       const at = new Date(record.plannedStart)
-      const minutes = await writePaper(record, 'MINUTES', reader, at)
+      const minutes = await writePaper(record, 'MINUTES', reader, at, photos)
       const papers = [{ name: '会议记录', content: minutes.content }]
       if (record.resolutions.length > 0) {
         papers.push({ name: '决议摘录', content: (await writePaper(record, 'RESOLUTIONS', reader, at)).content })

@@ -6,6 +6,7 @@ import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
 import { type FormState, optionsFrom, type Questions } from '../../questions.ts'
+import './photoTranslations.ts'
 
 type Field = (typeof amendable)[number]
 
@@ -46,6 +47,7 @@ function currentValue(gathering: Gathering, what: string, of: string): CurrentVa
     attendance: () => gathering.roster.find(({ memberId }) => memberId === of)?.state ?? '',
     agenda: () => gathering.agenda.find(({ id }) => id === item)?.note ?? '',
     votes: () => '',
+    attachment: () => '',
   }
   return { new: readers[field as Field](), agree, against, abstain }
 }
@@ -65,6 +67,10 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
   const options = amendable.flatMap((each): [string, string][] => {
     if (each === 'agenda') return gathering.agenda.map(({ id, title }) => [`agenda:${id}`, t('shared.amend.agenda', { title })])
     if (each === 'votes') return gathering.resolutions.map(({ itemId, title }) => [`votes:${itemId}`, t('shared.amend.votes', { title })])
+    if (each === 'attachment')
+      return gathering.state === 'ARCHIVED'
+        ? []
+        : gathering.files.map(({ fileId, name }, n) => [`attachment:${fileId}`, t('recordPhotos.amend', { n: n + 1, name })])
     return [[each, t(`shared.amend.${each}`)]]
   })
   const current = currentValue(gathering, typed.what, typed.of)
@@ -80,7 +86,7 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
   const roster = optionsFrom(gathering.roster.map(({ memberId, name }) => [memberId, name]))
   return {
     /** True while the input equals the current value. */
-    isSame: (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === current[name]),
+    isSame: field !== 'attachment' && (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === current[name]),
     fields: {
       what: {
         type: 'one of',
@@ -97,6 +103,7 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
       },
       new:
         !isVotes &&
+        field !== 'attachment' &&
         (field === 'attendance'
           ? {
               type: 'one of',

@@ -25,12 +25,16 @@ async function storePicture(ctx: Context, { files }: Services, name: string): Pr
   return id
 }
 
-/** Uses each picture once per branch. Skips records with audit rows, because a new attachment would mark them as altered. */
+/**
+ * Leads with each picture once per branch, and adds the meeting room.
+ * Skips records with audit rows, because a new attachment would mark them as altered.
+ */
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  const roomId = await storePicture(ctx, services, 'meeting')
   for (const [name, pattern] of Object.entries(titlePatterns)) {
-    const fileId = await storePicture(ctx, services, name)
+    const fileIds = name === 'meeting' ? [roomId] : [await storePicture(ctx, services, name), roomId]
     await ctx.query(sql`
-      update meetings.gathering set file_ids = array[${fileId}::uuid] where (county, id) in (
+      update meetings.gathering set file_ids = ${fileIds}::uuid[] where (county, id) in (
         select distinct on (g.organisation_id) g.county, g.id from meetings.gathering g
         where g.organisation_id in (select node_id from platform.post where role in ('MEMBER', 'GUEST', 'BRANCH_SECRETARY'))
           and g.state in ('CONFIRMED', 'ARCHIVED') and g.file_ids = '{}' and g.title ~ ${pattern}

@@ -14,6 +14,8 @@ import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { AgendaMinutes } from './AgendaMinutes.tsx'
+import { GatheringAttachments } from '../../../../shared/GatheringAttachments.tsx'
+import { isPhoto } from '../../../../shared/party-life/meetings/PhotoGrid.tsx'
 import { AttachmentsField } from '../../../ui/field/AttachmentsField.tsx'
 import { Speeches } from './Speeches.tsx'
 import { type FieldTexts, GatheringConflict } from './GatheringConflict.tsx'
@@ -84,6 +86,12 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         value={record}
         change={change}
         error={error}
+      />
+      <GatheringAttachments
+        gathering={{
+          ...gathering,
+          files: gathering.files.filter((saved) => isPhoto(saved) && record.files.some(({ fileId }) => fileId === saved.fileId)),
+        }}
       />
       <AttachmentsField title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
       <FormError problem={problem} except={['body.']} />

@@ -1,6 +1,6 @@
 /** Action bar of a gathering: the actions that the active post may take now, with one primary button. */
 import { useState } from 'react'
-import { Link } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import { answerNotice } from '#contract/party-life/attendance'
 import { isPossible } from '#contract/steps'
 import type { ActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
@@ -39,7 +39,8 @@ export function GatheringActions({ gathering, my }: GatheringActionsProps) {
   const answering = useGatheringMutation(gathering)
   const [open, setOpen] = useState<SheetName>()
   const confirmers = useConfirmers()
-  const { can } = steps
+  const [, navigate] = useLocation()
+  const { can, start } = steps
   const { organisationId, state } = gathering
   const path = gatheringHref(gathering)
   const busy = steps.busy || answering.busy
@@ -64,7 +65,8 @@ export function GatheringActions({ gathering, my }: GatheringActionsProps) {
   const running = state === 'IN_PROGRESS'
   const isAway = my?.state === 'LEAVE' || my?.state === 'EXCUSED_LONG_TERM'
   const actions: (Action | false)[] = [
-    steps.start && { words: steps.writesUp ?? t('mobile.act.start'), main: !steps.notify, onDo: steps.start },
+    start && !steps.notify && { words: t('mobile.act.record'), onDo: () => start().then(() => navigate(`${path}/record`)) },
+    start && { words: steps.writesUp ?? t('mobile.act.start'), main: !steps.notify, onDo: start },
     steps.notify && { words: t('mobile.act.notify'), main: true, onDo: steps.notify },
     can('callRoll') && running && { words: t('mobile.act.code'), href: `${path}/code` },
     can('callRoll') && !running && { words: t('mobile.act.correctRoll'), href: `${path}/roll` },

@@ -26,6 +26,8 @@ import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { FulfilledDuties } from './FulfilledDuties.tsx'
 import { type Gathering, type GatheringPath, isPresent, postHasPermission, gatheringHref } from './gathering.ts'
 import { MyAttendanceStatus } from './MyAttendanceStatus.tsx'
+import { Photos } from './Photos.tsx'
+import { isPhoto } from '../../../../shared/party-life/meetings/PhotoGrid.tsx'
 import { Signatures } from './Signing.tsx'
 import { GatheringStateLabel } from './GatheringStateLabel.tsx'
 import { WithGathering } from './WithGathering.tsx'
@@ -106,11 +108,17 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
       )}
       <Resolutions gathering={gathering} />
       <Minutes gathering={gathering} />
-      {gathering.files.map((file) => (
-        <div key={file.fileId} className="attached">
-          <Attachment file={file} fetch={(fileId) => callForFile(getGatheringFile, { params: { organisationId, gatheringId, fileId } })} />
-        </div>
-      ))}
+      <Photos gathering={gathering} />
+      {gathering.files
+        .filter((file) => !isPhoto(file))
+        .map((file) => (
+          <div key={file.fileId} className="attached">
+            <Attachment
+              file={file}
+              fetch={(fileId) => callForFile(getGatheringFile, { params: { organisationId, gatheringId, fileId } })}
+            />
+          </div>
+        ))}
       <Contributions gathering={gathering} />
       <Signatures gathering={gathering} />
       <Amendments gathering={gathering} />

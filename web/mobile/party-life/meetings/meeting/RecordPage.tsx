@@ -6,12 +6,14 @@ import type { FormEvent } from 'react'
 import { useLocation } from 'wouter'
 import { listNotifications } from '#contract/portal/notifications'
 import { putRecord } from '#contract/party-life/record'
+import { call } from '../../../../shared/client.ts'
 import { dayOf, timeOf } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { withRecordDefaults } from '../../../../shared/offline/defaults.ts'
-import { useAction, useOperation } from '../../../../shared/query.ts'
+import { getSyncState } from '../../../../shared/offline/syncState.ts'
+import { useAsyncAction, useIsSaving, useOperation } from '../../../../shared/query.ts'
 import {
   normalizeSnapshot,
   newItem,
@@ -30,6 +32,9 @@ import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/u
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
 import { type GatheringPath, gatheringHref } from './gathering.ts'
+import { PhotosField } from './Photos.tsx'
+import { applyPhotoChanges, discardPhotos, type PhotoChanges } from './photoStore.ts'
+import { RecordAttendance } from './RecordAttendance.tsx'
 import { RecordItem, Speeches } from './RecordItem.tsx'
 import { WithGathering } from './WithGathering.tsx'
 
@@ -53,17 +58,36 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
   const [, navigate] = useLocation()
   const { organisationId, id: gatheringId } = gathering
   const rejected = useRejectedCommand(putRecord, { gatheringId })
-  const saving = useAction(putRecord)
+  const saving = useAsyncAction<void, void>(save)
+  const isBusy = useIsSaving()
   const problem = saving.problem ?? rejected?.problem ?? null
   const correctionRequest = useOperation(listNotifications, actionableNotificationsQuery).data?.items.find(
     ({ kind, href }) => kind === 'meetings.toCorrect' && href.includes(gatheringId),
   )
-  const savedRecord = useSavedRecord(gathering, getDefaultEnd)
+  const savedRecord: RecordValues & PhotoChanges = { ...useSavedRecord(gathering, getDefaultEnd), addedPhotos: [], removedPhotos: [] }
   const draft = useDraft(`record.${gatheringId}`, me.accountId, savedRecord, rejected && restoreRejectedRecord(rejected, gathering))
   const recording = useRecordForm(gathering, draft, problem)
   const { record, change, fields, items, votes, error, isOvertaken } = recording
   const canEdit = gathering.may.includes('record')
   const back = gatheringHref(gathering)
+
+  const isSaved = (fileId: string) => gathering.files.some((file) => file.fileId === fileId)
+
+  async function save(): Promise<void> {
+    const params = { organisationId, gatheringId }
+    const fileIds = applyPhotoChanges(gathering.files, draft.value)
+    const body = { ...recording.body(), fileIds }
+    // Queue the text on its own first, because an offline package can carry it but not the photos.
+    if ((!navigator.onLine || !getSyncState().reached) && !fileIds.every(isSaved))
+      await call(putRecord, { params, body: { ...body, fileIds: fileIds.filter(isSaved) } })
+    await call(putRecord, { params, body })
+    discardPhotos(draft.value.removedPhotos.filter((fileId) => !isSaved(fileId)))
+  }
+
+  function discardDraft(): void {
+    discardPhotos(draft.value.addedPhotos.filter((fileId) => !isSaved(fileId)))
+    draft.clear()
+  }
 
   function submit(event: FormEvent) {
     event.preventDefault()
@@ -71,9 +95,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
       draft.clear()
       navigate(back, { replace: true })
     }
-    // Attachments are added in the console. Keep the current ones.
-    const body = { ...recording.body(), fileIds: gathering.files.map(({ fileId }) => fileId) }
-    saving.run({ params: { organisationId, gatheringId }, body }).then(saved, () => {})
+    saving.run().then(saved, () => {})
   }
 
   return (
@@ -92,7 +114,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           <ErrorMessage problem={problem} except={['body']} />
           <p className="note">{t('mobile.record.signNote')}</p>
           <div className="acts">
-            <button type="submit" form="record" className="button" disabled={saving.busy || !canEdit || isOvertaken}>
+            <button type="submit" form="record" className="button" disabled={isBusy || !canEdit || isOvertaken}>
               {t('mobile.record.save')}
             </button>
           </div>
@@ -106,19 +128,20 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
             <p>{localize(correctionRequest.body)}</p>
           </section>
         )}
-        {isOvertaken && (
+        {isOvertaken && !saving.busy && (
           <section className="card late-edge" role="alert">
             <p>{t('mobile.record.overtaken', { name: gathering.recorderName })}</p>
             <div className="card-acts">
               <button type="button" className="button small" onClick={recording.keepMine}>
                 {t('mobile.record.keepMine')}
               </button>
-              <button type="button" className="button small outline" onClick={draft.clear}>
+              <button type="button" className="button small outline" onClick={discardDraft}>
                 {t('mobile.record.takeTheirs')}
               </button>
             </div>
           </section>
         )}
+        {canEdit && <RecordAttendance gathering={gathering} />}
         <section className="card">
           <Fields value={record} change={change} error={error} fields={fields} />
         </section>
@@ -157,14 +180,16 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
             }}
           />
         </section>
+        <PhotosField gathering={gathering} value={draft.value} change={draft.change} error={error('fileIds')} />
       </form>
     </Page>
   )
 }
 
 /** Converts a rejected submission back to form values. */
-function restoreRejectedRecord({ body, base }: RejectedCommand<typeof putRecord>, gathering: Gathering): RecordValues {
-  const { actualStart, actualEnd, agenda, speeches, resolutions, ...rest } = withRecordDefaults(body)
+function restoreRejectedRecord({ body, base }: RejectedCommand<typeof putRecord>, gathering: Gathering): RecordValues & PhotoChanges {
+  const { actualStart, actualEnd, agenda, speeches, resolutions, fileIds, ...rest } = withRecordDefaults(body)
+  const upon = base === undefined ? snapshotRecord(gathering) : normalizeSnapshot(base as RecordValues['upon'])
   return {
     ...rest,
     day: dayOf(new Date(actualStart)),
@@ -174,6 +199,8 @@ function restoreRejectedRecord({ body, base }: RejectedCommand<typeof putRecord>
     votes: resolutions.map((vote) => ({ ...vote, key: newId() })),
     speeches: speeches.map((speech) => ({ ...speech, key: newId() })),
     files: gathering.files,
-    upon: base === undefined ? snapshotRecord(gathering) : normalizeSnapshot(base as RecordValues['upon']),
+    addedPhotos: fileIds.filter((fileId) => !gathering.files.some((file) => file.fileId === fileId)),
+    removedPhotos: upon.fileIds.filter((fileId) => !fileIds.includes(fileId)),
+    upon,
   }
 }

@@ -15,6 +15,7 @@ import { readReceipt, encryptPackage } from '../../../../shared/package/encrypti
 import { useSession } from '../../../../shared/session.tsx'
 import { Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
+import { addsPhotos } from './addsPhotos.ts'
 import { QrSeries } from './QrSeries.tsx'
 import { canSharePackage, downloadPackage, sharePackage } from './file.ts'
 import { QrSeriesScanner } from './QrSeriesScanner.tsx'
@@ -28,7 +29,7 @@ import './carry.css'
 /** Creates a package from the queued commands that have no receipt yet, in order. */
 async function createPackage(key: SessionSigningKey, accountId: string, deliveredIds: ReadonlySet<string>): Promise<CreatedPackage> {
   const { waiting, offsetMs } = getSyncState()
-  const undelivered = waiting.filter(({ id }) => !deliveredIds.has(id))
+  const undelivered = waiting.filter((command) => !deliveredIds.has(command.id) && !addsPhotos(command))
   const acts = undelivered.slice(0, mostActs).map((command) => ({ ...command, offsetMs }))
   const { keyId, privateKey, platform } = key
   if (keyId === null || platform === null) throw new Error('this phone is not ready')
@@ -59,7 +60,8 @@ function ExportSetUp() {
 export function ExportPackagePage() {
   const t = useT()
   const { accountId } = useSession().me
-  const { waiting, reached } = useSync()
+  const { waiting: queued, reached } = useSync()
+  const waiting = queued.filter((command) => !addsPhotos(command))
   const key = useOwnKey()
   const packages = useCreatedPackages()
   const refresh = useRefreshPackages()
@@ -112,6 +114,7 @@ export function ExportPackagePage() {
       <section className="card">
         <p className="lead">{waiting.length === 0 ? t('mobile.carry.nothing') : t('mobile.carry.waiting', { count: waiting.length })}</p>
         <p className="quiet">{t('mobile.carry.how')}</p>
+        {queued.length > waiting.length && <p className="note">{t('mobile.carry.photosStay')}</p>}
         {waiting.length > 0 && reached && <p className="note">{t('mobile.carry.online')}</p>}
         {waiting.length > undelivered && (
           <p className="note ok">{t('mobile.carry.arrivedAlready', { count: waiting.length - undelivered })}</p>
