@@ -26,7 +26,7 @@ export const cases = defineFeature({
       order: 90,
       path: '/elections',
       needs: ['read:member'],
-      load: loadCaseList,
+      load: async () => (await import('../../membership/elections/ElectionsPage.tsx')).ElectionsPage,
     },
     standing: {
       title: { zh: '党籍变动', en: 'Membership status' },

@@ -17,7 +17,7 @@ export const overview = defineFeature({
       title: { zh: '党组织名录', en: 'Organisation list' },
       keywords: 'dangzuzhiminglu dzzml',
       area: areas.party,
-      order: 11,
+      order: 9,
       entry: entries.organisations,
       audiences: committees,
       path: '/o/:scope/organisations',
