@@ -10,14 +10,16 @@ interface AttachmentsFieldProps {
   onFiles: (files: Attached[]) => void
   /** Heading to show when the field has no label. */
   title?: string
+  /** Also accepts Word and Excel files. */
+  allowsOffice?: boolean
 }
 
 /** Uploads and removes the attachments of a record or an answer. */
-export function AttachmentsField({ files, onFiles, title }: AttachmentsFieldProps) {
+export function AttachmentsField({ files, onFiles, title, allowsOffice }: AttachmentsFieldProps) {
   const t = useT()
   const toast = useToast()
   const id = useId()
-  const { send, sending, refused } = useFileUpload(files, onFiles)
+  const { send, sending, refused } = useFileUpload(files, onFiles, allowsOffice ? 'office' : undefined)
   return (
     <section className="files" aria-label={title ?? t('console.files.title')}>
       {title !== undefined && <h4>{title}</h4>}
