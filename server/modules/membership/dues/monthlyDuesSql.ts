@@ -23,19 +23,16 @@ const isAtHome = sql`(
 const relief = sql`(
   select monthly from dues.assessment where member_id = p.id and month between from_month and until_month order by place desc limit 1)`
 
+/** These two are evaluated once per member, so that most months need no lookup. */
+const hasRelief = sql`exists (select from dues.assessment where member_id = p.id and until_month is not null)`
+const hasMoved = sql`(cardinality(p.former_counties) > 0
+  or exists (select from members.affiliation a where a.county = p.county and a.member_id = p.id and a.valid_to is not null))`
+
 /**
- * SQL: `id`, `month` and the amount due in 分 (`fen`) for each member in the relation `payer`, which the enclosing statement defines.
- * `offset 0` evaluates the flags once per member, so that most months need no lookup.
+ * SQL: each `month` and its amount due in 分 (`fen`), for member `p` of the enclosing statement.
  * @param months YYYY-MM
  */
 export const selectMonthlyDues = (months: readonly string[]): RawBuilder<unknown> => sql`
-  select p.id, month, least(rate.monthly, case when p.has_relief then ${relief} end)::int as fen
-  from (
-    select p.*, to_char(p.joined_on, 'YYYY-MM') as joined_in,
-      exists (select from dues.assessment where member_id = p.id and until_month is not null) as has_relief,
-      exists (select from members.affiliation a
-        where a.county = any(p.former_counties || p.county) and a.member_id = p.id and a.valid_to is not null) as has_moved
-    from payer p offset 0) p
-  cross join lateral (${rates}) rate
-  join unnest(${months}::text[]) month on month >= rate.since and month < rate.until
-  where month >= p.joined_in and (not p.has_moved or ${isAtHome})`
+  select month, least(rate.monthly, case when ${hasRelief} then ${relief} end)::int as fen
+  from (${rates}) rate join unnest(${months}::text[]) month on month >= rate.since and month < rate.until
+  where month >= (select to_char(p.joined_on, 'YYYY-MM')) and (not ${hasMoved} or ${isAtHome})`

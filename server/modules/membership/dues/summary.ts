@@ -41,8 +41,9 @@ const selectBranches = (node: Node) => sql`
 
 const selectPayers = (node: Node) => sql`
   select m.id, m.county, m.former_counties, m.joined_on, m.organisation_id, b.unit
-  from (${selectBranches(node)}) b join members.member m on m.county = b.county and m.organisation_id = b.id
-  where b.has_clerk and ${isUnder(node, sql`m.path`)} and m.joined_on is not null and ${isInBranch}`
+  from (${selectBranches(node)}) b,
+    lateral (select * from members.member m where m.county = b.county and m.organisation_id = b.id offset 0) m
+  where b.has_clerk and m.joined_on is not null and ${isInBranch}`
 
 const listUnits = (ctx: Context, node: Node) =>
   ctx.query(sql<{ unit: string; id: string; name: string; branches: number; ledgers: number }>`
@@ -54,7 +55,8 @@ const listUnits = (ctx: Context, node: Node) =>
 
 /**
  * Money counts in the ledger that received it, and unpaid months at the member's current branch (ADR 0036). One statement reads both, so
- * that a payment made meanwhile counts once.
+ * that a payment made meanwhile counts once. Balances are looked up per member: row-level security makes the planner underestimate
+ * the rows, and it would join whole sets in a nested loop.
  */
 async function listSums(ctx: Context, node: Node, months: readonly string[]): Promise<Sums[]> {
   const [first = ''] = months
@@ -65,28 +67,25 @@ async function listSums(ctx: Context, node: Node, months: readonly string[]): Pr
   const paysForPeriod = sql`e.kind = 'DUES' and e.on_day >= ${`${monthAfter(first, -maxMonthsEarly)}-01`} and part.month = any(${months}::text[])`
   await ctx.query(sql`set local work_mem = '64MB'`)
   const rows = await ctx.query(sql<{ sums: Sums }>`
-    with payer as materialized (${selectPayers(node)}),
-    due as materialized (${selectMonthlyDues(elapsed)}),
-    receipt as materialized (
+    with receipt as materialized (
       select ${unitOf(node, sql`e.path`)} as unit, e.organisation_id, e.member_id, part.month, part.fen
       from dues.entry e, ${parts} where ${isUnder(node, sql`e.path`)} and ${paysForPeriod}),
     balance as materialized (
-      select id, month, sum(fen) as fen from (
-        select id, month, fen from due
-        union all select member_id, month, -fen from receipt
-        union all select e.member_id, part.month, -part.fen from payer p join dues.entry e on e.member_id = p.id, ${parts}
-          where not (${isUnder(node, sql`e.path`)}) and ${paysForPeriod}
-      ) x where month <= ${thisMonth(ctx)} group by id, month having sum(fen) <> 0)
+      select p.unit, p.organisation_id, p.id, b.* from (${selectPayers(node)}) p, lateral (
+        select month, sum(fen) as fen, max(fen) as due from (
+          (${selectMonthlyDues(elapsed)})
+          union all select part.month, -part.fen from dues.entry e, ${parts} where e.member_id = p.id and ${paysForPeriod}
+        ) x where month <= ${thisMonth(ctx)} group by month having sum(fen) <> 0) b)
     select to_jsonb(s) as sums from (
       select unit, month, sum(fen) as received, sum(fen) filter (where month > ${thisMonth(ctx)}) as credit
       from receipt group by unit, rollup(month)) s
     union all select to_jsonb(s) from (
       select unit, month, sum(greatest(fen, 0)) as unpaid, sum(greatest(-fen, 0)) as credit, count(distinct id) filter (where fen > 0) as owing
-      from balance join payer using (id) group by unit, rollup(month)) s
+      from balance group by unit, rollup(month)) s
     union all select to_jsonb(s) from (
       select unit, null as month, count(distinct id) as earners, count(*) filter (where organisation_id <> all(${remitters}::uuid[])) as "indirectEarners"
       from (
-        select unit, organisation_id, id from payer where id in (select id from due where fen > ${most})
+        select unit, organisation_id, id from balance where due > ${most}
         union select unit, organisation_id, member_id from receipt where fen > ${most}
       ) x group by unit) s`)
   return rows.map(({ sums }) => sums)
