@@ -300,6 +300,7 @@ test(
     await page.locator('.sheet').waitFor()
     await look('record')
     await goToConsolePage(page, '组织生活督办')
+    await page.getByRole('button', { name: '组织生活预警' }).click()
     await look('to-help')
     await page.getByRole('button', { name: '全部事项' }).click()
     await page.locator('.rows tbody tr').first().click()

@@ -154,7 +154,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 480_000 },
 
   // The page shows that the branch's duty is met.
   await phone.getByRole('heading', { name: '本次完成事项' }).waitFor()
-  await phone.getByText(/支部党员大会 1\/1/).waitFor()
+  await phone.getByText(/支部党员大会已开展 1 次（要求 1 次）/).waitFor()
   await phone.getByRole('button', { name: '归档', exact: true }).click()
   await phone.getByText('已归档').first().waitFor()
   expect(await a11yViolations(phone)).toEqual([])

@@ -7,16 +7,25 @@ import { formatUnmetDuty } from '../../shared/party-life/duties/ruleName.ts'
 import { SecretaryPhone } from '../party-life/duties/SecretaryPhone.tsx'
 import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
+import { usePermission } from '../ui/permissions.ts'
 import { pathTo } from '../ui/urls.ts'
 
 export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisationId: string; maxItems?: number }) {
   const t = useT()
   const localize = useLocalize()
+  const may = usePermission()
   const today = useToday()
   const request = useOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: maxItems } })
   return (
     <section aria-labelledby="below">
-      <h2 id="below">{t('console.today.help')}</h2>
+      <div className="apart">
+        <h2 id="below">{t('console.today.help')}</h2>
+        {may('remind:duty') && (
+          <Link href={`${pathTo(organisationId, 'duties')}?state=UNMET`} className="button outline">
+            {t('console.duties.toRemind')}
+          </Link>
+        )}
+      </div>
       <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
@@ -24,7 +33,8 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
           ) : (
             <>
               <p className="quiet">
-                {t('console.today.helpNote')} <Link href={pathTo(organisationId, 'duties')}>{t('console.today.helpAll')}</Link>
+                {t('console.today.helpNote')}{' '}
+                <Link href={`${pathTo(organisationId, 'duties')}?view=help`}>{t('console.today.helpAll')}</Link>
               </p>
               <ul className="to-do card lined">
                 {items.map(({ organisationId: id, organisationName, trail, others, secretary, items: [first, ...more] }) => (
@@ -40,7 +50,10 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
                       )}
                       {secretary && <SecretaryPhone secretary={secretary} />}
                     </div>
-                    <Link href={pathTo(others && secretary ? secretary.organisationId : id, 'duties')} className="button outline">
+                    <Link
+                      href={`${pathTo(others && secretary ? secretary.organisationId : id, 'duties')}?when=all&state=UNMET`}
+                      className="button outline"
+                    >
                       {t('console.today.look')}
                     </Link>
                   </li>

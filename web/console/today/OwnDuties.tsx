@@ -33,7 +33,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
     const note = localize(duty.why)
     if (isElectionDuty(duty)) return { href: `${workPath('membership', 'election')}&new=yes`, act: t('shared.dutyWay.toElect'), note }
     const viewLabel = t('console.today.look')
-    if (suggestion === undefined) return { href: pathTo(organisationId, 'duties'), act: viewLabel, note }
+    if (suggestion === undefined) return { href: `${pathTo(organisationId, 'duties')}?when=${duty.period}`, act: viewLabel, note }
     if (suggestion.how !== 'PLAN') {
       const { row, day, title } = suggestion.gathering
       const placeholders = { day: formatMonthDay(day, language), title }
@@ -64,6 +64,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
                       <b>
                         {duty.period !== '-' && periodNameWithYear(duty.period, t)} {dutyName(duty, t)}
                       </b>
+                      {duty.reminder && <p>{t('shared.dutyWay.reminded', duty.reminder)}</p>}
                       <p>{note}</p>
                     </div>
                     <Link href={href} className="button outline">

@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
+import { formatDateTime } from '../../shared/dates.ts'
 import { type Duty, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import type { GatheringRow } from '../party-life/meetings/meeting/gathering.ts'
@@ -25,6 +26,11 @@ export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonl
         {by !== '' && <>{by} · </>}
         {t(dutyStates.words[duty.state])}
       </p>
+      {duty.reminder && (
+        <p>
+          {formatDateTime(duty.reminder.at, language)} {t('shared.dutyWay.reminded', duty.reminder)}
+        </p>
+      )}
       <p className="quiet">{how}</p>
       <div className="card-acts">
         {action && (

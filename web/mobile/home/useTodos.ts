@@ -46,7 +46,8 @@ export function useTodos(): Todo[] {
     return {
       key: `${duty.ruleId} ${duty.period}`,
       title,
-      note: by || how,
+      note: duty.reminder ? t('shared.dutyWay.reminded', duty.reminder) : by || how,
+      urgent: duty.reminder !== undefined,
       act: t('homePage.handle'),
       href: action?.href ?? null,
       votes: false,

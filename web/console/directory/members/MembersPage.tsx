@@ -19,8 +19,12 @@ import { ExportStatus } from '../../portal/exports/ExportStatus.tsx'
 import { useExport } from '../../portal/exports/useExport.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
+import { SelectionBar } from '../../ui/list/SelectionBar.tsx'
+import { useSelection } from '../../ui/list/useSelection.ts'
 import { useUrlState } from '../../ui/urls.ts'
-import { useMemberColumns } from './columns.tsx'
+import { BulkEdit } from './BulkEdit.tsx'
+import { type MemberListRow, useMemberColumns } from './columns.tsx'
 import { MemberLookup } from './MemberLookup.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
 import { MemberPane } from './MemberPane.tsx'
@@ -32,6 +36,8 @@ export function MembersPage({ organisation }: { organisation: Organisation }) {
   if (!may('read:member')) return <Empty text={t('console.members.notForPost')} />
   return <MemberList organisation={organisation} />
 }
+
+const idOf = (row: MemberListRow): string => `${row.organisationId}~${row.id}`
 
 function MemberList({ organisation }: { organisation: Organisation }) {
   const t = useT()
@@ -92,16 +98,29 @@ function MemberList({ organisation }: { organisation: Organisation }) {
   )
   // The list's own export counts against the read quota, so a long, unfiltered list is exported as the roster.
   const exportsRoster = me.zone !== 'intranet' && !filters.narrowed && request.hasNextPage
+  const refuseOverQuota = (count: number) => (count > maxPeoplePerDay ? t('lists.overQuota', { max: maxPeoplePerDay }) : undefined)
+  // Without filters, the total leaves out the candidates and former members that the list shows.
+  const isLowerBound = !filters.narrowed || first?.more === true
+  const selection = useSelection<MemberListRow>({
+    request,
+    idOf,
+    nameOf: ({ name }) => name,
+    total: first?.total,
+    isLowerBound,
+  })
+  // The intranet's copy can be neither edited nor exported.
+  const canSelect = me.zone !== 'intranet'
   return (
     <ListPage
       hasOwnExport={exportsRoster}
-      exportRefusal={(first?.total ?? 0) > maxPeoplePerDay ? t('lists.overQuota', { max: maxPeoplePerDay }) : undefined}
+      exportRefusal={refuseOverQuota(first?.total ?? 0)}
       label={t(pageTitle('members'))}
       filters={filters}
       request={request}
       empty={t(filters.narrowed ? 'console.members.noneFound' : 'console.members.empty')}
       columns={columns}
-      idOf={(row) => `${row.organisationId}~${row.id}`}
+      idOf={idOf}
+      selection={canSelect ? selection : undefined}
       totals={first && t(first.more ? 'console.members.many' : 'console.members.counts', { ...first })}
       renderActions={(open) => (
         <>
@@ -140,6 +159,21 @@ function MemberList({ organisation }: { organisation: Organisation }) {
       }}
     >
       {me.zone !== 'intranet' && <ExportStatus operations={[getRosterBook]} organisationId={organisation.id} problem={roster.problem} />}
+      {canSelect && (
+        <SelectionBar selection={selection}>
+          {may('write:member') && organisation.dissolvedOn === null && <BulkEdit organisationId={organisation.id} selection={selection} />}
+          {selection.count > 0 && (
+            <ExportListButton
+              words={t('lists.exportSelected')}
+              label={t(pageTitle('members'))}
+              request={selection.request}
+              columns={columns}
+              idOf={idOf}
+              refusal={refuseOverQuota(selection.count)}
+            />
+          )}
+        </SelectionBar>
+      )}
     </ListPage>
   )
 }

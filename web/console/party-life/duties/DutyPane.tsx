@@ -9,7 +9,7 @@ import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { RuleCitation } from '../../ui/list/RuleExplanation.tsx'
-import { type Duty, dutyTones } from './columns.tsx'
+import { type Duty, dutyTones, formatProgress, useReminderText } from './columns.tsx'
 
 /** Shows one duty: its explanation, the gatherings that count towards it, and its rule and article. */
 export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string }) {
@@ -17,6 +17,7 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
   const localize = useLocalize()
   const language = useLanguage()
   const may = usePermission()
+  const formatReminder = useReminderText()
   const open = duty.state === 'UPCOMING' || duty.state === 'DUE_SOON' || duty.state === 'MISSED'
   return (
     <>
@@ -38,7 +39,8 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
               ? t('console.duties.standing')
               : `${formatDate(duty.periodStart, language)} – ${formatDate(duty.periodEnd, language)}`,
           ],
-          [t('console.duties.done'), `${duty.done} / ${duty.required}`],
+          [t('console.duties.done'), formatProgress(duty, t)],
+          [t('console.duties.reminder'), formatReminder(duty.reminder)],
         ]}
       />
       {open && may('write:gathering') && (

@@ -1,9 +1,10 @@
 import { Link } from 'wouter'
 import type { z } from 'zod'
 import { type Duty as Shape, dutyStates } from '#contract/party-life/duties'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
-import { dutyName, useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
+import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
 import { pathTo } from '../../ui/urls.ts'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -21,13 +22,26 @@ export const dutyTones: Record<Duty['state'], Tone> = {
   EXEMPT: 'calm',
 }
 
+export const keyOf = ({ organisationId, ruleId, period }: Duty): string => `${organisationId}~${ruleId}~${period}`
+
+/** 已开展 2 次（要求 1 次）. A duty without a period or a required number has no count. */
+export const formatProgress = ({ period, done, required }: Duty, t: ReturnType<typeof useT>): string =>
+  period === '-' || required === 0 ? '—' : t('console.duties.progress', { done, required })
+
+/** Returns a function that says who sent a reminder and when. */
+export function useReminderText(): (reminder: Duty['reminder']) => string {
+  const t = useT()
+  const language = useLanguage()
+  return (reminder) => (reminder ? t('console.duties.remindedBy', { ...reminder, time: formatDateTime(reminder.at, language) }) : '—')
+}
+
 export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
   const t = useT()
   const localize = useLocalize()
-  const nameOf = useRuleName()
+  const formatReminder = useReminderText()
   const columns: (Column<Duty> | false)[] = [
     showsOrganisation && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
-    { key: 'rule', title: t('console.duties.rule'), cell: nameOf },
+    { key: 'rule', title: t('console.duties.rule'), cell: (row) => dutyName(row, t) },
     {
       key: 'period',
       title: t('console.duties.period'),
@@ -39,11 +53,12 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
       cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</StatusBadge>,
     },
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
-    !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
+    !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => formatProgress(row, t) },
+    { key: 'reminder', title: t('console.duties.reminder'), cell: (row) => formatReminder(row.reminder) },
     {
       key: 'why',
       title: t('console.duties.sentence'),
-      cell: (row) => <span className="quiet">{localize(row.why)}</span>,
+      cell: (row) => <span className="quiet duty-reason">{localize(row.why)}</span>,
       hideWhenNarrow: true,
     },
   ]
@@ -67,7 +82,7 @@ export function useHelpColumns(): Column<HelpRow>[] {
       cell: ({ organisation, first }) =>
         first && (
           <>
-            <Link href={pathTo(organisation.organisationId, 'duties')}>{organisation.organisationName}</Link>
+            <Link href={`${pathTo(organisation.organisationId, 'duties')}?when=all&state=UNMET`}>{organisation.organisationName}</Link>
             {organisation.trail !== '' && (
               <>
                 <br />

@@ -21,6 +21,8 @@ interface ExportListButtonProps<Row> extends Pick<DataTableProps<Row>, 'label' |
   request: ExportableQuery<Row>
   /** Why this list is too long to export; shown instead of starting. */
   refusal?: string | undefined
+  /** Replaces the button's label. */
+  words?: string
 }
 
 /** Saves the whole filtered list as CSV. If it has to stop early, the message, the file's name and its last row say so. */
@@ -31,6 +33,7 @@ export function ExportListButton<Row>({
   idOf,
   search = '',
   refusal,
+  words,
 }: ExportListButtonProps<Row>): ReactElement | null {
   const t = useT()
   const toast = useToast()
@@ -89,7 +92,7 @@ export function ExportListButton<Row>({
           disabled={!request.data?.items.length && !request.hasNextPage}
           onClick={() => void save()}
         >
-          {t('lists.export')}
+          {words ?? t('lists.export')}
         </Button>
       ) : (
         // The second click of a double click does not cancel.

@@ -81,8 +81,8 @@ interface ListPageProps<Row, Name extends string>
 export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
   const { filters, note, totals, renderActions, adds, above, children, panes, hasOwnExport, exportRefusal, ...list } = props
   const t = useT()
-  // A list that the server cannot search gets a search of its loaded rows.
-  const hasSearch = Object.values(filters?.all ?? {}).some(({ type }) => type === 'text')
+  // A list that the server cannot search gets a search of its loaded rows, unless that could hide selected rows.
+  const hasSearch = list.selection !== undefined || Object.values(filters?.all ?? {}).some(({ type }) => type === 'text')
   const keyword = useFilters({ keyword: { type: 'text', label: t('lists.search') } })
   const search = hasSearch ? undefined : keyword.chosen.keyword
   const shownFilters = hasSearch

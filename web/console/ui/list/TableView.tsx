@@ -1,9 +1,9 @@
-/** Renders `DataTable` with antd. Arrow keys move, Enter opens a row, and the open row is highlighted. */
-import { Button, Table, type TableColumnType } from 'antd'
+/** Renders `DataTable` with antd. Arrow keys move, Space ticks a row, Enter opens it, and the open row is highlighted. */
+import { Button, Checkbox, Table, type TableColumnType } from 'antd'
 import { type ComponentProps, type KeyboardEvent, type MouseEvent, type ReactElement, useLayoutEffect, useRef } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useUnmatchedRows } from './tableText.ts'
-import type { Column, DataTableProps } from './tableProps.ts'
+import type { Column, DataTableProps, TableSelection } from './tableProps.ts'
 
 // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- rows take the focus and keys: a grid
 const gridComponents = { table: (props: ComponentProps<'table'>) => <table {...props} role="grid" aria-readonly="true" /> }
@@ -19,6 +19,35 @@ function toTableColumn<Row>({ key, title, cell, number, namesRow, hideWhenNarrow
   }
 }
 
+function toSelectionColumn<Row>(
+  { has, set, nameOf }: TableSelection<Row>,
+  rows: readonly Row[],
+  t: ReturnType<typeof useT>,
+): TableColumnType<Row> {
+  const isAll = rows.every(has)
+  return {
+    key: 'selection',
+    className: 'select-cell',
+    title: (
+      <Checkbox
+        aria-label={t('lists.selectPage')}
+        checked={isAll}
+        indeterminate={!isAll && rows.some(has)}
+        onChange={() => set(rows, !isAll)}
+      />
+    ),
+    // The row is the tab stop.
+    render: (_value, row) => (
+      <Checkbox
+        tabIndex={-1}
+        aria-label={t('lists.selectRow', { name: nameOf(row) })}
+        checked={has(row)}
+        onChange={() => set([row], !has(row))}
+      />
+    ),
+  }
+}
+
 export function TableView<Row>({
   label,
   columns,
@@ -28,6 +57,7 @@ export function TableView<Row>({
   onOpen,
   more,
   search = '',
+  selection,
   embedded,
 }: DataTableProps<Row>): ReactElement {
   const t = useT()
@@ -60,6 +90,7 @@ export function TableView<Row>({
     const to = { ArrowDown: n + 1, ArrowUp: n - 1, Home: 0, End: shown.length - 1, PageDown: n + 15, PageUp: n - 15 }[event.key]
     if (to !== undefined) focus(to)
     else if (event.key === 'Enter' && onOpen) onOpen(row)
+    else if (event.key === ' ' && selection) selection.set([row], !selection.has(row))
     else return
     event.preventDefault()
   }
@@ -91,7 +122,7 @@ export function TableView<Row>({
         aria-label={label}
         size="small"
         components={embedded ? undefined : gridComponents}
-        columns={columns.map(toTableColumn)}
+        columns={[...(selection ? [toSelectionColumn(selection, shown, t)] : []), ...columns.map(toTableColumn)]}
         dataSource={rows}
         rowKey={(row) => idOf(row)}
         onRow={getRowProps}

@@ -14,6 +14,13 @@ export interface Column<Row> {
   exportAs?: Record<string, (row: Row) => ReactNode>
 }
 
+export interface TableSelection<Row> {
+  has: (row: Row) => boolean
+  set: (rows: readonly Row[], isSelected: boolean) => void
+  /** Names a row's checkbox for screen readers. */
+  nameOf: (row: Row) => string
+}
+
 export interface DataTableProps<Row> {
   label: string
   columns: readonly Column<Row>[]
@@ -27,6 +34,8 @@ export interface DataTableProps<Row> {
   more?: { busy: boolean; fetch(): unknown } | undefined
   /** Shows only the rows whose text contains all of these words. */
   search?: string | undefined
+  /** Adds a checkbox to each row; see `useSelection`. */
+  selection?: TableSelection<Row> | undefined
   /** A short table inside a card: its text wraps and its rows take no focus. */
   embedded?: boolean
 }

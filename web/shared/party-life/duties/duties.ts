@@ -41,16 +41,18 @@ export const isReviewDuty = ({ kind, state }: Duty): boolean => kind === 'DEMOCR
 /** Returns whether a duty is met by an election: the term is ending, or the branch lacks a committee or a secretary. */
 export const isElectionDuty = ({ ruleId }: Duty): boolean => ['ORG-TERM-REMIND', 'ORG-COMMITTEE-MIN', 'ORG-NO-COMMITTEE'].includes(ruleId)
 
-const isOpen = (duty: Duty) => duty.state === 'DUE_SOON' || duty.state === 'MISSED'
+/** A superior's reminder makes a duty a task before its last days. */
+const isOpen = ({ state, reminder }: Duty) => state === 'DUE_SOON' || state === 'MISSED' || (state === 'UPCOMING' && reminder !== undefined)
 
 /**
  * Lists open duties by urgency: those due soon (earliest deadline first), then missed ones (latest first), then those already in progress.
+ * Reminded duties come before all others.
  */
 export function openDutiesByUrgency(duties: readonly Duty[], gatherings: readonly GatheringRow[], now: string): Duty[] {
   const isInProgress = (duty: Duty) => ['CONFIRM', 'UNDER_WAY'].includes(suggestDutyAction(duty, gatherings, now)?.how ?? '')
   const underWay = duties.filter((duty) => isOpen(duty) && isInProgress(duty))
   const open = duties.filter((duty) => isOpen(duty) && !underWay.includes(duty))
-  const soon = open.filter(({ state }) => state === 'DUE_SOON').sort((a, b) => a.periodEnd.localeCompare(b.periodEnd))
+  const soon = open.filter(({ state }) => state !== 'MISSED').sort((a, b) => a.periodEnd.localeCompare(b.periodEnd))
   const missed = open.filter(({ state }) => state === 'MISSED').sort((a, b) => b.periodEnd.localeCompare(a.periodEnd))
-  return [...soon, ...missed, ...underWay]
+  return [...soon, ...missed, ...underWay].sort((a, b) => Number(!a.reminder) - Number(!b.reminder))
 }

@@ -61,7 +61,10 @@ export function OrganisationsToHelp({ organisationId, most }: { organisationId: 
             </div>
           )}
           <Suspense>{most === undefined && !others && <CallButton organisationId={id} />}</Suspense>
-          <a className="button outline small" href={`/console/o/${others && secretary ? secretary.organisationId : id}/duties`}>
+          <a
+            className="button outline small"
+            href={`/console/o/${others && secretary ? secretary.organisationId : id}/duties?when=all&state=UNMET`}
+          >
             {t('mobile.duty.look')}
           </a>
         </article>
