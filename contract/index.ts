@@ -28,6 +28,8 @@ import * as floating from './party-life/floating.ts'
 import * as files from './portal/files.ts'
 import * as georeport from './public-services/georeport.ts'
 import * as groups from './directory/groups.ts'
+import * as memberEdits from './directory/memberEdits.ts'
+import * as supervision from './party-life/supervision.ts'
 import * as hosts from './party-life/hosts.ts'
 import * as hybrid from './party-life/hybrid.ts'
 import * as identity from './portal/identity.ts'
@@ -149,6 +151,7 @@ export const contracts: object[] = [
   rooms,
   members,
   groups,
+  memberEdits,
   admission,
   meetings,
   attendance,
@@ -162,6 +165,7 @@ export const contracts: object[] = [
   talks,
   life,
   duties,
+  supervision,
   floating,
   hosts,
   passes,

@@ -3,9 +3,6 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Sentence } from '../schemas.ts'
 
-export * from './memberEdits.ts'
-export * from '../party-life/supervision.ts'
-
 /** Changes whenever any operation changes the group's name, leader or members. A stale version fails with STALE_VERSION. */
 const GroupVersion = z.string().max(64)
 

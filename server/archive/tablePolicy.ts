@@ -51,6 +51,7 @@ export const archiveOnly: Readonly<Record<string, string>> = {
   warnings: '预警',
   'agencies.served_bounds': '服务范围',
   'analytics.analysis': '自助分析',
+  'duties.reminder': '督办提醒',
   'exhibition.hall': '网上展馆',
   'floating.door_check': '活动证',
   'floating.pass': '活动证',
