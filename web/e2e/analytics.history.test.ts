@@ -172,7 +172,7 @@ test('a county uploads its form, asks the townships only for the rest, and downl
 
   const head = await site.openAs('曹瑞芳', casePath ?? '', { size: 'console' })
   await head.getByRole('button', { name: '同意下发' }).first().click()
-  await head.getByText('已下发').first().waitFor()
+  await head.getByText('已下发').filter({ visible: true }).first().waitFor()
 
   const phone = await site.openAs('周丽萍', '/tasks')
   await phone.locator('a[href^="/figure-requests/"]').first().click()

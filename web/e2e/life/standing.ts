@@ -19,7 +19,7 @@ export async function recordDeath(stage: Scenario, name: string): Promise<string
     await form.getByLabel('变更类型').selectOption('DIED')
     await fillForm(form, { 发生日期: stage.today(), 事实及核实情况: '家属告知，已见死亡证明' })
     await form.locator('button[type=submit]').click()
-    await desk.getByText('待党委审批').first().waitFor()
+    await desk.getByText('待党委审批').filter({ visible: true }).first().waitFor()
   })
   await checkPage(desk, 'life-standing-asked')
 

@@ -59,7 +59,7 @@ export async function moveToAnotherPrefecture(
   await stage.task('审批转出', desk, async () => {
     await taskLink(desk, '待转出党委审批').click()
     await press(desk, '同意转出')
-    await desk.getByText('待接收党委接收').first().waitFor()
+    await desk.getByText('待接收党委接收').filter({ visible: true }).first().waitFor()
   })
   await checkPage(desk, 'transfer-approved')
   const township = { who: sender, at: stage.township }

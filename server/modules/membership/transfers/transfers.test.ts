@@ -644,4 +644,8 @@ test('the list of transfers continues on further pages', async () => {
   const paged = await readPagesOfOne((query) => sender.who.call(listTransfers, { params: { organisationId: sender.at.id }, query }))
   expect(paged.length).toBeGreaterThan(1)
   expect(paged).toEqual((await listInTransit(sender)).items)
+  const filter = async (query: object) => (await sender.who.call(listTransfers, { params: { organisationId: sender.at.id }, query })).items
+  const last = paged.at(-1)
+  expect(await filter({ q: `${last?.name} ${last?.to}`, limit: 1 })).toEqual([last])
+  expect(await filter({ stuck: 'yes' })).toEqual(paged.filter(({ stuck }) => stuck !== null))
 })

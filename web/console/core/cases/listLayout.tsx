@@ -24,7 +24,12 @@ export function useLayoutColumns(code: string, { fields, dayField }: Layout, row
   const language = useLanguage()
   const questions = Object.entries(fields as unknown as Form<CompiledCondition>)
   const columns = useCaseColumns(questions).map((column, n): Column<Row> => ({ ...column, hideWhenNarrow: n > 2 && n < questions.length }))
-  const office: Column<Row> = { key: '.office', title: t('frame.office'), cell: (row) => row.receivedByName ?? '—', hideWhenNarrow: true }
+  const office: Column<Row> = {
+    key: '.office',
+    title: t(code === 'enrolment' ? 'listFilters.organiser' : 'frame.office'),
+    cell: (row) => row.receivedByName ?? '—',
+    hideWhenNarrow: true,
+  }
   if (code === 'transfer') columns.splice(1, 0, { ...office, title: t('listFilters.origin') })
   else columns.splice(-1, 0, office)
   if (dayField === null)

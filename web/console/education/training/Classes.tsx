@@ -47,7 +47,7 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
       usual: 'list',
       spread: true,
     },
-    q: { type: 'text', label: t('frame.search') },
+    q: { type: 'text', label: t('listFilters.nameOrUnit') },
     state: optionFilter(t('classes.state'), states),
     from: { type: 'day', label: t('listFilters.from', { name: t('listFilters.firstDay') }) },
     until: { type: 'day', label: t('listFilters.until', { name: t('listFilters.firstDay') }) },

@@ -31,7 +31,7 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   const canOpen = useCanOpenCase()
   const isOwn = useSession().post?.organisationId === organisationId
   const filters = useFilters({
-    q: { type: 'text', label: t('frame.search') },
+    q: { type: 'text', label: t('listFilters.nameOrUnit') },
     stuck: { type: 'yes', is: 'yes', label: t('listFilters.stuckOnly') },
   })
   const request = useFirstMatches(usePagedOperation(listTransfers, { params: { organisationId }, query: filters.chosen }))
