@@ -46,13 +46,6 @@ export const areas = {
   me: { title: { zh: '个人中心', en: 'My account' }, order: 160 },
 } satisfies Record<string, Area>
 
-/** Menu entries that several pages share as tabs. */
-export const entries = {
-  organisations: { zh: '党组织', en: 'Organisations' },
-  members: { zh: '党员', en: 'Members' },
-  meetings: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
-} satisfies Record<string, Words>
-
 /** The names under which some audiences know an area or a page; see menuLayouts.ts. */
 export const aliases = {
   dutyAndDispatch: { zh: '值班调度', en: 'Duty and dispatch' },

@@ -19,8 +19,6 @@ export interface Page {
   area: Area
   /** Position within the area, lowest first. Leave gaps of ten. */
   order: number
-  /** Pages with the same entry share one line of the menu, and appear there as tabs. */
-  entry?: Words
   /** Only these audiences have the page in their menu. Links still open it for any post that `needs` admits. */
   audiences?: readonly Audience[]
   /** Leaves the page out of the menu of a post that has no use for it. */

@@ -143,7 +143,7 @@ export async function electSecretary(
   await desk.getByLabel('书记手机号（本人提供）').fill(phoneNumber)
   await checkPageFromTop(desk, 'election-reply')
   await press(desk, '批复同意')
-  await desk.getByText('已批复，新班子到任').first().waitFor()
+  await desk.getByText('已批复，新班子到任').filter({ visible: true }).first().waitFor()
 
   expect((await superior.call(getOrganisation, { params })).term?.seats[0]).toMatchObject({ role: '书记', memberId })
   const holder = await stage.inside((ctx) =>

@@ -1,6 +1,6 @@
 import type { FunctionComponent } from 'react'
 import { workPath } from '../../ui/urls.ts'
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { committees, counters, departments, localLeaders, partyOffices, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
@@ -33,7 +33,6 @@ export const cases = defineFeature({
       keywords: 'dangjibiandong djbd 失联 shilian 去世 qushi 出国 chuguo 退党 除名 chuming contact death died abroad resignation removal',
       area: areas.party,
       order: 22,
-      entry: entries.members,
       path: '/standing',
       needs: ['read:member'],
       load: loadCaseList,

@@ -4,7 +4,6 @@ import { defineFeature } from '../../ui/feature.ts'
 
 const analysts = [...committees, 'government', 'bureau'] as const
 const analysis = { zh: '自助分析', en: 'Analysis' }
-const catalogue = { zh: '指标与目录', en: 'Metrics and catalogue' }
 
 export const analytics = defineFeature({
   translations: () => import('./translations.ts'),
@@ -34,7 +33,6 @@ export const analytics = defineFeature({
       keywords: 'zizhufenxi zzfx 查询 透视表',
       area: areas.data,
       order: 3,
-      entry: analysis,
       audiences: analysts,
       path: '/analysis',
       needs: ['read:governance'],
@@ -45,7 +43,6 @@ export const analytics = defineFeature({
       keywords: 'yibaocundefenxi ybcdfx',
       area: areas.data,
       order: 4,
-      entry: analysis,
       audiences: analysts,
       path: '/analyses',
       needs: ['read:governance'],
@@ -53,10 +50,9 @@ export const analytics = defineFeature({
     },
     metricLibrary: {
       title: { zh: '指标库', en: 'Metric library' },
-      keywords: 'zhibiaoku zbk 口径',
+      keywords: 'zhibiaoku zbk 口径 指标与目录',
       area: areas.data,
       order: 40,
-      entry: catalogue,
       audiences: ['region', 'government', 'bureau'],
       path: '/metrics',
       needs: ['read:governance'],
@@ -67,7 +63,6 @@ export const analytics = defineFeature({
       keywords: 'shujumulu sjml',
       area: areas.data,
       order: 41,
-      entry: catalogue,
       audiences: ['region', 'government', 'bureau'],
       path: '/data-catalogue',
       needs: ['read:governance'],

@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { MembersPage } from './MembersPage.tsx'
 import './translations.ts'
@@ -10,7 +10,6 @@ export const members = defineFeature({
       keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz transfer group',
       area: areas.party,
       order: 20,
-      entry: entries.members,
       path: '/o/:scope/members',
       needs: ['read:member'],
       component: MembersPage,

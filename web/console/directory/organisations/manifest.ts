@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { OrganisationPage } from './organisation/OrganisationPage.tsx'
 import { ChangesPage } from './changes/ChangesPage.tsx'
@@ -11,7 +11,6 @@ export const organisations = defineFeature({
       keywords: 'dangzuzhi dzz gaikuang gk',
       area: areas.party,
       order: 10,
-      entry: entries.organisations,
       path: '/o/:scope',
       needs: ['read:organisation'],
       component: OrganisationPage,
@@ -21,7 +20,6 @@ export const organisations = defineFeature({
       keywords: 'tiaozhengwenjian tzwj',
       area: areas.party,
       order: 12,
-      entry: entries.organisations,
       path: '/o/:scope/changes',
       needs: ['read:organisation'],
       component: ChangesPage,

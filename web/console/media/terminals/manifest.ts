@@ -3,7 +3,6 @@ import { defineFeature } from '../../ui/feature.ts'
 
 const shared = {
   area: areas.media,
-  entry: { zh: '远程教育站点', en: 'Station terminals' },
   audiences: ['region', 'township', 'village'],
   needs: ['manage:terminal'],
 } as const

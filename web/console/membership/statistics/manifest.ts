@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const statistics = defineFeature({
@@ -9,7 +9,6 @@ export const statistics = defineFeature({
       keywords: 'quanguoxitonghedui qgxthd 导入 daoru 导出 daochu import export Excel',
       area: areas.party,
       order: 24,
-      entry: entries.members,
       path: '/o/:scope/national',
       needs: ['read:member'],
       load: async () => (await import('./NationalPage.tsx')).NationalPage,

@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { DutiesPage } from './DutiesPage.tsx'
 import './translations.ts'
@@ -10,7 +10,6 @@ export const duties = defineFeature({
       keywords: 'duban db yingbanshixiang ybsx',
       area: areas.party,
       order: 34,
-      entry: entries.meetings,
       path: '/o/:scope/duties',
       notInMenuIf: (post) => post.hostsFloatingOnly === true,
       needs: ['read:duty'],

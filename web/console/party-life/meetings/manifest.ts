@@ -1,5 +1,5 @@
 import { pathToGathering } from '../../ui/urls.ts'
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { GatheringsPage } from './gatherings/GatheringsPage.tsx'
 import './translations.ts'
@@ -11,7 +11,6 @@ export const meetings = defineFeature({
       keywords: 'sanhuiyike shyk zhutidangri ztdr 会议 huiyihehuodong hyhhd',
       area: areas.party,
       order: 30,
-      entry: entries.meetings,
       path: '/o/:scope/gatherings',
       needs: ['read:gathering'],
       component: GatheringsPage,

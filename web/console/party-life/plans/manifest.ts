@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { YearPage } from './YearPage.tsx'
 import './translations.ts'
@@ -10,7 +10,6 @@ export const plans = defineFeature({
       keywords: 'niandujihua ndjh nianduanpai ndap',
       area: areas.party,
       order: 32,
-      entry: entries.meetings,
       path: '/o/:scope/year',
       needs: ['read:plan'],
       component: YearPage,

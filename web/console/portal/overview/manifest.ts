@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { committees } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
@@ -18,7 +18,6 @@ export const overview = defineFeature({
       keywords: 'dangzuzhiminglu dzzml',
       area: areas.party,
       order: 9,
-      entry: entries.organisations,
       audiences: committees,
       path: '/o/:scope/organisations',
       needs: ['read:organisation'],

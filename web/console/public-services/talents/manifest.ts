@@ -7,8 +7,6 @@ const loadCaseList = async (): Promise<FunctionComponent> => (await import('../.
 const loadRegister = (code: string) => async (): Promise<FunctionComponent> =>
   (await import('../../directory/registers/Registers.tsx')).createRegisterPage(code)
 
-const programmes = { zh: '人才项目', en: 'Local programmes' }
-
 export const talents = defineFeature({
   pages: {
     talentOverview: {
@@ -36,7 +34,6 @@ export const talents = defineFeature({
       keywords: 'rencaixiangmu rcxm 人才项目',
       area: areas.talent,
       order: 11,
-      entry: programmes,
       audiences: ['region'],
       path: '/programme-applications',
       needs: ['take:case'],
@@ -47,7 +44,6 @@ export const talents = defineFeature({
       keywords: 'xiangmushezhi xmsz 人才项目',
       area: areas.talent,
       order: 12,
-      entry: programmes,
       audiences: ['region'],
       path: '/talent-programmes',
       needs: ['keep:register'],
