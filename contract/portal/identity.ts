@@ -20,6 +20,8 @@ export const Post = z.object({
   agency: z.object({ level: z.string(), matters: z.array(z.string()) }).optional(),
   /** In the caller's own offices: present if the party organisation leads a township, village or community. */
   leadsLocalArea: z.literal(true).optional(),
+  /** In the caller's own offices: present if the party organisation belongs to a village or community. */
+  inVillage: z.literal(true).optional(),
   /** In the caller's own offices: present for a working committee whose organisations are all for floating members. */
   hostsFloatingOnly: z.literal(true).optional(),
   /** Six-digit code of the county, prefecture or province it works in. */

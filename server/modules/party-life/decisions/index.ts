@@ -7,6 +7,8 @@ import { listLinkedDecisions, listDecisionStages } from './links.ts'
 import { createItemChoices, meetingStages } from './meetings.ts'
 import { decisionHooks } from './steps.ts'
 
+export { isVillage } from './steps.ts'
+
 export const decisions: Module = {
   name: 'decisions',
   tables: [],

@@ -4,7 +4,7 @@ import * as contract from '#contract/party-life/decisions'
 import { holds, isCommittee } from '#contract/roles'
 import { type CaseDetail, readCaseDetail, readOfficeCase } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, type Services, sql, type TableRow } from '#platform'
+import { type Context, type Node, type Services, sql, type TableRow, validationError } from '#platform'
 import { getAwaitedSteps, getCaseState } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { disclosureIdOf, isDisclosureStage } from './disclosures.ts'
@@ -64,11 +64,12 @@ async function describeStage(ctx: Context, detail: CaseDetail, stage: Stage['sta
 
 /**
  * Lists the six stages of a matter.
- * @throws DomainError NOT_FOUND
+ * @throws DomainError NOT_FOUND, INVALID for a case of another procedure
  */
 export async function listDecisionStages(ctx: Context, services: Services, node: Node, caseId: string): Promise<Stages> {
   const { whole: detail } = await readOfficeCase(ctx, services, node, caseId)
-  if (detail.procedure !== 'village-decision') throw new DomainError('NOT_FOUND')
+  if (detail.procedure !== 'village-decision')
+    throw validationError('INVALID', 'params.caseId', '请选择四议两公开事项。', 'Choose a case of a major village decision.')
   const title = String(detail.life.answers['title']).trim()
   const awaited = await findAwaitedMeeting(ctx, detail)
   const items: Stage[] = []

@@ -3,7 +3,6 @@ import type { z } from 'zod'
 import type { Resolution } from '#contract/party-life/meetings'
 import { holds } from '#contract/roles'
 import type { ChoiceProvider } from '#modules/core/cases'
-import { placeName } from '#modules/directory/agencies'
 import { seatsOf } from '#modules/directory/organisations'
 import { type Context, hashOf, type Node, type RawBuilder, sql, uuidFromHash } from '#platform'
 import type { Answers, Chosen } from '#procedures'
@@ -35,12 +34,13 @@ export interface AgendaItem extends MeetingLink {
 /** Lists agenda items, newest meeting first. A meeting without an agenda counts as one item. */
 export const listItems = (ctx: Context, condition: RawBuilder<unknown>): Promise<AgendaItem[]> =>
   ctx.query(sql<AgendaItem>`
-    select g.county, g.id as gathering_id, coalesce(i.item ->> 'id', '') as item_id, g.organisation_id, ${placeName(sql`g.organisation_id`)} as organisation_name,
+    select g.county, g.id as gathering_id, coalesce(i.item ->> 'id', '') as item_id, g.organisation_id, o.short_name as organisation_name,
       g.title as meeting_title, coalesce(i.item ->> 'title', g.title) as title, g.state in ('CONFIRMED', 'ARCHIVED') as is_confirmed,
       coalesce(g.held_on, (g.planned_start at time zone 'Asia/Shanghai')::date) as day, g.expected, g.present,
       (select r.vote from jsonb_array_elements(g.resolutions) with ordinality r(vote, place)
         where r.vote ->> 'itemId' = i.item ->> 'id' order by r.place desc limit 1) as vote
-    from meetings.gathering g left join lateral jsonb_array_elements(g.agenda) with ordinality i(item, place) on true
+    from meetings.gathering g join organisations.organisation o on o.id = g.organisation_id
+    left join lateral jsonb_array_elements(g.agenda) with ordinality i(item, place) on true
     where ${condition} order by g.planned_start desc, g.id, i.place`)
 
 /** Reads a linked item as its record stands now, with amendments. */

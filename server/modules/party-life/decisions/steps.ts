@@ -14,7 +14,8 @@ const maxTitleLength = 60
 
 const invalidAnswer = (field: string, zh: string, en: string): DomainError => validationError('INVALID', `body.answers.${field}`, zh, en)
 
-const isVillage = async (ctx: Context, { id }: Node): Promise<boolean> =>
+/** Checks whether an organisation belongs to a village or community, and so may open a matter. */
+export const isVillage = async (ctx: Context, { id }: Node): Promise<boolean> =>
   (await ctx.find(
     sql`select from organisations.organisation where id = ${id} and sector in ('RURAL', 'COMMUNITY') and area_code not like '%000'`,
   )) !== undefined

@@ -4,6 +4,7 @@ import { holds, isAgency } from '#contract/roles'
 import { isLocalLeader } from '#modules/core/cases'
 import { findAgency } from '#modules/directory/agencies'
 import { hostsFloatingOnly } from '#modules/directory/organisations'
+import { isVillage } from '#modules/party-life/decisions'
 import type { Context, Post } from '#platform'
 import { serializePost } from './posts.ts'
 
@@ -12,6 +13,12 @@ export async function serializeOwnPost(ctx: Context, post: Post): Promise<z.outp
   const agency = isAgency(post.node) ? await findAgency(ctx, post.node.id) : undefined
   if (agency !== undefined) return { ...serializePost(post), agency: { level: agency.level, matters: agency.matters } }
   const leads = holds(post.role, 'take:case') && (await isLocalLeader(ctx, post.node))
+  const inVillage = holds(post.role, 'take:case') && (await isVillage(ctx, post.node))
   const hosts = await hostsFloatingOnly(ctx, post.node)
-  return { ...serializePost(post), ...(leads && { leadsLocalArea: true as const }), ...(hosts && { hostsFloatingOnly: true as const }) }
+  return {
+    ...serializePost(post),
+    ...(leads && { leadsLocalArea: true as const }),
+    ...(inVillage && { inVillage }),
+    ...(hosts && { hostsFloatingOnly: true as const }),
+  }
 }

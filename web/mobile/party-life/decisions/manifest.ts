@@ -1,4 +1,4 @@
-import { type Feature, permitted } from '../../ui/feature.ts'
+import type { Feature } from '../../ui/feature.ts'
 
 const chunk = () => import('./panels.tsx')
 
@@ -11,7 +11,7 @@ export const decisions: Feature = {
       href: '/organisation/cases/village-decision',
       title: { zh: '四议两公开', en: 'Village decisions' },
       icon: 'board',
-      visible: permitted('take:case', 'read:member'),
+      visible: ({ post }) => post?.inVillage === true,
     },
   ],
   casePanels: {
