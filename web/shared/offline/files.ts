@@ -10,14 +10,15 @@ import type { EncryptedStore } from './encryptedStore.ts'
  * A rejected file stays on the device, and the server then rejects the command with an error on that field.
  * @throws `ServerUnavailableError` if the server was unreachable
  */
-export async function sendFiles(store: EncryptedStore, { body }: PendingCommand): Promise<void> {
+export async function sendFiles(store: EncryptedStore, { operation, body }: PendingCommand): Promise<void> {
+  const allow = operation === 'forms.putReply' ? 'office' : undefined
   const { answers = {}, fileIds = [] } = (body ?? {}) as { answers?: Answers; fileIds?: string[] }
   const photos = fileIds.map((fileId) => ({ fileId, name: '照片.jpg' }))
   for (const { fileId, name } of [...getAttachedFiles(answers), ...photos]) {
     const file = await store.file(fileId)
     if (file === undefined) continue
     try {
-      await call(putFile, { params: { fileId }, query: { name }, body: file })
+      await call(putFile, { params: { fileId }, query: { name, allow }, body: file })
       await store.forgetFile(fileId)
     } catch (error) {
       if (!(error instanceof Problem)) throw error

@@ -204,7 +204,7 @@ async function runSync(fetching: boolean, since: number): Promise<void> {
 
 /** Uploads a command's scans or photos before it. The upload code is lazy-loaded, because few commands have files. */
 async function deliver(store: EncryptedStore, sent: PendingCommand): ReturnType<typeof httpTransport.deliver> {
-  if ([openCase.id, putRecord.id, 'incidents.putFieldUpdate'].includes(sent.operation))
+  if ([openCase.id, putRecord.id, 'incidents.putFieldUpdate', 'forms.putReply'].includes(sent.operation))
     await (await import('./files.ts').catch(() => Promise.reject(new ServerUnavailableError()))).sendFiles(store, sent)
   return httpTransport.deliver(sent)
 }
