@@ -58,7 +58,7 @@ async function lockCase(ctx: Context, keys: Keys, { id, caseId }: Token): Promis
 }
 
 type TrackedReport = ReturnsOf<typeof contract.followReport>
-type Row = StoredReport & { own: string; shown: string | null }
+type Row = StoredReport & { own: string; shown: string | null; solved: boolean | null }
 
 /** A resident who only joined can take no step. One whose own report was merged may object, but not confirm. */
 const canTakeStep = ({ part, ownCaseId }: Token, step: string): boolean => part !== 'JOINED' || (Boolean(ownCaseId) && step !== 'confirm')
