@@ -51,7 +51,7 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
                       {secretary && <SecretaryPhone secretary={secretary} />}
                     </div>
                     <Link
-                      href={`${pathTo(others && secretary ? secretary.organisationId : id, 'duties')}?when=all&state=UNMET`}
+                      href={`${pathTo(others && secretary ? secretary.organisationId : id, 'duties')}?until=${today}&state=UNMET`}
                       className="button outline"
                     >
                       {t('console.today.look')}

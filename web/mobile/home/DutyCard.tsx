@@ -27,7 +27,7 @@ export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonl
         {t(dutyStates.words[duty.state])}
       </p>
       {duty.reminder && (
-        <p>
+        <p className="wait">
           {formatDateTime(duty.reminder.at, language)} {t('shared.dutyWay.reminded', duty.reminder)}
         </p>
       )}

@@ -47,7 +47,8 @@ export function useTodos(): Todo[] {
       key: `${duty.ruleId} ${duty.period}`,
       title,
       note: duty.reminder ? t('shared.dutyWay.reminded', duty.reminder) : by || how,
-      urgent: duty.reminder !== undefined,
+      // An overdue duty is near the top by its date, and must not pass a grave event.
+      urgent: duty.reminder !== undefined && duty.periodEnd >= today(),
       act: t('homePage.handle'),
       href: action?.href ?? null,
       votes: false,

@@ -64,7 +64,7 @@ export function BulkEdit({ organisationId, selection }: { organisationId: string
   )
 }
 
-/** Shows a plan row by row, skipped rows first. Its button applies a preview, or undoes an applied edit. */
+/** Shows a plan row by row. Its button applies a preview, or undoes an applied edit. */
 function EditRows({
   plan,
   onResult,
@@ -86,6 +86,7 @@ function EditRows({
     const results = sent.map((row, n) => ({ ...row, skipped: items[n]?.skipped ?? null }))
     onResult(isPreview ? { ...plan, stage: 'applied', rows: [...results, ...skipped] } : { ...plan, stage: 'undone', rows: results })
   }
+  const outcomeOf = (row: EditPlan['rows'][number]): string => t(row.skipped ?? `memberEdits.row.${stage}`)
   const columns: Column<EditPlan['rows'][number]>[] = [
     { key: 'name', title: t('console.member.name'), namesRow: true, cell: ({ member }) => member.name },
     { key: 'branch', title: t('console.member.branch'), cell: ({ member }) => member.organisationName },
@@ -94,9 +95,7 @@ function EditRows({
     {
       key: 'result',
       title: t('lists.result'),
-      cell: (row) => (
-        <StatusBadge tone={row.skipped ? 'wait' : isPreview ? 'calm' : 'ok'}>{t(row.skipped ?? `memberEdits.row.${stage}`)}</StatusBadge>
-      ),
+      cell: (row) => <StatusBadge tone={row.skipped ? 'wait' : isPreview ? 'calm' : 'ok'}>{outcomeOf(row)}</StatusBadge>,
     },
   ]
   const counts = { field: t(bulkEditFields.words[field]), changed: changed.length, skipped: skipped.length }
@@ -105,7 +104,13 @@ function EditRows({
       <p role="status" tabIndex={-1} ref={takeFocus}>
         {t(`memberEdits.summary.${stage}`, counts)}
       </p>
-      <ResultTable label={t('memberEdits.title')} columns={columns} rows={[...skipped, ...changed]} idOf={({ member }) => member.id} />
+      <ResultTable
+        label={t('memberEdits.title')}
+        columns={columns}
+        rows={[...changed, ...skipped]}
+        outcomeOf={outcomeOf}
+        idOf={({ member }) => member.id}
+      />
       <FormError problem={saving.problem} />
       <div className="selection-actions">
         {isPreview && <Button onClick={onLeave}>{t('memberEdits.back')}</Button>}

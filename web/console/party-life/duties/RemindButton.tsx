@@ -96,7 +96,13 @@ function ResultDialog({ params, rows, onClose }: Batch & { onClose: () => void }
   return (
     <Modal open title={title} width={900} footer={footer} onCancel={onClose}>
       <p role="status">{t('console.duties.sent', { organisations, sent: sent.length, skipped: skipped.length })}</p>
-      <ResultTable label={title} columns={columns} rows={[...skipped, ...sent]} idOf={keyOf} />
+      <ResultTable
+        label={title}
+        columns={columns}
+        rows={[...sent, ...skipped]}
+        idOf={keyOf}
+        outcomeOf={({ outcome }) => t(reminderOutcomes.words[outcome])}
+      />
       <FormError problem={withdrawing.problem} />
     </Modal>
   )

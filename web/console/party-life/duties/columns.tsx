@@ -5,6 +5,7 @@ import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
+import { useToday } from '../../ui/field/today.ts'
 import { pathTo } from '../../ui/urls.ts'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -75,6 +76,7 @@ export type HelpRow = OrganisationToHelp['items'][number] & {
 export function useHelpColumns(): Column<HelpRow>[] {
   const t = useT()
   const localize = useLocalize()
+  const today = useToday()
   const columns: Column<HelpRow>[] = [
     {
       key: 'organisation',
@@ -82,7 +84,9 @@ export function useHelpColumns(): Column<HelpRow>[] {
       cell: ({ organisation, first }) =>
         first && (
           <>
-            <Link href={`${pathTo(organisation.organisationId, 'duties')}?when=all&state=UNMET`}>{organisation.organisationName}</Link>
+            <Link href={`${pathTo(organisation.organisationId, 'duties')}?until=${today}&state=UNMET`}>
+              {organisation.organisationName}
+            </Link>
             {organisation.trail !== '' && (
               <>
                 <br />
