@@ -26,6 +26,7 @@ const staff = {
   周敏: 'ORG_DEPARTMENT',
   刘安全: 'SECURITY_ADMIN',
   孙部长: 'APPROVER',
+  赵主任: 'ORG_DEPARTMENT',
   罗组委: 'COMMITTEE_ADMIN',
   李建国: 'BRANCH_SECRETARY',
   吴天明: 'BRANCH_SECRETARY',
@@ -69,6 +70,7 @@ async function importPeople(testApp: TestApp, as: County['as']): Promise<void> {
     ['姓名', '手机号', '所在党组织', '岗位'],
     ['罗组委', newPhone(), '洩湖镇党委', '党委管理员'],
     ['孙部长', newPhone(), '蓝田县委', '审批人'],
+    ['赵主任', newPhone(), '蓝田县委', '组织部管理员'],
   )
 }
 
