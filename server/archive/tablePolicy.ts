@@ -35,6 +35,7 @@ export const archiveOnly: Readonly<Record<string, string>> = {
   announcements: '通知公告',
   assessments: '年度考核',
   boards: '大屏',
+  forms: '自定义表单',
   jurisdictions: '应急状态',
   library: '音视频',
   live: '直播',
@@ -95,6 +96,7 @@ export const findExclusionReason = (name: string): string | undefined =>
 export const omittedColumns: Readonly<Record<string, readonly string[]>> = {
   'cases.case': ['key_sealed', 'secret_sealed'],
   'cases.slip': ['secret_sealed'],
+  'forms.form': ['ticket'],
   'live.broadcast': ['stream_key_hash'],
   'maps.base': ['address_sealed'],
   'partners.partner': ['key_hash', 'signing_sealed', 'webhook'],

@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { z } from 'zod'
+import { listMyForms } from '#contract/administration/forms'
 import { listReports } from '#contract/public-services/dispatch'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
 import { getMyCase, listMyCases, listOpenable } from '#contract/core/cases'
@@ -100,6 +101,7 @@ function snapshotQueries(
     { operation: getNotificationChoices },
     { operation: listMyTasks },
     { operation: listMyCases },
+    { operation: listMyForms },
     ...openCases.map((caseId) => ({ operation: getMyCase, params: { caseId } })),
     // News for offline reading; the text of each listed item follows (`itemQueriesOf`). Recalled items are removed from the phone.
     { operation: listChannels },
