@@ -29,6 +29,27 @@ test.each(['李阿普', '盘文亮'])('本年活动 counts all confirmed meeting
   expect(textsOf('.branch-banner .rows li')).toHaveLength(count - restricted)
 })
 
+test.each([
+  { user: '李阿普', shown: ['通知公告', '表单填报', '党员名册', '换届选举'], hidden: ['电子活动证', '展厅导览'] },
+  { user: '盘文亮', shown: ['我的党费'], hidden: ['党员名册', '电子活动证', '我的入党进程'] },
+  { user: '张绍明', shown: ['电子活动证', '流动期间活动记录'], hidden: ['党费收缴'] },
+])('党务 offers $user only what applies, meetings first', async ({ user, shown, hidden }) => {
+  await render('/party', user)
+  await screen.findByText('本年活动（次）')
+  await expect.poll(() => textsOf('.icon-grid li')).toEqual(expect.arrayContaining(shown))
+  expect(textsOf('.icon-grid li').slice(0, 2)).toEqual(['三会一课', '主题党日'])
+  expect(textsOf('.icon-grid li').filter((name) => hidden.includes(name))).toEqual([])
+})
+
+test('a new plan follows the chosen kind, except in the fields that the user edited', async () => {
+  await render('/meetings/plan?kind=GENERAL_MEETING', '李阿普')
+  await screen.findByDisplayValue('支委会报告本季度工作')
+  fireEvent.change(screen.getByLabelText('地点'), { target: { value: '茶厂' } })
+  for (const name of ['支部党员大会', '支委会']) fireEvent.click(screen.getByRole('checkbox', { name }))
+  await screen.findByDisplayValue('研究本月重点工作')
+  expect(screen.getByLabelText<HTMLInputElement>('地点').value).toBe('茶厂')
+})
+
 test('the meetings of a floating member include those at the host', async () => {
   const { elsewhere } = await (await signInApi('张绍明', 'MEMBER')).call(listMyGatherings, { query: {} })
   const { on, title, hostName } = elsewhere[0] ?? expect.unreachable()

@@ -146,23 +146,6 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           <Fields value={record} change={change} error={error} fields={fields} />
         </section>
 
-        <Contributions gathering={gathering} />
-        <h2>{t('mobile.meeting.agenda')}</h2>
-        {record.agenda.map((item, n) => (
-          <RecordItem key={item.id} item={item} n={n} recording={recording} />
-        ))}
-        <button type="button" className="text more" onClick={() => items.add(newItem())}>
-          <Icon name="plus" />
-          {t('mobile.record.addItem')}
-        </button>
-        {record.speeches.some(({ itemId }) => itemId === null) && (
-          <>
-            <h2>{t('mobile.record.speeches')}</h2>
-            <section className="card">
-              <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
-            </section>
-          </>
-        )}
         <section className="card">
           <Fields
             value={record}
@@ -181,6 +164,24 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           />
         </section>
         <PhotosField gathering={gathering} value={draft.value} change={draft.change} error={error('fileIds')} />
+
+        <Contributions gathering={gathering} />
+        <h2>{t('mobile.meeting.agenda')}</h2>
+        {record.agenda.map((item, n) => (
+          <RecordItem key={item.id} item={item} n={n} recording={recording} />
+        ))}
+        <button type="button" className="text more" onClick={() => items.add(newItem())}>
+          <Icon name="plus" />
+          {t('mobile.record.addItem')}
+        </button>
+        {record.speeches.some(({ itemId }) => itemId === null) && (
+          <>
+            <h2>{t('mobile.record.speeches')}</h2>
+            <section className="card">
+              <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
+            </section>
+          </>
+        )}
       </form>
     </Page>
   )
