@@ -125,7 +125,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 480_000 },
 
   // The recorder writes the minutes per agenda item, with a resolution and its vote count.
   await desk.getByLabel('议题 1 讨论情况').fill('商定十二月巡边分三组，每组三至四人，雨天由护边员带队。')
-  await desk.getByRole('button', { name: '添加表决' }).click()
+  await desk.getByRole('region', { name: '议题 1' }).getByRole('button', { name: '添加表决' }).click()
   await desk.getByLabel('主持人').selectOption({ label: secretary })
   await desk.getByLabel('会议内容').fill('会议由李阿普主持，学习边疆治理党课，讨论通过冬季巡边排班。')
   await desk.keyboard.press('Control+s')
