@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { acting } from '../core/cases.ts'
 import { operation } from '../operation.ts'
-import { Day, Id, idParams, Sentence } from '../schemas.ts'
+import { Day, idParams, Sentence } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 
 /** Each stage has the name of the step that completes it. */

@@ -11,7 +11,7 @@ export const coBuilding = procedure({
   ...coBuildingGroup,
   words: { zh: '单位报到', en: 'Partner registration' },
   about: {
-    zh: '单位向社区报到，经同意后成为共建单位。可提供的人员、场地请在“共建资源”中登记。',
+    zh: '单位向社区报到，经同意后成为共建单位。可提供的人员、场地请在“资源清单”中登记。',
     en: 'Register as a community partner. List available staff and venues under “Resources”.',
   },
   basis: 'COBUILD-TIMES',

@@ -6,6 +6,7 @@ import { type Field, type Form, procedure, say } from '../engine/procedure.ts'
 import { coBuildingGroup, communityField, helpCategories } from './community.ts'
 
 const shown = 'everybody'
+const communityLabel = say('所在村（社区）', 'Village or community')
 const why = say('不公开，供社区和认领单位联系您。', 'Not published. The community and the claiming unit use it to contact you.')
 const what = { words: say('心愿内容', 'Wish'), type: 'text', listed: true } as const satisfies Field
 const reason = { words: say('原因', 'Reason'), type: 'text' } as const satisfies Field
@@ -43,7 +44,8 @@ export const wish = procedure({
     wish: {
       community: {
         ...communityField,
-        words: say('所在村（社区）', 'Village or community'),
+        words: communityLabel,
+        short: communityLabel,
         why: say('心愿由所在村（社区）审核。', 'Your village or community reviews the wish.'),
       },
       what: {

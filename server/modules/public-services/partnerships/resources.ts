@@ -20,6 +20,6 @@ export async function listResources(ctx: Context, node: Node, query: QueryOf<typ
         and ${category === undefined ? sql`true` : sql`e.answers ->> 'kind' = ${category}`}
         and ${time === undefined ? sql`true` : sql`jsonb_exists(e.answers -> 'times', ${time})`}
         and position(${q.toLowerCase()} in lower(e.found_by || ${unitName})) > 0
-      order by e.organisation_id = ${node.id} desc, e.name, e.id ${clause}`),
+      order by e.organisation_id = ${node.id} desc, unit_name, e.name, e.id ${clause}`),
   )
 }

@@ -13,6 +13,7 @@ import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { PartnershipList } from './PartnershipList.tsx'
 import { ResourceList } from './ResourceList.tsx'
+import './partnerships.css'
 
 const lists = ['needs', 'resources', 'projects', 'agreements', 'comments'] as const
 
@@ -28,14 +29,15 @@ export function PartnershipsPage(): ReactElement {
   const organisationId = useSession().post?.organisationId ?? ''
   const isParty = usePermission()('read:organisation')
   const registers = useOperation(listRegisters, {})
-  const requested = address.get('list') ?? listOfKind.get(address.get('kind') ?? '')
+  // 基础台账 redirects here with `?register=resources`.
+  const requested = address.get('list') ?? address.get('register') ?? listOfKind.get(address.get('kind') ?? '')
   const list = lists.find((each) => each === requested) ?? 'needs'
   const links = lists
     .filter((key) => isParty || key !== 'comments')
     .map((key) => ({ key, href: `/projects?list=${key}`, name: t(`partnerships.lists.${key}`), current: key === list }))
   return (
     <>
-      <TabLinks className="tabs" label={t(pageTitle('projects'))} links={links} />
+      <TabLinks className="tabs partnership-tabs" label={t(pageTitle('projects'))} links={links} />
       <QueryBoundary request={registers}>
         {({ items }) => {
           const register = items.find(({ code }) => code === 'resources')

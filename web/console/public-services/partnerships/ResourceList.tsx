@@ -1,11 +1,11 @@
 import type { ReactElement } from 'react'
+import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { listResources } from '#contract/public-services/partnerships'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { optionLabel } from '../../../shared/questions.ts'
-import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { EntryForm, EntryRecord } from '../../directory/registers/EntryRecord.tsx'
 import type { Register } from '../../directory/registers/register.ts'
 import '../../directory/registers/translations.ts'
@@ -46,7 +46,7 @@ export function ResourceList({ organisationId, register }: { organisationId: str
       empty={t(filters.narrowed ? 'partnerships.noMatch' : 'partnerships.empty')}
       columns={columns}
       idOf={({ id }) => id}
-      renderActions={() => canManage && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
+      renderActions={() => canManage && <Link href="/offers">{t('partnerships.register')}</Link>}
       adds={canManage && { words: t('partnerships.addResource'), newId }}
       panes={{
         entry(entryId) {

@@ -6,6 +6,8 @@ export function LatestReply({ whole, guide }: { whole: CaseDetail; guide: Guide 
   const localize = useLocalize()
   const last = whole.entries.at(-1)
   if (last === undefined || guide === undefined || last.form === guide.opens) return null
+  // WishSummary shows a wish's unit and result.
+  if (whole.procedure === 'wish' && last.answers['reason'] === undefined) return null
   const rows = formatCaseAnswers(formOf(guide, last.form), last.answers, localize)
   if (rows.length === 0) return null
   return (

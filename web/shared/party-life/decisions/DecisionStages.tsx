@@ -33,9 +33,10 @@ export function DecisionStages({
             <div>
               <b>{t(decisionStages.words[stage])}</b>
               {on !== null && (
-                <small>
-                  {formatDate(on, language)} {summary === null ? t('decisions.planned') : t(summary)}
-                </small>
+                <>
+                  <small>{formatDate(on, language)}</small>
+                  <small>{summary === null ? t('decisions.planned') : t(summary)}</small>
+                </>
               )}
             </div>
             {href !== null && (

@@ -47,24 +47,27 @@ async function seedCompletedMatter(ctx: Context, services: Services, village: No
     await createDisclosure(ctx, services, detail, entry, [{ ...toStep(entry.id, 'publish', entry.on, { clean: true }), side: 'head' }])
 }
 
+/** By organisation id. Budgets are in 分. */
+const newMatters = {
+  [demoId('branch', '隔界村')]: {
+    title: '安装太阳能路灯',
+    text: '在主要道路安装太阳能路灯24盏，费用从集体经济收益中列支。',
+    budget: 3_600_000,
+  },
+  [demoId('branch', '530602104206', '1')]: { title: '集体苹果园发包', text: '村集体苹果园42亩承包期满，拟公开竞价发包，期限5年。' },
+  [demoId('village', '532301102006')]: { title: '建设电动车充电棚', text: '在东区和北区各建一处充电棚，共60个车位。', budget: 8_500_000 },
+  [demoId('branch', '532301102006', '5')]: {
+    title: '使用公共收益更换门禁',
+    text: '更换12个单元的门禁，费用从小区公共收益中列支。',
+    budget: 2_400_000,
+  },
+}
+
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
-  const villages = await ctx.query(sql<{ id: string }>`
-    select id from organisations.organisation where sector in ('RURAL', 'COMMUNITY') and area_code not like '%000'
-      and id in (select node_id from platform.post where role in ('BRANCH_SECRETARY', 'COMMITTEE_ADMIN')) order by id limit 20`)
-  for (const { id: villageId } of villages) {
-    const id = demoId('case', procedure, villageId)
-    const answers = {
-      title: '安装太阳能路灯',
-      text: '在主要道路和活动场所安装太阳能路灯24盏，费用从集体经济收益中列支。',
-      budget: 3_600_000,
-    }
-    const organisation = (await findNode(ctx, villageId)) ?? null
-    await createCaseWithHistory(ctx, services, {
-      id,
-      organisation,
-      procedure,
-      rows: [toStep(id, 'open', addDays(dayOf(ctx.now), -3), answers)],
-    })
+  for (const [villageId, answers] of Object.entries(newMatters)) {
+    const [id, organisation] = [demoId('case', procedure, villageId), await findNode(ctx, villageId)]
+    const rows = [toStep(id, 'open', addDays(dayOf(ctx.now), -3), answers)]
+    if (organisation !== undefined) await createCaseWithHistory(ctx, services, { id, organisation, procedure, rows })
   }
   const border = await findNode(ctx, demoId('branch', '隔界村'))
   if (border !== undefined) await seedCompletedMatter(ctx, services, border)

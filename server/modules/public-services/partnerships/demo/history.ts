@@ -1,14 +1,19 @@
-/** Demo wishes at every stage, in the demo users' communities and in one community of each prefecture. */
+/** Demo wishes at every stage, in the demo users' communities. */
 import { createReadStream } from 'node:fs'
-import { createCaseWithHistory, leadsLocalArea, type PastStep } from '#modules/core/cases'
+import { createCaseWithHistory, type PastStep } from '#modules/core/cases'
 import { agencyId, findPlaces } from '#modules/directory/agencies'
-import { demoId } from '#modules/directory/organisations'
-import { type Context, type Node, type Services, sql } from '#platform'
+import { demoId, findNode } from '#modules/directory/organisations'
+import type { Context, Node, Services } from '#platform'
 import type { Answers, Attached, Chosen } from '#procedures'
 import { addDays, dayOf } from '#rules'
 
-/** `steps` is the number of steps taken so far. `matter` names the county's department that claims the wish. */
+const [border, town] = [demoId('branch', '隔界村'), demoId('branch', '532301102006', '1')]
+
+/** `steps` counts the steps taken so far. `near` is a branch of the community, and `matter` names the department that claims the wish. */
 const wishes = [
+  { what: '老人家的屋顶漏雨，想请人帮忙换瓦', kind: 'REPAIR', contact: '陶小妹', steps: 2, near: border },
+  { what: '想请农技员来看看茶树的虫害', kind: 'ADVICE', contact: '盘有贵', steps: 2, near: border },
+  { what: '留守的孩子想要一个篮球和一副羽毛球拍', kind: 'GOODS', contact: '马兴兰', steps: 2, near: demoId('branch', '530602104206', '1') },
   {
     what: '孩子上三年级，想要一盏台灯和几本课外书',
     kind: 'GOODS',
@@ -42,39 +47,34 @@ async function storePhoto(ctx: Context, { files }: Services, picture: string): P
 }
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
-  const communities = await ctx.query(sql<Pick<Node, 'id' | 'name' | 'county'> & { isStaffed: boolean }>`
-    select distinct on (left(o.area_code, 4)) o.id, o.short_name as name, o.county, o.area_code in (
-      select s.area_code from platform.post p join organisations.organisation s on s.id = p.node_id) as is_staffed
-    from organisations.organisation o where ${leadsLocalArea} and o.area_code not like '%000'
-    order by left(o.area_code, 4), o.id = ${demoId('village', '532301102006')} desc,
-      o.area_code in (select area_code from organisations.organisation where id = ${demoId('branch', '隔界村')}) desc, is_staffed desc, o.area_code`)
-  for (const [n, { what, kind, contact, steps, matter, result, photo }] of wishes.entries()) {
+  for (const [n, { what, kind, contact, steps, matter, result, photo, near = town }] of wishes.entries()) {
     const photos = photo === undefined ? [] : [await storePhoto(ctx, services, photo)]
-    for (const community of communities.filter(({ isStaffed }, place) => isStaffed || (steps > 1 && place % 3 === n % 3))) {
-      const [unit = community] = matter === undefined ? [] : await findPlaces(ctx, [agencyId(`${community.county}000000`, matter)])
-      const id = demoId('case', 'wish', community.id, `${n}`)
-      const script: [step: string, side: string, answers: Answers][] = [
-        ['open', 'community', { community: toChoice(community), what, contact, phone: `1990000880${n}` }],
-        ['publish', 'community', { what, kind }],
-        ['claim', 'unit', { unit: toChoice(unit) }],
-        ['finish', 'unit', { result, photos }],
-        ['confirm', 'community', { consent: true }],
-      ]
-      const rows = script.slice(0, steps).map(([step, side, answers], i): PastStep => {
-        const on = addDays(dayOf(ctx.now), 2 * (i - steps) + 1)
-        return {
-          id: demoId('step', id, step),
-          step,
-          side,
-          answers,
-          on,
-          at: `${on}T10:00:00+08:00`,
-          nodeId: null,
-          accountId: null,
-          byName: null,
-        }
-      })
-      await createCaseWithHistory(ctx, services, { id, organisation: null, procedure: 'wish', rows })
-    }
+    const communityId = (await findNode(ctx, near))?.parentId
+    const community = communityId ? await findNode(ctx, communityId) : undefined
+    if (community === undefined) continue
+    const [unit = community] = matter === undefined ? [] : await findPlaces(ctx, [agencyId(`${community.county}000000`, matter)])
+    const id = demoId('case', 'wish', community.id, `${n}`)
+    const script: [step: string, side: string, answers: Answers][] = [
+      ['open', 'community', { community: toChoice(community), what, contact, phone: `1990000880${n}` }],
+      ['publish', 'community', { what, kind }],
+      ['claim', 'unit', { unit: toChoice(unit) }],
+      ['finish', 'unit', { result, photos }],
+      ['confirm', 'community', { consent: true }],
+    ]
+    const rows = script.slice(0, steps).map(([step, side, answers], i): PastStep => {
+      const on = addDays(dayOf(ctx.now), 2 * (i - steps) + 1)
+      return {
+        id: demoId('step', id, step),
+        step,
+        side,
+        answers,
+        on,
+        at: `${on}T10:00:00+08:00`,
+        nodeId: null,
+        accountId: null,
+        byName: null,
+      }
+    })
+    await createCaseWithHistory(ctx, services, { id, organisation: null, procedure: 'wish', rows })
   }
 }
