@@ -42,7 +42,7 @@ export async function checkCommunityNavigation(site: TestSite): Promise<void> {
   await desk.locator('.rail').waitFor()
   await desk.keyboard.press('Control+k')
   await desk.getByRole('dialog').getByRole('combobox').fill('共建')
-  for (const name of [/^共建资源/, /^共建项目/])
+  for (const name of [/^共建共驻/, /^共建项目/])
     expect.soft(await becomesVisible(desk.getByRole('option', { name })), name.source).toBe(true)
   await desk.keyboard.press('Escape')
   await desk.getByRole('button', { name: 'English' }).click()

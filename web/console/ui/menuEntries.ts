@@ -37,7 +37,6 @@ export const sharedEntries: readonly SharedEntry[] = [
   { title: { zh: '展厅与展品', en: 'Halls and exhibits' }, pages: ['onlineHalls', 'halls', 'exhibits'] },
   { pages: ['visits', 'visitCalendar'] },
 
-  { pages: ['projects', 'offers'] },
   { pages: ['servicesOverview', 'stations'] },
 
   { title: { zh: '账号开通', en: 'Accounts' }, pages: ['postBatches', 'activation'] },

@@ -157,7 +157,7 @@ export const cases = defineFeature({
     },
     projects: {
       title: { zh: '共建共驻', en: 'Partnerships' },
-      keywords: 'gongjiangongzhu gjgz 需求清单 资源清单 项目清单',
+      keywords: 'gongjiangongzhu gjgz 需求清单 共建资源 资源清单 项目清单',
       area: areas.governance,
       order: 40,
       audiences: [...localLeaders, 'branch', ...departments],

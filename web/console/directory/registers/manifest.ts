@@ -1,7 +1,7 @@
 import type { FunctionComponent } from 'react'
 import { holds } from '#contract/roles'
 import { areas } from '../../ui/areas.ts'
-import { counters, departments, localLeaders } from '../../ui/audience.ts'
+import { counters } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 const loadRegister = (code: string) => async (): Promise<FunctionComponent> => (await import('./Registers.tsx')).createRegisterPage(code)
@@ -34,7 +34,7 @@ export const registers = defineFeature({
       keywords: 'gongjianziyuan gjzy',
       area: areas.governance,
       order: 50,
-      audiences: [...localLeaders, 'branch', ...departments],
+      audiences: [],
       path: '/offers',
       needs: ['keep:register'],
       load: loadRegister('resources'),

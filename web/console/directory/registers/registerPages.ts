@@ -7,7 +7,7 @@ export const registerPages: Readonly<Record<string, PageId>> = {
   exhibits: 'exhibits',
   experts: 'experts',
   halls: 'halls',
-  resources: 'offers',
+  resources: 'projects',
   stations: 'stations',
   stock: 'stock',
   talents: 'talentPool',

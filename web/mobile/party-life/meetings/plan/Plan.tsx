@@ -66,7 +66,10 @@ export function Plan() {
   const requestedKinds = parseKinds(search.getAll('kind'))
   const kinds = requestedKinds.length === 0 && post?.organisationKind === 'GROUP' ? ['GROUP_MEETING' as const] : requestedKinds
   const day = /^\d{4}-\d{2}-\d{2}$/.exec(search.get('day') ?? '')?.[0] ?? today()
-  const fixed = [...['from', 'until'].filter((name) => search.has(name)), ...(search.has('lecturer') ? ['agenda'] : [])]
+  const fixed = [
+    ...['from', 'until'].filter((name) => search.has(name)),
+    ...(search.has('lecturer') || search.has('item') ? ['agenda'] : []),
+  ]
   return (
     <PlanForm
       organisationId={organisationId}
