@@ -18,14 +18,14 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
   const request = useOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: maxItems } })
   return (
     <section aria-labelledby="below">
-      <div className="apart">
-        <h2 id="below">{t('console.today.help')}</h2>
-        {may('remind:duty') && (
+      <h2 id="below">{t('console.today.help')}</h2>
+      {may('remind:duty') && (
+        <p>
           <Link href={`${pathTo(organisationId, 'duties')}?state=UNMET`} className="button outline">
             {t('console.duties.toRemind')}
           </Link>
-        )}
-      </div>
+        </p>
+      )}
       <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
