@@ -323,7 +323,7 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
     expect.stringContaining('盘文亮'),
   ])
   await takeStep('白云芬', /培训需求.*：待报名/, need, '确认完成报名')
-  await takeStep('周丽萍', '培训报名', '盘文亮', '审核通过')
+  await takeStep('周丽萍', /培训报名.*：待审核/, '盘文亮', '审核通过')
   const phone = await site.openAs('盘文亮', '/')
   await openNewsItem(phone, subject)
   await checkFormPage(phone, 'class-on-a-phone')

@@ -6,7 +6,7 @@ export function useFirstMatches<Request extends RowsQuery<unknown>>(request: Req
   const { data, hasNextPage, isFetchingNextPage, isError, fetchNextPage } = request
   const isSearching = data?.items.length === 0 && hasNextPage === true
   useEffect(() => {
-    if (isSearching && !isFetchingNextPage && !isError) void fetchNextPage?.()
-  }, [isSearching, isFetchingNextPage, isError, fetchNextPage, data])
+    if (data?.items.length === 0 && hasNextPage && !isFetchingNextPage && !isError) void fetchNextPage?.()
+  }, [hasNextPage, isFetchingNextPage, isError, fetchNextPage, data])
   return isSearching ? { ...request, data: undefined } : request
 }

@@ -60,7 +60,7 @@ test('every option in a layout is accepted as a filter', async () => {
     const { fields } = await organiser.call(getCaseListLayout, { params: { code } })
     for (const [key, { options = {} }] of Object.entries(fields))
       for (const option of Object.keys(options))
-        expect(listCases.query.safeParse({ choices: `${key}:${option}` }).success, option).toBe(true)
+        expect(listCases.query?.safeParse({ choices: `${key}:${option}` }).success, option).toBe(true)
   }
 })
 
