@@ -4,7 +4,7 @@ import { defineFeature } from '../../ui/feature.ts'
 export const decisions = defineFeature<never>({
   pages: {},
   casePanels: {
-    'village-decision': { load: async () => (await import('./panels.tsx')).DecisionPanel },
-    disclosure: { load: async () => (await import('./panels.tsx')).DisclosurePanel },
+    'village-decision': { load: async () => (await import('./panels.tsx')).DecisionPanel, narrow: true },
+    disclosure: { load: async () => (await import('./panels.tsx')).DisclosurePanel, narrow: true },
   },
 })

@@ -118,7 +118,10 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
     const [personField] = Object.entries(guide.forms[guide.opens] ?? {}).find(([, { type }]) => type === 'person') ?? []
     const defaults = {
       place: home === undefined ? undefined : { code: home, name: '' },
-      answers: personField && self ? { [personField]: self } : {},
+      answers: {
+        ...(personField && self && { [personField]: self }),
+        ...(guide.code === 'wish' && organisationId === undefined && { contact: me.name }),
+      },
     }
     const fresh = { ...defaults, ...restored, caseId: newId() }
     const storedDraft = loadDraft(me.accountId, name) as Draft | null

@@ -13,6 +13,8 @@ export interface CasePanel {
   load: () => Promise<ComponentType<CasePanelProps>>
   /** Keys of the answers that the panel shows, which the case page then leaves out. */
   replaces?: readonly string[]
+  /** The panel fits the console's usual pane. */
+  narrow?: true
 }
 
 const panels = new Map<string, CasePanel & { Panel: ComponentType<CasePanelProps> }>()
