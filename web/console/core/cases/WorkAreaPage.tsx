@@ -163,7 +163,7 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       panes={{
         case: (caseId) => ({
           title: localize(kind.words),
-          wide: findCasePanel(code) !== undefined,
+          wide: findCasePanel(code) !== undefined && findCasePanel(code)?.narrow !== true,
           body: (
             <>
               {Above && <Above organisationId={officeOf(caseId)} caseId={caseId} />}
