@@ -2672,6 +2672,47 @@ declare module './platform/db/rows.ts' {
       timeOfDay: string | null
       referenceHash: string | null
     }
+    'announcements.announcement': {
+      id: string
+      originalId: string
+      organisationId: string
+      senderName: string
+      state: string
+      title: string
+      text: string
+      files: unknown
+      dueOn: string | null
+      allowsForwarding: boolean
+      corrections: unknown
+      note: string
+      audience: unknown
+      roles: string[]
+      sendAt: string | null
+      reached: number
+      withdrawalReason: string | null
+      createdAt: string
+      contentHash: Buffer
+      version: number
+    }
+    'announcements.delivery': {
+      announcementId: string
+      kind: string
+      afterId: string
+      queuedAt: string
+    }
+    'announcements.receipt': {
+      originalId: string
+      organisationId: string
+      signedAt: string | null
+      signedByName: string | null
+      remindedOn: string | null
+    }
+    'announcements.recipient': {
+      announcementId: string
+      organisationId: string
+      originalId: string
+      mustSign: boolean
+    }
     'analytics.analysis': {
       id: string
       nodeId: string

@@ -119,6 +119,7 @@ export {
   notifyAll,
   wasNotifiedSql,
 } from './notifications/notify.ts'
+export { notifySelected } from './notifications/bulk.ts'
 export { notifyUrgently, pushUrgentJob } from './notifications/urgent.ts'
 export { notifyWithSms, writeUrgentSms } from './notifications/urgentSms.ts'
 export {

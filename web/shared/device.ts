@@ -27,6 +27,7 @@ type LocalKey =
   | 'wall'
   | 'region'
   | 'holidays'
+  | 'tasks.seen'
   | 'neighbourhood'
   | 'neighbourhood.seen'
 

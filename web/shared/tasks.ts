@@ -3,6 +3,7 @@ import { listNotifications } from '#contract/portal/notifications'
 import { holds, isOffice, type Permission } from '#contract/roles'
 import { listMyTasks } from '#contract/portal/tasks'
 import { dayOf, momentAt, formatDeadline } from './dates.ts'
+import { loadLocal } from './device.ts'
 import { useLanguage, useLocalize, useT } from './i18n.ts'
 import { useOperation } from './query.ts'
 import { useSession } from './session.tsx'
@@ -74,7 +75,9 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
   const actionable = notices.filter(
     ({ kind }) => !kindsWithTask.test(kind) && (isMember ? kind === committeeSeatKind && !hasOfficerPost : !hiddenKinds.includes(kind)),
   )
-  const tasks = useOperation(listMyTasks, {}).data?.items ?? []
+  // Only this device knows which announcements a member has opened.
+  const tasks =
+    useOperation(listMyTasks, {}).data?.items.filter(({ key }) => !loadLocal('tasks.seen')?.includes(`${me.accountId}${key} `)) ?? []
   const formatOverdue = (days: number | undefined) =>
     days === undefined ? undefined : t(days > 0 ? 'shared.turn.lateDays' : 'shared.turn.late', { count: days })
   return [

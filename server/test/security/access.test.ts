@@ -15,6 +15,7 @@ import { randomUUID } from 'node:crypto'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { operations } from '#contract'
+import { putAnnouncement } from '#contract/administration/announcements'
 import * as files from '#contract/portal/files'
 import * as meetings from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
@@ -89,6 +90,7 @@ interface Records {
 }
 
 const postBatchId = randomUUID()
+const announcementId = randomUUID()
 let testApp: TestApp
 const people = new Map<Role, Person>()
 /** Editorial roles read only cases about content. */
@@ -116,6 +118,10 @@ beforeAll(async () => {
       )
       await setSeats(ctx, [{ organisationId, seats: Object.values(memberIdByRole).map((memberId) => ({ ...committeeSeat, memberId })) }])
     }
+  })
+  await personOf('COMMITTEE_ADMIN').call(putAnnouncement, {
+    params: { announcementId },
+    body: { title: '通知', text: '正文', audience: { roles: ['MEMBER'] } },
   })
   for (const { name } of tree) {
     const organisationId = testApp.node(name).id
@@ -234,6 +240,8 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
   const fixed: Record<string, string> = {
     organisationId,
     agencyId: organisationId,
+    // The sender's operations need a record. Those of recipients are not restricted by role.
+    ...('may' in operation.access ? { announcementId } : {}),
     code: operation.path.includes('/kiosks/') ? '123456' : '530000000000',
     ruleId: 'NO-RULE',
     year: '2025',

@@ -1,3 +1,34 @@
-import type { Module } from '#platform'
+/** Announcements (通知公告): notices to lower organisations, which sign for them. */
+import { announcementStates } from '#contract/administration/announcements'
+import { lazySeed, type Module } from '#platform'
+import { continueDelivery, deliveryJobName, deliveryKinds } from './delivery.ts'
+import { routes } from './routes.ts'
+import { sendNextScheduled } from './schedule.ts'
+import { listAnnouncementTasks } from './tasks.ts'
 
-export const announcements: Module = { name: 'announcements', tables: [], handlers: () => [] }
+export const announcements: Module = {
+  name: 'announcements',
+  tables: [
+    {
+      table: 'announcements.announcement',
+      placement: 'local',
+      values: { state: announcementStates },
+      open: 'read from below the sender; every query selects by sender or recipient',
+    },
+    { table: 'announcements.recipient', placement: 'local', open: 'no persons' },
+    { table: 'announcements.receipt', placement: 'local', open: 'names the signing officer; the sender reads it also after a move' },
+    { table: 'announcements.delivery', placement: 'local', values: { kind: deliveryKinds }, open: 'no persons' },
+  ],
+  handlers: routes,
+  tasks: listAnnouncementTasks,
+  jobs: () => [
+    {
+      name: deliveryJobName,
+      cron: '* * * * *',
+      // A notice must leave in its scheduled minute, and reach a province in two.
+      urgent: 'timer',
+      work: async (ctx) => ((await sendNextScheduled(ctx)) || (await continueDelivery(ctx)) ? 'again' : undefined),
+    },
+  ],
+  seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
+}

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto'
 import type { z } from 'zod'
 import { listMyForms } from '#contract/administration/forms'
+import { getReceivedAnnouncement, listReceivedAnnouncements, offlineAnnouncementCount } from '#contract/administration/announcements'
 import { listReports } from '#contract/public-services/dispatch'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
 import { getMyCase, listMyCases, listOpenable } from '#contract/core/cases'
@@ -38,6 +39,7 @@ import { type Cursor, decodeCursor, encodeCursor } from './cursor.ts'
 type Entry = z.output<typeof ShelfEntry>
 type Page = ReturnsOf<typeof getShelf>
 type Duties = ReturnsOf<typeof listDuties>
+type Announcements = ReturnsOf<typeof listReceivedAnnouncements>
 type Feed = ReturnsOf<typeof listFeed>
 
 /** The snapshot has the gatherings within this many months before and after today. */
@@ -57,8 +59,8 @@ interface SnapshotQuery {
   query?: Record<string, unknown>
   /** Fetch at most once a day, because the data rarely changes or reading it is audited. */
   daily?: true
-  /** Fetch again only when this number changes. */
-  revision?: number
+  /** Fetch again only when this value changes. */
+  revision?: number | string
   /** The query's date range moves with time, so the entry is stored without its query. */
   moving?: true
   /** Reduces the response to the part that is cached. */
@@ -128,6 +130,7 @@ function snapshotQueries(
   const year = Number(today.slice(0, 4))
   return [
     ...own,
+    { operation: listReceivedAnnouncements, query: { limit: offlineAnnouncementCount } },
     // For field workers.
     ...(holds(post.role, 'handle:case') ? [{ operation: listReports, params }] : []),
     ...(holds(post.role, 'handle:content', true) ? [{ operation: listOpenable, params, daily: true } as const] : []),
@@ -277,6 +280,7 @@ async function loadChangedEntries(
     const answer = keep === undefined ? response : keep(response)
     stamps[key] = knownStamp ?? stampOf(answer)
     if (stamps[key] !== previous?.small[key]) entries.push(entryOf(named, answer))
+    if (operation === listReceivedAnnouncements) all.push(...announcementQueriesOf(answer as Announcements))
     if (operation === listDuties) all.push(...ruleQueriesOf(answer as Duties))
     if (operation === listFeed || operation === listFavourites) all.push(...itemQueriesOf(answer as Feed))
   }
@@ -289,6 +293,14 @@ const itemQueriesOf = ({ items }: Feed): SnapshotQuery[] =>
     if (kind === 'article') return { operation: getArticle, params: { articleId: id }, revision }
     return { operation: getShown, params: { caseId: id }, revision }
   })
+
+/** Builds queries for the text of these announcements. A correction, signature or withdrawal also changes the listed row. */
+const announcementQueriesOf = ({ items }: Announcements): SnapshotQuery[] =>
+  items.map((row) => ({
+    operation: getReceivedAnnouncement,
+    params: { announcementId: row.id, organisationId: row.organisationId },
+    revision: stampOf(row),
+  }))
 
 /** Builds queries for the rules behind these duties, so that users can read them offline. */
 const ruleQueriesOf = ({ items }: Duties): SnapshotQuery[] =>

@@ -1,0 +1,53 @@
+/** Which organisations have signed. One query feeds the totals, the list and the reminders. */
+import type { listAnnouncementReceipts } from '#contract/administration/announcements'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { findNode } from '#modules/directory/organisations'
+import { type Context, invalidCursor, pageBy, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { hasSignerSql } from './audience.ts'
+import { type Announcement, selectOwn, type Sent } from './rows.ts'
+
+type Page = ReturnsOf<typeof listAnnouncementReceipts>
+type Source = Pick<Announcement, 'id' | 'originalId' | 'audience'>
+
+/** An organisation that was dissolved or merged before signing owes no signature. */
+const selectReceipts = ({ id, originalId, audience }: Source): RawBuilder<unknown> => sql`
+  select r.organisation_id, o.short_name as name, o.parent_id, o.path, s.signed_at, s.signed_by_name as signed_by, s.reminded_on,
+    case when s.signed_at is not null then 'SIGNED' when ${hasSignerSql(audience)} then 'PENDING' else 'UNSTAFFED' end as state
+  from announcements.recipient r join organisations.organisation o on o.id = r.organisation_id
+  -- The limit keeps this a lookup by key: the planner's statistics know nothing of a notice that was just sent.
+  left join lateral (select * from announcements.receipt where original_id = ${originalId} and organisation_id = o.id limit 1) s on true
+  where r.announcement_id = ${id} and r.must_sign and (o.dissolved_on is null or s.signed_at is not null)`
+
+/** SQL: the `id` of each organisation that can sign, has not signed, and was not reminded today by any level. */
+export const selectRemindable = (announcement: Source): RawBuilder<unknown> => sql`
+  select organisation_id as id from (${selectReceipts(announcement)}) r
+  where state = 'PENDING' and reminded_on is distinct from platform.today()`
+
+/** Counts the rows of `listReceipts` by state. */
+export async function countReceipts(ctx: Context, announcement: Source): Promise<Sent['totals']> {
+  const rows = await ctx.query(sql<{ state: string; count: number }>`
+    select state, count(*)::int as count from (${selectReceipts(announcement)}) r group by state`)
+  const countOf = (state: string): number => rows.find((row) => row.state === state)?.count ?? 0
+  const [signed, pending, unstaffed] = [countOf('SIGNED'), countOf('PENDING'), countOf('UNSTAFFED')]
+  return { total: signed + pending + unstaffed, signed, pending, unstaffed }
+}
+
+/** Lists the organisations that must sign, in tree order. @throws DomainError NOT_FOUND, INVALID */
+export async function listReceipts(ctx: Context, id: string, query: QueryOf<typeof listAnnouncementReceipts>): Promise<Page> {
+  const { state, under, cursor = '', limit } = query
+  const announcement = await ctx.get(selectOwn(ctx, id))
+  if (!/^([0-9a-z]+\/)*$/.test(cursor)) throw invalidCursor()
+  const top = under === undefined ? undefined : await findNode(ctx, under)
+  if (under !== undefined && (top === undefined || !ctx.scope.contains(top.path)))
+    throw validationError('INVALID', 'query.under', '请选择管理范围内的组织。', 'Choose an organisation in your scope.')
+  const hasState = state === 'UNSIGNED' ? sql`signed_at is null` : sql`state = ${state}`
+  const rows = await ctx.query(sql<Page['items'][number] & { path: string }>`
+    select organisation_id, name, path, state, signed_at, signed_by, reminded_on,
+      coalesce((select short_name from organisations.organisation where id = r.parent_id), '') as parent_name
+    from (${selectReceipts(announcement)}) r
+    where path > ${cursor} and ${state === undefined ? sql`true` : hasState}
+      and ${top === undefined ? sql`true` : new Scope(top.path).covers(sql`path`)}
+    order by path limit ${limit + 1}`)
+  const { items, next } = pageBy(rows, limit, ({ path }) => path)
+  return { items: items.map(({ path: _path, ...row }) => row), next }
+}

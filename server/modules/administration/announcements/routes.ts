@@ -1,0 +1,38 @@
+import * as contract from '#contract/administration/announcements'
+import { done, handle, type RouteHandler, type Services } from '#platform'
+import { getAttachment } from './attachments.ts'
+import { countAudience } from './audience.ts'
+import {
+  correctAnnouncement,
+  forwardAnnouncement,
+  putAnnouncement,
+  remindRecipients,
+  removeAnnouncement,
+  withdrawAnnouncement,
+} from './changes.ts'
+import { listReceipts } from './receipts.ts'
+import { getReceived, listReceived, postsAt, signAnnouncement } from './received.ts'
+import { getSent, listSent } from './sent.ts'
+
+export const routes = ({ files }: Services): RouteHandler[] => [
+  handle(contract.countAnnouncementAudience, (ctx, { body }) => countAudience(ctx, body.audience)),
+  handle(contract.listSentAnnouncements, (ctx, { query }) => listSent(ctx, query)),
+  handle(contract.getSentAnnouncement, (ctx, { params }) => getSent(ctx, params.announcementId)),
+  handle(contract.putAnnouncement, (ctx, { params, body }) => putAnnouncement(ctx, params.announcementId, body)),
+  handle(contract.removeAnnouncement, (ctx, { params }) => done(removeAnnouncement(ctx, params.announcementId))),
+  handle(contract.correctAnnouncement, (ctx, { params, body }) => correctAnnouncement(ctx, params.announcementId, body)),
+  handle(contract.withdrawAnnouncement, (ctx, { params, body }) => done(withdrawAnnouncement(ctx, params.announcementId, body.reason))),
+  handle(contract.forwardAnnouncement, (ctx, { params, body }) => forwardAnnouncement(ctx, params.announcementId, params.forwardId, body)),
+  handle(contract.listAnnouncementReceipts, (ctx, { params, query }) => listReceipts(ctx, params.announcementId, query)),
+  handle(contract.remindAnnouncementRecipients, (ctx, { params }) => remindRecipients(ctx, params.announcementId)),
+  handle(contract.listReceivedAnnouncements, (ctx, { query }) => listReceived(ctx, query)),
+  handle(contract.getReceivedAnnouncement, (ctx, { params }) => getReceived(ctx, params.announcementId, params.organisationId)),
+  handle(contract.signAnnouncement, (ctx, { params }) =>
+    done(signAnnouncement(ctx, params.announcementId, postsAt(ctx, params.organisationId))),
+  ),
+  handle(contract.getAnnouncementFile, async (ctx, { params, answer }) => {
+    const { fileId, name } = await getAttachment(ctx, params.announcementId, params.fileId)
+    answer.kept(await files.openHeld(ctx, fileId), name)
+    return undefined
+  }),
+]

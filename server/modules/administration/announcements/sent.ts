@@ -1,0 +1,47 @@
+/** What the sending organisation reads. Superiors do not see a subordinate's announcements. */
+import type { listSentAnnouncements } from '#contract/administration/announcements'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { findNodes } from '#modules/directory/organisations'
+import { afterCursor, type Context, pageOf, sql, timestampKey } from '#platform'
+import { countReceipts } from './receipts.ts'
+import type { Announcement, Sent } from './rows.ts'
+
+type Page = ReturnsOf<typeof listSentAnnouncements>
+
+/** Counting a province's signatures for every row would make the list slow. */
+const maxCountedInList = 5000
+
+const columns = sql`
+  a.id, a.original_id, a.audience, a.state, a.send_at, a.reached, a.withdrawal_reason, a.id <> a.original_id as is_forward,
+  original.title, original.sender_name as issuer_name, original.due_on, original.corrections, original.allows_forwarding,
+  exists (select from announcements.delivery d where d.announcement_id = a.id) as is_delivering`
+const withOriginal = sql`announcements.announcement a join announcements.announcement original on original.id = a.original_id`
+
+/** SQL: may the sender of `a` read the content? A withdrawn forward gives no access to it. */
+export const senderMayReadSql = sql`(a.id = a.original_id or a.state = 'SENT')`
+
+/** Gets an announcement or forward of the caller's organisation. @throws DomainError NOT_FOUND */
+export async function getSent(ctx: Context, id: string): Promise<Sent> {
+  const { originalId, ...row } = await ctx.get(sql<Omit<Sent, 'totals' | 'organisations'> & { originalId: string }>`
+    select ${columns}, a.note, a.version, original.send_at as issued_at,
+      case when ${senderMayReadSql} then original.text else '' end as text,
+      case when ${senderMayReadSql} then original.files else '[]' end as files
+    from ${withOriginal} where a.id = ${id} and a.organisation_id = ${ctx.post.node.id}`)
+  const organisations = (await findNodes(ctx, row.audience.organisationIds)).map((node) => ({ id: node.id, name: node.name }))
+  return { ...row, organisations, totals: await countReceipts(ctx, { ...row, originalId }) }
+}
+
+/** Lists the announcements and forwards of the caller's organisation, newest first. */
+export async function listSent(ctx: Context, { q = '', state, cursor, limit }: QueryOf<typeof listSentAnnouncements>): Promise<Page> {
+  const rows = await ctx.query(sql<Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'> & { key: string }>`
+    select ${columns}, ${timestampKey(sql`a.created_at`)} as key from ${withOriginal}
+    where a.organisation_id = ${ctx.post.node.id} and strpos(lower(original.title), lower(${q.trim()})) > 0
+      and ${state === undefined ? sql`true` : sql`a.state = ${state}`} and ${afterCursor(cursor, { at: sql`a.created_at`, id: sql`a.id` })}
+    order by a.created_at desc, a.id desc limit ${limit + 1}`)
+  const { items, next } = pageOf(rows, limit)
+  const counted = items.map(async ({ originalId, audience, ...row }) => ({
+    ...row,
+    totals: row.reached > maxCountedInList ? null : await countReceipts(ctx, { id: row.id, originalId, audience }),
+  }))
+  return { items: await Promise.all(counted), next }
+}

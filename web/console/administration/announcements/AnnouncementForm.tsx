@@ -1,0 +1,106 @@
+import { Button } from 'antd'
+import type { ReactElement } from 'react'
+import {
+  announcementLimits as limits,
+  correctAnnouncement,
+  getSentAnnouncement,
+  putAnnouncement,
+} from '#contract/administration/announcements'
+import { addDays } from '#rules'
+import { call } from '../../../shared/client.ts'
+import { momentAt } from '../../../shared/dates.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAsyncAction } from '../../../shared/query.ts'
+import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { MomentField } from '../../ui/field/MomentField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { AudienceFields, type Sent, useDefaultAudience } from './AudienceFields.tsx'
+
+interface Values extends Pick<Sent, 'title' | 'text' | 'files' | 'dueOn' | 'allowsForwarding' | 'audience' | 'organisations' | 'note'> {
+  isDraft: boolean
+  isScheduled: boolean
+  sendAt: string
+  version?: number
+}
+
+interface AnnouncementFormProps {
+  id: string
+  saved?: Sent
+  onDone: () => void
+  onLeave: () => void
+}
+
+/** Writes a new announcement, edits an unsent one, or corrects a sent one. */
+export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFormProps): ReactElement {
+  const t = useT()
+  const params = { announcementId: id }
+  const corrects = saved?.state === 'SENT'
+  const tomorrow = momentAt(addDays(useToday(), 1), '09:00')
+  const blank = { title: '', text: '', files: [], dueOn: null, allowsForwarding: true, note: '', ...useDefaultAudience() }
+  const toValues = (from?: Sent): Values => ({
+    ...(from ?? blank),
+    isDraft: false,
+    isScheduled: Boolean(from?.sendAt),
+    sendAt: from?.sendAt ?? tomorrow,
+  })
+  const draft = useDraft(`announcement.${id}`, toValues(saved))
+  const { value, change } = draft
+  const action = useAsyncAction((values: Values) => {
+    const { title, text, dueOn, files, version, note, audience, allowsForwarding, isDraft, isScheduled, sendAt } = values
+    const content = { title, text, dueOn, fileIds: files.map(({ fileId }) => fileId) }
+    if (corrects) return call(correctAnnouncement, { params, body: { ...content, note, version: version ?? 0 } })
+    return call(putAnnouncement, {
+      params,
+      body: { ...content, audience, allowsForwarding, isDraft, version, sendAt: isScheduled ? sendAt : null },
+    })
+  })
+  const label = t(corrects ? 'announcements.correct' : saved ? 'announcements.edit' : 'announcements.create')
+  return (
+    <section className="card">
+      <h2>{label}</h2>
+      <Form<Values, Sent>
+        label={label}
+        draft={draft}
+        action={action}
+        onSend={action.run}
+        onDone={onDone}
+        onLeave={onLeave}
+        readAgain={async () => toValues(await call(getSentAnnouncement, { params }))}
+        submitLabel={t(corrects ? 'announcements.sendCorrection' : value.isScheduled ? 'announcements.schedule' : 'announcements.send')}
+        renderMore={(send) => !corrects && <Button onClick={() => send({ isDraft: true })}>{t('announcements.saveDraft')}</Button>}
+        fields={{
+          title: { type: 'text', label: t('announcements.title'), longest: limits.title, wide: true },
+          text: { type: 'text', label: t('announcements.text'), longest: limits.text, lines: 6, wide: true },
+          files: {
+            type: 'own',
+            label: t('announcements.files'),
+            hint: t('announcements.filesHint', { max: limits.files }),
+            sentAs: 'fileIds',
+            wide: true,
+            field: <AttachmentsField allowsOffice files={value.files} onFiles={(files) => change({ files })} />,
+          },
+          dueOn: { type: 'day', label: t('announcements.dueOptional') },
+          allowsForwarding: !corrects && { type: 'yes/no', label: t('announcements.allowsForwarding') },
+          isScheduled: !corrects && { type: 'yes/no', label: t('announcements.isScheduled') },
+          sendAt: !corrects &&
+            value.isScheduled && {
+              type: 'own',
+              label: t('announcements.sendAt'),
+              field: <MomentField value={value.sendAt} onMoment={(sendAt) => change({ sendAt })} />,
+            },
+          note: corrects && {
+            type: 'text',
+            label: t('announcements.correctionNote'),
+            hint: t('announcements.correctionHint'),
+            longest: limits.note,
+            wide: true,
+          },
+        }}
+      >
+        {!corrects && <AudienceFields value={value} onChange={change} />}
+      </Form>
+    </section>
+  )
+}
