@@ -170,9 +170,7 @@ export class PdfDocument {
     this.#y += style.lead
   }
 
-  /**
-   * Writes the signing office and the date, right-aligned and on the same page. A long name reduces the inset first, then the font size.
-   */
+  /** Writes the signing office and the date, right-aligned on one page. A long name reduces the inset first, then the font size. */
   closing(office: string, day: string): void {
     const spare = textWidth / body.size - office.length
     const inset = Math.max(0, Math.min(4, spare))
@@ -279,11 +277,7 @@ export class PdfDocument {
     this.#proofs.set(this.pages - 1, { url, lines })
   }
 
-  /**
-   * Draws a centred QR code.
-   * @param level the error correction level
-   * @param side in points
-   */
+  /** Draws a centred QR code with this error correction level. @param side in points */
   code(text: string, level: 'L' | 'M' | 'Q' | 'H', side: number): void {
     this.keep(side)
     this.#pen.squares(

@@ -7,6 +7,7 @@ import { translate } from '../../../../shared/i18n.ts'
 import { findOpenStore } from '../../../../shared/offline/offline.ts'
 import { drawScaled, encodeCanvas } from '../../../public-services/reports/photo.ts'
 import type { Gathering } from './gathering.ts'
+import '../../../../shared/party-life/meetings/photoTranslations.ts'
 
 /** A draft's changes to the record's photos, as file IDs. Files that another user attaches meanwhile are not affected. */
 export interface PhotoChanges {
@@ -28,7 +29,7 @@ export async function storePhoto(file: File): Promise<string> {
   const { blob } = await encodeCanvas(canvas)
   const fileId = newId()
   const store = findOpenStore()
-  if (store === undefined) await call(putFile, { params: { fileId }, query: { name: '照片.jpg' }, body: blob })
+  if (store === undefined) await call(putFile, { params: { fileId }, query: { name: translate('recordPhotos.fileName') }, body: blob })
   else await store.keepFile(fileId, blob).catch(() => Promise.reject(new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))))
   return fileId
 }

@@ -1,6 +1,6 @@
 /** Fills the fields of a new plan that the user has not edited. They follow the chosen kinds and the date. */
 import { useMemo } from 'react'
-import { getOrganisation } from '#contract/directory/organisations'
+import { getOrganisation, seatRoles } from '#contract/directory/organisations'
 import { getGathering } from '#contract/party-life/meetings'
 import { getPlanBasis } from '#contract/party-life/plans'
 import { isCommittee } from '#contract/roles'
@@ -32,6 +32,13 @@ interface PrefilledPlan extends Draft<PlanDraft> {
   agendaHint?: string | undefined
 }
 
+const [secretaryRole] = seatRoles
+
+/** Makes an agenda item of each line. The IDs last while the text is the same. */
+function useAgendaItems(titles: string): PlanValues['agenda'] {
+  return useMemo(() => (titles === '' ? [] : titles.split('\n').map((title) => ({ id: newId(), title, note: '' }))), [titles])
+}
+
 /** Suggests the chair of the last such gathering, or else the secretary. Only the given members can chair. */
 function useSuggestedChair(organisationId: string, last: GatheringRow | undefined, memberIds: readonly string[], day: string): string {
   const { me, post } = useSession()
@@ -42,7 +49,7 @@ function useSuggestedChair(organisationId: string, last: GatheringRow | undefine
     { enabled: postHasPermission(post, 'read:organisation') },
   )
   const secretary = organisation.data?.term?.seats.find(
-    ({ role, from, until }) => role === '书记' && from <= day && (until === null || until > day),
+    ({ role, from, until }) => role === secretaryRole && from <= day && (until === null || until > day),
   )
   const candidates = [previous.data?.hostId, secretary?.memberId, post?.role === 'BRANCH_SECRETARY' ? me.member?.memberId : undefined]
   return candidates.find((id) => memberIds.includes(id ?? '')) ?? ''
@@ -75,7 +82,7 @@ export function usePrefilledPlan(
       kind === 'THEME_DAY' && kit ? kit.agenda.map(({ title }) => title) : gatheringKinds[kind].agenda.map((words) => t(words)),
     )
     .join('\n')
-  const agenda = useMemo(() => (titles === '' ? [] : titles.split('\n').map((title) => ({ id: newId(), title, note: '' }))), [titles])
+  const agenda = useAgendaItems(titles)
   if (sources === undefined) return draft
 
   const pick = <Name extends keyof PlanValues>(name: Name, suggested: PlanValues[Name] | undefined): PlanValues[Name] =>
