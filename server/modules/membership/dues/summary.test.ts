@@ -113,6 +113,17 @@ test('a deceased member’s payments stay, and nothing is owed', async () => {
   expect(await compareWithLedger(clerk, branch)).toMatchObject({ due: 1500, unpaid: 0 })
 })
 
+test('the months of a suspended membership are not receivable', async () => {
+  const { branch, clerk, id } = await createBranch()
+  await assessDues(clerk, branch, id, wage)
+  for (const [kind, on] of [
+    ['SUSPENDED', '2026-03-20'],
+    ['RESTORED', today],
+  ] as const)
+    await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, branch.county, id, { kind, on, paper: '决定' }))
+  expect(await compareWithLedger(clerk, branch)).toMatchObject({ due: 3000 })
+})
+
 test('higher levels see a branch’s amounts only once three members pay by income', async () => {
   const { branch, clerk, ids, id } = await createBranch(3)
   for (const each of ids.slice(1)) await assessDues(clerk, branch, each, wage)

@@ -26,7 +26,7 @@ interface Sums {
 }
 
 /** Prepayment and backdating together (FEE-TIMES) cannot date an entry earlier than this before the month that it pays. */
-const maxMonthsEarly = 24
+const maxDaysEarly = 366
 
 const isUnder = (node: Node, path: RawBuilder<unknown>) => new Scope(node.path).covers(path)
 
@@ -64,7 +64,7 @@ async function listSums(ctx: Context, node: Node, months: readonly string[]): Pr
   const { most } = fixedDues(ruleContextAt(ctx, node))
   const remitters = hasLedger(ctx.post.node) ? (await listLedgersBelow(ctx, ctx.post.node)).map(({ id }) => id) : []
   const parts = sql`jsonb_to_recordset(e.months) as part(month text, fen int)`
-  const paysForPeriod = sql`e.kind = 'DUES' and e.on_day >= ${`${monthAfter(first, -maxMonthsEarly)}-01`} and part.month = any(${months}::text[])`
+  const paysForPeriod = sql`e.kind = 'DUES' and e.on_day + ${maxDaysEarly}::int >= ${`${first}-01`}::date and part.month = any(${months}::text[])`
   await ctx.query(sql`set local work_mem = '64MB'`)
   const rows = await ctx.query(sql<{ sums: Sums }>`
     with receipt as materialized (
