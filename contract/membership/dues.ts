@@ -290,7 +290,7 @@ export const getDuesSummary = operation({
   /** The last of the twelve months. Default: this month. */
   query: z.strictObject({ until: Month.optional() }),
   returns: PeriodTotals.extend({
-    /** The direct subordinates, and the organisation itself if it collects. Of its collecting `branches`, `ledgers` have a clerk. */
+    /** The direct subordinates, and the organisation itself if it collects. Of its collecting `branches`, `ledgers` keep one here. */
     items: z.array(PeriodTotals.extend({ id: Id, name: z.string(), branches: z.int(), ledgers: z.int() })),
   }),
 })

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react'
+import { listProcedures } from '#contract/core/procedures'
 import { listNotifications } from '#contract/portal/notifications'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -19,8 +20,11 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
   const request = useOperation(listNotifications, actionableNotificationsQuery)
   // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
   const tasks = usePendingTasks().filter(({ votes }) => !votes)
+  const procedures = useOperation(listProcedures, {}, { staleTime: 60_000 })
   if (quiet && request.data !== undefined && tasks.length === 0) return null
-  const groups = groupTasks(tasks, (task) => t(findTaskKind(task, post?.organisationId ?? '') ?? 'overview.tasks.other'))
+  const groups = groupTasks(tasks, (task) =>
+    t(findTaskKind(task, post?.organisationId ?? '', procedures.data?.items ?? []) ?? 'overview.tasks.other'),
+  )
   const late = tasks.filter((task) => task.late !== undefined).length
   return (
     <section aria-labelledby="turns">
@@ -29,7 +33,7 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
         {tasks.length > 0 && <span className="quiet">{t('overview.tasks.total', { value: tasks.length })}</span>}
         {late > 0 && <span className="late">{t('overview.tasks.late', { value: late })}</span>}
       </header>
-      <QueryBoundary request={request}>
+      <QueryBoundary request={procedures.isLoading ? { ...request, data: undefined } : request}>
         {() =>
           tasks.length === 0 ? (
             <p className="quiet">{t('console.today.noTurns')}</p>

@@ -2,11 +2,20 @@
 import type { Words } from '#contract/vocabulary'
 import type { PendingTask } from '../../shared/tasks.ts'
 import { areas } from '../ui/areas.ts'
+import { casePageOf } from '../ui/casePages.ts'
 import { consolePath, findPage, pageAt } from '../ui/navigation.ts'
 
 /** Returns the task's work area, or its menu entry within 基层党建, which has most tasks. Undefined if the console has no page for it. */
-export function findTaskKind({ href }: PendingTask, organisationId: string): Words | undefined {
-  const page = findPage(pageAt(consolePath(href ?? '', organisationId)?.split('?')[0] ?? ''))
+export function findTaskKind(
+  { key, href }: PendingTask,
+  organisationId: string,
+  procedures: readonly { code: string; area: string; words: Words }[],
+): Words | undefined {
+  const linked = pageAt(consolePath(href ?? '', organisationId)?.split('?')[0] ?? '')
+  // A single case opens in the general list. Its key, `cases <post> <procedure> <state>`, tells its subject.
+  const procedure = key.startsWith('cases ') ? procedures.find(({ code }) => code === key.split(' ')[2]) : undefined
+  if (procedure?.area === 'membership') return procedure.words
+  const page = findPage(procedure !== undefined && linked === 'cases' ? casePageOf(procedure) : linked)
   if (page === undefined) return undefined
   return page.area === areas.party || page.area === areas.workbench ? (page.entry ?? page.title) : page.area.title
 }

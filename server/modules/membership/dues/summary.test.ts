@@ -35,7 +35,7 @@ afterAll(() => testApp.close())
 async function createBranch(count = 1, name = names.pop() ?? '') {
   const branch = testApp.node(name)
   const clerk = await testApp.signIn('BRANCH_SECRETARY', branch)
-  const ids = await registerMembers(clerk, branch, count)
+  const ids = await registerMembers(clerk, branch, count, { branchSince: '2025-01-01' })
   await appointDuesClerks(clerk, branch)
   return { branch, clerk, ids, id: ids[0] ?? '' }
 }

@@ -33,9 +33,9 @@ const isUnder = (node: Node, path: RawBuilder<unknown>) => new Scope(node.path).
 /** SQL: the path segment of the direct subordinate that contains `path`; empty for the organisation itself. */
 const unitOf = (node: Node, path: RawBuilder<unknown>) => sql`split_part(substr(${path}, ${node.path.length + 1}::int), '/', 1)`
 
-/** A branch without a clerk collects on paper, so the platform does not know what its members owe. */
+/** A branch that has not started its ledger collects on paper, so the platform does not know what its members owe. */
 const selectBranches = (node: Node) => sql`
-  select o.id, o.county, ${unitOf(node, sql`o.path`)} as unit, coalesce(b.clerks <> '{}', false) as has_clerk
+  select o.id, o.county, ${unitOf(node, sql`o.path`)} as unit, b.organisation_id is not null as has_ledger
   from organisations.organisation o left join dues.book b on b.county = o.county and b.organisation_id = o.id
   where ${isUnder(node, sql`o.path`)} and o.dissolved_on is null and o.kind = any(${collectingKinds}::text[])`
 
@@ -43,13 +43,13 @@ const selectPayers = (node: Node) => sql`
   select m.id, m.county, m.former_counties, m.joined_on, m.organisation_id, b.unit
   from (${selectBranches(node)}) b,
     lateral (select * from members.member m where m.county = b.county and m.organisation_id = b.id offset 0) m
-  where b.has_clerk and m.joined_on is not null and ${isInBranch}`
+  where b.has_ledger and m.joined_on is not null and ${isInBranch}`
 
 const listUnits = (ctx: Context, node: Node) =>
   ctx.query(sql<{ unit: string; id: string; name: string; branches: number; ledgers: number }>`
     select ${unitOf(node, sql`path`)} as unit, id, short_name as name, coalesce(c.branches, 0) as branches, coalesce(c.ledgers, 0) as ledgers
     from organisations.organisation left join (
-      select unit, count(*)::int as branches, count(*) filter (where has_clerk)::int as ledgers from (${selectBranches(node)}) b group by unit
+      select unit, count(*)::int as branches, count(*) filter (where has_ledger)::int as ledgers from (${selectBranches(node)}) b group by unit
     ) c on c.unit = ${unitOf(node, sql`path`)}
     where id = ${node.id} or parent_id = ${node.id} order by ${organisationDisplayOrder}`)
 
@@ -63,7 +63,7 @@ async function listSums(ctx: Context, node: Node, months: readonly string[]): Pr
   const elapsed = months.filter((month) => month <= thisMonth(ctx))
   const { most } = fixedDues(ruleContextAt(ctx, node))
   const remitters = hasLedger(ctx.post.node) ? (await listLedgersBelow(ctx, ctx.post.node)).map(({ id }) => id) : []
-  const parts = sql`jsonb_to_recordset(e.months) as part(month text, fen int)`
+  const parts = sql`lateral (select (j ->> 'month') collate "C" as month, (j -> 'fen')::int as fen from (select jsonb_array_elements(e.months) as j) s) part`
   const paysForPeriod = sql`e.kind = 'DUES' and e.on_day + ${maxDaysEarly}::int >= ${`${first}-01`}::date and part.month = any(${months}::text[])`
   await ctx.query(sql`set local work_mem = '64MB'`)
   const rows = await ctx.query(sql<{ sums: Sums }>`

@@ -1,5 +1,5 @@
 /** Demo history: twelve months of dues in some branches of every prefecture. The users on the sign-in page still owe the current month. */
-import { listDemoSites } from '#modules/directory/members'
+import { type DemoSite, listDemoSites } from '#modules/directory/members'
 import { demoId, getDemoActor } from '#modules/directory/organisations'
 import { type Context, insert, type Services, sql } from '#platform'
 import { addMonths, dayOf, monthlyDues, SeededRandom } from '#rules'
@@ -13,7 +13,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   const today = dayOf(ctx.now)
   const year = Number(today.slice(0, 4))
   const started = await ctx.query(sql<{ id: string }>`select organisation_id as id from dues.book`)
-  const sites = (await listDemoSites(ctx, 4)).filter(({ branch }) => started.every(({ id }) => id !== branch.id))
+  const sites = (await listLedgerSites(ctx)).filter(({ branch }) => started.every(({ id }) => id !== branch.id))
   const ledgers = await Promise.all(sites.map(({ branch }) => getDemoLedger(ctx, branch)))
   await ctx.query(
     insert(
@@ -30,6 +30,16 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     const clerk = await getDemoActor(ctx, services, node, 'RECORDER', { id, name, subjectId: null })
     await clerk.run(today > `${year}-01-15` ? `${year}-01-15` : ctx.now, (past) => publishDues(past, node, year - 1))
   }
+}
+
+/** Four branches in each prefecture, and two in each township of 金平县, so that the county's summary has no empty row. */
+async function listLedgerSites(ctx: Context): Promise<DemoSite[]> {
+  const sites = await listDemoSites(ctx, 300)
+  const townships = Map.groupBy(
+    sites.filter(({ branch }) => branch.county === '532530'),
+    ({ committee }) => committee.id,
+  )
+  return sites.filter((site) => site.sample <= 4 || townships.get(site.committee.id)?.slice(0, 2).includes(site) === true)
 }
 
 /** Picks a dues category and base, in 分. */
