@@ -63,7 +63,7 @@ async function listSums(ctx: Context, node: Node, months: readonly string[]): Pr
   const elapsed = months.filter((month) => month <= thisMonth(ctx))
   const { most } = fixedDues(ruleContextAt(ctx, node))
   const remitters = hasLedger(ctx.post.node) ? (await listLedgersBelow(ctx, ctx.post.node)).map(({ id }) => id) : []
-  const parts = sql`lateral (select (j ->> 'month') collate "C" as month, (j -> 'fen')::int as fen from (select jsonb_array_elements(e.months) as j) s) part`
+  const parts = sql`jsonb_to_recordset(e.months) as part(month text, fen int)`
   const paysForPeriod = sql`e.kind = 'DUES' and e.on_day + ${maxDaysEarly}::int >= ${`${first}-01`}::date and part.month = any(${months}::text[])`
   await ctx.query(sql`set local work_mem = '64MB'`)
   const rows = await ctx.query(sql<{ sums: Sums }>`
