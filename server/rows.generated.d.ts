@@ -2713,6 +2713,41 @@ declare module './platform/db/rows.ts' {
       originalId: string
       mustSign: boolean
     }
+    'forms.form': {
+      id: string
+      nodeId: string
+      path: string
+      design: unknown
+      revision: number
+      liveVersion: number | null
+      closesOn: string | null
+      closedAt: string | null
+      ticket: string
+      updatedAt: string
+    }
+    'forms.reply': {
+      id: string
+      formId: string
+      version: number
+      state: string
+      answersSealed: Buffer
+      revision: number
+      accountId: string | null
+      senderId: string | null
+      senderNodeId: string | null
+      period: string | null
+      submittedAt: string | null
+    }
+    'forms.version': {
+      formId: string
+      version: number
+      design: unknown
+      collection: unknown
+      requestId: string | null
+      times: number | null
+      publishedAt: string
+      releasedAt: string | null
+    }
     'analytics.analysis': {
       id: string
       nodeId: string

@@ -313,7 +313,7 @@ export const putReply = operation({
     answers: Answers,
     /** 0 for a new reply; for a correction, the revision that the sender saw. */
     revision: Version.default(0),
-    /** When the sender submitted it. A reply written before the form closed is accepted for seven days. */
+    /** When the sender submitted it. A reply written before the form closed is accepted for 14 days. */
     deviceAt: Moment.optional(),
   }),
   returns: Reply,

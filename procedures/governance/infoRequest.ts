@@ -28,13 +28,14 @@ export const infoRequest = procedure({
   },
   basis: 'ANTI-8',
   agencies: true,
-  sides: { writer: { may: 'take:case' }, head: { may: 'decide:case' }, machine: 'machine' },
+  // Heads have `approve:content`, and so has the approver (审批人), who is the only second person of a small county.
+  sides: { writer: { may: 'take:case' }, head: { may: 'approve:content' }, machine: 'machine' },
   forms: {
     ask: {
       known: {
         words: {
-          zh: '要的东西里，有没有下面这些？平台上都有，自己查得到',
-          en: 'Do you need any of these? They are already on the platform',
+          zh: '平台已有数据（无需下级报送）',
+          en: 'Data already available (no report needed)',
         },
         short: { zh: '平台已有数据', en: 'Data already available' },
         type: 'some of',
@@ -42,21 +43,19 @@ export const infoRequest = procedure({
         options: existingDataOptions,
       },
       rest: {
-        words: { zh: '除了这些，还要下级报什么？没有就不填', en: 'What else is required? Leave blank if nothing' },
+        words: { zh: '其他报送内容', en: 'Other information required' },
         short: { zh: '报送内容', en: 'Information required' },
         type: 'text',
         optional: true,
         listed: true,
       },
       why: {
-        words: { zh: '依据哪个文件？拿来做什么？', en: 'What is the basis and purpose?' },
-        short: { zh: '依据和用途', en: 'Basis and purpose' },
+        words: { zh: '依据和用途', en: 'Basis and purpose' },
         type: 'text',
         when,
       },
       level: {
-        words: { zh: '要哪一级报？只有他们会收到', en: 'Which level must report?' },
-        short: { zh: '报送层级', en: 'Level' },
+        words: { zh: '报送层级', en: 'Level' },
         type: 'one of',
         options: {
           PREFECTURE: { zh: '州（市）', en: 'Prefectures' },
@@ -70,8 +69,8 @@ export const infoRequest = procedure({
       },
       only: {
         words: {
-          zh: '只要其中几个？写名称，用顿号隔开；都要就不填',
-          en: 'Specific units only? Separate names with commas, or leave blank for all',
+          zh: '指定单位（以顿号分隔，留空为全部）',
+          en: 'Specific units (separated by commas; blank for all)',
         },
         short: { zh: '指定单位', en: 'Specific units' },
         type: 'text',
@@ -79,8 +78,7 @@ export const infoRequest = procedure({
         when,
       },
       every: {
-        words: { zh: '多久报一次？', en: 'How often?' },
-        short: { zh: '报送频次', en: 'Frequency' },
+        words: { zh: '报送频次', en: 'Frequency' },
         type: 'one of',
         options: {
           ONCE: { zh: '一次性', en: 'Once' },
@@ -92,16 +90,15 @@ export const infoRequest = procedure({
         when,
       },
       firstOn: {
-        words: { zh: '哪天前报？定期报的写第一次，以后照这天推', en: 'When is the first report due?' },
-        short: { zh: '首次报送期限', en: 'First due date' },
+        words: { zh: '首次报送期限', en: 'First due date' },
         type: 'day',
         lies: 'ahead',
         when,
       },
       until: {
         words: {
-          zh: '报到哪天为止？到了自动停，写得太长的也会按规定停',
-          en: 'When does the request end? The maximum period applies',
+          zh: '停报日期（不超过规定期限）',
+          en: 'End date (the maximum period applies)',
         },
         short: { zh: '停报日期', en: 'End date' },
         type: 'day',
@@ -114,8 +111,8 @@ export const infoRequest = procedure({
       },
       minutes: {
         words: {
-          zh: '每个单位报一次，经手的人加起来要花多少分钟？',
-          en: 'How many staff minutes does one report take per unit?',
+          zh: '每个单位单次用时（分钟）',
+          en: 'Staff minutes per report and unit',
         },
         short: { zh: '单次用时（分钟）', en: 'Minutes per report' },
         type: 'number',

@@ -10,7 +10,15 @@ import type { ImportPlan } from './importPlan.ts'
 type CaseRow = Record<'id' | 'number' | 'procedure', string> & { version: number; closed_on: string | null }
 
 /** Their cases stay in the archive, with the content that they are about. */
-const contentProcedures = new Set(['article', 'assessment-appeal', 'assessment-mending', 'exhibition-hall', 'film', 'study-pack'])
+const contentProcedures = new Set([
+  'article',
+  'assessment-appeal',
+  'assessment-mending',
+  'exhibition-hall',
+  'film',
+  'form-approval',
+  'study-pack',
+])
 
 /**
  * Both installations number their own item versions. The archive's version is appended, followed by those in effect here with their own

@@ -1,9 +1,28 @@
-import { operationsOf } from '#contract'
-import * as contract from '#contract/administration/forms'
-import { DomainError, handle, type Module } from '#platform'
+/** An office's own forms (自定义表单): designs, replies, approvals and totals. */
+import { replyStates } from '#contract/administration/forms'
+import { caseStepsHook } from '#modules/core/cases'
+import { createMovePathsProjection } from '#modules/directory/organisations'
+import { lazySeed, type Module } from '#platform'
+import { approvalHooks, listReturnedTasks } from './approvals.ts'
+import { collectionHooks } from './collections.ts'
+import { routes } from './routes.ts'
 
 export const forms: Module = {
   name: 'forms',
-  tables: [],
-  handlers: () => operationsOf([contract]).map((operation) => handle(operation, () => Promise.reject(new DomainError('NOT_FOUND')))),
+  tables: [
+    { table: 'forms.form', placement: 'local', open: 'no persons; read by respondents outside their own scope' },
+    { table: 'forms.version', placement: 'local', open: 'no persons' },
+    {
+      table: 'forms.reply',
+      placement: 'local',
+      values: { state: replyStates },
+      sealed: [{ column: 'answers_sealed' }],
+      open: 'ids and encrypted answers; read by senders and approvers in any of their posts',
+    },
+  ],
+  handlers: routes,
+  hooks: [...collectionHooks, caseStepsHook.implement('form-approval', approvalHooks)],
+  projections: [createMovePathsProjection('forms', ['forms.form'])],
+  tasks: listReturnedTasks,
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -46,8 +46,9 @@ export {
   monthStartSql,
   isDepartmentOfProcedure,
 } from './measures.ts'
-export { isAddressed, listAddressees } from './reporting/requests.ts'
-export { submissionLinkHook } from './reporting/dueSubmissions.ts'
+export { addressees, isAddressed, listAddressees, nthDueDate, requestFormHook } from './reporting/requests.ts'
+export { matchExistingData } from './reporting/duplicateRequests.ts'
+export { currentPeriod, isExcused, submissionLinkHook } from './reporting/dueSubmissions.ts'
 export { countyAndAncestors, listPublicCaseIds } from './publicCases.ts'
 export { findEligibleOffice, listBarredIds, toContributors, applicantReader, asMember, answersMentionName } from './workflow/parties.ts'
 export { type StepHooks, caseStepsHook } from './workflow/stepHooks.ts'

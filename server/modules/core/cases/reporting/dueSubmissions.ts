@@ -3,11 +3,11 @@
  * excused.
  */
 import { findPlaces, audiencePathOf } from '#modules/directory/agencies'
-import { type Context, defineSingleHook, type Node, type Services, sql, type Task } from '#platform'
+import { type Context, defineSingleHook, type Node, type RawBuilder, type Services, sql, type Task } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, dayOf, countDaysInclusive } from '#rules'
 import { loadListedAnswers } from '../list.ts'
-import { nthDueDate, isAddressed } from './requests.ts'
+import { nthDueDate, isAddressed, requestFormHook } from './requests.ts'
 import { isPublishedToCaller } from '../publicCases.ts'
 import { getProcedureDefinition } from '../caseDetail.ts'
 
@@ -26,6 +26,11 @@ interface ActiveRequest {
 export const submissionLinkHook =
   defineSingleHook<(ctx: Context, requestId: string, unitId: string) => Promise<string | undefined>>('cases.submissionLink')
 
+/** SQL: true if an objection has freed the unit from the request. */
+export const isExcused = (requestId: RawBuilder<unknown>, unitId: RawBuilder<unknown>): RawBuilder<boolean> => sql`
+  exists (select from cases.case a join cases.turn t on t.county = a.county and t.case_id = a.id
+    where a.about_id = ${requestId} and a.procedure = 'info-objection' and a.state = 'EXCUSED' and t.node_id = ${unitId})`
+
 /** The maximum number of active requests checked per unit. */
 const maxRequests = 200
 
@@ -33,7 +38,7 @@ const maxRequests = 200
  * Returns the start and due date of the current reporting period. A submission counts for the nearest due date, so a slightly late one does
  * not count for the next period, and missed periods do not accumulate.
  */
-function currentPeriod({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
+export function currentPeriod({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
   if (typeof firstOn !== 'string') return { since: shownOn, due: null }
   let [since, due] = [shownOn, firstOn]
   for (let n = 1; n < Number(times); n += 1) {
@@ -61,8 +66,7 @@ export async function listDueSubmissions(
       (select max(a.opened_on) from cases.case a where a.about_id = k.id and a.procedure = 'info-answer' and a.organisation_id = ${id}) as reported_on
     from cases.case k
     where k.procedure = 'info-request' and k.shown_below not in ('', ${audiencePathOf(path)}) and ${isPublishedToCaller}
-      and not exists (select from cases.case a join cases.turn t on t.county = a.county and t.case_id = a.id
-        where a.about_id = k.id and a.procedure = 'info-objection' and a.state = 'EXCUSED' and t.node_id = ${id})
+      and not ${isExcused(sql`k.id`, sql`${id}`)}
     order by k.shown_on desc, k.id desc limit ${maxRequests}`)
   if (rows.length === 0) return []
   const [answersByCase, requesters] = await Promise.all([
@@ -76,16 +80,19 @@ export async function listDueSubmissions(
       const { since, due } = currentPeriod(answers, shownOn, dayOf(ctx.now))
       if (requester === undefined || (reportedOn !== null && reportedOn >= since) || !(await isAddressed(ctx, requester, answers, id)))
         return []
+      const form = await ctx.hooks.find(requestFormHook)?.findSubmission(ctx, requestId, id)
+      if (form?.isOwed === false) return []
       const { rest, every, dueBy } = answers as Partial<Record<string, string>>
       const note = every === 'ONCE' ? requester.name : `${requester.name} · ${dueBy}`
       return [
         {
           key: `cases owed ${requestId} ${postId}`,
           kind: 'cases.owed',
-          title: { zh: `${words.zh}：${rest}`, en: `${words.en}: ${rest}` },
+          title: { zh: `${words.zh}：${form?.title ?? rest}`, en: `${words.en}: ${form?.title ?? rest}` },
           note: { zh: note, en: note },
           act: words,
           href:
+            form?.href ??
             (await ctx.hooks.find(submissionLinkHook)?.(ctx, requestId, id)) ??
             `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
           postId,

@@ -4,7 +4,7 @@
  */
 import { findPlaces, audiencePathOf } from '#modules/directory/agencies'
 import { isAgency } from '#contract/roles'
-import { type Context, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { type Context, defineSingleHook, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { type Answers, isChosen, getCaseState, resolveTimeLimit } from '#procedures'
 import { addDays, addMonths, formatDay } from '#rules'
 import { branchKinds } from '#rules/branches'
@@ -39,7 +39,7 @@ function levelConditions(requester: Requester): Partial<Record<string, RawBuilde
 const parseUnitNames = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
 
 /** SQL: selects `id`, `name`, `path` and `area_code` of the units that must report. A request without a level addresses the direct children. */
-function addressees(requester: Requester, answers: Answers): RawBuilder<unknown> {
+export function addressees(requester: Requester, answers: Answers): RawBuilder<unknown> {
   const [table, name, ended] = isAgency(requester)
     ? [sql`agencies.agency`, sql`o.name`, sql`o.closed_on`]
     : [sql`organisations.organisation`, sql`o.short_name`, sql`o.dissolved_on`]
@@ -100,7 +100,15 @@ async function summarizeAddressees(ctx: Context, requester: Requester, answers: 
   return { units, whom: `${first.map(({ name }) => name).join('、')}${units > first.length ? `等${units}个单位` : ''}` }
 }
 
+/** Lets a module attach a form to a request. Replies to the form then take the place of `info-answer` cases. */
+export const requestFormHook = defineSingleHook<{
+  moved: StepHooks['moved']
+  /** Returns undefined if the request has no form. */
+  findSubmission(ctx: Context, requestId: string, unitId: string): Promise<{ title: string; href: string; isOwed: boolean } | undefined>
+}>('cases.requestForm')
+
 export const infoRequestHooks: Partial<StepHooks> = {
+  moved: async (ctx, services, detail, added) => ctx.hooks.find(requestFormHook)?.moved(ctx, services, detail, added),
   isOffered: async (ctx, requester) => (await ctx.find(sql`${addressees(requester, { level: 'ANY' })} limit 1`)) !== undefined,
   async opens(ctx, _services, { organisation, on }, answers) {
     const { firstOn, every, until } = answers

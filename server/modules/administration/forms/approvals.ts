@@ -1,0 +1,146 @@
+/** Runs a reply's approvals as a `form-approval` case, and keeps the sender informed. */
+import { randomUUID } from 'node:crypto'
+import { type getReply, replyStates } from '#contract/administration/forms'
+import type { ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import { createCaseWithHistory, readCaseDetail, resolveOffices, type StepHooks } from '#modules/core/cases'
+import { findPlaces, placeName } from '#modules/directory/agencies'
+import { type Context, DomainError, listPostHolders, type Node, notifyAll, type Services, sql, type Task, validationError } from '#platform'
+import { type Chosen, type FormDesign, getCaseState } from '#procedures'
+import { dayOf } from '#rules'
+import { officerRoles, ownSenderIds, type Respondent } from './respondents.ts'
+import { type Keys, selectReplies } from './storage.ts'
+
+/** Lists the approving offices in order, each once. */
+async function resolveApprovers(ctx: Context, { approvals }: FormDesign, { owner, post }: Respondent): Promise<Node[]> {
+  const ownId = post?.node.id ?? owner.id
+  const offices = await resolveOffices(
+    ctx,
+    { sides: { superior: { may: 'decide:case', above: true } } },
+    { areaCode: '', organisationId: ownId },
+    {},
+  )
+  const idOf = { OWN: ownId, SUPERIOR: offices.get('superior')?.id ?? owner.id, OWNER: owner.id }
+  const ids = [...new Set(approvals.map((approver) => idOf[approver]))]
+  const places = await findPlaces(ctx, ids)
+  return ids.flatMap((id) => places.filter((place) => place.id === id))
+}
+
+const toChosen = ({ id, name }: Node): Chosen => ({ entryId: id, name, organisationId: id })
+
+/** @throws DomainError ID_TAKEN if another case has the id of the reply */
+export async function openApproval(
+  ctx: Context,
+  services: Services,
+  id: string,
+  design: FormDesign,
+  respondent: Respondent,
+): Promise<void> {
+  if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
+  const approvers = await resolveApprovers(ctx, design, respondent)
+  const [first = respondent.owner, second, third] = approvers
+  const answers = {
+    title: design.title,
+    // Superiors see listed answers behind their statistics.
+    ...(!design.sensitive && { sender: respondent.organisationId === null ? ctx.account.name : respondent.post?.node.name }),
+    stages: approvers.length,
+    ...(second && { second: toChosen(second) }),
+    ...(third && { third: toChosen(third) }),
+    senderIds: [ctx.account.id],
+  }
+  // Without an account on this entry, the engine sends the sender no link to the case, which only approvers can open.
+  const opening = {
+    id: randomUUID(),
+    step: 'open',
+    side: 'first',
+    nodeId: first.id,
+    accountId: null,
+    byName: ctx.account.name,
+    on: dayOf(ctx.now),
+    answers,
+  }
+  await ctx.as({ ...ctx.caller, record: id }, (caseCtx) =>
+    createCaseWithHistory(caseCtx, services, { id, organisation: first, procedure: 'form-approval', rows: [opening] }),
+  )
+}
+
+/** Checks whether the caller heads an office that the approval has reached. */
+export async function isApprover(ctx: Context, replyId: string): Promise<boolean> {
+  const nodeIds = ctx.account.posts.flatMap(({ role, node }) => (holds(role, 'decide:case', true) ? [node.id] : []))
+  const turn = await ctx.find(sql`
+    select from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
+    where k.id = ${replyId} and k.procedure = 'form-approval' and t.node_id = any(${nodeIds}::uuid[]) limit 1`)
+  return turn !== undefined
+}
+
+/** Returns the steps so far and the awaited office. The caller checks the access to the reply. */
+export async function getApproval(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof getReply>['approval']> {
+  const { county, defined, rows } = await ctx.as({ ...ctx.caller, record: id }, (caseCtx) =>
+    readCaseDetail(caseCtx, keys, sql`k.id = ${id}`),
+  )
+  const turns = await ctx.query(sql<{ nodeId: string; name: string; doneOn: string | null }>`
+    select t.node_id, ${placeName(sql`t.node_id`)} as name, t.done_on from cases.turn t where t.county = ${county} and t.case_id = ${id}`)
+  const awaited = turns.flatMap(({ name, doneOn }) => (doneOn === null ? [name] : []))
+  return {
+    waitsFor: awaited.join('、') || null,
+    history: rows.map(({ step, nodeId, byName, on, answers }) => {
+      const office = step === 'open' ? undefined : turns.find((turn) => turn.nodeId === nodeId)?.name
+      const { opinion, reason } = answers as Partial<Record<string, string>>
+      return {
+        words: (defined.steps[step] ?? defined.opens).words ?? defined.words,
+        by: [office, byName].filter(Boolean).join(' '),
+        on,
+        opinion: opinion ?? reason ?? '',
+      }
+    }),
+  }
+}
+
+export const approvalHooks: Partial<StepHooks> = {
+  isOffered: () => Promise.resolve(false),
+  opens: () =>
+    Promise.reject(
+      validationError(
+        'INVALID',
+        'body.procedure',
+        '请填写相应表单，提交后自动发起审批。',
+        'Submit the form; its approval starts automatically.',
+      ),
+    ),
+  async moved(ctx, _services, { id, life, rows }) {
+    const state = replyStates.find((each) => each === getCaseState(life)) ?? 'PENDING'
+    await ctx.query(sql`update forms.reply set state = ${state} where id = ${id}`)
+    if (state === 'PENDING' || state === 'WITHDRAWN') return
+    const { title, senderId, accountId } = await ctx.get(selectReplies(sql`r.id = ${id}`))
+    if (senderId === null) return
+    const { zh, en } = replyStates.words[state]
+    await notifyAll(ctx, senderId === accountId ? [senderId] : await listPostHolders(ctx, senderId, officerRoles), {
+      kind: 'cases.moved',
+      title: { zh: `${title}：${zh}`, en: `${title}: ${en}` },
+      body: { zh: '请查看审批意见。', en: 'View the opinion.' },
+      because: { zh: '您或您所在单位提交了该表单。', en: 'You or your office submitted this form.' },
+      href: `/forms/replies/${id}`,
+      once: `forms.decided:${id}:${rows.length}`,
+      insteadOf: `forms.decided:${id}`,
+    })
+  },
+}
+
+/** Asks the sender to correct each returned reply. */
+export async function listReturnedTasks(ctx: Context): Promise<Task[]> {
+  if (ctx.caller.post !== null) return []
+  const replies = await ctx.query(
+    selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) and r.state = 'RETURNED' order by r.submitted_at limit 50`),
+  )
+  return replies.map(({ id, title, senderId }) => ({
+    key: `forms returned ${id}`,
+    kind: 'forms.correct',
+    title: { zh: `${title}：已退回`, en: `${title}: returned` },
+    note: { zh: '请按审批意见修改后重新提交，或撤回。', en: 'Correct and resubmit it, or withdraw it.' },
+    act: { zh: '修改', en: 'Correct' },
+    href: `/forms/replies/${id}`,
+    postId: ctx.account.posts.find(({ node, role }) => node.id === senderId && officerRoles.includes(role))?.id ?? null,
+    since: null,
+    due: null,
+  }))
+}

@@ -1,0 +1,222 @@
+/** Designs, versions, replies, totals and anonymous surveys. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/administration/forms'
+import { putAct } from '#contract/portal/sync'
+import { loadExceljs, setClock, sql } from '#platform'
+import { type DesignField, type FormDesign, listFormTemplates } from '#procedures'
+import { dayOf } from '#rules'
+import { createTestApp, type Person, type TestApp } from '#test-app'
+import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
+import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
+
+let testApp: TestApp
+let county: Desk
+let member: Person
+
+beforeAll(async () => {
+  testApp = await createTestApp()
+  county = deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委'), testApp.node('甲县委').id)
+  member = await testApp.signIn('MEMBER', '甲村党支部', { name: '李党员', phone: '19900000801' })
+})
+afterEach(() => setClock(undefined))
+afterAll(() => testApp.close())
+
+const options = [
+  { key: 'rice', label: '大米' },
+  { key: 'oil', label: '食用油' },
+]
+const gifts: DesignField = { key: 'gifts', type: 'MULTIPLE', label: '慰问品', required: false, options }
+const note: DesignField = { key: 'note', type: 'TEXT', label: '备注', required: false }
+const table: DesignField = { key: 'groups', type: 'TABLE', label: '小组/片区', required: false, columns: [visitsField] }
+const inDays = (days: number): Date => new Date(Date.now() + days * 86_400_000)
+
+test.each<[string, Partial<FormDesign>]>([
+  ['title', { title: ' ' }],
+  ['fields', { fields: [] }],
+  ['fields.1.label', { fields: [note, { ...note, key: 'other' }] }],
+  ['fields.0.key', { fields: [{ ...note, key: 'constructor' }] }],
+  ['fields.0.max', { fields: [{ ...visitsField, min: 5, max: 1 }] }],
+  ['fields.0.options', { fields: [{ ...gifts, options: [] }] }],
+  ['fields.0.showIf', { fields: [{ ...note, showIf: { field: 'gifts', test: 'IS', value: 'rice' } }, gifts] }],
+  ['fields.1.showIf', { fields: [gifts, { ...note, showIf: { field: 'gifts', test: 'IS', value: 'tea' } }] }],
+  ['fields.0.columns.0.type', { fields: [{ ...table, columns: [gifts] }] }],
+  ['fields.0.prefill', { anonymous: true, fields: [{ ...note, prefill: 'NAME' }] }],
+  ['fields.0.type', { anonymous: true, fields: [{ ...note, type: 'PHOTO' }] }],
+  ['approvals', { audience: 'ORGANISATIONS' }],
+  ['fields.0.label', { audience: 'COLLECTION', fields: [{ ...visitsField, label: '党员人数' }] }],
+])('a design with a fault in %s is saved, but refused there on publishing', async (path, fault) => {
+  const { fields } = await county.person.refusal(contract.publishForm, await saveDraft(county, designOf(fault)))
+  expect(fields).toMatchObject([{ path: `body.design.${path}` }])
+})
+
+test('a draft is hidden from respondents, rejects a stale save, and can be deleted until it is published', async () => {
+  const { params } = await saveDraft(county, designOf({ title: '待删草稿' }))
+  const search = { params: { organisationId: county.organisationId }, query: { q: '待删', state: 'DRAFT' as const } }
+  expect((await member.refusal(contract.getMyForm, { params: { formId: params.formId } })).code).toBe('NOT_FOUND')
+  expect((await county.person.refusal(contract.putForm, { params, body: { design: designOf() } })).code).toBe('STALE_VERSION')
+  expect((await county.person.call(contract.listForms, search)).items).toHaveLength(1)
+  await county.person.call(contract.deleteForm, { params })
+  expect((await county.person.call(contract.listForms, search)).items).toEqual([])
+  expect((await county.person.refusal(contract.deleteForm, { params: (await publish(county, designOf())).params })).code).toBe(
+    'WRONG_STATE',
+  )
+})
+
+test('a member gets known values, answers once, and may answer again after withdrawing', async () => {
+  const { id } = await publish(county, listFormTemplates().signUp)
+  const { prefilled } = (await member.call(contract.listMyForms)).items.find((form) => form.id === id) ?? {}
+  expect(prefilled).toEqual({ name: '李党员', phone: '19900000801' })
+  const answers = { ...prefilled, sessions: ['morning'], transport: 'own' }
+  expect((await member.refusal(contract.putReply, replyTo(id, { ...answers, transport: 'bus' }))).fields).toMatchObject([
+    { path: 'body.answers.stop' },
+  ])
+  const request = replyTo(id, { ...answers, stop: 'hidden' })
+  expect((await member.call(contract.putReply, request)).answers).toEqual(answers)
+  expect((await member.call(contract.putReply, request)).revision).toBe(1)
+  expect((await member.refusal(contract.putReply, replyTo(id, answers))).code).toBe('WRONG_STATE')
+  await member.call(contract.withdrawReply, { params: request.params })
+  const racing = await Promise.all([1, 2].map(() => member.ask(contract.putReply, replyTo(id, answers))))
+  expect(racing.filter(({ status }) => status === 200)).toHaveLength(1)
+  expect((await member.call(contract.listMyReplies, { query: {} })).items).toMatchObject([{ state: 'SUBMITTED' }, { state: 'WITHDRAWN' }])
+  const outsider = await testApp.signIn('MEMBER', '丙村党支部')
+  expect((await outsider.call(contract.listMyForms)).items).toEqual([])
+  expect((await outsider.refusal(contract.putReply, replyTo(id, answers))).code).toBe('NOT_FOUND')
+  expect((await outsider.refusal(contract.putReply, request)).code).toBe('ID_TAKEN')
+})
+
+test.each<[string, unknown]>([
+  ['visits', '3'],
+  ['visits', -1],
+  ['gifts', 5],
+  ['gifts', ['tea']],
+  ['groups', [null]],
+  ['groups', [{ visits: 'x' }]],
+  ['unknown', 1],
+  ['file', [{ fileId: 'x', name: 'a.pdf', mediaType: 'application/pdf' }]],
+])('a bad answer to %s is refused at that field: %j', async (key, value) => {
+  const file: DesignField = { ...note, key: 'file', type: 'FILE', showIf: { field: 'visits', test: 'AT_LEAST', value: 1 } }
+  const { id } = await publish(county, designOf({ fields: [visitsField, gifts, table, file] }))
+  expect((await member.refusal(contract.putReply, replyTo(id, { visits: 1, [key]: value }))).fields).toMatchObject([
+    { path: `body.answers.${key}` },
+  ])
+})
+
+test('a new version leaves earlier replies as they are, and totals and export cover both', async () => {
+  const first = designOf({ repeatable: true, fields: [visitsField, gifts, table, note] })
+  const { id, params } = await publish(county, first)
+  const old = await member.call(
+    contract.putReply,
+    replyTo(id, { visits: 0.1, gifts: ['rice', 'oil', 'oil'], groups: [{ visits: 2 }, { visits: 3 }], note: '=1+1' }),
+  )
+  const retyped = await saveDraft(county, { ...first, fields: [{ ...visitsField, type: 'TEXT' }] }, id)
+  expect((await county.person.refusal(contract.publishForm, retyped)).fields).toMatchObject([{ path: 'body.design.fields.0.type' }])
+  const second = {
+    ...first,
+    fields: [
+      { ...visitsField, label: '户数' },
+      {
+        ...gifts,
+        options: [
+          { key: 'rice', label: '粮食' },
+          { key: 'tea', label: '茶叶' },
+        ],
+      },
+    ],
+  }
+  await publish(county, second, { formId: id })
+  expect((await publish(county, second, { formId: id })).liveVersion).toBe(2)
+  await member.call(contract.putReply, replyTo(id, { visits: 0.2, gifts: ['rice'] }, { version: 2 }))
+  const mistaken = await member.call(contract.putReply, replyTo(id, { visits: 99 }, { version: 2 }))
+  await member.call(contract.withdrawReply, { params: { replyId: mistaken.id } })
+  expect(await member.call(contract.getReply, { params: { replyId: old.id } })).toEqual(old)
+  expect(await county.person.call(contract.getTotals, { params, query: {} })).toMatchObject({
+    counted: 2,
+    fields: [
+      { label: '户数', numbers: { sum: 0.3, average: 0.15, min: 0.1, max: 0.2 } },
+      {
+        options: [
+          { label: '粮食', count: 2 },
+          { label: '茶叶', count: 0 },
+          { label: '食用油', count: 1 },
+        ],
+      },
+      { answered: 1, columns: [{ answered: 2, numbers: { sum: 5 } }] },
+      { answered: 1 },
+    ],
+  })
+  expect((await county.person.call(contract.listReplies, { params, query: { q: '甲村', state: 'SUBMITTED' } })).items).toHaveLength(2)
+  const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
+  const book = await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)
+  expect(book.getWorksheet('汇总')?.getCell('D3').value).toBe(0.3)
+  expect(book.getWorksheet('明细')?.getRow(2).values).toEqual(expect.arrayContaining(['李党员', 0.1, '大米、食用油', '=1+1']))
+  expect(book.getWorksheet('表1 小组片区')?.rowCount).toBe(3)
+})
+
+test('a reply queued before a new version and before closing arrives in its own version', async () => {
+  const { id, params } = await publish(county, designOf({ repeatable: true }))
+  const deviceAt = new Date().toISOString()
+  await publish(county, designOf({ repeatable: true, fields: [note] }), { formId: id })
+  await county.person.call(contract.putFormStatus, { params, body: { open: false } })
+  const command = {
+    operation: contract.putReply.id,
+    ...replyTo(id, { visits: 4 }, { deviceAt }),
+    postId: null,
+    seq: 1,
+    deviceAt,
+    offsetMs: 0,
+  }
+  expect(await member.call(putAct, { params: { actId: randomUUID() }, body: command })).toMatchObject({
+    outcome: 'DONE',
+    answer: { version: 1, mayEdit: false },
+  })
+  expect((await member.refusal(contract.putReply, replyTo(id, { visits: 4 }))).detail).toContain('已停止收集')
+  await county.person.call(contract.putFormStatus, { params, body: { open: true, closesOn: dayOf(new Date()) } })
+  await member.call(contract.putReply, replyTo(id, {}, { version: 2 }))
+  setClock(inDays(16))
+  const later = await testApp.signIn('MEMBER', '甲村党支部')
+  expect((await later.call(contract.getMyForm, { params: { formId: id } })).isOpen).toBe(false)
+  expect((await later.refusal(contract.putReply, replyTo(id, {}, { version: 2, deviceAt }))).detail).toContain('已停止收集')
+})
+
+/** Returns every row of every table, prefixed with the table's name. */
+const dumpDatabase = (): Promise<Set<string>> =>
+  testApp.inside(async (ctx) => {
+    const tables = await ctx.query(sql<{ name: string }>`
+      select table_schema || '.' || table_name as name from information_schema.tables
+      where table_type = 'BASE TABLE' and table_schema not in ('pg_catalog', 'information_schema')`)
+    const selects = tables.map(
+      ({ name }) => sql`select ${name}::text || ' ' || jsonb_strip_nulls(to_jsonb(t.*))::text as line from ${sql.table(name)} t`,
+    )
+    return new Set((await ctx.query(sql<{ line: string }>`${sql.join(selects, sql` union all `)}`)).map(({ line }) => line))
+  })
+
+test('an anonymous reply adds one row to the whole database, without sender, time or client id', async () => {
+  const { id: formId, params } = await publish(county, designOf({ anonymous: true }))
+  await member.call(contract.listMyForms)
+  const before = await dumpDatabase()
+  const ticket = (await member.call(contract.getMyForm, { params: { formId } })).ticket ?? ''
+  const answer = (more = {}) => ({
+    params: { formId },
+    body: { replyId: randomUUID(), ticket, version: 1, answers: { visits: 2 }, deviceAt: new Date().toISOString(), ...more },
+  })
+  const request = answer()
+  // Also if a client sends its cookie by mistake.
+  await member.call(contract.putAnonymousReply, request)
+  await testApp.stranger.call(contract.putAnonymousReply, request)
+  const added = [...(await dumpDatabase())].filter((line) => !before.has(line))
+  expect(added).toEqual([expect.stringMatching(/^forms\.reply /)])
+  const row = JSON.parse(added.join().replace('forms.reply ', '')) as { id: string }
+  expect(Object.keys(row).toSorted()).toEqual(['answers_sealed', 'form_id', 'id', 'revision', 'state', 'version'])
+  expect(row.id).not.toBe(request.body.replyId)
+
+  expect(await county.person.call(contract.getTotals, { params, query: {} })).toMatchObject({ counted: 1, withheld: true, fields: [] })
+  expect((await county.person.call(contract.listReplies, { params, query: {} })).items).toEqual([])
+  for (const other of [answer(), answer()]) await testApp.stranger.call(contract.putAnonymousReply, other)
+  expect((await county.person.call(contract.getTotals, { params, query: {} })).fields).toMatchObject([{ numbers: { sum: 6 } }])
+  expect((await testApp.stranger.refusal(contract.putAnonymousReply, answer({ ticket: 'wrong' }))).code).toBe('NOT_FOUND')
+  expect((await member.refusal(contract.putReply, replyTo(formId, { visits: 1 }))).code).toBe('INVALID')
+  expect((await county.person.refusal(contract.publishForm, await saveDraft(county, designOf(), formId))).fields).toMatchObject([
+    { path: 'body.design.anonymous' },
+  ])
+})

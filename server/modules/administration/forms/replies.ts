@@ -1,0 +1,193 @@
+/** Named replies: submitting, correcting, withdrawing and reading one. */
+import { isDeepStrictEqual } from 'node:util'
+import type * as contract from '#contract/administration/forms'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import { reaches } from '#contract/roles'
+import { findPlaces } from '#modules/directory/agencies'
+import {
+  advisoryLock,
+  type Context,
+  domainError,
+  DomainError,
+  insert,
+  type Node,
+  pageByOffset,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
+import { dayOf } from '#rules'
+import { getApproval, isApprover, openApproval } from './approvals.ts'
+import { periodOn } from './collections.ts'
+import { mayReadReplies } from './forms.ts'
+import { moveCase } from './moveCase.ts'
+import { getRespondent, ownSenderIds } from './respondents.ts'
+import {
+  findActiveReplyId,
+  type FormWithVersions,
+  type Keys,
+  loadForm,
+  openAnswers,
+  sealAnswers,
+  selectReplies,
+  type StoredReply,
+  toReplyRow,
+} from './storage.ts'
+import { assertOpenAt, assertOwnAttachments, assertRecentVersion, getReleasedVersion, parseAnswers, writtenAt } from './validateReply.ts'
+
+type ReplyInput = BodyOf<typeof contract.putReply>
+
+const isOwnReply = (ctx: Context, { senderId }: StoredReply): boolean => senderId !== null && ownSenderIds(ctx).includes(senderId)
+const isEditable = ({ state }: StoredReply, { isOpen }: FormWithVersions): boolean =>
+  state === 'RETURNED' || (state === 'SUBMITTED' && isOpen)
+const isWithdrawable = (reply: StoredReply, form: FormWithVersions): boolean => reply.state === 'PENDING' || isEditable(reply, form)
+
+async function getOwner(ctx: Context, { nodeId }: FormWithVersions): Promise<Node> {
+  const [owner] = await findPlaces(ctx, [nodeId])
+  if (owner === undefined) throw new DomainError('NOT_FOUND')
+  return owner
+}
+
+/** Locks the case first, in the same order as an approver's step. */
+async function lockReply(ctx: Context, id: string): Promise<StoredReply | undefined> {
+  await advisoryLock(ctx, `case ${id}`)
+  await ctx.query(sql`select from cases.case where id = ${id} for update`)
+  return ctx.find(selectReplies(sql`r.id = ${id}`))
+}
+
+async function createReply(ctx: Context, services: Services, form: FormWithVersions, id: string, input: ReplyInput): Promise<void> {
+  const released = getReleasedVersion(form, input.version)
+  const { design, version } = released
+  const respondent = await getRespondent(ctx, form, released, input.organisationId)
+  if (design.anonymous)
+    throw validationError('INVALID', 'body.formId', '该问卷须匿名提交，请重新打开表单。', 'Send this survey with forms.putAnonymousReply.')
+  const written = writtenAt(ctx, input.deviceAt)
+  assertOpenAt(form, written, respondent.owner.ended)
+  assertRecentVersion(ctx, form, version)
+  const answers = parseAnswers(design, input.answers)
+  await assertOwnAttachments(ctx, design, answers)
+  const senderId = respondent.organisationId ?? ctx.account.id
+  const period = periodOn(released, dayOf(written))
+  await advisoryLock(ctx, `form reply ${form.id} ${senderId}`)
+  if (!design.repeatable && (await findActiveReplyId(ctx, form.id, senderId, period)) !== undefined)
+    throw domainError(
+      'WRONG_STATE',
+      '该表单限填一次，您或本单位已提交。请在填写记录中查看或修改。',
+      'You or your office have already answered. View or correct that reply.',
+    )
+  await ctx.query(
+    insert('forms.reply', {
+      id,
+      formId: form.id,
+      version,
+      state: 'SUBMITTED',
+      answersSealed: sealAnswers(services, answers),
+      accountId: ctx.account.id,
+      senderId,
+      senderNodeId: respondent.post?.node.id,
+      period,
+      submittedAt: ctx.now,
+    }),
+  )
+  if (design.approvals.length > 0) await openApproval(ctx, services, id, design, respondent)
+  ctx.happened('forms.reply.submitted', respondent.owner, id)
+}
+
+async function correctReply(
+  ctx: Context,
+  services: Services,
+  form: FormWithVersions,
+  reply: StoredReply,
+  input: ReplyInput,
+): Promise<void> {
+  const { id, state } = reply
+  if (!isOwnReply(ctx, reply) || reply.formId !== form.id) throw new DomainError('ID_TAKEN')
+  if (reply.version !== input.version)
+    throw validationError(
+      'INVALID',
+      'body.version',
+      `请按原版本（第${reply.version}版）修改，或撤回后重新填写。`,
+      `Correct it in version ${reply.version}, or withdraw it and answer again.`,
+    )
+  const { design } = getReleasedVersion(form, reply.version)
+  const [before, answers] = [openAnswers(services, reply), parseAnswers(design, input.answers)]
+  if (reply.revision !== input.revision) {
+    if (isDeepStrictEqual(before, answers)) return
+    throw new DomainError(input.revision === 0 ? 'ID_TAKEN' : 'STALE_VERSION')
+  }
+  if (state === 'SUBMITTED') assertOpenAt(form, writtenAt(ctx, input.deviceAt))
+  else if (state !== 'RETURNED')
+    throw domainError(
+      'WRONG_STATE',
+      '审批中或已办结的记录不能修改，请查看最新状态。',
+      'A reply that is awaiting approval or closed cannot be changed. Check its status.',
+    )
+  await assertOwnAttachments(ctx, design, answers, before)
+  await ctx.query(sql`
+    update forms.reply set answers_sealed = ${sealAnswers(services, answers)}, revision = revision + 1, account_id = ${ctx.account.id}, submitted_at = ${ctx.now}
+    where id = ${id}`)
+  if (state === 'RETURNED') await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
+  ctx.happened('forms.reply.submitted', await getOwner(ctx, form), id)
+}
+
+/**
+ * Submits or corrects a reply. A returned reply starts its approvals again, even after the form has closed.
+ * @throws DomainError INVALID naming the field, NOT_FOUND, WRONG_STATE, ID_TAKEN, STALE_VERSION
+ */
+export async function putReply(ctx: Context, services: Services, id: string, input: ReplyInput): Promise<void> {
+  const before = await lockReply(ctx, id)
+  const form = await loadForm(ctx, sql`f.id = ${input.formId}`)
+  await (before === undefined ? createReply(ctx, services, form, id, input) : correctReply(ctx, services, form, before, input))
+}
+
+/** @throws DomainError NOT_FOUND; WRONG_STATE once it is decided, or its form has closed */
+export async function withdrawReply(ctx: Context, services: Services, id: string): Promise<void> {
+  const reply = await lockReply(ctx, id)
+  if (reply === undefined || !isOwnReply(ctx, reply)) throw new DomainError('NOT_FOUND')
+  if (reply.state === 'WITHDRAWN') return
+  const form = await loadForm(ctx, sql`f.id = ${reply.formId}`)
+  if (!isWithdrawable(reply, form))
+    throw domainError(
+      'WRONG_STATE',
+      '已办结或已停止收集，不能撤回。请联系发布单位。',
+      'The reply is decided or the form is closed. Contact the office that published it.',
+    )
+  if (reply.state === 'SUBMITTED') await ctx.query(sql`update forms.reply set state = 'WITHDRAWN' where id = ${id}`)
+  else await moveCase(ctx, services, id, 'withdraw')
+  ctx.happened('forms.reply.withdrawn', await getOwner(ctx, form), id)
+}
+
+/** Reads a reply as its sender or, with an audit row, as an approver or the publishing office. @throws DomainError NOT_FOUND */
+export async function getReply(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof contract.getReply>> {
+  const reply = await ctx.get(selectReplies(sql`r.id = ${id}`))
+  const form = await loadForm(ctx, sql`f.id = ${reply.formId}`)
+  const isOwn = isOwnReply(ctx, reply)
+  if (!isOwn) {
+    const owner = await getOwner(ctx, form)
+    const isPublisher = ctx.account.posts.some((post) => reaches(post, owner) && mayReadReplies(post, form))
+    if (!isPublisher && !(await isApprover(ctx, id))) throw new DomainError('NOT_FOUND')
+    if (reply.accountId !== null) ctx.audit({ operation: 'forms.getReply', county: owner.county, subjectId: id, rows: 1 })
+  }
+  const { design } = getReleasedVersion(form, reply.version)
+  return {
+    ...toReplyRow(reply),
+    design,
+    answers: openAnswers(keys, reply),
+    revision: reply.revision,
+    mayEdit: isOwn && isEditable(reply, form),
+    mayWithdraw: isOwn && isWithdrawable(reply, form),
+    approval: design.approvals.length === 0 ? null : await getApproval(ctx, keys, id),
+  }
+}
+
+/** Lists the replies of the caller and their offices, newest first. */
+export async function listMyReplies(
+  ctx: Context,
+  query: QueryOf<typeof contract.listMyReplies>,
+): Promise<ReturnsOf<typeof contract.listMyReplies>> {
+  const { clause, toPage } = pageByOffset(query)
+  const replies = await ctx.query(
+    selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) order by r.submitted_at desc, r.id ${clause}`),
+  )
+  return toPage(replies.map(toReplyRow))
+}

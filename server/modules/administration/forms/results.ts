@@ -1,0 +1,142 @@
+/** What the publishing office reads: replies, totals, and the units that have not answered. */
+import type * as contract from '#contract/administration/forms'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { placeName } from '#modules/directory/agencies'
+import { type Context, domainError, isCurrentPostSql, type Node, pageByOffset, type RawBuilder, sql } from '#platform'
+import type { DesignField } from '#procedures'
+import { dayOf } from '#rules'
+import { expectedUnits, listPeriods, periodOn } from './collections.ts'
+import { getOwnForm, mayReadReplies } from './forms.ts'
+import {
+  countedStates,
+  type FormWithVersions,
+  isCounted,
+  type Keys,
+  openAnswers,
+  releasedDesigns,
+  selectReplies,
+  type StoredReply,
+  toReplyRow,
+} from './storage.ts'
+import { officerRoles } from './respondents.ts'
+import { addAnswers, emptyTotals, type FieldTotal, mergeFields } from './tally.ts'
+
+type Totals = ReturnsOf<typeof contract.getTotals>
+type MissingUnits = ReturnsOf<typeof contract.listMissingUnits>
+
+/** The replies of one form, in one period or in all. */
+export interface Results {
+  form: FormWithVersions
+  /** The fields of all released versions. */
+  fields: DesignField[]
+  /** SQL condition on reply `r`. */
+  condition: RawBuilder<unknown>
+  /** SQL: the units that must answer, for a collection. */
+  units: RawBuilder<unknown> | undefined
+  states: Totals['states']
+  counted: number
+  withheld: boolean
+}
+
+/** With fewer replies, the office could guess the authors. */
+const minAnonymousReplies = 3
+/** Other requests are served between two batches. */
+const batchSize = 1000
+
+/** @throws DomainError NOT_FOUND; NOT_ALLOWED for a sensitive form, unless the caller heads its office */
+export async function getResults(ctx: Context, node: Node, formId: string, period: string | undefined): Promise<Results> {
+  const form = await getOwnForm(ctx, node, formId)
+  if (!mayReadReplies(ctx.post, form))
+    throw domainError(
+      'NOT_ALLOWED',
+      '该表单含敏感信息，仅发布单位负责人可查看。',
+      'Only the heads of the publishing office can read this sensitive form.',
+    )
+  const { live } = form
+  const condition = sql`r.form_id = ${formId} and ${period === undefined ? sql`true` : sql`r.period = ${period}`}`
+  const states = await ctx.query(
+    sql<Totals['states'][number]>`select state, count(*)::int from forms.reply r where ${condition} group by state order by state`,
+  )
+  const counted = states.reduce((sum, { state, count }) => sum + (countedStates.includes(state) ? count : 0), 0)
+  return {
+    form,
+    fields: mergeFields(
+      releasedDesigns(form)
+        .toReversed()
+        .flatMap(({ fields }) => fields),
+    ),
+    condition,
+    units: live?.collection ? expectedUnits(node, live, period ?? periodOn(live, dayOf(ctx.now))) : undefined,
+    states,
+    counted,
+    withheld: live?.design.anonymous === true && counted < minAnonymousReplies,
+  }
+}
+
+/** Lists replies, newest first; anonymous ones in the random order of their ids. `q` searches the names of senders and organisations. */
+export async function listReplies(
+  ctx: Context,
+  keys: Keys,
+  { condition, withheld }: Results,
+  { q = '', state, ...paging }: QueryOf<typeof contract.listReplies>,
+): Promise<ReturnsOf<typeof contract.listReplies>> {
+  const { clause, toPage } = pageByOffset(paging)
+  if (withheld) return toPage([])
+  const matches =
+    q === '' ? sql`true` : sql`strpos(lower(concat(a.name, ' ', ${placeName(sql`r.sender_node_id`)})), lower(${q.trim()})) > 0`
+  const hasState = state === undefined ? sql`true` : sql`r.state = ${state}`
+  const replies = await ctx.query(
+    selectReplies(sql`${condition} and ${matches} and ${hasState} order by r.submitted_at desc, r.id ${clause}`),
+  )
+  return toPage(replies.map((reply) => ({ ...toReplyRow(reply), answers: openAnswers(keys, reply) })))
+}
+
+async function addUp(ctx: Context, keys: Keys, { fields, condition }: Results): Promise<FieldTotal[]> {
+  const totals = emptyTotals(fields)
+  let batch: Pick<StoredReply, 'id' | 'answersSealed'>[] = []
+  do {
+    const isNext: RawBuilder<unknown> = batch.length === 0 ? sql`true` : sql`r.id > ${batch.at(-1)?.id}`
+    batch = await ctx.query(
+      sql`select id, answers_sealed from forms.reply r where ${condition} and ${isCounted} and ${isNext} order by id limit ${batchSize}`,
+    )
+    for (const reply of batch) addAnswers(totals, openAnswers(keys, reply))
+  } while (batch.length === batchSize)
+  return totals
+}
+
+/** Decrypts and adds up every counted reply, so its time grows with their number. */
+export async function getTotals(ctx: Context, keys: Keys, results: Results): Promise<Totals> {
+  const { form, units, states, counted, withheld } = results
+  const answered = await ctx.query(
+    sql<{ period: string }>`select distinct period from forms.reply where form_id = ${form.id} and period is not null`,
+  )
+  const scheduled = form.live === undefined ? [] : listPeriods(form.live, dayOf(ctx.now))
+  return {
+    counted,
+    states,
+    withheld,
+    periods: [...new Set([...scheduled, ...answered.map(({ period }) => period)])].toSorted().toReversed(),
+    units:
+      units === undefined
+        ? null
+        : await ctx.get(
+            sql<Totals['units']>`select count(*)::int as expected, count(*) filter (where is_missing)::int as missing from (${units}) u`,
+          ),
+    fields: withheld ? [] : await addUp(ctx, keys, results),
+  }
+}
+
+/** Lists the units that still owe a reply. A voluntary form has none. */
+export async function listMissingUnits(
+  ctx: Context,
+  { units }: Results,
+  { q = '', ...paging }: QueryOf<typeof contract.listMissingUnits>,
+): Promise<MissingUnits> {
+  const { clause, toPage } = pageByOffset(paging)
+  if (units === undefined) return toPage([])
+  return toPage(
+    await ctx.query(sql<MissingUnits['items'][number]>`
+      select u.id, u.name, exists (select from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isCurrentPostSql}) as has_account
+      from (${units}) u where u.is_missing and strpos(u.name, ${q.trim()}) > 0 order by u.area_code, u.path ${clause}`),
+  )
+}
