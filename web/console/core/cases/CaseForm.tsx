@@ -3,6 +3,7 @@ import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
+import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
@@ -61,7 +62,7 @@ export function CaseForm({
     if (formRef.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
     if ([...faults.values()].every((fault) => fault === undefined)) {
       onSend(pickVisibleAnswers(form, answers), draft.clear)
-    }
+    } else scrollToError()
   }
   return (
     <form ref={formRef} className="member-form" noValidate onSubmit={submit} aria-label={act}>

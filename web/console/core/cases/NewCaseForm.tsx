@@ -47,6 +47,8 @@ export function NewCaseForm({ procedure, about, like, known, texts = [], ...rest
   const publishedCase = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== undefined })
   if (about !== undefined && publishedCase.isPending) return null
   if (procedure === 'article') return <Redirect to={editorPath(newId(), like?.id)} replace />
+  // Publishing a collection opens its request.
+  if (procedure === 'info-request') return <Redirect to="/forms?new=yes" replace />
   if (procedure === 'election')
     return (
       <Suspense>

@@ -1,6 +1,8 @@
 import { lazy, type ReactElement, Suspense } from 'react'
 import type { Attached, Chosen, Member } from '#procedures'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
+import { ClearChoiceButton } from '../../../shared/form/ClearChoiceButton.tsx'
+import { TableRows } from '../../../shared/form/TableRows.tsx'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { EntryField } from '../../ui/field/EntryField.tsx'
 import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
@@ -24,20 +26,29 @@ interface Props extends ProcedureFieldProps {
 export function ProcedureField({ error, ...props }: Props): ReactElement {
   const { field, value, onChange } = props
   const definition = { ...toFieldDefinition(field, useToday()), wide: true }
+  if (field.type === 'table') {
+    const rows = <TableRows {...props} error={error} Cell={ProcedureField} />
+    return <FormField definition={definition} control={rows} group error={error} value={value} onChange={onChange} />
+  }
   if (definition.type === 'radios' && definition.options.length > maxRadios) {
     const choices = optionsFrom(definition.options.map((option) => [String(option.value), option.label] as const))
     const dropdown = { ...definition, type: 'one of', none: '—', ...choices } as const
     return <FormField definition={dropdown} error={error} value={value} onChange={(next) => onChange(next === '' ? undefined : next)} />
   }
   const control = definition.type === 'custom' ? <CaseControl {...props} /> : undefined
-  return <FormField definition={definition} control={control} error={error} value={value} onChange={onChange} />
+  return (
+    <>
+      <FormField definition={definition} control={control} error={error} value={value} onChange={onChange} />
+      <ClearChoiceButton {...props} />
+    </>
+  )
 }
 
 /** The controls that only cases use: people, register entries, attachments and maps. */
 export function CaseControl({
   code,
   name,
-  field: { type, among },
+  field: { type, among, photos },
   organisationId = '',
   value,
   onChange,
@@ -50,7 +61,7 @@ export function CaseControl({
       </Suspense>
     )
   if (type === 'entry') return <EntryField {...aria} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
-  if (type === 'files') return <AttachmentsField files={(value ?? []) as Attached[]} onFiles={onChange} />
+  if (type === 'files') return <AttachmentsField files={(value ?? []) as Attached[]} photosOnly={photos} onFiles={onChange} />
   if (type === 'person')
     return (
       <div className="stack">

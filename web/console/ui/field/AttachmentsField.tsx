@@ -10,16 +10,17 @@ interface AttachmentsFieldProps {
   onFiles: (files: Attached[]) => void
   /** Heading to show when the field has no label. */
   title?: string
+  photosOnly?: boolean | undefined
   /** Also accepts Word and Excel files. */
   allowsOffice?: boolean
 }
 
 /** Uploads and removes the attachments of a record or an answer. */
-export function AttachmentsField({ files, onFiles, title, allowsOffice }: AttachmentsFieldProps) {
+export function AttachmentsField({ files, onFiles, title, photosOnly, allowsOffice }: AttachmentsFieldProps) {
   const t = useT()
   const toast = useToast()
   const id = useId()
-  const { send, sending, refused } = useFileUpload(files, onFiles, allowsOffice ? 'office' : undefined)
+  const { send, sending, refused, store } = useFileUpload(files, onFiles, allowsOffice ? 'office' : undefined)
   return (
     <section className="files" aria-label={title ?? t('console.files.title')}>
       {title !== undefined && <h4>{title}</h4>}
@@ -48,6 +49,7 @@ export function AttachmentsField({ files, onFiles, title, allowsOffice }: Attach
         className="unseen"
         type="file"
         multiple
+        accept={photosOnly ? 'image/*' : store.accept}
         onChange={(event) => {
           void send([...(event.target.files ?? [])])
           event.target.value = ''

@@ -1,5 +1,5 @@
 /** A single-page form for a few fields. The draft is stored on the device until it is submitted. */
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, pickVisibleAnswers } from '#procedures'
 import type { FormProps } from '../../../shared/membership/admission/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -27,9 +27,12 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
     field,
     fault: validateAnswer(key, field, answers, { today: today() }),
   }))
+  // An attachment reports back later, and must not undo what was typed meanwhile.
+  const latest = useRef(answers)
   function change(key: string, value: unknown) {
-    setAnswers({ ...answers, [key]: value })
-    saveDraft(accountId, draftKey, { ...answers, [key]: value })
+    latest.current = { ...latest.current, [key]: value }
+    setAnswers(latest.current)
+    saveDraft(accountId, draftKey, latest.current)
   }
   return (
     <form
@@ -46,7 +49,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
         const error = submitted && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
         const options = optionsInOrder(field.options ?? {}).map(([value, words]) => [value, t(words)] as const)
         const onChange = (value: unknown) => change(key, value)
-        if (field.type !== 'one of' || options.length <= maxInlineOptions)
+        if (field.type !== 'one of' || options.length <= maxInlineOptions || 'designed' in field)
           return (
             <ProcedureField
               key={key}
@@ -73,7 +76,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
       </button>
       {onClose !== undefined && (
         <button type="button" className="text" onClick={onClose}>
-          {t('admission.cancel')}
+          {t('formFields.cancel')}
         </button>
       )}
     </form>

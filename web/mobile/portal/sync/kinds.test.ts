@@ -16,7 +16,15 @@ const offlineOperationIds = operations
 const createCommand = (operation: string, body: object = { procedure: ':code' }): PendingCommand => ({
   id: '',
   operation,
-  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId', sessionId: ':sessionId', packId: ':packId', classId: ':classId' },
+  params: {
+    organisationId: 'o',
+    gatheringId: 'g',
+    caseId: ':caseId',
+    sessionId: ':sessionId',
+    packId: ':packId',
+    classId: ':classId',
+    replyId: ':replyId',
+  },
   body,
   postId: null,
   seq: 1,

@@ -48,6 +48,7 @@ const commandKinds = {
   'floating.putDoorCheck': { page: gatheringPage('/door'), form: true },
   'incidents.putFieldUpdate': { page: () => '/incidents', form: true },
   'announcements.signAnnouncement': { page: () => '/announcements' },
+  'forms.putReply': { page: ({ params }) => `/forms/replies/${params['replyId']}`, form: true },
   'study.finishChapter': { page: ({ params }) => `/study/${params['packId']}` },
   'training.checkIn': { page: ({ params }) => `/training/${params['classId']}` },
   'training.putRollCall': { page: ({ params }) => `/training/${params['classId']}/roll/${params['organisationId']}` },

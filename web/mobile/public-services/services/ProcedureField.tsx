@@ -3,9 +3,12 @@ import { getMyLife } from '#contract/party-life/anniversaries'
 import type { Attached, Chosen, Member } from '#procedures'
 import type { ValueProps } from '../../../shared/form/fields.ts'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
+import { ClearChoiceButton } from '../../../shared/form/ClearChoiceButton.tsx'
+import { TableRows } from '../../../shared/form/TableRows.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { today } from '../../ui/days.ts'
+import { FieldError } from '../../ui/form/FieldError.tsx'
 import { FormField, type RenderControl } from '../../ui/form/FormField.tsx'
 import { PersonSelect } from '../../ui/PersonSelect.tsx'
 import { EntryChoice } from './EntryChoice.tsx'
@@ -29,7 +32,7 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
   const { type } = field
   const { value, error, onChange } = state
   const definition = toFieldDefinition(field, today())
-  const why = field.why && t('mobile.services.why', { why: t(field.why) })
+  const why = field.designed ? undefined : field.why && t('mobile.services.why', { why: t(field.why) })
   // People, checkboxes, entries and files have one note for both the hint and the reason.
   const hint = definition.hint !== undefined && why !== undefined ? [definition.hint, <br key="break" />, why] : (definition.hint ?? why)
   // These two render their own card.
@@ -39,12 +42,22 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
   const card = (content: ReactElement, note: ReactNode): ReactElement => (
     <section className="card question">
       {content}
+      <ClearChoiceButton {...state} field={field} />
       {note !== undefined && <p className="note">{note}</p>}
     </section>
   )
+  if (type === 'table')
+    return card(
+      <fieldset>
+        <legend>{definition.label}</legend>
+        <TableRows {...state} code={code} field={field} Cell={ProcedureField} />
+        <FieldError error={error} />
+      </fieldset>,
+      hint,
+    )
   const picker = { label: definition.label, error, onChange }
   if (type === 'entry') return card(<EntryChoice {...picker} code={code} field={name} value={value as Chosen | undefined} />, hint)
-  if (type === 'files') return card(<FilesQuestion {...picker} value={(value ?? []) as Attached[]} />, hint)
+  if (type === 'files') return card(<FilesQuestion {...picker} photosOnly={field.photos} value={(value ?? []) as Attached[]} />, hint)
 
   const renderControl: RenderControl = (aria) =>
     type === 'spot' || type === 'outline' ? (
@@ -54,7 +67,7 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
     ) : (
       <MemberSelect {...aria} value={value} onChange={onChange} />
     )
-  const marksOptional = field.optional === true && definition.type !== 'radios'
+  const marksOptional = field.optional === true && !field.designed && definition.type !== 'radios'
   const label = marksOptional ? t('mobile.services.optional', { label: definition.label }) : definition.label
   return card(<FormField {...state} definition={{ ...definition, label }} renderControl={renderControl} onEnter={onEnter} />, why)
 }

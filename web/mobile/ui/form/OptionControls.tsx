@@ -16,7 +16,8 @@ export function Checkbox({ label, checked, onChange }: { label: string; checked:
 
 /** A card of checkboxes. The value lists the options in the order in which they were ticked. */
 export function CheckboxGroup({ definition: { label, hint, options }, value, error, onChange }: GroupProps): ReactElement {
-  const selected: unknown[] = Array.isArray(value) ? value : []
+  // A draft may hold an option that the form no longer offers, and that could not be unticked.
+  const selected: unknown[] = Array.isArray(value) ? value.filter((each) => options.some((option) => option.value === each)) : []
   return (
     <fieldset className="card question kinds">
       <legend>{label}</legend>

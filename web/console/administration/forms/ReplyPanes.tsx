@@ -1,0 +1,127 @@
+/** Writes, shows, corrects and withdraws a reply in the console. */
+import { Button } from 'antd'
+import { type ReactElement, useState } from 'react'
+import { useLocation } from 'wouter'
+import { getMyForm, getReply, putReply, withdrawReply } from '#contract/administration/forms'
+import type { Answers } from '#procedures'
+import { FormIntro } from '../../../shared/administration/forms/FormIntro.tsx'
+import {
+  createReplyTarget,
+  documentExtensions,
+  type FillableForm,
+  fillPath,
+  type ReplyTarget,
+  toRenderedForm,
+} from '../../../shared/administration/forms/forms.ts'
+import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/ReplyView.tsx'
+import { type AttachmentStore, AttachmentStoreContext, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Empty } from '../../../shared/states.tsx'
+import { CaseForm } from '../../core/cases/CaseForm.tsx'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+
+const attachmentStore: AttachmentStore = { accept: `image/*,${documentExtensions}`, save: (file) => uploadAttachment(file, 'office') }
+
+function ReplyForm({ target, onSent, ...rest }: { target: ReplyTarget; onSent: () => void; onClose?: () => void }): ReactElement {
+  const t = useT()
+  const { id: replyId, formId, version, organisationId, revision, design } = target
+  const { run, busy, problem } = useAction(putReply)
+  async function send(answers: Answers, clearDraft: () => void): Promise<void> {
+    await run({ params: { replyId }, body: { formId, version, organisationId, revision, answers } })
+    clearDraft()
+    onSent()
+  }
+  return (
+    <AttachmentStoreContext value={attachmentStore}>
+      <CaseForm
+        {...rest}
+        form={toRenderedForm(design)}
+        name={replyId}
+        act={t('officeForms.submit')}
+        before={target.answers}
+        busy={busy}
+        problem={problem}
+        onSend={(answers, clear) => void send(answers, clear).catch(() => {})}
+      />
+    </AttachmentStoreContext>
+  )
+}
+
+export function FillPane({ formId, organisationId }: { formId: string; organisationId: string | undefined }): ReactElement {
+  const t = useT()
+  const today = useToday()
+  const [, navigate] = useLocation()
+  const request = useOperation(getMyForm, { params: { formId }, query: { organisationId } })
+  const [replyId] = useState(() => newIdFor(`reply ${formId} ${organisationId}`))
+  function renderBody(form: FillableForm): ReactElement {
+    if (form.replyId !== null && !form.design.repeatable) return <ReplyPane replyId={form.replyId} />
+    if (!form.isOpen) return <Empty text={t('officeForms.closed')} />
+    // The phone app, which also runs on a desktop, remembers the surveys that the user has answered.
+    if (form.design.anonymous)
+      return (
+        <Button type="primary" href={fillPath(form)} target="_blank">
+          {t('formDesigner.openSurvey')}
+        </Button>
+      )
+    return <ReplyForm target={createReplyTarget(form, replyId, today)} onSent={() => navigate(`/forms?view=sent&reply=${replyId}`)} />
+  }
+  return (
+    <QueryBoundary request={request}>
+      {(form) => (
+        <>
+          <FormIntro form={form} />
+          {renderBody(form)}
+        </>
+      )}
+    </QueryBoundary>
+  )
+}
+
+export function ReplyPane({ replyId }: { replyId: string }): ReactElement {
+  const t = useT()
+  const params = { replyId }
+  const request = useOperation(getReply, { params })
+  const withdrawing = useAction(withdrawReply)
+  const [mode, setMode] = useState<'reading' | 'editing' | 'withdrawing'>('reading')
+  const finish = (): void => setMode('reading')
+  return (
+    <QueryBoundary request={request}>
+      {(reply) => (
+        <div className="stack printed-reply">
+          <h3>{reply.title}</h3>
+          <ReplyStatus reply={reply} />
+          {mode === 'editing' ? (
+            <ReplyForm target={reply} onSent={finish} onClose={finish} />
+          ) : (
+            <ReplyAnswers design={reply.design} answers={reply.answers} replyId={replyId} />
+          )}
+          {mode === 'reading' && (
+            <div className="buttons">
+              {reply.mayEdit && <Button onClick={() => setMode('editing')}>{t('officeForms.correct')}</Button>}
+              {reply.mayWithdraw && <Button onClick={() => setMode('withdrawing')}>{t('officeForms.withdraw')}</Button>}
+              <Button onClick={() => window.print()}>{t('formDesigner.printReply')}</Button>
+            </div>
+          )}
+          {mode === 'withdrawing' && (
+            <ConfirmPanel
+              label={t('officeForms.withdraw')}
+              submitLabel={t('officeForms.confirmWithdraw')}
+              cancelLabel={t('console.cancel')}
+              busy={withdrawing.busy}
+              onConfirm={() => void withdrawing.run({ params }).then(finish, () => {})}
+              onCancel={finish}
+            >
+              <p>{t('officeForms.withdrawEffect')}</p>
+              <FormError problem={withdrawing.problem} />
+            </ConfirmPanel>
+          )}
+        </div>
+      )}
+    </QueryBoundary>
+  )
+}

@@ -1,0 +1,65 @@
+/** The forms that the user can fill in, and their replies. */
+import type { ReactElement } from 'react'
+import { listMyForms, listMyReplies } from '#contract/administration/forms'
+import { fillableKey, getFillState } from '../../../shared/administration/forms/forms.ts'
+import { formatTimestamp } from '../../../shared/dates.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { FillPane, ReplyPane } from './ReplyPanes.tsx'
+import { ReplyStateBadge } from './StateBadges.tsx'
+
+const tones = { due: 'wait', open: 'accent', sent: 'ok' } as const
+
+export function FillableForms(): ReactElement {
+  const t = useT()
+  const request = useOperation(listMyForms, {})
+  return (
+    <ListPage
+      label={t('officeForms.views.fill')}
+      request={request}
+      empty={t('officeForms.noForms')}
+      idOf={fillableKey}
+      columns={[
+        { key: 'title', title: t('formDesigner.title'), cell: ({ design }) => <b>{design.title}</b> },
+        {
+          key: 'state',
+          title: t('formDesigner.state'),
+          cell: (form) => <StatusBadge tone={tones[getFillState(form)]}>{t(`officeForms.states.${getFillState(form)}`)}</StatusBadge>,
+        },
+        { key: 'owner', title: t('formDesigner.owner'), hideWhenNarrow: true, cell: ({ ownerName }) => ownerName },
+        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+        { key: 'due', title: t('formDesigner.closesOn'), cell: ({ dueOn, closesOn }) => dueOn ?? closesOn ?? '—' },
+      ]}
+      panes={{
+        fill(key) {
+          const [formId = '', organisationId] = key.split('_')
+          const title = request.data?.items.find(({ id }) => id === formId)?.design.title ?? t('officeForms.title')
+          return { title, wide: true, body: <FillPane formId={formId} organisationId={organisationId || undefined} /> }
+        },
+      }}
+    />
+  )
+}
+
+export function SentReplies(): ReactElement {
+  const t = useT()
+  const request = usePagedOperation(listMyReplies, {})
+  return (
+    <ListPage
+      label={t('officeForms.views.sent')}
+      request={request}
+      empty={t('officeForms.noReplies')}
+      idOf={({ id }) => id}
+      columns={[
+        { key: 'title', title: t('formDesigner.title'), cell: ({ title }) => <b>{title}</b> },
+        { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
+        { key: 'sender', title: t('formDesigner.sender'), hideWhenNarrow: true, cell: ({ senderName }) => senderName },
+        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+        { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
+      ]}
+      panes={{ reply: (id) => ({ title: t('officeForms.reply'), wide: true, body: <ReplyPane replyId={id} /> }) }}
+    />
+  )
+}

@@ -1,0 +1,85 @@
+import { Modal } from 'antd'
+import type { ReactElement } from 'react'
+import { useLocation } from 'wouter'
+import { collectionFrequencies, collectionLevels } from '#contract/administration/formDesign'
+import { publishForm } from '#contract/administration/forms'
+import { addDays } from '#rules'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import type { Questions } from '../../../../shared/questions.ts'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useToday } from '../../../ui/field/today.ts'
+import { type OfficeForm, resultsPath, useFormParams } from '../officeForm.ts'
+
+type Values = NonNullable<OfficeForm['versions'][number]['collection']> & { closesOn: string | null }
+
+/** The suggested time to answer, and the time for late replies after that. */
+const suggestedDays = 7
+
+/** Starts from the last publication. Dates that have passed are suggested anew. */
+function getInitialValues({ versions, closesOn }: OfficeForm, today: string): Values {
+  const last = versions.at(-1)?.collection
+  const firstOn = last && last.firstOn >= today ? last.firstOn : addDays(today, suggestedDays)
+  const until = last && last.until >= firstOn ? last.until : addDays(firstOn, suggestedDays)
+  return {
+    why: '',
+    level: 'DIRECT',
+    every: 'ONCE',
+    minutes: 10,
+    ...last,
+    firstOn,
+    until,
+    closesOn: closesOn !== null && closesOn >= today ? closesOn : null,
+  }
+}
+
+/** Publishes the saved draft. A collection from lower levels goes to the burden approval first. */
+export function PublishDialog({ form, onClose }: { form: OfficeForm; onClose: () => void }): ReactElement {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const params = useFormParams(form.id)
+  const publishing = useAction(publishForm)
+  const draft = useDraft(`publish ${form.id}`, getInitialValues(form, useToday()))
+  const { audience } = form.design
+  const isCollection = audience === 'COLLECTION'
+  const caption = (name: Exclude<keyof Values, 'closesOn'>): { label: string; sentAs: string } => ({
+    label: t(`formDesigner.collection.${name}`),
+    sentAs: `collection.${name}`,
+  })
+  const fields: Questions<Values> = isCollection
+    ? {
+        why: { ...caption('why'), type: 'text', longest: 500, wide: true },
+        level: { ...caption('level'), type: 'one of', options: collectionLevels },
+        every: { ...caption('every'), type: 'one of', options: collectionFrequencies },
+        only: { ...caption('only'), type: 'text', longest: 2000, wide: true, hint: t('formDesigner.onlyHint') },
+        firstOn: {
+          ...caption('firstOn'),
+          type: 'day',
+          needed: true,
+          also: (day) => (day !== null && day > draft.value.until ? { until: addDays(day, suggestedDays) } : {}),
+        },
+        until: { ...caption('until'), type: 'day', needed: true, hint: t('formDesigner.untilHint') },
+        minutes: { ...caption('minutes'), type: 'count', most: 10_000 },
+      }
+    : { closesOn: { type: 'day', label: t('formDesigner.optionalClosesOn') } }
+  return (
+    <Modal open title={t('formDesigner.publish')} width={620} footer={null} onCancel={onClose}>
+      <Form
+        draft={draft}
+        fields={fields}
+        action={publishing}
+        submitLabel={t(isCollection ? 'formDesigner.submitForReview' : 'formDesigner.confirmPublish')}
+        follows={[
+          t(`formDesigner.audiences.${audience}`),
+          t(form.liveVersion === null ? 'formDesigner.firstVersion' : 'formDesigner.nextVersion'),
+        ]}
+        onSend={({ closesOn, ...collection }) =>
+          publishing.run({ params, body: { revision: form.revision, ...(isCollection ? { collection } : { closesOn }) } })
+        }
+        onDone={() => navigate(resultsPath(form.id))}
+        onLeave={onClose}
+      />
+    </Modal>
+  )
+}

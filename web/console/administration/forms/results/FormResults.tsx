@@ -1,0 +1,101 @@
+/** One of the office's forms: its state and actions, and tabs for totals, replies, missing units and versions. */
+import type { ReactElement } from 'react'
+import { Link } from 'wouter'
+import { formAudiences } from '#contract/administration/formDesign'
+import { getTotals } from '#contract/administration/forms'
+import { formatDate } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
+import { TabLinks } from '../../../ui/TabLinks.tsx'
+import { useUrlState } from '../../../ui/urls.ts'
+import { type OfficeForm, resultsPath, useFormParams } from '../officeForm.ts'
+import { PhonePreview } from '../PhonePreview.tsx'
+import { FormStateBadge } from '../StateBadges.tsx'
+import { FormActions } from './FormActions.tsx'
+import { MissingUnits, ReplyList } from './ReplyLists.tsx'
+import { Totals } from './Totals.tsx'
+import { RequestLink, Versions } from './Versions.tsx'
+
+type Tab = 'totals' | 'replies' | 'missing' | 'preview' | 'versions'
+
+function listTabs({ liveVersion, mayReadReplies, audience, versions }: OfficeForm): Tab[] {
+  const isReleased = liveVersion !== null
+  const shown: Record<Tab, boolean> = {
+    totals: isReleased,
+    replies: isReleased && mayReadReplies,
+    missing: isReleased && audience === 'COLLECTION',
+    preview: !isReleased,
+    versions: versions.length > 0,
+  }
+  return (Object.keys(shown) as Tab[]).filter((tab) => shown[tab])
+}
+
+export function FormResults({ form }: { form: OfficeForm }): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  const address = useUrlState()
+  const params = useFormParams(form.id)
+  const enabled = form.liveVersion !== null
+  const periods = useOperation(getTotals, { params, query: {} }, { enabled }).data?.periods ?? []
+  // A periodic collection opens on its latest period: adding up head counts over several months would mislead.
+  const chosen = address.get('period')
+  const period = chosen === 'all' ? undefined : (periods.find((day) => day === chosen) ?? periods[0])
+  const totals = useOperation(getTotals, { params, query: { period } }, { enabled, refetchInterval: 60_000 })
+  const tabs = listTabs(form)
+  const tab = tabs.find((each) => each === address.get('tab')) ?? tabs[0]
+  const pathOf = (to: Tab): string => `${resultsPath(form.id)}&tab=${to}${chosen === undefined ? '' : `&period=${chosen}`}`
+  const latest = form.versions.at(-1)
+  return (
+    <>
+      <div className="forms-head stack">
+        <div className="form-title">
+          <Link href="/forms" className="back">
+            {t('officeForms.toList')}
+          </Link>
+          <h2>{form.title || t('formDesigner.untitled')}</h2>
+          <FormStateBadge state={form.state} />
+          <span className="quiet">{t(formAudiences.words[form.audience])}</span>
+          {form.closesOn !== null && (
+            <span className="quiet">{t('formDesigner.acceptsUntil', { day: formatDate(form.closesOn, language) })}</span>
+          )}
+          {latest && form.hasUnpublishedChanges && <span className="flag wait">{t('formDesigner.unpublished')}</span>}
+          {periods.length > 0 && (
+            <NativeSelect
+              aria-label={t('formDesigner.period')}
+              none={t('formDesigner.allPeriods')}
+              options={periods}
+              nameOf={(day) => t('formDesigner.periodOf', { day: formatDate(day, language) })}
+              value={period ?? ''}
+              onChoose={(day = 'all') => address.set({ period: day })}
+            />
+          )}
+        </div>
+        <FormActions form={form} period={period} />
+        {latest?.request && latest.version !== form.liveVersion && (
+          <p className="note">
+            {t('formDesigner.reviewState', { version: latest.version, state: t(latest.request.stateWords) })}{' '}
+            <RequestLink caseId={latest.request.caseId} label={t('formDesigner.openReview')} />
+          </p>
+        )}
+        <TabLinks
+          className="tabs"
+          label={t('formDesigner.results')}
+          links={tabs.map((key) => ({ key, href: pathOf(key), name: t(`formDesigner.tabs.${key}`), current: key === tab }))}
+        />
+      </div>
+      {tab === 'totals' && (
+        <QueryBoundary request={totals}>{(data) => <Totals totals={data} missingPath={pathOf('missing')} />}</QueryBoundary>
+      )}
+      {tab === 'replies' && <ReplyList form={form} period={period} isWithheld={totals.data?.withheld === true} />}
+      {tab === 'missing' && <MissingUnits form={form} period={period} />}
+      {tab === 'preview' && (
+        <div className="page stack form-totals">
+          <PhonePreview design={form.design} />
+        </div>
+      )}
+      {tab === 'versions' && <Versions form={form} />}
+    </>
+  )
+}

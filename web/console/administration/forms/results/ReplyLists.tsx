@@ -1,0 +1,101 @@
+/** The replies to a form, and the units that still owe one. */
+import type { ReactElement } from 'react'
+import { listMissingUnits, listReplies, replyStates } from '#contract/administration/forms'
+import type { ReturnsOf } from '#contract/operation'
+import { compileDesign, type FormDesign } from '#procedures'
+import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administration/forms/ReplyView.tsx'
+import { formatTimestamp } from '../../../../shared/dates.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
+import type { Column } from '../../../ui/list/DataTable.tsx'
+import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
+import { useFilters } from '../../../ui/list/filters.tsx'
+import { ListPage, ListToolbar } from '../../../ui/list/ListPage.tsx'
+import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { type OfficeForm, useFormParams } from '../officeForm.ts'
+import { ReplyPane } from '../ReplyPanes.tsx'
+import { ReplyStateBadge } from '../StateBadges.tsx'
+
+type ReplyRow = ReturnsOf<typeof listReplies>['items'][number]
+type Unit = ReturnsOf<typeof listMissingUnits>['items'][number]
+
+interface ListProps {
+  form: OfficeForm
+  period: string | undefined
+}
+
+/** The pane and the export have every answer. */
+const maxAnswerColumns = 4
+
+export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld: boolean }): ReactElement {
+  const t = useT()
+  const filters = useFilters({
+    name: { type: 'text', label: t('formDesigner.searchReplies') },
+    status: { type: 'one of', label: t('formDesigner.state'), none: t('formDesigner.anyState'), options: replyStates },
+  })
+  const request = usePagedOperation(listReplies, {
+    params: useFormParams(form.id),
+    query: { period, q: filters.chosen.name, state: filters.chosen.status },
+  })
+  const designOf = (number: number | null): FormDesign => form.versions.find(({ version }) => version === number)?.design ?? form.design
+  const compiled = new Map(form.versions.map(({ version, design }) => [version, compileDesign(design)]))
+  const senderColumns: Column<ReplyRow>[] = [
+    { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+    { key: 'sender', title: t('formDesigner.sender'), cell: ({ senderName }) => senderName },
+    { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
+    { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
+  ]
+  const answerColumns = designOf(form.liveVersion)
+    .fields.filter(({ prefill }) => prefill !== 'NAME' && prefill !== 'ORGANISATION')
+    .slice(0, maxAnswerColumns)
+    .map(({ key, label, type }): Column<ReplyRow> => ({
+      key: `answer ${key}`,
+      title: label,
+      number: type === 'NUMBER',
+      hideWhenNarrow: !form.anonymous,
+      cell: ({ version, answers }) => formatReplyAnswer(compiled.get(version)?.[key], answers[key]),
+    }))
+  return (
+    <ListPage
+      {...(!form.anonymous && { filters })}
+      label={t('formDesigner.tabs.replies')}
+      request={request}
+      hasOwnExport
+      empty={t(isWithheld ? 'formDesigner.withheld' : filters.narrowed ? 'formDesigner.noMatch' : 'officeForms.noReplies')}
+      idOf={({ id }) => id}
+      columns={form.anonymous ? answerColumns : [...senderColumns, ...answerColumns]}
+      panes={{
+        reply(replyId) {
+          const row = request.data?.items.find(({ id }) => id === replyId)
+          const body = form.anonymous ? (
+            row && <ReplyAnswers design={designOf(row.version)} answers={row.answers} />
+          ) : (
+            <ReplyPane replyId={replyId} />
+          )
+          return { title: t('officeForms.reply'), body }
+        },
+      }}
+    />
+  )
+}
+
+export function MissingUnits({ form, period }: ListProps): ReactElement {
+  const t = useT()
+  const filters = useFilters({ name: { type: 'text', label: t('formDesigner.searchUnits') } })
+  const request = usePagedOperation(listMissingUnits, { params: useFormParams(form.id), query: { period, q: filters.chosen.name } })
+  const columns: Column<Unit>[] = [
+    { key: 'name', title: t('formDesigner.unit'), cell: ({ name }) => name },
+    {
+      key: 'account',
+      title: t('formDesigner.account'),
+      cell: ({ hasAccount }) => t(hasAccount ? 'formDesigner.hasAccount' : 'formDesigner.noAccount'),
+    },
+  ]
+  const list = { label: t('formDesigner.tabs.missing'), request, columns, idOf: ({ id }: Unit) => id }
+  return (
+    <div className="page">
+      <ListToolbar request={request} filters={filters} acts={<ExportListButton {...list} />} />
+      <QueryTable {...list} empty={t(filters.narrowed ? 'formDesigner.noMatch' : 'formDesigner.noneMissing')} />
+    </div>
+  )
+}

@@ -1,0 +1,5 @@
+export { ApprovalPanel, RequestedFormPanel } from '../../shared/administration/forms/CasePanels.tsx'
+export { FillPage } from '../administration/forms/FillPage.tsx'
+export { FormsPage } from '../administration/forms/FormsPage.tsx'
+export { NewRequestPage } from '../administration/forms/NewRequestPage.tsx'
+export { ReplyPage } from '../administration/forms/ReplyPage.tsx'
