@@ -62,7 +62,7 @@ async function openConsole(who: string, path = ''): Promise<Page> {
  */
 async function takeStep(who: string, kind: string | RegExp, what: string, step: string, answers?: FormAnswers): Promise<Page> {
   const page = await openConsole(who)
-  const lines = page.getByRole('listitem').filter({ hasText: kind })
+  const lines = page.getByRole('region', { name: '待办事项' }).getByRole('listitem').filter({ hasText: kind })
   await lines.first().waitFor()
   const own = lines.filter({ hasText: what })
   const waiting = ((await own.count()) > 0 ? own : lines).first()

@@ -9,7 +9,7 @@ interface SharedEntry {
 }
 
 export const sharedEntries: readonly SharedEntry[] = [
-  { title: { zh: '党组织', en: 'Organisations' }, pages: ['organisation', 'organisationList', 'changes'] },
+  { title: { zh: '党组织', en: 'Organisations' }, pages: ['organisationList', 'organisation', 'changes'] },
   { pages: ['members', 'standing', 'national'] },
   { pages: ['gatherings', 'year', 'reviews'] },
 
