@@ -3,9 +3,10 @@ import type { ReactElement } from 'react'
 import { getForm } from '#contract/administration/forms'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
+import { WorkAreaPage } from '../../core/cases/WorkAreaPage.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { TabLinks } from '../../ui/TabLinks.tsx'
-import { useUrlState, workPath } from '../../ui/urls.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { Designer } from './designer/Designer.tsx'
 import { FormList } from './FormList.tsx'
 import { useFormParams } from './officeForm.ts'
@@ -14,7 +15,8 @@ import { FormResults } from './results/FormResults.tsx'
 import './forms.css'
 
 const views = ['manage', 'fill', 'sent'] as const
-const lists = { manage: FormList, fill: FillableForms, sent: SentReplies }
+const Approvals = (): ReactElement => <WorkAreaPage only="form-approval" />
+const lists = { manage: FormList, fill: FillableForms, sent: SentReplies, approve: Approvals }
 
 export function FormsPage(): ReactElement {
   const t = useT()
@@ -23,11 +25,12 @@ export function FormsPage(): ReactElement {
   const request = useOperation(getForm, { params: useFormParams(formId ?? '') }, { enabled: formId !== undefined })
   const Detail = address.get('design') === undefined ? FormResults : Designer
   if (formId !== undefined) return <QueryBoundary request={request}>{(form) => <Detail key={form.id} form={form} />}</QueryBoundary>
-  const view = views.find((each) => each === address.get('view')) ?? 'manage'
+  // Links to cases name their procedure in `kind`.
+  const view = address.get('kind') === undefined ? (views.find((each) => each === address.get('view')) ?? 'manage') : 'approve'
   const List = lists[view]
   const links = [
     ...views.map((key) => ({ key, href: `/forms?view=${key}`, name: t(`officeForms.views.${key}`), current: key === view })),
-    { key: 'approve', href: `${workPath('data', 'form-approval')}&view=waiting`, name: t('officeForms.approve'), current: false },
+    { key: 'approve', href: '/forms?kind=form-approval', name: t('officeForms.approve'), current: view === 'approve' },
   ]
   return (
     <>

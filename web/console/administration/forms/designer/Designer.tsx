@@ -4,7 +4,7 @@ import { Button } from 'antd'
 import { type ReactElement, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
-import { checkDesign, type DesignFault, type DesignField, designLimits } from '#procedures'
+import { checkDesign, type DesignFault, type DesignField, designLimits, type FormDesign } from '#procedures'
 import { scrollToError } from '../../../../shared/focus.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
@@ -48,10 +48,13 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
   const [selectedKey, select] = useState<string>()
   const [wasChecked, setChecked] = useState(false)
   const [isPublishing, setPublishing] = useState(false)
+  const [refused, setRefused] = useState<{ design: FormDesign; faults: DesignFault[] }>()
   const index = fields.findIndex(({ key }) => key === selectedKey)
   const selected = fields[index]
-  const published = form.versions.map((version) => version.design)
-  const allFaults = checkDesign(design, published)
+  const live = form.versions.filter(({ version }) => version === form.liveVersion).map((version) => version.design)
+  const localFaults = checkDesign(design, live)
+  // The server's faults are located by position, so they hold only until the next edit.
+  const allFaults = refused?.design === design ? refused.faults : localFaults
   // A new form is not marked as wrong before the user has begun.
   const faults = allFaults.filter(({ path }) => wasChecked || (path !== 'title' && path !== 'fields'))
   const keyOf = ({ path }: DesignFault): string | undefined => fields[Number(/^fields\.(\d+)/.exec(path)?.[1])]?.key
@@ -82,10 +85,15 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
   }
   function publish(): void {
     setChecked(true)
-    const [first] = allFaults
+    const [first] = localFaults
     if (first === undefined) return save(() => setPublishing(true))
     select(keyOf(first))
     scrollToError()
+  }
+  function showServerFaults(found: DesignFault[]): void {
+    setPublishing(false)
+    setRefused({ design, faults: found })
+    select(found.map(keyOf)[0])
   }
   const copySelected = (): void => selected && insert(copyField(selected, fields))
   const heading = t(selected ? 'formDesigner.properties' : 'formDesigner.settings')
@@ -169,7 +177,7 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
         </section>
         <PhonePreview design={design} selectedKey={selectedKey} />
       </div>
-      {isPublishing && <PublishDialog form={form} onClose={() => setPublishing(false)} />}
+      {isPublishing && <PublishDialog form={form} onFaults={showServerFaults} onClose={() => setPublishing(false)} />}
     </div>
   )
 }

@@ -3,7 +3,9 @@ import type { ReactElement } from 'react'
 import { useLocation } from 'wouter'
 import { collectionFrequencies, collectionLevels } from '#contract/administration/formDesign'
 import { publishForm } from '#contract/administration/forms'
+import type { DesignFault } from '#procedures'
 import { addDays } from '#rules'
+import type { Problem } from '../../../../shared/client.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import type { Questions } from '../../../../shared/questions.ts'
@@ -34,8 +36,17 @@ function getInitialValues({ versions, closesOn }: OfficeForm, today: string): Va
   }
 }
 
+interface PublishDialogProps {
+  form: OfficeForm
+  /** Receives the faults that only the server can find, such as a field that asks for data which the platform holds. */
+  onFaults: (faults: DesignFault[]) => void
+  onClose: () => void
+}
+
+const designPath = 'body.design.'
+
 /** Publishes the saved draft. A collection from lower levels goes to the burden approval first. */
-export function PublishDialog({ form, onClose }: { form: OfficeForm; onClose: () => void }): ReactElement {
+export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): ReactElement {
   const t = useT()
   const [, navigate] = useLocation()
   const params = useFormParams(form.id)
@@ -63,6 +74,16 @@ export function PublishDialog({ form, onClose }: { form: OfficeForm; onClose: ()
         minutes: { ...caption('minutes'), type: 'count', most: 10_000 },
       }
     : { closesOn: { type: 'day', label: t('formDesigner.optionalClosesOn') } }
+  async function publish({ closesOn, ...collection }: Values): Promise<void> {
+    try {
+      await publishing.run({ params, body: { revision: form.revision, ...(isCollection ? { collection } : { closesOn }) } })
+    } catch (error) {
+      const faults = (error as Problem).fields.filter(({ path }) => path.startsWith(designPath))
+      if (faults.length > 0)
+        onFaults(faults.map(({ path, message }) => ({ path: path.slice(designPath.length), sentence: { zh: message, en: message } })))
+      throw error
+    }
+  }
   return (
     <Modal open title={t('formDesigner.publish')} width={620} footer={null} onCancel={onClose}>
       <Form
@@ -74,9 +95,7 @@ export function PublishDialog({ form, onClose }: { form: OfficeForm; onClose: ()
           t(`formDesigner.audiences.${audience}`),
           t(form.liveVersion === null ? 'formDesigner.firstVersion' : 'formDesigner.nextVersion'),
         ]}
-        onSend={({ closesOn, ...collection }) =>
-          publishing.run({ params, body: { revision: form.revision, ...(isCollection ? { collection } : { closesOn }) } })
-        }
+        onSend={publish}
         onDone={() => navigate(resultsPath(form.id))}
         onLeave={onClose}
       />

@@ -45,7 +45,7 @@ export function FormActions({ form, period }: { form: OfficeForm; period: string
   return (
     <>
       <div className="buttons">
-        {isReleased && (
+        {isReleased && form.mayReadReplies && (
           <Button type="primary" loading={download.taking === 'totals'} onClick={() => download.take('totals')}>
             {t('formDesigner.exportTotals')}
           </Button>

@@ -21,12 +21,12 @@ import { RequestLink, Versions } from './Versions.tsx'
 type Tab = 'totals' | 'replies' | 'missing' | 'preview' | 'versions'
 
 function listTabs({ liveVersion, mayReadReplies, audience, versions }: OfficeForm): Tab[] {
-  const isReleased = liveVersion !== null
+  const hasResults = liveVersion !== null && mayReadReplies
   const shown: Record<Tab, boolean> = {
-    totals: isReleased,
-    replies: isReleased && mayReadReplies,
-    missing: isReleased && audience === 'COLLECTION',
-    preview: !isReleased,
+    totals: hasResults,
+    replies: hasResults,
+    missing: hasResults && audience === 'COLLECTION',
+    preview: !hasResults,
     versions: versions.length > 0,
   }
   return (Object.keys(shown) as Tab[]).filter((tab) => shown[tab])
@@ -37,7 +37,7 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
   const language = useLanguage()
   const address = useUrlState()
   const params = useFormParams(form.id)
-  const enabled = form.liveVersion !== null
+  const enabled = form.liveVersion !== null && form.mayReadReplies
   const periods = useOperation(getTotals, { params, query: {} }, { enabled }).data?.periods ?? []
   // A periodic collection opens on its latest period: adding up head counts over several months would mislead.
   const chosen = address.get('period')
@@ -79,6 +79,7 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
             <RequestLink caseId={latest.request.caseId} label={t('formDesigner.openReview')} />
           </p>
         )}
+        {!form.mayReadReplies && <p className="note">{t('officeForms.restricted')}</p>}
         <TabLinks
           className="tabs"
           label={t('formDesigner.results')}
