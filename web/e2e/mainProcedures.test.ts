@@ -7,6 +7,7 @@ import { catchUp, setClock, sql, transact } from '#platform'
 import { runJobToEnd } from '../../server/test/harness/passTime.ts'
 import { type TestSite, checkPage as lookedAt, createTestSite, goToConsolePage, waitForLoaded, syncClock } from './testSite.ts'
 import { type FormAnswers, fillForm } from './fillForm.ts'
+import { addField } from './daily-work/forms.ts'
 import { callApi } from './phone.ts'
 
 let site: TestSite
@@ -259,15 +260,18 @@ test('指挥调度: a case that a program opened is graded, handled on site, clo
 
 test('报表任务下发: an information request is approved, then stopped after a branch objects', { timeout: 480_000 }, async () => {
   const rest = '每个支部报一张展板照片'
-  const desk = await submitCase('杨志强', '/figures?kind=info-request&new=yes', {
-    报送内容: rest,
-    依据和用途: '年底汇报用',
-    报送层级: ['党支部'],
-    报送频次: ['每月'],
-    首次报送期限: inDays(10),
-    停报日期: inDays(180),
-    单次用时: '30',
-  })
+  // The address of the former free-text request leads to the form designer.
+  const desk = await openConsole('杨志强', '/figures?kind=info-request&new=yes')
+  await desk.getByRole('button', { name: '创建空白表单' }).click()
+  await desk.getByLabel('表单名称').fill(rest)
+  await addField(desk, '图片', '展板')
+  await desk.getByRole('button', { name: '发布表单' }).click()
+  await desk.getByLabel('报送层级').selectOption({ label: '党支部' })
+  await desk.getByLabel('报送频次').selectOption({ label: '每月' })
+  await fillForm(desk.getByRole('dialog'), { 依据和用途: '年底汇报用', 首次报送期限: inDays(10), 停报日期: inDays(180), 单次用时: '30' })
+  await desk.getByRole('button', { name: '提交审核' }).click()
+  await desk.getByRole('link', { name: '查看审核详情' }).click()
+  await desk.locator('.beside-record .time-line').waitFor()
   await checkFormPage(desk, 'burden')
   await takeStep('王海燕', '报表任务下发', rest, '同意下发')
   const phone = await openTasksOnPhone('白云芬')

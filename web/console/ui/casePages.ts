@@ -30,6 +30,7 @@ export const pageKinds: Partial<Record<PageId, readonly string[]>> = {
   topics: ['topic', 'topic-say', 'neighbour', 'volunteer-hours'],
   disclosures: ['disclosure', 'open-question', 'village-decision'],
   inspections: ['inspection'],
+  forms: ['form-approval'],
 }
 
 /** The page that lists a procedure's cases. */
