@@ -113,9 +113,10 @@ function createCompiler(code: string, forms: Readonly<Record<string, Form>>) {
     if (first !== undefined) throw new Error(`${code}: ${formatConditionError(condition, first)}`)
     return carried
   }
-  const field = ({ when, must, reckoned, ...rest }: Field): Field<CompiledCondition> => ({
+  const field = ({ when, must, reckoned, columns, ...rest }: Field): Field<CompiledCondition> => ({
     ...rest,
     ...(reckoned === undefined ? {} : { reckoned: carry(reckoned, 'double') }),
+    ...(columns === undefined ? {} : { columns: mapValues(columns, field) }),
     ...(when === undefined ? {} : { when: carry(when) }),
     ...(must === undefined ? {} : { must: { ...must, hold: carry(must.hold) } }),
   })

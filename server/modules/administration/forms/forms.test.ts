@@ -8,7 +8,7 @@ import { type DesignField, type FormDesign, listFormTemplates } from '#procedure
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
-import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
+import { type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 
 let testApp: TestApp
 let county: Desk
@@ -177,6 +177,19 @@ test('a reply queued before a new version and before closing arrives in its own 
   const later = await testApp.signIn('MEMBER', '甲村党支部')
   expect((await later.call(contract.getMyForm, { params: { formId: id } })).isOpen).toBe(false)
   expect((await later.refusal(contract.putReply, replyTo(id, {}, { version: 2, deviceAt }))).detail).toContain('已停止收集')
+})
+
+test('a department’s form reaches the townships’ offices and no party organisation', async () => {
+  await seedOffices(testApp)
+  const head = await deskAt(testApp, '马国栋', '532530000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const town = await deskAt(testApp, '罗小琴', '532530102000')
+  const { id } = await publish(head, designOf({ audience: 'ORGANISATIONS', approvals: ['OWNER'] }))
+  expect((await town.person.call(contract.listMyForms)).items).toMatchObject([{ id, organisationId: town.organisationId }])
+  const { id: replyId } = await town.person.call(contract.putReply, replyTo(id, { visits: 1 }))
+  await head.take(replyId, 'approve1')
+  expect((await town.person.call(contract.getReply, { params: { replyId } })).state).toBe('APPROVED')
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  expect((await province.refusal(contract.getReply, { params: { replyId } })).code).toBe('NOT_FOUND')
 })
 
 /** Returns every row of every table, prefixed with the table's name. */

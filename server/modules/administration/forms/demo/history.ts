@@ -87,7 +87,8 @@ async function seedCollection(
     until: daysAgo(demo, -30),
     minutes: 10,
   } as const
-  const { id, versions } = await publish(demo, author, premises, collection)
+  const design = level === 'BRANCH' ? { ...premises, title: '村民小组活动室修缮需求摸底' } : premises
+  const { id, versions } = await publish(demo, author, design, collection)
   await decide(approver, daysAgo(demo, 5), versions[0]?.requestId ?? '', 'agree')
   const unitIds = (await listAddressees(ctx, author.node, collection)).map((unit) => unit.id).filter((unitId) => !tourIds.includes(unitId))
   for (const [n, unit] of (await findPlaces(ctx, unitIds.slice(1, 13))).entries()) {
