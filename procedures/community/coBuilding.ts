@@ -21,7 +21,7 @@ export const coBuilding = procedure({
   forms: {
     agreement: {
       contact: {
-        words: { zh: '哪个单位？有事找谁，电话多少？', en: 'What is the unit’s name, contact and phone number?' },
+        words: { zh: '单位名称、联系人和电话是什么？', en: 'What is the unit’s name, contact and phone number?' },
         short: { zh: '单位、联系人及电话', en: 'Unit, contact and phone' },
         type: 'text',
         listed: true,

@@ -113,9 +113,9 @@ export function validateAnswer(
   answers: Answers,
   context: ValidationContext = {},
 ): LocalizedText | undefined {
-  const { words, optional, must } = field
+  const { words, short = words, optional, must } = field
   const value = answers[key]
-  if (isEmpty(value)) return optional === true ? undefined : say(`请填写：${words.zh}`, `Required: ${words.en}`)
+  if (isEmpty(value)) return optional === true ? undefined : say(`请填写：${short.zh}`, `Required: ${short.en}`)
   const fault = validateFormat(field, value) ?? validateDateTiming(field, value as string, context)
   return fault ?? (must !== undefined && evaluateExpression(must.hold, { answers }) === false ? must.says : undefined)
 }
@@ -136,7 +136,7 @@ function validateDateTiming(
 export const getMaxTextLength = ({ long }: { long?: true | undefined }): number => maxLengths[long === true ? 'article' : 'answer']
 
 function validateFormat(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
-  const { words, type, long, telephone, options = {} } = field
+  const { words, short = words, type, long, telephone, options = {} } = field
   if (type === 'person') return isPerson(value) ? validatePerson(value) : say('请填写姓名和身份证号', 'Enter the name and ID number')
   if (type === 'files') {
     const maxFiles = attachmentLimits[field.pages === true ? 'pages' : 'files']
@@ -164,7 +164,7 @@ function validateFormat(field: Field<CompiledCondition>, value: unknown): Locali
     const isValid = chosen.every((one) => typeof one === 'string' && Object.hasOwn(options, one))
     return isValid ? undefined : say('请从列表中选择', 'Choose from the list')
   }
-  if (typeof value !== 'string') return say(`请填写“${words.zh}”`, `Fill in “${words.en}”`)
+  if (typeof value !== 'string') return say(`请填写“${short.zh}”`, `Fill in “${short.en}”`)
   if (type === 'day')
     return isDay(value) && value >= '1900' && value < '2200' ? undefined : say('请填写日期，如2026-03-31', 'Enter a date, e.g. 2026-03-31')
   if (type === 'year') return /^(19|20|21)\d\d$/.test(value) ? undefined : say('请填写年份，如2026', 'Enter a year, e.g. 2026')
@@ -197,9 +197,10 @@ const maxOutlineMetres = 50_000
 /** Ten billion yuan, in 分. */
 const maxMoney = 1e12
 
-function validateNumber({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+function validateNumber(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+  const { words, short = words, type, between, fractions } = field
   const isNumber = typeof value === 'number' && Number.isFinite(value) && value >= 0
-  if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应为数字`, `“${words.en}” must be a number`)
+  if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${short.zh}”应为数字`, `“${short.en}” must be a number`)
   if (type === 'money' && value > maxMoney) return say('金额超出上限，请核对', 'Amount exceeds the limit')
   if (between === undefined) return undefined
   const [min, max] = between
@@ -251,15 +252,15 @@ function findExpectedShape(type: Field<unknown>['type'], value: unknown): string
 }
 
 /** Gives API clients a more exact cause than `validateFormat`. It is separate so that the phone does not download these texts. */
-function explainFormatError({ type, words }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+function explainFormatError({ type, words, short = words }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const shape = findExpectedShape(type, value)
-  if (shape !== undefined) return say(`“${words.zh}”的数据格式应为 ${shape}`, `“${words.en}” must have the shape ${shape}`)
+  if (shape !== undefined) return say(`“${short.zh}”的数据格式应为 ${shape}`, `“${short.en}” must have the shape ${shape}`)
   if (type === 'files' && !(value as unknown[]).every(isAttached))
     return say(`文件名最多${maxFileNameLength}个字`, `A file name can have at most ${maxFileNameLength} characters`)
   if (typeof value !== 'number') return undefined
-  if (value < 0) return say(`“${words.zh}”不能为负数`, `“${words.en}” cannot be negative`)
+  if (value < 0) return say(`“${short.zh}”不能为负数`, `“${short.en}” cannot be negative`)
   if (type === 'money' && !Number.isInteger(value))
-    return say(`“${words.zh}”应为以分为单位的整数`, `“${words.en}” must be a whole number of fen`)
+    return say(`“${short.zh}”应为以分为单位的整数`, `“${short.en}” must be a whole number of fen`)
   return undefined
 }
 
