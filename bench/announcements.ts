@@ -9,7 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import * as api from '#contract/administration/announcements'
 import { agencies } from '#modules/directory/agencies'
-import { createHookRegistry, openPool, type RawBuilder, readKeys, sessionCookie, sql, transact, withHooks } from '#platform'
+import { createHookRegistry, openPool, type RawBuilder, readSecrets, sessionCookie, sql, transact, withHooks } from '#platform'
 import { dayOf } from '#rules'
 import { modules } from '../server/modules.ts'
 import { call, secondsSince } from './api.ts'
@@ -17,7 +17,7 @@ import { createBenchEnvironment } from './environment.ts'
 import { type Headers, openApp } from './installation.ts'
 import { buildProvince, vacuum } from './province.ts'
 import { startServer } from './server.ts'
-import { describeMachine, formatNumber, formatTable, loadAverage } from './table.ts'
+import { describeMachine, formatNumber, formatTable } from './table.ts'
 
 const { values } = parseArgs({ options: { branches: { type: 'string', default: '150000' }, data: { type: 'string' } } })
 const branches = Number(values.branches)
@@ -32,19 +32,19 @@ const countRows = async (from: RawBuilder<unknown>): Promise<number> =>
 /** Gives each lower organisation an officer, and signs in an administrator of the top organisation. */
 async function prepare(): Promise<Headers> {
   await buildProvince(url, { branches, members: branches, gatherings: 1 })
+  const phone = readSecrets(undefined, dataDir).seal('19900000000')
   await transact(pool, async (ctx) => {
     // Otherwise the server would create a province's agencies at start, within the time limit of a request.
     await agencies.seed?.(ctx, {} as never)
     await ctx.query(sql`
       with officer as (select md5(id::text)::uuid as id, id as node_id, kind from organisations.organisation where parent_id is not null),
       accounts as (
-        insert into platform.account (id, name, phone_hash, phone_sealed) select id, '书记', uuid_send(id), '' from officer on conflict do nothing)
+        insert into platform.account (id, name, phone_hash, phone_sealed) select id, '书记', uuid_send(id), ${phone} from officer on conflict do nothing)
       insert into platform.post (id, account_id, role, node_id, from_day)
       select id, id, case when kind like '%BRANCH' then 'BRANCH_SECRETARY' else 'COMMITTEE_ADMIN' end, node_id, '2020-01-01' from officer
       on conflict do nothing`)
   })
   await vacuum(url)
-  readKeys(undefined, dataDir)
   const app = await openApp(environment)
   const { identity } = app.services
   return transact(app.jobsPool, async (ctx) => {
@@ -94,7 +94,7 @@ try {
       await measure('Correct', () => call(server, sender, api.correctAnnouncement, { params, body: correction }), 'correction'),
       await measure('Withdraw', () => call(server, sender, api.withdrawAnnouncement, { params, body: { reason: '误发' } }), 'withdrawal'),
     ]
-    console.log(`${describeMachine()}; load average ${loadAverage()}\n`)
+    console.log(`${describeMachine()}\n`)
     console.log(formatTable(['Request', 'Answered in', 'In all inboxes after', 'Inboxes'], rows))
   } finally {
     await server.stop()

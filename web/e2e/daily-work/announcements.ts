@@ -16,6 +16,8 @@ export async function sendAnnouncement(county: County): Promise<void> {
   await page.getByRole('button', { name: '新建通知' }).click()
   await page.getByLabel('标题').fill(title)
   await page.getByLabel('正文').fill(text)
+  // Enter must not send it.
+  await page.getByLabel('标题').press('Enter')
   await page.locator('input[type=file]').setInputFiles({ name: attachment, mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.4') })
   await page.getByRole('button', { name: attachment }).waitFor()
   await page.getByRole('combobox', { name: '接收组织' }).click()

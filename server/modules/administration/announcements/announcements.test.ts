@@ -117,7 +117,7 @@ test('a correction and a withdrawal carry on to forwards and to the offline copy
   const { cursor } = await secretary.call(getShelf)
   const body = { ...content, text: '改为下月。', note: '时间有变', version: 1 }
   expect((await town.refusal(api.correctAnnouncement, { params: forwarded, body })).code).toBe('WRONG_STATE')
-  for (const _attempt of [1, 2]) await county.call(api.correctAnnouncement, { params, body })
+  for (let attempt = 0; attempt < 2; attempt += 1) await county.call(api.correctAnnouncement, { params, body })
   expect(await inboxOf(secretary, params)).toEqual(['已更正：换届通知'])
   const { entries } = await secretary.call(getShelf, { query: { since: cursor } })
   expect(entries.filter(({ operation }) => operation === api.getReceivedAnnouncement.id)).toMatchObject([

@@ -1,5 +1,5 @@
 import { Button } from 'antd'
-import type { ReactElement } from 'react'
+import type { KeyboardEvent, ReactElement } from 'react'
 import {
   announcementLimits as limits,
   correctAnnouncement,
@@ -32,6 +32,12 @@ interface AnnouncementFormProps {
   onLeave: () => void
 }
 
+/** Enter in the title or a date must not send an unfinished notice to every organisation. */
+function preventImplicitSubmit(event: KeyboardEvent): void {
+  if (event.key === 'Enter' && !event.ctrlKey && !event.metaKey && event.target instanceof HTMLInputElement && event.target.type !== 'file')
+    event.preventDefault()
+}
+
 /** Writes a new announcement, edits an unsent one, or corrects a sent one. */
 export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFormProps): ReactElement {
   const t = useT()
@@ -58,7 +64,7 @@ export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFor
   })
   const label = t(corrects ? 'announcements.correct' : saved ? 'announcements.edit' : 'announcements.create')
   return (
-    <section className="card">
+    <section className="card announcement-editor" onKeyDownCapture={preventImplicitSubmit}>
       <h2>{label}</h2>
       <Form<Values, Sent>
         label={label}
