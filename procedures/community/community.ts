@@ -38,7 +38,7 @@ export const reasonForm = {
 
 export const planForm = {
   plan: {
-    words: { zh: '打算怎么办？谁来办？', en: 'What will be done, and by whom?' },
+    words: { zh: '打算怎么办？请写明措施和责任人', en: 'What will be done? State the actions and who is responsible' },
     short: { zh: '实施方案', en: 'Plan' },
     type: 'text',
   },
@@ -66,7 +66,10 @@ export const verdictForm = {
     },
   },
   remark: {
-    words: { zh: '居民怎么说？哪里办得好，哪里还不够？', en: 'What do residents say? What went well, and what did not?' },
+    words: {
+      zh: '居民怎么说？请写明居民反映的成效和不足',
+      en: 'What do residents say? State the benefits and shortcomings that they report',
+    },
     short: { zh: '评价意见', en: 'Comments' },
     type: 'text',
   },

@@ -23,7 +23,7 @@ export const project = procedure({
   forms: {
     need: {
       what: {
-        words: { zh: '居民需要什么？会公开，不要写姓名', en: 'What is needed? This is public; do not include names' },
+        words: { zh: '居民需要什么？此项将公开，请勿填写姓名', en: 'What is needed? This is public; do not include names' },
         short: { zh: '需求内容', en: 'Need' },
         type: 'text',
         listed: true,
@@ -46,7 +46,7 @@ export const project = procedure({
     },
     match: {
       resource: {
-        words: { zh: '用哪项资源？对口、有空、离得近的在前面', en: 'Which resource? Best matches are listed first' },
+        words: { zh: '用哪项资源？按类别、时段和距离排序', en: 'Which resource? Best matches are listed first' },
         short: { zh: '匹配资源', en: 'Resource' },
         type: 'entry',
         among: { found: 'resources' },

@@ -21,7 +21,7 @@ export const topic = procedure({
   forms: {
     topic: {
       what: {
-        words: { zh: '商量什么事？会公开，不要写姓名', en: 'What is the topic? This is public; do not include names' },
+        words: { zh: '商量什么事？此项将公开，请勿填写姓名', en: 'What is the topic? This is public; do not include names' },
         short: { zh: '议题', en: 'Topic' },
         type: 'text',
         listed: true,
@@ -34,7 +34,7 @@ export const topic = procedure({
     },
     views: {
       views: {
-        words: { zh: '怎么商量的？大家怎么说？', en: 'How was it discussed, and what was said?' },
+        words: { zh: '怎么商量的？请写明协商方式和各方观点', en: 'How was it discussed? State the method and the views heard' },
         short: { zh: '协商意见', en: 'Discussion summary' },
         type: 'text',
       },

@@ -53,13 +53,13 @@ export const whistle = procedure({
   forms: {
     call: {
       what: {
-        words: { zh: '什么事？在哪里？', en: 'What is it, and where?' },
+        words: { zh: '什么事，在哪里？', en: 'What is it, and where?' },
         short: { zh: '事由及地点', en: 'Issue and location' },
         type: 'text',
         listed: true,
       },
       kind: {
-        words: { zh: '吹哪种哨？急事用应急哨，老大难用攻坚哨', en: 'Which kind of call?' },
+        words: { zh: '吹哪种哨？紧急事项选应急哨，疑难问题选攻坚哨', en: 'Which kind of call? Choose by urgency and difficulty' },
         short: { zh: '吹哨类型', en: 'Call type' },
         type: 'one of',
         listed: true,
@@ -71,7 +71,7 @@ export const whistle = procedure({
       },
       ...calledUnitFields,
       report: {
-        words: { zh: '居民反映的编号（没有就不填）', en: 'Number of the resident’s report, if any' },
+        words: { zh: '居民反映问题的编号', en: 'Number of the resident’s report, if any' },
         short: { zh: '随手拍编号', en: 'Report number' },
         type: 'text',
         optional: true,

@@ -57,7 +57,7 @@ export const disclosure = procedure({
       reach: { ...reach, when: 'answers.kind == "PARTY"' },
       publisher: {
         words: {
-          zh: '以哪个单位的名义公布？写全称，如“某某村村民委员会”',
+          zh: '以哪个单位的名义公布？请填写全称，如“某某村村民委员会”',
           en: 'What is the publisher’s full name?',
         },
         short: { zh: '公布单位', en: 'Published by' },
@@ -71,7 +71,7 @@ export const disclosure = procedure({
         when: 'answers.kind != "PARTY"',
       },
       until: {
-        words: { zh: '公开到哪天？写得太短的，按规定的最少天数公开', en: 'When does publication end? The minimum period applies' },
+        words: { zh: '公开到哪天？不足规定天数的，按规定天数公开', en: 'When does publication end? The minimum period applies' },
         short: { zh: '公开截止日期', en: 'End date' },
         type: 'day',
         lies: 'ahead',

@@ -15,7 +15,7 @@ const optionalUnitField = { words: { zh: '还有吗？', en: 'Any other unit?' }
 /** The dispatched units; the first one leads. Each gets a task, but the platform does not phone them. */
 const dispatchForm = {
   unit: {
-    words: { zh: '派哪个单位牵头？先打电话叫人，再记在这里', en: 'Which unit will lead? Phone them first' },
+    words: { zh: '派哪个单位牵头？请先电话通知，再登记', en: 'Which unit will lead? Phone them first' },
     short: { zh: '牵头单位', en: 'Lead unit' },
     ...stationField,
     listed: true,
@@ -42,7 +42,7 @@ const dispatchForm = {
 /** Units dispatched later. */
 const reinforcementForm = {
   fourth: {
-    words: { zh: '再派哪个单位？先打电话叫人，再记在这里', en: 'Which unit will reinforce? Phone them first' },
+    words: { zh: '再派哪个单位？请先电话通知，再登记', en: 'Which unit will reinforce? Phone them first' },
     short: { zh: '增派单位', en: 'Reinforcement' },
     ...stationField,
   },
@@ -121,7 +121,7 @@ export const event = procedure({
         listed: true,
       },
       where: {
-        words: { zh: '在哪里？说到村组、路段或门牌', en: 'Where exactly?' },
+        words: { zh: '在哪里？请具体到村组、路段或门牌', en: 'Where exactly? Give the hamlet, road section or house number' },
         short: { zh: '事发地点', en: 'Location' },
         type: 'text',
         listed: true,
@@ -133,7 +133,7 @@ export const event = procedure({
         optional: true,
       },
       caller: {
-        words: { zh: '谁报的？怎么联系？', en: 'Who reported it, and what are their contact details?' },
+        words: { zh: '谁报的，怎么联系？', en: 'Who reported it, and what are their contact details?' },
         short: { zh: '报告人及联系方式', en: 'Reporter and contact' },
         type: 'text',
         optional: true,
@@ -200,7 +200,7 @@ export const event = procedure({
       unit: {
         ...dispatchForm.unit,
         words: {
-          zh: '派哪个单位牵头？已经在现场的单位也要写进来。先打电话叫人，再记在这里',
+          zh: '派哪个单位牵头？含已在现场的单位。请先电话通知，再登记',
           en: 'Which unit will lead? Include units already on site, and phone them first',
         },
       },
@@ -222,7 +222,7 @@ export const event = procedure({
     },
     arrived: {
       whom: {
-        words: { zh: '哪个单位到了？都到了就不选', en: 'Which unit has arrived? Leave blank if all have' },
+        words: { zh: '哪个单位到了？全部到场的无需选择', en: 'Which unit has arrived? Leave blank if all have' },
         short: { zh: '到场单位', en: 'Unit on site' },
         ...dispatchedUnitField,
         optional: true,
@@ -257,7 +257,7 @@ export const event = procedure({
     },
     reason: {
       reason: {
-        words: { zh: '为什么去不了？先打电话告诉值班室', en: 'Why are you unable to attend? Call the duty room first' },
+        words: { zh: '为什么去不了？请先电话告知值班室', en: 'Why are you unable to attend? Call the duty room first' },
         short: { zh: '原因', en: 'Reason' },
         type: 'text',
       },
@@ -265,7 +265,7 @@ export const event = procedure({
     dismissal: {
       dismissal: {
         words: {
-          zh: '为什么不用派人？重复的写原来那件，不归这里管的写转给了谁',
+          zh: '为什么不用派人？重复接报的请注明原事件，已移交的请注明接收单位',
           en: 'Why is no action needed? Give the earlier report or the unit it was referred to',
         },
         short: { zh: '无需处置原因', en: 'Reason for no action' },
@@ -278,7 +278,10 @@ export const event = procedure({
     },
     result: {
       result: {
-        words: { zh: '做了什么？现在安全了吗？', en: 'What was done? Is it safe now?' },
+        words: {
+          zh: '做了什么？请写明已采取的措施及险情是否排除',
+          en: 'What was done? State the actions taken and whether the site is safe',
+        },
         short: { zh: '处置结果', en: 'Result' },
         type: 'text',
       },
@@ -298,7 +301,7 @@ export const event = procedure({
         type: 'text',
       },
       change: {
-        words: { zh: '要改什么？谁来改，哪天改好？', en: 'What will be improved, by whom and by when?' },
+        words: { zh: '要改什么？请写明责任人和完成期限', en: 'What will be improved? State who is responsible and the deadline' },
         short: { zh: '改进措施', en: 'Improvements' },
         type: 'text',
       },

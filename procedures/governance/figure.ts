@@ -41,14 +41,14 @@ export const figure = procedure({
         why: { zh: '由该单位核实。', en: 'This organisation will verify it.' },
       },
       figure: {
-        words: { zh: '哪个数字？现在写着多少？', en: 'Which figure, and what does it say now?' },
+        words: { zh: '哪个数字，现在是多少？', en: 'Which figure, and what does it say now?' },
         short: { zh: '指标及当前数值', en: 'Figure and current value' },
         type: 'text',
         listed: true,
         why: { zh: '点击数据可查看明细。', en: 'Select a figure to view its records.' },
       },
       should: {
-        words: { zh: '应该是多少？怎么知道的？', en: 'What should it say, and how do you know?' },
+        words: { zh: '应该是多少，依据是什么？', en: 'What should it say, and how do you know?' },
         short: { zh: '正确数值及依据', en: 'Correct value and evidence' },
         type: 'text',
         listed: true,

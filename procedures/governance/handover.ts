@@ -17,7 +17,7 @@ export const handover = procedure({
   forms: {
     note: {
       happened: {
-        words: { zh: '值班时有什么事？没有就写“无事”', en: 'What happened? If nothing did, say so' },
+        words: { zh: '值班时有什么事？无异常的填写“无事”', en: 'What happened? If nothing did, say so' },
         short: { zh: '值班情况', en: 'Shift summary' },
         type: 'text',
         listed: true,

@@ -35,7 +35,10 @@ export const shiftSwap = procedure({
         listed: true,
       },
       wish: {
-        words: { zh: '想请谁替？可以拿哪个班换？', en: 'Who could cover, and which shift can you offer?' },
+        words: {
+          zh: '想怎么换？可填写替班人选和可调换的班次',
+          en: 'What do you propose? Name who could cover and a shift that you can offer',
+        },
         short: { zh: '换班意向', en: 'Preferred swap' },
         type: 'text',
         optional: true,

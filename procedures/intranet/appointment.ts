@@ -31,7 +31,7 @@ export const decisionForm = {
     lies: 'back',
   },
   members: {
-    words: say('应到会成员几人？回避的也算在内', 'How many members are there, including those recused?'),
+    words: say('应到会成员几人（含回避人员）？', 'How many members are there, including those recused?'),
     short: say('应到人数（含回避）', 'Members (including recused)'),
     type: 'number',
     between: [3, 99],
@@ -145,7 +145,7 @@ export const cadreAppointment = procedure({
         lies: 'back',
       },
       team: {
-        words: say('考察组有谁？至少两人', 'Who was on the vetting team? At least two'),
+        words: say('考察组有谁？至少两人，姓名用顿号分隔', 'Who was on the vetting team? At least two, separated by commas'),
         short: say('考察组成员（至少两人）', 'Vetting team (at least two)'),
         type: 'text',
       },
@@ -172,7 +172,7 @@ export const cadreAppointment = procedure({
     decision: decisionForm,
     notice: {
       contact: {
-        words: say('有意见向哪里反映？写办公电话和地址', 'Where are objections heard? An office telephone and address'),
+        words: say('有意见向哪里反映？请填写办公电话和地址', 'Where are objections heard? An office telephone and address'),
         short: say('受理电话和地址', 'Phone and address for objections'),
         type: 'text',
       },
@@ -181,7 +181,7 @@ export const cadreAppointment = procedure({
     shown: publicNoticeFields,
     objection: {
       objection: {
-        words: say('反映了什么？不写反映人', 'What is the objection? Do not name the objector'),
+        words: say('反映了什么？请勿填写反映人信息', 'What is the objection? Do not name the objector'),
         short: say('反映内容（不填反映人）', 'Objection (omit the objector’s name)'),
         type: 'text',
       },

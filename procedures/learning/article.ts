@@ -75,7 +75,7 @@ export const article = procedure({
       },
       corrects: {
         words: {
-          zh: '更正以前发错的？写明哪里错了、应该是什么',
+          zh: '更正以前发错的？请写明原文错误和正确内容',
           en: 'Does it correct an earlier one? Say what was wrong, and what is right',
         },
         short: { zh: '更正说明', en: 'Correction note' },

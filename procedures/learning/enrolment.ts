@@ -43,7 +43,7 @@ export const enrolment = procedure({
     attended: {
       part: {
         words: {
-          zh: '没有全程参加的，实际参加了多少学时？全程参加不用填。',
+          zh: '没有全程参加的，实际参加了多少学时？全程参加的无需填写。',
           en: 'How many hours were attended? Leave blank for full attendance.',
         },
         short: { zh: '实际学时', en: 'Hours attended' },

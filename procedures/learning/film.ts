@@ -27,7 +27,7 @@ const notWhoDid = ['open', 'deliver', 'correct', 'final'] as const
 const licenceFields = {
   licence: {
     words: {
-      zh: '授权书编号是多少？自己拍的写“自有”',
+      zh: '授权书编号是多少？自制作品填写“自有”',
       en: 'What is the licence number? Enter “own” for in-house work',
     },
     short: { zh: '授权书编号', en: 'Licence number' },
@@ -35,7 +35,7 @@ const licenceFields = {
   },
   ends: {
     words: {
-      zh: '授权到哪天？自己拍的写打算播到哪天',
+      zh: '授权到哪天？自制作品填写计划下线日期',
       en: 'When does the licence expire? For in-house work, enter the last broadcast date',
     },
     short: { zh: '授权有效期至', en: 'Licensed until' },

@@ -24,7 +24,7 @@ const guide = {
   listed: true,
 } as const
 const meet = {
-  words: { zh: '在哪里集合？到了打哪个电话？', en: 'What is the meeting point and contact number?' },
+  words: { zh: '在哪里集合，联系电话是多少？', en: 'What is the meeting point and contact number?' },
   short: { zh: '集合地点和电话', en: 'Meeting point and phone' },
   type: 'text',
   listed: true,

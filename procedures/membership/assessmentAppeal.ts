@@ -9,7 +9,7 @@ export const suppliedField = <const T extends string>(type: T, zh: string, en: s
   ({ words: say(zh, en), type, brought: true }) as const
 
 const reason = {
-  words: say('为什么？被考核单位会看到。', 'What is the reason? The assessed unit will see it.'),
+  words: say('为什么？被考核单位可见。', 'What is the reason? The assessed unit will see it.'),
   short: say('复核意见（被考核单位可见）', 'Review comments (visible to the unit)'),
   type: 'text',
 } as const
@@ -38,7 +38,10 @@ export const assessmentAppeal = procedure({
     },
     correction: {
       corrected: {
-        words: say('这一项改为几分？扣分项写还扣几分。', 'What is the corrected score? For a deduction, enter the points still deducted.'),
+        words: say(
+          '这一项改为几分？扣分项填写仍应扣除的分值。',
+          'What is the corrected score? For a deduction, enter the points still deducted.',
+        ),
         short: say('更正后分值（扣分项填应扣分）', 'Corrected score or deduction'),
         type: 'number',
         between: [0, 100],

@@ -25,7 +25,7 @@ export const duesRelief = procedure({
     ask: {
       member: { words: { zh: '谁申请？', en: 'Who is applying?' }, short: { zh: '党员', en: 'Member' }, type: 'member', listed: true },
       hardship: {
-        words: { zh: '有什么困难？一两句话就行，不用写病情。', en: 'Briefly describe the hardship. No medical details are needed.' },
+        words: { zh: '有什么困难？请简要说明，无需填写病情。', en: 'Briefly describe the hardship. No medical details are needed.' },
         short: { zh: '困难情况（无需填写病情）', en: 'Hardship (no medical details)' },
         type: 'text',
         why: { zh: '用于支部研究和上级党委审批。', en: 'Used for branch review and committee approval.' },
@@ -44,7 +44,7 @@ export const duesRelief = procedure({
         when: 'answers.relief == "REDUCE"',
       },
       months: {
-        words: { zh: '减免几个月？从还没有交的那个月算起。', en: 'For how many months, from the first unpaid month?' },
+        words: { zh: '减免几个月？自首个未交纳月份起算。', en: 'For how many months, from the first unpaid month?' },
         short: { zh: '减免月数', en: 'Months of relief' },
         type: 'number',
         between: [1, 24],

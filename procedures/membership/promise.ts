@@ -44,7 +44,7 @@ export const promise = procedure({
     note: { note: { words: { zh: '现在怎么样了？', en: 'How is it going?' }, short: { zh: '进展情况', en: 'Progress' }, type: 'text' } },
     closing: {
       closing: {
-        words: { zh: '用一句话说说结果。没有办成也照实写。', en: 'How did it go, in a sentence? If it was not done, say so.' },
+        words: { zh: '请简要填写结果，未完成的如实说明。', en: 'How did it go, in a sentence? If it was not done, say so.' },
         short: { zh: '践诺结果', en: 'Result' },
         type: 'text',
       },

@@ -50,7 +50,7 @@ export const standing = procedure({
         },
       },
       on: {
-        words: say('是哪一天？失去联系的，填最后一次联系的那天', 'On what date? For lost contact, enter the date of last contact'),
+        words: say('是哪一天？失去联系的，填写最后一次联系的日期', 'On what date? For lost contact, enter the date of last contact'),
         short: say('发生日期（失联填最后联系日期）', 'Date (or date of last contact)'),
         type: 'day',
         lies: 'back',
@@ -75,7 +75,7 @@ export const standing = procedure({
         must: { hold: 'answers.until >= answers.on', says: say('不得早于开始日期', 'Cannot be before the start date') },
       },
       document: {
-        words: say('决定的文号是什么？不要写原因', 'What is the number of the decision? Give no reasons'),
+        words: say('决定的文号是什么？请勿填写原因', 'What is the number of the decision? Give no reasons'),
         short: say('决定文号', 'Decision number'),
         type: 'text',
         when: `answers.what in ${disciplinaryChanges}`,

@@ -11,7 +11,7 @@ export const suppliedField = (zh: string, en: string, type: Field['type'] = 'tex
 
 export const committee = {
   words: say(
-    '转到哪个党委？也可以输入村、社区或单位的名字来找。',
+    '转到哪个党委？可按村、社区或单位名称搜索。',
     'To which committee? You may also type the name of a village, community or firm.',
   ),
   short: say('接收党委', 'Receiving committee'),
@@ -190,7 +190,7 @@ export const transfer = procedure({
         why: say('暂无交费记录，开具介绍信须填写此项。', 'Required for the letter, as no payments are on record.'),
       },
       paidDay: {
-        words: say('交到哪个月？选那个月的任意一天。', 'Which month? Choose any day of it.'),
+        words: say('交到哪个月？请选择该月任意一天。', 'Which month? Choose any day of it.'),
         short: say('具体月份（选择当月任一日）', 'Month (select any day in it)'),
         type: 'day',
         when: 'answers.paid == "OTHER"',
@@ -238,7 +238,7 @@ export const transfer = procedure({
     again: {
       reason: { ...reason.reason, words: say('重开原因（如过期、遗失）', 'Reason for reissue (such as expiry or loss)') },
       wanted: {
-        words: say('有效期给几天？不填按常规。', 'Valid for how many days? Leave blank for the default.'),
+        words: say('有效期给几天？留空则使用默认天数。', 'Valid for how many days? Leave blank for the default.'),
         short: say('有效天数', 'Validity (days)'),
         type: 'number',
         between: [1, 365],

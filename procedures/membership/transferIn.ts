@@ -79,7 +79,7 @@ export const transferIn = procedure({
         },
       },
       duesUntil: {
-        words: say('党费交到哪个月？选那个月的任意一天。', 'Until which month are dues paid? Choose any day of it.'),
+        words: say('党费交到哪个月？请选择该月任意一天。', 'Until which month are dues paid? Choose any day of it.'),
         short: say('党费交至', 'Dues paid until'),
         type: 'day',
       },

@@ -39,7 +39,7 @@ export const talent = procedure({
       },
       civil: {
         words: {
-          zh: '您是公务员吗？在党校、工会、妇联这类单位，按公务员管理的也算；不清楚的问单位',
+          zh: '您是公务员吗？含党校、工会、妇联等单位参照公务员管理的人员，如不确定请咨询所在单位',
           en: 'Are you a civil servant or equivalent, e.g. at a Party school, union or women’s federation? Ask your employer if unsure',
         },
         short: { zh: '公务员或参公人员', en: 'Civil servant or equivalent' },
@@ -52,7 +52,7 @@ export const talent = procedure({
       },
       programme: {
         words: {
-          zh: '申报哪个专项？只能选一个。产业创新人才找发改部门，创业人才找工信部门，外国专家找人社部门',
+          zh: '申报哪个专项？限报一项。产业创新人才、创业人才、外国专家分别由发改、工信、人社部门受理',
           en: 'Which programme? Industry innovators, entrepreneurs and foreign experts apply separately',
         },
         short: { zh: '申报专项', en: 'Programme' },
@@ -65,7 +65,7 @@ export const talent = procedure({
         },
       },
       line: {
-        words: { zh: '公示时怎么介绍您？写姓名、单位和职务', en: 'What name, employer and position should be published?' },
+        words: { zh: '公示时怎么介绍您？请填写姓名、单位和职务', en: 'What name, employer and position should be published?' },
         short: { zh: '公示内容', en: 'Public notice details' },
         type: 'text',
         listed: true,
@@ -76,7 +76,7 @@ export const talent = procedure({
       },
       employer: {
         words: {
-          zh: '由哪个单位推荐？列表里没有您的单位，就选它的主管部门',
+          zh: '由哪个单位推荐？所在单位未列出的，请选择其主管部门',
           en: 'Who recommends you? If your unit is not listed, the department in charge of it',
         },
         short: { zh: '推荐单位', en: 'Recommending unit' },
@@ -88,7 +88,7 @@ export const talent = procedure({
         },
       },
       work: {
-        words: { zh: '这几年做成了什么？涉密的内容不要写', en: 'What are your main achievements? Omit classified information' },
+        words: { zh: '这几年做成了什么？请勿填写涉密内容', en: 'What are your main achievements? Omit classified information' },
         short: { zh: '主要业绩', en: 'Achievements' },
         type: 'text',
         why: {
@@ -119,20 +119,23 @@ export const talent = procedure({
     },
     recommendation: {
       recommendation: {
-        words: { zh: '情况属实吗？为什么推荐？', en: 'Is it true, and why do you recommend them?' },
+        words: {
+          zh: '为什么推荐？请写明情况是否属实及推荐理由',
+          en: 'Why do you recommend them? State whether the application is accurate, and your reasons',
+        },
         short: { zh: '推荐意见', en: 'Recommendation' },
         type: 'text',
       },
       three: {
         words: {
-          zh: '有3名以上科技领军人才或云岭学者署名推荐吗？有的免形式审查',
+          zh: '有3名以上科技领军人才或云岭学者署名推荐吗？符合的免于形式审查',
           en: 'Have three leading talents or Yunling scholars endorsed it? If so, screening is waived',
         },
         short: { zh: '3名以上领军人才或云岭学者署名推荐', en: 'Endorsed by three leading talents or scholars' },
         type: 'yes/no',
       },
       signers: {
-        words: { zh: '是哪几位？写姓名、入选的专项和年份', en: 'Who are they? Names, programmes and years' },
+        words: { zh: '是哪几位？请填写姓名、入选的专项和年份', en: 'Who are they? Names, programmes and years' },
         short: { zh: '署名推荐人', en: 'Endorsed by' },
         type: 'text',
         when: 'answers.three',
@@ -154,7 +157,7 @@ export const talent = procedure({
     reason: { reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
     charge: {
       charge: {
-        words: { zh: '查实了什么？不要写是谁提的', en: 'What was found? Do not say who objected' },
+        words: { zh: '查实了什么？请勿填写异议人信息', en: 'What was found? Do not say who objected' },
         short: { zh: '查实情况', en: 'Findings' },
         type: 'text',
       },
@@ -170,7 +173,7 @@ export const talent = procedure({
     decision: {
       decision: {
         words: {
-          zh: '省委人才工作领导小组哪天审定的？写日期和文号',
+          zh: '省委人才工作领导小组哪天审定的？请填写日期和文号',
           en: 'When did the leading group for talent decide? Date and document number',
         },
         short: { zh: '审定日期及文号', en: 'Decision date and reference' },
@@ -188,7 +191,10 @@ export const talent = procedure({
     },
     year: {
       year: {
-        words: { zh: '这一年做了什么？还在云南全职工作吗？', en: 'What was done this year? Do they still work full-time in Yunnan?' },
+        words: {
+          zh: '这一年做了什么？请注明是否仍在云南全职工作',
+          en: 'What was done this year? State whether they still work full-time in Yunnan',
+        },
         short: { zh: '年度情况', en: 'Annual report' },
         type: 'text',
       },

@@ -28,7 +28,7 @@ export const talentObjection = procedure({
         why: { zh: '由公示单位核实。', en: 'Verified by the publisher.' },
       },
       text: {
-        words: { zh: '哪里不符合？有什么依据？', en: 'What is wrong, and how do you know?' },
+        words: { zh: '哪里不符合，有什么依据？', en: 'What is wrong, and how do you know?' },
         short: { zh: '异议内容', en: 'Objection' },
         type: 'text',
         why: {

@@ -28,7 +28,7 @@ export const complaint = procedure({
     thing: {
       thing: {
         words: {
-          zh: '要办的是什么事？重新写一遍，不写任何人；原话、照片和录音不会转出',
+          zh: '要办的是什么事？请重新表述，勿涉及具体人员；原文、照片和录音不随件转出',
           en: 'Restate the issue without names. The original text, photos and audio are not forwarded',
         },
         short: { zh: '转办事项（不含人名）', en: 'Issue referred (no names)' },
@@ -37,7 +37,7 @@ export const complaint = procedure({
     },
     answer: {
       note: {
-        words: { zh: '怎么答复反映人？不写核查细节', en: 'What is the reply? Omit investigation details' },
+        words: { zh: '怎么答复反映人？请勿填写核查细节', en: 'What is the reply? Omit investigation details' },
         short: { zh: '答复（不含核查细节）', en: 'Reply (no investigation details)' },
         type: 'text',
       },

@@ -178,7 +178,7 @@ export const intake = {
   forms: {
     missing: {
       what: {
-        words: say('缺什么？请一次写全', 'What is missing? List everything'),
+        words: say('缺什么？请一次性列明', 'What is missing? List everything'),
         short: say('补正内容', 'Corrections required'),
         type: 'text',
       },

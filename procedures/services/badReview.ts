@@ -45,7 +45,7 @@ export const badReview = procedure({
     },
     answer: {
       answer: {
-        words: { zh: '改了什么？评价人会看到', en: 'What was rectified? Visible to the reviewer' },
+        words: { zh: '改了什么？评价人可见', en: 'What was rectified? Visible to the reviewer' },
         short: { zh: '答复内容', en: 'Reply' },
         type: 'text',
       },
@@ -61,7 +61,7 @@ export const badReview = procedure({
     },
     upheld: {
       answer: {
-        words: { zh: '为什么不计入？评价人会看到', en: 'Why is it excluded? Visible to the reviewer' },
+        words: { zh: '为什么不计入？评价人可见', en: 'Why is it excluded? Visible to the reviewer' },
         short: { zh: '复核意见', en: 'Ruling' },
         type: 'text',
       },

@@ -87,14 +87,14 @@ export const disabilitySubsidy = procedure({
     },
     missing: {
       what: {
-        words: { zh: '缺什么？请一次写全', en: 'What is missing? List everything' },
+        words: { zh: '缺什么？请一次性列明', en: 'What is missing? List everything' },
         short: { zh: '补正内容', en: 'Corrections required' },
         type: 'text',
       },
     },
     appointment: {
       visitOn: {
-        words: { zh: '哪天上门？申请人会看到', en: 'When is the visit? Visible to the applicant' },
+        words: { zh: '哪天上门？申请人可见', en: 'When is the visit? Visible to the applicant' },
         short: { zh: '入户核查日期', en: 'Visit date' },
         type: 'day',
         sinceOpening: true,

@@ -48,7 +48,7 @@ export const homeVisit = procedure({
     },
     note: {
       note: {
-        words: say('办了什么？约的人会看到', 'What was done? Visible to the requester'),
+        words: say('办了什么？预约人可见', 'What was done? Visible to the requester'),
         short: say('办理情况', 'Visit notes'),
         type: 'text',
       },

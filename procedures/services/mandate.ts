@@ -44,7 +44,7 @@ export const mandate = procedure({
         why: say('到期自动终止。', 'Expires automatically.'),
       },
       house: {
-        words: say('要上门的，写住在哪里', 'What is the address for home visits?'),
+        words: say('需上门服务的，请填写住址', 'What is the address for home visits?'),
         short: say('上门地址', 'Address'),
         type: 'text',
         optional: true,
@@ -68,7 +68,7 @@ export const mandate = procedure({
     },
     note: {
       note: {
-        words: say('做了什么？委托人会看到', 'What was done? Visible to the applicant'),
+        words: say('做了什么？委托人可见', 'What was done? Visible to the applicant'),
         short: say('办理情况', 'Notes'),
         type: 'text',
       },

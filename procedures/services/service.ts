@@ -23,7 +23,7 @@ const amount: Form = {
 const ruling: Form = {
   established: { words: say('查明了哪些事实？', 'Which facts are established?'), short: say('查明事实', 'Findings of fact'), type: 'text' },
   ordered: {
-    words: say('怎么裁决？写明归谁，谁在什么时候前做什么', 'What is the ruling? State ownership, obligations and deadlines'),
+    words: say('怎么裁决？请写明权属、各方义务和履行期限', 'What is the ruling? State ownership, obligations and deadlines'),
     short: say('裁决内容', 'Ruling'),
     type: 'text',
   },
@@ -218,7 +218,7 @@ function deliveryFragment(item: Item): ProcedureFragment {
       ...((atWindow || has('STATION')) && {
         handed: {
           receiver: {
-            words: say('谁领走的？本人领取不用填', 'Who collected it? Leave blank for the applicant'),
+            words: say('谁领走的？本人领取的无需填写', 'Who collected it? Leave blank for the applicant'),
             short: say('领取人', 'Collected by'),
             type: 'text',
             optional: true,
@@ -267,7 +267,7 @@ const specialStageFragment = (links: NonNullable<Item['links']>): ProcedureFragm
         options: Object.fromEntries(links.map((link) => [link, specialLinks.words[link]])),
       },
       until: {
-        words: say('到哪天？申请人会看到', 'When will it end? Visible to the applicant'),
+        words: say('到哪天？申请人可见', 'When will it end? Visible to the applicant'),
         short: say('预计结束日期', 'Expected end date'),
         type: 'day',
         lies: 'ahead',

@@ -44,7 +44,7 @@ export const serviceComplaint = procedure({
         why: say('请写明时间、地点和经过。', 'State when, where and what happened.'),
       },
       number: {
-        words: say('是哪一件？填回执上的编号', 'Which case? The number on its receipt'),
+        words: say('是哪一件？请填写回执上的编号', 'Which case? The number on its receipt'),
         short: say('办件编号', 'Case number'),
         type: 'text',
         optional: true,
@@ -57,7 +57,7 @@ export const serviceComplaint = procedure({
     },
     answer: {
       answer: {
-        words: say('查到什么，怎么处理？投诉人会看到', 'What are the findings and actions? Visible to the complainant'),
+        words: say('查到什么，怎么处理？投诉人可见', 'What are the findings and actions? Visible to the complainant'),
         short: say('答复内容', 'Reply'),
         type: 'text',
       },

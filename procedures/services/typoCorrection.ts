@@ -32,7 +32,7 @@ export function buildTypoCorrectionForm(application: Form): Form {
       type: 'text',
     },
     reason: {
-      words: say('凭什么更正？申请人会看到', 'What is the evidence? Visible to the applicant'),
+      words: say('凭什么更正？申请人可见', 'What is the evidence? Visible to the applicant'),
       short: say('更正依据', 'Evidence'),
       type: 'text',
     },

@@ -77,7 +77,7 @@ export const appointment = procedure({
     },
     reason: {
       reason: {
-        words: { zh: '为什么？改到哪天合适？', en: 'Why, and which day would suit?' },
+        words: { zh: '为什么取消，建议改到哪天？', en: 'Why, and which day would suit?' },
         short: { zh: '原因及建议日期', en: 'Reason and suggested date' },
         type: 'text',
       },

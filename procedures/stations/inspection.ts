@@ -61,7 +61,7 @@ export const inspection = procedure({
     },
     done: {
       done: {
-        words: { zh: '怎么改的？自己改不了的，写需要什么', en: 'What was done? If you cannot, say what you need' },
+        words: { zh: '怎么改的？无法自行整改的，请写明所需支持', en: 'What was done? If you cannot, say what you need' },
         short: { zh: '整改情况', en: 'Actions taken' },
         type: 'text',
       },
@@ -70,7 +70,7 @@ export const inspection = procedure({
     left: { left: { words: { zh: '还差什么？', en: 'What is left?' }, short: { zh: '遗留问题', en: 'Outstanding issues' }, type: 'text' } },
     measure: {
       measure: {
-        words: { zh: '怎么处理？如给人、给设备、换地方', en: 'What action will be taken, e.g. staff, equipment or relocation?' },
+        words: { zh: '怎么处理？如增派人员、配备设备、调整场地', en: 'What action will be taken, e.g. staff, equipment or relocation?' },
         short: { zh: '上级处理意见', en: 'Higher-level decision' },
         type: 'text',
       },

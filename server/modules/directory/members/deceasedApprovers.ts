@@ -20,7 +20,7 @@ export async function keepUntilSuccessor(ctx: Context, { identity }: Services, {
       en: `The ${roles[role].en.toLowerCase()} at ${node.name} is recorded as deceased`,
     },
     body: {
-      zh: '请核实后办理岗位交接。凑不齐两人的，请运维人员用 npm run first 补设管理员，再由安全管理员终止原岗位。',
+      zh: '请核实后办理岗位交接。复核人员不足两人的，请运维人员用 npm run first 补设管理员，再由安全管理员终止原岗位。',
       en: 'Verify this, and hand the role over. If only one administrator is left, ask the operator to add a successor with npm run first. A security administrator then ends the old role.',
     },
     because: { zh: '双人复核需要该岗位。', en: 'Two-person approval needs this role.' },

@@ -14,8 +14,8 @@ export const asPolygon = (answer: unknown): string | null => (isOutline(answer) 
 export const findEntryOwnerProblem = (register: string, { kind }: Node): LocalizedText | undefined =>
   register === 'grids' && kind !== 'STATION'
     ? {
-        zh: '网格须登记在村（社区）服务站。请在“基层治理 › 地图”中选择村（社区），或在表格“所属单位”中填写服务站。',
-        en: 'Grids belong to village service stations. Select the village under Governance › Map, or enter its station in the sheet.',
+        zh: '网格须登记在村（社区）服务站。请在“基层治理 › 网格地图”中选择村（社区），或在表格“所属单位”中填写服务站。',
+        en: 'Grids belong to village service stations. Select the village under Governance › Grid map, or enter its station in the sheet.',
       }
     : undefined
 

@@ -161,7 +161,7 @@ export async function putDraft(
     throw validationError(
       'INVALID',
       'params.organisationId',
-      '资讯由党组织发布，请切换身份。',
+      '资讯由党组织发布，请切换岗位。',
       'Party organisations publish news. Switch your post.',
     )
   await advisoryLock(ctx, `case ${id}`)

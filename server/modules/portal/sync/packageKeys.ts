@@ -16,7 +16,7 @@ export function platformKeys({ packages, receipts }: Secrets): ReturnsOf<typeof 
   return { seal: seal.publicKey, receipts: receipts.map((pair) => pair.publicKey) }
 }
 
-const invalidKeyMessage = '这把公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
+const invalidKeyMessage = '该公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
 
 /**
  * Registers a signing key for the caller's session.
