@@ -7,7 +7,8 @@ import { useT } from '../../../shared/i18n.ts'
 
 import { Icon } from '../../ui/Icon.tsx'
 import { BottomSheet } from '../../ui/BottomSheet.tsx'
-import { drawScaled, encodeCanvas, processPhoto } from './photo.ts'
+import { drawScaled } from '../../ui/photoCanvas.ts'
+import { encodeCanvas, processPhoto } from './photo.ts'
 import type { ReportMedia } from './reportStore.ts'
 
 interface PhotosProps {

@@ -1,36 +1,12 @@
 /** Re-encodes photos on the device: upright, scaled down and without metadata. The original is never uploaded. */
 import { isSpot, type Spot } from '#procedures'
+import { drawScaled, encodeJpeg } from '../../ui/photoCanvas.ts'
 import { type ReportMedia, newIdWithoutTime } from './reportStore.ts'
 
-const maxEdgePixels = 1600
-
-/**
- * Draws the image on the canvas, scaled down if necessary.
- * @throws Error if the browser cannot decode it
- */
-export async function drawScaled(file: Blob, canvas: HTMLCanvasElement): Promise<void> {
-  const image = new Image()
-  image.src = URL.createObjectURL(file)
-  await image.decode().finally(() => URL.revokeObjectURL(image.src))
-  const scale = Math.min(1, maxEdgePixels / Math.max(image.naturalWidth, image.naturalHeight))
-  canvas.width = Math.ceil(image.naturalWidth * scale)
-  canvas.height = Math.ceil(image.naturalHeight * scale)
-  const context = canvas.getContext('2d')
-  if (context === null) throw new Error('no canvas')
-  // Use a white background, because JPEG turns transparent pixels black.
-  context.fillStyle = '#fff'
-  context.fillRect(0, 0, canvas.width, canvas.height)
-  context.drawImage(image, 0, 0, canvas.width, canvas.height)
-}
-
-export const encodeCanvas = (canvas: HTMLCanvasElement): Promise<ReportMedia> =>
-  new Promise((resolve, reject) => {
-    canvas.toBlob(
-      (blob) => (blob === null ? reject(new Error('no picture')) : resolve({ id: newIdWithoutTime(), blob })),
-      'image/jpeg',
-      0.8,
-    )
-  })
+export const encodeCanvas = async (canvas: HTMLCanvasElement): Promise<ReportMedia> => ({
+  id: newIdWithoutTime(),
+  blob: await encodeJpeg(canvas),
+})
 
 /**
  * Reads the EXIF location, rounded to about 100 m so that it cannot identify the reporter's home. Cameras write zeros if the location is

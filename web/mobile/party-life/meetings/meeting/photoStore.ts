@@ -5,7 +5,7 @@ import { call, callForFile, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { findOpenStore } from '../../../../shared/offline/offline.ts'
-import { drawScaled, encodeCanvas } from '../../../public-services/reports/photo.ts'
+import { drawScaled, encodeJpeg } from '../../../ui/photoCanvas.ts'
 import type { Gathering } from './gathering.ts'
 import '../../../../shared/party-life/meetings/photoTranslations.ts'
 
@@ -26,7 +26,7 @@ export const applyPhotoChanges = (files: Gathering['files'], { addedPhotos, remo
 export async function storePhoto(file: File): Promise<string> {
   const canvas = document.createElement('canvas')
   await drawScaled(file, canvas)
-  const { blob } = await encodeCanvas(canvas)
+  const blob = await encodeJpeg(canvas)
   const fileId = newId()
   const store = findOpenStore()
   if (store === undefined) await call(putFile, { params: { fileId }, query: { name: translate('recordPhotos.fileName') }, body: blob })
