@@ -5,7 +5,7 @@ import { areas } from '../ui/areas.ts'
 import { casePageOf } from '../ui/casePages.ts'
 import { consolePath, findPage, pageAt } from '../ui/navigation.ts'
 
-/** Returns the task's work area, or its menu entry within 基层党建, which has most tasks. Undefined if the console has no page for it. */
+/** Returns the task's work area, or its page within 基层党建, which has most tasks. Undefined if the console has no page for it. */
 export function findTaskKind(
   { key, href }: PendingTask,
   organisationId: string,
@@ -17,7 +17,7 @@ export function findTaskKind(
   if (procedure?.area === 'membership') return procedure.words
   const page = findPage(procedure !== undefined && linked === 'cases' ? casePageOf(procedure) : linked)
   if (page === undefined) return undefined
-  return page.area === areas.party || page.area === areas.workbench ? (page.entry ?? page.title) : page.area.title
+  return page.area === areas.party || page.area === areas.workbench ? page.title : page.area.title
 }
 
 const urgencyOf = ({ urgent, due, time }: PendingTask): string => `${urgent ? 0 : 1} ${due ?? '9999'} ${time ?? '24:00'}`
