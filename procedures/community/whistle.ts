@@ -78,7 +78,7 @@ export const whistle = procedure({
       },
     },
     ruling: {
-      ruling: { words: { zh: '该谁去？为什么？', en: 'Who must go, and why?' }, short: { zh: '裁定意见', en: 'Ruling' }, type: 'text' },
+      ruling: { words: { zh: '该谁去，理由是什么？', en: 'Who must go, and why?' }, short: { zh: '裁定意见', en: 'Ruling' }, type: 'text' },
       ...calledUnitFields,
     },
     news: {
