@@ -6,10 +6,10 @@ import { holds } from '#contract/roles'
 import { createCaseWithHistory, readCaseDetail, resolveOffices, type StepHooks } from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
 import { type Context, DomainError, listPostHolders, type Node, notifyAll, type Services, sql, type Task, validationError } from '#platform'
-import { type Chosen, type FormDesign, getCaseState } from '#procedures'
+import { type Answers, type Chosen, type FormDesign, getCaseState } from '#procedures'
 import { dayOf } from '#rules'
 import { officerRoles, ownSenderIds, type Respondent } from './respondents.ts'
-import { type Keys, selectReplies } from './storage.ts'
+import { describeReply, type Keys, selectReplies } from './storage.ts'
 
 /** Lists the approving offices in order, each once. */
 async function resolveApprovers(ctx: Context, { approvals }: FormDesign, { owner, post }: Respondent): Promise<Node[]> {
@@ -32,15 +32,14 @@ const toChosen = ({ id, name }: Node): Chosen => ({ entryId: id, name, organisat
 export async function openApproval(
   ctx: Context,
   services: Services,
-  id: string,
-  design: FormDesign,
+  { id, design, answers: replyAnswers }: { id: string; design: FormDesign; answers: Answers },
   respondent: Respondent,
 ): Promise<void> {
   if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
   const approvers = await resolveApprovers(ctx, design, respondent)
   const [first = respondent.owner, second, third] = approvers
   const answers = {
-    title: design.title,
+    title: describeReply(design, replyAnswers),
     // Superiors see listed answers behind their statistics.
     ...(!design.sensitive && { sender: respondent.organisationId === null ? ctx.account.name : respondent.post?.node.name }),
     stages: approvers.length,
@@ -52,8 +51,8 @@ export async function openApproval(
   const opening = {
     id: randomUUID(),
     step: 'open',
-    side: 'first',
-    nodeId: first.id,
+    side: 'machine',
+    nodeId: null,
     accountId: null,
     byName: ctx.account.name,
     on: dayOf(ctx.now),
@@ -84,7 +83,7 @@ export async function getApproval(ctx: Context, keys: Keys, id: string): Promise
   return {
     waitsFor: awaited.join('、') || null,
     history: rows.map(({ step, nodeId, byName, on, answers }) => {
-      const office = step === 'open' ? undefined : turns.find((turn) => turn.nodeId === nodeId)?.name
+      const office = turns.find((turn) => turn.nodeId === nodeId)?.name
       const { opinion, reason } = answers as Partial<Record<string, string>>
       return {
         words: (defined.steps[step] ?? defined.opens).words ?? defined.words,

@@ -23,6 +23,7 @@ import { mayReadReplies } from './forms.ts'
 import { moveCase } from './moveCase.ts'
 import { getRespondent, ownSenderIds } from './respondents.ts'
 import {
+  describeReply,
   findActiveReplyId,
   type FormWithVersions,
   type Keys,
@@ -31,6 +32,7 @@ import {
   sealAnswers,
   selectReplies,
   type StoredReply,
+  type StoredVersion,
   toReplyRow,
 } from './storage.ts'
 import { assertOpenAt, assertOwnAttachments, assertRecentVersion, getReleasedVersion, parseAnswers, writtenAt } from './validateReply.ts'
@@ -89,7 +91,7 @@ async function createReply(ctx: Context, services: Services, form: FormWithVersi
       submittedAt: ctx.now,
     }),
   )
-  if (design.approvals.length > 0) await openApproval(ctx, services, id, design, respondent)
+  if (design.approvals.length > 0) await openApproval(ctx, services, { id, design, answers }, respondent)
   ctx.happened('forms.reply.submitted', respondent.owner, id)
 }
 
@@ -183,11 +185,20 @@ export async function getReply(ctx: Context, keys: Keys, id: string): Promise<Re
 /** Lists the replies of the caller and their offices, newest first. */
 export async function listMyReplies(
   ctx: Context,
+  keys: Keys,
   query: QueryOf<typeof contract.listMyReplies>,
 ): Promise<ReturnsOf<typeof contract.listMyReplies>> {
   const { clause, toPage } = pageByOffset(query)
   const replies = await ctx.query(
     selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) order by r.submitted_at desc, r.id ${clause}`),
   )
-  return toPage(replies.map(toReplyRow))
+  const versions = await ctx.query(sql<Pick<StoredVersion, 'formId' | 'version' | 'design'>>`
+    select form_id, version, design from forms.version
+    where (form_id, version) in (select form_id, version from forms.reply where id = any(${replies.map(({ id }) => id)}::uuid[]))`)
+  return toPage(
+    replies.map((reply) => {
+      const { design } = versions.find(({ formId, version }) => formId === reply.formId && version === reply.version) ?? {}
+      return { ...toReplyRow(reply), ...(design && { title: describeReply(design, openAnswers(keys, reply)) }) }
+    }),
+  )
 }

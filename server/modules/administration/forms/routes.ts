@@ -53,7 +53,7 @@ export const routes = (services: Services): RouteHandler[] => [
   }),
   handle(contract.listMyForms, async (ctx) => ({ items: await listMyForms(ctx, services) })),
   handle(contract.getMyForm, (ctx, { params, query }) => getMyForm(ctx, services, params.formId, query.organisationId ?? null)),
-  handle(contract.listMyReplies, (ctx, { query }) => listMyReplies(ctx, query)),
+  handle(contract.listMyReplies, (ctx, { query }) => listMyReplies(ctx, services, query)),
   handle(contract.putReply, async (ctx, { params, body }) => {
     await putReply(ctx, services, params.replyId, body)
     return getReply(ctx, services, params.replyId)

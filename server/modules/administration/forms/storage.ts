@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import type { Collection } from '#contract/administration/formDesign'
 import type { listMyReplies, replyStates } from '#contract/administration/forms'
+import { cut } from '#contract/characters'
 import type { ReturnsOf } from '#contract/operation'
 import { placeName } from '#modules/directory/agencies'
 import { type Context, type RawBuilder, type Services, sql, type TableRow } from '#platform'
@@ -70,6 +71,12 @@ export async function findActiveReplyId(
 export const sealAnswers = ({ secrets }: Keys, answers: Answers): Buffer => secrets.seal(JSON.stringify(answers))
 export const openAnswers = ({ secrets }: Keys, { answersSealed }: Pick<StoredReply, 'answersSealed'>): Answers =>
   JSON.parse(secrets.open(answersSealed)) as Answers
+
+/** Adds the first typed line to the title of a repeatable form, so that its replies differ in lists. Sensitive answers stay out. */
+export function describeReply({ title, fields, repeatable, sensitive }: FormDesign, answers: Answers): string {
+  const subject = answers[fields.find(({ type, prefill }) => type === 'TEXT' && prefill === undefined)?.key ?? '']
+  return repeatable && !sensitive && typeof subject === 'string' ? `${title}：${cut(subject, 40)}` : title
+}
 
 export function toReplyRow(reply: StoredReply): ReturnsOf<typeof listMyReplies>['items'][number] {
   const { id, formId, title, version, state, senderId, senderNodeId, organisationName, senderName, submittedAt, period } = reply

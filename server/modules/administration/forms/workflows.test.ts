@@ -117,6 +117,10 @@ test('rejected and withdrawn requests leave no task and are not counted', async 
     states: [{ state: 'REFUSED' }, { state: 'WITHDRAWN' }],
     units: null,
   })
+  const [latest] = (await recorder.person.call(contract.listMyReplies, { query: {} })).items
+  expect(latest?.title).toBe('请示批复：修缮活动室')
+  const { entries } = await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId: latest?.id ?? '' } })
+  expect(entries[0]).toMatchObject({ by: { zh: '赵记录' }, answers: { title: latest?.title, sender: '甲支部' } })
   await expect(county.open('form-approval', {})).rejects.toThrow('请填写相应表单')
 })
 
