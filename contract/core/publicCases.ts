@@ -68,6 +68,8 @@ export const getShown = operation({
     /** Follow-up procedures that can be started, each with the field that refers to this case. */
     leads: z.array(
       z.object({
+        /** The page to open instead of the procedure's own form. */
+        href: z.string().optional(),
         procedure: z.string(),
         words: Sentence,
         area: z.enum(['services', 'membership', 'education', 'governance', 'talent', 'data']),

@@ -1,4 +1,4 @@
-/** The county designs a form and collects it from its branches. Call the three steps that take a `County` in order. */
+/** The county designs a form and collects it from its branches. The first three steps that take a `County` build on each other. */
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
@@ -36,7 +36,7 @@ async function design(desk: Page): Promise<void> {
   await addField(desk, '图片', '现场照片')
 }
 
-/** 周敏 designs the form, and 赵主任 approves sending it to every branch. */
+/** 周敏 designs the form, and 孙部长 approves sending it to every branch. */
 export async function designAndSendForm(county: County): Promise<void> {
   const desk = await county.open('周敏', '/console/forms')
   await design(desk)
@@ -52,14 +52,21 @@ export async function designAndSendForm(county: County): Promise<void> {
   await preview.getByLabel('预算（元）').waitFor()
   await checkPage(desk, 'forms-designer')
 
+  await addField(desk, '数字', '党员人数')
   await click(desk, '发布表单')
   await desk.getByLabel('依据和用途').fill('编制明年活动场所维修计划')
   await desk.getByLabel('报送层级').selectOption({ label: '党支部' })
   await checkPage(desk, 'forms-publish')
   await click(desk, '提交审核')
+  // The server refuses a figure that the platform holds. The dialog keeps its values.
+  await desk.getByRole('region', { name: '字段属性' }).getByText('平台已有该数据').waitFor()
+  await desk.getByLabel('自动填写').selectOption({ label: '党员人数' })
+  await click(desk, '发布表单')
+  await click(desk, '提交审核')
   await desk.getByText('第1版减负审核：待审核').waitFor()
 
-  const head = await county.open('赵主任', (await desk.getByRole('link', { name: '查看审核详情' }).getAttribute('href')) ?? '')
+  const head = await county.open('孙部长', '/console')
+  await head.getByRole('listitem').filter({ hasText: title }).last().getByRole('link').first().click()
   await head.getByRole('region', { name: '报送表单' }).getByText('部位、预算（元）').waitFor()
   await checkPage(head, 'forms-review')
   await click(head, '同意下发')
@@ -101,6 +108,12 @@ export async function answerFormOffline(county: County): Promise<void> {
   await phone.evaluate(() => void window.dispatchEvent(new Event('online')))
   await phone.getByText('已提交', { exact: true }).waitFor()
   await checkPage(phone, 'forms-reply')
+
+  // The request's notice leads to the form, and so to the reply.
+  await phone.goto(new URL('/news/notices', phone.url()).href)
+  await phone.getByRole('link', { name: title }).click()
+  await phone.getByRole('link', { name: '材料报送' }).click()
+  await phone.getByText('已提交', { exact: true }).waitFor()
 }
 
 async function answerInConsole(county: County): Promise<void> {
@@ -138,4 +151,34 @@ export async function exportFormTotals(county: County): Promise<void> {
   await desk.getByRole('row', { name: '沙河村' }).click()
   await desk.getByRole('img', { name: '屋顶.jpg' }).waitFor()
   await checkPage(desk, 'forms-replies')
+}
+
+/** 周敏 publishes a survey over a colleague's newer draft. 王秀英 answers offline, and her phone later sends it without her identity. */
+export async function answerSurveyAnonymously(county: County): Promise<void> {
+  const desk = await county.open('周敏', '/console/forms?new=yes')
+  await click(desk, '创建空白表单')
+  await desk.getByLabel('表单名称').fill('党课意见征集')
+  await desk.getByLabel('填写范围').selectOption({ label: '党员自愿填写' })
+  await desk.getByLabel('匿名问卷').check()
+  await addField(desk, '多行文本', '建议')
+  const colleague = await county.open('赵主任', desk.url(), { size: 'console' })
+  await colleague.getByLabel('表单名称').fill('问卷')
+  await colleague.keyboard.press('Control+s')
+  await colleague.getByText('草稿已保存').waitFor()
+  await click(desk, '保存草稿')
+  await click(desk, '覆盖保存')
+  await desk.getByText('草稿已保存').waitFor()
+  await click(desk, '发布表单')
+  await click(desk, '确认发布')
+  await desk.getByText('收集中').waitFor()
+
+  const phone = await county.open('王秀英', '/forms', { offline: true })
+  await phone.getByRole('link', { name: '党课意见征集' }).click()
+  await phone.getByLabel('建议').fill('多讲种植技术。')
+  await phone.context().setOffline(true)
+  await click(phone, '提交')
+  await phone.getByText('已保存在本机，联网后自动提交').waitFor()
+  const [response] = await Promise.all([phone.waitForResponse(/anonymous-replies/), phone.context().setOffline(false)])
+  expect(Object.keys(await response.request().allHeaders()).filter((name) => /^(cookie|x-)/.test(name))).toEqual([])
+  await phone.getByText('已匿名提交').waitFor()
 }

@@ -46,9 +46,8 @@ export function FormList(): ReactElement {
         {
           key: 'version',
           title: t('formDesigner.version'),
-          number: true,
           hideWhenNarrow: true,
-          cell: ({ liveVersion }) => liveVersion ?? '—',
+          cell: ({ liveVersion }) => (liveVersion === null ? '—' : t('formDesigner.versionName', { version: liveVersion })),
         },
         { key: 'closesOn', title: t('formDesigner.closesOn'), cell: ({ closesOn }) => closesOn ?? '—' },
         { key: 'updatedAt', title: t('formDesigner.updatedAt'), hideWhenNarrow: true, cell: ({ updatedAt }) => formatTimestamp(updatedAt) },

@@ -19,11 +19,14 @@ export const forms = defineFeature({
     },
   },
   links: [
+    // An approver (审批人) cannot open the page for burden reduction, which lists the requests.
+    [/^\/cases\/([\w-]+)\?of=[\w-]+&kind=info-request&/, (_own, id) => `/cases?case=${id}`],
+    [/^\/organisation\/cases\?kind=info-request&/, () => '/cases'],
     [/^\/forms\/replies\/([\w-]+)/, (_own, id) => `/forms?view=sent&reply=${id}`],
     [/^\/forms\/([\w-]+)\?of=([\w-]+)/, (_own, id, organisationId) => `/forms?view=fill&fill=${id}_${organisationId}`],
   ],
   casePanels: {
     'form-approval': { load: async () => (await panels()).ApprovalPanel },
-    'info-request': { load: async () => (await panels()).RequestedFormPanel },
+    'info-request': { load: async () => (await panels()).RequestedFormPanel, narrow: true },
   },
 })

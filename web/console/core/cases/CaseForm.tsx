@@ -3,6 +3,7 @@ import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
+import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -57,6 +58,7 @@ export function CaseForm({
   const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers)]))
   function submit(event: FormEvent) {
     event.preventDefault()
+    if (revealPendingUpload(event.currentTarget)) return
     setSubmitted(true)
     // Stop if a typed name matches no person.
     if (formRef.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return

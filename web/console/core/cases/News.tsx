@@ -13,7 +13,7 @@ import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { workPath } from '../../ui/urls.ts'
-import { pageTitle } from '../../ui/navigation.ts'
+import { consolePath, pageTitle } from '../../ui/navigation.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -88,8 +88,11 @@ function NewsDetail({ id }: { id: string }) {
           <div className="buttons">
             {leads
               .filter(({ begins, own }) => begins || own)
-              .map(({ procedure, words, area }) => (
-                <Button key={procedure} onClick={() => navigate(`${workPath(area, procedure)}&new=yes&about=${id}`)}>
+              .map(({ procedure, words, area, href = '' }) => (
+                <Button
+                  key={procedure}
+                  onClick={() => navigate(consolePath(href, '') ?? `${workPath(area, procedure)}&new=yes&about=${id}`)}
+                >
                   {localize(words)}
                 </Button>
               ))}

@@ -55,7 +55,11 @@ export function AttachmentsField({ files, onFiles, title, photosOnly, allowsOffi
           event.target.value = ''
         }}
       />
-      {sending !== undefined && <p role="status">{t('console.files.sending', sending)}</p>}
+      {sending !== undefined && (
+        <p role="status" data-uploading="">
+          {t('console.files.sending', sending)}
+        </p>
+      )}
       <FormError problem={refused} />
     </section>
   )

@@ -5,6 +5,7 @@ import type { FormProps } from '../../../shared/membership/admission/translation
 import { useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
+import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -40,6 +41,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
       aria-label={act}
       onSubmit={(event) => {
         event.preventDefault()
+        if (revealPendingUpload(event.currentTarget)) return
         setSubmitted(true)
         if (questions.some(({ fault }) => fault !== undefined)) scrollToError()
         else onSend(pickVisibleAnswers(form, answers), () => saveDraft(accountId, draftKey, null))

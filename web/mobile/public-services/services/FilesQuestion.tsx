@@ -42,7 +42,7 @@ export function FilesQuestion({ label, photosOnly, error, value, onChange }: Fil
           </li>
         ))}
       </ul>
-      <label className="button outline wide file-choice">
+      <label className="button outline wide file-choice" data-uploading={sending && ''}>
         <span>{sending === undefined ? t('mobile.services.addFile') : t('mobile.services.sendingFile', { name: sending.name })}</span>
         <input
           type="file"

@@ -13,7 +13,16 @@ import './translations.ts'
 export function ApprovalPanel({ caseDetail: { id } }: CasePanelProps): ReactElement {
   const t = useT()
   const { data, error, refetch } = useOperation(getReply, { params: { replyId: id } }, { staleTime: 0 })
-  if (data !== undefined) return <ReplyAnswers design={data.design} answers={data.answers} replyId={id} />
+  if (data !== undefined)
+    return (
+      <>
+        <div>
+          <b>{data.title}</b>
+          <p className="quiet">{t('officeForms.sentBy', { name: [data.organisationName, data.senderName].join(' ').trim() })}</p>
+        </div>
+        <ReplyAnswers design={data.design} answers={data.answers} replyId={id} />
+      </>
+    )
   if (error?.code === 'NOT_FOUND') return <p className="note">{t('officeForms.restricted')}</p>
   return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
 }

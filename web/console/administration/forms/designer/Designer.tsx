@@ -100,7 +100,9 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
   return (
     <div className="page form-designer" ref={root}>
       <div className="toolbar">
-        <Link href={resultsPath(form.id)}>{t('formDesigner.back')}</Link>
+        <Link href={resultsPath(form.id)} onClick={() => save()}>
+          {t('formDesigner.back')}
+        </Link>
         <h2>{design.title || t('formDesigner.untitled')}</h2>
         <span className="quiet" role="status">
           {t(draft.isUnsaved ? 'formDesigner.unsaved' : 'formDesigner.saved')}
@@ -132,7 +134,9 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
         <div className="refusal buttons" role="alert">
           {t('formDesigner.conflict')}
           <Button onClick={draft.discard}>{t('formDesigner.takeTheirs')}</Button>
-          <Button onClick={() => save(undefined, form.revision)}>{t('formDesigner.keepMine')}</Button>
+          <Button disabled={form.revision === draft.revision} onClick={() => save(undefined, form.revision)}>
+            {t('formDesigner.keepMine')}
+          </Button>
         </div>
       ) : (
         <FormError problem={draft.problem} />

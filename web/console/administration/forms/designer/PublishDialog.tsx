@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import { collectionFrequencies, collectionLevels } from '#contract/administration/formDesign'
 import { publishForm } from '#contract/administration/forms'
 import type { DesignFault } from '#procedures'
-import { addDays } from '#rules'
+import { addDays, addMonths } from '#rules'
 import type { Problem } from '../../../../shared/client.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
@@ -19,11 +19,17 @@ type Values = NonNullable<OfficeForm['versions'][number]['collection']> & { clos
 /** The suggested time to answer, and the time for late replies after that. */
 const suggestedDays = 7
 
+const suggestedMonths: Record<string, number> = { WEEK: 1, MONTH: 3, QUARTER: 6, YEAR: 12 }
+
+/** Suggests an end date that lets a periodic collection repeat. */
+const suggestEnd = (firstOn: string, every: string | null): string =>
+  addDays(addMonths(firstOn, suggestedMonths[every ?? ''] ?? 0), suggestedDays)
+
 /** Starts from the last publication. Dates that have passed are suggested anew. */
 function getInitialValues({ versions, closesOn }: OfficeForm, today: string): Values {
   const last = versions.at(-1)?.collection
   const firstOn = last && last.firstOn >= today ? last.firstOn : addDays(today, suggestedDays)
-  const until = last && last.until >= firstOn ? last.until : addDays(firstOn, suggestedDays)
+  const until = last && last.until >= firstOn ? last.until : suggestEnd(firstOn, last?.every ?? 'ONCE')
   return {
     why: '',
     level: 'DIRECT',
@@ -62,13 +68,18 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
     ? {
         why: { ...caption('why'), type: 'text', longest: 500, wide: true },
         level: { ...caption('level'), type: 'one of', options: collectionLevels },
-        every: { ...caption('every'), type: 'one of', options: collectionFrequencies },
+        every: {
+          ...caption('every'),
+          type: 'one of',
+          options: collectionFrequencies,
+          also: (every) => ({ until: suggestEnd(draft.value.firstOn, every) }),
+        },
         only: { ...caption('only'), type: 'text', longest: 2000, wide: true, hint: t('formDesigner.onlyHint') },
         firstOn: {
           ...caption('firstOn'),
           type: 'day',
           needed: true,
-          also: (day) => (day !== null && day > draft.value.until ? { until: addDays(day, suggestedDays) } : {}),
+          also: (day) => (day !== null && day > draft.value.until ? { until: suggestEnd(day, draft.value.every) } : {}),
         },
         until: { ...caption('until'), type: 'day', needed: true, hint: t('formDesigner.untilHint') },
         minutes: { ...caption('minutes'), type: 'count', most: 10_000 },

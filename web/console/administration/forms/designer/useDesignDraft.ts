@@ -10,6 +10,8 @@ const maxUndoSteps = 100
 
 export interface DesignDraft {
   design: FormDesign
+  /** The stored revision on which the edits are based. */
+  revision: number
   isUnsaved: boolean
   change: (part: Partial<FormDesign>) => void
   /** Undefined when there is no such step. */
@@ -56,6 +58,7 @@ export function useDesignDraft(form: OfficeForm): DesignDraft {
     design,
     busy,
     problem,
+    revision: draft.value.revision,
     isUnsaved: draft.changed,
     change(part) {
       recordStep()

@@ -70,10 +70,14 @@ export function PublishedCasePage({ item }: { item: ReturnsOf<typeof getShown> }
           .filter(([, answer]) => answer !== name && !texts.some(([, text]) => text === answer))}
       />
       <PublicComments about={id} className="card" />
-      {leads.flatMap(({ procedure, words: label, own, begins }) =>
+      {leads.flatMap(({ procedure, words: label, own, begins, href }) =>
         own || begins
           ? [
-              <Link key={procedure} href={`/services/${procedure}/apply?${own ? '' : 'of=&'}about=${id}`} className="button outline wide">
+              <Link
+                key={procedure}
+                href={href ?? `/services/${procedure}/apply?${own ? '' : 'of=&'}about=${id}`}
+                className="button outline wide"
+              >
                 {localize(label)}
               </Link>,
             ]
