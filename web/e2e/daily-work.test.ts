@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { remindUnsignedBranches, sendAnnouncement, signAnnouncementOnPhone } from './daily-work/announcements.ts'
 import { type County, createCounty } from './daily-work/county.ts'
-import { answerFormOffline, designAndSendForm, exportFormTotals } from './daily-work/forms.ts'
+import { answerFormOffline, answerSurveyAnonymously, designAndSendForm, exportFormTotals } from './daily-work/forms.ts'
 import { editRosterAndUndo, remindBranches, seeOneReminder } from './daily-work/reminders.ts'
 import { fileThemeDay } from './daily-work/themeDay.ts'
 
@@ -28,6 +28,10 @@ test('the county designs a form, a secretary answers offline, and the county exp
   await designAndSendForm(county)
   await answerFormOffline(county)
   await exportFormTotals(county)
+})
+
+test('an anonymous reply written offline is sent without the identity of its author', async () => {
+  await answerSurveyAnonymously(county)
 })
 
 test('the reminded secretary files a 主题党日 with photos in eight taps and two fields', async () => {
