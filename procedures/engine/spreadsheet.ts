@@ -10,10 +10,21 @@ export type Cell = string | number | boolean | Date | null
 /** Headers for the organisation or agency that owns an entry, and for the entry's last day of use. */
 export const unitHeader = '所属单位'
 export const untilHeader = '用到哪天'
+
+/** By field label. Workbooks keep these released headings, because programs read them. */
+const releasedHeaders: Readonly<Record<string, string>> = {
+  接待上限: '一次最多',
+  暂停服务起: '临时关门',
+  暂停服务至: '关到',
+  交通指引: '怎么走',
+  现有数量: '现有',
+  最低库存: '至少要有',
+  计量单位: '计量',
+}
 /** Header for the entry's version at export. It prevents an old spreadsheet from overwriting newer changes. */
 export const versionHeader = '版本（不要改）'
 
-export const getColumnHeader = ({ short, words }: Field<CompiledCondition>): string => (short ?? words).zh
+export const getColumnHeader = ({ words, short = words }: Field<CompiledCondition>): string => releasedHeaders[short.zh] ?? short.zh
 
 /** Converts an answer to a cell value. Options become Chinese labels, and days become dates. */
 export function answerToCell({ type, options = {} }: Field<CompiledCondition>, value: unknown): Exclude<Cell, boolean> {
@@ -102,7 +113,9 @@ export function parseSheetAnswers(
   const texts = sheet.map((row) => row.map(cellToText))
   const columnsIn = (row: readonly string[]) =>
     Object.entries(fields).map(([key, field]) => {
-      const names = [getColumnHeader(field), field.words.zh, field.short?.en ?? field.words.en, field.words.en].map(normalizeHeader)
+      const names = [getColumnHeader(field), ...[field.short ?? field.words, field.words].flatMap(({ zh, en }) => [zh, en])].map(
+        normalizeHeader,
+      )
       return { key, field, at: row.findIndex((header) => names.includes(normalizeHeader(header))) }
     })
   const matchCounts = texts.slice(0, maxRowsAboveHeader + 1).map((row) => columnsIn(row).filter(({ at }) => at >= 0).length)

@@ -49,7 +49,7 @@ export const halls = register({
     },
     heads: {
       words: { zh: '一次最多接待多少人？', en: 'For how many people at a time?' },
-      short: { zh: '一次最多', en: 'At a time' },
+      short: { zh: '接待上限', en: 'At a time' },
       type: 'number',
       between: [1, 10_000],
       listed: true,

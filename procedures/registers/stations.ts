@@ -52,13 +52,13 @@ export const stations = register({
     },
     closedFrom: {
       words: { zh: '要临时关门的，从哪天起？', en: 'If it closes for a while: from which day?' },
-      short: { zh: '临时关门', en: 'Closed from' },
+      short: { zh: '暂停服务起', en: 'Closed from' },
       type: 'day',
       optional: true,
     },
     closedUntil: {
       words: { zh: '关到哪天？只关一天的不用填', en: 'Until which day? Leave empty for one day' },
-      short: { zh: '关到', en: 'Closed until' },
+      short: { zh: '暂停服务至', en: 'Closed until' },
       type: 'day',
       optional: true,
       must: {
@@ -68,7 +68,7 @@ export const stations = register({
     },
     way: {
       words: { zh: '怎么走？写认得出的标志、坐哪趟车', en: 'How does one get there? Landmarks, buses' },
-      short: { zh: '怎么走', en: 'The way' },
+      short: { zh: '交通指引', en: 'The way' },
       type: 'text',
       optional: true,
     },

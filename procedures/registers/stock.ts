@@ -12,15 +12,15 @@ export const stock = register({
   keptBy: 'agencies',
   fields: {
     name: { words: { zh: '是什么？', en: 'What is it?' }, short: { zh: '名称', en: 'Name' }, type: 'text', listed: true },
-    amount: { words: { zh: '现在还有多少？', en: 'How much is left?' }, short: { zh: '现有', en: 'Left' }, ...amount },
+    amount: { words: { zh: '现在还有多少？', en: 'How much is left?' }, short: { zh: '现有数量', en: 'Left' }, ...amount },
     least: {
       words: { zh: '少于多少就该补？', en: 'Below how much is more needed?' },
-      short: { zh: '至少要有', en: 'At least' },
+      short: { zh: '最低库存', en: 'At least' },
       ...amount,
     },
     unit: {
       words: { zh: '按什么数？如份、包、盒', en: 'Counted in what? Copies, reams, boxes' },
-      short: { zh: '计量', en: 'Counted in' },
+      short: { zh: '计量单位', en: 'Counted in' },
       type: 'text',
       listed: true,
     },

@@ -96,12 +96,13 @@ const optionSynonyms: Readonly<Record<string, readonly string[]>> = {
 }
 
 function toImportField([key, field]: [string, Field<CompiledCondition>]): ImportField {
-  const heading = field.short ?? field.words
+  const label = field.short ?? field.words
+  const heading = { ...label, zh: getColumnHeader(field) }
   const options = field.type === 'yes/no' ? ['是', '否'] : Object.values(field.options ?? {}).map(({ zh }) => zh)
   return {
     key,
     heading,
-    synonyms: [field.words.zh, field.words.en, heading.zh.replace(/日期$/, '时间'), ...(headingSynonyms[heading.zh] ?? [])],
+    synonyms: [label.zh, field.words.zh, field.words.en, heading.zh.replace(/日期$/, '时间'), ...(headingSynonyms[heading.zh] ?? [])],
     required: field.optional !== true,
     ...(field.type === 'some of' ? { hint: { zh: `可多选，用顿号分隔：${options.join('、')}`, en: `Any of: ${options.join('、')}` } } : {}),
     ...(field.type === 'one of' || field.type === 'yes/no' ? { options } : {}),
