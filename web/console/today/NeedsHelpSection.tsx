@@ -7,25 +7,16 @@ import { formatUnmetDuty } from '../../shared/party-life/duties/ruleName.ts'
 import { SecretaryPhone } from '../party-life/duties/SecretaryPhone.tsx'
 import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
-import { usePermission } from '../ui/permissions.ts'
 import { pathTo } from '../ui/urls.ts'
 
 export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisationId: string; maxItems?: number }) {
   const t = useT()
   const localize = useLocalize()
-  const may = usePermission()
   const today = useToday()
   const request = useOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: maxItems } })
   return (
     <section aria-labelledby="below">
       <h2 id="below">{t('console.today.help')}</h2>
-      {may('remind:duty') && (
-        <p>
-          <Link href={`${pathTo(organisationId, 'duties')}?state=UNMET`} className="button outline">
-            {t('console.duties.toRemind')}
-          </Link>
-        </p>
-      )}
       <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (

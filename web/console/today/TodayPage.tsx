@@ -37,8 +37,8 @@ export function TodayPage() {
           {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
         </p>
         {canReadOrganisations && may('read:overview') && me.zone !== 'intranet' && (
-          <Link href={pathTo(post.organisationId, 'duties')} className="button outline">
-            {t(pageTitle('duties'))}
+          <Link href={pathTo(post.organisationId, 'duties') + (may('remind:duty') ? '?state=UNMET' : '')} className="button outline">
+            {t(may('remind:duty') ? 'console.duties.toRemind' : pageTitle('duties'))}
           </Link>
         )}
       </div>
