@@ -89,6 +89,6 @@ test('no page contains hard-coded Chinese text', () => {
     )
     .filter((line) => /\p{Script=Han}/u.test(line) && !line.includes("'中文'"))
     // Menu titles are needed before a feature's translations load, so manifests hold them in both languages.
-    .filter((line) => !/(manifest|areas)\.ts: .*\b(zh|keywords): /.test(line))
+    .filter((line) => !/(manifest|areas|menuEntries)\.ts: .*\b(zh|keywords): /.test(line))
   expect(hardCoded).toEqual([])
 })
