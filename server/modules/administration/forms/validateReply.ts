@@ -81,7 +81,13 @@ export async function assertOwnAttachments(ctx: Context, { fields }: FormDesign,
     const own = await ctx.query(sql<{ mediaType: string }>`
       select media_type from platform.file where id = any(${added.filter(isId)}::uuid[]) and account_id = ${ctx.account.id}`)
     const path = `body.answers.${key}`
-    if (own.length < added.length) throw validationError('INVALID', path, '文件不存在，请重新上传。', 'File not found. Upload it again.')
+    if (own.length < added.length)
+      throw validationError(
+        'INVALID',
+        path,
+        '有附件未能上传，可能已损坏或含有宏，请移除后重新添加。',
+        'An attachment was not uploaded. It may be damaged or contain macros. Remove it and add it again.',
+      )
     if (type === 'PHOTO' && !own.every(({ mediaType }) => mediaType.startsWith('image/')))
       throw validationError('INVALID', path, '请上传图片。', 'Upload pictures only.')
   }

@@ -28,7 +28,6 @@ import { findSelectableEntry, listSelectableEntries } from '#modules/directory/r
 import { addDays, formatDay } from '#rules'
 import { resolveAreaCode } from '#modules/directory/areas'
 import { belongsToLocalArea } from './community.ts'
-import { requestFormHook } from './reporting/requests.ts'
 import { choicesHook } from './choiceProviders.ts'
 import { getProcedureDefinition, latestAnswers, readCaseDetail } from './caseDetail.ts'
 import { decodeDateCursor, loadListedAnswers } from './list.ts'
@@ -179,14 +178,10 @@ export async function getPublicCase(ctx: Context, services: Keys, id: string): P
   const publicCase = serializePublicCase(row, answers)
   const open = publicAnswers(defined, answers)
   const forms = Object.entries(defined.forms).map(([name, form]) => [name, pickFormAnswers(form, open)] as const)
-  const unit = defined.code === 'info-request' ? ctx.caller.post?.node : undefined
-  const submission = unit && (await ctx.hooks.find(requestFormHook)?.findSubmission(ctx, id, unit.id))
   return {
     ...publicCase,
     forms: Object.fromEntries(forms.filter(([, values]) => Object.keys(values).length > 0)),
-    leads: listFollowUpProcedures(ctx, defined.code).map((lead) =>
-      submission && lead.procedure === 'info-answer' ? { ...lead, href: submission.href } : lead,
-    ),
+    leads: listFollowUpProcedures(ctx, defined.code),
   }
 }
 

@@ -8,7 +8,7 @@ import { type AttachmentStore, uploadAttachment } from '../../../shared/core/cas
 import { newId } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { findOpenStore } from '../../../shared/offline/offline.ts'
-import { processPhoto } from '../../public-services/reports/photo.ts'
+import { drawScaled, encodeJpeg } from '../../ui/photoCanvas.ts'
 
 /** The limits of `putFile`, checked here while the user can still choose another file. */
 const limits = { megabytes: 20, nameLength: 120 }
@@ -17,7 +17,10 @@ async function prepare(file: File): Promise<File> {
   const name = file.name.slice(-limits.nameLength)
   const unsupported = new Problem('FILE_TYPE_REFUSED', 0, translate('officeForms.unsupportedFile', { name }))
   if (file.type.startsWith('image/')) {
-    const { blob } = await processPhoto(file).catch(() => Promise.reject(unsupported))
+    const canvas = document.createElement('canvas')
+    const blob = await drawScaled(file, canvas)
+      .then(() => encodeJpeg(canvas))
+      .catch(() => Promise.reject(unsupported))
     return new File([blob], `${name.replace(/\.\w+$/, '')}.jpg`.slice(-limits.nameLength), { type: blob.type })
   }
   if (file.size === 0 || !documentExtensions.split(',').some((extension) => name.toLowerCase().endsWith(extension))) throw unsupported

@@ -14,7 +14,7 @@ import type { Spot } from '#procedures'
 import type { LocalizedText } from '#rules'
 import { call, Problem } from '../../../shared/client.ts'
 import { findRegion } from '../../../shared/installation.ts'
-import { loadLocal, newId, saveLocal, accountListeners } from '../../../shared/device.ts'
+import { loadLocal, saveLocal, accountListeners } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
 import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
@@ -106,8 +106,7 @@ export const newStoredItem = (id: string): StoredItemBase => ({
 })
 const isVisibleToUser = ({ owner }: StoredItemBase) => owner === null || owner === loadLocal('account')
 
-/** Generates an ID with a zero timestamp, so that it does not reveal its creation time. */
-export const newIdWithoutTime = (): string => `00000000-0000${newId().slice(13)}`
+export { newIdWithoutTime } from '../../../shared/anonymousId.ts'
 export const newSecret = (): string => Array.from(crypto.getRandomValues(new Uint8Array(26)), (byte) => (byte % 32).toString(32)).join('')
 
 export const createReportToken = (id: string, secret: string, category = ''): StoredReportToken => ({

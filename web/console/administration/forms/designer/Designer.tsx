@@ -71,7 +71,7 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
       change({ fields: fields.toSpliced(index < 0 ? fields.length : index + 1, 0, field) })
       select(field.key)
     })
-    const label = root.current?.querySelector<HTMLInputElement>('.designer-properties input')
+    const label = root.current?.querySelector<HTMLInputElement>('[data-properties] input')
     label?.focus()
     label?.select()
   }
@@ -157,7 +157,7 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
             onCopy={copySelected}
           />
         </div>
-        <section className="card designer-properties" aria-label={heading}>
+        <section className="card" data-properties="" aria-label={heading}>
           <header>
             <h3>{heading}</h3>
             {selected && (
