@@ -51,6 +51,7 @@ import { serializeCase, visibleAnswers, omitExcludedAccounts } from './serialize
 import { listOpenable, findOpeningSide } from './openable.ts'
 import { applicantReader, asMember, officeReader, personalReader, fileSubjectId } from './workflow/parties.ts'
 import { getPublicCase, listChoices, listPublicCases } from './publicCases.ts'
+import { withFormLink } from './reporting/requestNotice.ts'
 import { readOfficeCase, performStep } from './workflow/takeStep.ts'
 import { latestAnswers, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
@@ -146,7 +147,7 @@ export function routes(services: Services): RouteHandler[] {
       return Promise.resolve(getListLayout(defined))
     }),
     handle(shown.listShown, (ctx, { query }) => listPublicCases(ctx, services, query)),
-    handle(shown.getShown, (ctx, { params }) => getPublicCase(ctx, services, params.caseId)),
+    handle(shown.getShown, async (ctx, { params }) => withFormLink(ctx, await getPublicCase(ctx, services, params.caseId))),
     handle(shown.getShownFile, async (ctx, { params, answer }) => {
       const { forms } = await getPublicCase(ctx, services, params.caseId)
       await sendAttachment(ctx, answer, Object.values(forms), params.fileId)
