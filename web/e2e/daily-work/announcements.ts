@@ -27,6 +27,8 @@ export async function sendAnnouncement(county: County): Promise<void> {
   await page.getByRole('group', { name: '接收岗位' }).getByText('党委管理员').click()
   await page.getByText('将发送至 3 个组织').waitFor()
   await checkPage(page, 'announcement-form')
+  await page.getByLabel('正文').press('Control+s')
+  await page.getByRole('button', { name: '编辑通知' }).click()
   await page.getByRole('button', { name: '发布通知' }).click()
   await page.getByRole('row', { name: /沙河村党支部.*待签收/ }).waitFor()
   await county.closePages()

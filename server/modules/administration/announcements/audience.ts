@@ -4,18 +4,19 @@ import type { ReturnsOf } from '#contract/operation'
 import { isOffice, ofMembership } from '#contract/roles'
 import { findNodes, type Kind } from '#modules/directory/organisations'
 import { type Context, isCurrentPostSql, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { branchKinds } from '#rules/branches'
 import type { Audience } from './rows.ts'
 
-const branchKinds: readonly Kind[] = ['GENERAL_BRANCH', 'BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
+const kindsWithSecretary: readonly Kind[] = ['GENERAL_BRANCH', ...branchKinds]
 
 /** Where each post is expected. A notice to secretaries lists a branch that has none as unstaffed, but leaves a committee out. */
 const kindsByRole: Record<Audience['roles'][number], readonly Kind[]> = {
   ORG_DEPARTMENT: ['LOCAL_COMMITTEE'],
   COMMITTEE_ADMIN: ['WORK_COMMITTEE', 'PARTY_GROUP', 'GRASSROOTS_COMMITTEE'],
-  BRANCH_SECRETARY: branchKinds,
-  RECORDER: branchKinds,
-  MEMBER: branchKinds,
-  GUEST: branchKinds,
+  BRANCH_SECRETARY: kindsWithSecretary,
+  RECORDER: kindsWithSecretary,
+  MEMBER: kindsWithSecretary,
+  GUEST: kindsWithSecretary,
 }
 
 /** SQL: does an account hold one of these roles at the organisation `o` today? */

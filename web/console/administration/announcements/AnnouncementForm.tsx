@@ -32,8 +32,13 @@ interface AnnouncementFormProps {
   onLeave: () => void
 }
 
-/** Enter in the title or a date must not send an unfinished notice to every organisation. */
+/** Enter in the title or a date must not send an unfinished notice to every organisation, and Ctrl-S only saves a draft. */
 function preventImplicitSubmit(event: KeyboardEvent): void {
+  if (event.key === 's' && (event.ctrlKey || event.metaKey)) {
+    event.preventDefault()
+    event.stopPropagation()
+    event.currentTarget.querySelector<HTMLElement>('[data-saves-draft]')?.click()
+  }
   if (event.key === 'Enter' && !event.ctrlKey && !event.metaKey && event.target instanceof HTMLInputElement && event.target.type !== 'file')
     event.preventDefault()
 }
@@ -75,7 +80,13 @@ export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFor
         onLeave={onLeave}
         readAgain={async () => toValues(await call(getSentAnnouncement, { params }))}
         submitLabel={t(corrects ? 'announcements.sendCorrection' : value.isScheduled ? 'announcements.schedule' : 'announcements.send')}
-        renderMore={(send) => !corrects && <Button onClick={() => send({ isDraft: true })}>{t('announcements.saveDraft')}</Button>}
+        renderMore={(send) =>
+          !corrects && (
+            <Button data-saves-draft onClick={() => send({ isDraft: true })}>
+              {t('announcements.saveDraft')}
+            </Button>
+          )
+        }
         fields={{
           title: { type: 'text', label: t('announcements.title'), longest: limits.title, wide: true },
           text: { type: 'text', label: t('announcements.text'), longest: limits.text, lines: 6, wide: true },
