@@ -32,8 +32,9 @@ async function listActors({ ctx, services }: Demo, condition: RawBuilder<unknown
   return actors
 }
 
-const publish = (demo: Demo, { node, run }: DemoActor, design: FormDesign, collection?: CollectionInput): Promise<FormWithVersions> =>
-  run(daysAgo(demo, 6), async (past) => {
+const publish = (demo: Demo, author: DemoActor, design: FormDesign, collection?: CollectionInput): Promise<FormWithVersions> =>
+  author.run(daysAgo(demo, 6), async (past) => {
+    const { node } = author
     const id = demoId('own form', node.id, design.title)
     await putForm(past, node, id, { design, revision: 0 })
     await publishForm(past, demo.services, node, id, { revision: 1, collection })
