@@ -159,7 +159,8 @@ describe('a subsidy application', () => {
     })
     await testApp.catchUp()
     // The applicant must be notified even when their own opening event is processed in the same batch.
-    expect((await resident.call(listNotifications)).items.find(({ href }) => href === `/cases/${id}`)?.title.zh).toBe('残疾人两项补贴（李阿香）：待补正',
+    expect((await resident.call(listNotifications)).items.find(({ href }) => href === `/cases/${id}`)?.title.zh).toBe(
+      '残疾人两项补贴（李阿香）：待补正',
     )
     const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'correct', answers: applicationBody().answers, seen: 2 } }
     const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }

@@ -6,17 +6,9 @@ interface RowSource<Row> extends PageSource {
   select?: (items: never[]) => Row[]
 }
 
-/** A list that has all its rows, or says where the others are. To change the rows of a paged list, use `mapRows`. */
+/** A list that has all its rows, or says where the others are. */
 export type ExportableQuery<Row> = RowsQuery<Row> &
   ({ hasNextPage?: undefined; data: { items: unknown; source?: undefined } | undefined } | { data: { source: RowSource<Row> } | undefined })
-
-/** Filters or reshapes the rows of a paged list, on the page and in its export alike. */
-export function mapRows<Item, Row>(
-  { data, ...request }: Omit<RowsQuery<Item>, 'data'> & { data: { items: Item[]; source: PageSource } | undefined },
-  select: (items: Item[]) => Row[],
-): ExportableQuery<Row> {
-  return { ...request, data: data && { items: select(data.items), source: { ...data.source, select } } }
-}
 
 /** Yields the rows page by page, from the first. @throws Problem when the server refuses a page, for example past the read quota */
 export async function* readAllRows<Row>({ data, hasNextPage }: ExportableQuery<Row>, signal: AbortSignal): AsyncGenerator<readonly Row[]> {

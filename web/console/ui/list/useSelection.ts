@@ -45,7 +45,7 @@ export function useSelection<Row>({ request, idOf, nameOf, total: matching, isLo
   const total = request.hasNextPage ? matching : loaded.length
   const has = (row: Row): boolean => ids.has(idOf(row)) !== isAll
   const items = loaded.filter(has)
-  const select = (page: never[]): Row[] => (source?.select?.(page) ?? (page as Row[])).filter(has)
+  const select = (page: Row[]): Row[] => page.filter(has)
   const selected: ExportableQuery<Row> =
     isAll && source
       ? { ...request, data: { items, source: { ...source, select } } }
