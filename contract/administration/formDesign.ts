@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { Day, line, text } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
+import { collectionFrequencies, collectionLevels } from './collectionTerms.ts'
 
 export const designFieldTypes = vocabulary({
   TEXT: { zh: '单行文本', en: 'Text' },
@@ -45,23 +46,6 @@ export const prefillSources = vocabulary({
   SECRETARY: { zh: '党组织书记', en: 'Secretary' },
   MEMBER_COUNT: { zh: '党员人数', en: 'Number of members' },
   TODAY: { zh: '填写日期', en: 'Today’s date' },
-})
-
-export const collectionLevels = vocabulary({
-  DIRECT: { zh: '直属下级', en: 'Direct subordinates' },
-  PREFECTURE: { zh: '州（市）', en: 'Prefectures' },
-  COUNTY: { zh: '县（市、区）', en: 'Counties' },
-  TOWNSHIP: { zh: '乡镇（街道）', en: 'Townships' },
-  VILLAGE: { zh: '村（社区）', en: 'Villages and communities' },
-  BRANCH: { zh: '党支部', en: 'Branches' },
-})
-
-export const collectionFrequencies = vocabulary({
-  ONCE: { zh: '一次性', en: 'Once' },
-  WEEK: { zh: '每周', en: 'Every week' },
-  MONTH: { zh: '每月', en: 'Every month' },
-  QUARTER: { zh: '每季度', en: 'Every quarter' },
-  YEAR: { zh: '每年', en: 'Every year' },
 })
 
 const Key = z

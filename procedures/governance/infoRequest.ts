@@ -2,6 +2,7 @@
  * Information request to lower levels (向下要材料). Data that the platform already has cannot be requested. Other requests need a second
  * person's approval, show recipients the time they cost, and expire on their end date. Source: 整治形式主义为基层减负若干规定 (2024).
  */
+import { collectionFrequencies, collectionLevels } from '#contract/administration/collectionTerms'
 import { procedure } from '../engine/procedure.ts'
 
 const when = 'size(answers.rest) > 0'
@@ -57,14 +58,7 @@ export const infoRequest = procedure({
       level: {
         words: { zh: '报送层级', en: 'Level' },
         type: 'one of',
-        options: {
-          PREFECTURE: { zh: '州（市）', en: 'Prefectures' },
-          COUNTY: { zh: '县（市、区）', en: 'Counties' },
-          TOWNSHIP: { zh: '乡镇（街道）', en: 'Townships' },
-          VILLAGE: { zh: '村（社区）', en: 'Villages and communities' },
-          BRANCH: { zh: '党支部', en: 'Branches' },
-          DIRECT: { zh: '直属下级', en: 'Direct subordinates' },
-        },
+        options: collectionLevels.words,
         when,
       },
       only: {
@@ -80,13 +74,7 @@ export const infoRequest = procedure({
       every: {
         words: { zh: '报送频次', en: 'Frequency' },
         type: 'one of',
-        options: {
-          ONCE: { zh: '一次性', en: 'Once' },
-          WEEK: { zh: '每周', en: 'Every week' },
-          MONTH: { zh: '每月', en: 'Every month' },
-          QUARTER: { zh: '每季度', en: 'Every quarter' },
-          YEAR: { zh: '每年', en: 'Every year' },
-        },
+        options: collectionFrequencies.words,
         when,
       },
       firstOn: {

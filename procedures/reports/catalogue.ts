@@ -3,6 +3,7 @@
  * standard. The other codes, all time limits and the default units are proposals, which each county adjusts in its routing rules
  * (routing.ts). Never remove a code.
  */
+import { collectionLevels } from '#contract/administration/collectionTerms'
 import type { LocalizedText } from '#rules'
 
 /** The units that can handle a report: a county department (by matter), the township, or the village or community. */
@@ -17,8 +18,8 @@ export const handlingUnits = {
   MARKET: { zh: '市场监督管理局', en: 'Market supervision' },
   AGRICULTURE: { zh: '农业农村局', en: 'Agriculture and rural affairs' },
   EMERGENCY: { zh: '应急管理局', en: 'Emergency management' },
-  TOWNSHIP: { zh: '乡镇（街道）', en: 'Township' },
-  VILLAGE: { zh: '村（社区）', en: 'Village or community' },
+  TOWNSHIP: { zh: collectionLevels.words.TOWNSHIP.zh, en: 'Township' },
+  VILLAGE: { zh: collectionLevels.words.VILLAGE.zh, en: 'Village or community' },
 }
 export type HandlingUnit = keyof typeof handlingUnits
 

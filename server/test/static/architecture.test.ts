@@ -113,6 +113,7 @@ function findDirectionViolation(i: Import, from: string, to: string): string | u
         '#contract/roles',
         '#contract/directory/agencies',
         '#contract/codes',
+        '#contract/administration/collectionTerms',
         '#contract/appraisal/panels',
         '#contract/intranet/personnel',
         '#contract/public-services/ratings',

@@ -1,7 +1,7 @@
 import { Modal } from 'antd'
 import type { ReactElement } from 'react'
 import { useLocation } from 'wouter'
-import { collectionFrequencies, collectionLevels } from '#contract/administration/formDesign'
+import { collectionFrequencies, collectionLevels } from '#contract/administration/collectionTerms'
 import { publishForm } from '#contract/administration/forms'
 import type { DesignFault } from '#procedures'
 import { addDays, addMonths } from '#rules'
