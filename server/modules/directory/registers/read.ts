@@ -32,7 +32,7 @@ async function queryEntries(
 ) {
   const choices = parseChoices(filter)
   const problem = findChoiceProblem(choices, findRegister(register)?.fields ?? {})
-  if (problem !== undefined) throw validationError('INVALID', 'choices', problem.zh, problem.en)
+  if (problem !== undefined) throw validationError('INVALID', 'query.choices', problem.zh, problem.en)
   // Sort by tree position, then by end day, which puts shifts in date order.
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const order = (entry: string) =>

@@ -27,12 +27,13 @@ export async function listFilteredCases(ctx: Context, keys: Pick<Services, 'secr
   const { q, from, until } = query
   if ((query.table ?? query.choices ?? from ?? until) === undefined) return listOfficeCases(ctx, keys, node, query)
   const defined = findProcedure(query.procedure ?? '')
-  if (defined === undefined) throw validationError('INVALID', 'procedure', '请先选择事项，再筛选。', 'Choose a procedure before filtering.')
+  if (defined === undefined)
+    throw validationError('INVALID', 'query.procedure', '请先选择事项，再筛选。', 'Choose a procedure before filtering.')
   assertPeriod(query)
   const { fields, dayField } = getListLayout(defined)
   const choices = parseChoices(query.choices)
   const problem = findChoiceProblem(choices, fields)
-  if (problem !== undefined) throw validationError('INVALID', 'choices', problem.zh, problem.en)
+  if (problem !== undefined) throw validationError('INVALID', 'query.choices', problem.zh, problem.en)
   const search = q === undefined || isNumber(q) ? undefined : q
   const load = (paging: Pick<Query, 'cursor' | 'limit'>) =>
     listOfficeCases(ctx, keys, node, { ...query, ...paging, q: search === undefined ? q : undefined }, Object.keys(fields))
@@ -52,5 +53,5 @@ export async function listFilteredCases(ctx: Context, keys: Pick<Services, 'secr
 /** @throws DomainError INVALID if the period ends before it starts */
 export function assertPeriod({ from, until }: Pick<Query, 'from' | 'until'>): void {
   if (from !== undefined && until !== undefined && until < from)
-    throw validationError('INVALID', 'until', '结束日期不能早于开始日期。', 'The end date must not be before the start date.')
+    throw validationError('INVALID', 'query.until', '结束日期不能早于开始日期。', 'The end date must not be before the start date.')
 }
