@@ -36,6 +36,8 @@ import { createTestAdmission } from '../drivers/admission.ts'
 import { insertTestFigureRequest } from '../drivers/analytics.ts'
 import { insertTestAssessment } from '../drivers/assessment.ts'
 import { createTestCase, createTestFilm, insertTestReport } from '../drivers/case.ts'
+import { designOf, publish } from '../drivers/forms.ts'
+import { deskOf } from '../fixtures/offices.ts'
 import { earlierToday } from '../drivers/gathering.ts'
 import { insertTestIncident } from '../drivers/incidents.ts'
 import { insertTestImport } from '../drivers/importFile.ts'
@@ -62,6 +64,7 @@ const relations: Relation[] = ['own', 'child', 'parent', 'sibling', 'other']
 
 /** Ids for path parameters. Each organisation has one record of each type. */
 interface Records {
+  formId: string
   memberId: string
   gatheringId: string
   /** A file attached to the gathering. */
@@ -196,7 +199,9 @@ beforeAll(async () => {
       await insertTestFigureRequest(ctx, ownRequestId, organisationId)
     })
     const incidentId = await testApp.inside((ctx) => insertTestIncident(ctx, organisationId, fileId))
+    const { id: formId } = await publish(deskOf(secretary, organisationId), designOf())
     records.set(name, {
+      formId,
       incidentId,
       requestId,
       ownRequestId,
