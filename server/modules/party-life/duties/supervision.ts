@@ -59,9 +59,11 @@ const listTargets = (ctx: Context, node: Node, keys: readonly DutyKey[]): Promis
     join duties.duty d on (d.county, d.organisation_id, d.rule_id, d.period) = (o.county, o.id, k.rule_id, k.period)
     where ${new Scope(node.path).covers(sql`o.path`)} is true order by d.organisation_id, d.rule_id, d.period`)
 
-function findSkipReason({ state, period, periodStart, periodEnd, reminder, recipients }: Target, today: string): Outcome | undefined {
+function findSkipReason(target: Target, sender: Batch['sender'], today: string): Outcome | undefined {
+  const { organisationId, state, period, periodStart, periodEnd, reminder, recipients } = target
   if (state === 'MET' || state === 'MET_LATE_ENTRY') return 'DONE'
   if (state === 'NOT_APPLICABLE' || state === 'EXEMPT') return 'NOT_REQUIRED'
+  if (organisationId === sender.organisationId) return 'OWN_DUTY'
   if (reminder !== null) return 'ALREADY_REMINDED'
   if (periodStart > today) return 'NOT_STARTED'
   if (period !== '-' && periodEnd < addDays(today, -listedDays)) return 'TOO_OLD'
@@ -72,7 +74,7 @@ function findSkipReason({ state, period, periodStart, periodEnd, reminder, recip
 export async function sendReminders(ctx: Context, node: Node, { id: batchId, duties, sender }: Batch): Promise<Result> {
   const keys = [...new Map(duties.map((key) => [noticeKeyOf(key), key])).values()]
   const targets = await listTargets(ctx, node, keys)
-  const skipReasons = new Map(targets.map((target) => [noticeKeyOf(target), findSkipReason(target, dayOf(ctx.now))]))
+  const skipReasons = new Map(targets.map((target) => [noticeKeyOf(target), findSkipReason(target, sender, dayOf(ctx.now))]))
   const due = targets.filter((target) => skipReasons.get(noticeKeyOf(target)) === undefined)
   if (due.length > 0) await storeAndNotify(ctx, node, due, { id: batchId, sender })
   // Read again: another level may have sent its reminder since the first read.
@@ -126,8 +128,8 @@ async function storeAndNotify(
 }
 
 function formatTitle(sender: string, ruleId: string): Notice['title'] {
-  const { kind, ruleName } = describeDutyRule(ruleId)
-  const matter = kind === null ? { zh: ruleName, en: ruleName } : activityOf(ruleId)
+  const { kind, ruleName, shortName } = describeDutyRule(ruleId)
+  const matter = kind === null ? (shortName ?? { zh: ruleName, en: ruleName }) : activityOf(ruleId)
   return { zh: `${sender}提醒：${matter.zh}`, en: `Reminder from ${sender}: ${matter.en}` }
 }
 
