@@ -2693,6 +2693,7 @@ declare module './platform/db/rows.ts' {
       createdAt: string
       contentHash: Buffer
       version: number
+      withdrawnAt: string | null
     }
     'announcements.delivery': {
       announcementId: string

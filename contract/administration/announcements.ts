@@ -45,6 +45,10 @@ const contentInput = {
   dueOn: Day.nullable().default(null).describe('The last day to sign. A later signature is still accepted'),
 }
 
+/** Only a draft may have no text. The schema checks this, so that one response names every empty field. */
+const hasText = (body: { text: string; isDraft?: boolean }): boolean => body.isDraft === true || body.text.trim() !== ''
+const missingText = { path: ['text'], error: '请填写正文 / enter the text' }
+
 const heading = {
   id: Id,
   title: z.string(),
@@ -156,14 +160,16 @@ export const putAnnouncement = operation({
   summary: { zh: '保存、定时发布或发布通知', en: 'Save, schedule or send an announcement' },
   access: senders,
   params: idParams('announcementId'),
-  body: z.strictObject({
-    ...contentInput,
-    audience: AnnouncementAudience,
-    allowsForwarding: z.boolean().default(true),
-    isDraft: z.boolean().default(false),
-    sendAt: Moment.nullable().default(null).describe('Null sends it now'),
-    version: Version.optional(),
-  }),
+  body: z
+    .strictObject({
+      ...contentInput,
+      audience: AnnouncementAudience,
+      allowsForwarding: z.boolean().default(true),
+      isDraft: z.boolean().default(false),
+      sendAt: Moment.nullable().default(null).describe('Null sends it now'),
+      version: Version.optional(),
+    })
+    .refine(hasText, missingText),
   returns: SentAnnouncement,
   fails: ['ID_TAKEN', 'STALE_VERSION', 'WRONG_STATE'],
 })
@@ -186,7 +192,7 @@ export const correctAnnouncement = operation({
   summary: { zh: '更正通知', en: 'Correct a sent announcement' },
   access: senders,
   params: idParams('announcementId'),
-  body: z.strictObject({ ...contentInput, note: line(announcementLimits.note), version: Version }),
+  body: z.strictObject({ ...contentInput, note: line(announcementLimits.note), version: Version }).refine(hasText, missingText),
   returns: SentAnnouncement,
   fails: ['STALE_VERSION', 'WRONG_STATE'],
 })

@@ -140,6 +140,33 @@ test.each([true, false])('withdrawing a forward spares a branch only if it also 
   expect(await inboxOf(secretary, params)).toEqual([includesBelow ? '换届通知' : '已撤回：换届通知'])
 })
 
+test('a forward alerts a branch that has signed only if it has a note, and asks for no second signature', async () => {
+  const params = await send()
+  await secretary.call(api.signAnnouncement, atBranch(params))
+  const bodiesOf = async (person: Person) =>
+    (await person.call(listNotifications)).items.filter(({ href }) => href.includes(params.announcementId)).map(({ body }) => body.zh)
+  await town.call(api.forwardAnnouncement, { params: { ...params, forwardId: randomUUID() }, body: { audience: officers, note: '' } })
+  await forward(town, params, { roles: ['BRANCH_SECRETARY'] })
+  expect([await bodiesOf(secretary), await bodiesOf(recorder)]).toEqual([['甲镇党委转发：请落实'], ['来自甲县委']])
+  expect(await tasksOf(secretary, params)).toEqual([])
+})
+
+test('a member gets a new task when an old notice is withdrawn', async () => {
+  const params = await send()
+  const { announcementId } = await forward(secretary, params, { roles: ['MEMBER'] })
+  await app.inside((ctx) => ctx.query(sql`update announcements.announcement set send_at = ${inHours(-240)} where id = ${announcementId}`))
+  expect(await tasksOf(member, params)).toEqual([])
+  await withdraw(county, params)
+  const task = (await member.call(listMyTasks)).items.find(({ key }) => key === `announcement-read:${params.announcementId}:withdrawn`)
+  expect(task).toMatchObject({ title: { zh: '已撤回：换届通知' }, note: { zh: '误发' } })
+})
+
+test('an empty title and an empty text are reported together, and a draft needs no text', async () => {
+  const request = { params: { announcementId: randomUUID() }, body: { ...input, title: '', text: '' } }
+  expect((await county.refusal(api.putAnnouncement, request)).fields).toMatchObject([{ path: 'body.title' }, { path: 'body.text' }])
+  await send({ text: '', isDraft: true })
+})
+
 test('bad input is refused at its field', async () => {
   const cases: Record<string, Partial<Input>> = {
     'body.text': { text: ' ' },

@@ -13,10 +13,6 @@ import { getSent } from './sent.ts'
 
 const maxCorrections = 20
 
-function assertHasText(text: string): void {
-  if (text.trim() === '') throw validationError('INVALID', 'body.text', '请填写正文。', 'Enter the text.')
-}
-
 function assertDueNotBefore(dueOn: string | null, moment: Date): void {
   if (dueOn !== null && dueOn < dayOf(moment))
     throw validationError(
@@ -43,7 +39,6 @@ export async function putAnnouncement(
   await assertAudienceInScope(ctx, input.audience)
   const sendAt = input.sendAt === null ? ctx.now : new Date(input.sendAt)
   if (!isDraft) {
-    assertHasText(input.text)
     if (sendAt < ctx.now)
       throw validationError('INVALID', 'body.sendAt', '发布时间已过，请选择之后的时间。', 'This time has passed. Choose a later one.')
     assertDueNotBefore(input.dueOn, sendAt)
@@ -92,7 +87,6 @@ export async function correctAnnouncement(ctx: Context, id: string, input: BodyO
       `最多更正 ${maxCorrections} 次，请撤回后重新发布。`,
       `The limit is ${maxCorrections} corrections. Withdraw it and send a new one.`,
     )
-  assertHasText(content.text)
   if (content.dueOn !== before.dueOn) assertDueNotBefore(content.dueOn, ctx.now)
   const files = await attachFiles(ctx, fileIds, before.files)
   const corrections = [...before.corrections, { at: ctx.now.toISOString(), note }]
@@ -133,7 +127,7 @@ export async function withdrawAnnouncement(ctx: Context, id: string, reason: str
   if (state === 'WITHDRAWN') return
   assertState(lifecycle, { zh: '撤回', en: 'withdraw', from: ['SENT'] }, state)
   const withdraw = sql`
-    update announcements.announcement f set state = 'WITHDRAWN', withdrawal_reason = ${reason}, version = version + 1
+    update announcements.announcement f set state = 'WITHDRAWN', withdrawal_reason = ${reason}, withdrawn_at = ${ctx.now}, version = version + 1
     where f.original_id = ${originalId} and f.state = 'SENT'`
   let withdrawn = await ctx.query(sql<{ id: string }>`${withdraw} and (f.id = ${id} or f.original_id = ${id}) returning id`)
   // One round for each level below.

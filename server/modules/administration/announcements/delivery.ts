@@ -115,15 +115,20 @@ async function notifyOfficers(ctx: Context, announcement: Announcement, kind: De
       join announcements.announcement a on a.id = r.announcement_id
       join platform.post p on p.node_id = o.id and p.role = any(a.roles) and p.role = any(${signingRoles}::text[]) and ${isCurrentPostSql}
       where r.organisation_id = o.id and r.original_id = ${original.id} and r.must_sign
-      group by p.account_id having bool_or(a.state = 'SENT') = ${kind !== 'withdrawal'}) officer`
+      group by p.account_id having bool_or(a.state = 'SENT') = ${kind !== 'withdrawal'}
+        and ${kind === 'notice' ? sql`bool_or(a.id = ${announcement.id})` : sql`true`}) officer`
   const because = { zh: '您的岗位是该通知的接收对象。', en: 'This announcement is addressed to your post.' }
   const notice = { kind: `announcements.${kind}`, because, ...describeDelivery(original, announcement, kind) }
-  const replaces = replacedKinds[kind].map((each) => `announcements.${each}`)
+  // A forward's note is new also to an officer who already has the notice.
+  const hasNote = kind === 'notice' && announcement.note !== ''
+  const replaces = (hasNote ? deliveryKinds : replacedKinds[kind]).map((each) => `announcements.${each}`)
   await notifySelected(ctx, officers, notice, replaces)
 }
 
 function describeDelivery({ title, corrections }: Announcement, sent: Announcement, kind: DeliveryKind): Pick<Notice, 'title' | 'body'> {
   const name = sent.senderName
+  if (kind === 'notice' && sent.note !== '')
+    return { title: { zh: title, en: title }, body: { zh: `${name}转发：${sent.note}`, en: `Forwarded by ${name}: ${sent.note}` } }
   if (kind === 'notice') return { title: { zh: title, en: title }, body: { zh: `来自${name}`, en: `From ${name}` } }
   if (kind === 'reminder')
     return { title: { zh: `签收提醒：${title}`, en: `Reminder to sign: ${title}` }, body: { zh: `来自${name}`, en: `From ${name}` } }

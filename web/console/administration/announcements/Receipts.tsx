@@ -19,13 +19,13 @@ type View = Receipt['state'] | 'UNSIGNED' | 'ALL'
 
 const tones = { SIGNED: 'ok', PENDING: 'wait', UNSTAFFED: 'late' } as const
 
-/** The totals and the list of signatures. It opens on the organisations that have not signed. */
-export function Receipts({ sent: { id, title, totals, isDelivering } }: { sent: Sent }): ReactElement {
+/** The totals and the list of signatures. It opens on the organisations that have not signed, or on all after a withdrawal. */
+export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalReason } }: { sent: Sent }): ReactElement {
   const t = useT()
   const language = useLanguage()
   const toast = useToast()
   const params = { announcementId: id }
-  const [view, setView] = useState<View>(totals.signed < totals.total ? 'UNSIGNED' : 'ALL')
+  const [view, setView] = useState<View>(withdrawalReason === null && totals.signed < totals.total ? 'UNSIGNED' : 'ALL')
   const [under, setUnder] = useState<string | null>(null)
   const query = { state: view === 'ALL' ? undefined : view, under: under ?? undefined, limit: 200 }
   const request = usePagedOperation(listAnnouncementReceipts, { params, query }, isDelivering ? { refetchInterval: 3000 } : {})
@@ -80,7 +80,7 @@ export function Receipts({ sent: { id, title, totals, isDelivering } }: { sent: 
           <Button
             type="primary"
             loading={remind.busy}
-            disabled={totals.pending === 0 || isDelivering}
+            disabled={totals.pending === 0 || isDelivering || withdrawalReason !== null}
             onClick={() => void remind.run({ params }).then(report, () => {})}
           >
             {t('announcements.receipts.remind')}

@@ -78,7 +78,7 @@ function Content({ sent, onClose }: { sent: Sent; onClose: () => void }): ReactE
           <FormError problem={remove.problem} />
         </ConfirmPanel>
       )}
-      {state === 'SENT' && sent.totals.total > 0 && <Receipts sent={sent} />}
+      {!isUnsent && sent.totals.total > 0 && <Receipts key={state} sent={sent} />}
       <AnnouncementDocument announcement={{ ...sent, sendAt: sent.issuedAt }} />
       <AudienceSummary sent={sent} />
     </>

@@ -22,10 +22,11 @@ export function statusOf({
 }
 
 /** Hides the announcement's entry in a member's task list. The last ten task keys are kept on this device, and never sent. */
-export function useHideReadingTask({ id, corrections, postId }: ReceivedRow): void {
-  const key = `${useSession().me.accountId}announcement-read:${id}:${corrections.length}`
+export function useHideReadingTask({ id, corrections, postId, withdrawalReason }: ReceivedRow): void {
+  const prefix = `${useSession().me.accountId}announcement-read:${id}:`
+  const key = `${prefix}${withdrawalReason === null ? corrections.length : 'withdrawn'}`
   useEffect(() => {
-    const others = (loadLocal('tasks.seen') ?? '').split(' ').filter((each) => each !== '' && each !== key)
+    const others = (loadLocal('tasks.seen') ?? '').split(' ').filter((each) => each !== '' && !each.startsWith(prefix))
     if (postId === null) saveLocal('tasks.seen', `${[key, ...others].slice(0, 10).join(' ')} `)
-  }, [key, postId])
+  }, [prefix, key, postId])
 }
