@@ -138,7 +138,7 @@ async function listOfficerTasks(ctx: Context, node: Node): Promise<TaskContent[]
     {
       what: 'name',
       title: localized('设置支部党费管理员', 'Assign a branch dues clerk'),
-      note: localized('本支部已有党费台账，暂无管理员。', 'The branch has a dues ledger but no clerk.'),
+      note: localized('设置管理员后，方可在平台建账、收缴党费。', 'The branch needs a clerk to keep a ledger and collect dues here.'),
       act: localized('去设置', 'Assign'),
       href: '/dues/book',
     },

@@ -22,7 +22,8 @@ type Summary = ReturnsOf<typeof getDuesSummary>
 type Row = Omit<Summary['items'][number], 'months'>
 
 const totalId = 'total'
-const yearsOffered = 5
+/** Counted back from next year, which holds prepaid months. */
+const yearsOffered = 6
 
 function useSummaryFilters() {
   const t = useT()
@@ -31,7 +32,7 @@ function useSummaryFilters() {
     type: 'one of',
     label: t('duesSummary.year'),
     none: t('duesSummary.recent'),
-    options: Array.from({ length: yearsOffered }, (_, n) => String(Number(today.slice(0, 4)) - n)),
+    options: Array.from({ length: yearsOffered }, (_, n) => String(Number(today.slice(0, 4)) + 1 - n)),
     nameOf: (each: string) => t('duesSummary.inYear', { year: each }),
     clears: ['month'],
   } as const
@@ -114,9 +115,11 @@ export function DuesSummary({ organisation, actions }: { organisation: Organisat
           </>
         }
       />
+      {sum.ledgers < sum.branches && <p className="note">{t('duesSummary.howToStart')}</p>}
       {query.data?.total === null && <p className="note">{t('duesSummary.tooLarge', { max: maxSummaryMembers })}</p>}
       {rows.some((row) => row.total?.amounts === null) && <p className="note">{t('duesSummary.whyWithheld')}</p>}
       <QueryTable {...list} empty={t('duesSummary.empty')} onOpen={hasUnits ? open : undefined} />
+      <p className="quiet">{t('duesSummary.laterMonths', { month: t(formatMonthRange(month ?? until)) })}</p>
       <details className="quiet">
         <summary>{t('duesSummary.definition')}</summary>
         {t('duesSummary.means')}
