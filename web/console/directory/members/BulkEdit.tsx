@@ -3,9 +3,11 @@ import { useMutation } from '@tanstack/react-query'
 import { Button, Modal } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { applyMemberEdits, bulkEditFields, maxMembersPerEdit } from '#contract/directory/memberEdits'
-import type { Problem } from '../../../shared/client.ts'
+import { onSignedOut, type Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { onDraftsCleared } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { ResultTable } from '../../ui/list/ResultTable.tsx'
@@ -15,6 +17,11 @@ import { useToast } from '../../ui/toast.tsx'
 import { BulkEditForm, type EditPlan } from './BulkEditForm.tsx'
 import type { MemberListRow } from './columns.tsx'
 
+/** The last applied edit by post id. It holds personal data, so it stays in memory and only until sign-out. */
+const lastEdits = new Map<string | undefined, EditPlan>()
+onDraftsCleared(() => lastEdits.clear())
+onSignedOut(() => lastEdits.clear())
+
 export function BulkEdit({ organisationId, selection }: { organisationId: string; selection: Selection<MemberListRow> }): ReactElement {
   const t = useT()
   const toast = useToast()
@@ -22,8 +29,8 @@ export function BulkEdit({ organisationId, selection }: { organisationId: string
   const reading = useMutation<MemberListRow[], Problem, number>({ mutationFn: selection.read })
   const [members, setMembers] = useState<MemberListRow[]>()
   const [plan, setPlan] = useState<EditPlan>()
-  /** The last applied edit, which can be undone until the user leaves the page. */
-  const [applied, setApplied] = useState<EditPlan>()
+  const postId = useSession().post?.id
+  const applied = lastEdits.get(postId)
   async function open(): Promise<void> {
     const rows = selection.count > maxMembersPerEdit ? undefined : await reading.mutateAsync(maxMembersPerEdit)
     if (rows === undefined || rows.length > maxMembersPerEdit) toast(t('lists.tooManySelected', { max: maxMembersPerEdit }))
@@ -34,8 +41,9 @@ export function BulkEdit({ organisationId, selection }: { organisationId: string
     setPlan(undefined)
   }
   function showResult(result: EditPlan): void {
+    if (result.stage === 'applied') lastEdits.set(postId, result)
+    else lastEdits.delete(postId)
     setPlan(result)
-    setApplied(result.stage === 'applied' ? result : undefined)
     selection.clear()
   }
   return (
@@ -111,6 +119,7 @@ function EditRows({
         outcomeOf={outcomeOf}
         idOf={({ member }) => member.id}
       />
+      {stage !== 'undone' && <p className="quiet">{t('memberEdits.undoLimit')}</p>}
       <FormError problem={saving.problem} />
       <div className="selection-actions">
         {isPreview && <Button onClick={onLeave}>{t('memberEdits.back')}</Button>}
