@@ -30,6 +30,7 @@ export {
   activityOf,
   type DutyContext,
   calculateDuties,
+  forever,
   gatheringKindForRule,
   kindsWithDuties,
   nextRecalculationDay,

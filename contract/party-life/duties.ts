@@ -32,6 +32,8 @@ export const Duty = z.object({
   county: z.string(),
   ruleId: z.string(),
   ruleName: z.string(),
+  /** Such as 按期换届. Absent where `kind` names the duty. */
+  shortName: Sentence.optional(),
   /** The kind of gathering that meets it; null where no gathering does (thresholds, terms of office). */
   kind: z.enum(segmentKinds).nullable(),
   ruleVersion: z.string(),
@@ -43,6 +45,8 @@ export const Duty = z.object({
   /** `2199-12-31` for a permanent duty without a deadline. */
   periodEnd: Day,
   state: z.enum(dutyStates),
+  /** Replaces the state's usual label for an open duty without a deadline, such as 已届满. */
+  stateName: Sentence.optional(),
   required: z.int(),
   done: z.int(),
   gatheringIds: z.array(Id),
@@ -101,6 +105,7 @@ export const summariseDuties = operation({
       z.object({
         ruleId: z.string(),
         ruleName: z.string(),
+        shortName: Duty.shape.shortName,
         kind: Duty.shape.kind,
         citation: z.string(),
         period: z.string(),
@@ -135,7 +140,16 @@ export const listToHelp = operation({
       /** The person to call: the secretary of the highest organisation that has one, on the path below the queried organisation. */
       secretary: z.object({ organisationId: Id, organisationName: z.string(), memberId: Id, name: z.string() }).nullable(),
       items: z.array(
-        Duty.pick({ ruleId: true, ruleName: true, kind: true, period: true, periodStart: true, periodEnd: true, citation: true }).extend({
+        Duty.pick({
+          ruleId: true,
+          ruleName: true,
+          shortName: true,
+          kind: true,
+          period: true,
+          periodStart: true,
+          periodEnd: true,
+          citation: true,
+        }).extend({
           /** The suggested help, in one sentence. */
           help: Sentence,
         }),

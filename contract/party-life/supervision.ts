@@ -12,6 +12,7 @@ export const reminderOutcomes = vocabulary({
   NO_RECIPIENT: { zh: '无接收人：请先为书记或记录人授岗', en: 'No recipient: give the secretary or recorder a role first' },
   ALREADY_REMINDED: { zh: '此前已提醒', en: 'Already reminded' },
   DONE: { zh: '已完成，无需提醒', en: 'Already completed' },
+  OWN_DUTY: { zh: '本级事项，请直接办理', en: 'Your own organisation’s duty' },
   NOT_REQUIRED: { zh: '本期不作要求', en: 'Not required in this period' },
   NOT_STARTED: { zh: '该时段尚未开始', en: 'The period has not begun' },
   TOO_OLD: { zh: '逾期超过两个月，请电话联系', en: 'Overdue by more than two months: please call' },
@@ -27,7 +28,9 @@ export const countDuties = operation({
   params: idParams('organisationId'),
   query: DutyFilter,
   returns: z.object({
-    items: z.array(Duty.pick({ ruleId: true, ruleName: true, kind: true }).extend({ state: z.enum(dutyStates), count: z.int() })),
+    items: z.array(
+      Duty.pick({ ruleId: true, ruleName: true, shortName: true, kind: true }).extend({ state: z.enum(dutyStates), count: z.int() }),
+    ),
   }),
 })
 

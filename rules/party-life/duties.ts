@@ -364,7 +364,7 @@ function structuralDuties(organisation: DutyContext, today: string): CalculatedD
     .map(({ since = organisation.establishedOn, by = forever, ...finding }) => ({
       ...finding,
       since: since < goLiveOn && goLiveOn <= today ? goLiveOn : since,
-      by: by < goLiveOn ? forever : by,
+      by: by < goLiveOn && by < today ? forever : by,
     }))
     .map(({ ruleId, sentence, excepted, since, by }) => ({
       period: '-',

@@ -24,7 +24,7 @@ export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonl
       <h3>{title}</h3>
       <p className={missed ? 'late' : 'wait'}>
         {by !== '' && <>{by} · </>}
-        {t(dutyStates.words[duty.state])}
+        {t(duty.stateName ?? dutyStates.words[duty.state])}
       </p>
       {duty.reminder && (
         <p className="wait">

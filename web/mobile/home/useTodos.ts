@@ -47,8 +47,6 @@ export function useTodos(): Todo[] {
       key: `${duty.ruleId} ${duty.period}`,
       title,
       note: duty.reminder ? t('shared.dutyWay.reminded', duty.reminder) : by || how,
-      // An overdue duty is near the top by its date, and must not pass a grave event.
-      urgent: duty.reminder !== undefined && duty.periodEnd >= today(),
       act: t('homePage.handle'),
       href: action?.href ?? null,
       votes: false,
@@ -57,5 +55,8 @@ export function useTodos(): Todo[] {
       duty,
     }
   })
-  return sortByDueDate([...meetings, ...tasks, ...reminders])
+  // An unread announcement has no deadline. It ranks as due today, and leaves the list once it is opened.
+  const unread = tasks.filter(({ key }) => key.startsWith('announcement-read:'))
+  const others = tasks.filter((task) => !unread.includes(task))
+  return sortByDueDate([...meetings, ...unread.map((task) => ({ ...task, due: today() })), ...others, ...reminders])
 }

@@ -38,7 +38,7 @@ export function Duties({ organisationId, query }: DutiesProps) {
           <li key={`${duty.organisationId} ${duty.ruleId} ${duty.period}`}>
             <p>
               <b className={duty.state === 'MISSED' ? 'late' : undefined}>
-                {stateSymbols[duty.state]} {t(dutyStates.words[duty.state])}
+                {stateSymbols[duty.state]} {t(duty.stateName ?? dutyStates.words[duty.state])}
               </b>{' '}
               {nameOf(duty)}
               {query.reach === 'below' && (

@@ -29,7 +29,7 @@ export function NeedsHelpList({ organisationId }: { organisationId: string }) {
               <b>{organisationName}</b>
               {first && (
                 <span>
-                  {periodNameWithYear(first.period, t)} {dutyName(first, t)}
+                  {first.period !== '-' && periodNameWithYear(first.period, t)} {dutyName(first, t)}
                 </span>
               )}
               {first && <small>{localize(first.help)}</small>}

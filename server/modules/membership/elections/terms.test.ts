@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase } from '#contract/core/cases'
 import { listTerms, termViews } from '#contract/membership/elections'
 import type { QueryOf } from '#contract/operation'
+import { listDuties, listToHelp } from '#contract/party-life/duties'
 import { addOpeningTerms, setGoLiveDay } from '#modules/directory/organisations'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
@@ -38,9 +39,25 @@ afterAll(() => testApp.close())
 
 test('terms in the scope are listed from their reminder day, earliest end first', async () => {
   expect((await list()).items).toMatchObject([
-    { name: '甲镇党委', status: 'ENDED', election: null },
+    { name: '甲镇党委', status: 'ENDED', trail: '甲县委', election: null },
     { name: '甲村党支部', status: 'ENDING', trail: '甲镇党委', endOn: '2026-12-10' },
   ])
+})
+
+test('a term that ended before go-live is also called ended among the duties, and is a warning', async () => {
+  const params = { organisationId: testApp.node('甲县委').id }
+  const { items } = await county.call(listDuties, { params, query: { reach: 'below', period: '-', state: 'DUE_SOON' } })
+  expect(items.map(({ organisationName, shortName, stateName }) => [organisationName, shortName?.zh, stateName?.zh])).toEqual(
+    expect.arrayContaining([
+      ['甲镇党委', '按期换届', '已届满'],
+      ['甲村党支部', '按期换届', undefined],
+      ['甲村党支部', '调整支部设置', '待办理'],
+    ]),
+  )
+  for (const order of ['area', 'waiting'] as const) {
+    const warnings = await county.call(listToHelp, { params, query: { order } })
+    expect(warnings.items[0]).toMatchObject({ organisationName: '甲镇党委', items: [{ shortName: { zh: '按期换届' } }] })
+  }
 })
 
 test('each total counts the rows of its view', async () => {

@@ -66,7 +66,7 @@ export async function listTermsBelow(ctx: Context, node: Node, query: Query): Pr
   )
   const items = rows.map(({ path, caseId, state, version, hasTurn, ...row }) => ({
     ...row,
-    trail: formatBreadcrumbBetween(node, path, superiors),
+    trail: formatBreadcrumbBetween(node, path, superiors) || (row.id === node.id ? '' : node.name),
     election: caseId === null ? null : { caseId, stage: stageOf(version, state), openAt: hasTurn ? ctx.post.node.id : row.id },
   }))
   return { ...toPage(items), ...counted }

@@ -6,6 +6,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, type MeasureSource, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, citeRuleVersion, dayOf, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
+import { findStateName, shortNames } from './labels.ts'
 
 type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind' | 'reminder'> & {
   path: string
@@ -43,6 +44,7 @@ export const describeDutyRule = (ruleId: string, version = '') => {
   const found = findRuleVersion(ruleId, version) ?? findRule(ruleId)
   return {
     ruleName: found?.name_zh ?? ruleId,
+    shortName: shortNames[ruleId],
     kind: gatheringKindForRule(ruleId),
     citation: found === undefined ? '' : citeRuleVersion(found).zh,
   }
@@ -82,8 +84,8 @@ export async function countListed(ctx: Context, node: Node, query: QueryOf<typeo
     select rule_id, state, count(*)::int as count from duties.duty d where ${matchesFilter(node, query)} group by 1, 2 order by 1, 2`)
   return {
     items: rows.map((row) => {
-      const { ruleName, kind } = describeDutyRule(row.ruleId)
-      return { ...row, ruleName, kind }
+      const { ruleName, shortName, kind } = describeDutyRule(row.ruleId)
+      return { ...row, ruleName, shortName, kind }
     }),
   }
 }
@@ -112,6 +114,7 @@ export async function list(ctx: Context, node: Node, query: QueryOf<typeof listD
       ...row,
       ...(reminder && { reminder }),
       ...describeDutyRule(row.ruleId, row.ruleVersion),
+      stateName: findStateName(row),
       organisationName: names.get(row.organisationId) ?? '',
     })),
     next: last === undefined ? null : encodeCursor(last),

@@ -104,8 +104,9 @@ test('a reminded committee has a task until its election is no longer due', asyn
   const tasks = async () => (await town.call(listMyTasks)).items.filter(({ kind }) => kind === 'duties.reminded')
   const election = { organisationId, ruleId: 'ORG-TERM-REMIND', period: '-' }
   await setTermEnd(addDays(today, 20))
+  expect(await remind(town, [election])).toMatchObject([{ outcome: 'OWN_DUTY' }])
   await remind(county, [election])
-  expect(await tasks()).toHaveLength(1)
+  expect(await tasks()).toMatchObject([{ title: { zh: '甲县委提醒：按期换届' } }])
   await setTermEnd(addMonths(today, 50))
   expect(await tasks()).toEqual([])
   await setTermEnd(addDays(today, 20))

@@ -16,7 +16,7 @@ import {
   ancestorsOf,
 } from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql, invalidCursor } from '#platform'
-import { addDays, addMonths, ruleInteger, dayOf, suggestHelp } from '#rules'
+import { addDays, addMonths, ruleInteger, dayOf, forever, suggestHelp } from '#rules'
 import { describeDutyRule } from './read.ts'
 
 interface UnmetDuty {
@@ -49,14 +49,18 @@ async function listChildPathsWithSecretary(ctx: Context, node: Node): Promise<st
   return below.flatMap(({ id, path }) => (secretaries.has(id) ? [path] : []))
 }
 
-/** Lists duties that were missed within the DUTY-HELP window or are due soon this month, for at most `organisations` descendants. */
+/** A term that ended before go-live has no deadline, and has waited since go-live. */
+const isEndedTermSql = sql`(rule_id = 'ORG-TERM-REMIND' and (state = 'MISSED' or period_end = ${forever}))`
+const waitingSinceSql = sql`case when period_end = ${forever} then period_start else period_end end`
+
+/** Lists ended terms, and duties missed within the DUTY-HELP window or due soon this month, for at most `organisations` descendants. */
 async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: string, organisations: number): Promise<UnmetDuty[]> {
   const today = dayOf(ctx.now)
   const since = addMonths(today, -ruleInteger('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
   const monthEnd = addDays(addMonths(`${today.slice(0, 7)}-01`, 1), -1)
-  const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED') and period_end between ${since} and ${monthEnd}
-    and organisation_id <> ${node.id} and path > ${after}`
-  const lacking = sql`select path, min(period_end) as since from duties.duty where ${missed} group by path`
+  const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED')
+    and (period_end between ${since} and ${monthEnd} or ${isEndedTermSql}) and organisation_id <> ${node.id} and path > ${after}`
+  const lacking = sql`select path, min(${waitingSinceSql}) as since from duties.duty where ${missed} group by path`
   // When ordered by waiting time, each secretary appears once, with the branch that has waited longest.
   const page =
     order === 'area'
@@ -67,7 +71,7 @@ async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: st
           group by coalesce(led, path) order by 2, 1 limit ${organisations}`
   return ctx.query(sql<UnmetDuty>`
     select county, organisation_id, path, rule_id, period, period_start, period_end, others from duties.duty join (${page}) s using (path)
-    where ${missed} order by since, path, organisation_id, period_end, rule_id`)
+    where ${missed} order by since, path, organisation_id, ${waitingSinceSql}, rule_id`)
 }
 
 /** Returns one page of the branches below this node that need help. */
@@ -84,8 +88,9 @@ export async function listBranchesNeedingHelp(
   const pageDuties = page.flatMap(([, duties]) => duties)
   const ids = [...new Set(pageDuties.map(({ organisationId }) => organisationId))]
   const counties = [...new Set(pageDuties.map(({ county }) => county))]
-  const from = pageDuties.reduce((first, { periodStart }) => (periodStart < first ? periodStart : first), dayOf(ctx.now))
-  const until = pageDuties.reduce((last, { periodEnd }) => (periodEnd > last ? periodEnd : last), '')
+  const periodic = pageDuties.filter(({ period }) => period !== '-')
+  const from = periodic.reduce((first, { periodStart }) => (periodStart < first ? periodStart : first), dayOf(ctx.now))
+  const until = periodic.reduce((last, { periodEnd }) => (periodEnd > last ? periodEnd : last), from)
   const paths = page.map(([path]) => path)
   const superiors = await superiorsOf(ctx, paths)
   const [names, secretaries, planned, segments] = await Promise.all([

@@ -66,7 +66,7 @@ const dutyColumns: Column<Duty>[] = [
   { head: '截止日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodEnd) },
   { head: '应完成次数', width: 12, format: '0', value: (row) => row.required },
   { head: '已完成次数', width: 12, format: '0', value: (row) => row.done },
-  { head: '状态', width: 12, value: (row) => dutyStates.words[row.state].zh },
+  { head: '状态', width: 12, value: (row) => (row.stateName ?? dutyStates.words[row.state]).zh },
   { head: '说明', width: 70, value: (row) => removeDigitSpacing(row.why.zh) },
   { head: '依据', width: 50, value: (row) => row.citation },
 ]

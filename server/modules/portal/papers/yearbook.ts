@@ -99,7 +99,7 @@ export class Yearbook {
         centred(formatPeriod(row.period)),
         centred(`${row.required}`),
         centred(`${row.done}`),
-        centred(dutyStates.words[row.state].zh),
+        centred((row.stateName ?? dutyStates.words[row.state]).zh),
       ]),
       { head: ['事项', '周期', '应完成', '已完成', '状态'].map((text) => centred(text, true)) },
     )

@@ -22,7 +22,7 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
   return (
     <>
       <p>
-        <StatusBadge tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</StatusBadge>
+        <StatusBadge tone={dutyTones[duty.state]}>{t(duty.stateName ?? dutyStates.words[duty.state])}</StatusBadge>
       </p>
       <p>{localize(duty.why)}</p>
       <DescriptionList

@@ -51,7 +51,7 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
     {
       key: 'state',
       title: t('console.duties.state'),
-      cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</StatusBadge>,
+      cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(row.stateName ?? dutyStates.words[row.state])}</StatusBadge>,
     },
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
     !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => formatProgress(row, t) },

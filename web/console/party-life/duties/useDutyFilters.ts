@@ -93,8 +93,8 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
       nameOf: (value) => t(value === 'true' ? 'console.duties.reminded' : 'console.duties.notReminded'),
     },
     reach: { type: 'given', label: t('console.duties.reach'), words: t(`console.duties.${reach}`) },
-    from: { type: 'given', label: t('console.from'), words: `${t('console.from')} ${address.get('from')}` },
-    until: { type: 'given', label: t('console.until'), words: `${t('console.until')} ${address.get('until')}` },
+    from: { type: 'given', label: t('console.duties.dueFrom'), words: `${t('console.duties.dueFrom')} ${address.get('from')}` },
+    until: { type: 'given', label: t('console.duties.startedBy'), words: `${t('console.duties.startedBy')} ${address.get('until')}` },
   })
   function nameOfAbsentRule(ruleId: string): string {
     return dutyName(

@@ -3,11 +3,11 @@ import type { Duty } from './duties.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import { periodNameWithYear } from '../../period.ts'
 
-type NamedDuty = Pick<Duty, 'ruleName' | 'kind'>
+type NamedDuty = Pick<Duty, 'ruleName' | 'shortName' | 'kind'>
 
-/** Returns a duty's short name: the kind of gathering that meets it, or else the rule's name. */
-export const dutyName = ({ ruleName, kind }: NamedDuty, t: ReturnType<typeof useT>): string =>
-  kind === null ? ruleName : t(segmentKinds.words[kind])
+/** Returns a duty's short name: the kind of gathering that meets it, or else its own. A removed rule has only `ruleName`. */
+export const dutyName = ({ ruleName, shortName, kind }: NamedDuty, t: ReturnType<typeof useT>): string =>
+  kind === null ? (shortName ? t(shortName) : ruleName) : t(segmentKinds.words[kind])
 
 /**
  * Formats an unmet duty, such as 2026年9月的主题党日没有办成。 Before the deadline it ends in 还没有办。
@@ -18,7 +18,7 @@ export const formatUnmetDuty = (
   today: string,
   t: ReturnType<typeof useT>,
 ): string =>
-  t(duty.periodEnd < today ? 'shared.lacking.since' : 'shared.lacking.yet', {
+  t(duty.period === '-' ? 'shared.lacking.standing' : duty.periodEnd < today ? 'shared.lacking.since' : 'shared.lacking.yet', {
     period: periodNameWithYear(duty.period, t),
     name: dutyName(duty, t),
   })
@@ -27,5 +27,5 @@ export const formatUnmetDuty = (
 export function useRuleName(): (duty: NamedDuty) => string {
   const t = useT()
   const language = useLanguage()
-  return (duty) => (language === 'zh' ? duty.ruleName : dutyName(duty, t))
+  return (duty) => (language === 'zh' && duty.kind !== null ? duty.ruleName : dutyName(duty, t))
 }
