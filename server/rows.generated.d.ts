@@ -2726,6 +2726,11 @@ declare module './platform/db/rows.ts' {
       ticket: string
       updatedAt: string
     }
+    'forms.reminder': {
+      formId: string
+      unitId: string
+      remindedOn: string
+    }
     'forms.reply': {
       id: string
       formId: string
@@ -2738,6 +2743,7 @@ declare module './platform/db/rows.ts' {
       senderNodeId: string | null
       period: string | null
       submittedAt: string | null
+      decisionSealed: Buffer | null
     }
     'forms.version': {
       formId: string

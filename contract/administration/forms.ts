@@ -6,6 +6,8 @@ import { Day, Done, Id, idParams, Moment, page, PageQuery, Sentence, text, Versi
 import { vocabulary } from '../vocabulary.ts'
 import { Collection, Design, designFieldTypes, formAudiences } from './formDesign.ts'
 
+export * from './formFollowUp.ts'
+
 export const formStates = vocabulary({
   DRAFT: { zh: '草稿', en: 'Draft' },
   IN_REVIEW: { zh: '待审核', en: 'Awaiting approval' },
@@ -79,6 +81,10 @@ const Reply = ReplyRow.extend({
   revision: Version,
   mayEdit: z.boolean(),
   mayWithdraw: z.boolean(),
+  /** The newer version in which the sender corrects it, with the known values of its new fields. Null if its approvals differ. */
+  upgrade: z.object({ version: z.int(), design: Design, prefilled: Answers }).nullable(),
+  /** Who returned, rejected or finally approved it. */
+  decision: z.object({ by: z.string(), on: Day, opinion: z.string() }).nullable(),
   /** The approval is a `form-approval` case with the id of the reply. */
   approval: z
     .object({
@@ -176,6 +182,7 @@ export const getRequestedForm = operation({
 })
 
 const PeriodQuery = z.strictObject({ period: Day.optional() })
+const TotalsQuery = PeriodQuery.extend({ approvedOnly: z.enum(['true']).optional() })
 
 export const listReplies = operation({
   id: 'forms.listReplies',
@@ -192,11 +199,13 @@ export const listReplies = operation({
 const ColumnTotal = z.object({
   key: z.string(),
   label: z.string(),
+  /** Marks a field, column or option that only some versions have. */
+  versionNote: Sentence.nullable(),
   type: z.enum(designFieldTypes),
   /** Replies, or rows of a table, that have a value. */
   answered: z.int(),
   numbers: z.object({ sum: z.number(), average: z.number(), min: z.number(), max: z.number() }).nullable(),
-  options: z.array(z.object({ key: z.string(), label: z.string(), count: z.int() })),
+  options: z.array(z.object({ key: z.string(), label: z.string(), versionNote: Sentence.nullable(), count: z.int() })),
 })
 
 export const getTotals = operation({
@@ -206,7 +215,7 @@ export const getTotals = operation({
   summary: { zh: '汇总各版本的填写结果', en: 'Add up the replies of all versions' },
   access: existing,
   params: formParams,
-  query: PeriodQuery,
+  query: TotalsQuery,
   returns: z.object({
     /** Replies that are submitted, awaiting approval or approved. Only these are added up. */
     counted: z.int(),
@@ -230,7 +239,7 @@ export const listMissingUnits = operation({
   access: existing,
   params: formParams,
   query: PageQuery.extend({ ...PeriodQuery.shape, q: Search }),
-  returns: page(z.object({ id: Id, name: z.string(), hasAccount: z.boolean() })),
+  returns: page(z.object({ id: Id, name: z.string(), hasAccount: z.boolean(), canSignIn: z.boolean(), remindedOn: Day.nullable() })),
   fails: ['NOT_FOUND'],
 })
 
@@ -241,7 +250,7 @@ export const exportReplies = operation({
   summary: { zh: '导出汇总和明细（Excel）', en: 'Export totals and replies to Excel' },
   access: existing,
   params: formParams,
-  query: PeriodQuery.extend({ only: z.enum(['totals']).optional() }),
+  query: TotalsQuery.extend({ only: z.enum(['totals']).optional() }),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'AGREEMENT_NEEDED'],
 })
@@ -378,6 +387,8 @@ export const auditNames = {
   'forms.form.reopened': { zh: '恢复表单收集或调整截止日期', en: 'Reopen form or change its closing date' },
   'forms.reply.submitted': { zh: '提交表单', en: 'Submit reply' },
   'forms.reply.withdrawn': { zh: '撤回填写记录', en: 'Withdraw reply' },
+  'forms.reply.returned': { zh: '退回填写记录', en: 'Return reply' },
+  'forms.remindMissingUnits': { zh: '提醒报送', en: 'Remind units to report' },
   'forms.getReply': { zh: '查看表单填写详情', en: 'View reply' },
   'forms.listReplies': { zh: '查看表单填写记录', en: 'List replies' },
   'forms.exportReplies': { zh: '导出表单数据', en: 'Export replies' },

@@ -187,8 +187,11 @@ function validateTable({ columns = {} }: Field<CompiledCondition>, rows: unknown
   for (const [index, row] of rows.entries())
     for (const [key, column] of Object.entries(columns)) {
       const fault = validateAnswer(key, column, row)
-      if (fault !== undefined)
-        return say(`第${index + 1}行“${column.words.zh}”：${fault.zh}`, `Row ${index + 1}, “${column.words.en}”: ${fault.en}`)
+      if (fault === undefined) continue
+      const { zh, en } = column.words
+      return isEmpty(row[key]) || fault.zh.includes(`“${zh}”`)
+        ? say(`第${index + 1}行${fault.zh}`, `Row ${index + 1}. ${fault.en}`)
+        : say(`第${index + 1}行“${zh}”：${fault.zh}`, `Row ${index + 1}, “${en}”: ${fault.en}`)
     }
   return undefined
 }

@@ -51,7 +51,7 @@ function Shell() {
   useRefetchOnNotification(1, pollMilliseconds)
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey)) return
+      if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'k') return
       event.preventDefault()
       setPaletteOpen(true)
     }

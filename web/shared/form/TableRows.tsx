@@ -11,10 +11,18 @@ interface TableRowsProps extends Omit<ProcedureFieldProps, 'name'> {
   Cell: ComponentType<ProcedureFieldProps>
 }
 
+const rowsOf = ({ optional }: TableRowsProps['field'], value: unknown): Answers[] => (value ?? (optional ? [] : [{}])) as Answers[]
+
+/** Checks whether a cell shows the table's error, which is then not repeated below the table. */
+export const hasFaultyCell = (field: TableRowsProps['field'], value: unknown): boolean =>
+  rowsOf(field, value).some((row) =>
+    Object.entries(field.columns ?? {}).some(([key, column]) => validateAnswer(key, column, row) !== undefined),
+  )
+
 /** Edits the rows of a `table` field. While the table has an error, each faulty cell shows its own. */
 export function TableRows({ code, field, value, error, onChange, Cell }: TableRowsProps): ReactElement {
   const t = useT()
-  const rows = (value ?? (field.optional ? [] : [{}])) as Answers[]
+  const rows = rowsOf(field, value)
   const [removed, setRemoved] = useState<{ index: number; row: Answers }>()
   // Number and date inputs are uncontrolled, so rows are remounted when their positions change.
   const [generation, setGeneration] = useState(0)

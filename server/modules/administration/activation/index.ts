@@ -1,7 +1,9 @@
 /** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
+import { accountInUseHook } from '#modules/core/staffing'
 import { phoneChangeHook } from '#modules/directory/members'
 import { lazySeed, type Module } from '#platform'
 import { listLinkTasks, matchingAccountsProjection } from './link.ts'
+import { isInUse } from './people.ts'
 import { listPhoneChangeTasks, phoneChangeHooks } from './phoneChanges.ts'
 import { listPostHolderTasks, successorCodeApproval } from './postHolders.ts'
 import { routes } from './routes.ts'
@@ -13,7 +15,7 @@ export const activation: Module = {
     { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
   ],
   handlers: routes,
-  hooks: [phoneChangeHook.implement(phoneChangeHooks), successorCodeApproval],
+  hooks: [phoneChangeHook.implement(phoneChangeHooks), successorCodeApproval, accountInUseHook.implement(isInUse)],
   projections: [matchingAccountsProjection],
   tasks: async (ctx, keys) => [
     ...(await listPhoneChangeTasks(ctx, keys)),

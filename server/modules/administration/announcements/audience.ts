@@ -2,6 +2,7 @@
 import type { countAnnouncementAudience } from '#contract/administration/announcements'
 import type { ReturnsOf } from '#contract/operation'
 import { isOffice, ofMembership } from '#contract/roles'
+import { canSignInSql } from '#modules/core/staffing'
 import { findNodes, type Kind } from '#modules/directory/organisations'
 import { type Context, isCurrentPostSql, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { branchKinds } from '#rules/branches'
@@ -20,11 +21,12 @@ const kindsByRole: Record<Audience['roles'][number], readonly Kind[]> = {
 }
 
 /** SQL: does an account hold one of these roles at the organisation `o` today? */
-const hasHolderSql = (roles: readonly string[]): RawBuilder<boolean> =>
-  sql<boolean>`exists (select from platform.post p where p.node_id = o.id and p.role = any(${roles}::text[]) and ${isCurrentPostSql})`
+const hasHolderSql = (roles: readonly string[], condition: RawBuilder<boolean> = sql`true`): RawBuilder<boolean> =>
+  sql<boolean>`exists (select from platform.post p where p.node_id = o.id and p.role = any(${roles}::text[]) and ${isCurrentPostSql} and ${condition})`
 
-/** SQL: can an account sign for the organisation `o` today? */
-export const hasSignerSql = ({ roles }: Audience): RawBuilder<boolean> => hasHolderSql(roles.filter(isOffice))
+/** SQL: can an account sign for the organisation `o` today? @param canSignIn SQL condition on its post `p` */
+export const hasSignerSql = ({ roles }: Audience, canSignIn: RawBuilder<boolean>): RawBuilder<boolean> =>
+  hasHolderSql(roles.filter(isOffice), canSignIn)
 
 function isAddressedSql(roles: Audience['roles'], chosenIds: readonly string[] = []): RawBuilder<unknown> {
   if (roles.length === 0) return sql`false`
@@ -79,11 +81,15 @@ export async function assertHasRecipients(ctx: Context, audience: Audience): Pro
 }
 
 /** Counts the organisations that would receive an announcement now. @throws DomainError INVALID */
-export async function countAudience(ctx: Context, audience: Audience): Promise<ReturnsOf<typeof countAnnouncementAudience>> {
+export async function countAudience(
+  ctx: Context,
+  audience: Audience,
+  canSendSms: boolean,
+): Promise<ReturnsOf<typeof countAnnouncementAudience>> {
   await assertAudienceInScope(ctx, audience)
   const { query } = await resolveAudience(ctx, ctx.post.node, audience)
   return ctx.get(sql<ReturnsOf<typeof countAnnouncementAudience>>`
     select count(*)::int as organisations, count(*) filter (where must_sign)::int as signing,
-      count(*) filter (where must_sign and not ${hasSignerSql(audience)})::int as unstaffed
+      count(*) filter (where must_sign and not ${hasSignerSql(audience, canSignInSql(ctx, canSendSms))})::int as unstaffed
     from (${query}) o`)
 }

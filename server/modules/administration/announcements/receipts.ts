@@ -1,6 +1,7 @@
 /** Which organisations have signed. One query feeds the totals, the list and the reminders. */
 import type { listAnnouncementReceipts } from '#contract/administration/announcements'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { canSignInSql } from '#modules/core/staffing'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, invalidCursor, pageBy, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { hasSignerSql } from './audience.ts'
@@ -10,30 +11,35 @@ type Page = ReturnsOf<typeof listAnnouncementReceipts>
 type Source = Pick<Announcement, 'id' | 'originalId' | 'audience'>
 
 /** An organisation that was dissolved or merged before signing owes no signature. */
-const selectReceipts = ({ id, originalId, audience }: Source): RawBuilder<unknown> => sql`
+const selectReceipts = ({ id, originalId, audience }: Source, canSignIn: RawBuilder<boolean>): RawBuilder<unknown> => sql`
   select r.organisation_id, o.short_name as name, o.parent_id, o.path, s.signed_at, s.signed_by_name as signed_by, s.reminded_on,
-    case when s.signed_at is not null then 'SIGNED' when ${hasSignerSql(audience)} then 'PENDING' else 'UNSTAFFED' end as state
+    case when s.signed_at is not null then 'SIGNED' when ${hasSignerSql(audience, canSignIn)} then 'PENDING' else 'UNSTAFFED' end as state
   from announcements.recipient r join organisations.organisation o on o.id = r.organisation_id
   -- The limit keeps this a lookup by key: the planner's statistics know nothing of a notice that was just sent.
   left join lateral (select * from announcements.receipt where original_id = ${originalId} and organisation_id = o.id limit 1) s on true
   where r.announcement_id = ${id} and r.must_sign and (o.dissolved_on is null or s.signed_at is not null)`
 
-/** SQL: the `id` of each organisation that can sign, has not signed, and was not reminded today by any level. */
+/** SQL: the `id` of each organisation that has a signer (activated or not), has not signed, and was not reminded today by any level. */
 export const selectRemindable = (announcement: Source): RawBuilder<unknown> => sql`
-  select organisation_id as id from (${selectReceipts(announcement)}) r
+  select organisation_id as id from (${selectReceipts(announcement, sql`true`)}) r
   where state = 'PENDING' and reminded_on is distinct from platform.today()`
 
 /** Counts the rows of `listReceipts` by state. */
-export async function countReceipts(ctx: Context, announcement: Source): Promise<Sent['totals']> {
+export async function countReceipts(ctx: Context, announcement: Source, canSendSms: boolean): Promise<Sent['totals']> {
   const rows = await ctx.query(sql<{ state: string; count: number }>`
-    select state, count(*)::int as count from (${selectReceipts(announcement)}) r group by state`)
+    select state, count(*)::int as count from (${selectReceipts(announcement, canSignInSql(ctx, canSendSms))}) r group by state`)
   const countOf = (state: string): number => rows.find((row) => row.state === state)?.count ?? 0
   const [signed, pending, unstaffed] = [countOf('SIGNED'), countOf('PENDING'), countOf('UNSTAFFED')]
   return { total: signed + pending + unstaffed, signed, pending, unstaffed }
 }
 
 /** Lists the organisations that must sign, in tree order. @throws DomainError NOT_FOUND, INVALID */
-export async function listReceipts(ctx: Context, id: string, query: QueryOf<typeof listAnnouncementReceipts>): Promise<Page> {
+export async function listReceipts(
+  ctx: Context,
+  id: string,
+  query: QueryOf<typeof listAnnouncementReceipts>,
+  canSendSms: boolean,
+): Promise<Page> {
   const { state, under, cursor = '', limit } = query
   const announcement = await ctx.get(selectOwn(ctx, id))
   if (!/^([0-9a-z]+\/)*$/.test(cursor)) throw invalidCursor()
@@ -44,7 +50,7 @@ export async function listReceipts(ctx: Context, id: string, query: QueryOf<type
   const rows = await ctx.query(sql<Page['items'][number] & { path: string }>`
     select organisation_id, name, path, state, signed_at, signed_by, reminded_on,
       coalesce((select short_name from organisations.organisation where id = r.parent_id), '') as parent_name
-    from (${selectReceipts(announcement)}) r
+    from (${selectReceipts(announcement, canSignInSql(ctx, canSendSms))}) r
     where path > ${cursor} and ${state === undefined ? sql`true` : hasState}
       and ${top === undefined ? sql`true` : new Scope(top.path).covers(sql`path`)}
     order by path limit ${limit + 1}`)

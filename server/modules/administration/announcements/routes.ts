@@ -14,16 +14,27 @@ import { listReceipts } from './receipts.ts'
 import { getReceived, listReceived, postsAt, signAnnouncement } from './received.ts'
 import { getSent, listSent } from './sent.ts'
 
-export const routes = ({ files }: Services): RouteHandler[] => [
-  handle(contract.countAnnouncementAudience, (ctx, { body }) => countAudience(ctx, body.audience)),
-  handle(contract.listSentAnnouncements, (ctx, { query }) => listSent(ctx, query)),
-  handle(contract.getSentAnnouncement, (ctx, { params }) => getSent(ctx, params.announcementId)),
-  handle(contract.putAnnouncement, (ctx, { params, body }) => putAnnouncement(ctx, params.announcementId, body)),
+export const routes = ({ files, outgoing }: Services): RouteHandler[] => [
+  handle(contract.countAnnouncementAudience, async (ctx, { body }) => countAudience(ctx, body.audience, await outgoing.canSend(ctx))),
+  handle(contract.listSentAnnouncements, async (ctx, { query }) => listSent(ctx, query, await outgoing.canSend(ctx))),
+  handle(contract.getSentAnnouncement, async (ctx, { params }) => getSent(ctx, params.announcementId, await outgoing.canSend(ctx))),
+  handle(contract.putAnnouncement, async (ctx, { params, body }) => {
+    await putAnnouncement(ctx, params.announcementId, body)
+    return getSent(ctx, params.announcementId, await outgoing.canSend(ctx))
+  }),
   handle(contract.removeAnnouncement, (ctx, { params }) => done(removeAnnouncement(ctx, params.announcementId))),
-  handle(contract.correctAnnouncement, (ctx, { params, body }) => correctAnnouncement(ctx, params.announcementId, body)),
+  handle(contract.correctAnnouncement, async (ctx, { params, body }) => {
+    await correctAnnouncement(ctx, params.announcementId, body)
+    return getSent(ctx, params.announcementId, await outgoing.canSend(ctx))
+  }),
   handle(contract.withdrawAnnouncement, (ctx, { params, body }) => done(withdrawAnnouncement(ctx, params.announcementId, body.reason))),
-  handle(contract.forwardAnnouncement, (ctx, { params, body }) => forwardAnnouncement(ctx, params.announcementId, params.forwardId, body)),
-  handle(contract.listAnnouncementReceipts, (ctx, { params, query }) => listReceipts(ctx, params.announcementId, query)),
+  handle(contract.forwardAnnouncement, async (ctx, { params, body }) => {
+    await forwardAnnouncement(ctx, params.announcementId, params.forwardId, body)
+    return getSent(ctx, params.forwardId, await outgoing.canSend(ctx))
+  }),
+  handle(contract.listAnnouncementReceipts, async (ctx, { params, query }) =>
+    listReceipts(ctx, params.announcementId, query, await outgoing.canSend(ctx)),
+  ),
   handle(contract.remindAnnouncementRecipients, (ctx, { params }) => remindRecipients(ctx, params.announcementId)),
   handle(contract.listReceivedAnnouncements, (ctx, { query }) => listReceived(ctx, query)),
   handle(contract.getReceivedAnnouncement, (ctx, { params }) => getReceived(ctx, params.announcementId, params.organisationId)),

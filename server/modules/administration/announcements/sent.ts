@@ -21,18 +21,22 @@ const withOriginal = sql`announcements.announcement a join announcements.announc
 export const senderMayReadSql = sql`(a.id = a.original_id or a.state = 'SENT')`
 
 /** Gets an announcement or forward of the caller's organisation. @throws DomainError NOT_FOUND */
-export async function getSent(ctx: Context, id: string): Promise<Sent> {
+export async function getSent(ctx: Context, id: string, canSendSms: boolean): Promise<Sent> {
   const { originalId, ...row } = await ctx.get(sql<Omit<Sent, 'totals' | 'organisations'> & { originalId: string }>`
     select ${columns}, a.note, a.version, original.send_at as issued_at,
       case when ${senderMayReadSql} then original.text else '' end as text,
       case when ${senderMayReadSql} then original.files else '[]' end as files
     from ${withOriginal} where a.id = ${id} and a.organisation_id = ${ctx.post.node.id}`)
   const organisations = (await findNodes(ctx, row.audience.organisationIds)).map((node) => ({ id: node.id, name: node.name }))
-  return { ...row, organisations, totals: await countReceipts(ctx, { ...row, originalId }) }
+  return { ...row, organisations, totals: await countReceipts(ctx, { ...row, originalId }, canSendSms) }
 }
 
 /** Lists the announcements and forwards of the caller's organisation, newest first. */
-export async function listSent(ctx: Context, { q = '', state, cursor, limit }: QueryOf<typeof listSentAnnouncements>): Promise<Page> {
+export async function listSent(
+  ctx: Context,
+  { q = '', state, cursor, limit }: QueryOf<typeof listSentAnnouncements>,
+  canSendSms: boolean,
+): Promise<Page> {
   const rows = await ctx.query(sql<Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'> & { key: string }>`
     select ${columns}, ${timestampKey(sql`a.created_at`)} as key from ${withOriginal}
     where a.organisation_id = ${ctx.post.node.id} and strpos(lower(original.title), lower(${q.trim()})) > 0
@@ -41,7 +45,7 @@ export async function listSent(ctx: Context, { q = '', state, cursor, limit }: Q
   const { items, next } = pageOf(rows, limit)
   const counted = items.map(async ({ originalId, audience, ...row }) => ({
     ...row,
-    totals: row.reached > maxCountedInList ? null : await countReceipts(ctx, { id: row.id, originalId, audience }),
+    totals: row.reached > maxCountedInList ? null : await countReceipts(ctx, { id: row.id, originalId, audience }, canSendSms),
   }))
   return { items: await Promise.all(counted), next }
 }

@@ -5,11 +5,22 @@ import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { createCaseWithHistory, readCaseDetail, resolveOffices, type StepHooks } from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { type Context, DomainError, listPostHolders, type Node, notifyAll, type Services, sql, type Task, validationError } from '#platform'
+import {
+  type Context,
+  DomainError,
+  listPostHolders,
+  type Node,
+  notifyAll,
+  type RawBuilder,
+  type Services,
+  sql,
+  type Task,
+  validationError,
+} from '#platform'
 import { type Answers, type Chosen, type FormDesign, getCaseState } from '#procedures'
 import { dayOf } from '#rules'
 import { officerRoles, ownSenderIds, type Respondent } from './respondents.ts'
-import { describeReply, type Keys, selectReplies } from './storage.ts'
+import { type Decision, describeReply, type Keys, type ReplyState, selectReplies } from './storage.ts'
 
 /** Lists the approving offices in order, each once. */
 async function resolveApprovers(ctx: Context, { approvals }: FormDesign, { owner, post }: Respondent): Promise<Node[]> {
@@ -63,14 +74,16 @@ export async function openApproval(
   )
 }
 
-/** Checks whether the caller heads an office that the approval has reached. */
-export async function isApprover(ctx: Context, replyId: string): Promise<boolean> {
-  const nodeIds = ctx.account.posts.flatMap(({ role, node }) => (holds(role, 'decide:case', true) ? [node.id] : []))
-  const turn = await ctx.find(sql`
-    select from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
-    where k.id = ${replyId} and k.procedure = 'form-approval' and t.node_id = any(${nodeIds}::uuid[]) limit 1`)
-  return turn !== undefined
+/** SQL: the caller heads an office that the approval of reply `r` has reached. */
+function isApproverSql({ caller }: Context): RawBuilder<boolean> {
+  const nodeIds = (caller.account?.posts ?? []).flatMap(({ role, node }) => (holds(role, 'decide:case', true) ? [node.id] : []))
+  return sql`exists (select from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
+    where k.id = r.id and k.procedure = 'form-approval' and t.node_id = any(${nodeIds}::uuid[]))`
 }
+
+/** Checks whether the caller heads an office that the approval has reached. */
+export const isApprover = async (ctx: Context, replyId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from forms.reply r where r.id = ${replyId} and ${isApproverSql(ctx)}`)) !== undefined
 
 /** Returns the steps so far and the awaited office. The caller checks the access to the reply. */
 export async function getApproval(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof getReply>['approval']> {
@@ -82,17 +95,19 @@ export async function getApproval(ctx: Context, keys: Keys, id: string): Promise
   const awaited = turns.flatMap(({ name, doneOn }) => (doneOn === null ? [name] : []))
   return {
     waitsFor: awaited.join('、') || null,
-    history: rows.map(({ step, nodeId, byName, on, answers }) => {
-      const office = turns.find((turn) => turn.nodeId === nodeId)?.name
-      const { opinion, reason } = answers as Partial<Record<string, string>>
-      return {
-        words: (defined.steps[step] ?? defined.opens).words ?? defined.words,
-        by: [office, byName].filter(Boolean).join(' '),
-        on,
-        opinion: opinion ?? reason ?? '',
-      }
-    }),
+    history: rows.map((row) => ({
+      words: (defined.steps[row.step] ?? defined.opens).words ?? defined.words,
+      ...toDecision(row, turns.find(({ nodeId }) => nodeId === row.nodeId)?.name),
+    })),
   }
+}
+
+function toDecision(
+  { byName, on, answers }: { byName: string | null; on: string; answers: Answers },
+  office: string | undefined,
+): Decision {
+  const { opinion, reason } = answers as Partial<Record<string, string>>
+  return { by: [office, byName].filter(Boolean).join(' '), on, opinion: opinion ?? reason ?? '' }
 }
 
 export const approvalHooks: Partial<StepHooks> = {
@@ -106,23 +121,51 @@ export const approvalHooks: Partial<StepHooks> = {
         'Submit the form; its approval starts automatically.',
       ),
     ),
-  async moved(ctx, _services, { id, life, rows }) {
-    const state = replyStates.find((each) => each === getCaseState(life)) ?? 'PENDING'
-    await ctx.query(sql`update forms.reply set state = ${state} where id = ${id}`)
-    if (state === 'PENDING' || state === 'WITHDRAWN') return
-    const { title, senderId, accountId } = await ctx.get(selectReplies(sql`r.id = ${id}`))
-    if (senderId === null) return
-    const { zh, en } = replyStates.words[state]
-    await notifyAll(ctx, senderId === accountId ? [senderId] : await listPostHolders(ctx, senderId, officerRoles), {
-      kind: 'cases.moved',
-      title: { zh: `${title}：${zh}`, en: `${title}: ${en}` },
-      body: { zh: '请查看审批意见。', en: 'View the opinion.' },
-      because: { zh: '您或您所在单位提交了该表单。', en: 'You or your office submitted this form.' },
-      href: `/forms/replies/${id}`,
-      once: `forms.decided:${id}:${rows.length}`,
-      insteadOf: `forms.decided:${id}`,
-    })
+  getActorName: ({ caller }) => caller.account?.name,
+  // The case of a sensitive reply does not store its sender among the listed answers.
+  async loadRestrictedAnswers(ctx, ids) {
+    const replies = await ctx.query(
+      selectReplies(sql`r.id = any(${ids}::uuid[]) and (v.design -> 'sensitive')::boolean and ${isApproverSql(ctx)}`),
+    )
+    return replies.map(({ id, title, senderName, organisationName }) => [
+      id,
+      { title: `${title}：${senderName}`, sender: organisationName ?? senderName },
+    ])
   },
+  async moved(ctx, services, { id, life }, added) {
+    const state = replyStates.find((each) => each === getCaseState(life)) ?? 'PENDING'
+    const last = added.at(-1)
+    if (state === 'PENDING' || state === 'WITHDRAWN')
+      await ctx.query(sql`update forms.reply set state = ${state}, decision_sealed = null where id = ${id}`)
+    else if (last !== undefined) {
+      const [office] = await findPlaces(ctx, last.nodeId === null ? [] : [last.nodeId])
+      await recordDecision(ctx, services, id, { state, ...toDecision(last, office?.name) })
+    }
+  },
+}
+
+/** Stores that a reply was returned, rejected or finally approved, and notifies its sender. */
+export async function recordDecision(
+  ctx: Context,
+  { secrets }: Keys,
+  id: string,
+  { state, ...decision }: Decision & { state: ReplyState },
+): Promise<void> {
+  await ctx.query(
+    sql`update forms.reply set state = ${state}, decision_sealed = ${secrets.seal(JSON.stringify(decision))} where id = ${id}`,
+  )
+  const { title, senderId, accountId, revision } = await ctx.get(selectReplies(sql`r.id = ${id}`))
+  if (senderId === null) return
+  const { zh, en } = replyStates.words[state]
+  await notifyAll(ctx, senderId === accountId ? [senderId] : await listPostHolders(ctx, senderId, officerRoles), {
+    kind: 'cases.moved',
+    title: { zh: `${title}：${zh}`, en: `${title}: ${en}` },
+    body: { zh: '请查看处理意见。', en: 'View the opinion.' },
+    because: { zh: '您或您所在单位提交了该表单。', en: 'You or your office submitted this form.' },
+    href: `/forms/replies/${id}`,
+    once: `forms.decided:${id}:${revision}`,
+    insteadOf: `forms.decided:${id}`,
+  })
 }
 
 /** Asks the sender to correct each returned reply. */
@@ -135,7 +178,7 @@ export async function listReturnedTasks(ctx: Context): Promise<Task[]> {
     key: `forms returned ${id}`,
     kind: 'forms.correct',
     title: { zh: `${title}：已退回`, en: `${title}: returned` },
-    note: { zh: '请按审批意见修改后重新提交，或撤回。', en: 'Correct and resubmit it, or withdraw it.' },
+    note: { zh: '请按退回原因修改后重新提交，或撤回。', en: 'Correct and resubmit it, or withdraw it.' },
     act: { zh: '修改', en: 'Correct' },
     href: `/forms/replies/${id}`,
     postId: ctx.account.posts.find(({ node, role }) => node.id === senderId && officerRoles.includes(role))?.id ?? null,

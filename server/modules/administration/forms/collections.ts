@@ -123,6 +123,11 @@ export const collectionHooks: HookImplementation[] = [
         versions.filter((other) => other.version < version),
       )
     },
+    async isSuperseded(ctx, requestId) {
+      const found = await ctx.find(sql`
+        select from forms.version v join forms.form f on f.id = v.form_id where v.request_id = ${requestId} and f.live_version > v.version`)
+      return found !== undefined
+    },
     async findSubmission(ctx, requestId, unitId) {
       const requested = await findRequestedVersion(ctx, requestId)
       if (requested === undefined) return undefined

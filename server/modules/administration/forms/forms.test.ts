@@ -129,26 +129,30 @@ test('a new version leaves earlier replies as they are, and totals and export co
   await member.call(contract.putReply, replyTo(id, { visits: 0.2, gifts: ['rice'] }, { version: 2 }))
   const mistaken = await member.call(contract.putReply, replyTo(id, { visits: 99 }, { version: 2 }))
   await member.call(contract.withdrawReply, { params: { replyId: mistaken.id } })
-  expect(await member.call(contract.getReply, { params: { replyId: old.id } })).toEqual(old)
+  expect(await member.call(contract.getReply, { params: { replyId: old.id } })).toEqual({
+    ...old,
+    upgrade: { version: 2, design: second, prefilled: {} },
+  })
   expect(await county.person.call(contract.getTotals, { params, query: {} })).toMatchObject({
     counted: 2,
     fields: [
       { label: '户数', numbers: { sum: 0.3, average: 0.15, min: 0.1, max: 0.2 } },
       {
         options: [
-          { label: '粮食', count: 2 },
-          { label: '茶叶', count: 0 },
-          { label: '食用油', count: 1 },
+          { label: '粮食', count: 2, versionNote: null },
+          { label: '茶叶', count: 0, versionNote: { zh: '第2版新增' } },
+          { label: '食用油', count: 1, versionNote: { zh: '已删除' } },
         ],
       },
       { answered: 1, columns: [{ answered: 2, numbers: { sum: 5 } }] },
-      { answered: 1 },
+      { answered: 1, versionNote: { zh: '已删除' } },
     ],
   })
   expect((await county.person.call(contract.listReplies, { params, query: { q: '甲村', state: 'SUBMITTED' } })).items).toHaveLength(2)
   const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
   const book = await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)
   expect(book.getWorksheet('汇总')?.getCell('D3').value).toBe(0.3)
+  expect(book.getWorksheet('汇总')?.getColumn(2).values).toEqual(expect.arrayContaining(['茶叶（第2版新增）', '食用油（已删除）']))
   expect(book.getWorksheet('明细')?.getRow(2).values).toEqual(expect.arrayContaining(['李党员', 0.1, '大米、食用油', '=1+1']))
   expect(book.getWorksheet('表1 小组片区')?.rowCount).toBe(3)
 })

@@ -5,6 +5,7 @@ import { createMovePathsProjection } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { approvalHooks, listReturnedTasks } from './approvals.ts'
 import { collectionHooks } from './collections.ts'
+import { listNewFormTasks } from './newForms.ts'
 import { routes } from './routes.ts'
 
 export const forms: Module = {
@@ -16,13 +17,14 @@ export const forms: Module = {
       table: 'forms.reply',
       placement: 'local',
       values: { state: replyStates },
-      sealed: [{ column: 'answers_sealed' }],
+      sealed: [{ column: 'answers_sealed' }, { column: 'decision_sealed' }],
       open: 'ids and encrypted answers; read by senders and approvers in any of their posts',
     },
+    { table: 'forms.reminder', placement: 'local', open: 'no persons' },
   ],
   handlers: routes,
   hooks: [...collectionHooks, caseStepsHook.implement('form-approval', approvalHooks)],
   projections: [createMovePathsProjection('forms', ['forms.form'])],
-  tasks: listReturnedTasks,
+  tasks: async (ctx) => [...(await listReturnedTasks(ctx)), ...(await listNewFormTasks(ctx))],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

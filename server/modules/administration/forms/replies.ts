@@ -1,4 +1,4 @@
-/** Named replies: submitting, correcting, withdrawing and reading one. */
+/** Named replies: submitting, correcting, returning, withdrawing and reading one. */
 import { isDeepStrictEqual } from 'node:util'
 import type * as contract from '#contract/administration/forms'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
@@ -17,11 +17,13 @@ import {
   validationError,
 } from '#platform'
 import { dayOf } from '#rules'
-import { getApproval, isApprover, openApproval } from './approvals.ts'
+import { getApproval, isApprover, openApproval, recordDecision } from './approvals.ts'
 import { periodOn } from './collections.ts'
 import { mayReadReplies } from './forms.ts'
 import { moveCase } from './moveCase.ts'
-import { getRespondent, ownSenderIds } from './respondents.ts'
+import { deleteReminder } from './reminders.ts'
+import { getRespondent, ownSenderIds, prefillAnswers } from './respondents.ts'
+import type { Results } from './results.ts'
 import {
   describeReply,
   findActiveReplyId,
@@ -29,6 +31,7 @@ import {
   type Keys,
   loadForm,
   openAnswers,
+  openDecision,
   sealAnswers,
   selectReplies,
   type StoredReply,
@@ -43,6 +46,26 @@ const isOwnReply = (ctx: Context, { senderId }: StoredReply): boolean => senderI
 const isEditable = ({ state }: StoredReply, { isOpen }: FormWithVersions): boolean =>
   state === 'RETURNED' || (state === 'SUBMITTED' && isOpen)
 const isWithdrawable = (reply: StoredReply, form: FormWithVersions): boolean => reply.state === 'PENDING' || isEditable(reply, form)
+
+const approvalsOf = (form: FormWithVersions, version: number): readonly string[] => getReleasedVersion(form, version).design.approvals
+
+/** A reply keeps the approvers that it started with, so it moves only to a version with the same approvals. */
+const mayCorrectIn = (form: FormWithVersions, reply: StoredReply, version: number): boolean =>
+  version >= reply.version && isDeepStrictEqual(approvalsOf(form, version), approvalsOf(form, reply.version))
+
+async function findUpgrade(
+  ctx: Context,
+  keys: Keys,
+  form: FormWithVersions,
+  reply: StoredReply,
+): Promise<ReturnsOf<typeof contract.getReply>['upgrade']> {
+  const { live } = form
+  if (live === undefined || live.version === reply.version || !mayCorrectIn(form, reply, live.version)) return null
+  const known = getReleasedVersion(form, reply.version).design.fields.map(({ key }) => key)
+  const fields = live.design.fields.filter(({ key }) => !known.includes(key))
+  const post = ctx.account.posts.find(({ node }) => node.id === reply.senderNodeId) ?? null
+  return { version: live.version, design: live.design, prefilled: await prefillAnswers(ctx, keys, { fields }, post) }
+}
 
 async function getOwner(ctx: Context, { nodeId }: FormWithVersions): Promise<Node> {
   const [owner] = await findPlaces(ctx, [nodeId])
@@ -92,6 +115,7 @@ async function createReply(ctx: Context, services: Services, form: FormWithVersi
     }),
   )
   if (design.approvals.length > 0) await openApproval(ctx, services, { id, design, answers }, respondent)
+  if (design.audience === 'COLLECTION') await deleteReminder(ctx, form.id, senderId)
   ctx.happened('forms.reply.submitted', respondent.owner, id)
 }
 
@@ -104,19 +128,19 @@ async function correctReply(
 ): Promise<void> {
   const { id, state } = reply
   if (!isOwnReply(ctx, reply) || reply.formId !== form.id) throw new DomainError('ID_TAKEN')
-  if (reply.version !== input.version)
+  const { design, version } = getReleasedVersion(form, input.version)
+  const [before, answers] = [openAnswers(services, reply), parseAnswers(design, input.answers)]
+  if (reply.revision !== input.revision) {
+    if (isDeepStrictEqual(before, answers)) return
+    throw new DomainError(input.revision === 0 ? 'ID_TAKEN' : 'STALE_VERSION')
+  }
+  if (!mayCorrectIn(form, reply, version))
     throw validationError(
       'INVALID',
       'body.version',
       `请按原版本（第${reply.version}版）修改，或撤回后重新填写。`,
       `Correct it in version ${reply.version}, or withdraw it and answer again.`,
     )
-  const { design } = getReleasedVersion(form, reply.version)
-  const [before, answers] = [openAnswers(services, reply), parseAnswers(design, input.answers)]
-  if (reply.revision !== input.revision) {
-    if (isDeepStrictEqual(before, answers)) return
-    throw new DomainError(input.revision === 0 ? 'ID_TAKEN' : 'STALE_VERSION')
-  }
   if (state === 'SUBMITTED') assertOpenAt(form, writtenAt(ctx, input.deviceAt))
   else if (state !== 'RETURNED')
     throw domainError(
@@ -126,9 +150,11 @@ async function correctReply(
     )
   await assertOwnAttachments(ctx, design, answers, before)
   await ctx.query(sql`
-    update forms.reply set answers_sealed = ${sealAnswers(services, answers)}, revision = revision + 1, account_id = ${ctx.account.id}, submitted_at = ${ctx.now}
+    update forms.reply set answers_sealed = ${sealAnswers(services, answers)}, revision = revision + 1, account_id = ${ctx.account.id}, submitted_at = ${ctx.now},
+      version = ${version}, state = 'SUBMITTED', decision_sealed = null
     where id = ${id}`)
-  if (state === 'RETURNED') await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
+  if (design.approvals.length > 0) await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
+  if (state === 'RETURNED' && reply.senderId !== null) await deleteReminder(ctx, form.id, reply.senderId)
   ctx.happened('forms.reply.submitted', await getOwner(ctx, form), id)
 }
 
@@ -154,9 +180,40 @@ export async function withdrawReply(ctx: Context, services: Services, id: string
       '已办结或已停止收集，不能撤回。请联系发布单位。',
       'The reply is decided or the form is closed. Contact the office that published it.',
     )
-  if (reply.state === 'SUBMITTED') await ctx.query(sql`update forms.reply set state = 'WITHDRAWN' where id = ${id}`)
+  if (approvalsOf(form, reply.version).length === 0)
+    await ctx.query(sql`update forms.reply set state = 'WITHDRAWN', decision_sealed = null where id = ${id}`)
   else await moveCase(ctx, services, id, 'withdraw')
   ctx.happened('forms.reply.withdrawn', await getOwner(ctx, form), id)
+}
+
+/**
+ * Returns a reply to its sender on behalf of the publishing office. It is not counted until it is corrected.
+ * @throws DomainError NOT_FOUND; STALE_VERSION if it was corrected meanwhile; WRONG_STATE if it is anonymous, withdrawn or has approvals
+ */
+export async function returnReply(
+  ctx: Context,
+  keys: Keys,
+  { form }: Results,
+  id: string,
+  { reason, revision }: BodyOf<typeof contract.returnReply>,
+): Promise<void> {
+  const reply = await lockReply(ctx, id)
+  if (reply === undefined || reply.formId !== form.id) throw new DomainError('NOT_FOUND')
+  if (reply.revision !== revision) throw new DomainError('STALE_VERSION')
+  if (reply.state === 'RETURNED') return
+  if (reply.state !== 'SUBMITTED' || reply.senderId === null)
+    throw domainError(
+      'WRONG_STATE',
+      '仅可退回已提交的实名记录；须审批的请在审批时退回。',
+      'Only a submitted, named reply can be returned. Return one with approvals in its approval.',
+    )
+  await recordDecision(ctx, keys, id, {
+    state: 'RETURNED',
+    by: `${ctx.post.node.name} ${ctx.account.name}`,
+    on: dayOf(ctx.now),
+    opinion: reason,
+  })
+  ctx.happened('forms.reply.returned', await getOwner(ctx, form), id)
 }
 
 /** Reads a reply as its sender or, with an audit row, as an approver or the publishing office. @throws DomainError NOT_FOUND */
@@ -178,6 +235,8 @@ export async function getReply(ctx: Context, keys: Keys, id: string): Promise<Re
     revision: reply.revision,
     mayEdit: isOwn && isEditable(reply, form),
     mayWithdraw: isOwn && isWithdrawable(reply, form),
+    upgrade: isOwn && isEditable(reply, form) ? await findUpgrade(ctx, keys, form, reply) : null,
+    decision: openDecision(keys, reply),
     approval: design.approvals.length === 0 ? null : await getApproval(ctx, keys, id),
   }
 }

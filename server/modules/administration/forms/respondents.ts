@@ -6,7 +6,7 @@ import { isAddressed } from '#modules/core/cases'
 import { audiencePathOf, findPlaces } from '#modules/directory/agencies'
 import { isOnRoster } from '#modules/directory/members'
 import { seatsOf, superiorPaths } from '#modules/directory/organisations'
-import { type Context, DomainError, isCurrentPostSql, type Node, type Post, sql } from '#platform'
+import { type Context, DomainError, isCurrentPostSql, type Node, type Post, type RawBuilder, sql } from '#platform'
 import type { Answers, DesignField, FormDesign } from '#procedures'
 import { dayOf } from '#rules'
 import { periodOn } from './collections.ts'
@@ -35,6 +35,10 @@ const maxFormsPerPost = 100
 /** The roles that answer in their office's name. */
 export const officerRoles: readonly Role[] = roleNames.filter((role) => holds(role, 'take:case', true))
 const actsForOffice = ({ role }: Post): boolean => officerRoles.includes(role)
+
+/** SQL: the `account_id` of each officer of unit `u`. @param condition SQL condition on their post `p` */
+export const selectUnitOfficers = (condition: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> => sql`
+  select p.account_id from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isCurrentPostSql} and ${condition}`
 
 /** Lists the senders whose replies are the caller's own: their account and their offices. So a successor in a post takes them over. */
 export const ownSenderIds = ({ account }: Context): string[] => [
@@ -107,7 +111,8 @@ async function findKnownValue(ctx: Context, { secrets }: Keys, source: DesignFie
   return count
 }
 
-const prefillAnswers = (ctx: Context, keys: Keys, { fields }: FormDesign, post: Post | null): Promise<Answers> =>
+/** Returns the values that the platform knows for these fields, as seen from one of the caller's posts. */
+export const prefillAnswers = (ctx: Context, keys: Keys, { fields }: Pick<FormDesign, 'fields'>, post: Post | null): Promise<Answers> =>
   ctx.as({ ...ctx.caller, post }, async (postCtx) => {
     const answers: Record<string, unknown> = {}
     for (const { key, prefill } of fields) {

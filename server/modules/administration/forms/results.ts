@@ -1,9 +1,9 @@
 /** What the publishing office reads: replies, totals, and the units that have not answered. */
 import type * as contract from '#contract/administration/forms'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { canSignInSql } from '#modules/core/staffing'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, domainError, isCurrentPostSql, type Node, pageByOffset, type RawBuilder, sql } from '#platform'
-import type { DesignField } from '#procedures'
+import { type Context, domainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { expectedUnits, listPeriods, periodOn } from './collections.ts'
 import { getOwnForm, mayReadReplies } from './forms.ts'
@@ -13,13 +13,12 @@ import {
   isCounted,
   type Keys,
   openAnswers,
-  releasedDesigns,
   selectReplies,
   type StoredReply,
   toReplyRow,
 } from './storage.ts'
-import { officerRoles } from './respondents.ts'
-import { addAnswers, emptyTotals, type FieldTotal, mergeFields } from './tally.ts'
+import { selectUnitOfficers } from './respondents.ts'
+import { addAnswers, emptyTotals, type FieldTotal, type MergedField, mergeFields } from './tally.ts'
 
 type Totals = ReturnsOf<typeof contract.getTotals>
 type MissingUnits = ReturnsOf<typeof contract.listMissingUnits>
@@ -28,7 +27,7 @@ type MissingUnits = ReturnsOf<typeof contract.listMissingUnits>
 export interface Results {
   form: FormWithVersions
   /** The fields of all released versions. */
-  fields: DesignField[]
+  fields: MergedField[]
   /** SQL condition on reply `r`. */
   condition: RawBuilder<unknown>
   /** SQL: the units that must answer, for a collection. */
@@ -44,7 +43,12 @@ const minAnonymousReplies = 3
 const batchSize = 1000
 
 /** @throws DomainError NOT_FOUND; NOT_ALLOWED for a sensitive form, unless the caller heads its office */
-export async function getResults(ctx: Context, node: Node, formId: string, period: string | undefined): Promise<Results> {
+export async function getResults(
+  ctx: Context,
+  node: Node,
+  formId: string,
+  { period, approvedOnly }: QueryOf<typeof contract.getTotals>,
+): Promise<Results> {
   const form = await getOwnForm(ctx, node, formId)
   if (!mayReadReplies(ctx.post, form))
     throw domainError(
@@ -53,7 +57,8 @@ export async function getResults(ctx: Context, node: Node, formId: string, perio
       'Only the heads of the publishing office can read this sensitive form.',
     )
   const { live } = form
-  const condition = sql`r.form_id = ${formId} and ${period === undefined ? sql`true` : sql`r.period = ${period}`}`
+  const condition = sql`r.form_id = ${formId} and ${period === undefined ? sql`true` : sql`r.period = ${period}`}
+    and ${approvedOnly === undefined ? sql`true` : sql`r.state = 'APPROVED'`}`
   const states = await ctx.query(
     sql<Totals['states'][number]>`select state, count(*)::int from forms.reply r where ${condition} group by state order by state`,
   )
@@ -61,9 +66,9 @@ export async function getResults(ctx: Context, node: Node, formId: string, perio
   return {
     form,
     fields: mergeFields(
-      releasedDesigns(form)
-        .toReversed()
-        .flatMap(({ fields }) => fields),
+      form.versions
+        .flatMap(({ releasedAt, version, design }) => (releasedAt === null ? [] : [{ version, items: design.fields }]))
+        .toReversed(),
     ),
     condition,
     units: live?.collection ? expectedUnits(node, live, period ?? periodOn(live, dayOf(ctx.now))) : undefined,
@@ -129,14 +134,17 @@ export async function getTotals(ctx: Context, keys: Keys, results: Results): Pro
 /** Lists the units that still owe a reply. A voluntary form has none. */
 export async function listMissingUnits(
   ctx: Context,
-  { units }: Results,
+  { outgoing }: Services,
+  { form, units }: Results,
   { q = '', ...paging }: QueryOf<typeof contract.listMissingUnits>,
 ): Promise<MissingUnits> {
   const { clause, toPage } = pageByOffset(paging)
   if (units === undefined) return toPage([])
+  const canSignIn = canSignInSql(ctx, await outgoing.canSend(ctx))
   return toPage(
     await ctx.query(sql<MissingUnits['items'][number]>`
-      select u.id, u.name, exists (select from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isCurrentPostSql}) as has_account
+      select u.id, u.name, exists (${selectUnitOfficers()}) as has_account, exists (${selectUnitOfficers(canSignIn)}) as can_sign_in,
+        (select reminded_on from forms.reminder where form_id = ${form.id} and unit_id = u.id)
       from (${units}) u where u.is_missing and strpos(u.name, ${q.trim()}) > 0 order by u.area_code, u.path ${clause}`),
   )
 }

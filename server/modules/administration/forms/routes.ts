@@ -6,7 +6,8 @@ import { getAttachedFiles } from '#procedures'
 import { putAnonymousReply } from './anonymousReplies.ts'
 import { findRequestedVersion } from './collections.ts'
 import { deleteForm, getForm, listForms, publishForm, putForm, putFormStatus } from './forms.ts'
-import { getReply, listMyReplies, putReply, withdrawReply } from './replies.ts'
+import { remindMissingUnits } from './reminders.ts'
+import { getReply, listMyReplies, putReply, returnReply, withdrawReply } from './replies.ts'
 import { getMyForm, listMyForms } from './respondents.ts'
 import { getResults, getTotals, listMissingUnits, listReplies } from './results.ts'
 import { loadSheets } from './workbook.ts'
@@ -35,18 +36,22 @@ export const routes = (services: Services): RouteHandler[] => [
     return { form: requested === undefined ? null : { id: requested.formId, version: requested.version, design: requested.design } }
   }),
   handleAuditedRead(contract.listReplies, services, async (ctx, { node, params, query }) =>
-    listReplies(ctx, services, await getResults(ctx, node, params.formId, query.period), query),
+    listReplies(ctx, services, await getResults(ctx, node, params.formId, query), query),
   ),
   handle(
     contract.getTotals,
-    async (ctx, { node, params, query }) => getTotals(ctx, services, await getResults(ctx, node, params.formId, query.period)),
+    async (ctx, { node, params, query }) => getTotals(ctx, services, await getResults(ctx, node, params.formId, query)),
     totalsLimit,
   ),
   handle(contract.listMissingUnits, async (ctx, { node, params, query }) =>
-    listMissingUnits(ctx, await getResults(ctx, node, params.formId, query.period), query),
+    listMissingUnits(ctx, services, await getResults(ctx, node, params.formId, query), query),
+  ),
+  handle(contract.remindMissingUnits, (ctx, { node, params }) => remindMissingUnits(ctx, services, node, params.formId)),
+  handle(contract.returnReply, async (ctx, { node, params, body }) =>
+    done(returnReply(ctx, services, await getResults(ctx, node, params.formId, {}), params.replyId, body)),
   ),
   handlePaper(contract.exportReplies, async (ctx, { node, params, query }) => {
-    const results = await getResults(ctx, node, params.formId, query.period)
+    const results = await getResults(ctx, node, params.formId, query)
     const sheets = await loadSheets(ctx, services, node, results, query)
     const { title } = (results.form.live ?? results.form).design
     return async () => ({ content: await writeXlsx(sheets), name: fileName([node.name, title], 'xlsx'), mediaType: excel })

@@ -1,7 +1,7 @@
 /** The stored forms, versions and replies, and the conditions that lists and figures share. */
 import type { z } from 'zod'
 import type { Collection } from '#contract/administration/formDesign'
-import type { listMyReplies, replyStates } from '#contract/administration/forms'
+import type { getReply, listMyReplies, replyStates } from '#contract/administration/forms'
 import { cut } from '#contract/characters'
 import type { ReturnsOf } from '#contract/operation'
 import { placeName } from '#modules/directory/agencies'
@@ -71,6 +71,10 @@ export async function findActiveReplyId(
 export const sealAnswers = ({ secrets }: Keys, answers: Answers): Buffer => secrets.seal(JSON.stringify(answers))
 export const openAnswers = ({ secrets }: Keys, { answersSealed }: Pick<StoredReply, 'answersSealed'>): Answers =>
   JSON.parse(secrets.open(answersSealed)) as Answers
+
+export type Decision = NonNullable<ReturnsOf<typeof getReply>['decision']>
+export const openDecision = ({ secrets }: Keys, { decisionSealed }: StoredReply): Decision | null =>
+  decisionSealed === null ? null : (JSON.parse(secrets.open(decisionSealed)) as Decision)
 
 /** Adds the first typed line to the title of a repeatable form, so that its replies differ in lists. Sensitive answers stay out. */
 export function describeReply({ title, fields, repeatable, sensitive }: FormDesign, answers: Answers): string {

@@ -5,32 +5,58 @@ import type { Answers, DesignField } from '#procedures'
 
 export type FieldTotal = ReturnsOf<typeof getTotals>['fields'][number]
 
-/** @param fields of all versions, newest version first, which decides the labels and the order */
-export const mergeFields = (fields: readonly DesignField[]): DesignField[] =>
-  firstPerKey(fields).map((field) => {
-    const versions = fields.filter(({ key }) => key === field.key)
-    const isChoice = field.type === 'SINGLE' || field.type === 'MULTIPLE'
+export type Labelled = Pick<FieldTotal, 'key' | 'label' | 'versionNote'>
+
+export interface MergedField extends Labelled, Pick<DesignField, 'type'> {
+  options: Labelled[]
+  columns: MergedField[]
+}
+
+/** The fields, columns or options of each version, newest version first, which decides the labels and the order. */
+type History<Item> = readonly { version: number; items: readonly Item[] }[]
+
+function describeChange(history: History<{ key: string }>, key: string): Labelled['versionNote'] {
+  const lacking = history.findIndex(({ items }) => !items.some((item) => item.key === key))
+  if (lacking === -1) return null
+  const addedIn = history[lacking - 1]?.version
+  return addedIn === undefined ? { zh: '已删除', en: 'deleted' } : { zh: `第${addedIn}版新增`, en: `added in version ${addedIn}` }
+}
+
+function mergeByKey<Item extends { key: string }>(history: History<Item>): (Item & Pick<Labelled, 'versionNote'>)[] {
+  const all = history.flatMap(({ items }) => items)
+  const newest = [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => same.slice(0, 1))
+  return newest.map((item) => ({ ...item, versionNote: describeChange(history, item.key) }))
+}
+
+/** Lists every field that any version had. Options and columns are compared among the versions that had their field. */
+export const mergeFields = (history: History<DesignField>): MergedField[] =>
+  mergeByKey(history).map(({ key, label, type, versionNote }) => {
+    const versions = history.flatMap(({ version, items }) =>
+      items.filter((field) => field.key === key).map((field) => ({ ...field, version })),
+    )
+    const isChoice = type === 'SINGLE' || type === 'MULTIPLE'
     return {
-      ...field,
-      options: isChoice ? firstPerKey(versions.flatMap(({ options = [] }) => options)) : [],
-      columns: field.type === 'TABLE' ? mergeFields(versions.flatMap(({ columns = [] }) => columns)) : [],
+      key,
+      label,
+      type,
+      versionNote,
+      options: isChoice ? mergeByKey(versions.map(({ version, options = [] }) => ({ version, items: options }))) : [],
+      columns: type === 'TABLE' ? mergeFields(versions.map(({ version, columns = [] }) => ({ version, items: columns }))) : [],
     }
   })
 
-const firstPerKey = <Item extends { key: string }>(items: readonly Item[]): Item[] =>
-  [...Map.groupBy(items, ({ key }) => key).values()].flatMap((same) => same.slice(0, 1))
-
-const emptyTotal = ({ key, label, type, options = [] }: DesignField): FieldTotal['columns'][number] => ({
+const emptyTotal = ({ key, label, versionNote, type, options }: MergedField): FieldTotal['columns'][number] => ({
   key,
   label,
+  versionNote,
   type,
   answered: 0,
   numbers: null,
   options: options.map((option) => ({ ...option, count: 0 })),
 })
 
-export const emptyTotals = (fields: readonly DesignField[]): FieldTotal[] =>
-  fields.map((field) => ({ ...emptyTotal(field), columns: (field.columns ?? []).map(emptyTotal) }))
+export const emptyTotals = (fields: readonly MergedField[]): FieldTotal[] =>
+  fields.map((field) => ({ ...emptyTotal(field), columns: field.columns.map(emptyTotal) }))
 
 /** Adds one reply, or one row of a table, to `totals`. Sums keep 15 significant digits, like Excel; averages keep two decimals. */
 export function addAnswers(totals: readonly (FieldTotal | FieldTotal['columns'][number])[], answers: Answers): void {

@@ -6,8 +6,8 @@ import { type CellValue, type Context, type Node, type Services, sql, type Table
 import { type Answers, type Attached, type DesignField } from '#procedures'
 import { dayOf } from '#rules'
 import { getTotals, listMissingUnits, type Results } from './results.ts'
-import { countedStates, type Keys, openAnswers, selectReplies, type StoredReply } from './storage.ts'
-import type { FieldTotal } from './tally.ts'
+import { countedStates, type Keys, openAnswers, openDecision, selectReplies, type StoredReply } from './storage.ts'
+import type { FieldTotal, Labelled, MergedField } from './tally.ts'
 
 const maxReplies = 50_000
 /** More than a province has. */
@@ -21,7 +21,10 @@ const textColumn = (heading: string, width = 22): TableColumn => ({
 })
 const numberColumn = (heading: string): TableColumn => ({ ...textColumn(heading, 14), format: 'General' })
 
-function fieldColumn({ label, type }: DesignField): TableColumn {
+const labelOf = ({ label, versionNote }: Labelled): string => (versionNote === null ? label : `${label}（${versionNote.zh}）`)
+
+function fieldColumn({ type, ...field }: MergedField): TableColumn {
+  const label = labelOf(field)
   if (type === 'TABLE') return numberColumn(`${label}（行数）`)
   if (type === 'DATE') return { ...textColumn(label, 14), format: 'yyyy-mm-dd' }
   return type === 'NUMBER' ? numberColumn(label) : textColumn(label, type === 'LONG_TEXT' ? 50 : 22)
@@ -39,7 +42,7 @@ function toCell(field: DesignField | undefined, answers: Answers): CellValue {
   return type === 'DATE' ? new Date(value as string) : (value as string | number)
 }
 
-const toCells = (merged: readonly DesignField[], own: readonly DesignField[], answers: Answers): CellValue[] =>
+const toCells = (merged: readonly MergedField[], own: readonly DesignField[], answers: Answers): CellValue[] =>
   merged.map(({ key }) =>
     toCell(
       own.find((field) => field.key === key),
@@ -47,19 +50,20 @@ const toCells = (merged: readonly DesignField[], own: readonly DesignField[], an
     ),
   )
 
-const totalRows = ({ label, answered, numbers, options }: FieldTotal['columns'][number]): CellValue[][] => [
-  [label, null, answered, ...(numbers === null ? [] : [numbers.sum, numbers.average, numbers.min, numbers.max])],
-  ...options.map((option) => [label, option.label, option.count]),
+const totalRows = ({ answered, numbers, options, ...field }: FieldTotal['columns'][number]): CellValue[][] => [
+  [labelOf(field), null, answered, ...(numbers === null ? [] : [numbers.sum, numbers.average, numbers.min, numbers.max])],
+  ...options.map((option) => [labelOf(field), labelOf(option), option.count]),
 ]
 
-const totalsSheet = ({ counted, withheld }: Results, totals: readonly FieldTotal[]): TableSheet => ({
+const totalsSheet = ({ counted, states, withheld }: Results, totals: readonly FieldTotal[], isApprovedOnly: boolean): TableSheet => ({
   name: '汇总',
   columns: [textColumn('字段', 40), textColumn('选项'), ...['填写数', '合计', '平均', '最小值', '最大值'].map(numberColumn)],
   rows: [
-    ['有效份数（不含退回、驳回和撤回）', null, counted],
+    [isApprovedOnly ? '有效份数（仅已同意）' : '有效份数（不含退回、驳回和撤回）', null, counted],
+    ...states.filter(({ state }) => state === 'PENDING').map(({ count }) => ['其中审批中（已计入以下汇总）', null, count]),
     ...(withheld ? [['匿名问卷满3份后显示结果']] : []),
     ...totals
-      .flatMap((total) => [total, ...total.columns.map((column) => ({ ...column, label: `${total.label}：${column.label}` }))])
+      .flatMap((total) => [total, ...total.columns.map((column) => ({ ...column, label: `${labelOf(total)}：${column.label}` }))])
       .flatMap(totalRows),
   ],
   orientation: 'landscape',
@@ -72,18 +76,21 @@ function replySheets(keys: Keys, { form, fields }: Results, replies: readonly St
     提交日期: ({ submittedAt }) => submittedAt && dayOf(new Date(submittedAt)),
     报送期限: ({ period }) => period,
     状态: ({ state }) => replyStates.words[state].zh,
+    审批人: (reply) => openDecision(keys, reply)?.by ?? null,
+    审批日期: (reply) => openDecision(keys, reply)?.on ?? null,
+    审批意见: (reply) => openDecision(keys, reply)?.opinion ?? null,
     计入汇总: ({ state }) => (countedStates.includes(state) ? '是' : '否'),
   }).filter(([, read]) => replies.some((reply) => read(reply) !== null))
   const sheet = (
     name: string,
-    columns: readonly DesignField[],
+    columns: readonly MergedField[],
     rowsOf: (own: DesignField[], answers: Answers) => CellValue[][],
   ): TableSheet => ({
     name,
     columns: [
       numberColumn('序号'),
       numberColumn('版本'),
-      ...details.map(([heading]) => textColumn(heading, heading === '单位' ? 28 : 12)),
+      ...details.map(([heading]) => textColumn(heading, ['单位', '审批人', '审批意见'].includes(heading) ? 28 : 12)),
       ...columns.map(fieldColumn),
     ],
     // An iterator, so that each reply is decrypted only when it is written.
@@ -99,7 +106,7 @@ function replySheets(keys: Keys, { form, fields }: Results, replies: readonly St
     hasFilter: true,
     orientation: 'landscape',
   })
-  const tableSheet = ({ key, label, columns = [] }: DesignField, index: number): TableSheet =>
+  const tableSheet = ({ key, label, columns }: MergedField, index: number): TableSheet =>
     // Excel limits a sheet's name to 31 characters and forbids some punctuation.
     sheet(`表${index + 1} ${label.slice(0, 24).replaceAll(/[^\p{L}\p{N}]/gu, '')}`.trim(), columns, (own, answers) =>
       ((answers[key] ?? []) as Answers[]).map((row) => toCells(columns, own.find((field) => field.key === key)?.columns ?? [], row)),
@@ -130,17 +137,17 @@ export async function loadSheets(
   const name = `“${(form.live ?? form).design.title}”填写记录`
   await requireApprovalForLargeExport(ctx, services, { operation: exportReplies, node, name, rows, query: { ...query, formId: form.id } })
   ctx.audit({ operation: exportReplies.id, county: node.county, subjectId: form.id, rows })
-  const sheets = [totalsSheet(results, (await getTotals(ctx, services, results)).fields)]
+  const sheets = [totalsSheet(results, (await getTotals(ctx, services, results)).fields, query.approvedOnly !== undefined)]
   if (rows > 0)
     sheets.push(...replySheets(services, results, await ctx.query(selectReplies(sql`${condition} order by r.submitted_at, r.id`))))
-  const { items } = await listMissingUnits(ctx, results, { limit: maxUnits })
+  const { items } = await listMissingUnits(ctx, services, results, { limit: maxUnits })
   if (items.length === 0) return sheets
   return [
     ...sheets,
     {
       name: '未报送单位',
       columns: [textColumn('单位', 40), textColumn('备注')],
-      rows: items.map((unit) => [unit.name, unit.hasAccount ? null : '未开通账号']),
+      rows: items.map((unit) => [unit.name, unit.canSignIn ? null : unit.hasAccount ? '账号未激活' : '未开通账号']),
     },
   ]
 }

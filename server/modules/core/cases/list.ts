@@ -124,12 +124,17 @@ export async function loadListedAnswers(
     join cases.case k on k.county = e.county and k.id = e.case_id
     where e.county = any(${[...new Set(rows.map(({ county }) => county))]}::text[]) and e.case_id = any(${[...listedFields.keys()]}::uuid[]) and e.answers is not null
     order by e.place`)
+  const restricted = new Map<string, Answers>()
+  for (const [procedure, cases] of Map.groupBy(rows, (row) => row.procedure)) {
+    const ids = cases.map(({ id }) => id)
+    for (const found of (await findStepHooks(ctx, procedure)?.loadRestrictedAnswers?.(ctx, ids)) ?? []) restricted.set(...found)
+  }
   return new Map(
     [...Map.groupBy(entries, ({ caseId }) => caseId)].map(([caseId, own]) => {
       const { defined, keys } = listedFields.get(caseId) ?? { defined: undefined, keys: [] }
       const key = decryptCaseKey(services, own[0]?.keySealed ?? null)
       const opened = own.flatMap((row) => decryptTimelineRow(key, row))
-      const answers = defined === undefined ? {} : latestAnswers(defined, opened)
+      const answers: Answers = defined === undefined ? {} : { ...latestAnswers(defined, opened), ...restricted.get(caseId) }
       return [caseId, Object.fromEntries(keys.flatMap((name) => (name in answers ? [[name, answers[name]]] : [])))]
     }),
   )

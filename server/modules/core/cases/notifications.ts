@@ -18,6 +18,7 @@ import { listFollowerNotices } from './workflow/recipients.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
 import { hasDeparted } from './workflow/departures.ts'
 import { handOverMemberCases } from './workflow/mergers.ts'
+import { findStepHooks } from './workflow/stepHooks.ts'
 
 interface MovedCase {
   county: string
@@ -98,10 +99,13 @@ export const caseNotificationsProjection: Projection = {
 /** Notifies applicants of progress, except for steps that they took themselves. */
 async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], events: readonly Event[]): Promise<void> {
   const last = new Map(events.map((event) => [event.subjectId, event]))
-  // The user has just acted, so their earlier notification is obsolete.
+  // The earlier notification is obsolete, and no new one is due, if the user has just acted or a later case has taken over.
+  const silent = new Set<string>()
+  for (const { id, procedure, accountId } of moved)
+    if (last.get(id)?.accountId === accountId || (await findStepHooks(ctx, procedure)?.isSuperseded?.(ctx, id)) === true) silent.add(id)
   await deleteNotifications(
     ctx,
-    moved.flatMap(({ id, accountId }) => (last.get(id)?.accountId === accountId ? [{ accountId, once: `cases.moved:${id}` }] : [])),
+    moved.flatMap(({ id, accountId }) => (silent.has(id) ? [{ accountId, once: `cases.moved:${id}` }] : [])),
   )
   await notify(
     ctx,
@@ -112,7 +116,7 @@ async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], event
       const followed = steps[String(event?.data['step'])]
       const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
       const statusLabel = isNews ? followed.words : states[state]?.words
-      if (statusLabel === undefined || event?.accountId === accountId) return []
+      if (statusLabel === undefined || silent.has(id)) return []
       return [
         {
           accountId,

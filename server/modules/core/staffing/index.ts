@@ -3,6 +3,7 @@ import type { Module } from '#platform'
 import { listAppointmentTasks } from './tasks.ts'
 import { recheckJob } from './vacancies.ts'
 
+export { accountInUseHook, canSignInSql } from './signIn.ts'
 export { formatShortage, formatStaffingNotice, listShortages, type RequiredStep, rolesWith, type Shortage } from './shortages.ts'
 export {
   clearVacancies,

@@ -4,6 +4,7 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { type Duty, dutyGroups } from '#contract/party-life/duties'
 import type { putReminders } from '#contract/party-life/supervision'
 import { holds, type Role } from '#contract/roles'
+import { canSignInSql } from '#modules/core/staffing'
 import { namesOf } from '#modules/directory/organisations'
 import {
   type Context,
@@ -29,6 +30,7 @@ type Outcome = Result['items'][number]['outcome']
 
 interface Target extends DutyKey, Pick<z.output<typeof Duty>, 'county' | 'periodStart' | 'periodEnd' | 'state' | 'why'> {
   recipients: string[]
+  canSignIn: boolean
   reminder: NonNullable<z.output<typeof Duty>['reminder']> | null
   batchId: string | null
 }
@@ -45,14 +47,17 @@ const recipientRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'COMMIT
 /** The home pages list a duty until this many days after its deadline. */
 const listedDays = 62
 
+const isRecipientPost = sql`p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isCurrentPostSql}`
+
 const recipientsSql = sql`array(
   select distinct p.account_id::text from platform.post p join platform.account a on a.id = p.account_id and a.closed_at is null
-  where p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isCurrentPostSql})`
+  where ${isRecipientPost})`
 
 /** Sorted by key, so that concurrent batches insert in the same order and cannot deadlock. */
-const listTargets = (ctx: Context, node: Node, keys: readonly DutyKey[]): Promise<Target[]> =>
+const listTargets = (ctx: Context, node: Node, keys: readonly DutyKey[], canSendSms: boolean): Promise<Target[]> =>
   ctx.query(sql<Target>`
     select d.county, d.organisation_id, d.rule_id, d.period, d.period_start, d.period_end, d.state, d.why, ${recipientsSql} as recipients,
+      exists (select from platform.post p where ${isRecipientPost} and ${canSignInSql(ctx, canSendSms)}) as can_sign_in,
       ${reminderSql} as reminder, (select r.batch_id from duties.reminder r where ${isReminderOfDuty}) as batch_id
     from ${relation('duties.duty', keys)} k
     join organisations.organisation o on o.id = k.organisation_id and o.dissolved_on is null
@@ -71,19 +76,20 @@ function findSkipReason(target: Target, sender: Batch['sender'], today: string):
 }
 
 /** Reminds the officers of each unmet duty in this subtree that has no reminder yet. A retry with the same id sends nothing new. */
-export async function sendReminders(ctx: Context, node: Node, { id: batchId, duties, sender }: Batch): Promise<Result> {
+export async function sendReminders(ctx: Context, node: Node, { id: batchId, duties, sender }: Batch, canSendSms = true): Promise<Result> {
   const keys = [...new Map(duties.map((key) => [noticeKeyOf(key), key])).values()]
-  const targets = await listTargets(ctx, node, keys)
+  const targets = await listTargets(ctx, node, keys, canSendSms)
   const skipReasons = new Map(targets.map((target) => [noticeKeyOf(target), findSkipReason(target, sender, dayOf(ctx.now))]))
   const due = targets.filter((target) => skipReasons.get(noticeKeyOf(target)) === undefined)
   if (due.length > 0) await storeAndNotify(ctx, node, due, { id: batchId, sender })
   // Read again: another level may have sent its reminder since the first read.
-  const stored = new Map((await listTargets(ctx, node, keys)).map((target) => [noticeKeyOf(target), target]))
+  const stored = new Map((await listTargets(ctx, node, keys, canSendSms)).map((target) => [noticeKeyOf(target), target]))
   return {
     items: keys.map((key) => {
       const target = stored.get(noticeKeyOf(key))
       if (target === undefined) return { ...key, outcome: 'NOT_FOUND' }
-      const outcome = target.batchId === batchId ? 'SENT' : (skipReasons.get(noticeKeyOf(key)) ?? 'ALREADY_REMINDED')
+      const sent: Outcome = target.canSignIn ? 'SENT' : 'NOT_ACTIVATED'
+      const outcome = target.batchId === batchId ? sent : (skipReasons.get(noticeKeyOf(key)) ?? 'ALREADY_REMINDED')
       return { ...key, outcome, ...(target.reminder && { reminder: target.reminder }) }
     }),
   }

@@ -11,6 +11,7 @@ import {
   type FillableForm,
   fillPath,
   type ReplyTarget,
+  toCorrectionTarget,
   toRenderedForm,
 } from '../../../shared/administration/forms/forms.ts'
 import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/ReplyView.tsx'
@@ -24,6 +25,7 @@ import { newIdFor } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { ReturnForm } from './ReturnForm.tsx'
 
 const attachmentStore: AttachmentStore = { accept: `image/*,${documentExtensions}`, save: (file) => uploadAttachment(file, 'office') }
 
@@ -82,12 +84,12 @@ export function FillPane({ formId, organisationId }: { formId: string; organisat
   )
 }
 
-export function ReplyPane({ replyId }: { replyId: string }): ReactElement {
+export function ReplyPane({ replyId, isPublisher = false }: { replyId: string; isPublisher?: boolean }): ReactElement {
   const t = useT()
   const params = { replyId }
   const request = useOperation(getReply, { params })
   const withdrawing = useAction(withdrawReply)
-  const [mode, setMode] = useState<'reading' | 'editing' | 'withdrawing'>('reading')
+  const [mode, setMode] = useState<'reading' | 'editing' | 'withdrawing' | 'returning'>('reading')
   const finish = (): void => setMode('reading')
   return (
     <QueryBoundary request={request}>
@@ -95,8 +97,9 @@ export function ReplyPane({ replyId }: { replyId: string }): ReactElement {
         <div className="stack printed-reply">
           <h3>{reply.title}</h3>
           <ReplyStatus reply={reply} />
+          {mode === 'editing' && reply.upgrade && <p className="note">{t('officeForms.upgraded', { version: reply.upgrade.version })}</p>}
           {mode === 'editing' ? (
-            <ReplyForm target={reply} onSent={finish} onClose={finish} />
+            <ReplyForm target={toCorrectionTarget(reply)} onSent={finish} onClose={finish} />
           ) : (
             <ReplyAnswers design={reply.design} answers={reply.answers} replyId={replyId} />
           )}
@@ -104,9 +107,13 @@ export function ReplyPane({ replyId }: { replyId: string }): ReactElement {
             <div className="buttons">
               {reply.mayEdit && <Button onClick={() => setMode('editing')}>{t('officeForms.correct')}</Button>}
               {reply.mayWithdraw && <Button onClick={() => setMode('withdrawing')}>{t('officeForms.withdraw')}</Button>}
+              {isPublisher && reply.state === 'SUBMITTED' && (
+                <Button onClick={() => setMode('returning')}>{t('formDesigner.returnReply')}</Button>
+              )}
               <Button onClick={() => window.print()}>{t('formDesigner.printReply')}</Button>
             </div>
           )}
+          {mode === 'returning' && <ReturnForm reply={reply} onClose={finish} />}
           {mode === 'withdrawing' && (
             <ConfirmPanel
               label={t('officeForms.withdraw')}

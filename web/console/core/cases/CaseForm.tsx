@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'rea
 import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
 import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
+import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -48,7 +49,7 @@ export function CaseForm({
   const t = useT()
   const localize = useLocalize()
   const draft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
-  const { value: answers } = draft
+  const answers = dropRemovedOptions(form, draft.value)
   const [submitted, setSubmitted] = useState(false)
   const formRef = useRef<HTMLFormElement>(null)
   // Focus the first field so that the user can start typing.

@@ -79,9 +79,11 @@ const listedQuestionsOf = (guide: Guide | undefined) =>
 export function CaseSummaryText({ row: { procedure, words, said } }: { row: Row }) {
   const localize = useLocalize()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
-  const answers = listedQuestionsOf(guide).flatMap(([key, field]) =>
-    isEmpty(said[key]) ? [] : [formatCaseAnswer(field, said[key], localize)],
-  )
+  const answers = listedQuestionsOf(guide).flatMap(([key, field]) => {
+    if (isEmpty(said[key])) return []
+    const text = formatCaseAnswer(field, said[key], localize)
+    return [field.type === 'number' ? `${localize(field.short ?? field.words)} ${text}` : text]
+  })
   return [localize(words), ...answers].join(' · ')
 }
 

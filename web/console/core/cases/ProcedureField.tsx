@@ -2,7 +2,7 @@ import { lazy, type ReactElement, Suspense } from 'react'
 import type { Attached, Chosen, Member } from '#procedures'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
 import { ClearChoiceButton } from '../../../shared/form/ClearChoiceButton.tsx'
-import { TableRows } from '../../../shared/form/TableRows.tsx'
+import { hasFaultyCell, TableRows } from '../../../shared/form/TableRows.tsx'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { EntryField } from '../../ui/field/EntryField.tsx'
 import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
@@ -28,7 +28,16 @@ export function ProcedureField({ error, ...props }: Props): ReactElement {
   const definition = { ...toFieldDefinition(field, useToday()), wide: true }
   if (field.type === 'table') {
     const rows = <TableRows {...props} error={error} Cell={ProcedureField} />
-    return <FormField definition={definition} control={rows} group error={error} value={value} onChange={onChange} />
+    return (
+      <FormField
+        definition={definition}
+        control={rows}
+        group
+        error={hasFaultyCell(field, value) ? undefined : error}
+        value={value}
+        onChange={onChange}
+      />
+    )
   }
   if (definition.type === 'radios' && definition.options.length > maxRadios) {
     const choices = optionsFrom(definition.options.map((option) => [String(option.value), option.label] as const))

@@ -16,6 +16,8 @@ import { type Duty, keyOf, useDutyColumns, useReminderText } from './columns.tsx
 
 type ResultRow = Duty & { outcome: (typeof reminderOutcomes)[number] }
 
+const sentOutcomes: readonly ResultRow['outcome'][] = ['NOT_ACTIVATED', 'SENT']
+
 interface Batch {
   params: { organisationId: string; batchId: string }
   rows: ResultRow[]
@@ -58,8 +60,8 @@ function ResultDialog({ params, rows, onClose }: Batch & { onClose: () => void }
   const toast = useToast()
   const formatReminder = useReminderText()
   const withdrawing = useAction(withdrawReminders)
-  const sent = rows.filter(({ outcome }) => outcome === 'SENT')
-  const skipped = reminderOutcomes.flatMap((reason) => rows.filter(({ outcome }) => outcome === reason && outcome !== 'SENT'))
+  const sent = sentOutcomes.flatMap((each) => rows.filter(({ outcome }) => outcome === each))
+  const skipped = reminderOutcomes.flatMap((reason) => rows.filter(({ outcome }) => outcome === reason && !sentOutcomes.includes(outcome)))
   const columns: Column<ResultRow>[] = [
     ...useDutyColumns(true).filter(({ key }) => ['organisation', 'rule', 'period'].includes(key)),
     {
@@ -67,7 +69,7 @@ function ResultDialog({ params, rows, onClose }: Batch & { onClose: () => void }
       title: t('lists.result'),
       cell: ({ outcome, reminder }) => (
         <>
-          <StatusBadge tone={outcome === 'SENT' ? 'ok' : outcome === 'NO_RECIPIENT' ? 'wait' : 'calm'}>
+          <StatusBadge tone={outcome === 'SENT' ? 'ok' : outcome === 'NO_RECIPIENT' || outcome === 'NOT_ACTIVATED' ? 'wait' : 'calm'}>
             {t(reminderOutcomes.words[outcome])}
           </StatusBadge>{' '}
           {outcome === 'ALREADY_REMINDED' && <small>{formatReminder(reminder)}</small>}

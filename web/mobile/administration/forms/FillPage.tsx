@@ -11,6 +11,7 @@ import { useSync } from '../../../shared/offline/useSync.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty, Loading } from '../../../shared/states.tsx'
+import { useHideTask } from '../../../shared/useHideTask.ts'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
@@ -52,6 +53,7 @@ function LoadedForm({ form }: { form: FillableForm }): ReactElement {
   const [, navigate] = useLocation()
   const { accountId } = useSession().me
   const { design } = form
+  useHideTask(`form-new:${form.id}`, design.audience === 'MEMBERS')
   // Read once: the reply being written also passes through the outbox, and becomes a draft.
   const [unsent] = useState(useUnsentReplies().filter((reply) => isReplyTo(reply, form) && reply.revision === 0))
   const [hasDraft, setHasDraft] = useState(() => loadDraft(accountId, draftKeyOf(form)) !== null)

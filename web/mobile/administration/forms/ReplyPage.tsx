@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react'
 import { Link, Redirect } from 'wouter'
 import { getReply, listMyForms, withdrawReply } from '#contract/administration/forms'
-import { fillPath, type Reply } from '../../../shared/administration/forms/forms.ts'
+import { fillPath, type Reply, toCorrectionTarget } from '../../../shared/administration/forms/forms.ts'
 import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/ReplyView.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
@@ -52,8 +52,9 @@ function ReceivedReply({ replyId, wasCorrectionRejected }: { replyId: string; wa
         {(reply) => (
           <>
             <ReplyStatus reply={reply} />
+            {isEditing && reply.upgrade && <p className="note">{t('officeForms.upgraded', { version: reply.upgrade.version })}</p>}
             {isEditing && reply.mayEdit ? (
-              <ReplyForm target={reply} draftName={replyId} onSent={stopEditing} onClose={stopEditing} />
+              <ReplyForm target={toCorrectionTarget(reply)} draftName={replyId} onSent={stopEditing} onClose={stopEditing} />
             ) : (
               <>
                 <ReplyAnswers design={reply.design} answers={reply.answers} replyId={replyId} />

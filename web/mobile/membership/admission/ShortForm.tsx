@@ -6,6 +6,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
 import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
+import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -21,7 +22,8 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
   const t = useT()
   const { accountId } = useSession().me
   const draftKey = `case.${name}`
-  const [answers, setAnswers] = useState(() => (loadDraft(accountId, draftKey) as Answers | null) ?? before)
+  const [draft, setDraft] = useState(() => (loadDraft(accountId, draftKey) as Answers | null) ?? before)
+  const answers = dropRemovedOptions(form, draft)
   const [submitted, setSubmitted] = useState(false)
   const questions = getVisibleFields(form, answers).map(([key, field]) => ({
     key,
@@ -29,10 +31,10 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
     fault: validateAnswer(key, field, answers, { today: today() }),
   }))
   // An attachment reports back later, and must not undo what was typed meanwhile.
-  const latest = useRef(answers)
+  const latest = useRef(draft)
   function change(key: string, value: unknown) {
     latest.current = { ...latest.current, [key]: value }
-    setAnswers(latest.current)
+    setDraft(latest.current)
     saveDraft(accountId, draftKey, latest.current)
   }
   return (

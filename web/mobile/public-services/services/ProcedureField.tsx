@@ -4,7 +4,7 @@ import type { Attached, Chosen, Member } from '#procedures'
 import type { ValueProps } from '../../../shared/form/fields.ts'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
 import { ClearChoiceButton } from '../../../shared/form/ClearChoiceButton.tsx'
-import { TableRows } from '../../../shared/form/TableRows.tsx'
+import { hasFaultyCell, TableRows } from '../../../shared/form/TableRows.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { today } from '../../ui/days.ts'
@@ -51,7 +51,7 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
       <fieldset>
         <legend>{definition.label}</legend>
         <TableRows {...state} code={code} field={field} Cell={ProcedureField} />
-        <FieldError error={error} />
+        <FieldError error={hasFaultyCell(field, value) ? undefined : error} />
       </fieldset>,
       hint,
     )

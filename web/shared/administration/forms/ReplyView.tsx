@@ -71,7 +71,11 @@ export function ReplyAnswers({ design, answers, replyId }: { design: FormDesign;
 }
 
 /** The state of a reply, its sender, and the approvers' opinions with the latest first. */
-export function ReplyStatus({ reply: { state, senderName, organisationName, submittedAt, approval } }: { reply: Reply }): ReactElement {
+export function ReplyStatus({
+  reply: { state, senderName, organisationName, submittedAt, approval, decision },
+}: {
+  reply: Reply
+}): ReactElement {
   const t = useT()
   const language = useLanguage()
   return (
@@ -85,6 +89,14 @@ export function ReplyStatus({ reply: { state, senderName, organisationName, subm
         {organisationName !== null && <p>{t('officeForms.sentFrom', { name: organisationName })}</p>}
         {submittedAt !== null && <p>{t('officeForms.sentAt', { time: formatDateTime(submittedAt, language) })}</p>}
       </div>
+      {approval === null && decision && (
+        <div>
+          <p className="prose">{t('officeForms.returnedFor', { opinion: decision.opinion })}</p>
+          <p className="quiet">
+            {decision.by} {formatDate(decision.on, language)}
+          </p>
+        </div>
+      )}
       {approval !== null && (
         <ol className="time-line follows" aria-label={t('officeForms.approvals')}>
           {approval.history.toReversed().map(({ words, by, on, opinion }, index) => (

@@ -40,6 +40,10 @@ export function createReplyTarget(
   return { id, formId, version, organisationId, design, revision: 0, answers: { ...prefilled, ...dates } }
 }
 
+/** Moves a correction to the newer version, if there is one. The form drops answers to deleted fields and options. */
+export const toCorrectionTarget = ({ upgrade, ...reply }: Reply): ReplyTarget =>
+  upgrade ? { ...reply, version: upgrade.version, design: upgrade.design, answers: { ...upgrade.prefilled, ...reply.answers } } : reply
+
 /** Whether the user has answered, must answer, or may answer. */
 export function getFillState({ replyId, design }: FillableForm): 'sent' | 'due' | 'open' {
   if (replyId !== null) return 'sent'

@@ -2,7 +2,10 @@ import type { Field } from '#procedures'
 
 /** Parses input text into an answer. Money becomes 分. Text that is not a valid number stays a string, so that validation can report it. */
 export function parseFieldInput(type: Field['type'], text: string): unknown {
-  const plain = text.replaceAll(/[\s,]/g, '')
+  const plain = text
+    .replaceAll(/[！-～]/g, (fullWidth) => fullWidth.normalize('NFKC'))
+    .replaceAll('。', '.')
+    .replaceAll(/[\s,]/g, '')
   if (type === 'account') return plain
   if (type !== 'money' && type !== 'number') return text
   if (plain === '') return undefined

@@ -103,12 +103,14 @@ async function summarizeAddressees(ctx: Context, requester: Requester, answers: 
 /** Lets a module attach a form to a request. Replies to the form then take the place of `info-answer` cases. */
 export const requestFormHook = defineSingleHook<{
   moved: StepHooks['moved']
+  isSuperseded: NonNullable<StepHooks['isSuperseded']>
   /** Returns undefined if the request has no form. */
   findSubmission(ctx: Context, requestId: string, unitId: string): Promise<{ title: string; href: string; isOwed: boolean } | undefined>
 }>('cases.requestForm')
 
 export const infoRequestHooks: Partial<StepHooks> = {
   moved: async (ctx, services, detail, added) => ctx.hooks.find(requestFormHook)?.moved(ctx, services, detail, added),
+  isSuperseded: async (ctx, id) => (await ctx.hooks.find(requestFormHook)?.isSuperseded(ctx, id)) ?? false,
   isOffered: async (ctx, requester) => (await ctx.find(sql`${addressees(requester, { level: 'ANY' })} limit 1`)) !== undefined,
   async opens(ctx, _services, { organisation, on }, answers) {
     const { firstOn, every, until } = answers

@@ -78,7 +78,7 @@ export async function applyStep(
     }
     await assertBookable(ctx, detail, step, answers, life.answers)
     life = after(defined, life, { step, side, who: accountId ?? '', on: today, at: ctx.now.toISOString() }, answers)
-    const byName = recordsNames && accountId !== null ? ctx.account.name : null
+    const byName = recordsNames && accountId !== null ? ctx.account.name : (hooks?.getActorName?.(ctx) ?? null)
     added.push({
       id: entryId,
       step,

@@ -42,6 +42,12 @@ export interface StepHooks {
   deadlinesChanged?(ctx: Context, detail: CaseDetail): Promise<void>
   /** Returns true if the module itself ends or copies the open cases of a merged branch, so that `mergers.ts` must not move them. */
   staysAfterMerger?(ctx: Context, from: Node, into: Node): Promise<boolean>
+  /** Names the user for whom the module takes an automatic step. */
+  getActorName?(ctx: Context): string | undefined
+  /** Loads listed answers that only some readers may see. They take the place of the stored ones. */
+  loadRestrictedAnswers?(ctx: Context, caseIds: readonly string[]): Promise<[caseId: string, answers: Answers][]>
+  /** Returns true if a later case continues this one. Its end is then not notified. */
+  isSuperseded?(ctx: Context, caseId: string): Promise<boolean>
   /** Returns the warnings to show on an open case. */
   warnings?(ctx: Context, detail: CaseDetail, isApplicant: boolean): Promise<LocalizedText[]>
   /** Like `warnings`, for a booking that its register entry no longer allows. The user who booked is also notified. */

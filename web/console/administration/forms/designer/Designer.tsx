@@ -23,8 +23,10 @@ import './designer.css'
 /** Ctrl-Z, Ctrl-Shift-Z and Ctrl-Y. A text input keeps the browser's own undo. */
 function useUndoKeys({ undo, redo }: DesignDraft): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
+    // Autofill sends key events that have neither a key nor modifiers.
+    if (!(event.ctrlKey || event.metaKey)) return
     const key = event.key.toLowerCase()
-    if (!(event.ctrlKey || event.metaKey) || (key !== 'z' && key !== 'y')) return
+    if (key !== 'z' && key !== 'y') return
     if ((event.target as Element).closest('input:not([type=checkbox]), textarea, [aria-modal], .phone-preview') !== null) return
     event.preventDefault()
     if (key === 'y' || event.shiftKey) redo?.()

@@ -8,7 +8,8 @@ import { addDays, addMonths } from '#rules'
 import type { Problem } from '../../../../shared/client.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import type { Questions } from '../../../../shared/questions.ts'
+import { optionsFrom, type Questions } from '../../../../shared/questions.ts'
+import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
@@ -42,6 +43,22 @@ function getInitialValues({ versions, closesOn }: OfficeForm, today: string): Va
   }
 }
 
+/** Lists the levels that can lie below the current office. */
+function useLowerLevels(): Values['level'][] {
+  const { county = '', agency, leadsLocalArea, inVillage, organisationKind } = useSession().post ?? {}
+  const isVillage = inVillage === true || agency?.level === 'VILLAGE'
+  const isTownship = (leadsLocalArea === true && organisationKind !== 'LOCAL_COMMITTEE') || agency?.level === 'TOWNSHIP'
+  const isBelow = {
+    PREFECTURE: county.endsWith('0000'),
+    COUNTY: county.endsWith('00'),
+    TOWNSHIP: !isTownship && !isVillage,
+    VILLAGE: !isVillage,
+    BRANCH: agency === undefined,
+    DIRECT: true,
+  }
+  return collectionLevels.filter((level) => isBelow[level])
+}
+
 interface PublishDialogProps {
   form: OfficeForm
   /** Receives the faults that only the server can find, such as a field that asks for data which the platform holds. */
@@ -58,6 +75,7 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
   const params = useFormParams(form.id)
   const publishing = useAction(publishForm)
   const draft = useDraft(`publish ${form.id}`, getInitialValues(form, useToday()))
+  const levels = useLowerLevels()
   const { audience } = form.design
   const isCollection = audience === 'COLLECTION'
   const caption = (name: Exclude<keyof Values, 'closesOn'>): { label: string; sentAs: string } => ({
@@ -67,7 +85,11 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
   const fields: Questions<Values> = isCollection
     ? {
         why: { ...caption('why'), type: 'text', longest: 500, wide: true },
-        level: { ...caption('level'), type: 'one of', options: collectionLevels },
+        level: {
+          ...caption('level'),
+          type: 'one of',
+          ...optionsFrom(levels.map((level) => [level, t(collectionLevels.words[level])] as const)),
+        },
         every: {
           ...caption('every'),
           type: 'one of',

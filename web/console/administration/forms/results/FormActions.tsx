@@ -2,6 +2,7 @@ import { Button, Modal, Typography } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { useLocation } from 'wouter'
 import { deleteForm, exportReplies, putForm, putFormStatus } from '#contract/administration/forms'
+import type { QueryOf } from '#contract/operation'
 import { fillPath } from '../../../../shared/administration/forms/forms.ts'
 import { call, callForFile, type Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
@@ -16,8 +17,8 @@ import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { designerPath, maxTitleLength, type OfficeForm, useCreateForm, useFormParams } from '../officeForm.ts'
 
-/** What an office does with a form. Exports cover the `period`, or all replies without one. */
-export function FormActions({ form, period }: { form: OfficeForm; period: string | undefined }): ReactElement {
+/** What an office does with a form. Exports cover the replies that `query` selects. */
+export function FormActions({ form, query }: { form: OfficeForm; query: QueryOf<typeof exportReplies> }): ReactElement {
   const t = useT()
   const toast = useToast()
   const [, navigate] = useLocation()
@@ -38,7 +39,7 @@ export function FormActions({ form, period }: { form: OfficeForm; period: string
     )
   })
   const download = useFileDownload((part: 'totals' | 'all') =>
-    callForFile(exportReplies, { params, query: { period, only: part === 'totals' ? part : undefined } }),
+    callForFile(exportReplies, { params, query: { ...query, only: part === 'totals' ? part : undefined } }),
   )
   const isReleased = form.liveVersion !== null
   const scheduleLabel = t(state === 'OPEN' ? 'formDesigner.changeDate' : 'formDesigner.reopen')

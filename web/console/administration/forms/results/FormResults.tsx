@@ -1,4 +1,5 @@
 /** One of the office's forms: its state and actions, and tabs for totals, replies, missing units and versions. */
+import { Checkbox } from 'antd'
 import type { ReactElement } from 'react'
 import { Link } from 'wouter'
 import { formAudiences } from '#contract/administration/formDesign'
@@ -42,10 +43,14 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
   // A periodic collection opens on its latest period: adding up head counts over several months would mislead.
   const chosen = address.get('period')
   const period = chosen === 'all' ? undefined : (periods.find((day) => day === chosen) ?? periods[0])
-  const totals = useOperation(getTotals, { params, query: { period } }, { enabled, refetchInterval: 60_000 })
+  const hasApprovals = form.versions.some(({ design }) => design.approvals.length > 0)
+  const isApprovedOnly = hasApprovals && address.get('view') === 'approved'
+  const query = { period, approvedOnly: isApprovedOnly ? ('true' as const) : undefined }
+  const totals = useOperation(getTotals, { params, query }, { enabled, refetchInterval: 60_000 })
   const tabs = listTabs(form)
   const tab = tabs.find((each) => each === address.get('tab')) ?? tabs[0]
-  const pathOf = (to: Tab): string => `${resultsPath(form.id)}&tab=${to}${chosen === undefined ? '' : `&period=${chosen}`}`
+  const pathOf = (to: Tab): string =>
+    `${resultsPath(form.id)}&tab=${to}${chosen === undefined ? '' : `&period=${chosen}`}${isApprovedOnly ? '&view=approved' : ''}`
   const latest = form.versions.at(-1)
   return (
     <>
@@ -71,8 +76,13 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
               onChoose={(day = 'all') => address.set({ period: day })}
             />
           )}
+          {enabled && hasApprovals && (
+            <Checkbox checked={isApprovedOnly} onChange={({ target }) => address.set({ view: target.checked ? 'approved' : undefined })}>
+              {t('formDesigner.approvedOnly')}
+            </Checkbox>
+          )}
         </div>
-        <FormActions form={form} period={period} />
+        <FormActions form={form} query={query} />
         {latest?.request && latest.version !== form.liveVersion && (
           <p className="note">
             {t('formDesigner.reviewState', { version: latest.version, state: t(latest.request.stateWords) })}{' '}
@@ -87,10 +97,14 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
         />
       </div>
       {tab === 'totals' && (
-        <QueryBoundary request={totals}>{(data) => <Totals totals={data} missingPath={pathOf('missing')} />}</QueryBoundary>
+        <QueryBoundary request={totals}>
+          {(data) => <Totals totals={data} isApprovedOnly={isApprovedOnly} missingPath={pathOf('missing')} />}
+        </QueryBoundary>
       )}
       {tab === 'replies' && <ReplyList form={form} period={period} isWithheld={totals.data?.withheld === true} />}
-      {tab === 'missing' && <MissingUnits form={form} period={period} />}
+      {tab === 'missing' && (
+        <MissingUnits mayRemind={form.state === 'OPEN' && (period === undefined || period === periods[0])} form={form} period={period} />
+      )}
       {tab === 'preview' && (
         <div className="page stack form-totals">
           <PhonePreview design={form.design} />

@@ -1,17 +1,20 @@
 /** The replies to a form, and the units that still owe one. */
+import { Button } from 'antd'
 import type { ReactElement } from 'react'
-import { listMissingUnits, listReplies, replyStates } from '#contract/administration/forms'
+import { listMissingUnits, listReplies, remindMissingUnits, replyStates } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
 import { compileDesign, type FormDesign } from '#procedures'
 import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administration/forms/ReplyView.tsx'
 import { formatTimestamp } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../../shared/query.ts'
+import { useAction, usePagedOperation } from '../../../../shared/query.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage, ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { type OfficeForm, useFormParams } from '../officeForm.ts'
 import { ReplyPane } from '../ReplyPanes.tsx'
 import { ReplyStateBadge } from '../StateBadges.tsx'
@@ -70,7 +73,7 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
           const body = form.anonymous ? (
             row && <ReplyAnswers design={designOf(row.version)} answers={row.answers} />
           ) : (
-            <ReplyPane replyId={replyId} />
+            <ReplyPane key={replyId} replyId={replyId} isPublisher />
           )
           return { title: t('officeForms.reply'), body }
         },
@@ -79,22 +82,46 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
   )
 }
 
-export function MissingUnits({ form, period }: ListProps): ReactElement {
+export function MissingUnits({ form, period, mayRemind }: ListProps & { mayRemind: boolean }): ReactElement {
   const t = useT()
   const filters = useFilters({ name: { type: 'text', label: t('formDesigner.searchUnits') } })
-  const request = usePagedOperation(listMissingUnits, { params: useFormParams(form.id), query: { period, q: filters.chosen.name } })
+  const params = useFormParams(form.id)
+  const toast = useToast()
+  const reminding = useAction(remindMissingUnits)
+  async function remind(): Promise<void> {
+    const { reminded, unreachable } = await reminding.run({ params })
+    const outcome = reminded > 0 ? t('formDesigner.reminded', { reminded }) : t('formDesigner.noneReminded')
+    toast(outcome + (unreachable > 0 ? t('formDesigner.unreachable', { unreachable }) : ''))
+  }
+  const request = usePagedOperation(listMissingUnits, { params, query: { period, q: filters.chosen.name } })
   const columns: Column<Unit>[] = [
     { key: 'name', title: t('formDesigner.unit'), cell: ({ name }) => name },
     {
       key: 'account',
       title: t('formDesigner.account'),
-      cell: ({ hasAccount }) => t(hasAccount ? 'formDesigner.hasAccount' : 'formDesigner.noAccount'),
+      cell: ({ hasAccount, canSignIn }) =>
+        t(canSignIn ? 'formDesigner.hasAccount' : hasAccount ? 'formDesigner.notActivated' : 'formDesigner.noAccount'),
     },
+    { key: 'reminded', title: t('formDesigner.remindedOn'), cell: ({ remindedOn }) => remindedOn ?? '—' },
   ]
   const list = { label: t('formDesigner.tabs.missing'), request, columns, idOf: ({ id }: Unit) => id }
   return (
     <div className="page">
-      <ListToolbar request={request} filters={filters} acts={<ExportListButton {...list} />} />
+      <ListToolbar
+        request={request}
+        filters={filters}
+        acts={
+          <>
+            <ExportListButton {...list} />
+            {mayRemind && (
+              <Button disabled={filters.narrowed} loading={reminding.busy} onClick={() => void remind().catch(() => {})}>
+                {t('formDesigner.remind')}
+              </Button>
+            )}
+          </>
+        }
+      />
+      <FormError problem={reminding.problem} />
       <QueryTable {...list} empty={t(filters.narrowed ? 'formDesigner.noMatch' : 'formDesigner.noneMissing')} />
     </div>
   )

@@ -16,13 +16,26 @@ type FieldTotal = FormTotals['fields'][number]['columns'][number]
 const maxSlices = 6
 
 /** Progress, the sums of number fields, and a chart for each choice. The columns of a table count as fields. */
-export function Totals({ totals, missingPath }: { totals: FormTotals; missingPath: string }): ReactElement {
+export function Totals({
+  totals,
+  isApprovedOnly,
+  missingPath,
+}: {
+  totals: FormTotals
+  isApprovedOnly: boolean
+  missingPath: string
+}): ReactElement {
   const t = useT()
   const { counted, states, withheld, units } = totals
-  const fields = totals.fields.flatMap((field): FieldTotal[] => [
-    field,
-    ...field.columns.map((column) => ({ ...column, key: `${field.key} ${column.key}`, label: `${field.label} / ${column.label}` })),
-  ])
+  const pending = states.find(({ state }) => state === 'PENDING')?.count ?? 0
+  const labelOf = ({ label, versionNote }: Pick<FieldTotal, 'label' | 'versionNote'>): string =>
+    versionNote === null ? label : t('formDesigner.withNote', { label, note: t(versionNote) })
+  const fields = totals.fields
+    .flatMap((field): FieldTotal[] => [
+      field,
+      ...field.columns.map((column) => ({ ...column, key: `${field.key} ${column.key}`, label: `${labelOf(field)} / ${column.label}` })),
+    ])
+    .map((field) => ({ ...field, label: labelOf(field), options: field.options.map((option) => ({ ...option, label: labelOf(option) })) }))
   const numbers = fields.filter((field) => field.numbers !== null)
   const choices = fields.filter(({ options, answered }) => options.length > 0 && answered > 0)
   return (
@@ -52,7 +65,8 @@ export function Totals({ totals, missingPath }: { totals: FormTotals; missingPat
             percent={Math.floor((100 * (units.expected - units.missing)) / units.expected)}
           />
         )}
-        <p className="quiet">{t('formDesigner.countedHint')}</p>
+        <p className="quiet">{t(isApprovedOnly ? 'formDesigner.approvedHint' : 'formDesigner.countedHint')}</p>
+        {pending > 0 && <p className="note">{t('formDesigner.pendingHint', { pending })}</p>}
       </div>
       {numbers.length + choices.length === 0 && <Empty text={t(withheld ? 'formDesigner.withheld' : 'formDesigner.noTotals')} />}
       {numbers.length > 0 && <NumberTotals fields={numbers} />}
