@@ -8,8 +8,7 @@ import { assertAudienceInScope, assertHasRecipients } from './audience.ts'
 import { startDelivery } from './delivery.ts'
 import { selectRemindable } from './receipts.ts'
 import { signAnnouncement } from './received.ts'
-import { lifecycle, lockOriginal, selectAnnouncement, selectOwn, type Sent } from './rows.ts'
-import { getSent } from './sent.ts'
+import { lifecycle, lockOriginal, selectAnnouncement, selectOwn } from './rows.ts'
 
 const maxCorrections = 20
 
@@ -28,13 +27,13 @@ export async function putAnnouncement(
   ctx: Context,
   id: string,
   { version, ...input }: BodyOf<typeof contract.putAnnouncement>,
-): Promise<Sent> {
+): Promise<void> {
   const { node } = ctx.post
   const { isDraft, fileIds, ...content } = input
   const contentHash = hashOf(input)
   await lockOriginal(ctx, id, 'update')
   const before = await ctx.find(selectAnnouncement(id))
-  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getSent(ctx, id)
+  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return
   if (before !== undefined) assertState(lifecycle, { zh: '编辑', en: 'edit', from: ['DRAFT', 'SCHEDULED'] }, before.state)
   await assertAudienceInScope(ctx, input.audience)
   const sendAt = input.sendAt === null ? ctx.now : new Date(input.sendAt)
@@ -58,7 +57,6 @@ export async function putAnnouncement(
   await ctx.query(save('announcements.announcement', before, { id }, row, { originalId: id, organisationId: node.id }))
   if (state === 'SENT') await startDelivery(ctx, id, 'notice')
   ctx.happened(state === 'SENT' ? 'announcements.announcement.sent' : 'announcements.announcement.saved', node, id)
-  return getSent(ctx, id)
 }
 
 /** Deletes an unsent announcement, if it exists. @throws DomainError WRONG_STATE */
@@ -72,12 +70,12 @@ export async function removeAnnouncement(ctx: Context, id: string): Promise<void
 }
 
 /** Replaces the content, also in all forwards. Signatures stay. @throws DomainError NOT_FOUND, INVALID, STALE_VERSION, WRONG_STATE */
-export async function correctAnnouncement(ctx: Context, id: string, input: BodyOf<typeof contract.correctAnnouncement>): Promise<Sent> {
+export async function correctAnnouncement(ctx: Context, id: string, input: BodyOf<typeof contract.correctAnnouncement>): Promise<void> {
   const { version, note, fileIds, ...content } = input
   const contentHash = hashOf(input)
   await lockOriginal(ctx, id, 'update')
   const before = await ctx.get(selectOwn(ctx, id))
-  if (checkIdempotency(before, {}, { contentHash }, version) !== undefined) return getSent(ctx, id)
+  if (checkIdempotency(before, {}, { contentHash }, version) !== undefined) return
   assertState(lifecycle, { zh: '更正', en: 'correct', from: ['SENT'] }, before.state)
   if (before.id !== before.originalId)
     throw domainError('WRONG_STATE', '转发的通知只能由发文单位更正。', 'Only the issuer can correct a forwarded announcement.')
@@ -93,7 +91,6 @@ export async function correctAnnouncement(ctx: Context, id: string, input: BodyO
   await ctx.query(update('announcements.announcement', { id }, { ...content, files, corrections, contentHash }))
   await startDelivery(ctx, id, 'correction')
   ctx.happened('announcements.announcement.corrected', ctx.post.node, id)
-  return getSent(ctx, id)
 }
 
 /** Passes a received announcement down, and signs for it. @throws DomainError NOT_FOUND, NOT_ALLOWED, INVALID, ID_TAKEN, WRONG_STATE */
@@ -102,12 +99,11 @@ export async function forwardAnnouncement(
   originalId: string,
   id: string,
   input: BodyOf<typeof contract.forwardAnnouncement>,
-): Promise<Sent> {
+): Promise<void> {
   const { node } = ctx.post
   const contentHash = hashOf([originalId, input])
   await lockOriginal(ctx, originalId, 'key share')
-  if (checkIdempotency(await ctx.find(selectAnnouncement(id)), { organisationId: node.id }, { contentHash }) !== undefined)
-    return getSent(ctx, id)
+  if (checkIdempotency(await ctx.find(selectAnnouncement(id)), { organisationId: node.id }, { contentHash }) !== undefined) return
   await signAnnouncement(ctx, originalId, [ctx.post])
   if (!(await ctx.get(selectAnnouncement(originalId))).allowsForwarding)
     throw domainError('NOT_ALLOWED', '发文单位不允许转发该通知。', 'The issuer does not allow forwarding this announcement.')
@@ -117,7 +113,6 @@ export async function forwardAnnouncement(
   await ctx.query(insert('announcements.announcement', { ...row, ...input, roles: input.audience.roles }))
   await startDelivery(ctx, id, 'notice')
   ctx.happened('announcements.announcement.forwarded', node, id)
-  return getSent(ctx, id)
 }
 
 /** Withdraws an announcement, and each forward whose sender then has it from no other level. @throws DomainError NOT_FOUND, WRONG_STATE */

@@ -1,10 +1,8 @@
 /** The status of a received announcement, the same in both apps. */
-import { useEffect } from 'react'
 import type { getReceivedAnnouncement, listReceivedAnnouncements } from '#contract/administration/announcements'
 import type { ReturnsOf } from '#contract/operation'
 import { dayOf } from '../../dates.ts'
-import { loadLocal, saveLocal } from '../../device.ts'
-import { useSession } from '../../session.tsx'
+import { useHideTask } from '../../useHideTask.ts'
 
 export type Received = ReturnsOf<typeof getReceivedAnnouncement>
 export type ReceivedRow = ReturnsOf<typeof listReceivedAnnouncements>['items'][number]
@@ -21,12 +19,7 @@ export function statusOf({
   return dueOn !== null && dueOn < dayOf(new Date()) ? 'overdue' : 'pending'
 }
 
-/** Hides the announcement's entry in a member's task list. The last ten task keys are kept on this device, and never sent. */
+/** Hides the announcement's entry in a member's task list. */
 export function useHideReadingTask({ id, corrections, postId, withdrawalReason }: ReceivedRow): void {
-  const prefix = `${useSession().me.accountId}announcement-read:${id}:`
-  const key = `${prefix}${withdrawalReason === null ? corrections.length : 'withdrawn'}`
-  useEffect(() => {
-    const others = (loadLocal('tasks.seen') ?? '').split(' ').filter((each) => each !== '' && !each.startsWith(prefix))
-    if (postId === null) saveLocal('tasks.seen', `${[key, ...others].slice(0, 10).join(' ')} `)
-  }, [prefix, key, postId])
+  useHideTask(`announcement-read:${id}:`, postId === null, withdrawalReason === null ? String(corrections.length) : 'withdrawn')
 }
