@@ -6,6 +6,7 @@ import { FormIntro } from '../../../shared/administration/forms/FormIntro.tsx'
 import { toRenderedForm } from '../../../shared/administration/forms/forms.ts'
 import { type AttachmentStore, AttachmentStoreContext } from '../../../shared/core/cases/useFileUpload.ts'
 import { newId } from '../../../shared/device.ts'
+import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { ProcedureField } from '../../core/cases/ProcedureField.tsx'
@@ -27,13 +28,15 @@ export function PhonePreview({ design, selectedKey }: { design: FormDesign; sele
   // A trial answer is dropped when its field changes type or prefill.
   const slots = new Map(design.fields.map(({ key, type, prefill }) => [key, `${key} ${type} ${prefill}`]))
   const slotOf = (key: string): string => slots.get(key) ?? key
-  const answers: Answers = Object.fromEntries(
+  const draft: Answers = Object.fromEntries(
     design.fields.map(({ key, prefill }) => [
       key,
       slotOf(key) in entered ? entered[slotOf(key)] : prefill && (samples[prefill] ?? `[${t(prefillSources.words[prefill])}]`),
     ]),
   )
-  const fields = getVisibleFields(toRenderedForm(design), answers).map(([key, field]) => ({
+  const form = toRenderedForm(design)
+  const answers = dropRemovedOptions(form, draft)
+  const fields = getVisibleFields(form, answers).map(([key, field]) => ({
     key,
     field,
     fault: isChecked ? validateAnswer(key, field, answers) : undefined,
