@@ -70,10 +70,15 @@ export function mergeSubmissions(submissions: readonly { form: Form<unknown>; an
   return merged
 }
 
-/** Returns only the non-empty answers to visible fields. */
+const removeSpaces = (text: string): string => text.replaceAll(/\s/g, '')
+
+/** Returns only the non-empty answers to visible fields. Telephone numbers lose their spaces. */
 export const pickVisibleAnswers = (form: Form<CompiledCondition>, answers: Answers): Record<string, unknown> =>
   Object.fromEntries(
-    getVisibleFields(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])),
+    getVisibleFields(form, answers).flatMap(([key, { telephone }]): [string, unknown][] => {
+      const value = answers[key]
+      return isEmpty(value) ? [] : [[key, telephone === true && typeof value === 'string' ? removeSpaces(value) : value]]
+    }),
   )
 
 /**
@@ -170,7 +175,7 @@ function validateFormat(field: Field<CompiledCondition>, value: unknown): Locali
   if (type === 'year') return /^(19|20|21)\d\d$/.test(value) ? undefined : say('请填写年份，如2026', 'Enter a year, e.g. 2026')
   if (type === 'account')
     return /^\d{12,19}$/.test(value) ? undefined : say('账号应为12至19位数字', 'Account number must be 12 to 19 digits')
-  if (telephone === true && !/^\d[\d-]{1,18}\d$/.test(value.trim()))
+  if (telephone === true && !/^\d[\d-]{1,18}\d$/.test(removeSpaces(value)))
     return say('电话应为 3 至 20 位数字或短横线，如 0873-5221234', 'Phone number must be 3 to 20 digits or hyphens, e.g. 0873-5221234')
   const max = getMaxTextLength({ long })
   return value.length <= max ? undefined : say(`最多${max}个字`, `At most ${max} characters`)
