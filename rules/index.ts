@@ -109,6 +109,7 @@ export { canAddKinds, suggestForDuty, type DutySuggestion, formatDutySuggestion 
 export { checkCharacter, checkIdentityNumber, isCreditCode, maskIdentity, maskPhone } from './identity.ts'
 export { type Advice, comparedRecordCount, proposedEnd, recordAdvice, joinRecordText } from './party-life/recordCheck.ts'
 export {
+  evaluateResolution,
   committeeQuorum,
   electionQuorum,
   isLowAttendance,
