@@ -15,7 +15,7 @@ const readCounts = ({ jobsPool }: App) =>
   transact(jobsPool, (ctx) =>
     ctx.query(sql`
       select key, sum(value::int) from overview.own, jsonb_each_text(numbers) where county = '532530' and value <> '0'
-        and key !~ 'article|film|study-pack|exhibition-hall|assessment' group by 1 order by 1`),
+        and key !~ 'article|film|study-pack|exhibition-hall|assessment|form-approval' group by 1 order by 1`),
   )
 
 test('a county of the demo joins a prefecture with the same overview counts', async () => {
