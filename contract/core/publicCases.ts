@@ -104,10 +104,17 @@ export const listChoices = operation({
   params: z.strictObject({ code: z.string().max(60), field: z.string().max(60) }),
   /** `caseId` is the case that the form belongs to. */
   query: z.strictObject({ county: County.optional(), q: line(60).optional(), caseId: Id.optional() }),
-  /** The caller's own or nearest options come first. `reason` explains an option's rank. */
+  /** The caller's own or nearest options come first. `reason` explains an option's rank. Forms preselect a `suggested` option. */
   returns: z.object({
     items: z.array(
-      z.object({ entryId: Id, name: z.string(), organisationId: Id, organisationName: z.string(), reason: Sentence.optional() }),
+      z.object({
+        entryId: Id,
+        name: z.string(),
+        organisationId: Id,
+        organisationName: z.string(),
+        reason: Sentence.optional(),
+        suggested: z.literal(true).optional(),
+      }),
     ),
   }),
   fails: ['NOT_FOUND'],

@@ -34,6 +34,8 @@ export const listDecisionStages = operation({
         href: z.string().nullable(),
         /** For the current stage without a meeting: the path of a prefilled plan. */
         planHref: z.string().nullable(),
+        /** What the current stage's meeting lacks. */
+        warning: Sentence.nullable(),
       }),
     ),
   }),
@@ -48,7 +50,9 @@ export const listLinkedDecisions = operation({
   access: acting,
   params: idParams('organisationId', 'recordId'),
   /** Searches the newest 100 matters of the organisation and its superior. */
-  returns: z.object({ items: z.array(z.object({ title: z.string(), stage: z.enum(decisionStages), href: z.string() })) }),
+  returns: z.object({
+    items: z.array(z.object({ title: z.string(), stage: z.enum(decisionStages), href: z.string(), warning: Sentence.nullable() })),
+  }),
 })
 
 export const apiTag = { name: 'decisions', description: '四议两公开 / Major village decisions' }

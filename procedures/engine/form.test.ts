@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest'
-import { findViolation } from './form.ts'
+import { findViolation, pickVisibleAnswers } from './form.ts'
 
 const words = { zh: '材料', en: 'Document' }
 const file = { fileId: 'id', name: '照片', mediaType: 'image/jpeg' }
+
+test('a telephone number is accepted with spaces and stored without them', () => {
+  const form = { phone: { words, type: 'text', telephone: true } } as const
+  expect(findViolation(form, { phone: '138 0000 0013' })).toBeUndefined()
+  expect(pickVisibleAnswers(form, { phone: '138 0000 0013' })).toEqual({ phone: '13800000013' })
+})
 
 test.each([
   ['files', ['id'], '[{ fileId, name, mediaType }]'],

@@ -7,6 +7,7 @@ import { type Field, type Form, procedure, say } from '../engine/procedure.ts'
 const within = 'DECISION-TIMES.discuss'
 const count = { type: 'number', between: [1, 100_000] } as const
 const passed = { words: say('是否通过', 'Passed'), type: 'yes/no', brought: true } as const satisfies Field
+const publisher = { words: say('公布单位全称', 'Publisher’s full name'), type: 'text' } as const satisfies Field
 const overseen = { words: say('监督委员会审核人', 'Supervisory reviewer'), type: 'text' } as const satisfies Field
 
 /** The form of a party meeting's stage. server/modules/party-life/decisions supplies the choices, `meeting` and `passed`. */
@@ -50,7 +51,8 @@ export const villageDecision = procedure({
     },
     propose: meetingForm('propose'),
     consult: meetingForm('consult'),
-    review: meetingForm('review'),
+    review: { ...meetingForm('review'), lacksVote: { ...passed, words: say('未记录表决', 'No vote recorded') } },
+    vote: { membersAgree: { words: say('党员大会赞成人数', 'Members in favour'), ...count, between: [0, 100_000] }, passed },
     assembly: {
       assembly: {
         words: say('会议形式', 'Kind of assembly'),
@@ -69,10 +71,12 @@ export const villageDecision = procedure({
       passed,
     },
     announcement: {
-      publisher: { words: say('公布单位全称', 'Publisher’s full name'), type: 'text' },
+      publisher,
       overseen,
       dueOn: { words: say('计划完成日期', 'Target date'), type: 'day', lies: 'ahead' },
     },
+    // As published, with any corrections made in the disclosure.
+    published: { publisher: { ...publisher, brought: true }, overseen: { ...overseen, brought: true } },
     outcome: {
       result: { words: say('实施结果', 'Result'), type: 'text' },
       spent: { words: say('实际支出（元）', 'Actual cost (yuan)'), short: say('实际支出', 'Actual cost'), type: 'money', optional: true },
@@ -86,12 +90,13 @@ export const villageDecision = procedure({
     PROPOSING: { words: say('待党组织提议', 'Awaiting proposal'), within },
     CONSULTING: { words: say('待“两委”商议', 'Awaiting both committees'), within },
     REVIEWING: { words: say('待党员大会审议', 'Awaiting the members’ meeting'), within },
+    COUNTING: { words: say('待补录党员大会表决', 'Awaiting the members’ vote count'), within },
     RESOLVING: { words: say('待村民（代表）会议决议', 'Awaiting the villagers’ assembly'), within },
     RESOLVED: { words: say('待公开决议', 'Resolution to be disclosed'), within: 'DECISION-TIMES.answer' },
     // In both states without a limit, the disclosure's own case has the task and the deadline.
-    ANNOUNCING: { words: say('决议公告审核中', 'Resolution notice in review'), untimed: true },
+    ANNOUNCING: { words: say('决议公告待发布', 'Resolution notice not yet published'), untimed: true },
     DOING: { words: say('实施中', 'In progress'), until: 'dueOn' },
-    REPORTING: { words: say('结果公告审核中', 'Result notice in review'), untimed: true },
+    REPORTING: { words: say('结果公告待发布', 'Result notice not yet published'), untimed: true },
     DONE: { words: say('已办结', 'Completed'), end: 'done' },
     REJECTED: { words: say('未通过', 'Not passed'), end: 'refused' },
     DROPPED: { words: say('已终止', 'Terminated'), end: 'withdrawn' },
@@ -99,7 +104,13 @@ export const villageDecision = procedure({
   steps: {
     propose: { ...linkMeeting, from: 'PROPOSING', to: ifPassed('CONSULTING'), form: 'propose' },
     consult: { ...linkMeeting, from: 'CONSULTING', to: ifPassed('REVIEWING'), form: 'consult' },
-    review: { ...linkMeeting, from: 'REVIEWING', to: ifPassed('RESOLVING'), form: 'review' },
+    review: {
+      ...linkMeeting,
+      from: 'REVIEWING',
+      to: [{ when: 'answers.lacksVote', to: 'COUNTING' }, ...ifPassed('RESOLVING')],
+      form: 'review',
+    },
+    countVote: { words: say('补录表决', 'Add the vote'), from: 'COUNTING', by: 'village', to: ifPassed('RESOLVING'), form: 'vote' },
     resolve: { words: say('登记决议', 'Record resolution'), from: 'RESOLVING', by: 'village', to: ifPassed('RESOLVED'), form: 'assembly' },
     announce: {
       words: say('公开决议', 'Disclose resolution'),
@@ -109,7 +120,13 @@ export const villageDecision = procedure({
       form: 'announcement',
       again: true,
     },
-    announcePublished: { words: say('决议已公开', 'Resolution disclosed'), ...byDisclosure, from: 'ANNOUNCING', to: 'DOING' },
+    announcePublished: {
+      words: say('决议已公开', 'Resolution disclosed'),
+      ...byDisclosure,
+      from: 'ANNOUNCING',
+      to: 'DOING',
+      form: 'published',
+    },
     announceCancelled: { ...cancelled, from: 'ANNOUNCING', to: 'RESOLVED' },
     report: { words: say('公开实施结果', 'Disclose result'), from: 'DOING', by: 'village', to: 'REPORTING', form: 'outcome', again: true },
     reportPublished: { words: say('实施结果已公开', 'Result disclosed'), ...byDisclosure, from: 'REPORTING', to: 'DONE' },
@@ -124,7 +141,7 @@ export const villageDecision = procedure({
     },
     restart: {
       words: say('重新关联会议', 'Link the meetings again'),
-      from: ['CONSULTING', 'REVIEWING', 'RESOLVING', 'RESOLVED'],
+      from: ['CONSULTING', 'REVIEWING', 'COUNTING', 'RESOLVING', 'RESOLVED'],
       by: 'village',
       to: 'PROPOSING',
       anytime: true,
@@ -132,7 +149,7 @@ export const villageDecision = procedure({
     },
     drop: {
       words: say('终止', 'Terminate'),
-      from: ['PROPOSING', 'CONSULTING', 'REVIEWING', 'RESOLVING', 'RESOLVED', 'DOING'],
+      from: ['PROPOSING', 'CONSULTING', 'REVIEWING', 'COUNTING', 'RESOLVING', 'RESOLVED', 'DOING'],
       by: 'village',
       to: 'DROPPED',
       form: 'reason',

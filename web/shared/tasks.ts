@@ -12,6 +12,8 @@ export interface PendingTask {
   key: string
   title: string
   note: string
+  /** What a single case is about. Its title names only the procedure and state. */
+  subject?: string | undefined
   act: string
   /** The path of the page for the task, or null if the task is done on paper. */
   href: string | null
@@ -90,6 +92,7 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
       ]
         .filter((part) => part !== '')
         .join(' · '),
+      subject: href?.startsWith('/cases/') ? localize(note) : undefined,
       act: localize(act),
       href: isOfficer && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),

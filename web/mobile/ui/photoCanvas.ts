@@ -20,6 +20,23 @@ export async function drawScaled(file: Blob, canvas: HTMLCanvasElement): Promise
   context.drawImage(image, 0, 0, canvas.width, canvas.height)
 }
 
+/** Below this, the text of a long screenshot would be unreadable. */
+const minShortEdgePixels = 700
+
+/** Scales a large JPEG down. Returns any other file unchanged, also a damaged one, which the server checks. */
+export async function shrinkPhoto(file: File): Promise<File> {
+  if (file.type !== 'image/jpeg') return file
+  try {
+    const canvas = document.createElement('canvas')
+    await drawScaled(file, canvas)
+    const edges = [canvas.width, canvas.height]
+    if (Math.max(...edges) < maxEdgePixels || Math.min(...edges) < minShortEdgePixels) return file
+    return new File([await encodeJpeg(canvas)], file.name, { type: file.type })
+  } catch {
+    return file
+  }
+}
+
 export const encodeJpeg = (canvas: HTMLCanvasElement): Promise<Blob> =>
   new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob === null ? reject(new Error('no picture')) : resolve(blob)), 'image/jpeg', 0.8)

@@ -18,7 +18,7 @@ export type ChoiceProvider = (
   ctx: Context,
   search: ChoiceSearch,
   keys: Pick<Services, 'secrets'>,
-) => Promise<(SelectableEntry & { reason?: LocalizedText })[]>
+) => Promise<(SelectableEntry & { reason?: LocalizedText; suggested?: true })[]>
 
 /** Choice providers, keyed by the name in a question's `among.found`. */
 export const choicesHook = defineHook<ChoiceProvider, Found>('cases.choices')

@@ -49,8 +49,16 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** Records a meeting that everyone attends. Without `agree`, there is no vote. */
-async function hold(kind: 'COMMITTEE_MEETING' | 'GENERAL_MEETING', title: string, { daysAgo = 0, agree = -1, isConfirmed = true } = {}) {
-  const [{ person }, at, itemId] = [recorder, earlierToday(daysAgo), randomUUID()]
+async function hold(
+  kind: 'COMMITTEE_MEETING' | 'GENERAL_MEETING',
+  title: string,
+  { daysAgo = 0, agree = -1, isConfirmed = true, minutesEarlier = 0 } = {},
+) {
+  const [{ person }, at, itemId] = [
+    recorder,
+    new Date(Date.parse(earlierToday(daysAgo)) - minutesEarlier * 60_000).toISOString(),
+    randomUUID(),
+  ]
   const params = { organisationId, gatheringId: randomUUID() }
   const agenda = [{ id: itemId, title, note: '内部讨论情况' }]
   await person.call(putGathering, {
@@ -151,6 +159,48 @@ test('a stage offers neither the previous meeting nor an earlier one, until the 
   await secretary.take(caseId, 'restart')
   expect((await stagesOf(caseId))[0]?.summary).toBeNull()
   expect(await choicesOf(caseId, 'propose', '茶园')).toHaveLength(2)
+})
+
+test.each([
+  [4, 'RESOLVING', '赞成4人，通过'],
+  [3, 'REJECTED', '赞成3人，未通过'],
+])('a record without a vote is linked, and %i of 7 votes lead to %s', async (membersAgree, state, summary) => {
+  const { caseId } = await passPartyMeetings(`修建${membersAgree}号桥`, -1)
+  expect(await secretary.refused(caseId, 'countVote', { membersAgree: 8 })).toBe('body.answers.membersAgree')
+  await secretary.take(caseId, 'countVote', { membersAgree })
+  expect(await stateOf(caseId)).toBe(state)
+  expect((await stagesOf(caseId))[2]?.summary?.zh).toContain(summary)
+})
+
+test('a stage suggests its only matching item, and warns of an earlier start or a missing vote', async () => {
+  const title = '修缮礼堂'
+  const caseId = await openMatter(title)
+  await hold('COMMITTEE_MEETING', title, { daysAgo: 2 })
+  expect((await choicesOf(caseId, 'propose')).filter(({ suggested }) => suggested)).toHaveLength(1)
+  await linkFirstChoice(caseId, 'propose')
+  await hold('COMMITTEE_MEETING', title, { daysAgo: 2, minutesEarlier: 2 })
+  expect(await choicesOf(caseId, 'consult', title)).toEqual([])
+  expect((await stagesOf(caseId))[1]?.warning?.zh).toContain('早于上一环节')
+  await hold('COMMITTEE_MEETING', title, { daysAgo: 1 })
+  await linkFirstChoice(caseId, 'consult')
+  const [link] = await linksOf(await hold('GENERAL_MEETING', title, { isConfirmed: false }))
+  expect(link?.warning?.zh).toContain('添加表决')
+})
+
+test('names corrected in the first disclosure carry over to the second', async () => {
+  const { caseId } = await passPartyMeetings('清理水沟')
+  await secretary.take(caseId, 'resolve', assembly)
+  await recorder.take(caseId, 'announce', announcement)
+  const id = await disclosureOf(caseId, 4)
+  const entriesOf = async (of: string) => (await secretary.person.call(getCase, { params: { organisationId, caseId: of } })).entries
+  const names = { publisher: '河东村村民委员会', overseen: '陈万富' }
+  await secretary.take(id, 'sendBack', { fault: '名称有误' })
+  await recorder.take(id, 'correct', { ...(await entriesOf(id))[0]?.answers, ...names })
+  await secretary.take(id, 'publish', { clean: true })
+  await followDisclosures()
+  expect((await entriesOf(caseId)).at(-1)).toMatchObject({ form: 'published', answers: names })
+  await recorder.take(caseId, 'report', { result: '已完工', overseen: names.overseen })
+  expect((await entriesOf(await disclosureOf(caseId, 5)))[0]?.answers).toMatchObject(names)
 })
 
 test('a failed vote of the members ends the matter', async () => {

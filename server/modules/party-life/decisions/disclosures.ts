@@ -11,7 +11,7 @@ import {
 } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { addJob, type Context, hashOf, type Job, type Projection, type Services, sql, uuidFromHash } from '#platform'
-import { resolveTimeLimit } from '#procedures'
+import { type Answers, resolveTimeLimit } from '#procedures'
 import { addDays, formatDayWithYear } from '#rules'
 import { findMeetingOutcome } from './stages.ts'
 
@@ -94,7 +94,10 @@ export const followDisclosureJob = (services: Services): Job => ({
     const { id, disclosureId, isPublished } = payload as { id: string; disclosureId: string; isPublished: boolean }
     const detail = await readCaseDetail(ctx, services, sql`k.id = ${id}`, true)
     const last = detail.rows.at(-1)
-    if (last !== undefined && disclosureIdOf(last) === disclosureId)
-      await applyAutomaticStep(ctx, services, detail, `${last.step}${isPublished ? 'Published' : 'Cancelled'}`)
+    if (last === undefined || disclosureIdOf(last) !== disclosureId) return
+    const step = `${last.step}${isPublished ? 'Published' : 'Cancelled'}`
+    const disclosure = await readCaseDetail(ctx, services, sql`k.id = ${disclosureId}`)
+    const { publisher, overseen }: Answers = { ...detail.life.answers, ...disclosure.life.answers }
+    await applyAutomaticStep(ctx, services, detail, step, randomUUID(), step === 'announcePublished' ? { publisher, overseen } : {})
   },
 })

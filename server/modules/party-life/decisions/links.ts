@@ -9,7 +9,7 @@ import { getAwaitedSteps, getCaseState } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { disclosureIdOf, isDisclosureStage } from './disclosures.ts'
 import {
-  type AgendaItem,
+  type CandidateItem,
   getMeetingKind,
   isAboutMatter,
   listCandidateItems,
@@ -32,13 +32,31 @@ const caseHref = (id: string, organisationId: string, procedure: string): string
 async function findAwaitedMeeting(
   ctx: Context,
   { defined, life, receivedBy }: CaseDetail,
-): Promise<{ stage: MeetingStage; village: Node; item: AgendaItem | undefined } | undefined> {
+): Promise<{ stage: MeetingStage; village: Node; item: CandidateItem | undefined } | undefined> {
   const [[step] = []] = getAwaitedSteps(defined, getCaseState(life))
   const stage = meetingStages.find((each) => each === step)
   const village = stage && (await findNode(ctx, receivedBy))
   if (stage === undefined || village === undefined) return undefined
   const items = await listCandidateItems(ctx, village, stage, life.answers)
-  return { stage, village, item: items.findLast((item) => isAboutMatter(item, life.answers)) }
+  const matching = items.filter((item) => isAboutMatter(item, life.answers))
+  const inOrder = matching.filter(({ isTooEarly }) => !isTooEarly)
+  return { stage, village, item: inOrder.findLast(({ vote }) => vote !== null) ?? inOrder.at(-1) ?? matching[0] }
+}
+
+/** Says what a meeting lacks for its stage. */
+function findWarning(stage: MeetingStage, { isTooEarly, isConfirmed, vote }: CandidateItem): Stage['warning'] {
+  if (isTooEarly)
+    return {
+      zh: '该会议的开始时间早于上一环节，无法关联，请核对时间。',
+      en: 'This meeting starts before the previous stage and cannot be linked. Check its time.',
+    }
+  if (stage !== 'review' || vote !== null) return null
+  return isConfirmed
+    ? { zh: '会议记录中没有表决，请在关联后补录。', en: 'The record has no vote. Link it, then add the vote.' }
+    : {
+        zh: '四议两公开事项须经党员大会表决，请在记录确认前为该议题添加表决。',
+        en: 'The members must vote on a major matter. Add the vote to its item before the record is confirmed.',
+      }
 }
 
 /** Returns the path of a prefilled plan, or null if the caller cannot plan this meeting. */
@@ -46,7 +64,7 @@ async function findPlanHref(ctx: Context, village: Node, stage: MeetingStage, ti
   const kind = await getMeetingKind(ctx, village, stage)
   const mayPlan = ctx.post.node.id === village.id && holds(ctx.post.role, 'write:gathering', true)
   if (!mayPlan || (kind === 'GENERAL_MEETING' && isCommittee(village))) return null
-  return `/meetings/plan?${new URLSearchParams({ kind, title: `${contract.decisionStages.words[stage].zh}：${title}`, item: title }).toString()}`
+  return `/meetings/plan?${new URLSearchParams({ kind, title: `${contract.decisionStages.words[stage].zh}：${title}`, item: title, stage }).toString()}`
 }
 
 async function describeStage(ctx: Context, detail: CaseDetail, stage: Stage['stage']): Promise<Pick<Stage, 'on' | 'summary' | 'href'>> {
@@ -74,23 +92,34 @@ export async function listDecisionStages(ctx: Context, services: Services, node:
   const awaited = await findAwaitedMeeting(ctx, detail)
   const items: Stage[] = []
   for (const stage of contract.decisionStages) {
-    const row: Stage = { stage, ...(await describeStage(ctx, detail, stage)), planHref: null }
+    const row: Stage = { stage, ...(await describeStage(ctx, detail, stage)), planHref: null, warning: null }
     if (awaited?.stage !== stage) items.push(row)
     else if (awaited.item === undefined) items.push({ ...row, planHref: await findPlanHref(ctx, awaited.village, awaited.stage, title) })
-    else items.push({ ...row, on: awaited.item.day, href: `/meetings/${awaited.item.organisationId}/${awaited.item.gatheringId}` })
+    else
+      items.push({
+        ...row,
+        on: awaited.item.day,
+        href: `/meetings/${awaited.item.organisationId}/${awaited.item.gatheringId}`,
+        warning: findWarning(awaited.stage, awaited.item),
+        planHref: awaited.item.isTooEarly ? await findPlanHref(ctx, awaited.village, awaited.stage, title) : null,
+      })
   }
   return { title, items }
 }
 
 /** Finds the stage that a meeting or disclosure completed, or that a meeting is expected to complete. */
-async function findStageOfRecord(ctx: Context, detail: CaseDetail, recordId: string): Promise<Stage['stage'] | undefined> {
+async function findStageOfRecord(
+  ctx: Context,
+  detail: CaseDetail,
+  recordId: string,
+): Promise<Pick<Stage, 'stage' | 'warning'> | undefined> {
   const linked = contract.decisionStages.find((stage) => {
     const entry = findStageEntry(detail, stage)
     return entry && [disclosureIdOf(entry), (entry.answers['meeting'] as MeetingLink | undefined)?.gatheringId].includes(recordId)
   })
-  if (linked !== undefined) return linked
+  if (linked !== undefined) return { stage: linked, warning: null }
   const awaited = await findAwaitedMeeting(ctx, detail)
-  return awaited?.item?.gatheringId === recordId ? awaited.stage : undefined
+  return awaited?.item?.gatheringId === recordId ? { stage: awaited.stage, warning: findWarning(awaited.stage, awaited.item) } : undefined
 }
 
 /** Lists the matters to which a meeting or disclosure of this organisation belongs, as far as the caller may read them. */
@@ -101,9 +130,9 @@ export async function listLinkedDecisions(ctx: Context, services: Services, node
   const items: Links['items'] = []
   for (const { id } of matters) {
     const detail = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
-    const stage = await findStageOfRecord(ctx, detail, recordId)
-    if (stage !== undefined)
-      items.push({ title: String(detail.life.answers['title']), stage, href: caseHref(id, detail.receivedBy, detail.procedure) })
+    const found = await findStageOfRecord(ctx, detail, recordId)
+    if (found !== undefined)
+      items.push({ title: String(detail.life.answers['title']), ...found, href: caseHref(id, detail.receivedBy, detail.procedure) })
   }
   return { items }
 }

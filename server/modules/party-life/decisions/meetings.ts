@@ -24,11 +24,18 @@ export interface AgendaItem extends MeetingLink {
   meetingTitle: string
   title: string
   day: string
+  /** The actual or else planned start, in seconds since 1970. */
+  start: number
   isConfirmed: boolean
   expected: number
   present: number
   /** The last vote on the item. */
   vote: z.output<typeof Resolution> | null
+}
+
+export interface CandidateItem extends AgendaItem {
+  /** It starts before the previous stage's meeting of the same day, so it cannot be linked. */
+  isTooEarly: boolean
 }
 
 /** Lists agenda items, newest meeting first. A meeting without an agenda counts as one item. */
@@ -37,6 +44,7 @@ export const listItems = (ctx: Context, condition: RawBuilder<unknown>): Promise
     select g.county, g.id as gathering_id, coalesce(i.item ->> 'id', '') as item_id, g.organisation_id, o.short_name as organisation_name,
       g.title as meeting_title, coalesce(i.item ->> 'title', g.title) as title, g.state in ('CONFIRMED', 'ARCHIVED') as is_confirmed,
       coalesce(g.held_on, (g.planned_start at time zone 'Asia/Shanghai')::date) as day, g.expected, g.present,
+      extract(epoch from date_trunc('minute', coalesce(g.actual_start, g.planned_start)))::float8 as start,
       (select r.vote from jsonb_array_elements(g.resolutions) with ordinality r(vote, place)
         where r.vote ->> 'itemId' = i.item ->> 'id' order by r.place desc limit 1) as vote
     from meetings.gathering g join organisations.organisation o on o.id = g.organisation_id
@@ -61,7 +69,7 @@ export async function getMeetingKind(ctx: Context, village: Node, stage: Meeting
  * Lists the items of the last 12 months that could complete a stage, including those of unconfirmed meetings.
  * @param answers the matter's answers, whose `meeting` is that of the previous stage
  */
-export async function listCandidateItems(ctx: Context, village: Node, stage: MeetingStage, answers: Answers): Promise<AgendaItem[]> {
+export async function listCandidateItems(ctx: Context, village: Node, stage: MeetingStage, answers: Answers): Promise<CandidateItem[]> {
   const previous = stage === 'propose' ? undefined : await findLinkedItem(ctx, answers)
   const usedIds = meetingStages.slice(0, meetingStages.indexOf(stage)).map((earlier) => (answers[earlier] as Chosen | undefined)?.entryId)
   // Members meet in their branches, so a village committee selects a branch's general meeting.
@@ -72,13 +80,15 @@ export async function listCandidateItems(ctx: Context, village: Node, stage: Mee
       and exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id
         and s.kind = ${await getMeetingKind(ctx, village, stage)} and s.valid is not false)`,
   )
-  return items.filter(
-    (item) =>
-      item.gatheringId !== previous?.gatheringId &&
-      item.day >= (previous?.day ?? '') &&
-      !usedIds.includes(toChoice(item).entryId) &&
-      (stage !== 'review' || !item.isConfirmed || item.vote !== null),
-  )
+  return items
+    .filter(
+      (item) =>
+        item.gatheringId !== previous?.gatheringId &&
+        item.day >= (previous?.day ?? '') &&
+        !usedIds.includes(toChoice(item).entryId) &&
+        (stage !== 'review' || item.vote !== null || isAboutMatter(item, answers)),
+    )
+    .map((item) => ({ ...item, isTooEarly: item.start < (previous?.start ?? 0) }))
 }
 
 export const isAboutMatter = ({ title, meetingTitle }: AgendaItem, answers: Answers): boolean =>
@@ -97,11 +107,14 @@ export const createItemChoices =
   async (ctx, { from, answers = {}, q = '', id }) => {
     const { post } = ctx.caller
     if (from === undefined || post === null || !holds(post.role, 'take:case') || !from.path.startsWith(post.node.path)) return []
-    return (await listCandidateItems(ctx, from, stage, answers))
-      .filter(({ isConfirmed }) => isConfirmed)
+    const items = (await listCandidateItems(ctx, from, stage, answers)).filter(({ isConfirmed, isTooEarly }) => isConfirmed && !isTooEarly)
+    // A meeting that is named after the matter can have other items too.
+    const matching = items.filter((item) => isAboutMatter({ ...item, meetingTitle: '' }, answers))
+    return items
       .toSorted((a, b) => Number(isAboutMatter(b, answers)) - Number(isAboutMatter(a, answers)))
       .map((item) => ({
         ...toChoice(item),
+        ...(id === undefined && matching.length === 1 && matching[0] === item && { suggested: true as const }),
         organisationName: item.organisationName,
         reason: { zh: item.meetingTitle, en: item.meetingTitle },
       }))

@@ -38,10 +38,12 @@ export async function findMeetingOutcome(ctx: Context, detail: CaseDetail, stage
   }
   const item = await findLinkedItem(ctx, answers)
   if (item === undefined) return undefined
+  const added = stage === 'review' ? findStageEntry(detail, 'countVote')?.answers : undefined
+  const vote = item.vote ?? (added === undefined ? null : { agree: Number(added['membersAgree']), passed: added['passed'] === true })
   return {
     on: item.day,
-    summary: summarize(item, item.vote),
-    passed: item.vote?.passed ?? true,
+    summary: summarize(item, vote),
+    passed: vote?.passed ?? true,
     href: `/meetings/${item.organisationId}/${item.gatheringId}`,
   }
 }

@@ -4,7 +4,7 @@ import type { CaseDetail, StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import type { Answers, Chosen } from '#procedures'
-import { formatDayWithYear } from '#rules'
+import { evaluateResolution, formatDayWithYear } from '#rules'
 import { createDisclosure, isDisclosureStage } from './disclosures.ts'
 import { findLinkedItem, listCandidateItems, type MeetingStage, meetingStages, toChoice } from './meetings.ts'
 import { type Assembly, findMeetingOutcome } from './stages.ts'
@@ -30,7 +30,25 @@ async function linkMeeting(ctx: Context, { receivedBy, life }: CaseDetail, stage
   const item = village && (await listCandidateItems(ctx, village, stage, life.answers)).find((each) => toChoice(each).entryId === entryId)
   if (item === undefined) throw invalidAnswer(stage, '该会议记录已变更，请重新选择。', 'This record has changed. Select it again.')
   const { county, gatheringId, itemId, vote } = item
-  return { meeting: { county, gatheringId, itemId }, passed: vote?.passed ?? true }
+  return { meeting: { county, gatheringId, itemId }, passed: vote?.passed ?? true, ...(stage === 'review' && { lacksVote: vote === null }) }
+}
+
+/** Evaluates a vote that the members' meeting left out of its record, by the same rule as a recorded one. */
+async function evaluateAddedVote(ctx: Context, { life }: CaseDetail, agree: number): Promise<Answers> {
+  const item = await findLinkedItem(ctx, life.answers)
+  const voters =
+    item &&
+    (await ctx.find(sql<{ eligible: number; present: number }>`
+    select eligible, present from meetings.segment where county = ${item.county} and gathering_id = ${item.gatheringId} and kind = 'GENERAL_MEETING' and valid`))
+  if (item === undefined || voters === undefined)
+    throw invalidAnswer('membersAgree', '会议记录已变更，请重新关联会议。', 'The record has changed. Link the meetings again.')
+  if (agree > voters.present)
+    throw invalidAnswer(
+      'membersAgree',
+      `到会有表决权的党员共${voters.present}人，请核对赞成人数。`,
+      `Enter no more than the ${voters.present} voting members present.`,
+    )
+  return { passed: evaluateResolution({ eligible: voters.eligible, agree }, { on: item.day, at: item.county }).met }
 }
 
 /** The quorum is over half of all adults, or two thirds of the households or representatives. Over half of those present decide (村民委员会组织法). */
@@ -82,6 +100,7 @@ export const decisionHooks: Partial<StepHooks> = {
   async brings(ctx, detail, step, answers) {
     const stage = meetingStages.find((each) => each === step)
     if (stage !== undefined) return linkMeeting(ctx, detail, stage, answers[stage] as Chosen)
+    if (step === 'countVote') return evaluateAddedVote(ctx, detail, Number(answers['membersAgree']))
     if (step === 'resolve') return evaluateAssembly(ctx, detail, answers as Assembly)
     if (step === 'announce') await assertMeetingsPassed(ctx, detail)
     assertValidTitle(answers)

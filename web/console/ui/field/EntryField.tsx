@@ -2,10 +2,9 @@
 import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { useState } from 'react'
-import { listChoices } from '#contract/core/publicCases'
 import type { Chosen } from '#procedures'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { useOperation } from '../../../shared/query.ts'
+import { useEntryChoices } from '../../../shared/core/cases/useEntryChoices.ts'
 import { useUrlState } from '../urls.ts'
 import { renderOptionWithPath } from './OrganisationField.tsx'
 
@@ -25,13 +24,9 @@ export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldPr
   const localize = useLocalize()
   const caseId = useUrlState().get('case')
   const [q, setQ] = useState('')
-  const found = useOperation(
-    listChoices,
-    { params: { code, field: name }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
-    { keep: true },
-  )
-  const items = found.data?.items ?? []
-  const options = items.map(({ organisationName, reason, ...entry }) => ({
+  const found = useEntryChoices({ code, field: name, caseId, q }, value, onEntry)
+  const items = found.items ?? []
+  const options = items.map(({ organisationName, reason, suggested: _suggested, ...entry }) => ({
     value: entry.entryId,
     label: entry.name,
     trail: [organisationName, reason && localize(reason)].filter(Boolean).join(' · '),
@@ -49,7 +44,7 @@ export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldPr
       suffixIcon={<CaretDownOutlined aria-hidden />}
       value={value?.entryId ?? null}
       placeholder={t('console.cases.find')}
-      notFoundContent={found.error?.message ?? t('console.cases.notFound')}
+      notFoundContent={found.error ?? found.emptyText}
       options={[...chosen, ...options]}
       optionRender={renderOptionWithPath}
       // Take the entry from the clicked option, because newer search results may have replaced the list.

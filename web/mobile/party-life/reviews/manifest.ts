@@ -8,7 +8,7 @@ export const reviews: Feature = {
       section: 'branch',
       order: 100,
       href: '/reviews/branch',
-      title: { zh: '评议与承诺', en: 'Reviews and pledges' },
+      title: { zh: '支部民主评议', en: 'Branch review' },
       icon: 'vote',
       keywords: '民主评议党员 谈心谈话',
       visible: permitted('write:review'),

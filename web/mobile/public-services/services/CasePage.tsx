@@ -81,6 +81,11 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
         whole={caseData}
         guide={guide}
         step={step ?? ''}
+        summary={
+          caseData.procedure === 'wish' && caseData.state === 'DELIVERED' ? (
+            <WishSummary organisationId={of} caseDetail={caseData} />
+          ) : undefined
+        }
         kept={loadDraft(me.accountId, draft) as Answers | null}
         onKeep={(answers) => saveDraft(me.accountId, draft, answers)}
         back={casePath()}

@@ -1,10 +1,9 @@
 /** Field for selecting an existing record. Lists nearby records first and searches the rest by name. */
 import { useState } from 'react'
 import { useRoute } from 'wouter'
-import { listChoices } from '#contract/core/publicCases'
 import type { Chosen } from '#procedures'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { useOperation } from '../../../shared/query.ts'
+import { useEntryChoices } from '../../../shared/core/cases/useEntryChoices.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { SearchSelect } from '../../ui/SearchSelect.tsx'
 
@@ -27,23 +26,20 @@ export function EntryChoice({ code, field, label, error, value, onChange }: Entr
   const caseId = useRoute('/cases/:caseId')[1]?.caseId
   const [typed, setTyped] = useState('')
   const q = typed.trim()
-  const request = useOperation(
-    listChoices,
-    { params: { code, field }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
-    { keep: true },
-  )
+  const request = useEntryChoices({ code, field, caseId, q }, value, onChange)
   // A user without a post has no nearby records, so do not show "no results" before they type.
-  const items = post === null && q === '' && request.data?.items.length === 0 ? undefined : request.data?.items
+  const items = post === null && q === '' && request.items?.length === 0 ? undefined : request.items
   return (
     <SearchSelect
       label={label}
       hint={t('mobile.services.find')}
-      error={error ?? request.error?.message}
+      error={error ?? request.error}
+      emptyText={request.emptyText}
       chosen={value?.name}
       onOther={() => onChange(undefined)}
       typed={typed}
       onType={setTyped}
-      finds={items?.slice(0, maxResults).map(({ organisationName, reason, ...chosen }) => ({
+      finds={items?.slice(0, maxResults).map(({ organisationName, reason, suggested: _suggested, ...chosen }) => ({
         key: chosen.entryId,
         name: chosen.name,
         note: [organisationName !== chosen.name && organisationName, reason && localize(reason)].filter(Boolean).join(' · '),

@@ -5,6 +5,7 @@ import { useFileUpload } from '../../../shared/core/cases/useFileUpload.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useFileUrl } from '../../../shared/useFileUrl.ts'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { shrinkPhoto } from '../../ui/photoCanvas.ts'
 
 interface FilesQuestionProps {
   label: string
@@ -51,7 +52,7 @@ export function FilesQuestion({ label, photosOnly, error, value, onChange }: Fil
           accept={photosOnly ? 'image/*' : (store.accept ?? 'image/*,video/*,audio/*,application/pdf')}
           disabled={sending !== undefined}
           onChange={({ target }) => {
-            void send([...(target.files ?? [])])
+            void send([...(target.files ?? [])], shrinkPhoto)
             target.value = ''
           }}
         />

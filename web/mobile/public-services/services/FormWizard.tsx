@@ -76,16 +76,22 @@ export function FormWizard({
   const steps = pages.filter((one) => one !== answered || one === page)
   const step = steps.indexOf(page ?? '') + 1
   const [tried, setTried] = useState('')
+  const [editedProblem, setEditedProblem] = useState<Problem | null>(null)
   const sent = useRef(false)
   const top = useRef<HTMLParagraphElement>(null)
   const pageFields = isShort ? questions : questions.filter(([key]) => key === page)
   /** @param again true when editing from the review page, so that "next" returns there */
-  const goToPage = (next: string | undefined, again = false) => {
+  const goToPage = (next: string | undefined, again = false, replace = false) => {
     const searchParams = new URLSearchParams(search)
     searchParams.set('q', next ?? '')
     if (again) searchParams.set('again', '')
     else searchParams.delete('again')
-    navigate(`?${searchParams.toString()}`)
+    navigate(`?${searchParams.toString()}`, { replace })
+  }
+  const beforeEdit = () => {
+    setEditedProblem(problem)
+    // This page is shown only because its answer is invalid. Put it in the URL, or the first valid keystroke would leave it.
+    if (!isShort && wanted > pageIndex) goToPage(page, false, true)
   }
   useEffect(() => top.current?.focus({ preventScroll: true }), [page])
 
@@ -129,7 +135,7 @@ export function FormWizard({
       </p>
       {lead !== undefined && (pageIndex === 0 || page === 'check') && <p className="lead">{lead}</p>}
       {(pageIndex === 0 || page === begin) && children}
-      <ErrorMessage problem={problem} />
+      <ErrorMessage problem={problem === editedProblem ? null : problem} />
       {page === 'place' && place !== undefined && (
         <section className="card">
           <AreaSearch
@@ -137,7 +143,10 @@ export function FormWizard({
             hint={t('mobile.services.placeHint')}
             place={place.chosen}
             error={tried === page ? t('mobile.services.placeMissing') : undefined}
-            onChange={place.choose}
+            onChange={(chosen) => {
+              beforeEdit()
+              place.choose(chosen)
+            }}
           />
           {place.chosen !== undefined && !isTownshipOrVillage(place.chosen) && (
             <p className="note bad" role="alert">
@@ -157,7 +166,10 @@ export function FormWizard({
             area={place?.chosen?.code}
             value={answers[key]}
             error={fault && localize(fault)}
-            onChange={(value) => onChange({ ...answers, [key]: value })}
+            onChange={(value) => {
+              beforeEdit()
+              onChange({ ...answers, [key]: value })
+            }}
             onEnter={goNext}
           />
         )

@@ -1,5 +1,5 @@
 /** Form for a case step, with the office's latest reply above it. A repeated step is prefilled with the earlier values. */
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Answers } from '#procedures'
 import { formatCaseAnswers, type CaseDetail, formOf, type Guide, prefillFromEntries } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
@@ -22,9 +22,11 @@ interface StepFormProps {
   /** The stored draft. `onKeep` saves it. */
   kept?: Answers | null
   onKeep?: (answers: Answers | null) => void
+  /** Shown in place of the latest reply and the application. */
+  summary?: ReactNode
 }
 
-export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep }: StepFormProps) {
+export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep, summary }: StepFormProps) {
   const t = useT()
   const localize = useLocalize()
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
@@ -58,9 +60,10 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
       }}
     >
       {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: localize(words) })}</p>}
-      <LatestReply whole={whole} guide={guide} />
+      {/* In 四议两公开, the previous stage's answer has the same label as this stage's question. */}
+      {summary ?? (whole.procedure !== 'village-decision' && <LatestReply whole={whole} guide={guide} />)}
       {/* Show the original application as context for the decision or reply. */}
-      {opening !== undefined && opening.form !== form && (
+      {summary === undefined && opening !== undefined && opening.form !== form && (
         <section className="card">
           <Facts rows={formatCaseAnswers(formOf(guide, opening.form), prefillFromEntries(guide, whole.entries, opening.form), localize)} />
         </section>

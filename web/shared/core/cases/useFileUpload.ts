@@ -33,13 +33,13 @@ export function useFileUpload(files: readonly Attached[], onFiles: (files: Attac
   const [sending, setSending] = useState<{ name: string; at: number; of: number }>()
   const [refused, setRefused] = useState<Problem | null>(null)
 
-  async function send(chosen: readonly File[]): Promise<void> {
+  async function send(chosen: readonly File[], prepare?: (file: File) => Promise<File>): Promise<void> {
     setRefused(null)
     let all = [...files]
     for (const [at, file] of chosen.entries()) {
       setSending({ name: file.name, at: at + 1, of: chosen.length })
       try {
-        all = [...all, await store.save(file, allow)]
+        all = [...all, await store.save(prepare ? await prepare(file) : file, allow)]
         onFiles(all)
       } catch (error) {
         setRefused(error as Problem)

@@ -1,4 +1,4 @@
-import type { ComponentType, ReactNode } from 'react'
+import { type ComponentType, Fragment, type ReactNode } from 'react'
 import { decisionStages, listLinkedDecisions } from '#contract/party-life/decisions'
 import { holds } from '#contract/roles'
 import type { CrossAppLinkProps } from '../../CrossAppLink.tsx'
@@ -11,18 +11,24 @@ import './translations.ts'
 interface DecisionLinksProps {
   /** A meeting or a disclosure. */
   record: { id: string; organisationId: string }
-  PlaceLink: ComponentType<CrossAppLinkProps>
+  /** Forms omit it, and show only the warnings. */
+  PlaceLink?: ComponentType<CrossAppLinkProps>
 }
 
-/** Links back to the 四议两公开 matters that a record belongs to. */
+/** Links back to the 四议两公开 matters that a record belongs to, and warns of what it lacks for them. */
 export function DecisionLinks({ record: { id, organisationId }, PlaceLink }: DecisionLinksProps): ReactNode {
   const t = useT()
   const { post } = useSession()
   const enabled = post !== null && holds(post.role, 'take:case')
   const request = useOperation(listLinkedDecisions, { params: { organisationId, recordId: id } }, { enabled })
-  return request.data?.items.map(({ title, stage, href }) => (
-    <PlaceLink key={href} href={href} className="card decision-link">
-      {t('decisions.link', { title, stage: t(decisionStages.words[stage]) })}
-    </PlaceLink>
+  return request.data?.items.map(({ title, stage, href, warning }) => (
+    <Fragment key={href}>
+      {warning !== null && <p className="wait">{t(warning)}</p>}
+      {PlaceLink && (
+        <PlaceLink href={href} className="card decision-link">
+          {t('decisions.link', { title, stage: t(decisionStages.words[stage]) })}
+        </PlaceLink>
+      )}
+    </Fragment>
   ))
 }

@@ -28,14 +28,14 @@ export function DecisionStages({
     <section className="card decision-stages" aria-label={t('decisions.stages')}>
       <h3>{request.data.title}</h3>
       <ol>
-        {request.data.items.map(({ stage, on, summary, href, planHref }) => (
+        {request.data.items.map(({ stage, on, summary, href, planHref, warning }) => (
           <li key={stage} data-done={summary === null ? undefined : ''}>
             <div>
               <b>{t(decisionStages.words[stage])}</b>
               {on !== null && (
                 <>
                   <small>{formatDate(on, language)}</small>
-                  <small>{summary === null ? t('decisions.planned') : t(summary)}</small>
+                  <small>{summary === null ? t(warning ?? 'decisions.planned') : t(summary)}</small>
                 </>
               )}
             </div>

@@ -34,11 +34,16 @@ async function seedCompletedMatter(ctx: Context, services: Services, village: No
     toStep(id, 'open', propose.day, { title: '饮水管更换', text: '以工代赈更换全村饮水主管2.3公里，每户出工3天。', budget: 4_600_000 }),
     ...Object.entries({ propose, consult, review }).map(([stage, item]) => {
       const { county, gatheringId, itemId, day } = item
-      return toStep(id, stage, addDays(day, 1), { [stage]: toChoice(item), meeting: { county, gatheringId, itemId }, passed: true })
+      return toStep(id, stage, addDays(day, 1), {
+        [stage]: toChoice(item),
+        meeting: { county, gatheringId, itemId },
+        passed: true,
+        ...(stage === 'review' && { lacksVote: false }),
+      })
     }),
     toStep(id, 'resolve', resolvedOn, { assembly: 'DELEGATES', heldOn: resolvedOn, expected: 21, present: 19, agree: 18, passed: true }),
     toStep(id, 'announce', resolvedOn, { publisher: '隔界村村民小组', overseen, dueOn: reportedOn }),
-    toStep(id, 'announcePublished', resolvedOn),
+    toStep(id, 'announcePublished', resolvedOn, { publisher: '隔界村村民小组', overseen }),
     toStep(id, 'report', reportedOn, { result: '2.3公里主管全部更换并通过验收，各户供水正常。', spent: 4_385_000, overseen }),
     toStep(id, 'reportPublished', reportedOn),
   ]

@@ -10,6 +10,7 @@ import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'
 import { pathTo } from '../../../ui/urls.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { isBranch } from '../../../directory/organisations/organisation/organisation.ts'
+import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
 import { GuestFields } from './GuestFields.tsx'
 
 interface PlanFieldsProps {
@@ -20,6 +21,7 @@ interface PlanFieldsProps {
 
 export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
   const t = useT()
+  const guestsHint = useGuestsHint()
   const may = usePermission()
   const organisation = useOperation(getOrganisation, { params: { organisationId: branchId }, query: {} }).data
   const { plan, kinds, fields, error } = planning
@@ -58,6 +60,11 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
         change={change}
         error={error}
       />
+      {guestsHint && (
+        <p className="wait" data-wide="">
+          {guestsHint}
+        </p>
+      )}
       <GuestFields branchId={branchId} guests={plan.guests} onGuests={(guests) => change({ guests })} />
     </fieldset>
   )

@@ -29,6 +29,7 @@ import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
 import { type GatheringPath, gatheringHref } from './gathering.ts'
@@ -112,6 +113,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
       foot={
         <>
           <ErrorMessage problem={problem} except={['body']} />
+          {record.votes.length === 0 && <DecisionLinks record={gathering} />}
           <p className="note">{t('mobile.record.signNote')}</p>
           <div className="acts">
             <button type="submit" form="record" className="button" disabled={isBusy || !canEdit || isOvertaken}>

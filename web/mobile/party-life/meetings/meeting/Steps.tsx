@@ -8,6 +8,7 @@ import { type Gathering, useGatheringMutation } from '../../../../shared/party-l
 import { useT } from '../../../../shared/i18n.ts'
 import { useFormValues } from '../../../../shared/questions.ts'
 import { FormSheet } from '../../../ui/FormSheet.tsx'
+import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
 import { Advice } from './Advice.tsx'
 
 interface StepProps {
@@ -35,6 +36,7 @@ export function ConfirmRecordSheet({ gathering, onClose }: StepProps) {
       {invalid.length > 0 && (
         <p className="late">{t('mobile.confirm.invalid', { kinds: invalid.map(({ kind }) => t(segmentKinds.words[kind])).join('、') })}</p>
       )}
+      <DecisionLinks record={gathering} />
       <Advice gathering={gathering} />
       <button type="button" className="button outline wide" onClick={() => setReturning(true)}>
         {t('shared.calling.giveBack.title', { recorder })}

@@ -3,6 +3,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { type PlanValues, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
+import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
 
 interface GuestsProps {
   organisationId: string
@@ -13,10 +14,12 @@ interface GuestsProps {
 /** Fields for inviting guests to a gathering. */
 export function GuestFields({ organisationId, guests, onGuests }: GuestsProps) {
   const t = useT()
+  const hint = useGuestsHint()
   const { remove, addObserver, ...fields } = useGuests(organisationId, guests, onGuests)
   return (
-    <details className="card" open={guests.length > 0}>
+    <details className="card" open={guests.length > 0 || hint !== undefined}>
       <summary>{t('shared.guests.title')}</summary>
+      {hint && <p className="wait">{hint}</p>}
       {guests.length > 0 && (
         <ul>
           {guests.map((guest) => (
