@@ -22,7 +22,9 @@ export function useTodos(): Todo[] {
   const formatDue = (day: string, time: string | undefined) =>
     time ? formatDateTime(momentAt(day, time), language) : formatShortDay(day, language)
   const tasks = useMyTasks().map((task): Todo => ({
-    summary: task.due ? t('mobile.duty.by', { day: formatDue(task.due, task.time) }) : task.note,
+    summary: task.due
+      ? [t('mobile.duty.by', { day: formatDue(task.due, task.time) }), task.subject].filter(Boolean).join(' · ')
+      : task.note,
     ...task,
   }))
   const meetings = rows.flatMap(({ row, act }): Todo[] =>
