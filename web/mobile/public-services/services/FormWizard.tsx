@@ -94,6 +94,10 @@ export function FormWizard({
     if (!isShort && wanted > pageIndex) goToPage(page, false, true)
   }
   useEffect(() => top.current?.focus({ preventScroll: true }), [page])
+  // Photos above the question can push its error off the screen.
+  useEffect(() => {
+    if (tried !== '') document.querySelector('.question [role="alert"]')?.scrollIntoView({ block: 'center' })
+  }, [tried])
 
   // Go to the field that the server rejected.
   useEffect(() => {

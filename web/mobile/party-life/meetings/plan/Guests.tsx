@@ -19,7 +19,6 @@ export function GuestFields({ organisationId, guests, onGuests }: GuestsProps) {
   return (
     <details className="card" open={guests.length > 0 || hint !== undefined}>
       <summary>{t('shared.guests.title')}</summary>
-      {hint && <p className="wait">{hint}</p>}
       {guests.length > 0 && (
         <ul>
           {guests.map((guest) => (

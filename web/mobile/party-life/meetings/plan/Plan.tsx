@@ -36,6 +36,7 @@ import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
 import { GuestFields } from './Guests.tsx'
 import { type PlanDraft, type PrefillSources, usePrefilledPlan } from './usePrefilledPlan.ts'
 
@@ -153,6 +154,7 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
     hosts.map(({ id }) => id),
     sources,
   )
+  const guestsHint = useGuestsHint()
   const planning = usePlanForm({ organisationId, aboveBranches, isGroup }, draft, problem)
   const { plan, kinds, agenda, fields, error } = planning
   const sameMonthGatherings = useSameMonth(organisationId, plan.day, kinds)
@@ -199,6 +201,7 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
       }
     >
       <form id="plan" onSubmit={submit} noValidate>
+        {guestsHint && <p className="wait">{guestsHint}</p>}
         <Chips
           label={t('mobile.plan.kinds')}
           hint={t('mobile.plan.kindsHint')}
