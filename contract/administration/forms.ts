@@ -224,6 +224,8 @@ export const getTotals = operation({
     withheld: z.boolean(),
     /** The due dates of a periodic collection so far, newest first. */
     periods: z.array(Day),
+    /** The live schedule's period; for a closed form, its last one. */
+    currentPeriod: Day.nullable(),
     /** For a collection, in the given or else the current period. */
     units: z.object({ expected: z.int(), missing: z.int() }).nullable(),
     fields: z.array(ColumnTotal.extend({ columns: z.array(ColumnTotal) })),

@@ -19,6 +19,7 @@ import {
 } from '#platform'
 import { type Answers, type Chosen, type FormDesign, getCaseState } from '#procedures'
 import { dayOf } from '#rules'
+import { withPeriod } from './periods.ts'
 import { officerRoles, ownSenderIds, type Respondent } from './respondents.ts'
 import { type Decision, describeReply, type Keys, type ReplyState, selectReplies } from './storage.ts'
 
@@ -154,12 +155,12 @@ export async function recordDecision(
   await ctx.query(
     sql`update forms.reply set state = ${state}, decision_sealed = ${secrets.seal(JSON.stringify(decision))} where id = ${id}`,
   )
-  const { title, senderId, accountId, revision } = await ctx.get(selectReplies(sql`r.id = ${id}`))
+  const { title, period, senderId, accountId, revision } = await ctx.get(selectReplies(sql`r.id = ${id}`))
   if (senderId === null) return
   const { zh, en } = replyStates.words[state]
   await notifyAll(ctx, senderId === accountId ? [senderId] : await listPostHolders(ctx, senderId, officerRoles), {
     kind: 'cases.moved',
-    title: { zh: `${title}：${zh}`, en: `${title}: ${en}` },
+    title: { zh: `${withPeriod(title, period).zh}：${zh}`, en: `${withPeriod(title, period).en}: ${en}` },
     body: { zh: '请查看处理意见。', en: 'View the opinion.' },
     because: { zh: '您或您所在单位提交了该表单。', en: 'You or your office submitted this form.' },
     href: `/forms/replies/${id}`,
@@ -174,15 +175,19 @@ export async function listReturnedTasks(ctx: Context): Promise<Task[]> {
   const replies = await ctx.query(
     selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) and r.state = 'RETURNED' order by r.submitted_at limit 50`),
   )
-  return replies.map(({ id, title, senderId }) => ({
+  if (replies.length === 0) return []
+  const schedules = await ctx.query(sql<{ id: string; firstOn: string | null }>`
+    select f.id, v.collection ->> 'firstOn' as first_on from forms.form f join forms.version v on v.form_id = f.id and v.version = f.live_version
+    where f.id = any(${replies.map(({ formId }) => formId)}::uuid[])`)
+  return replies.map(({ id, formId, title, period, senderId }) => ({
     key: `forms returned ${id}`,
     kind: 'forms.correct',
-    title: { zh: `${title}：已退回`, en: `${title}: returned` },
+    title: { zh: `${withPeriod(title, period).zh}：已退回`, en: `${withPeriod(title, period).en}: returned` },
     note: { zh: '请按退回原因修改后重新提交，或撤回。', en: 'Correct and resubmit it, or withdraw it.' },
     act: { zh: '修改', en: 'Correct' },
     href: `/forms/replies/${id}`,
     postId: ctx.account.posts.find(({ node, role }) => node.id === senderId && officerRoles.includes(role))?.id ?? null,
     since: null,
-    due: null,
+    due: period ?? schedules.find((form) => form.id === formId)?.firstOn ?? null,
   }))
 }

@@ -3,11 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { cut } from '#contract/characters'
 import { openCase } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
-import { addressees, caseStepsHook, currentPeriod, isExcused, matchExistingData, nthDueDate, requestFormHook } from '#modules/core/cases'
+import { addressees, caseStepsHook, isExcused, matchExistingData, nthDueDate, requestFormHook } from '#modules/core/cases'
 import {
   type Context,
   DomainError,
   type HookImplementation,
+  insert,
   type Node,
   type RawBuilder,
   type Services,
@@ -17,7 +18,8 @@ import {
 import { type DesignFault, type DesignField, type FormDesign, getCaseState, isChosen } from '#procedures'
 import { dayOf } from '#rules'
 import { moveCase } from './moveCase.ts'
-import { type CollectionInput, findActiveReplyId, isCounted, loadForm, type StoredVersion } from './storage.ts'
+import { findMovedPeriod, periodOn } from './periods.ts'
+import { type CollectionInput, findActiveReplyId, type FormWithVersions, isCounted, loadForm, type StoredVersion } from './storage.ts'
 
 const knownData = {
   zh: '平台已有该数据，不得要求下级填报。请删除或改为自动填写',
@@ -35,14 +37,28 @@ export const findKnownDataFaults = ({ audience, fields }: FormDesign): DesignFau
 const describeField = ({ label, type, columns = [] }: DesignField): string =>
   type === 'TABLE' ? `${label}（${columns.map(describeField).join('/')}）` : label
 
-/** Opens the burden approval. @throws DomainError INVALID under `body.collection` */
+/** A revision that keeps the live schedule asks approval only for the due dates that remain. `passed` counts the others. */
+function getRemainingSchedule(
+  { firstOn, every }: CollectionInput,
+  live: StoredVersion | undefined,
+  today: string,
+): { nextOn: string; passed: number } {
+  if (firstOn >= today || live?.collection?.firstOn !== firstOn || live.collection.every !== every) return { nextOn: firstOn, passed: 0 }
+  if (every === 'ONCE') return { nextOn: today, passed: 0 }
+  let passed = 0
+  while (nthDueDate(firstOn, every, passed) < today) passed += 1
+  return { nextOn: nthDueDate(firstOn, every, passed), passed }
+}
+
+/** Stores the draft as a new version and opens its burden approval. @throws DomainError INVALID under `body.collection` */
 export async function requestCollection(
   ctx: Context,
   services: Services,
   node: Node,
-  { title, fields }: FormDesign,
+  { id: formId, design, versions, live }: FormWithVersions,
   collection: CollectionInput | undefined,
-): Promise<Pick<StoredVersion, 'collection' | 'requestId' | 'times'>> {
+): Promise<void> {
+  const { title, fields } = design
   if (collection === undefined)
     throw validationError(
       'INVALID',
@@ -54,12 +70,19 @@ export async function requestCollection(
   const rest = cut(`《${title}》：${asked.map(describeField).join('；')}`, 300)
   if (asked.length === 0 || matchExistingData(rest)['match'] === 'SAME')
     throw validationError('INVALID', 'body.design.title', knownData.zh, knownData.en)
+  const requestId = randomUUID()
+  const { nextOn, passed } = getRemainingSchedule(collection, live, dayOf(ctx.now))
+  const isPastLastDueDate = passed > 0 && nextOn > collection.until
+  const firstOn = isPastLastDueDate ? dayOf(ctx.now) : nextOn
+  // The case reads this row as it opens.
+  await ctx.query(insert('forms.version', { formId, version: versions.length + 1, design, publishedAt: ctx.now, collection, requestId }))
   try {
-    const { id, entries } = (await services.perform(ctx, openCase, ctx.caller, {
-      params: { organisationId: node.id, caseId: randomUUID() },
-      body: { procedure: 'info-request', version: 1, answers: { ...collection, rest } },
+    const { entries } = (await services.perform(ctx, openCase, ctx.caller, {
+      params: { organisationId: node.id, caseId: requestId },
+      body: { procedure: 'info-request', version: 1, answers: { ...collection, firstOn, rest } },
     })) as ReturnsOf<typeof openCase>
-    return { collection, requestId: id, times: Number(entries[0]?.answers['times']) }
+    const times = passed + (isPastLastDueDate ? 0 : Number(entries[0]?.answers['times']))
+    await ctx.query(sql`update forms.version set times = ${times} where request_id = ${requestId}`)
   } catch (error) {
     if (!(error instanceof DomainError) || error.fields.length === 0) throw error
     const moved = error.fields.map((field) => ({ ...field, path: field.path.replace('body.answers', 'body.collection') }))
@@ -72,20 +95,6 @@ export const hasOpenRequest = ({ requestState }: StoredVersion): boolean => requ
 /** Ends the open requests of these versions, and with them the units' tasks. */
 export async function stopRequests(ctx: Context, services: Services, versions: readonly StoredVersion[]): Promise<void> {
   for (const { requestId } of versions.filter(hasOpenRequest)) if (requestId !== null) await moveCase(ctx, services, requestId, 'stop')
-}
-
-type Schedule = Pick<StoredVersion, 'collection' | 'times'>
-
-/** Returns the due date for which a reply of that day counts; null unless the form is a periodic collection. */
-export const periodOn = ({ collection, times }: Schedule, day: string): string | null =>
-  collection === null || collection.every === 'ONCE' ? null : currentPeriod({ ...collection, times }, day, day).due
-
-/** Lists the due dates of a periodic collection, up to the current one. */
-export function listPeriods(schedule: Schedule, today: string): string[] {
-  const { collection, times } = schedule
-  const current = periodOn(schedule, today)
-  if (collection === null || current === null) return []
-  return Array.from({ length: times ?? 0 }, (_, n) => nthDueDate(collection.firstOn, collection.every, n)).filter((day) => day <= current)
 }
 
 /** An exemption also holds for later versions. */
@@ -113,7 +122,11 @@ export const collectionHooks: HookImplementation[] = [
           sql`update forms.form set closed_at = ${ctx.now} where id = ${formId} and live_version = ${version} and closed_at is null`,
         )
       if (getCaseState(life) !== 'ASKED' || releasedAt !== null) return
-      const { versions } = await loadForm(ctx, sql`f.id = ${formId} for update`)
+      const { versions, live } = await loadForm(ctx, sql`f.id = ${formId} for update`)
+      const moved = live && findMovedPeriod(live, requested, dayOf(ctx.now))
+      if (moved !== undefined)
+        await ctx.query(sql`
+          update forms.reply set period = ${moved.to} where form_id = ${formId} and period is not distinct from ${moved.from}::date`)
       await ctx.query(sql`update forms.version set released_at = ${ctx.now} where request_id = ${id}`)
       await ctx.query(sql`
         update forms.form set live_version = ${version}, closes_on = ${collection?.until}, closed_at = null, updated_at = ${ctx.now} where id = ${formId}`)
@@ -128,13 +141,20 @@ export const collectionHooks: HookImplementation[] = [
         select from forms.version v join forms.form f on f.id = v.form_id where v.request_id = ${requestId} and f.live_version > v.version`)
       return found !== undefined
     },
+    findScheduleStart: async (ctx, requestId) => (await findRequestedVersion(ctx, requestId))?.collection?.firstOn,
     async findSubmission(ctx, requestId, unitId) {
       const requested = await findRequestedVersion(ctx, requestId)
       if (requested === undefined) return undefined
-      const { formId, design } = requested
-      const replyId = await findActiveReplyId(ctx, formId, unitId, periodOn(requested, dayOf(ctx.now)))
+      const { formId, design, collection } = requested
+      const period = periodOn(requested, dayOf(ctx.now))
+      const replyId = await findActiveReplyId(ctx, formId, unitId, period)
       const exemption = await ctx.find(sql`select where ${isExcusedFromForm(formId, sql`${unitId}`)}`)
-      return { title: design.title, href: `/forms/${formId}?of=${unitId}`, isOwed: (replyId ?? exemption) === undefined }
+      return {
+        title: design.title,
+        href: `/forms/${formId}?of=${unitId}`,
+        due: period ?? collection?.firstOn ?? null,
+        isOwed: (replyId ?? exemption) === undefined,
+      }
     },
   }),
   caseStepsHook.implement('info-answer', {

@@ -176,7 +176,7 @@ export async function publishForm(
   const unreleased = versions.filter(({ releasedAt }) => releasedAt === null)
   if (design.audience === 'COLLECTION') {
     if (unchanged !== undefined && hasOpenRequest(unchanged) && isDeepStrictEqual(unchanged.collection, input.collection)) return
-    await ctx.query(insert('forms.version', { ...row, ...(await requestCollection(ctx, services, node, design, input.collection)) }))
+    await requestCollection(ctx, services, node, form, input.collection)
   } else {
     if (unchanged === undefined) await ctx.query(insert('forms.version', { ...row, releasedAt: ctx.now }))
     await openForm(ctx, form, (unchanged ?? row).version, input.closesOn)

@@ -18,9 +18,9 @@ import {
 } from '#platform'
 import { dayOf } from '#rules'
 import { getApproval, isApprover, openApproval, recordDecision } from './approvals.ts'
-import { periodOn } from './collections.ts'
 import { mayReadReplies } from './forms.ts'
 import { moveCase } from './moveCase.ts'
+import { findReplyPeriod } from './periods.ts'
 import { deleteReminder } from './reminders.ts'
 import { getRespondent, ownSenderIds, prefillAnswers } from './respondents.ts'
 import type { Results } from './results.ts'
@@ -92,7 +92,7 @@ async function createReply(ctx: Context, services: Services, form: FormWithVersi
   const answers = parseAnswers(design, input.answers)
   await assertOwnAttachments(ctx, design, answers)
   const senderId = respondent.organisationId ?? ctx.account.id
-  const period = periodOn(released, dayOf(written))
+  const period = findReplyPeriod(form, version, dayOf(written))
   await advisoryLock(ctx, `form reply ${form.id} ${senderId}`)
   if (!design.repeatable && (await findActiveReplyId(ctx, form.id, senderId, period)) !== undefined)
     throw domainError(

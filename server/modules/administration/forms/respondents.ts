@@ -9,7 +9,7 @@ import { seatsOf, superiorPaths } from '#modules/directory/organisations'
 import { type Context, DomainError, isCurrentPostSql, type Node, type Post, type RawBuilder, sql } from '#platform'
 import type { Answers, DesignField, FormDesign } from '#procedures'
 import { dayOf } from '#rules'
-import { periodOn } from './collections.ts'
+import { periodOn } from './periods.ts'
 import {
   findActiveReplyId,
   type FormWithVersions,

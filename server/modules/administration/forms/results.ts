@@ -4,9 +4,9 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { canSignInSql } from '#modules/core/staffing'
 import { placeName } from '#modules/directory/agencies'
 import { type Context, domainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
-import { dayOf } from '#rules'
-import { expectedUnits, listPeriods, periodOn } from './collections.ts'
+import { expectedUnits } from './collections.ts'
 import { getOwnForm, mayReadReplies } from './forms.ts'
+import { findCurrentPeriod, listPeriods } from './periods.ts'
 import {
   countedStates,
   type FormWithVersions,
@@ -71,7 +71,7 @@ export async function getResults(
         .toReversed(),
     ),
     condition,
-    units: live?.collection ? expectedUnits(node, live, period ?? periodOn(live, dayOf(ctx.now))) : undefined,
+    units: live?.collection ? expectedUnits(node, live, period ?? findCurrentPeriod(form, ctx.now)) : undefined,
     states,
     counted,
     withheld: live?.design.anonymous === true && counted < minAnonymousReplies,
@@ -115,12 +115,13 @@ export async function getTotals(ctx: Context, keys: Keys, results: Results): Pro
   const answered = await ctx.query(
     sql<{ period: string }>`select distinct period from forms.reply where form_id = ${form.id} and period is not null`,
   )
-  const scheduled = form.live === undefined ? [] : listPeriods(form.live, dayOf(ctx.now))
+  const scheduled = listPeriods(form, ctx.now)
   return {
     counted,
     states,
     withheld,
     periods: [...new Set([...scheduled, ...answered.map(({ period }) => period)])].toSorted().toReversed(),
+    currentPeriod: findCurrentPeriod(form, ctx.now),
     units:
       units === undefined
         ? null

@@ -10,7 +10,7 @@ import { remindMissingUnits } from './reminders.ts'
 import { getReply, listMyReplies, putReply, returnReply, withdrawReply } from './replies.ts'
 import { getMyForm, listMyForms } from './respondents.ts'
 import { getResults, getTotals, listMissingUnits, listReplies } from './results.ts'
-import { loadSheets } from './workbook.ts'
+import { describeExportPeriod, loadSheets } from './workbook.ts'
 
 const totalsLimit = { atOnce: 2, mostWaiting: 100 }
 
@@ -54,7 +54,11 @@ export const routes = (services: Services): RouteHandler[] => [
     const results = await getResults(ctx, node, params.formId, query)
     const sheets = await loadSheets(ctx, services, node, results, query)
     const { title } = (results.form.live ?? results.form).design
-    return async () => ({ content: await writeXlsx(sheets), name: fileName([node.name, title], 'xlsx'), mediaType: excel })
+    return async () => ({
+      content: await writeXlsx(sheets),
+      name: fileName([node.name, title, describeExportPeriod(results, query.period)], 'xlsx'),
+      mediaType: excel,
+    })
   }),
   handle(contract.listMyForms, async (ctx) => ({ items: await listMyForms(ctx, services) })),
   handle(contract.getMyForm, (ctx, { params, query }) => getMyForm(ctx, services, params.formId, query.organisationId ?? null)),

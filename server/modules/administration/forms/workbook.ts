@@ -5,6 +5,7 @@ import { requireApprovalForLargeExport } from '#modules/portal/papers'
 import { type CellValue, type Context, type Node, type Services, sql, type TableColumn, type TableSheet, validationError } from '#platform'
 import { type Answers, type Attached, type DesignField } from '#procedures'
 import { dayOf } from '#rules'
+import { findCurrentPeriod, formatPeriod } from './periods.ts'
 import { getTotals, listMissingUnits, type Results } from './results.ts'
 import { countedStates, type Keys, openAnswers, openDecision, selectReplies, type StoredReply } from './storage.ts'
 import type { FieldTotal, Labelled, MergedField } from './tally.ts'
@@ -55,10 +56,24 @@ const totalRows = ({ answered, numbers, options, ...field }: FieldTotal['columns
   ...options.map((option) => [labelOf(field), labelOf(option), option.count]),
 ]
 
-const totalsSheet = ({ counted, states, withheld }: Results, totals: readonly FieldTotal[], isApprovedOnly: boolean): TableSheet => ({
+/** Names the exported period; empty for a form that has no periods. */
+export function describeExportPeriod({ form }: Results, period: string | undefined): string {
+  if (period !== undefined) return formatPeriod(period).zh
+  return form.versions.some(({ collection, releasedAt }) => releasedAt !== null && collection !== null && collection.every !== 'ONCE')
+    ? '全部期次'
+    : ''
+}
+
+const totalsSheet = (
+  { counted, states, withheld }: Results,
+  totals: readonly FieldTotal[],
+  isApprovedOnly: boolean,
+  periodName: string,
+): TableSheet => ({
   name: '汇总',
   columns: [textColumn('字段', 40), textColumn('选项'), ...['填写数', '合计', '平均', '最小值', '最大值'].map(numberColumn)],
   rows: [
+    ...(periodName === '' ? [] : [['报送期次', periodName]]),
     [isApprovedOnly ? '有效份数（仅已同意）' : '有效份数（不含退回、驳回和撤回）', null, counted],
     ...states.filter(({ state }) => state === 'PENDING').map(({ count }) => ['其中审批中（已计入以下汇总）', null, count]),
     ...(withheld ? [['匿名问卷满3份后显示结果']] : []),
@@ -137,17 +152,29 @@ export async function loadSheets(
   const name = `“${(form.live ?? form).design.title}”填写记录`
   await requireApprovalForLargeExport(ctx, services, { operation: exportReplies, node, name, rows, query: { ...query, formId: form.id } })
   ctx.audit({ operation: exportReplies.id, county: node.county, subjectId: form.id, rows })
-  const sheets = [totalsSheet(results, (await getTotals(ctx, services, results)).fields, query.approvedOnly !== undefined)]
+  const sheets = [
+    totalsSheet(
+      results,
+      (await getTotals(ctx, services, results)).fields,
+      query.approvedOnly !== undefined,
+      describeExportPeriod(results, query.period),
+    ),
+  ]
   if (rows > 0)
     sheets.push(...replySheets(services, results, await ctx.query(selectReplies(sql`${condition} order by r.submitted_at, r.id`))))
   const { items } = await listMissingUnits(ctx, services, results, { limit: maxUnits })
   if (items.length === 0) return sheets
+  const period = query.period ?? findCurrentPeriod(form, ctx.now)
   return [
     ...sheets,
     {
       name: '未报送单位',
-      columns: [textColumn('单位', 40), textColumn('备注')],
-      rows: items.map((unit) => [unit.name, unit.canSignIn ? null : unit.hasAccount ? '账号未激活' : '未开通账号']),
+      columns: [textColumn('单位', 40), ...(period === null ? [] : [textColumn('报送期次')]), textColumn('备注')],
+      rows: items.map((unit) => [
+        unit.name,
+        ...(period === null ? [] : [formatPeriod(period).zh]),
+        unit.canSignIn ? null : unit.hasAccount ? '账号未激活' : '未开通账号',
+      ]),
     },
   ]
 }

@@ -7,6 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { periodColumns } from './periodColumns.ts'
 import { FillPane, ReplyPane } from './ReplyPanes.tsx'
 import { ReplyStateBadge } from './StateBadges.tsx'
 
@@ -54,6 +55,7 @@ export function SentReplies(): ReactElement {
       idOf={({ id }) => id}
       columns={[
         { key: 'title', title: t('formDesigner.title'), cell: ({ title }) => <b>{title}</b> },
+        ...periodColumns(request.data?.items),
         { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
         { key: 'sender', title: t('formDesigner.sender'), hideWhenNarrow: true, cell: ({ senderName }) => senderName },
         { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },

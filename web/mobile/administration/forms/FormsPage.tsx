@@ -150,12 +150,15 @@ function MyReplies(): ReactElement {
               needsAttention
             />
           ))}
-          {received.map(({ id, title, state, submittedAt }) => (
+          {received.map(({ id, title, state, period, submittedAt }) => (
             <Row
               key={id}
               href={`/forms/replies/${id}`}
               title={title}
-              notes={[submittedAt && formatDateTime(submittedAt, language)]}
+              notes={[
+                period && t('officeForms.period', { day: formatDate(period, language) }),
+                submittedAt && formatDateTime(submittedAt, language),
+              ]}
               state={t(replyStates.words[state])}
               needsAttention={state === 'RETURNED'}
             />

@@ -72,7 +72,7 @@ export function ReplyAnswers({ design, answers, replyId }: { design: FormDesign;
 
 /** The state of a reply, its sender, and the approvers' opinions with the latest first. */
 export function ReplyStatus({
-  reply: { state, senderName, organisationName, submittedAt, approval, decision },
+  reply: { state, period, senderName, organisationName, submittedAt, approval, decision },
 }: {
   reply: Reply
 }): ReactElement {
@@ -83,6 +83,7 @@ export function ReplyStatus({
       <p role="status">
         <b>{t(replyStates.words[state])}</b>
       </p>
+      {period !== null && <p>{t('officeForms.period', { day: formatDate(period, language) })}</p>}
       {state === 'PENDING' && approval?.waitsFor && <p>{t('officeForms.waitsFor', { name: approval.waitsFor })}</p>}
       <div className="quiet">
         {senderName !== null && <p>{t('officeForms.sentBy', { name: senderName })}</p>}

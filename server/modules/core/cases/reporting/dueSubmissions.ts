@@ -97,7 +97,7 @@ export async function listDueSubmissions(
             `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
           postId,
           since,
-          due,
+          due: form?.due ?? due,
         },
       ]
     }),

@@ -104,15 +104,21 @@ async function summarizeAddressees(ctx: Context, requester: Requester, answers: 
 export const requestFormHook = defineSingleHook<{
   moved: StepHooks['moved']
   isSuperseded: NonNullable<StepHooks['isSuperseded']>
+  /** The date from which due dates are counted. For a revised form it can lie before the request's own first due date. */
+  findScheduleStart(ctx: Context, requestId: string): Promise<string | undefined>
   /** Returns undefined if the request has no form. */
-  findSubmission(ctx: Context, requestId: string, unitId: string): Promise<{ title: string; href: string; isOwed: boolean } | undefined>
+  findSubmission(
+    ctx: Context,
+    requestId: string,
+    unitId: string,
+  ): Promise<{ title: string; href: string; due: string | null; isOwed: boolean } | undefined>
 }>('cases.requestForm')
 
 export const infoRequestHooks: Partial<StepHooks> = {
   moved: async (ctx, services, detail, added) => ctx.hooks.find(requestFormHook)?.moved(ctx, services, detail, added),
   isSuperseded: async (ctx, id) => (await ctx.hooks.find(requestFormHook)?.isSuperseded(ctx, id)) ?? false,
   isOffered: async (ctx, requester) => (await ctx.find(sql`${addressees(requester, { level: 'ANY' })} limit 1`)) !== undefined,
-  async opens(ctx, _services, { organisation, on }, answers) {
+  async opens(ctx, _services, { caseId, organisation, on }, answers) {
     const { firstOn, every, until } = answers
     if (organisation === null || typeof firstOn !== 'string') return {}
     const { n, unit } = resolveTimeLimit('DATA-BURDEN.longest', { on, at: organisation.county })
@@ -124,9 +130,11 @@ export const infoRequestHooks: Partial<StepHooks> = {
         `The due date cannot be after ${ends}. Issue later requests separately.`,
       )
     const last = String(until) < ends ? String(until) : ends
+    const start = (await ctx.hooks.find(requestFormHook)?.findScheduleStart(ctx, caseId)) ?? firstOn
     let times = 1
-    if (every !== 'ONCE') while (nthDueDate(firstOn, every, times) <= last) times += 1
-    return { ...(await summarizeAddressees(ctx, organisation, answers)), dueBy: formatSchedule(firstOn, every), times }
+    if (every !== 'ONCE')
+      for (let next = 1; nthDueDate(start, every, next) <= last; next += 1) if (nthDueDate(start, every, next) > firstOn) times += 1
+    return { ...(await summarizeAddressees(ctx, organisation, answers)), dueBy: formatSchedule(start, every), times }
   },
   async brings(_ctx, { life }, step) {
     const { rest } = life.answers

@@ -26,9 +26,19 @@ const suggestedMonths: Record<string, number> = { WEEK: 1, MONTH: 3, QUARTER: 6,
 const suggestEnd = (firstOn: string, every: string | null): string =>
   addDays(addMonths(firstOn, suggestedMonths[every ?? ''] ?? 0), suggestedDays)
 
-/** Starts from the last publication. Dates that have passed are suggested anew. */
-function getInitialValues({ versions, closesOn }: OfficeForm, today: string): Values {
-  const last = versions.at(-1)?.collection
+/** Starts from the last publication. A running schedule is kept; other dates that have passed are suggested anew. */
+function getInitialValues({ versions, liveVersion, closesOn }: OfficeForm, today: string): Values {
+  const { collection: last, request } = versions.at(-1) ?? {}
+  const live = versions.find(({ version }) => version === liveVersion)?.collection
+  const isChangePending = request?.state === 'TO_AGREE' && last && last.firstOn >= today
+  if (last && live && live.until >= today && !isChangePending)
+    return {
+      ...last,
+      every: live.every,
+      firstOn: live.firstOn,
+      until: request?.state === 'TO_AGREE' ? last.until : live.until,
+      closesOn: null,
+    }
   const firstOn = last && last.firstOn >= today ? last.firstOn : addDays(today, suggestedDays)
   const until = last && last.until >= firstOn ? last.until : suggestEnd(firstOn, last?.every ?? 'ONCE')
   return {
@@ -74,7 +84,9 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
   const [, navigate] = useLocation()
   const params = useFormParams(form.id)
   const publishing = useAction(publishForm)
-  const draft = useDraft(`publish ${form.id}`, getInitialValues(form, useToday()))
+  const today = useToday()
+  const initial = getInitialValues(form, today)
+  const draft = useDraft(`publish ${form.id}`, initial)
   const levels = useLowerLevels()
   const { audience } = form.design
   const isCollection = audience === 'COLLECTION'
@@ -94,13 +106,18 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
           ...caption('every'),
           type: 'one of',
           options: collectionFrequencies,
-          also: (every) => ({ until: suggestEnd(draft.value.firstOn, every) }),
+          also(every) {
+            if (form.liveVersion !== null && every === initial.every) return { firstOn: initial.firstOn, until: initial.until }
+            const firstOn = draft.value.firstOn >= today ? draft.value.firstOn : addDays(today, suggestedDays)
+            return { firstOn, until: suggestEnd(firstOn, every) }
+          },
         },
         only: { ...caption('only'), type: 'text', longest: 2000, wide: true, hint: t('formDesigner.onlyHint') },
         firstOn: {
           ...caption('firstOn'),
           type: 'day',
           needed: true,
+          ...(initial.firstOn < today && { hint: t('formDesigner.keepScheduleHint') }),
           also: (day) => (day !== null && day > draft.value.until ? { until: suggestEnd(day, draft.value.every) } : {}),
         },
         until: { ...caption('until'), type: 'day', needed: true, hint: t('formDesigner.untilHint') },

@@ -39,10 +39,12 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
   const address = useUrlState()
   const params = useFormParams(form.id)
   const enabled = form.liveVersion !== null && form.mayReadReplies
-  const periods = useOperation(getTotals, { params, query: {} }, { enabled }).data?.periods ?? []
-  // A periodic collection opens on its latest period: adding up head counts over several months would mislead.
+  const overall = useOperation(getTotals, { params, query: {} }, { enabled }).data
+  const periods = overall?.periods ?? []
+  const currentPeriod = overall?.currentPeriod ?? undefined
+  // A periodic collection opens on its current period: adding up head counts over several months would mislead.
   const chosen = address.get('period')
-  const period = chosen === 'all' ? undefined : (periods.find((day) => day === chosen) ?? periods[0])
+  const period = chosen === 'all' ? undefined : (periods.find((day) => day === chosen) ?? currentPeriod)
   const hasApprovals = form.versions.some(({ design }) => design.approvals.length > 0)
   const isApprovedOnly = hasApprovals && address.get('view') === 'approved'
   const query = { period, approvedOnly: isApprovedOnly ? ('true' as const) : undefined }
@@ -90,6 +92,9 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
           </p>
         )}
         {!form.mayReadReplies && <p className="note">{t('officeForms.restricted')}</p>}
+        {period === undefined && currentPeriod !== undefined && (tab === 'totals' || tab === 'missing') && (
+          <p className="note">{t('formDesigner.currentPeriodOnly', { day: formatDate(currentPeriod, language) })}</p>
+        )}
         <TabLinks
           className="tabs"
           label={t('formDesigner.results')}
@@ -103,7 +108,11 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
       )}
       {tab === 'replies' && <ReplyList form={form} period={period} isWithheld={totals.data?.withheld === true} />}
       {tab === 'missing' && (
-        <MissingUnits mayRemind={form.state === 'OPEN' && (period === undefined || period === periods[0])} form={form} period={period} />
+        <MissingUnits
+          mayRemind={form.state === 'OPEN' && (period === undefined || period === currentPeriod)}
+          form={form}
+          period={period ?? currentPeriod}
+        />
       )}
       {tab === 'preview' && (
         <div className="page stack form-totals">

@@ -16,6 +16,7 @@ import { ListPage, ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../../ui/list/QueryTable.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { type OfficeForm, useFormParams } from '../officeForm.ts'
+import { periodColumns } from '../periodColumns.ts'
 import { ReplyPane } from '../ReplyPanes.tsx'
 import { ReplyStateBadge } from '../StateBadges.tsx'
 
@@ -44,6 +45,7 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
   const compiled = new Map(form.versions.map(({ version, design }) => [version, compileDesign(design)]))
   const senderColumns: Column<ReplyRow>[] = [
     { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+    ...(period === undefined ? periodColumns(request.data?.items) : []),
     { key: 'sender', title: t('formDesigner.sender'), cell: ({ senderName }) => senderName },
     { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
     { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
@@ -96,6 +98,9 @@ export function MissingUnits({ form, period, mayRemind }: ListProps & { mayRemin
   const request = usePagedOperation(listMissingUnits, { params, query: { period, q: filters.chosen.name } })
   const columns: Column<Unit>[] = [
     { key: 'name', title: t('formDesigner.unit'), cell: ({ name }) => name },
+    ...(period === undefined
+      ? []
+      : [{ key: 'period', title: t('formDesigner.period'), cell: () => t('formDesigner.periodOf', { day: period }) }]),
     {
       key: 'account',
       title: t('formDesigner.account'),
