@@ -69,6 +69,7 @@ export const wish = procedure({
     ownResult: { ...resultForm, consent, unit },
     reason: { reason },
   },
+  restrictsOpening: true,
   inner: ['release', 'rework'],
   tells: ['community', 'what', 'kind', 'unit', 'result', 'photos'],
   opens: { by: ['resident', 'community'], form: 'wish', state: 'POSTED', words: say('提交心愿', 'Wish posted') },

@@ -418,6 +418,8 @@ export interface Procedure<C = Condition> {
   forms: Readonly<Record<string, Form<C>>>
   /** Internal forms, which only offices can read. Offices use them to pass on findings and opinions. */
   inner?: readonly string[]
+  /** An office reads the opening answers only while it acts for a side, and no longer after giving the case back. */
+  restrictsOpening?: true
   /** The fields visible when the case is published. Defaults to all fields outside the `inner` forms. */
   tells?: readonly string[]
   /**

@@ -47,7 +47,7 @@ import { listFilteredCases } from './lists/table.ts'
 import { assertNotOwnCase } from './workflow/validateStep.ts'
 import { putLease, hashCaseSecret } from './numbers.ts'
 import { getRequestedProcedure, validateOpeningForm, createCase, findReplayedCase } from './open.ts'
-import { serializeCase, visibleAnswers, omitExcludedAccounts } from './serialize.ts'
+import { mayReadOpening, serializeCase, visibleAnswers, omitExcludedAccounts } from './serialize.ts'
 import { listOpenable, findOpeningSide } from './openable.ts'
 import { applicantReader, asMember, officeReader, personalReader, fileSubjectId } from './workflow/parties.ts'
 import { getPublicCase, listChoices, listPublicCases } from './publicCases.ts'
@@ -220,7 +220,8 @@ export function routes(services: Services): RouteHandler[] {
       return serializeCase(ctx, whole, reader)
     }),
     handle(contract.revealCase, async (ctx, { node, params }) => {
-      const { whole } = await readOfficeCase(ctx, services, node, params.caseId)
+      const { whole, reader } = await readOfficeCase(ctx, services, node, params.caseId)
+      if (!mayReadOpening(whole, reader)) throw new DomainError('NOT_ALLOWED')
       if (fileSubjectId(whole) !== undefined && !holds(ctx.post.role, 'reveal:member')) throw new DomainError('NOT_ALLOWED')
       await auditOfficeRead(ctx, contract.revealCase, whole)
       return { answers: omitExcludedAccounts(whole, latestAnswers(whole.defined, whole.rows)) }

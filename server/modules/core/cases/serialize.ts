@@ -95,10 +95,15 @@ function formatDeadline({ since, time, within, due, stops, stopped }: CaseClock,
   }
 }
 
+/** Checks the procedure's `restrictsOpening`. */
+export const mayReadOpening = ({ defined }: CaseDetail, { own, sides }: CaseReader): boolean =>
+  defined.restrictsOpening !== true || own || sides.length > 0
+
 /** Returns each entry's answers as this reader may see them. Internal forms are hidden from the applicant. */
 export function visibleAnswers(detail: CaseDetail, reader: CaseReader): Answers[] {
   const { defined, rows } = detail
   return rows.map(({ step, answers }) => {
+    if (step === 'open' && !mayReadOpening(detail, reader)) return {}
     if (!reader.own) return maskAnswers(detail, answers)
     if (defined.inner?.includes(defined.steps[step]?.form ?? '') === true) return {}
     return reader.bySecret === true ? maskAnswers(detail, answers) : omitExcludedAccounts(detail, answers)

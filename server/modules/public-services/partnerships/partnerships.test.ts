@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { getMyCaseFile } from '#contract/core/caseDocuments'
-import { getCase, moveMyCase, openMyCase } from '#contract/core/cases'
+import { getCase, moveMyCase, openMyCase, revealCase } from '#contract/core/cases'
 import { getShown, getShownFile, listShown } from '#contract/core/publicCases'
 import { putEntry } from '#contract/directory/registers'
 import { listNotifications } from '#contract/portal/notifications'
@@ -109,6 +109,9 @@ test('one of two simultaneous claims wins, a retry counts once, and a released w
   expect((await loser.person.refusal(claimWish, claimRequest(loser, caseId))).detail).toContain('已由')
   await winner.take(caseId, 'release', { reason: '人手不够' })
   expect(await onBoard(caseId)).toMatchObject({ stage: 'OPEN', unitName: '' })
+  const former = { params: { organisationId: winner.organisationId, caseId }, purpose: '核对' }
+  expect(JSON.stringify(await winner.person.call(getCase, former))).not.toMatch(anyPersonal)
+  expect((await winner.person.refusal(revealCase, former)).code).toBe('NOT_ALLOWED')
   expect(await winner.refused(caseId, 'claim')).toContain('其他部门')
   await claim(loser, caseId)
   expect(await winner.refused(caseId, 'finish', { result: '已办' })).toContain('其他部门')

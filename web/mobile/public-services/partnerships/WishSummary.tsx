@@ -9,7 +9,7 @@ import { Facts } from '../../ui/Facts.tsx'
 export function WishSummary({ organisationId, caseDetail }: WishProps): ReactElement {
   const t = useT()
   const { entries } = caseDetail
-  const { what, contact, phone, address } = entries[0]?.answers ?? {}
+  const { what = entries.find(({ step }) => step === 'publish')?.answers['what'], contact, phone, address } = entries[0]?.answers ?? {}
   const unit = entries.findLast(({ step }) => ['claim', 'release', 'fulfil'].includes(step))?.answers['unit']
   const { result } = getWishResult(caseDetail)
   const isOffice = organisationId !== null
@@ -23,8 +23,8 @@ export function WishSummary({ organisationId, caseDetail }: WishProps): ReactEle
       <h2>{String(what)}</h2>
       <Facts rows={rows.filter(([, text]) => text !== '')} />
       <WishPhotos organisationId={organisationId} caseDetail={caseDetail} />
-      {isOffice && caseDetail.end === null && (
-        <a className="button outline wide" href={`tel:${String(phone)}`}>
+      {isOffice && typeof phone === 'string' && caseDetail.end === null && (
+        <a className="button outline wide" href={`tel:${phone}`}>
           {t('partnerships.call')}
         </a>
       )}
