@@ -169,7 +169,7 @@ test.each([
   expect(await secretary.refused(caseId, 'countVote', { membersAgree: 8 })).toBe('body.answers.membersAgree')
   await secretary.take(caseId, 'countVote', { membersAgree })
   expect(await stateOf(caseId)).toBe(state)
-  expect((await stagesOf(caseId))[2]?.summary?.zh).toContain(summary)
+  expect((await stagesOf(caseId))[2]?.summary?.zh).toContain(`${summary}（表决结果为会后补录）`)
 })
 
 test('a stage suggests its only matching item, and warns of an earlier start or a missing vote', async () => {

@@ -40,7 +40,9 @@ async function findAwaitedMeeting(
   const items = await listCandidateItems(ctx, village, stage, life.answers)
   const matching = items.filter((item) => isAboutMatter(item, life.answers))
   const inOrder = matching.filter(({ isTooEarly }) => !isTooEarly)
-  return { stage, village, item: inOrder.findLast(({ vote }) => vote !== null) ?? inOrder.at(-1) ?? matching[0] }
+  const confirmed = inOrder.filter(({ isConfirmed }) => isConfirmed)
+  const usable = confirmed.length > 0 ? confirmed : inOrder
+  return { stage, village, item: usable.findLast(({ vote }) => vote !== null) ?? usable.at(-1) ?? matching[0] }
 }
 
 /** Says what a meeting lacks for its stage. */

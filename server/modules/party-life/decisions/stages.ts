@@ -40,9 +40,10 @@ export async function findMeetingOutcome(ctx: Context, detail: CaseDetail, stage
   if (item === undefined) return undefined
   const added = stage === 'review' ? findStageEntry(detail, 'countVote')?.answers : undefined
   const vote = item.vote ?? (added === undefined ? null : { agree: Number(added['membersAgree']), passed: added['passed'] === true })
+  const { zh, en } = summarize(item, vote)
   return {
     on: item.day,
-    summary: summarize(item, vote),
+    summary: vote === item.vote ? { zh, en } : { zh: `${zh}（表决结果为会后补录）`, en: `${en} (count added after the meeting)` },
     passed: vote?.passed ?? true,
     href: `/meetings/${item.organisationId}/${item.gatheringId}`,
   }
