@@ -13,7 +13,6 @@ const extraColumns: Readonly<Record<string, readonly string[]>> = {
   'talent-programme': ['field', 'education'],
   'training-need': ['people', 'when'],
   'volunteer-hours': ['hours'],
-  disclosure: ['reach'],
   event: ['kind'],
   project: ['kind'],
   talent: ['employer'],
