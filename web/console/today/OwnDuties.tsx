@@ -39,7 +39,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
       const placeholders = { day: formatMonthDay(day, language), title }
       return { href: pathToGathering(organisationId, row), act: viewLabel, note: t(`shared.dutyWay.${suggestion.how}`, placeholders) }
     }
-    const missed = duty.state === 'MISSED'
+    const missed = suggestion.day > duty.periodEnd
     const day = missed ? duty.periodEnd : suggestion.day
     return {
       href: `${pathTo(organisationId, 'gatherings')}/${organisationId}/new?kind=${duty.kind}&day=${day}`,

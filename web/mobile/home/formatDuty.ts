@@ -22,7 +22,8 @@ function findAction(
   if (isReviewDuty(duty)) return { href: '/reviews/branch', name: t('shared.dutyWay.toReview') }
   if (suggestion === undefined) return undefined
   if (suggestion.how === 'PLAN') {
-    const missed = duty.state === 'MISSED'
+    // A meeting after the period's end would not count, even while its record can still be entered on time.
+    const missed = suggestion.day > duty.periodEnd
     return {
       href: `/meetings/plan?kind=${duty.kind}&day=${missed ? duty.periodEnd : suggestion.day}`,
       name: missed ? t('mobile.duty.makeUp') : t('mobile.duty.plan', { day: formatShortDay(suggestion.day, language) }),

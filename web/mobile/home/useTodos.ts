@@ -44,11 +44,12 @@ export function useTodos(): Todo[] {
       : [],
   )
   const reminders = openDutiesByUrgency(duties, gatherings, today()).map((duty): Todo => {
-    const { title, by, how, action } = formatDuty(duty, suggestDutyAction(duty, gatherings, today()), { t, say, language })
+    const suggestion = suggestDutyAction(duty, gatherings, today())
+    const { title, by, how, action } = formatDuty(duty, suggestion, { t, say, language })
     return {
       key: `${duty.ruleId} ${duty.period}`,
       title,
-      note: duty.reminder ? t('shared.dutyWay.reminded', duty.reminder) : by || how,
+      note: suggestion?.how === 'CONFIRM' ? how : duty.reminder ? t('shared.dutyWay.reminded', duty.reminder) : by || how,
       act: t('homePage.handle'),
       href: action?.href ?? null,
       votes: false,
