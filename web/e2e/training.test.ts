@@ -73,7 +73,7 @@ test('a course with a film, a PDF and a quiz is finished offline, and reaches th
   expect(await completions()).toEqual([])
 
   await page.context().setOffline(false)
-  await expect.poll(completions).toEqual([{ minutes: 60 }])
+  await expect.poll(completions).toEqual([{ minutes: 15 }])
   await page.goto(`${site.url}/study/ledger`)
   await page.getByRole('heading', { name: /^网络学习（1/ }).waitFor()
   await checkPage(page, 'mobile-ledger-online')

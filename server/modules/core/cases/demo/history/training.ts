@@ -92,7 +92,7 @@ export function branchTrainingScripts(at: Node, members: readonly Member[], hold
       answers: { subject: upcoming.choice.name.replace('班', ''), people: 3 + n },
       steps: [['offer', 1, { class: upcoming.choice }]],
     },
-    ...pastEnrolments(at, members, describeClass(holder, n, 1, today)),
+    ...[1, 2].flatMap((i) => pastEnrolments(at, members, describeClass(holder, n, i, today))),
     { ...visit(holder, at.name, 9 + n, toWeekday(addDays(today, -3 - n))), procedure: 'branch-visit', at },
   ]
 }
