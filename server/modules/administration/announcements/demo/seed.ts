@@ -9,7 +9,7 @@ import { forwardAnnouncement, putAnnouncement } from '../changes.ts'
 import { signAnnouncement } from '../received.ts'
 import type { Audience } from '../rows.ts'
 
-/** A title and its paragraphs, in the order of `listDemoWorkplaces`. */
+/** A title and its paragraphs, in the order of `listDemoWorkplaces`, then Kunming. */
 const notices = [
   [
     '关于做好基层党组织按期换届提醒工作的通知',
@@ -44,6 +44,11 @@ const notices = [
     '一、各支部尽量把活动安排在晚间或休息日。',
     '二、参加活动时请出示电子活动证，记录将同步到流出地支部。',
   ],
+  [
+    '关于做好流入党员排查纳管工作的通知',
+    '一、以园区、商圈和建筑工地为重点，排查尚未报到的流入党员。',
+    '二、核实身份后，及时编入就近支部。',
+  ],
 ]
 
 /** Signatures per notice, which keeps the seed quick. */
@@ -59,7 +64,9 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   const { committees, branches } = await listDemoWorkplaces(ctx)
   const daysAgo = (days: number): string => addDays(dayOf(ctx.now), -days)
   const demoIds = [...committees, ...branches].map(({ id }) => id)
-  for (const [n, committee] of committees.entries()) {
+  // The floating members' committee receives its notices from Kunming.
+  const senders = [...committees, ...(await findNodes(ctx, [demoId('committee', '530100000000')]))]
+  for (const [n, committee] of senders.entries()) {
     const [title, ...paragraphs] = notices[n] ?? []
     // The county's notice is recent, and the demo users have yet to sign for it.
     const isOpen = committee.id === demoId('committee', '532530000000')
