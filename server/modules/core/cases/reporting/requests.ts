@@ -130,7 +130,7 @@ export const infoRequestHooks: Partial<StepHooks> = {
         `The due date cannot be after ${ends}. Issue later requests separately.`,
       )
     const last = String(until) < ends ? String(until) : ends
-    const start = (await ctx.hooks.find(requestFormHook)?.findScheduleStart(ctx, caseId)) ?? firstOn
+    const start = (caseId && (await ctx.hooks.find(requestFormHook)?.findScheduleStart(ctx, caseId))) ?? firstOn
     let times = 1
     if (every !== 'ONCE')
       for (let next = 1; nthDueDate(start, every, next) <= last; next += 1) if (nthDueDate(start, every, next) > firstOn) times += 1
