@@ -59,6 +59,8 @@ export async function signAnnouncementOnPhone(county: County): Promise<void> {
 
 /** The county sees the signature, exports the two other branches and reminds them. */
 export async function remindUnsignedBranches(county: County): Promise<void> {
+  // Without SMS, a secretary who has never signed in is listed as not activated, and is not counted as reminded.
+  for (const name of ['吴天明', '杨建平'] as const) await county.as(name)
   const page = await county.open('周敏', '/console/announcements')
   await page.getByText('已签收 1 个，共 3 个').click()
   await page.getByRole('button', { name: '提醒签收' }).click()
