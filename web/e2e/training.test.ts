@@ -75,7 +75,8 @@ test('a course with a film, a PDF and a quiz is finished offline, and reaches th
   await page.context().setOffline(false)
   await expect.poll(completions).toEqual([{ minutes: 15 }])
   await page.goto(`${site.url}/study/ledger`)
-  await page.getByRole('heading', { name: /^网络学习（1/ }).waitFor()
+  // 15 minutes, plus a course of last week unless that week lies in the previous year.
+  await page.getByRole('heading', { name: /^网络学习（0\.[24] 学时/ }).waitFor()
   await checkPage(page, 'mobile-ledger-online')
 })
 
