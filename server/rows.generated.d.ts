@@ -1550,6 +1550,12 @@ declare module './platform/db/rows.ts' {
       ruleVersion: string
       metOn: string | null
     }
+    'duties.last_year': {
+      county: string
+      organisationId: string
+      year: number
+      duties: unknown
+    }
     'duties.outlook': {
       county: string
       organisationId: string

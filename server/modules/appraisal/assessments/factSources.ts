@@ -4,6 +4,7 @@
  * and count once. The queries read only data that the unit itself may read, so office, experts and unit get the same values.
  */
 import { goLiveDaySql } from '#modules/directory/organisations'
+import { storedDutiesOfYearSql } from '#modules/party-life/duties'
 import type { Fact } from '#contract/appraisal/facts'
 import { type RawBuilder, sql } from '#platform'
 import { gatheringKinds } from '#rules'
@@ -30,10 +31,9 @@ const noGatherings = sql`null::uuid[] as gathering_ids`
 export const countedDutyStates: readonly string[] = ['MET', 'MET_LATE_ENTRY', 'MISSED']
 
 /** The stored duties. `calculateDutyRows` gives the same rows from the records. */
-export const duties: FactSource = ({ year }) => sql`
+export const duties: FactSource = ({ year, today }) => sql`
   select period as key, coalesce(met_on, period_end) as day, why as what, state = 'MISSED' as lacks, gathering_ids, array[rule_id::text] as kinds
-  from duties.duty d where d.county = o.county and d.organisation_id = o.id and starts_with(period, ${String(year)})
-    and state = any(${countedDutyStates}::text[])`
+  from (${storedDutiesOfYearSql(year, today)}) d where state = any(${countedDutyStates}::text[])`
 
 const kindLabelsJson = JSON.stringify(gatheringKinds, [...Object.keys(gatheringKinds), 'zh', 'en'])
 

@@ -9,6 +9,7 @@ import { listReminderTasks } from './supervision.ts'
 import { tables } from './tables.ts'
 
 export { countOrganisationsWithDuties, list as listDuties, sumDutiesForYear, sumDutiesForYearAfter, type YearlyDutyTotal } from './read.ts'
+export { storedDutiesOfYearSql } from './lastYear.ts'
 export { dutyBatchSize } from './recompute.ts'
 export { dutiesOfYear, listOrganisationsWithStaleDuties } from './year.ts'
 

@@ -59,6 +59,7 @@ export const dutiesProjection: Projection = {
   async reset(ctx) {
     await ctx.query(sql`delete from duties.duty`)
     await ctx.query(sql`delete from duties.outlook`)
+    await ctx.query(sql`delete from duties.last_year`)
     await recomputeAll(ctx)
   },
   refills: true,

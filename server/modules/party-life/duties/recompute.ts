@@ -6,6 +6,7 @@ import { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFac
 import { type Context, type DemoPart, put, relation, type Services, sql } from '#platform'
 import { dayOf, calculateDuties, kindsWithDuties, nextRecalculationDay, type CalculatedDuty } from '#rules'
 import { loadDutyInputs } from './circumstances.ts'
+import { storeLastYear } from './lastYear.ts'
 import { isReminderOfDuty } from './read.ts'
 
 /** Number of organisations per batch. */
@@ -46,6 +47,7 @@ export async function deleteDuties(ctx: Context, keys: readonly { county: string
   await ctx.query(sql`select pg_advisory_xact_lock(${recomputeLockKey})`)
   const matchesKeys = sql`(county, organisation_id) in (select * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ id }) => id)}::uuid[]))`
   await ctx.query(sql`delete from duties.outlook where ${matchesKeys}`)
+  await ctx.query(sql`delete from duties.last_year where ${matchesKeys}`)
   const deleted = await ctx.query(sql<{ county: string; id: string; path: string; months: string[] }>`
     with deleted as (delete from duties.duty where ${matchesKeys} returning *)
     select county, organisation_id as id, min(path) as path, array_agg(distinct to_char(period_end, 'YYYY-MM')) as months
@@ -118,6 +120,7 @@ async function recomputeBatch(ctx: Context, organisations: readonly Organisation
     // Store the next date on which each organisation's duties may change without an event.
     ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], outlookRows)}
       where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),
+    storeLastYear(ctx, inputs),
   ])
   if (!emitsEvents) return
   const touched = Map.groupBy([...changed, ...obsolete], ({ organisationId }) => organisationId)

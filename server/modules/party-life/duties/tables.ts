@@ -11,5 +11,6 @@ export const tables: TableDefinition[] = [
     by: 'county',
     open: 'names only the sending official, read together with duties.duty',
   },
+  { table: 'duties.last_year', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'duties.outlook', placement: 'distributed', by: 'county', open: 'no persons' },
 ]

@@ -12,11 +12,12 @@ import { operations } from '#contract'
 import { assessed, listAssessed } from '#contract/appraisal/assessments'
 import { facts } from '#contract/appraisal/facts'
 import { listNotifications } from '#contract/portal/notifications'
-import { putChange } from '#contract/directory/organisations'
+import { putChange, putGoLiveDay } from '#contract/directory/organisations'
 import * as contract from '#contract/appraisal/schemes'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
-import { type Context, onBehalfOf, setClock, sql, transact } from '#platform'
+import { listOrganisationsWithStaleDuties } from '#modules/party-life/duties'
+import { type Context, onBehalfOf, Scope, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { withApproval } from '../../../../test/drivers/approvals.ts'
 import { assessDues, collectDues, appointDuesClerks } from '../../../../test/drivers/dues.ts'
@@ -383,6 +384,34 @@ describe('the records', () => {
     expect(worse?.reckoning.total).toBeGreaterThan(worse?.former?.total ?? Infinity)
     const at = { ...params, sessionId: worse?.sessionId ?? '' }
     expect(await office.call(contract.listSimulatedRows, { params: at, query: { fact: 'themeOwed' } })).toMatchObject({ count: 6 })
+  })
+
+  test('of last year are stored by the monthly recomputation, equal the calculated ones, and follow a late change', async () => {
+    const [unit, scope] = [testApp.node('乙镇'), new Scope(testApp.node('县委').path)]
+    const listStale = () => testApp.inside((ctx) => listOrganisationsWithStaleDuties(ctx, scope, year))
+    const read = () =>
+      testApp.inside((ctx) =>
+        Promise.all(
+          (['themeOwed', 'themeMet', 'generalOwed'] as const).map((fact) => new FactReader(ctx, unit.path, year).list(fact, 0, 50)),
+        ),
+      )
+    await testApp.inside((ctx) => ctx.query(sql`delete from duties.last_year`))
+    expect(await listStale()).toContain(testApp.node('二支部').id)
+    const calculated = await read()
+    expect(calculated.map(({ count }) => count).slice(0, 2)).toEqual([6, 2])
+    await testApp.catchUp()
+    await testApp.inside((ctx) => ctx.query(sql`update duties.outlook set look_again_on = '2020-01-01'`))
+    await runJobToEnd(testApp.app, 'duties.turnTheDay')
+    expect([await listStale(), await read()]).toEqual([[], calculated])
+
+    const setGoLiveDay = async (day: string) => {
+      const top = await testApp.signIn('ORG_DEPARTMENT', '县委')
+      await top.call(putGoLiveDay, { params: { organisationId: idOf('县委') }, body: { day } })
+      await testApp.catchUp()
+    }
+    await setGoLiveDay(`${year + 1}-01-01`)
+    expect([await listStale(), (await read())[0]?.items.filter(({ lacks }) => lacks)]).toEqual([[], []])
+    await setGoLiveDay(`${year}-01-01`)
   })
 
   test.for([

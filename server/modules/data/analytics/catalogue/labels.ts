@@ -77,7 +77,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   announcements: ['party', '通知公告', 'announcement=通知 recipient=接收组织 receipt=签收记录 delivery=发送进度'],
   knowledge: ['party', '政策问答', 'document=政策文件和问答 passage=条文 question=提问'],
   forms: ['party', '自定义表单', 'form=表单 version=表单版本 reply=填写记录 reminder=报送提醒'],
-  duties: ['party', '组织生活督办', 'duty=应办事项 reminder=督办提醒 outlook=应办事项复核日期'],
+  duties: ['party', '组织生活督办', 'duty=应办事项 reminder=督办提醒 outlook=应办事项复核日期 last_year=上年度应办事项'],
   floating: [
     'party',
     '流动党员',
