@@ -48,13 +48,24 @@ const soonestFirst = sql`order by g.planned_start, g.id`
 /** With less memory a large index bitmap becomes lossy, and PostgreSQL rechecks every row of each page. */
 const keepBitmapsExact = (ctx: Context) => ctx.query(sql`set local work_mem = '32MB'`)
 
-/** SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. `byTitle` says whether to use the title index. */
+/** True on the third level of the tree, whose gatherings have an index in time order. */
+const isOnCountyLevel = ({ path }: Node): boolean => path.length === 27
+
+/**
+ * SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. `byTitle` and `byCounty` say which index
+ * they are written for.
+ */
 async function buildConditions(ctx: Context, node: Node, query: Filter) {
   // A group's gatherings have the group's path but the branch's organisation id. Seat holders see only their committee's own gatherings.
   const own = (query.reach === 'own' || isMemberOrGuest(ctx)) && node.kind !== 'GROUP'
   const below = new Scope(node.path).covers(sql`g.path`)
-  const inScope = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
   const byTitle = query.q !== '' && !own && usesTitleIndex(node)
+  const byCounty = isOnCountyLevel(node) && !own && !byTitle
+  const inScope = own
+    ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}`
+    : byCounty
+      ? sql<boolean>`left(g.path, 27) = ${node.path}`
+      : below
   const otherFilters = [
     ...(await memberAccessConditions(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
@@ -65,7 +76,7 @@ async function buildConditions(ctx: Context, node: Node, query: Filter) {
     query.kind === undefined
       ? []
       : [sql<boolean>`exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and ${isOfKind(query)})`]
-  return { inScope, otherFilters, filters: [...otherFilters, ...ofKind], byTitle }
+  return { inScope, otherFilters, filters: [...otherFilters, ...ofKind], byTitle, byCounty }
 }
 
 /** Counts the gatherings that `list` returns for each day of a calendar page. */
@@ -84,7 +95,8 @@ export async function countByDay(ctx: Context, node: Node, { month, ...filter }:
 
 /** Gatherings of this node and below, newest first, paged by (start, id). */
 export async function list(ctx: Context, node: Node, query: Query) {
-  const { inScope, otherFilters, filters, byTitle } = await buildConditions(ctx, node, query)
+  const { inScope, otherFilters, filters, byTitle, byCounty } = await buildConditions(ctx, node, query)
+  if (byCounty && filters.length === 0) ctx.keepPlans()
   const period = [...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
   const scopeConditions = [inScope, ...period]
   if (query.order === 'soonest') {
@@ -101,6 +113,7 @@ export async function list(ctx: Context, node: Node, query: Query) {
       : filters.length === 0
         ? await queryGatherings(ctx, gatheringsWhere(scopeConditions), limit)
         : await search(ctx, query, scopeConditions, filters, limit))
+  ctx.keepPlans()
   const { items, next } = pageOf(rows, query.limit)
   return { items: await withOrganisationNames(ctx, items), next }
 }
