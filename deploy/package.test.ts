@@ -14,6 +14,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
+import { configureNginx, nginxProgram } from './localNginx.ts'
 
 const projectRoot = join(import.meta.dirname, '..')
 const confirmMeeting = join(import.meta.dirname, 'confirmMeeting.ts')
@@ -187,24 +188,9 @@ test.skipIf(!canRunBundle)('the offline bundle serves HTTPS over IPv4 and IPv6 w
     return text
   }
   await configure('yigongli.env', { 'NODE_ENV=production': '', 'yigongli.example': 'localhost:8443', '/var/lib/yigongli': state })
-  await configure('nginx.conf', {
-    'yigongli.example': 'localhost',
-    '80;\n  listen [::]:80;': '8000;\n  listen [::]:8000;',
-    '443 ssl': '8443 ssl',
-    '/var/www/yigongli': state,
-    '/etc/ssl/yigongli': state,
-    '/var/log/nginx': state,
-  })
+  const nginxArgs = await configureNginx(state, { source: join(bundle, 'nginx.conf'), ports: { http: 8000, https: 8443, platform: 8080 } })
   const unit = await configure('yigongli.service', { '/opt/yigongli': bundle })
   await run(state, ['systemd-analyze', 'verify', './yigongli.service'])
-  const temp = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${state}/${kind};`).join(' ')
-  await writeFile(
-    join(state, 'main.conf'),
-    `daemon off; pid ${state}/nginx.pid; error_log stderr notice; events {} http { access_log off; ${temp} include nginx.conf; }`,
-  )
-  const certificate =
-    'req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost -addext subjectAltName=DNS:localhost -keyout privkey.pem -out fullchain.pem'
-  await run(state, ['openssl', ...certificate.split(' ')])
   for (const path of [state, join(state, 'privkey.pem')]) await chown(path, nobody, nobody)
 
   const namespace = `yigongli-test-${process.pid}`
@@ -220,7 +206,7 @@ test.skipIf(!canRunBundle)('the offline bundle serves HTTPS over IPv4 and IPv6 w
   const asUser = [...offline, ...asNobody, 'env', '-i', `PATH=${tools}`, `YIGONGLI_ENV=${state}/yigongli.env`]
 
   const server = await start(state, [...asUser, .../^ExecStart=(.*)$/m.exec(unit)[1].split(' ')], {}, 'Ctrl-C')
-  await start(state, [...asUser, '/usr/sbin/nginx', '-e', 'stderr', '-c', join(state, 'main.conf')], {}, 'start worker process')
+  await start(state, [...asUser, nginxProgram, ...nginxArgs], {}, 'start worker process')
   const seen = await run(projectRoot, [...offline, process.execPath, confirmMeeting, 'https://localhost:8443'], {
     NODE_EXTRA_CA_CERTS: join(state, 'fullchain.pem'),
   })

@@ -59,6 +59,8 @@ export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, fil
   if (range === 'none') return void reply.status(416).header('content-range', `bytes */${bytes}`).send()
   const { first, last } = range === 'whole' ? { first: 0, last: bytes - 1 } : range
   if (range !== 'whole') reply.status(206).header('content-range', `bytes ${first}-${last}/${bytes}`)
+  // Fastify would read a stream to its end, although it sends nothing.
+  if (request.method === 'HEAD') return void reply.header('content-length', last - first + 1).send(Readable.from([]))
   // A stream that fails before its first byte becomes an error response, which must not describe the file.
   const content = readStoredFile(file, first, last).once('error', () => {
     if (reply.raw.headersSent) return
