@@ -23,8 +23,8 @@ import { addDays, dayOf } from '#rules'
 import { containsText } from '#search'
 import { decryptCaseKey } from './storage/answers.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
-import { measureConditions, isCounted, isCountedFor, isDepartment, caseKindSql, kindsOfSystem } from './measures.ts'
-import { addOffices, isReadableWithin } from './lowerLevels.ts'
+import { measureConditions, isCounted, isCountedFor, isDepartment, isOfProcedure, caseKindSql, kindsOfSystem } from './measures.ts'
+import { addOffices, handlesMostCases, isReadableWithin } from './lowerLevels.ts'
 import { decryptTimelineRow, timelineRows } from './storage/packed.ts'
 import { formatTimeOfDay } from './serialize.ts'
 import { findCasesByName, hasTurn, hasTurnWithin, joinCase } from './search.ts'
@@ -246,8 +246,8 @@ export async function listOfficeCases(
       ...(area === undefined
         ? []
         : [await buildAreaFilter(ctx, sql`k.area_code`, area, { isFigure: counts !== undefined && view !== 'open' && view !== 'late' })]),
-      ...(procedure === undefined ? [] : [sql`${procedure} in (k.procedure, ${caseKindSql})`]),
-      ...(system === undefined ? [] : [sql`${caseKindSql} = any(${kindsOfSystem(system)}::text[])`]),
+      ...(procedure === undefined ? [] : [isOfProcedure([procedure])]),
+      ...(system === undefined ? [] : [isOfProcedure(kindsOfSystem(system))]),
       ...(state === undefined ? [] : [sql`k.state = ${state}`]),
     ],
     sql` and `,
@@ -355,10 +355,11 @@ async function listCasesWithin(
   page: Page,
 ): Promise<CaseListRow[]> {
   const isReadable = isReadableWithin(ctx, node)
-  if (searchText === undefined) return listNewestCases(ctx, isReadable, page)
+  const openedOn = handlesMostCases(node) ? sql`(k.opened_on + 0)` : undefined
+  if (searchText === undefined) return listNewestCases(ctx, isReadable, page, openedOn)
   const numbered = matchByNumber(services, searchText)
   if (numbered !== undefined) return listNewestCases(ctx, sql`${isReadable} and ${numbered}`, page)
-  const rows = await listNewestCases(ctx, isReadable, { ...page, limit: maxCasesToDecrypt })
+  const rows = await listNewestCases(ctx, isReadable, { ...page, limit: maxCasesToDecrypt }, openedOn)
   const ids = await matchAnswers(ctx, services, rows, searchText)
   return rows.filter(({ id, name }) => ids.includes(id) || name.includes(searchText))
 }
@@ -373,11 +374,17 @@ async function matchAnswers(
   return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => (Object.values(answers).some(matches) ? [id] : []))
 }
 
-const listNewestCases = (ctx: Context, condition: RawBuilder<unknown>, { day, id, filters, limit }: Page): Promise<CaseListRow[]> =>
+/** @param openedOn the expression of the index that gives the order */
+const listNewestCases = (
+  ctx: Context,
+  condition: RawBuilder<unknown>,
+  { day, id, filters, limit }: Page,
+  openedOn = sql`k.opened_on`,
+): Promise<CaseListRow[]> =>
   ctx.query(sql<CaseListRow>`
     select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from cases.case k
-    where ${condition} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
-    order by k.opened_on desc, k.id desc limit ${limit + 1}`)
+    where ${condition} and ${filters} and ${day === undefined ? sql`true` : sql`(${openedOn}, k.id) < (${day}::date, ${id}::uuid)`}
+    order by ${openedOn} desc, k.id desc limit ${limit + 1}`)
 
 /** Returns the ids by which cases refer to the caller: the person id and the member id. */
 const callerIds = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)

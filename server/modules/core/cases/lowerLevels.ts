@@ -1,7 +1,7 @@
 /** Widens an office's case list to the levels below it in the same tree (party or agency). */
 import { findPlaces, placesWithin } from '#modules/directory/agencies'
 import { holds, isOffice } from '#contract/roles'
-import { type Context, type Node, type RawBuilder, sql } from '#platform'
+import { type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { isOfOrganisation } from '#procedures'
 import { proceduresForRole } from '#procedures/definitions'
 import { caseKindSql } from './measures.ts'
@@ -11,6 +11,9 @@ import { mayReadProcedure } from './workflow/parties.ts'
 /** Stands for any office other than the caller's. */
 const lowerOffice = { id: '' }
 
+/** A government's offices handle nearly every case in its area, so its list reads the newest cases instead of all their turns. */
+export const handlesMostCases = ({ kind }: Pick<Node, 'kind'>): boolean => kind === 'GOVERNMENT'
+
 /** SQL: true if this office took part in case `k`, or a lower one did and the caller may open the case there. */
 export function isReadableWithin(ctx: Context, node: Node): RawBuilder<unknown> {
   const supervises = holds(ctx.post.role, 'read:overview')
@@ -18,8 +21,10 @@ export function isReadableWithin(ctx: Context, node: Node): RawBuilder<unknown> 
     .filter((defined) => isOffice(ctx.post.role) && defined.sealed !== true && (supervises || !isOfOrganisation(defined)))
     .filter((defined) => mayReadProcedure(ctx, defined, lowerOffice))
     .map(({ code }) => code)
-  return sql`k.id in (select t.case_id from cases.turn t where t.first and t.node_id in (${placesWithin(node)}))
-    and (${caseKindSql} = any(${codes}::text[]) or ${hasTurn(sql`t.node_id = ${node.id}`)})`
+  const tookPart = handlesMostCases(node)
+    ? hasTurn(sql`t.first and ${new Scope(node.path).covers(sql`t.path`)}`)
+    : sql`(k.county, k.id) in (select t.county, t.case_id from cases.turn t where t.first and t.node_id in (${placesWithin(node)}))`
+  return sql`${tookPart} and (${caseKindSql} = any(${codes}::text[]) or ${hasTurn(sql`t.node_id = ${node.id}`)})`
 }
 
 /** Adds the receiving office's name, and the office at which to open each case: this one if it took part, or else a lower one. */

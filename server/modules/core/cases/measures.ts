@@ -22,6 +22,16 @@ const countedProcedures = new Map(
 /** SQL equivalent of `kindOf` for case `k`. */
 export const caseKindSql = sql<string>`split_part(k.procedure, '.', 1)`
 
+/** SQL: true if case `k` has one of these procedure codes or kinds. Unlike a comparison with `caseKindSql`, it can use an index. */
+export const isOfProcedure = (codes: readonly string[]): RawBuilder<boolean> =>
+  sql<boolean>`(${sql.join(
+    [
+      sql`k.procedure = any(${codes}::text[])`,
+      ...codes.filter((code) => !code.includes('.')).map((kind) => sql`starts_with(k.procedure, ${`${kind}.`})`),
+    ],
+    sql` or `,
+  )})`
+
 /** SQL: true if case `k` is included in statistics. */
 export const isCounted = sql<boolean>`${caseKindSql} = any(${[...countedProcedures.keys()]}::text[])`
 
@@ -109,12 +119,19 @@ export async function countDepartmentCasesByMonth(
   department: Node,
   firstMonth: string,
 ): Promise<Map<string, Record<string, number>>> {
+  // A large county has 100,000 cases a year. A hash join reads two indexes; a nested loop would look up the turns of each case.
+  const isInCounty = !department.county.endsWith('00')
+  const isOwn = isInCounty
+    ? sql`k.county = ${department.county} and k.id in (select case_id from cases.turn where node_id = ${department.id} and first)`
+    : isCountedFor(department)
+  if (isInCounty) await ctx.query(sql`set local enable_nestloop = off`)
   const rows = await ctx.query(sql<{ month: string; numbers: Record<string, number> }>`
     select to_char(month, 'YYYY-MM') as month, json_object_agg(measure, value) as numbers from (
       select ${monthStartSql(sql`m.day`)} as month, ${measureKeySql(sql`m.name`)} as measure, count(*) as value
       from cases.case k cross join lateral (values ('opened', k.opened_on), ('closed', k.closed_on)) m(name, day)
-      where ${isCountedFor(department)} and ${isCounted} and ${isRecent(`${firstMonth}-01`)} and m.day is not null group by 1, 2) counted
+      where ${isOwn} and ${isCounted} and ${isRecent(`${firstMonth}-01`)} and m.day is not null group by 1, 2) counted
     group by 1`)
+  await ctx.query(sql`set local enable_nestloop = on`)
   return new Map(rows.map(({ month, numbers }) => [month, numbers]))
 }
 

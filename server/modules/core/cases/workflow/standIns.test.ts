@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId, listAgencyRecords, officesFor } from '#modules/directory/agencies'
-import { getMyCase, openMyCase } from '#contract/core/cases'
+import { getMyCase, listCases, openMyCase } from '#contract/core/cases'
 import { getServiceReadiness, listDirectory, putItem, putServedBounds } from '#contract/directory/directory'
 import { listReports } from '#contract/public-services/dispatch'
 import { putPartner } from '#contract/public-services/partners'
@@ -174,4 +174,19 @@ test('outside the demo an example is neither listed nor offered, but the form of
   expect((await testApp.stranger.call(listItems, { query: { q: '示例', view: 'all' } })).total).toBe(0)
   expect((await testApp.stranger.refusal(getProcedure, { params: { code } })).status).toBe(404)
   expect((await testApp.stranger.call(getProcedure, { params: { code }, query: { version: 1 } })).code).toBe(code)
+})
+
+test('the government lists the cases of the offices below it by kind or code, page by page', async () => {
+  const { person, organisationId } = await deskAt(testApp, '孙县长', county, undefined, 'AGENCY_HEAD')
+  const opened = [await resident.call(openMyCase, application()), await resident.call(openMyCase, application())].map(({ id }) => id)
+  async function listIds(procedure: string, limit: number, cursor?: string): Promise<string[]> {
+    const query = { view: 'all', below: 'yes', procedure, limit, cursor } as const
+    const { items, next } = await person.call(listCases, { params: { organisationId }, query })
+    return [...items.map(({ id }) => id), ...(next === null ? [] : await listIds(procedure, limit, next))]
+  }
+  const ofKind = await listIds('service', 50)
+  expect(ofKind).toEqual(expect.arrayContaining(opened))
+  expect(await listIds('service', 1)).toEqual(ofKind)
+  expect(await listIds('service.local-proof', 50)).toEqual(expect.arrayContaining(opened))
+  expect([await listIds('service.local', 50), await listIds('senior-card', 50)]).toEqual([[], []])
 })

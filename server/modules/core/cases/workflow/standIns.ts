@@ -6,12 +6,15 @@ import { type Context, type Job, sql, type Task, forEachItem, notRecentlyFailed 
 
 /**
  * SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office is handling the same
- * side.
+ * side. `offset 0` looks up the staff once for each agency and permission, instead of once for each of a province's open turns.
  */
 const strandedTurns = sql`
-  from agencies.agency g join cases.turn t on t.node_id = g.id and t.done_on is null
-  where not ${isStaffed(sql`g.id`, sql`'decide:case'`)} and not ${isStaffed(sql`g.id`, sql`t.may`)}
-    and not exists (
+  from (
+    select g.id, g.name, g.path, w.may
+    from (select distinct node_id, may from cases.turn where done_on is null and node_id is not null offset 0) w join agencies.agency g on g.id = w.node_id
+    where not ${isStaffed(sql`g.id`, sql`w.may`)} offset 0) g
+  cross join lateral (select * from cases.turn where node_id = g.id and may = g.may and done_on is null offset 0) t
+  where not exists (
       select from cases.turn other where other.county = t.county and other.case_id = t.case_id and other.side = t.side and other.done_on is null
         and other.id <> t.id and (not other.raised or ${isStaffed(sql`other.node_id`, sql`other.may`)}))`
 
@@ -64,7 +67,7 @@ export async function staffingTasks(ctx: Context): Promise<Task[]> {
   const offices = await ctx.query(sql<{ name: string; count: number; since: string }>`
     select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${strandedTurns}
       and not (${holds(post.role, 'propose:post')}::boolean and exists (select from staffing.vacancy v where v.source = 'case' and v.record_id = t.case_id))
-    group by g.id order by count desc, g.path`)
+    group by g.id, g.name, g.path order by count desc, g.path`)
   if (offices.length === 0) return []
   const names = offices.slice(0, 3).map(({ name }) => name)
   return [
