@@ -12,10 +12,10 @@ const memberRule = (rule: Pick<QualityRule, 'key' | 'kind' | 'label' | 'remedy'>
   link: (nodeId, memberId) => `/o/${nodeId}/members?member=${nodeId}~${memberId}`,
 })
 
-/** `offset 0` forces the index on the birthday, also just after an import, when the planner's statistics describe an empty table. */
+/** `offset 0` forces the index on name and birthday, also just after an import, when the planner's statistics describe an empty table. */
 const hasTwin = sql`exists (
-  select from (select * from members.member where county = m.county and born_on = m.born_on offset 0) t
-  where t.plain = m.plain and t.id <> m.id and t.left_on is null and t.membership = 'NORMAL')`
+  select from (select * from members.member where plain = m.plain and born_on = m.born_on offset 0) t
+  where t.county = m.county and t.id <> m.id and t.left_on is null and t.membership = 'NORMAL')`
 
 export const qualityRules: readonly QualityRule[] = [
   memberRule(

@@ -53,7 +53,9 @@ export async function listCandidates(
         lateral (select id from members.member where identity_hash = hash offset 0) f
       union
       select f.id from unnest(${rows.map(({ name }) => normalizeMemberName(name))}::text[], ${rows.map(({ bornOn }) => bornOn)}::date[], ${masks}::text[]) r(name, born_on, mask),
-        lateral (select id from members.member where plain = r.name and (born_on = r.born_on or identity_masked = r.mask) offset 0) f) found,
+        lateral (
+          select id from members.member where plain = r.name and born_on = r.born_on
+          union all select id from members.member where r.mask is not null and plain = r.name and identity_masked = r.mask offset 0) f) found,
       lateral (select * from members.member where id = found.id offset 0 ${forUpdate ? sql`for update` : sql``}) m,
       lateral (select count(*), count(*) filter (where phone_hash = m.phone_hash) as with_phone
         from platform.account where subject_id = m.id and closed_at is null) a
