@@ -79,6 +79,30 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
   const hasAllPostsInScope = sql`not exists (
     select from platform.post p
     where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place))`
+  const holders = sql`
+    select coalesce(a.subject_id, a.id), a.id, a.name, a.phone_sealed, holder.path, holder.roles,
+      case when ${isInUse} then 'IN_USE' end, ${isPrivileged},
+      not ${isContributorSql({ accounts: [ctx.account.id] })} and ${hasAllPostsInScope}, false
+    from holder join platform.account a on a.id = holder.account_id where a.closed_at is null`
+  const members = sql`
+    select m.id, a.id, m.name, m.phone_sealed, m.path, '{MEMBER}'::text[],
+      case when m.phone_hash is null then 'NO_PHONE'
+        when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false,
+      -- Callers may ask to link their own account: a link gives out no code, and a second person approves it.
+      a.id is null or (${hasAllPostsInScope}), a.id is not null
+    from members.member m left join platform.account a on ${isMatchingAccount}
+    where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
+      and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)`
+  // Each kind of person has its own limit, so that a province's members are read in index order and not sorted.
+  const firstOf = (candidates: RawBuilder<unknown>) => sql`(select * from (
+    select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach, c.can_link,
+      c.privileged and not (k.approved is true and ${ctx.post.node.parentId === null}::boolean and ${hasSoleApprover}) as needs_approval,
+      coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
+      coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'
+        when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.privileged) then 'ISSUED'
+        else 'LAPSED' end) as state
+    from (${candidates}) c (id, account_id, name, phone_sealed, path, roles, blocked, privileged, in_reach, can_link)
+    left join activation.code k on k.person_id = c.id) person where ${where} order by path, id limit ${limit})`
   return ctx.query(sql<Person>`
     with place as (
       select id, path, county, short_name as name from organisations.organisation where ${ctx.scope.covers(sql`path`)}
@@ -89,30 +113,8 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
       from platform.post p join place on place.id = p.node_id
       where ${isCurrent} and ${within.covers(sql`place.path`)} and (${readsMembers} or p.role <> all(${ofMembership}::text[]))
       group by p.account_id),
-    candidate as (
-      select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
-        case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as privileged,
-        not ${isContributorSql({ accounts: [ctx.account.id] })} and ${hasAllPostsInScope} as in_reach, false as can_link
-      from holder join platform.account a on a.id = holder.account_id where a.closed_at is null
-      union all
-      select m.id, a.id, m.name, m.phone_sealed, m.path, '{MEMBER}',
-        case when m.phone_hash is null then 'NO_PHONE'
-          when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false,
-        -- Callers may ask to link their own account: a link gives out no code, and a second person approves it.
-        a.id is null or (${hasAllPostsInScope}), a.id is not null
-      from members.member m left join platform.account a on ${isMatchingAccount}
-      where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
-        and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),
-    person as (
-      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach, c.can_link,
-        c.privileged and not (k.approved is true and ${ctx.post.node.parentId === null}::boolean and ${hasSoleApprover}) as needs_approval,
-        coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
-        coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'
-          when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.privileged) then 'ISSUED'
-          else 'LAPSED' end) as state
-      from candidate c left join activation.code k on k.person_id = c.id),
     -- Places have no index here, so join them to one page only.
-    page as materialized (select * from person where ${where} order by path, id limit ${limit})
+    page as materialized (${firstOf(holders)} union all ${firstOf(members)} order by path, id limit ${limit})
     select page.*, place.name as place_name, place.county from page join place on place.path = page.path order by page.path, page.id`)
 }
 

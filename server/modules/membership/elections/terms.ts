@@ -4,6 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { formatBreadcrumbBetween, superiorsOf } from '#modules/directory/organisations'
 import { contains, type Context, type Node, pageByOffset, type RawBuilder, Scope, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
+import { dayOf } from '#rules'
 
 type Query = QueryOf<typeof listTerms>
 type TermList = ReturnsOf<typeof listTerms>
@@ -25,17 +26,20 @@ const conditions: Record<Query['view'], RawBuilder<unknown>> = {
   ALL: sql`true`,
 }
 
-function selectTerms(node: Node, { q, kind, endsBy }: Query): RawBuilder<unknown> {
+/** Plain joins let the planner read a province's terms in one pass, and look up a township's by key. */
+function selectTerms(node: Node, { q, kind, endsBy }: Query, today: string): RawBuilder<unknown> {
   const scope = new Scope(node.path)
   return sql`
     select o.id, o.short_name as name, o.kind, o.path, t.seq, t.end_on, t.extended_to is not null as is_extended,
       k.id as case_id, k.county, k.state, k.version,
       case when t.seq is null then 'NONE' when d.state = 'EXEMPT' then 'EXEMPT' when d.state is null then 'IN_OFFICE'
-        when t.end_on < platform.today() then 'ENDED' else 'ENDING' end as status
+        when t.end_on < ${today} then 'ENDED' else 'ENDING' end as status
     from organisations.organisation o
-    left join lateral (
-      select seq, extended_to, coalesce(extended_to, nominal_end_on) as end_on from organisations.term
-      where organisation_id = o.id and start_on <= platform.today() order by seq desc limit 1) t on true
+    left join (
+      select organisation_id, seq, extended_to, coalesce(extended_to, nominal_end_on) as end_on from organisations.term t
+      where start_on <= ${today} and not exists (
+        select from organisations.term later where later.organisation_id = t.organisation_id and later.seq > t.seq and later.start_on <= ${today})
+    ) t on t.organisation_id = o.id
     left join duties.duty d on d.county = o.county and d.organisation_id = o.id and d.rule_id = 'ORG-TERM-REMIND' and d.period = '-'
     left join cases.case k on k.received_by = o.id and k.closed_on is null and k.procedure = 'election'
     where ${scope.covers(sql`o.path`)} and o.dissolved_on is null and o.kind = any(${kind === undefined ? electingKinds : [kind]}::text[])
@@ -49,7 +53,7 @@ const stageOf = (version: number, state: string) =>
 /** Lists terms by their last day, earliest first. @throws DomainError INVALID for a cursor that no page returned */
 export async function listTermsBelow(ctx: Context, node: Node, query: Query): Promise<TermList> {
   const { clause, toPage } = pageByOffset(query)
-  const terms = selectTerms(node, query)
+  const terms = selectTerms(node, query, dayOf(ctx.now))
   const counts = termViews.map((view) => sql`${view}::text, count(*) filter (where ${conditions[view]})`)
   const [rows, counted] = await Promise.all([
     ctx.query(sql<Row>`

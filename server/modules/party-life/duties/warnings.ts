@@ -59,7 +59,7 @@ async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: st
   const since = addMonths(today, -ruleInteger('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
   const monthEnd = addDays(addMonths(`${today.slice(0, 7)}-01`, 1), -1)
   const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED')
-    and (period_end between ${since} and ${monthEnd} or ${isEndedTermSql}) and organisation_id <> ${node.id} and path > ${after}`
+    and (period_end between ${since} and ${monthEnd} or ${isEndedTermSql}) and path <> ${node.path} and path > ${after}`
   const lacking = sql`select path, min(${waitingSinceSql}) as since from duties.duty where ${missed} group by path`
   // When ordered by waiting time, each secretary appears once, with the branch that has waited longest.
   const page =
