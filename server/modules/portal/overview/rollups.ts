@@ -237,12 +237,14 @@ export async function rebuildRollups(ctx: Context): Promise<void> {
   for (let depth = deepest ?? 0; depth > 1; depth -= 1) await addToSuperiors(ctx, depth)
 }
 
+/** `offset 0` looks up each node's rows by key. The tables have no statistics yet, and a join would read all rows for every level. */
 const addToSuperiors = (ctx: Context, depth: number) =>
   ctx.query(
     addToRollup(sql`
       select p.adds_to_counties[${depth - 1}], p.adds_to[${depth - 1}], s.period, s.measure, sum(s.value)::int
-      from overview.place p join (select * from ${ownCountRows} o union all select * from overview.rollup) s
-        on s.county = p.county and s.organisation_id = p.organisation_id and ${coversPeriod(sql`s.period`)}
+      from overview.place p cross join lateral (
+        select * from (select * from ${ownCountRows} o union all select * from overview.rollup) s
+        where s.county = p.county and s.organisation_id = p.organisation_id and ${coversPeriod(sql`s.period`)} offset 0) s
       where cardinality(p.adds_to) = ${depth} group by 1, 2, 3, 4`),
   )
 
