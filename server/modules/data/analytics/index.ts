@@ -14,7 +14,7 @@ export { findRecordList } from './model.ts'
 export { resolvePeriod, toMonthNumber, toMonthText } from './months.ts'
 export { answerQuestion, type Asker, assertSubjectsReady } from './query/answer.ts'
 export { describeMetric, getSubject, planQuestion } from './query/plan.ts'
-export { isOfType, qualityEventTypes, qualityRules, registerAnalytics } from './registry.ts'
+export { isOfType, qualityEventTypes, qualityRules, registerAnalytics, subjects } from './registry.ts'
 export { exportLimit } from './routes.ts'
 export { listSubjectsFor, resolveScope } from './scope.ts'
 

@@ -2,11 +2,10 @@
 import { residentSystem } from '#contract/portal/measures'
 import { isAgency } from '#contract/roles'
 import { caseKindSql, isDepartment, kindsOfSystem, listCountingNodes } from '#modules/core/cases'
-import { listLatestItems } from '#modules/public-services/services'
 import { type LocalizedText, sql, type Subject } from '#platform'
 import { findProcedure, itemsOn } from '#procedures/definitions'
 import { categories, procedureCodeOf } from '#procedures/services'
-import { ruleVersionTable } from '#rules'
+import { dayOf, ruleVersionTable } from '#rules'
 import { costOf, ruleId } from './savings.ts'
 
 const kinds = kindsOfSystem(residentSystem)
@@ -50,7 +49,7 @@ export const servicesSubject: Subject = {
     ]
   },
   async facts(nodes, { ctx, county, since }) {
-    const items = [...(await listLatestItems(ctx)).values()]
+    const items = itemsOn(dayOf(ctx.now)).filter(({ example }) => example !== true)
     const categoryByCode = JSON.stringify(Object.fromEntries(items.map(({ code, category }) => [code, category])))
     const tripCost = sql`case ${sql.join(
       tripCosts(county).map(({ from, fen }) => sql`when k.closed_on >= ${from}::date then ${fen}::int`),

@@ -65,7 +65,9 @@ export async function requestBuild(ctx: Context, location: FactLocation, dataset
   const { built, counties } = await ctx.get(sql<{ built: number; counties: number }>`
     select (select count(*)::int from analytics.partition where dataset = any(${datasets.map(({ key }) => key)}::text[])) as built,
       (${sql.join(
-        datasets.map(({ nodes }) => sql`(select count(distinct county)::int from (${nodes}) n)`),
+        [...Map.groupBy(datasets, ({ nodes }) => nodes)].map(
+          ([nodes, { length }]) => sql`(select count(*)::int * ${length}::int from (select distinct county from (${nodes}) n) c)`,
+        ),
         sql` + `,
       )}) as counties`)
   const percent = Math.min(99, Math.floor((100 * built) / Math.max(1, counties)))

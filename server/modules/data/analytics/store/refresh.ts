@@ -25,10 +25,11 @@ interface Pending extends PartitionChange {
   isUrgent: boolean
 }
 
-async function listPending(ctx: Context, dataset: Dataset): Promise<Pending[]> {
+/** @param counties those in which the dataset has nodes */
+async function listPending(ctx: Context, dataset: Dataset, counties: readonly string[]): Promise<Pending[]> {
   const rows = await ctx.query(sql<Omit<Pending, 'dataset' | 'nodes'> & { nodes: [id: string | null, since: string | null][] | null }>`
     select c.county, p.file, p.version, coalesce(s.mark_ids, '{}') as mark_ids, s.nodes, coalesce(s.is_urgent, false) as is_urgent
-    from (select county from (${dataset.nodes}) n union select county from analytics.partition where dataset = ${dataset.key}
+    from (select unnest(${counties}::text[]) as county union select county from analytics.partition where dataset = ${dataset.key}
       union select county from analytics.stale where dataset = ${dataset.key}) c
     left join analytics.partition p on p.dataset = ${dataset.key} and p.county = c.county
     left join (
@@ -63,7 +64,11 @@ async function listWork(ctx: Context, services: Services): Promise<{ active: Dat
   const active = listDatasets().filter(({ key }) => keys.includes(key))
   await activateDatasets(ctx, services, active)
   const work: Pending[] = []
-  for (const dataset of active) work.push(...(await listPending(ctx, dataset)))
+  // Most datasets have the same nodes, and this runs every minute.
+  for (const [nodes, datasets] of Map.groupBy(active, (dataset) => dataset.nodes)) {
+    const { counties } = await ctx.get(sql<{ counties: string[] }>`select array(select distinct county from (${nodes}) n) as counties`)
+    for (const dataset of datasets) work.push(...(await listPending(ctx, dataset, counties)))
+  }
   const rank = ({ isUrgent, version }: Pending) => (isUrgent ? 0 : version === null ? 1 : 2)
   return { active, work: work.toSorted((a, b) => rank(a) - rank(b)) }
 }
