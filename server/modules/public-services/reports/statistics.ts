@@ -64,14 +64,20 @@ async function calculateStatistics(
 ): Promise<ReportStatistics> {
   const stem = stemOf(node)
   const counted = countConditions(ctx.now)
-  const each = reportCounts.map((name) => sql`${sql.lit(name)}, count(*) filter (where ${counted[name]})`)
+  const counts = reportCounts.map((name) => sql`count(*) filter (where ${counted[name]}) as ${sql.id(name)}`)
+  const sums = reportCounts.map((name) => sql`${sql.lit(name)}, coalesce(sum(${sql.id(name)}), 0)`)
+  // Each report is counted once, by area and category. Only the response times are sorted for the medians, not whole rows.
   const rows = await ctx.query(sql<Omit<ReportStatistics['all'], 'name'> & { by: number; name: string | null }>`
-    select g.*, ${areaName(sql`g.key`)} as name from (
-      select grouping(r.below, r.category) as by, coalesce(r.below, r.category, '') as key, json_build_object(${sql.join(each)}) as counts,
-        percentile_cont(0.5) within group (order by date_part('epoch', r.answered_at - r.made_at) / 60) as minutes
-      from (select r.*, rpad(left(r.area_code, ${stem.length === 6 ? 9 : stem.length + 2}), 12, '0') as below
-        from reports.report r where ${among} and ${isOfMonth(ctx, month)}) r
-      group by grouping sets ((r.below), (r.category), ())) g order by g.key`)
+    with cell as materialized (
+      select left(r.area_code, ${stem.length === 6 ? 9 : stem.length + 2}) as below, r.category, ${sql.join(counts)},
+        array_agg(date_part('epoch', r.answered_at - r.made_at) / 60) filter (where r.answered_at is not null) as minutes
+      from reports.report r where ${among} and ${isOfMonth(ctx, month)} group by 1, 2)
+    select g.by, g.key, g.counts, ${areaName(sql`g.key`)} as name, (
+      select percentile_cont(0.5) within group (order by m) from (
+        select unnest(c.minutes) as m from cell c where c.below = coalesce(g.below, c.below) and c.category = coalesce(g.category, c.category)) times) as minutes
+    from (
+      select grouping(below, category) as by, below, category, coalesce(rpad(below, 12, '0'), category, '') as key, json_build_object(${sql.join(sums)}) as counts
+      from cell group by grouping sets ((below), (category), ())) g order by g.key`)
   const [areas = [], categories = [], [all] = []] = [1, 2, 3].map((set) =>
     rows.flatMap(({ by, name, ...row }) =>
       by === set ? [{ ...row, name: by === 2 ? categoryOf(row.key).words : { zh: name ?? '', en: name ?? '' } }] : [],
