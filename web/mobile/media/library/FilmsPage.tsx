@@ -4,6 +4,7 @@ import { useSearchParams } from 'wouter'
 import type { z } from 'zod'
 import { type FilmRow, listFilms } from '#contract/media/playback'
 import { translate, useT } from '../../../shared/i18n.ts'
+import { usePlayerPreload } from '../../../shared/media/player/preload.ts'
 import { formatTimeMark } from '../../../shared/media/player/timeMarks.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useKnownUser } from '../../../shared/session.tsx'
@@ -41,6 +42,7 @@ export function FilmsPage(): ReactElement {
     return () => clearTimeout(timer)
   }, [typed])
   const request = usePagedOperation(listFilms, { query: { county, kind, q, limit: 20 } })
+  usePlayerPreload((request.data?.items.length ?? 0) > 0)
   return (
     <Page title={t('films.title')} back="/">
       <SearchBox label={t('films.search')} />

@@ -6,6 +6,7 @@ import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import type { Broadcast } from '../../../shared/media/live/broadcast.ts'
 import { StandbyPicture } from '../../../shared/media/live/BroadcastScreen.tsx'
+import { usePlayerPreload } from '../../../shared/media/player/preload.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useKnownUser } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -30,6 +31,7 @@ export function LiveList(): ReactElement {
   const q = useSearchText() || undefined
   const request = usePagedOperation(listBroadcasts, { query: { county, q, limit: 30 } }, { refetchInterval: 30_000 })
   const broadcasts = inViewingOrder(request.data?.items ?? [])
+  usePlayerPreload(broadcasts.some(({ state }) => state !== 'SCHEDULED'))
   return (
     <Page title={t('live.title')} back="/">
       <SearchBox label={t('live.search')} />
