@@ -43,7 +43,9 @@ export async function call<O extends Operation>(
   return (await response.json()) as ReturnsOf<O>
 }
 
-export const buildUploadRequest = ({ topId }: Installation, kind: imports.ImportKind, body: Buffer) => ({
+type Importer = Omit<Installation, 'environment'>
+
+export const buildUploadRequest = ({ topId }: Importer, kind: imports.ImportKind, body: Buffer) => ({
   params: { organisationId: topId, importId: randomUUID() },
   query: { kind, name: `${kind}.xlsx` },
   body,
@@ -56,7 +58,7 @@ export const secondsSince = (start: number) => (performance.now() - start) / 100
  * @returns seconds
  * @throws Error unless every row is added
  */
-export async function importWorkbook(installation: Installation, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
+export async function importWorkbook(installation: Importer, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
   const { server, importer, approver } = installation
   const start = performance.now()
   const isComplete = ({ added }: Counts) => added === rows
@@ -70,7 +72,7 @@ export async function importWorkbook(installation: Installation, kind: imports.I
 type Counts = imports.ImportDetail['counts']
 
 async function waitForStep(
-  { server, importer }: Installation,
+  { server, importer }: Importer,
   importId: string,
   isComplete: (counts: Counts) => boolean,
 ): Promise<imports.ImportDetail> {
@@ -87,7 +89,7 @@ async function waitForStep(
 }
 
 async function checkWorkbook(
-  installation: Installation,
+  installation: Importer,
   kind: imports.ImportKind,
   file: Buffer,
   isComplete: (counts: Counts) => boolean,

@@ -54,12 +54,7 @@ export async function addCallers(
         await addLeaders(ctx, secrets)
         await addNotifications(ctx)
       }
-      // Generated accounts have a placeholder for a phone number, but the server starts only if it can decrypt one.
-      await ctx.query(sql`update platform.account set phone_sealed = ${secrets.seal('13800000000')} where phone_sealed = '\\x00'`)
-      // Members have a placeholder for an identity number. Key rotation would fail on each of them during the measurement.
-      await ctx.query(sql`
-        insert into platform.rekeyed (name, bears, done) values ('members.member.identity_sealed', ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true)
-        on conflict (name) do update set done = true`)
+      await replacePlaceholders(ctx, secrets)
       // Otherwise the daily digest would send text messages to all callers during the measurement.
       await ctx.query(sql`update platform.notification set digested_at = at where digested_at is null`)
       const first = await openGatherings(ctx, rounds)
@@ -72,6 +67,16 @@ export async function addCallers(
   } finally {
     await pool.end()
   }
+}
+
+/** Lets the server start on generated rows, whose personal numbers are placeholders. */
+export async function replacePlaceholders(ctx: Context, secrets: Secrets): Promise<void> {
+  // Generated accounts have a placeholder for a phone number, but the server starts only if it can decrypt one.
+  await ctx.query(sql`update platform.account set phone_sealed = ${secrets.seal('13800000000')} where phone_sealed = '\\x00'`)
+  // Members have a placeholder for an identity number. Key rotation would fail on each of them during the measurement.
+  await ctx.query(sql`
+    insert into platform.rekeyed (name, bears, done) values ('members.member.identity_sealed', ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true)
+    on conflict (name) do update set done = true`)
 }
 
 /** Picks whole branches from across the province until they have enough members. */
@@ -108,7 +113,7 @@ async function addSessions(ctx: Context): Promise<void> {
     select member_id, member_id, 'MEMBER', organisation_id, '2020-01-01' from bench.caller`)
   await ctx.query(sql`
     insert into platform.session (id, account_id, token_hash, device_id, used_on, expires_at)
-    select member_id, member_id, sha256(token::bytea), member_id, current_date - 1, now() + interval '100 days' from bench.caller`)
+    select member_id, member_id, sha256(token::bytea), member_id, platform.today() - 1, platform.now() + interval '100 days' from bench.caller`)
 }
 
 /** Adds a secretary and a recorder to each branch, and an organisation department user to each committee. */
@@ -127,7 +132,7 @@ async function addLeaders(ctx: Context, secrets: Secrets): Promise<void> {
     select gen_random_uuid(), account_id, role, organisation_id, '2020-01-01' from bench.leader`)
   await ctx.query(sql`
     insert into platform.session (id, account_id, token_hash, device_id, used_on, expires_at)
-    select account_id, account_id, sha256(token::bytea), account_id, current_date - 1, now() + interval '100 days' from bench.leader`)
+    select account_id, account_id, sha256(token::bytea), account_id, platform.today() - 1, platform.now() + interval '100 days' from bench.leader`)
 }
 
 /** Builds SQL for a version 4 UUID that is derived from the caller's id and a number. */
@@ -138,7 +143,7 @@ const notificationId = (number: RawBuilder<unknown>) =>
 async function addNotifications(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into platform.notification (account_id, id, at, kind, title, body, because, href, once)
-    select member_id, ${notificationId(sql`k`)}, now() - k * interval '1 day', 'meetings.notice', '{"zh":"会议通知：主题党日","en":"Notice: theme day"}',
+    select member_id, ${notificationId(sql`k`)}, platform.now() - k * interval '1 day', 'meetings.notice', '{"zh":"会议通知：主题党日","en":"Notice: theme day"}',
       '{"zh":"3月2日周一 09:00，村委会会议室","en":"Mon, 2 Mar, 09:00, village hall"}', '{"zh":"您在应到名单上。","en":"You are expected."}', '/meetings', k::text
     from bench.caller cross join generate_series(1, 5) k order by 1`)
 }
@@ -156,8 +161,8 @@ async function openGatherings(ctx: Context, rounds: number): Promise<number> {
   // In a reused database, move the gatherings that earlier runs left open into the past.
   await ctx.query(sql`
     update meetings.gathering g set held_on = held_on - 1000 from bench.branch b
-    where g.county = b.county and g.organisation_id = b.organisation_id and g.state = 'IN_PROGRESS' and g.held_on > current_date - 900`)
-  const began = sql`now() - (r - ${first}::int) * interval '2 days'`
+    where g.county = b.county and g.organisation_id = b.organisation_id and g.state = 'IN_PROGRESS' and g.held_on > platform.today() - 900`)
+  const began = sql`platform.now() - (r - ${first}::int) * interval '2 days'`
   const round = sql`generate_series(${first}::int, ${first + rounds - 1}::int) r`
   const id = sql`('00000000-0000-7000-8' || lpad(to_hex(r), 3, '0') || '-' || b.branch)::uuid`
   await ctx.query(sql`

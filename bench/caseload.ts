@@ -24,14 +24,14 @@ import type { BenchEnvironment } from './environment.ts'
 import { bulkLoad } from './province.ts'
 
 const msPerDay = 86_400_000
-const years = 10
 const batchSize = 2000
 
 /**
  * Generates the cases unless some exist.
+ * @param years length of the history
  * @returns the duration in seconds, or 0 if cases existed
  */
-export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' | 'dataDir'>, cases: number): Promise<number> {
+export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' | 'dataDir'>, cases: number, years = 10): Promise<number> {
   const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const began = performance.now()
   try {
@@ -42,7 +42,7 @@ export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' 
       await addOfficers(ctx, dataDir, ids)
       await ctx.query(sql`
         update platform.post p set role = 'AGENCY_HEAD' from agencies.agency g where g.id = p.node_id and g.kind = 'GOVERNMENT'`)
-      await bulkLoad(ctx, 'cases.case', () => addCases(ctx, { secrets: readSecrets(undefined, dataDir) }, cases))
+      await bulkLoad(ctx, 'cases.case', () => addCases(ctx, { secrets: readSecrets(undefined, dataDir) }, cases, years))
       return (performance.now() - began) / 1000
     })
   } finally {
@@ -50,15 +50,17 @@ export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' 
   }
 }
 
-/** Adds a signed-in officer to each office and lists the officers in `bench.officer`. */
+/** Adds a signed-in officer to each office that has none, and lists the officers in `bench.officer`. */
 export async function addOfficers(ctx: Context, dataDir: string, offices: readonly string[]): Promise<void> {
   const secrets = readSecrets(undefined, dataDir)
+  await ctx.query(sql`create schema if not exists bench`)
+  await ctx.query(sql`create table if not exists bench.officer (id uuid, node_id uuid, token text)`)
   const chosen = await ctx.query(sql<{ id: string; nodeId: string }>`
-    select md5(id::text || 'officer')::uuid as id, id as "nodeId" from unnest(${offices}::uuid[]) id`)
+    select md5(id::text || 'officer')::uuid as id, id as "nodeId" from unnest(${offices}::uuid[]) id
+    where id not in (select node_id from bench.officer)`)
   const tokens = chosen.map(({ id }) => createSessionToken(secrets, id))
   const officerRows = sql`unnest(${chosen.map(({ id }) => id)}::uuid[], ${chosen.map(({ nodeId }) => nodeId)}::uuid[], ${tokens}::text[]) as g(id, node_id, token)`
-  await ctx.query(sql`create schema if not exists bench`)
-  await ctx.query(sql`create table bench.officer as select * from ${officerRows}`)
+  await ctx.query(sql`insert into bench.officer select * from ${officerRows}`)
   await ctx.query(
     sql`insert into platform.account (id, name, phone_hash, phone_sealed) select id, '办事员', sha256(token::bytea), '\\x00' from ${officerRows}`,
   )
@@ -67,7 +69,7 @@ export async function addOfficers(ctx: Context, dataDir: string, offices: readon
   )
   await ctx.query(sql`
     insert into platform.session (id, account_id, token_hash, device_id, used_on, expires_at)
-    select id, id, sha256(token::bytea), id, current_date, now() + interval '100 days' from ${officerRows}`)
+    select id, id, sha256(token::bytea), id, platform.today(), platform.now() + interval '100 days' from ${officerRows}`)
 }
 
 /** The inserted columns and their types by table, in the order of the values. */
@@ -102,7 +104,7 @@ interface Province {
   receipt: Buffer[]
 }
 
-async function addCases(ctx: Context, keys: Province['keys'], cases: number): Promise<void> {
+async function addCases(ctx: Context, keys: Province['keys'], cases: number, years: number): Promise<void> {
   const all = await ctx.query(
     sql<Office>`select g.id, g.path, f.id as account_id from agencies.agency g join bench.officer f on f.node_id = g.id`,
   )

@@ -10,6 +10,8 @@ export interface Sizes {
   organisations: number
   members: number
   posts: number
+  /** The importing county's code and committee. Default: 金平县. */
+  county?: { code: string; name: string }
 }
 
 export const sizesAt = (scale: number): Sizes => ({
@@ -45,7 +47,7 @@ export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {
   const committees = countCommittees(sizes)
   return writeSheet(['党组织名称', '组织类别', '上级党组织', '成立日期'], sizes.organisations, (n) =>
     n < committees
-      ? [committeeName(n), '基层党委', topName, '1984-03-01']
+      ? [committeeName(n), '基层党委', sizes.county?.name ?? topName, '1984-03-01']
       : [branchName(n - committees), '党支部', committeeName(n % committees), '2001-07-01'],
   )
 }
@@ -59,7 +61,7 @@ export function rosterWorkbook(sizes: Sizes, isNextMonth = false): Promise<Buffe
     const n = change === 'new' ? sizes.members + line + 1 : line
     const bornOn = new Date(Date.UTC(1950, 0, 1 + (n % 12_000))).toISOString().slice(0, 10)
     const serial = 101 + Math.floor(n / 12_000) + (change === 'corrected' ? 100 : 0)
-    const digits = `532530${bornOn.replaceAll('-', '')}${serial}`
+    const digits = `${sizes.county?.code ?? '532530'}${bornOn.replaceAll('-', '')}${serial}`
     const branch = (Math.floor(line / perBranch) + Number(change === 'moved')) % countBranches(sizes)
     const remarks = isNextMonth ? [change === 'secretary' ? '书记' : '', change === 'died' ? '去世' : ''] : []
     const person = [serial % 2 === 1 ? '男' : '女', '汉族', '大专', '正式党员', '2008-07-01', '2009-07-01', phoneOf(n)]

@@ -21,7 +21,7 @@ export interface Installation {
 }
 
 /** Opens the app in this process, on the benchmark's database. */
-export function openApp({ dataDir, url }: BenchEnvironment): Promise<App> {
+export function openApp({ dataDir, url }: Pick<BenchEnvironment, 'dataDir' | 'url'>): Promise<App> {
   const environment = { DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFileOf(undefined, dataDir), DATABASE_URL: url, DEMO: '0' }
   return openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
 }

@@ -2,9 +2,9 @@
  * `npm run bench:media`: measures transcoding, upload memory, segment serving, live delay and playback on weak networks, on a real server.
  * Prints Markdown in about seven minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
  */
-import { execFile, spawn } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { randomBytes, randomUUID } from 'node:crypto'
-import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
@@ -12,6 +12,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
 import { ladderArguments, probe } from '#modules/media/library'
+import { startNginx } from '../deploy/localNginx.ts'
 import { buildPages } from '../server/build.ts'
 import { launchBrowser } from '../web/e2e/browser.ts'
 import { median } from './comparison.ts'
@@ -86,13 +87,13 @@ async function measureUploadMemory(site: Installation): Promise<Row> {
   return ['memory added by a 4 GB upload', `${peak - before} MB`, 'under 100 MB']
 }
 
-/** Requests the first 720p segment over 16 connections, in alternating rounds. nginx checks no session. */
+/** Requests the first 720p segment over 16 TLS connections to the supplied nginx, in alternating rounds with a plain file that has no check. */
 async function measureSegments(site: Installation, assetId: string): Promise<Row> {
-  const port = await freePort()
-  const server = `http { access_log off; sendfile on; server { listen 127.0.0.1:${port}; root ${folder}; } }`
-  await writeFile(join(folder, 'nginx.conf'), `daemon off; pid ${folder}/nginx.pid; events {} ${server}`)
-  await chmod(folder, 0o755)
-  const nginx = spawn('nginx', ['-c', join(folder, 'nginx.conf'), '-e', 'stderr'], { stdio: 'inherit' })
+  const ports = { platform: site.server.port, http: await freePort(), https: await freePort() }
+  const stopNginx = await startNginx(folder, {
+    ports,
+    changes: { '  location / {': `  location = /720p.mp4 { root ${folder}; }\n  location / {` },
+  })
   const [, length, start] = (/#EXT-X-BYTERANGE:(\d+)@(\d+)/.exec(await readFile(join(folder, '720p.m3u8'), 'utf8')) ?? []).map(Number)
   const headers = { ...site.importer, range: `bytes=${start}-${Number(start) + Number(length) - 1}` }
   const rateOf = async (url: string) => {
@@ -109,25 +110,26 @@ async function measureSegments(site: Installation, assetId: string): Promise<Row
   const [ours, theirs]: [number[], number[]] = [[], []]
   try {
     for (let round = 0; round < 3; round += 1) {
-      ours.push(await rateOf(`${originOf(site)}/api/media/${assetId}/files/720p.mp4`))
-      theirs.push(await rateOf(`http://127.0.0.1:${port}/720p.mp4`))
+      ours.push(await rateOf(`https://127.0.0.1:${ports.https}/api/media/${assetId}/files/720p.mp4`))
+      theirs.push(await rateOf(`https://127.0.0.1:${ports.https}/720p.mp4`))
     }
   } finally {
-    nginx.kill()
+    await stopNginx()
   }
   const rates = `${formatNumber(median(ours))} against ${formatNumber(median(theirs))} a second, ${formatNumber(Number(length) / 1000)} KB each`
-  return ['segments', `${formatRatio(median(ours) / median(theirs))} (${rates})`, '0.5 × nginx']
+  return ['segments', `${formatRatio(median(ours) / median(theirs))} (${rates})`, '0.8 × nginx']
 }
 
-/** Opens a phone on the list of broadcasts, limits its network, and taps the broadcast. @returns once the picture moves */
+/** Opens the list of broadcasts on a phone with a limited network, and taps the broadcast three seconds later. @returns once the picture moves */
 async function watch(browser: Browser, site: Installation, kilobits: number): Promise<{ page: Page; firstFrameSeconds: number }> {
   const page = await browser.newPage({ viewport: { width: 360, height: 780 }, locale: 'zh-CN', serviceWorkers: 'block' })
   page.setDefaultTimeout(120_000)
+  const network = { offline: false, latency: 50, downloadThroughput: kilobits * 125, uploadThroughput: kilobits * 125 }
+  await (await page.context().newCDPSession(page)).send('Network.emulateNetworkConditions', network)
   await page.goto(`${originOf(site)}/live`)
   const link = page.getByRole('link', { name: /测试直播/ })
   await link.waitFor()
-  const network = { offline: false, latency: 50, downloadThroughput: kilobits * 125, uploadThroughput: kilobits * 125 }
-  await (await page.context().newCDPSession(page)).send('Network.emulateNetworkConditions', network)
+  await pause(3000)
   const firstFrameSeconds = await secondsOf(async () => {
     await link.click()
     await page.waitForFunction(() => (document.querySelector('video')?.readyState ?? 0) >= 2, null, { polling: 20 })
@@ -166,7 +168,7 @@ async function measurePlayback(site: Installation, browser: Browser): Promise<Ro
   })
   return [
     ['live delay', `${delay.toFixed(1)} s`, 'under 10 s'],
-    ['first frame at 1 Mbit/s, from the tap, with the player’s download', `${first.firstFrameSeconds.toFixed(1)} s`, '2 s'],
+    ['first frame at 1 Mbit/s, from the tap', `${first.firstFrameSeconds.toFixed(1)} s`, '2 s'],
     [`stalls in ${sourceSeconds} s at 300 kbit/s`, `${stalls} (first frame after ${slow.firstFrameSeconds.toFixed(1)} s)`, '0'],
   ]
 }

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { areas, listAreasOfLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
-import { type Context, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
+import { type Context, createHookRegistry, openPool, type RawBuilder, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 import { withConnection } from '../server/postgres.ts'
 
@@ -63,8 +63,8 @@ export async function vacuum(url: string): Promise<void> {
 }
 
 /**
- * Runs `work` without foreign key checks, because generated rows are correct by construction. For large tables, drops the schema's indexes
- * and rebuilds them afterwards, except those behind constraints. Without this, a full province takes hours.
+ * Runs `work` without foreign key checks, because generated rows are correct by construction. For a large table that is empty, drops the
+ * schema's indexes and rebuilds them afterwards, except those behind constraints. Without this, a full province takes hours.
  */
 export async function bulkLoad(ctx: Context, table: string, work: () => Promise<unknown>): Promise<void> {
   const [schema = ''] = table.split('.')
@@ -74,9 +74,10 @@ export async function bulkLoad(ctx: Context, table: string, work: () => Promise<
   await ctx.query(sql`set local session_replication_role = replica`)
   await ctx.query(sql`set local maintenance_work_mem = '1GB'`)
   await ctx.query(sql`set local work_mem = '256MB'`)
-  if (largeTables.has(table)) for (const { name } of indexes) await ctx.query(sql.raw(`drop index ${name}`))
+  const isFirstLoad = largeTables.has(table) && (await ctx.find(sql`select from ${sql.table(table)} limit 1`)) === undefined
+  if (isFirstLoad) for (const { name } of indexes) await ctx.query(sql.raw(`drop index ${name}`))
   await work()
-  if (largeTables.has(table)) for (const { definition } of indexes) await ctx.query(sql.raw(definition))
+  if (isFirstLoad) for (const { definition } of indexes) await ctx.query(sql.raw(definition))
   await ctx.query(sql`set local session_replication_role = origin`)
 }
 
@@ -131,35 +132,47 @@ async function addTree(ctx: Context, branches: number): Promise<void> {
   await recountAll(ctx)
   await ctx.query(sql`
     insert into organisations.term (organisation_id, seq, start_on, nominal_end_on)
-    select id, 1, current_date - 400, current_date + 1400 from organisations.organisation`)
+    select id, 1, platform.today() - 400, platform.today() + 1400 from organisations.organisation`)
 }
 
 /** SQL for all branches, numbered so that generated values vary between them. */
 const numberedBranches = sql`select o.county, o.id, o.path, row_number() over (order by o.path) as n from organisations.organisation o where o.kind = 'BRANCH'`
 
-const perBranch = async (ctx: Context, all: number): Promise<number> => {
+async function countBranches(ctx: Context): Promise<number> {
   const { branches } = await ctx.get(
     sql<{ branches: number }>`select count(*)::int as branches from organisations.organisation where kind = 'BRANCH'`,
   )
-  return Math.max(1, Math.round(all / branches))
+  return branches
 }
 
+const surnames =
+  '李li 杨yang 张zhang 王wang 陈chen 刘liu 赵zhao 罗luo 周zhou 黄huang 马ma 何he 吴wu 徐xu 朱zhu 普pu 段duan 胡hu 高gao 郭guo 孙sun 唐tang 白bai 邓deng 和he 刀dao'
+const givenCharacters =
+  '建jian 秀xiu 文wen 国guo 华hua 志zhi 玉yu 永yong 明ming 云yun 英ying 芳fang 春chun 正zheng 光guang 美mei 兰lan 学xue 荣rong 林lin 金jin 凤feng 红hong 丽li 忠zhong 琼qiong 珍zhen 兴xing 家jia 平ping 祥xiang 成cheng 福fu 海hai 梅mei 强qiang'
+
+/** SQL: one of the characters, followed by its pinyin. Early ones are more frequent, so the commonest name occurs about 4,000 times. */
+function pickCharacter(characters: string, salt: number): RawBuilder<unknown> {
+  const choices = characters.split(' ')
+  return sql`(${choices}::text[])[1 + floor(((abs(hashint8(h * 3 + ${salt})::bigint) % 10000) / 10000.0::float8) ^ 1.4 * ${choices.length}::int)::int]`
+}
+
+/** One member in 50 has no telephone and one in 70 no address, so that the quality rules have some findings. */
 async function addMembers(ctx: Context, members: number): Promise<void> {
-  const each = await perBranch(ctx, members)
+  const each = members / (await countBranches(ctx))
   await ctx.query(sql`
     insert into members.member (county, id, organisation_id, path, name, pinyin, initials, gender, identity_sealed, identity_hash, identity_masked,
-      ethnicity, born_on, education, stage, joined_on, full_member_on, membership, contact, mobility, content_hash)
-    select b.county, gen_random_uuid(), b.id, b.path, surname[1 + h % 12] || given[1 + (h / 12) % 16], surname_py[1 + h % 12] || given_py[1 + (h / 12) % 16],
-      left(surname_py[1 + h % 12], 1) || given_in[1 + (h / 12) % 16], (1 + h % 2)::text, '\\x00', sha256((b.n || '-' || k)::bytea), '530***********0000',
-      '01', date '1950-01-01' + (h % 18000)::int, '61', case when h % 30 = 0 then 'PROBATIONARY' else 'FULL' end, date '2000-07-01',
-      case when h % 30 = 0 then null else date '2001-07-01' end, 'NORMAL', 'IN_CONTACT', case when h % 140 = 0 then 'FLOW_OUT' else 'RESIDENT' end, '\\x00'
-    from (${numberedBranches}) b cross join generate_series(1, ${each}) k
-    cross join lateral (select abs(hashint8(b.n * 1000 + k)::bigint) as h) x
-    cross join (select array['张','李','王','杨','普','马','白','罗','赵','陈','刀','和'] as surname,
-      array['zhang','li','wang','yang','pu','ma','bai','luo','zhao','chen','dao','he'] as surname_py,
-      array['建国','秀英','阿文','小梅','永福','春兰','志强','玉珍','国华','丽萍','文忠','桂花','红梅','家富','学明','正云'] as given,
-      array['jianguo','xiuying','awen','xiaomei','yongfu','chunlan','zhiqiang','yuzhen','guohua','liping','wenzhong','guihua','hongmei','jiafu','xueming','zhengyun'] as given_py,
-      array['jg','xy','aw','xm','yf','cl','zq','yz','gh','lp','wz','gh','hm','jf','xm','zy'] as given_in) words
+      ethnicity, born_on, education, stage, joined_on, full_member_on, landline, address, membership, contact, mobility, content_hash)
+    select b.county, gen_random_uuid(), b.id, b.path, left(s, 1) || left(g, 1) || left(t, 1), substr(s, 2) || substr(g, 2) || substr(t, 2),
+      substr(s, 2, 1) || substr(g, 2, 1) || substr(t, 2, 1), (1 + h % 2)::text, '\\x00', sha256((b.n || '-' || k)::bytea), '530***********0000',
+      '01', born, '61', case when h % 30 = 0 then 'PROBATIONARY' else 'FULL' end, joined, case when h % 30 <> 0 then joined + 365 end,
+      case when h % 50 = 7 then '' else '0873-5000000' end, case when h % 70 = 9 then '' else '村民小组' || h % 90 || '号' end,
+      'NORMAL', 'IN_CONTACT', case when h % 140 = 0 then 'FLOW_OUT' else 'RESIDENT' end, '\\x00'
+    from (${numberedBranches}) b cross join generate_series(1, (floor(b.n * ${each}::float8) - floor((b.n - 1) * ${each}::float8))::int) k
+    cross join lateral (select abs(hashint8(b.n * 1000 + k)::bigint) as h offset 0) x
+    cross join lateral (
+      select ${pickCharacter(surnames, 0)} as s, ${pickCharacter(givenCharacters, 1)} as g, ${pickCharacter(givenCharacters, 2)} as t,
+        date '1950-01-01' + (h % 18000)::int as born,
+        case when h % 30 = 0 then platform.today() - (h % 360)::int else date '1974-01-01' + (h % 18000)::int end as joined offset 0) y
     order by b.path`)
   await ctx.query(sql`
     insert into members.affiliation (county, member_id, organisation_id, valid_from) select county, id, organisation_id, joined_on from members.member`)
@@ -171,14 +184,14 @@ async function addMembers(ctx: Context, members: number): Promise<void> {
 
 /** Adds archived gatherings of past years, a month apart in each branch. Each has one segment, and the kinds rotate. */
 async function addGatherings(ctx: Context, gatherings: number): Promise<void> {
-  const each = await perBranch(ctx, gatherings)
+  const each = Math.max(1, Math.round(gatherings / (await countBranches(ctx))))
   await ctx.query(sql`
     insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, place, planned_start, actual_start, actual_end, held_on,
       confirmed_account_id, confirmed_name, confirmed_at, minutes, digest, expected, present, content_hash)
     select b.county, gen_random_uuid(), b.id, b.path, held || ' ' || title[1 + (k + b.n) % 4], 'ARCHIVED', 'ONSITE', '村委会会议室', start, start, start + interval '2 hours',
       held, b.id, '书记', start + interval '1 day', '学习文件，讨论议题，形成决议。', '\\x00', 15, 11 + (b.n + k) % 5, '\\x00'
     from (${numberedBranches}) b cross join generate_series(1, ${each}) k
-    cross join lateral (select date_trunc('day', now()) - (k * 30 + b.n % 28) * interval '1 day' + interval '9 hours' as start) x
+    cross join lateral (select date_trunc('day', platform.now()) - (k * 30 - b.n % 28) * interval '1 day' + interval '9 hours' as start) x
     cross join lateral (select (start at time zone 'Asia/Shanghai')::date as held) y
     cross join (select array['支部党员大会', '支部委员会', '党课', '主题党日'] as title) words
     order by b.path`)

@@ -27,7 +27,7 @@ const [unit, idleUnit, province] = [agencyId(county, 'URBAN'), agencyId(county, 
 export async function buildReports(ctx: Context, dataDir: string, months: number): Promise<boolean> {
   if ((await ctx.find(sql`select from reports.report limit 1`)) !== undefined) return false
   const count = Math.round((5_000_000 * months) / 36)
-  await agencies.seed?.(ctx, {} as never)
+  if ((await ctx.find(sql`select from agencies.agency limit 1`)) === undefined) await agencies.seed?.(ctx, {} as never)
   await addOfficers(ctx, dataDir, [centre, unit, idleUnit, province])
   // Raising a random number to a power favours the first county: (1 / 129) ^ (1 / 1.92) is 8 %.
   await ctx.query(sql`select setseed(0.18)`)
@@ -40,7 +40,7 @@ export async function buildReports(ctx: Context, dataDir: string, months: number
         (${count}::int - g) * 1095.0::float8 / 5000000 as days from generate_series(1, ${count}::int) g),
     lived as materialized (
       select g, c, floor(v * (select array_agg(n order by c) from (select c, count(*) as n from place group by c) s)[c + 1])::int as v, kind, luck,
-        now() - days * interval '1 day' as at, days < 10 or luck < 0.01 as is_open, days < 180 or luck < 0.01 as has_spot,
+        platform.now() - days * interval '1 day' as at, days < 10 or luck < 0.01 as is_open, days < 180 or luck < 0.01 as has_spot,
         (${categories.map((each) => each.unit)}::text[])[kind] as unit,
         case when days < 1 then 'NEW' when days < 5 or luck < 0.01 then 'ASSIGNED' when days < 10 then 'FIXED'
           when luck < 0.08 then 'DUPLICATE' when luck < 0.5 then 'UNCONFIRMED' else 'CONFIRMED' end as state,
@@ -58,6 +58,7 @@ export async function buildReports(ctx: Context, dataDir: string, months: number
     left join agencies.charge u on state not in ('NEW', 'DUPLICATE') and u.matter = replace(unit, 'TOWNSHIP', 'ANY')
       and u.area_code = rpad(left(p.code, case unit when 'TOWNSHIP' then 9 else 6 end), 12, '0') order by g`
   await bulkLoad(ctx, 'reports.report', () => ctx.query(reports))
+  await ctx.query(sql`delete from reports.report r using cases.case k where (k.county, k.number) = (r.county, r.number)`)
   // Without statistics for these tables, the planner scans all offices for each report.
   await ctx.query(sql`analyze reports.report, agencies.agency, agencies.charge`)
   const received = sql`reports.report r join agencies.charge c on c.area_code = r.county || '000000' and c.matter = 'ANY'`
@@ -82,7 +83,7 @@ export const readSamples = (ctx: Context) =>
     select (select json_object_agg(node_id, json_build_object('cookie', 'yigongli=' || token, 'x-device-id', id)) from bench.officer) as officers,
       array(select code from areas.area where level = 'VILLAGE') as villages, id, number, made_at
     from reports.report where county = ${county.slice(0, 6)}
-      and made_at < (select now() - (now() - min(made_at)) * 0.75 from reports.report where county = ${county.slice(0, 6)})
+      and made_at < (select platform.now() - (platform.now() - min(made_at)) * 0.75 from reports.report where county = ${county.slice(0, 6)})
     order by made_at desc limit 1`)
 
 export type ReportSamples = Awaited<ReturnType<typeof readSamples>>

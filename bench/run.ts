@@ -4,6 +4,8 @@
  *   --data <folder>  keeps the province there for the next run
  *   --only <parts>   any of check-ins,simple,overview,lists,statistics,burst,hold,morning,cases,intake
  *                    With only cases or intake, the other data is a hundredth of the full size.
+ *                    Or day alone: a province's working day and its night (day/day.ts).
+ *   --skip-night     ends the day before the night's jobs, so that a kept province can have another
  *   --cases <n>      default 3,200,000; the whole province has 32000000
  *   --duties         also computes all branches' duties, before the rollups; takes minutes at full size
  *   --minutes <n>    duration of hold and morning, which also report memory and lost or duplicated check-ins
@@ -21,6 +23,7 @@ import { listQueries, measureLists, overviewQueries } from './lists.ts'
 import { LoadGenerator, type LoadResult } from './load.ts'
 import { getPostmasterPid } from './cpuTime.ts'
 import { median, type Comparison, medianRate, medianRatio } from './comparison.ts'
+import { measureDay } from './day/day.ts'
 import { createBenchEnvironment } from './environment.ts'
 import { buildProvince, vacuum } from './province.ts'
 import { residentMegabytes, startBaseline, startServer } from './server.ts'
@@ -39,6 +42,7 @@ const { values: options } = parseArgs({
     duties: { type: 'boolean', default: false },
     minutes: { type: 'string', default: '1' },
     prof: { type: 'string' },
+    'skip-night': { type: 'boolean', default: false },
   },
 })
 const parts = new Set(options.only.split(','))
@@ -55,6 +59,14 @@ const size =
 /** Each caller signs in once per round. */
 const callers = options.small ? 30_000 : 60_000
 const baselineConnections = 16
+
+const execArgv = options.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', options.prof]
+
+if (parts.has('day')) {
+  if (parts.size > 1) throw new Error('--only: day runs alone')
+  const daySize = { ...size, cases, casesPerYear: options.small ? 320_000 : 3_200_000, reportMonths: options.small ? 1 : 3 }
+  process.exit((await measureDay({ size: daySize, dataDir: options.data, skipNight: options['skip-night'], execArgv })) ? 0 : 1)
+}
 
 const projections = modules.flatMap((module) => module.projections ?? [])
 const environment = await createBenchEnvironment(options.data)
@@ -78,9 +90,7 @@ try {
   })
   if (caseParts.length > 0) await deleteEarlierCases(environment.url)
   await vacuum(environment.url)
-  const server = await startServer(environment.dataDir, environment.url, {
-    execArgv: options.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', options.prof],
-  })
+  const server = await startServer(environment.dataDir, environment.url, { execArgv })
   const bare = await startBaseline(environment.url, baselineConnections)
   const generator = new LoadGenerator()
   const settler = new ProjectionMonitor(

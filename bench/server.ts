@@ -22,11 +22,12 @@ const startTimeoutMs = 120_000
  * Starts `server/main.ts` as `npm start` does, with an empty page for each web app.
  * @param more.demo runs in demo mode, which seeds the demo data if it is missing
  * @param more.dist the built pages to serve instead
+ * @param more.env further settings
  */
 export async function startServer(
   dataDir: string,
   url: string,
-  more: { port?: number; execArgv?: string[]; demo?: boolean; dist?: string | undefined } = {},
+  more: { port?: number; execArgv?: string[]; demo?: boolean; dist?: string | undefined; env?: Record<string, string> } = {},
 ): Promise<RunningServer> {
   const port = more.port ?? (await freePort())
   // Creates the key file if it is missing.
@@ -42,6 +43,7 @@ export async function startServer(
       KEY_FILE: keyFileOf(undefined, dataDir),
       WEB_DIST: more.dist ?? (await writeEmptyPages(dataDir)),
       LOG_LEVEL: 'fatal',
+      ...more.env,
     },
     execArgv: [...manifest.config.server.split(' '), ...(more.execArgv ?? [])],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
@@ -58,10 +60,10 @@ export async function startBaseline(url: string, connections: number): Promise<R
   return { port, process: child, stop: () => stopProcess(child) }
 }
 
-/** Returns a process's resident memory in MB, or 0 on systems without /proc. */
-export function residentMegabytes({ process: child }: RunningServer): number {
+/** Returns a process's current or peak resident memory in MB, or 0 on systems without /proc. */
+export function residentMegabytes({ process: child }: RunningServer, field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
   const file = `/proc/${child.pid}/status`
-  const kilobytes = existsSync(file) ? /VmRSS:\s+(\d+)/.exec(readFileSync(file, 'utf8'))?.[1] : undefined
+  const kilobytes = existsSync(file) ? new RegExp(`${field}:\\s+(\\d+)`).exec(readFileSync(file, 'utf8'))?.[1] : undefined
   return Math.round(Number(kilobytes ?? 0) / 1024)
 }
 

@@ -1,10 +1,11 @@
 /** Opens every entry and tab of the console's menu, for each distinct role of the demo. */
-import type { Locator, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { ReturnsOf } from '#contract/operation'
 import { listDemoPeople, me as getMe } from '#contract/portal/identity'
 import { isOffice } from '#contract/roles'
 import { audienceOf } from '../console/ui/audience.ts'
+import { openMenuPages } from './consoleMenu.ts'
 import { a11yViolations, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
 
 const timeout = 3_000_000
@@ -91,21 +92,9 @@ async function findMenuFaults(user: string, seen: Set<string>): Promise<string[]
     for (const violation of await a11yViolations(page)) report(violation)
     await saveScreenshot(page, `menu-${name}`)
   }
-  const visit = async (link: Locator) => {
-    await link.click()
+  for await (const link of openMenuPages(page)) {
     await check()
-    if ((await link.getAttribute('aria-current')) === null) report(`opened instead of ${await link.textContent()}`)
-    for (const tab of (await page.locator('.selected-head .tabs a').all()).slice(1)) {
-      await tab.click()
-      await check()
-    }
-  }
-  await page.locator('.rail').waitFor()
-  for (const group of await page.locator('.rail > ul > li').all()) {
-    const closed = group.locator('[aria-expanded=false]')
-    if ((await closed.count()) > 0) await closed.click()
-    await group.locator('a').first().waitFor()
-    for (const link of await group.locator('a[href^="/console"]').all()) await visit(link)
+    if ((await link?.getAttribute('aria-current')) === null) report(`opened instead of ${await link?.textContent()}`)
   }
   await site.closePages()
   return faults

@@ -8,7 +8,7 @@ const day = 1440 * minute
 const maxRunsPerDay = 24
 
 /** Lists the cron runs of the UTC day that begins at `start`, in order. */
-function listCronRuns(start: number, jobs: readonly Job[]): { at: number; job: Job }[] {
+export function listCronRuns(start: number, jobs: readonly Job[]): { at: number; job: Job }[] {
   return jobs
     .flatMap((job) => {
       if (job.cron === undefined) return []
