@@ -11,8 +11,8 @@ import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { insert, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { freePort } from '../../../../bench/server.ts'
-import { hasNginx, startNginx } from '../../../../deploy/localNginx.ts'
+import { freePort } from '../../bench/server.ts'
+import { hasNginx, startNginx } from '../../deploy/localNginx.ts'
 
 describe.skipIf(!hasNginx)('behind nginx', () => {
   const assetId = randomUUID()
