@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
 import { newKeys, writeKeys } from '#platform'
+import { withConnection } from './postgres.ts'
 import { webApps } from './staticPages.ts'
 
 const program = fileURLToPath(new URL('./main.ts', import.meta.url))
@@ -176,4 +177,21 @@ test('Ctrl-C stops the server and its witness', async () => {
   expect(await server.ended).toBe(0)
   await expect(fetchPath('/health')).rejects.toThrow('fetch failed')
   expect(witnesses.filter(isAlive)).toEqual([])
+})
+
+test('Ctrl-C stops the server while its background work waits for a lock', async () => {
+  const blocked = startServer({ PORT: String(await freePort()) })
+  try {
+    await waitForOutput(blocked, 'Ctrl-C')
+    await withConnection(database.url, async (client) => {
+      await client.query('begin; lock table platform.projection')
+      const waiting = `select from pg_locks where not granted and database = (select oid from pg_database where datname = current_database())`
+      await expect.poll(async () => (await client.query(waiting)).rowCount).toBeGreaterThan(0)
+      blocked.process.kill('SIGINT')
+      expect(await blocked.ended).toBe(0)
+    })
+    expect(blocked.said()).toContain('background work did not end in 30 s')
+  } finally {
+    blocked.process.kill('SIGKILL')
+  }
 })

@@ -1,5 +1,6 @@
 /** `npm start`: starts the database and the app, seeds the demo and serves the pages. Ctrl-C stops everything. */
 import { createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { type Config, type App, type Module, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { buildPages } from './build.ts'
 import { assertFilesPresent } from './checkFiles.ts'
@@ -23,7 +24,7 @@ async function start(): Promise<void> {
   const { openYigongli } = await import('./open.ts')
   const { loadZone } = await import('./zoneModules.ts')
   const app = await openYigongli(config, url, startLocalWitness(config))
-  cleanups.push(() => app.close())
+  cleanups.push(() => closeApp(app))
   // Only a warning: if the files are lost for good, the other data must stay usable.
   await assertFilesPresent(url, config.dataDir, config.s3).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
   const { modules } = await loadZone(config.zone)
@@ -142,11 +143,24 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
   log('\nCtrl-C 停止 / stops everything\n')
 }
 
+/** Longer than the 20 s that requests get to finish, and shorter than the service's `TimeoutStopSec`. */
+const closeTimeoutSeconds = 30
+
+/** Closes the app, but does not wait for a job or statement that takes minutes. PostgreSQL rolls it back, and a worker repeats it. */
+async function closeApp(app: App): Promise<void> {
+  if ((await Promise.race([app.close(), sleep(closeTimeoutSeconds * 1000, 'late')])) === 'late')
+    console.error(
+      `! 后台任务 ${closeTimeoutSeconds} 秒内未结束，将在下次启动后继续 / background work did not end in ${closeTimeoutSeconds} s, and resumes after the next start`,
+    )
+}
+
 let stopping = false
 async function stop(code: number): Promise<void> {
   if (stopping) process.exit(code === 0 ? 130 : code)
   stopping = true
   for (const close of cleanups.toReversed()) await close().catch((error: unknown) => console.error((error as Error).message))
+  // Lets V8's background compilation finish. Node can deadlock if it exits meanwhile (nodejs/node#54918).
+  await sleep(200)
   process.exit(code)
 }
 
