@@ -54,8 +54,8 @@ const endPostSql = sql`until_day = platform.today() - 1, from_day = least(from_d
 /** SQL: session `s` and its account `a` are still valid. */
 const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null
   and a.suspension_cause is distinct from 'ADMINISTRATOR'`
-/** SQL: is post `p` valid today? */
-export const isCurrentPostSql = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
+/** SQL: is post `p` valid today? The sub-selects compute the day once, instead of for each row. */
+export const isCurrentPostSql = sql`p.from_day <= (select platform.today()) and (p.until_day is null or p.until_day >= (select platform.today()))`
 
 /**
  * Creates a session token. It carries the account id and a MAC, so forged tokens are rejected without a query, and write access to

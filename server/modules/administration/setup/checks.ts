@@ -23,7 +23,7 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
     Record<'below' | 'branches' | 'empty' | 'unled' | 'unmanaged' | 'unplaced' | 'members', number>
   >`
     with branch as (select id, kind from organisations.organisation where dissolved_on is null and kind = any(${branchKinds}::text[])),
-      roster as (select organisation_id, count(*) as size from members.member where membership in ('NORMAL', 'SUSPENDED') group by 1)
+      roster as (select organisation_id, all_members as size from members.tally where all_members > 0)
     select (select count(*)::int from organisations.organisation where dissolved_on is null and parent_id is not null) as below,
       (select count(*)::int from branch) as branches, (select coalesce(sum(size), 0)::int from roster) as members,
       (select count(*)::int from branch b

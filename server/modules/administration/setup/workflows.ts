@@ -77,16 +77,19 @@ const maxBranchesNamed = 10
 
 /** Names the branches without a recorder in which no second officer can confirm the minutes. */
 async function listBranchesWithoutRecorder(ctx: Context): Promise<LocalizedText[]> {
-  const rows = await ctx.query(sql<{ name: string }>`
-    select short_name as name from organisations.organisation o where dissolved_on is null and kind in ('BRANCH', 'JOINT_BRANCH') and (
-      select count(distinct p.account_id) < 2 and count(*) filter (where p.role = 'RECORDER') = 0 from platform.post p
-      where p.node_id = o.id and p.role = any(${rolesWith('confirm:gathering')}::text[]) and ${isCurrentPostSql}) order by path`)
-  if (rows.length === 0) return []
-  const names = rows.slice(0, maxBranchesNamed).map(({ name }) => name)
-  const hasMore = rows.length > names.length
+  const { count, names } = await ctx.get(sql<{ count: number; names: string[] }>`
+    with staffed as (
+      select p.node_id from platform.post p where p.role = any(${rolesWith('confirm:gathering')}::text[]) and ${isCurrentPostSql}
+      group by 1 having min(p.account_id::text collate "C") <> max(p.account_id::text collate "C") or bool_or(p.role = 'RECORDER')),
+    branch as (
+      select path, short_name from organisations.organisation o
+      where dissolved_on is null and kind in ('BRANCH', 'JOINT_BRANCH') and not exists (select from staffed where node_id = o.id))
+    select (select count(*)::int from branch) as count, array(select short_name from branch order by path limit ${maxBranchesNamed}) as names`)
+  if (count === 0) return []
+  const hasMore = count > names.length
   const line = {
-    zh: `${names.join('、')}${hasMore ? `等${rows.length}个党支部` : ''}缺少支部记录人：会议记录须由另一人确认，上级也无人确认时无法办结。`,
-    en: `There is no recorder at ${names.join(', ')}${hasMore ? ` and others (${rows.length} in total)` : ''}: minutes need a second person, and wait unless the superior can confirm them.`,
+    zh: `${names.join('、')}${hasMore ? `等${count}个党支部` : ''}缺少支部记录人：会议记录须由另一人确认，上级也无人确认时无法办结。`,
+    en: `There is no recorder at ${names.join(', ')}${hasMore ? ` and others (${count} in total)` : ''}: minutes need a second person, and wait unless the superior can confirm them.`,
   }
   return [line]
 }
