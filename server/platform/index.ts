@@ -26,6 +26,7 @@ export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } fr
 export { Context, type EventInput, onCommit } from './db/context.ts'
 export { assertNoTransaction, transact, transactWithRetry } from './db/transact.ts'
 export { afterCursor, timestampKey, pageBy, pageByOffset, pageOf } from './db/pagination.ts'
+export { findFewIds } from './db/fewIds.ts'
 export { compileSql, openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
 export {
   domainError,

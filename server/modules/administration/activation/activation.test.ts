@@ -180,3 +180,24 @@ test('the list is paged without gaps', async () => {
   const rest = await admin.call(listActivationPeople, { query: { cursor: first.next ?? '' } })
   expect([...first.items, ...rest.items]).toEqual(all)
 })
+
+test('a person with several posts is listed once, at the first place, with every role', async () => {
+  const { id, phone } = await addHolder('身兼三职', 'RECORDER', '甲村党支部')
+  await addHolder('身兼三职', 'BRANCH_SECRETARY', '甲村党支部', phone)
+  await addHolder('身兼三职', 'COMMITTEE_ADMIN', '甲镇党委', phone)
+  const find = async (query) => (await admin.call(listActivationPeople, { query })).items.filter((person) => person.id === id)
+  const atTown = { roles: ['BRANCH_SECRETARY', 'COMMITTEE_ADMIN', 'RECORDER'], placeName: testApp.node('甲镇党委').name }
+  expect(await find({})).toMatchObject([atTown])
+  expect(await find({ q: '兼三' })).toMatchObject([atTown])
+  expect(await find({ placeId: testApp.node('甲村党支部').id })).toMatchObject([{ roles: ['BRANCH_SECRETARY', 'RECORDER'] }])
+})
+
+test('the filter by state gives the people who have that state in the whole list', async () => {
+  await addMember('没有手机', null)
+  await addMember('号码已用', (await addHolder('号码本人', 'RECORDER', '甲村党支部')).phone)
+  await issue((await addMember('已发激活码')).id)
+  const all = (await admin.call(listActivationPeople)).items
+  expect(all.map(({ state }) => state)).toEqual(expect.arrayContaining(['NO_PHONE', 'PHONE_TAKEN', 'ISSUED', 'IN_USE', 'NOT_ISSUED']))
+  for (const [state, people] of Map.groupBy(all, (person) => person.state))
+    expect((await admin.call(listActivationPeople, { query: { state } })).items, state).toEqual(people)
+})

@@ -15,7 +15,7 @@ const codeDigits = 12
 
 /** Loads people by id. @throws DomainError NOT_FOUND; WRONG_STATE for the caller, or for a person with a post outside the caller's scope */
 export async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]> {
-  const people = await listPeople(ctx, ctx.post.node, sql`id = any(${ids}::uuid[])`, maxCodesAtOnce)
+  const people = await listPeople(ctx, ctx.post.node, sql`true`, maxCodesAtOnce, ids)
   if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
   const { name } = people.find(({ inReach }) => !inReach) ?? {}
   if (name === undefined) return people

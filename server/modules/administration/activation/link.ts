@@ -70,8 +70,8 @@ export const listLinkTasks: TaskSource = async (ctx) => {
   if (post === null || !holds(post.role, 'propose:post') || !holds(post.role, 'read:member')) return []
   const ids = await listMatchedMemberIds(ctx)
   if (ids.length === 0) return []
-  const needsLink = sql`id = any(${ids}::uuid[]) and can_link and in_reach and not ${awaitsApproval(linkMemberAccount)}`
-  const people = await listPeople(ctx, post.node, needsLink, maxCodesAtOnce)
+  const needsLink = sql`can_link and in_reach and not ${awaitsApproval(linkMemberAccount)}`
+  const people = await listPeople(ctx, post.node, needsLink, maxCodesAtOnce, ids)
   if (people.length === 0) return []
   const { zh, en } = formatNameList(
     people.map(({ name }) => name),

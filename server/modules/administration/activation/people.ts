@@ -25,7 +25,7 @@ export const maxWrongTries = 10
 const privilegedRoles: readonly Role[] = ['ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'APPROVER', 'EXCHANGE_OFFICER', ...apart]
 
 /** SQL: post `p` is held today or begins later. */
-const isCurrent = sql`(p.until_day is null or p.until_day >= platform.today())`
+const isCurrent = sql`(p.until_day is null or p.until_day >= (select platform.today()))`
 
 /** SQL: does account `a` hold a privileged role? */
 export const isPrivileged = sql<boolean>`exists (
@@ -71,19 +71,40 @@ export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: s
 /**
  * Lists people at a place and below it, by place and id. A security administrator, who may not read the roster, gets holders of
  * offices only.
- * @param where a condition on the columns of `Person`
+ * @param where a condition on the columns of `Person` and on `holds_post`, which is false for a member without an account
+ * @param ids only these people, who are then looked up by key
  */
-export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>, limit: number): Promise<Person[]> {
+export function listPeople(
+  ctx: Context,
+  place: Node,
+  where: RawBuilder<unknown>,
+  limit: number,
+  ids?: readonly string[],
+): Promise<Person[]> {
   const readsMembers = holds(ctx.post.role, 'read:member')
   const within = new Scope(place.path)
   const hasAllPostsInScope = sql`not exists (
     select from platform.post p
-    where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place))`
+    where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[])
+      and not exists (select from place where place.id = p.node_id offset 0) offset 0)`
+  const isListedPost = sql`${isCurrent} and (${readsMembers} or p.role <> all(${ofMembership}::text[]))`
+  const postsOfAccount = sql`from platform.post p cross join lateral (select path from place where place.id = p.node_id offset 0) place
+    where p.account_id = a.id and ${isListedPost} and ${within.covers(sql`place.path`)}`
+  const isChosen = ids === undefined ? sql`true` : sql`id = any(${ids}::uuid[])`
+  const isPlaceOfChosen =
+    ids === undefined
+      ? sql`true`
+      : sql`id = any(array(select p.node_id from platform.account a join platform.post p on p.account_id = a.id
+          where a.id = any(${ids}::uuid[]) or a.subject_id = any(${ids}::uuid[])))`
+  // A person is listed at their first post. `offset 0` keeps every join a lookup by key, so that reading ends when the page is full.
   const holders = sql`
-    select coalesce(a.subject_id, a.id), a.id, a.name, a.phone_sealed, holder.path, holder.roles,
+    select coalesce(a.subject_id, a.id), a.id, a.name, a.phone_sealed, holder.path, array(select distinct p.role ${postsOfAccount} order by 1),
       case when ${isInUse} then 'IN_USE' end, ${isPrivileged},
       not ${isContributorSql({ accounts: [ctx.account.id] })} and ${hasAllPostsInScope}, false
-    from holder join platform.account a on a.id = holder.account_id where a.closed_at is null`
+    from (select id, path from place where ${within.covers(sql`path`)} and ${isPlaceOfChosen} order by path offset 0) holder
+    cross join lateral (select p.id, p.account_id from platform.post p where p.node_id = holder.id and ${isListedPost} offset 0) held
+    cross join lateral (select * from platform.account a where a.id = held.account_id and a.closed_at is null offset 0) a
+    where not exists (select ${postsOfAccount} and p.id <> held.id and (place.path, p.id) < (holder.path, held.id) offset 0)`
   const members = sql`
     select m.id, a.id, m.name, m.phone_sealed, m.path, '{MEMBER}'::text[],
       case when m.phone_hash is null then 'NO_PHONE'
@@ -94,7 +115,7 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
     where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
       and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)`
   // Each kind of person has its own limit, so that a province's members are read in index order and not sorted.
-  const firstOf = (candidates: RawBuilder<unknown>) => sql`(select * from (
+  const firstOf = (candidates: RawBuilder<unknown>) => sql`(select person.* from (
     select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.privileged, c.in_reach, c.can_link,
       c.privileged and not (k.approved is true and ${ctx.post.node.parentId === null}::boolean and ${hasSoleApprover}) as needs_approval,
       coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
@@ -102,20 +123,16 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
         when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.privileged) then 'ISSUED'
         else 'LAPSED' end) as state
     from (${candidates}) c (id, account_id, name, phone_sealed, path, roles, blocked, privileged, in_reach, can_link)
-    left join activation.code k on k.person_id = c.id) person where ${where} order by path, id limit ${limit})`
+    left join activation.code k on k.person_id = c.id) person, (select ${sql.lit(candidates === holders)} as holds_post) kind
+    where ${isChosen} and ${where} order by path, id limit ${limit})`
   return ctx.query(sql<Person>`
-    with place as (
+    with place as not materialized (
       select id, path, county, short_name as name from organisations.organisation where ${ctx.scope.covers(sql`path`)}
       union all
       select id, path, county, name from agencies.agency where ${seesAgencies(ctx)} and ${ctx.scope.covers(sql`path`)}),
-    holder as (
-      select p.account_id, min(place.path) as path, coalesce(array_agg(distinct p.role), '{}') as roles
-      from platform.post p join place on place.id = p.node_id
-      where ${isCurrent} and ${within.covers(sql`place.path`)} and (${readsMembers} or p.role <> all(${ofMembership}::text[]))
-      group by p.account_id),
-    -- Places have no index here, so join them to one page only.
     page as materialized (${firstOf(holders)} union all ${firstOf(members)} order by path, id limit ${limit})
-    select page.*, place.name as place_name, place.county from page join place on place.path = page.path order by page.path, page.id`)
+    select page.*, place.name as place_name, place.county from page
+    cross join lateral (select * from place where place.path = page.path offset 0) place order by page.path, page.id`)
 }
 
 export function presentPerson({ secrets }: Services, person: Person): z.output<typeof ActivationPerson> {

@@ -2,7 +2,7 @@
 import { defaultValidDays, issueActivationCodes, maxCodesAtOnce } from '#contract/administration/activation'
 import { holds } from '#contract/roles'
 import type { PhoneChangeHooks } from '#modules/directory/members'
-import { DomainError, put, requireRecentAuth, sql, type TaskSource } from '#platform'
+import { type Context, DomainError, findFewIds, put, requireRecentAuth, sql, type TaskSource } from '#platform'
 import { issueCodes, markReset } from './issue.ts'
 import { awaitsApproval, listPeople } from './people.ts'
 
@@ -11,6 +11,9 @@ const duePeople = sql`select person_id from activation.code where is_due and exp
 
 /** SQL: a condition for `listPeople`. The person needs a code for their new number, and the caller may issue it. */
 export const needsCodeForNewPhone = sql<boolean>`id = any(array(${duePeople})) and state = 'LAPSED' and in_reach`
+
+/** @returns the people who got a new number and no code yet, or undefined if they are many */
+export const findDueIds = (ctx: Context): Promise<string[] | undefined> => findFewIds(ctx, duePeople)
 
 export const phoneChangeHooks: PhoneChangeHooks = {
   async record(ctx, { outgoing }, members) {
@@ -26,7 +29,7 @@ export const phoneChangeHooks: PhoneChangeHooks = {
     for (const post of ctx.account.posts.filter(({ role }) => holds(role, 'propose:post'))) {
       const activation = await ctx
         .as({ ...ctx.caller, post }, async (issuer) => {
-          const people = await listPeople(issuer, post.node, sql`id = ${memberId} and ${needsCodeForNewPhone} and not needs_approval`, 1)
+          const people = await listPeople(issuer, post.node, sql`${needsCodeForNewPhone} and not needs_approval`, 1, [memberId])
           if (people.length === 0) return undefined
           requireRecentAuth(ctx.account)
           return issueCodes(issuer, services, { personIds: [memberId], validDays: defaultValidDays })
@@ -45,12 +48,15 @@ export const phoneChangeHooks: PhoneChangeHooks = {
 /** One task for an issuer while members in their reach wait for a code. */
 export const listPhoneChangeTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || !holds(post.role, 'propose:post') || (await ctx.find(sql`${duePeople} limit 1`)) === undefined) return []
+  if (post === null || !holds(post.role, 'propose:post')) return []
+  const ids = await findDueIds(ctx)
+  if (ids?.length === 0) return []
   const { length } = await listPeople(
     ctx,
     post.node,
     sql`${needsCodeForNewPhone} and not ${awaitsApproval(issueActivationCodes)}`,
     maxCodesAtOnce,
+    ids,
   )
   if (length === 0) return []
   return [

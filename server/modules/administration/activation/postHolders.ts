@@ -7,7 +7,7 @@ import { awaitsApproval, hasSoleApprover, isInUse, listPeople, topApprovers } fr
 import { needsCodeForNewPhone } from './phoneChanges.ts'
 
 /** SQL: a condition for `listPeople`. The person holds a post and needs a code that the caller may issue. New numbers have their own task. */
-export const needsCodeForPost = sql<boolean>`account_id is not null and not (roles <@ ${ofMembership}::text[])
+export const needsCodeForPost = sql<boolean>`holds_post and not (roles <@ ${ofMembership}::text[])
   and state in ('NOT_ISSUED', 'LAPSED') and in_reach and not (${needsCodeForNewPhone})`
 
 /** One task for an issuer while post holders in their reach wait for a code. */

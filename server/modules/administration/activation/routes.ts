@@ -17,10 +17,11 @@ import {
   invalidCursor,
 } from '#platform'
 import { activate } from './activate.ts'
+import { findCandidates } from './candidates.ts'
 import { issueCodes, reset } from './issue.ts'
 import { link } from './link.ts'
 import { getPlace, listPeople, presentPerson, seesAgencies } from './people.ts'
-import { needsCodeForNewPhone } from './phoneChanges.ts'
+import { findDueIds, needsCodeForNewPhone } from './phoneChanges.ts'
 import { needsCodeForPost } from './postHolders.ts'
 
 const placesShown = 15
@@ -38,9 +39,11 @@ async function list(
   services: Services,
   { placeId, q, state, reason, cursor, limit }: QueryOf<typeof contract.listActivationPeople>,
 ) {
+  const place = await getPlace(ctx, services, placeId)
   const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}
-    and ${reason === undefined ? sql`true` : reasons[reason]}`
-  const people = await listPeople(ctx, await getPlace(ctx, services, placeId), where, limit + 1)
+    and ${state === 'IN_USE' ? sql`holds_post` : sql`true`} and ${reason === undefined ? sql`true` : reasons[reason]}`
+  const ids = reason === 'PHONE_CHANGED' ? await findDueIds(ctx) : await findCandidates(ctx, place, q, state)
+  const people = await listPeople(ctx, place, where, limit + 1, ids)
   const { items, next } = pageBy(people, limit, ({ path, id }) => `${path}~${id}`)
   const approved = (await listApproved(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {
     const { body } = JSON.parse(services.secrets.open(askedSealed)) as { body: BodyOf<typeof contract.issueActivationCodes> }

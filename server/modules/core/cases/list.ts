@@ -6,6 +6,7 @@ import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
 import {
   type Context,
+  findFewIds,
   isDay,
   isId,
   isContributorSql,
@@ -253,6 +254,7 @@ export async function listOfficeCases(
     sql` and `,
   )
   const page = { day, id, filters, limit }
+  const procedureCodes = procedure !== undefined ? [procedure] : system === undefined ? undefined : kindsOfSystem(system)
   // These filters have their own indexes, and match fewer cases than a large office has.
   const isNarrow = about !== undefined || (area !== undefined && !area.endsWith('000'))
   // A department has no lower levels.
@@ -278,7 +280,7 @@ export async function listOfficeCases(
             select ${columns}, k.due_on as due, t.since::text as key,
               (select min(b.due_at) from cases.turn b where b.county = k.county and b.case_id = k.id
                 and b.done_on is null and b.stands = k.state and b.due_on = k.due_on) as due_at
-            from cases.turn t ${joinCase(filters)} where t.node_id = ${node.id} and t.first
+            from cases.turn t ${joinCase(filters)} where t.node_id = ${node.id} and t.first and ${await narrowToProcedures(ctx, procedureCodes)}
               and ${day === undefined ? sql`true` : sql`(t.since, t.case_id) < (${day}::date, ${id}::uuid)`}
             order by t.since desc, t.case_id desc limit ${limit + 1}`)
   const pageRows =
@@ -300,6 +302,12 @@ export async function listOfficeCases(
     }),
     next: last === undefined ? null : `${last.key}~${last.id}`,
   }
+}
+
+/** SQL: a condition on turn `t` that spares a large office from loading all its cases to find those of a rare procedure. */
+async function narrowToProcedures(ctx: Context, codes: readonly string[] | undefined): Promise<RawBuilder<unknown>> {
+  const ids = codes && (await findFewIds(ctx, sql`select id from cases.case k where ${isOfProcedure(codes)}`))
+  return ids === undefined ? sql`true` : sql`t.case_id = any(${ids}::uuid[])`
 }
 
 interface Page {
