@@ -88,9 +88,11 @@ export async function countByDay(ctx: Context, node: Node, { month, ...filter }:
   const from = byTitle
     ? sql`${weeksWithGatherings(inRange, 'soonest')} cross join lateral ${candidatesInWeek(node, filter.q)}`
     : sql`meetings.gathering g`
+  // The top has every gathering. Without the condition it reads the index by time, instead of searching under each path.
+  const isWholeTree = node.parentId === null && !isMemberOrGuest(ctx)
   return ctx.query(sql<{ day: string; count: number }>`
     select (g.planned_start at time zone 'Asia/Shanghai')::date as day, count(*)::int as count
-    from ${from} where ${sql.join([inScope, ...inRange, ...filters], sql` and `)} group by 1 order by 1`)
+    from ${from} where ${sql.join([...(isWholeTree ? [] : [inScope]), ...inRange, ...filters], sql` and `)} group by 1 order by 1`)
 }
 
 /** Gatherings of this node and below, newest first, paged by (start, id). */
