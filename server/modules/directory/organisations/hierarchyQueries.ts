@@ -61,10 +61,10 @@ export const selectAncestryByMonth = (among: RawBuilder<unknown> | undefined): R
     select c.*, lag(c.adds_to) over (partition by c.organisation_id order by c.since) as before from climbed c where c.above is null) p
   where before is distinct from adds_to`
 
-/** SQL: the IDs of this organisation and all its past and present descendants, including dissolved ones. */
-export const selectPastAndPresentSubtreeIds = (organisationId: string): RawBuilder<unknown> => sql`
+/** SQL: the IDs of these organisations and all their past and present descendants, including dissolved ones. */
+export const selectPastAndPresentSubtreeIds = (organisationIds: string | readonly string[]): RawBuilder<unknown> => sql`
   with recursive below as (
-    select ${organisationId}::uuid as id
+    select unnest(${[organisationIds].flat()}::uuid[]) as id
     union select a.organisation_id from below b join organisations.affiliation a on a.parent_id = b.id)
   select id from below`
 

@@ -114,7 +114,8 @@ export const rollupsProjection: Projection = {
       ctx,
       events.flatMap(({ type, nodeId }) => (type === 'organisations.organisation.removed' ? [nodeId] : [])),
     )
-    for (const event of events) if (treeEvents.has(event.type)) await reindexHappenings(ctx, await syncSubtreeAncestors(ctx, event.nodeId))
+    const placed = events.flatMap(({ type, nodeId }) => (treeEvents.has(type) ? [nodeId] : []))
+    if (placed.length > 0) await reindexHappenings(ctx, await syncSubtreeAncestors(ctx, placed))
     await recountRollups(ctx, await findAffectedPeriods(ctx, events), countSignIns(ctx, events))
     await recordHappenings(ctx, events)
   },

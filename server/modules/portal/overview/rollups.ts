@@ -137,11 +137,11 @@ async function syncAncestorsOf(ctx: Context, ids: readonly string[]): Promise<vo
 }
 
 /**
- * Updates the stored ancestors of an organisation and of all its current and former descendants.
+ * Updates the stored ancestors of these organisations and of all their current and former descendants.
  * @returns the ids whose ancestors changed
  */
-export const syncSubtreeAncestors = (ctx: Context, organisationId: string): Promise<string[]> =>
-  syncAncestors(ctx, selectPastAndPresentSubtreeIds(organisationId))
+export const syncSubtreeAncestors = (ctx: Context, organisationIds: readonly string[]): Promise<string[]> =>
+  syncAncestors(ctx, selectPastAndPresentSubtreeIds(organisationIds))
 
 /**
  * Updates `overview.place` from the records, and moves each period's counts from the old ancestors to the new ones. Unchanged periods are
@@ -197,7 +197,7 @@ export async function deleteRollupsOf(ctx: Context, ids: readonly string[]): Pro
 export async function moveRekeyedRollups(ctx: Context, rekeyed: readonly { id: string; path: string; oldCounty: string }[]): Promise<void> {
   if (rekeyed.length === 0) return
   const paths = new Set(rekeyed.map(({ path }) => path))
-  for (const { id, path } of rekeyed) if (!superiorPaths(path).some((above) => paths.has(above))) await syncSubtreeAncestors(ctx, id)
+  for (const { id, path } of rekeyed) if (!superiorPaths(path).some((above) => paths.has(above))) await syncSubtreeAncestors(ctx, [id])
   // If the old key has an `overview.place` row again, the change was reverted meanwhile.
   await ctx.query(sql`
     delete from overview.own o using unnest(${rekeyed.map(({ oldCounty }) => oldCounty)}::text[], ${rekeyed.map(({ id }) => id)}::uuid[]) as k(county, id)
