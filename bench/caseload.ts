@@ -6,21 +6,10 @@
 import { randomUUID } from 'node:crypto'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { type EntryRow, createCaseKey, encryptAnswers, packEntries } from '#modules/core/cases'
-import {
-  type Context,
-  createHookRegistry,
-  createSessionToken,
-  openPool,
-  readSecrets,
-  type Services,
-  sql,
-  transact,
-  withHooks,
-} from '#platform'
+import { type Context, createSessionToken, readSecrets, type Services, sql, transact } from '#platform'
 import type { Answers } from '#procedures'
 import { checkCharacter, ruleInteger, nationalDefault } from '#rules'
-import { modules } from '../server/modules.ts'
-import type { BenchEnvironment } from './environment.ts'
+import { type BenchEnvironment, openOwnerPool } from './environment.ts'
 import { bulkLoad } from './province.ts'
 
 const msPerDay = 86_400_000
@@ -32,7 +21,7 @@ const batchSize = 2000
  * @returns the duration in seconds, or 0 if cases existed
  */
 export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' | 'dataDir'>, cases: number, years = 10): Promise<number> {
-  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  const pool = openOwnerPool(url)
   const began = performance.now()
   try {
     return await transact(pool, async (ctx) => {

@@ -2,7 +2,7 @@
 import { chmod, mkdir, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { migrate, migrationFolders } from '#platform'
+import { createHookRegistry, migrate, migrationFolders, openPool, type Pool, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 import { startPostgres } from '../server/postgres.ts'
 
@@ -36,3 +36,6 @@ export async function createBenchEnvironment(persistentDir?: string): Promise<Be
     },
   }
 }
+
+/** Opens one connection for generating data: as the owner, with the modules' hooks, and with an hour for each statement. */
+export const openOwnerPool = (url: string): Pool => withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))

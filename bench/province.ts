@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { areas, listAreasOfLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
-import { type Context, createHookRegistry, openPool, type RawBuilder, sql, transact, withHooks } from '#platform'
-import { modules } from '../server/modules.ts'
+import { type Context, type RawBuilder, sql, transact } from '#platform'
 import { withConnection } from '../server/postgres.ts'
+import { openOwnerPool } from './environment.ts'
 
 export interface ProvinceSize {
   /** Branches under the committees of the townships, at most ten in a village. */
@@ -21,7 +21,7 @@ const branchNames = ['党支部', '第一党支部', '第二党支部', '第三�
  * @returns the duration of each step that ran, in seconds
  */
 export async function buildProvince(url: string, size: ProvinceSize): Promise<{ step: string; seconds: number }[]> {
-  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  const pool = openOwnerPool(url)
   const timings: { step: string; seconds: number }[] = []
   const steps: [step: string, table: string, work: (ctx: Context) => Promise<unknown>][] = [
     ['areas', 'areas.area', (ctx) => areas.seed?.(ctx, {} as never) ?? Promise.resolve()],
@@ -54,7 +54,7 @@ export const deleteUnusedVillages = (url: string): Promise<unknown> =>
 
 /** Updates the visibility map and statistics as autovacuum eventually would, then flushes pending writes to disk. */
 export async function vacuum(url: string): Promise<void> {
-  const pool = openPool(url, 'owner', 1, 3_600_000)
+  const pool = openOwnerPool(url)
   const client = await pool.connect()
   await client.query('vacuum analyze')
   await client.query('checkpoint')

@@ -12,7 +12,7 @@
  *   --prof <folder>  writes a CPU profile of the server there
  */
 import { parseArgs } from 'node:util'
-import { createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
+import { sql, transact } from '#platform'
 import { modules } from '../server/modules.ts'
 import { measureBurst } from './burst.ts'
 import { addCallers } from './callers.ts'
@@ -24,7 +24,7 @@ import { LoadGenerator, type LoadResult } from './load.ts'
 import { getPostmasterPid } from './cpuTime.ts'
 import { median, type Comparison, medianRate, medianRatio } from './comparison.ts'
 import { measureDay } from './day/day.ts'
-import { createBenchEnvironment } from './environment.ts'
+import { createBenchEnvironment, openOwnerPool } from './environment.ts'
 import { buildProvince, vacuum } from './province.ts'
 import { residentMegabytes, startBaseline, startServer } from './server.ts'
 import { ProjectionMonitor } from './projectionMonitor.ts'
@@ -151,7 +151,7 @@ try {
 /** Fills the projections from the records as a first start does, and marks all existing events as processed. */
 async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt: number }[]> {
   if (!needed) return []
-  const pool = withHooks(openPool(environment.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  const pool = openOwnerPool(environment.url)
   const done: { name: string; rebuilt: number }[] = []
   for (const projection of projections) {
     const { name, refills } = projection

@@ -1,6 +1,6 @@
 /** Generates the province of the day benchmark. Each step runs once for a data folder. */
 import { analytics, assertSubjectsReady, subjects } from '#modules/data/analytics'
-import { type App, type Context, createHookRegistry, markEventsRead, openPool, readSecrets, sql, transact, withHooks } from '#platform'
+import { type App, type Context, markEventsRead, readSecrets, sql, transact } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { modules } from '../../server/modules.ts'
@@ -8,7 +8,7 @@ import { runJobToEnd } from '../../server/test/harness/passTime.ts'
 import { secondsSince } from '../api.ts'
 import { replacePlaceholders } from '../callers.ts'
 import { buildCases } from '../caseload.ts'
-import type { BenchEnvironment } from '../environment.ts'
+import { type BenchEnvironment, openOwnerPool } from '../environment.ts'
 import { openApp } from '../installation.ts'
 import { buildProvince, type ProvinceSize, vacuum } from '../province.ts'
 import { buildReports } from '../reportData.ts'
@@ -26,7 +26,7 @@ type Step = [name: string, work: () => Promise<unknown>]
 const projections = modules.flatMap((module) => module.projections ?? [])
 
 async function asOwner<T>(url: string, work: (ctx: Context) => Promise<T>): Promise<T> {
-  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  const pool = openOwnerPool(url)
   return transact(pool, work).finally(() => pool.end())
 }
 

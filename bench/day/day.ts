@@ -50,7 +50,7 @@ async function resumeClock(app: App): Promise<void> {
   if (last !== null) setClock(new Date(Math.max(Date.now(), Date.parse(last))))
 }
 
-/** Records the pages without a worker, and keeps them until the pages are built anew. */
+/** Records the pages without a worker, and keeps them until the pages are built again. */
 async function loadPages({ dataDir, url }: BenchEnvironment, users: readonly DayUser[]): Promise<RecordedPage[]> {
   const dist = await buildPages()
   const build = (await readFile(join(dist, '.stamp'), 'utf8')).slice(0, 16)

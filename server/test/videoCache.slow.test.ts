@@ -86,7 +86,7 @@ describe.skipIf(!hasNginx)('behind nginx', () => {
     }
   })
 
-  test('a video that was transcoded anew is not served from the old cache', async () => {
+  test('a video that was transcoded again is not served from the old cache', async () => {
     for (let version = 0; version < 2; version++) {
       const content = await storeRendition()
       expect((await fetchVideo(editor, '0-999')).body).toEqual(content.subarray(0, 1000))

@@ -38,7 +38,7 @@ async function listYears(ctx: Context, memberIds: readonly string[]): Promise<st
 
 /** Implements `Subject.facts`. A class counts on its last day in each year. */
 export const selectStudyFacts: Subject['facts'] = async (nodes, { ctx, county, secrets }) => {
-  // Otherwise `members.roster` is planned anew for each branch, which takes ten times as long as reading it.
+  // Otherwise `members.roster` is planned again for each branch, which takes ten times as long as reading it.
   await ctx.query(sql`set local plan_cache_mode = force_generic_plan`)
   const members = await ctx.query(sql<{ person: string; node: string }>`
     select m.id as person, t.organisation_id as node from members.tally t cross join members.roster(t.county, t.path, null, ${dayOf(ctx.now)}) r
