@@ -304,7 +304,9 @@ describe('a question is refused', () => {
       isPublic: true,
       timeLimitMilliseconds: 0,
     }
-    await expect(answerQuestion(asker, Question.parse(members()))).rejects.toMatchObject({ code: 'QUERY_TOO_SLOW' })
+    // No other test asks this, so its result is not cached.
+    const question = Question.parse(members({ dimensions: ['education', 'ethnicity', 'sector'] }))
+    await expect(answerQuestion(asker, question)).rejects.toMatchObject({ code: 'QUERY_TOO_SLOW' })
   })
 })
 

@@ -20,13 +20,14 @@ import { TimeLimitError, withDuckDb } from '../store/duckdb.ts'
 import { cacheFactFiles, type FactLocation, factsFolder } from '../store/factFiles.ts'
 import { discardDatasetOf, findPartitionFiles, type PartitionFiles, readFreshness, requestBuild } from '../store/partitions.ts'
 import { listUnitValues } from '../units.ts'
-import { type AggregateRow, aggregateSql, type ChosenUnits, createScopeSql } from './buildSql.ts'
+import { type AggregateRow, aggregateSql, type ChosenUnits, createScopeSql, selectCountiesSql } from './buildSql.ts'
 import { type ComparedPeriod, type CoverageRow, coverageSql, createComparabilityCheck, planComparison } from './comparisons.ts'
 import { withEarners } from './earners.ts'
 import { createFigureReader, keysOf } from './figures.ts'
 import { Grid } from './grid.ts'
 import { withNoise } from './noise.ts'
 import { type BaseMetric, describeMetric, listBaseMetrics, type Plan, planQuestion } from './plan.ts'
+import { ResultCache } from './resultCache.ts'
 import { applySelection } from './selection.ts'
 
 /** Who asks, and where the files are. */
@@ -106,6 +107,16 @@ interface Aggregates {
   coverage: CoverageRow[]
 }
 
+/** Each cache takes up to about 20 MB. */
+const maxCachedRows = 100_000
+const countyCache = new ResultCache<{ county: string }[]>(maxCachedRows, ({ length }) => length)
+const aggregateCache = new ResultCache<Aggregates>(
+  maxCachedRows,
+  ({ periods, unitIds, coverage }) => periods.flat().length + unitIds.length + coverage.length,
+)
+
+const noRows = sql<never>`select 1 where false`
+
 /** @throws DomainError TOO_MANY_CELLS */
 async function aggregate(
   location: FactLocation,
@@ -114,25 +125,34 @@ async function aggregate(
 ): Promise<Aggregates> {
   await cacheFactFiles(location, [...placeFiles.values()])
   const counted = [{ shift: 0 }, ...compared]
+  const empty: Aggregates = { periods: counted.map(() => []), unitIds: [], coverage: [] }
+  if (placeFiles.size === 0) return empty
   return withDuckDb(async (run) => {
-    if (placeFiles.size === 0) return { periods: counted.map(() => []), unitIds: [], coverage: [] }
-    await run(createScopeSql([...placeFiles.values()], scope.focus.id, plan, chosen))
-    const counties = await run(sql<{ county: string }>`select distinct county from scope`)
-    const units = await run(sql<{ id: string }>`
-      select distinct unit::varchar as id from scope where unit is not null and since <= ${plan.months.until} and until > ${plan.months.from}`)
-    const files = counties.flatMap(({ county }) => factFiles.get(county) ?? [])
-    await cacheFactFiles(location, files)
+    const selectCounties = selectCountiesSql([...placeFiles.values()].toSorted(), scope.focus.id, chosen)
+    const counties = await countyCache.get([selectCounties], () => run(selectCounties))
+    if (counties.length === 0) return empty
+    const filesOf = (partitions: PartitionFiles) => counties.flatMap(({ county }) => partitions.get(county) ?? [])
+    const files = filesOf(factFiles)
     const limit = Math.floor(questionLimits.cells / plan.metricKeys.length) + 1
-    const periods: AggregateRow[][] = []
-    for (const period of counted) {
-      const rows =
-        files.length === 0 ? [] : await run(aggregateSql(files, plan, { ...period, metrics: [...baseMetrics.values()], limit, noiseSeed }))
-      if (rows.length === limit) throw tooManyCells()
-      periods.push(rows)
-    }
     const longestShift = Math.max(...counted.map(({ shift }) => shift))
-    const coverage = files.length === 0 || compared.length === 0 ? [] : await run(coverageSql(files, plan, longestShift))
-    return { periods, unitIds: units.map(({ id }) => id), coverage }
+    const createScope = createScopeSql(filesOf(placeFiles), scope.focus.id, plan, chosen)
+    const selectUnits = sql<{ id: string }>`
+      select distinct unit::varchar as id from scope where unit is not null and since <= ${plan.months.until} and until > ${plan.months.from}`
+    const selectPeriods = counted.map((period) =>
+      files.length === 0 ? noRows : aggregateSql(files, plan, { ...period, metrics: [...baseMetrics.values()], limit, noiseSeed }),
+    )
+    const selectCoverage = files.length === 0 || compared.length === 0 ? noRows : coverageSql(files, plan, longestShift)
+    return aggregateCache.get([createScope, selectUnits, ...selectPeriods, selectCoverage], async () => {
+      await cacheFactFiles(location, files)
+      await run(createScope)
+      const periods: AggregateRow[][] = []
+      for (const selectPeriod of selectPeriods) {
+        const rows = await run(selectPeriod)
+        if (rows.length === limit) throw tooManyCells()
+        periods.push(rows)
+      }
+      return { periods, unitIds: (await run(selectUnits)).map(({ id }) => id), coverage: await run(selectCoverage) }
+    })
   }, milliseconds)
 }
 

@@ -26,6 +26,17 @@ function unitOf(level: string | undefined, only: readonly Unit[]): RawBuilder<un
   return sql`case when ${levelPosition} is not null then ancestors[greatest(position, ${levelPosition})] end`
 }
 
+/** The rows of `places` at or below `focusId`, each with the `position` of the focus among its ancestors. */
+function placesBelow(placeFiles: readonly string[], focusId: string, { only, except }: ChosenUnits): RawBuilder<unknown> {
+  const conditions = [sql`position is not null`, ...except.map((unit) => sql`not ${isBelow(unit)}`)]
+  if (only.length > 0) conditions.push(sql`(${sql.join(only.map(isBelow), sql` or `)})`)
+  return sql`(select *, list_position(ancestors, ${focusId}::uuid) as position from ${readParquet(placeFiles)}) where ${sql.join(conditions, sql` and `)}`
+}
+
+/** Lists the counties whose files a question needs. */
+export const selectCountiesSql = (placeFiles: readonly string[], focusId: string, chosen: ChosenUnits): RawBuilder<{ county: string }> =>
+  sql`select distinct county from ${placesBelow(placeFiles, focusId, chosen)} order by county`
+
 /**
  * Creates the table `scope`: each node that stood at or below `focusId`, with the months in which it did and the unit that it counts for.
  * A node has one row for any month, so a unit that was moved or merged is counted once.
@@ -34,13 +45,10 @@ export function createScopeSql(
   placeFiles: readonly string[],
   focusId: string,
   { dimensions }: Plan,
-  { only, except }: ChosenUnits,
+  chosen: ChosenUnits,
 ): RawBuilder<unknown> {
-  const conditions = [sql`position is not null`, ...except.map((unit) => sql`not ${isBelow(unit)}`)]
-  if (only.length > 0) conditions.push(sql`(${sql.join(only.map(isBelow), sql` or `)})`)
-  return sql`
-    create temp table scope as select node, county, month as since, until, (${unitOf(dimensions.find(({ kind }) => kind === 'unit')?.key, only)})::uuid as unit
-    from (select *, list_position(ancestors, ${focusId}::uuid) as position from ${readParquet(placeFiles)}) where ${sql.join(conditions, sql` and `)}`
+  const unit = unitOf(dimensions.find(({ kind }) => kind === 'unit')?.key, chosen.only)
+  return sql`create temp table scope as select node, month as since, until, (${unit})::uuid as unit from ${placesBelow(placeFiles, focusId, chosen)}`
 }
 
 /** The age or standing in completed years at the end of the month in which the fact is counted. */
