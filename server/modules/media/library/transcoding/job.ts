@@ -5,6 +5,7 @@ import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type Context,
   DomainError,
@@ -138,6 +139,9 @@ export const transcodeJob = (services: Services): Job => ({
   name: 'library.transcode',
   long: true,
   async steps(within, { id, run }) {
+    const shutdown = shutdowns.get(services)?.signal ?? new AbortController().signal
+    // The worker stops after the last requests have ended, and then queues the job again.
+    if (shutdown.aborted) return sleep(pollMilliseconds, 'again' as const)
     // Cancelling, trimming or deleting the asset ends this run.
     const isCurrent = sql`id = ${id} and run = ${run} and state in ('QUEUED', 'TRANSCODING')`
     const asset = await within((ctx) =>
@@ -157,7 +161,7 @@ export const transcodeJob = (services: Services): Job => ({
     const timer = setInterval(() => void report().catch(() => {}), pollMilliseconds)
     try {
       if (asset.starts > maxStarts) throw refusal('interrupted')
-      const signal = AbortSignal.any([outdated.signal, shutdowns.get(services)?.signal ?? outdated.signal])
+      const signal = AbortSignal.any([outdated.signal, shutdown])
       const result = await processAsset(within, services, asset, { folder, signal, onProgress: (value) => (percent = value) })
       await within(async (ctx) => {
         const current = await ctx.find(sql<AssetRecord>`select * from library.asset where ${isCurrent} for update`)
@@ -165,9 +169,10 @@ export const transcodeJob = (services: Services): Job => ({
       })
     } catch (error) {
       if (outdated.signal.aborted) return
-      if (isStorageUnavailable(error)) {
+      if (shutdown.aborted || isStorageUnavailable(error)) {
         // The file is not at fault, so this start does not count. The queue runs the job again.
         await within((ctx) => ctx.query(sql`update library.asset set state = 'QUEUED', starts = starts - 1 where ${isCurrent}`))
+        if (shutdown.aborted) return 'again'
         throw error
       }
       const failure = (error as NodeJS.ErrnoException).code === 'ENOSPC' ? refusal('diskFull') : error
