@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { findProgram } from '#platform'
+import { findProgram, getSandboxState } from '#platform'
 import { tryFfmpeg } from './ffmpeg.ts'
 import { tryLibreOffice } from './libreOffice.ts'
 import { assertDataFolder } from './storage.ts'
@@ -23,11 +23,11 @@ afterEach(() => {
 })
 
 /** Runs the command without outside programs. @param faults by a part of a library's path: the code that runs instead of loading it */
-function runDoctor(faults: Record<string, string>): Promise<string> {
+function runDoctor(faults: Record<string, string>, settings = {}): Promise<string> {
   const checks = Object.entries(faults).map(([name, code]) => `if (path.includes('${name}')) ${code};`)
   const preload = join(folder, 'faults.cjs')
   writeFileSync(preload, `const load = process.dlopen; process.dlopen = (module, path) => { ${checks.join('')} return load(module, path) }`)
-  const env = { PATH: folder, DATA_DIR: folder, NODE_OPTIONS: `--require ${JSON.stringify(preload)}` }
+  const env = { ...settings, PATH: folder, DATA_DIR: folder, NODE_OPTIONS: `--require ${JSON.stringify(preload)}` }
   return new Promise((done) =>
     execFile(process.execPath, [join(import.meta.dirname, '../cli/doctor.ts')], { env }, (_error, output) => done(output)),
   )
@@ -81,4 +81,25 @@ test('the folder of uploads is written to, and nothing is left in it', async () 
   mkdirSync(join(folder, 'files'))
   await assertDataFolder(folder)
   expect(readdirSync(folder, { recursive: true })).toEqual(['files'])
+})
+
+test('every subfolder that cannot be written is named with what needs it', async () => {
+  for (const name of ['transcoding', 'analytics']) writeFileSync(join(folder, name), '')
+  await expect(assertDataFolder(folder)).rejects.toThrow(/transcoding fails[^]*the data centre is not updated/)
+})
+
+test('a LibreOffice that does not start is not blamed on the sandbox', async () => {
+  const before = await getSandboxState()
+  installProgram('soffice', 'echo "error while loading shared libraries: libXinerama.so.1" >&2; exit 127')
+  await tryLibreOffice()
+  expect(printed).toMatch(/is installed but fails[^]*libXinerama/)
+  expect(await getSandboxState()).toBe(before)
+})
+
+test.each([
+  [{ HOST: '::1', TRUSTED_PROXIES: '127.0.0.1' }, /the proxy connects from ::1; add it to TRUSTED_PROXIES/],
+  [{ HOST: '[::1]' }, /HOST: must be .* without brackets/],
+  [{ NODE_ENV: 'production' }, /doctor-\w+ has none.*check DATA_DIR/],
+])('the settings %j get their remedy', async (settings, remedy) => {
+  expect(await runDoctor({}, settings)).toMatch(remedy)
 })

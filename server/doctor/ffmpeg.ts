@@ -2,8 +2,9 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { hasFfmpeg, hasFilter, probe, runProgram, transcode } from '#modules/media/library'
+import { hasFilter, probe, runProgram, transcode } from '#modules/media/library'
 import { Encoder } from '#modules/media/live'
+import { findProgram } from '#platform'
 import { tryFeature } from './report.ts'
 
 const { signal } = new AbortController()
@@ -35,7 +36,8 @@ export async function tryFfmpeg(): Promise<void> {
       'FFmpeg：音视频转码 / transcoding',
       `上传的音视频无法转码，也无法直播。 / Uploads are not transcoded, and live broadcasts do not work.\n${remedy}`,
       async () => {
-        if (!hasFfmpeg()) throw new Error('PATH 中没有 ffmpeg 或 ffprobe / ffmpeg or ffprobe is not on PATH')
+        const missing = ['ffmpeg', 'ffprobe'].find((name) => findProgram(name) === undefined)
+        if (missing !== undefined) throw new Error(`PATH 中没有 ${missing} / ${missing} is not on PATH`)
         clip = await createClip(folder)
         await transcode(await probe(clip, signal), null, { folder, signal, onProgress() {} })
       },

@@ -53,14 +53,14 @@ async function checkStoredData(config: Config): Promise<void> {
         `  下次启动将执行 ${pending} 个迁移，届时才检查角色和策略，请先备份 / the next start applies ${pending} migrations, and only then checks roles and policies; back up first`,
       )
     await check('密钥 / keys', () => assertKeysMatch(url, readSecrets(keyFile, config.dataDir), keyFile))
-    await check('上传文件目录（抽查；备份时逐个校验） / uploads (a sample is present; a backup verifies each)', () =>
+    await check('已上传的文件（抽查；备份时逐个校验） / stored files (a sample is present; a backup verifies each)', () =>
       assertFilesPresent(url, config.dataDir, config.s3),
     )
   }).finally(() => database.stop())
 }
 
 /** Settings that are valid, but probably not what a production server needs. */
-function printWarnings({ publicUrl, proxies }: Config): void {
+function printWarnings({ publicUrl, proxies, host }: Config): void {
   if (process.env['NODE_ENV'] === 'production' && (publicUrl === undefined || publicUrl.endsWith('.example')))
     console.log(
       '  PUBLIC_URL 未设置或仍为示例，请设为用户访问的地址 / PUBLIC_URL is unset or an example; set PUBLIC_URL to the address that users open',
@@ -68,6 +68,15 @@ function printWarnings({ publicUrl, proxies }: Config): void {
   if (publicUrl?.startsWith('https:') === true && proxies.length === 0)
     console.log(
       '  请将 TRUSTED_PROXIES 设为反向代理的地址，否则所有用户共用一个限流额度 / set TRUSTED_PROXIES to the proxy’s address, or all users share one rate limit',
+    )
+  // A proxy reaches a loopback address from an address of the same family.
+  else if (
+    (host === '::1' || host.startsWith('127.')) &&
+    proxies.length > 0 &&
+    proxies.every((proxy) => proxy.includes(':') !== host.includes(':'))
+  )
+    console.log(
+      `  反向代理从 ${host} 连接，请将其加入 TRUSTED_PROXIES，否则所有用户共用一个限流额度 / the proxy connects from ${host}; add it to TRUSTED_PROXIES, or all users share one rate limit`,
     )
 }
 
@@ -96,7 +105,8 @@ export async function checkInstallation(): Promise<void> {
   // The intranet has no media, courses or video rooms.
   if (settings.zone === 'intranet') return
   if (settings.video.janus === undefined) await tryVideoLibrary()
-  if (!hasTemporaryFolder) return
+  if (!hasTemporaryFolder)
+    return console.log('  没有临时目录，未检查 FFmpeg 和 LibreOffice / FFmpeg and LibreOffice are not tried without a temporary folder')
   await tryFfmpeg()
   await tryLibreOffice()
 }

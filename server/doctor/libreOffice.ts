@@ -26,12 +26,21 @@ async function assertCharactersDiffer(pdf: Buffer): Promise<void> {
 
 export async function tryLibreOffice(): Promise<void> {
   let pdf: Buffer = Buffer.alloc(0)
+  const isInstalled = findProgram('soffice') !== undefined
+  const [zh, en] = isInstalled
+    ? [
+        'LibreOffice 已安装但转换失败，请按下面的报错补装所缺的库或 libreoffice-writer。',
+        'LibreOffice is installed but fails. Install the library named below, or libreoffice-writer.',
+      ]
+    : [
+        '请安装 libreoffice-writer、libreoffice-impress 和 Noto CJK 字体。',
+        'Install libreoffice-writer, libreoffice-impress and the Noto CJK fonts.',
+      ]
   const canConvert = await tryFeature(
     'LibreOffice：Word 文件 / Word files',
-    '无法转换 .doc、.wps 和课件，用户须自行另存为 .docx 或 PDF。请安装 libreoffice-writer。\n' +
-      'Users must save .doc and .wps files as .docx, and course files as PDF. Install libreoffice-writer.',
+    `无法转换 .doc、.wps 和课件，用户须自行另存为 .docx 或 PDF。${zh}\nUsers must save .doc and .wps files as .docx, and course files as PDF. ${en}`,
     async () => {
-      if (findProgram('soffice') === undefined) throw new Error('PATH 中没有 soffice / soffice is not on PATH')
+      if (!isInstalled) throw new Error('PATH 中没有 soffice / soffice is not on PATH')
       pdf = await convertToPdf(wordFile)
     },
   )

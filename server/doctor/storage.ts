@@ -30,17 +30,31 @@ async function assertFreeSpace(folder: string): Promise<void> {
   if (free < minFreeMegabytes) throw new Error(`${folder} 所在磁盘仅剩 ${free} MB，请清理空间 / only ${free} MB are left; free some space`)
 }
 
-/** Checks the data folder, and its folder of uploads, which may be another disk. @throws Error with the remedy */
+/** The folders that the server creates in the data folder, with what needs each. A command that root has run may have left them to root. */
+const subfolders = [
+  ['files', '无法上传文件', 'uploads fail'],
+  ['transcoding', '音视频无法转码', 'transcoding fails'],
+  ['analytics', '数据中心无法更新', 'the data centre is not updated'],
+  ['video', '视频会议无法保存状态', 'video rooms cannot save their state'],
+  ['logs', '无法写入访问日志', 'the access log is not written'],
+] as const
+
+/** Checks the data folder and its subfolders, each of which may be another disk. @throws Error with the remedy for each faulty folder */
 export async function assertDataFolder(dataDir: string): Promise<void> {
   await assertWritable(
     dataDir,
     '请检查 DATA_DIR，新安装请运行 npm run setup / is missing or not writable; check DATA_DIR, or run npm run setup for a new installation',
   )
   await assertFreeSpace(dataDir)
-  const uploads = join(dataDir, 'files')
-  if (!existsSync(uploads)) return
-  await assertWritable(uploads, '无法上传文件，请检查其属主和挂载 / is not writable, so uploads fail; check its owner and its mount')
-  await assertFreeSpace(uploads)
+  const faults: string[] = []
+  for (const [name, zh, en] of subfolders) {
+    const folder = join(dataDir, name)
+    if (!existsSync(folder)) continue
+    await assertWritable(folder, `${zh}，请检查其属主和挂载 / is not writable, so ${en}; check its owner and its mount`)
+      .then(() => assertFreeSpace(folder))
+      .catch((error: Error) => faults.push(error.message))
+  }
+  if (faults.length > 0) throw new Error(faults.join('\n'))
 }
 
 /** @throws Error with the remedy */

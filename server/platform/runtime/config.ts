@@ -22,7 +22,10 @@ const Environment = z.object({
     .transform(Number)
     .pipe(z.number().max(65535, 'must be a number from 0 to 65535'))
     .optional(),
-  HOST: z.string().min(1).default('127.0.0.1'),
+  HOST: z
+    .string()
+    .regex(/^[^[\]\s/]+$/, 'must be a host name or an address without brackets, such as 127.0.0.1 or ::1')
+    .default('127.0.0.1'),
   MEMORY_DIR: z.string().min(1).optional(),
   DATABASE_URL: DatabaseUrl.optional(),
   STANDBY_DATABASE_URL: DatabaseUrl.optional(),
@@ -279,7 +282,8 @@ export function readConfig(environment: Record<string, string | undefined>, { is
   const keyFile = findKeyFile(variables)
   if (production && keyFile === undefined) {
     throw new Error(
-      'NODE_ENV=production 需要密钥文件：请先运行 npm run setup，或用 KEY_FILE 指明 / production needs a key file: run npm run setup first, or name it with KEY_FILE',
+      `NODE_ENV=production 需要密钥文件，${dataDirOf(variables)} 中没有。已有数据的请检查 DATA_DIR 或用 KEY_FILE 指明；新安装请运行 npm run setup\n` +
+        `production needs a key file, and ${dataDirOf(variables)} has none. With existing data, check DATA_DIR or name it with KEY_FILE; for a new installation, run npm run setup`,
     )
   }
   if (!isLocal(e.HOST) && e.PUBLIC_URL === undefined) {

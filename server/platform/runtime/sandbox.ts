@@ -69,27 +69,28 @@ export const readProgramOutput = (path: string): Promise<Buffer> =>
 
 const probes = new Map<string, Promise<boolean>>()
 
-/** Tries each program once per process. A timeout counts as success, so that a busy machine does not turn the sandbox off. */
+/** A timeout counts as success, so that a busy machine does not turn the sandbox off. */
+const canRun = (path: string, args: readonly string[]): Promise<boolean> =>
+  new Promise((done) => {
+    execFile(path, args, { env: cleanEnvironment(), timeout: probeMilliseconds }, (error) => done(error === null || error.killed === true))
+  })
+
+/** Tries each program once per process. */
 function canSandbox(bwrap: string, path: string, flag: string): Promise<boolean> {
   const key = `${bwrap}\0${path}`
-  const probe =
-    probes.get(key) ??
-    new Promise<boolean>((done) => {
-      const options = { env: cleanEnvironment(), timeout: probeMilliseconds }
-      execFile(bwrap, [...sandboxArguments(path, { niceness: 0 }), flag], options, (error) => done(error === null || error.killed === true))
-    })
+  const probe = probes.get(key) ?? canRun(bwrap, [...sandboxArguments(path, { niceness: 0 }), flag])
   probes.set(key, probe)
   return probe
 }
 
-/** `unusable`: bubblewrap is installed, but the system forbids it, or one of the installed programs does not start in it. */
+/** `unusable`: bubblewrap is installed, but the system forbids it, or a program starts only outside it. */
 export async function getSandboxState(): Promise<'active' | 'missing' | 'unusable'> {
   const bwrap = findProgram('bwrap')
   if (bwrap === undefined) return 'missing'
   // `true` tests bubblewrap itself, in case none of the programs is installed.
   for (const [program, flag] of Object.entries({ true: '--version', ...versionFlags })) {
     const path = findProgram(program)
-    if (path !== undefined && !(await canSandbox(bwrap, path, flag))) return 'unusable'
+    if (path !== undefined && !(await canSandbox(bwrap, path, flag)) && (await canRun(path, [flag]))) return 'unusable'
   }
   return 'active'
 }
