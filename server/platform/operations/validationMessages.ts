@@ -30,6 +30,8 @@ function describeIssue(issue: Issue): LocalizedText | undefined {
   if (issue.code === 'too_big') return issue.exact === true ? undefined : describeMaximum(issue)
   if (issue.code !== 'invalid_type') return undefined
   if (issue.input === undefined) return required
+  // Forms send the typed text if it is not a number.
+  if (issue.expected === 'number' && typeof issue.input === 'string') return { zh: '请填写数字。', en: 'Enter a number.' }
   return issue.expected === 'int' ? { zh: '请填写整数。', en: 'Enter a whole number.' } : undefined
 }
 
