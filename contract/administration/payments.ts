@@ -278,6 +278,29 @@ export const resolveDifferences = operation({
  * Returns a whole payment to its payer, within 365 days. Idempotent: a payment has one refund under way or done. A booked payment is
  * reversed in the ledgers once WeChat Pay confirms the refund.
  */
+const RefundedPayment = z.strictObject({
+  /** On the member's receipt, or the `reference` of a difference. */
+  transactionId: line(64),
+  /** The amount of the payment, which guards against a mistyped number. */
+  fen: z.int().min(1, '金额应大于 0 / the amount must be above 0').max(1_000_000_000),
+})
+
+export const previewRefund = operation({
+  id: 'payments.previewRefund',
+  method: 'POST',
+  path: `${ledgerPath}/refund-previews`,
+  summary: { zh: '退款前核对交易', en: 'Check a payment before refunding it' },
+  access: ledgerAccess,
+  params: idParams('organisationId'),
+  body: RefundedPayment,
+  returns: z.object({
+    paidOn: Day,
+    /** Null if the payment was not booked, or the payer's branch is outside the caller's scope. */
+    payer: z.object({ name: z.string(), organisationName: z.string(), months: z.array(z.string()) }).nullable(),
+  }),
+  fails: [...clerkErrors, 'NOT_REFUNDABLE', 'NOT_THE_AMOUNT'],
+})
+
 export const requestRefund = operation({
   id: 'payments.requestRefund',
   method: 'POST',
@@ -285,11 +308,7 @@ export const requestRefund = operation({
   summary: { zh: '申请微信支付退款（全额原路退回）', en: 'Refund a WeChat Pay payment in full' },
   access: { ...ledgerAccess, fresh: true },
   params: idParams('organisationId'),
-  body: z.strictObject({
-    /** On the member's receipt, or the `reference` of a difference. */
-    transactionId: line(64),
-    /** The amount of the payment, which guards against a mistyped number. */
-    fen: z.int().min(1, '金额应大于 0 / the amount must be above 0').max(1_000_000_000),
+  body: RefundedPayment.extend({
     /** The member sees it. */
     reason: line(200),
   }),

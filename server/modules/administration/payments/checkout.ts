@@ -142,7 +142,10 @@ export async function placeOrder(services: Services, within: RunInTransaction, o
   const status = { state, fen, payee: checkout.merchant.committeeName }
   if (state === 'PAID') return { ...status, ...(await within((ctx) => getStatus(ctx, orderId))) }
   if (state !== 'PENDING' || Date.parse(expiresAt) < Date.now()) return status
-  if (services.demo) return { ...status, codeUrl: '演示二维码，不会扣款' }
+  if (services.demo)
+    return input.method === 'H5' && checkout.methods.inBrowser
+      ? { ...status, h5Url: `${services.origin()}${paymentPageOf(orderId)}?returned` }
+      : { ...status, codeUrl: '演示二维码，不会扣款' }
   try {
     return { ...status, ...(await submitOrder(services, within, checkout, input)) }
   } catch (error) {

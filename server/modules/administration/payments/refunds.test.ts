@@ -10,8 +10,9 @@ import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../../test/dr
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { smallTree, type TestOrganisation } from '../../../test/harness/tree.ts'
 import { type MockOrder, type MockRefund, type MockWechatPay, startMockWechatPay } from '../../../test/services/wechatPay.ts'
+import { recordDifference } from './booking.ts'
 
-const towns = Array.from({ length: 10 }, (_, n): TestOrganisation[] => [
+const towns = Array.from({ length: 11 }, (_, n): TestOrganisation[] => [
   { name: `镇${n}`, kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county: '532530' },
   { name: `村${n}`, kind: 'BRANCH', above: `镇${n}`, county: '532530' },
 ])
@@ -101,12 +102,28 @@ test('a refund is requested once, and reverses the member’s, the branch’s an
   const records = await testApp.inside((ctx) =>
     ctx.query(sql<{ text: string }>`
       select purpose as text from platform.audit where operation = ${contract.requestRefund.id} and subject_id = ${requests[0].id}
-      union all select title->>'zh' from platform.notification where account_id = ${member.accountId} and kind = 'dues.entry'`),
+      union all select concat_ws(' ', title->>'zh', body->>'zh') from platform.notification where account_id = ${member.accountId} and kind = 'dues.entry'`),
   )
   expect(records.map(({ text }) => text)).toEqual([
     expect.stringContaining(`${order.transactionId} 重复交纳`),
-    '您网上交纳的一笔党费已退款',
+    '您网上交纳的一笔党费已退款 已退回 10.00 元（2026年6月）。原因：重复交纳。请查看是否需要重新交纳。',
   ])
+})
+
+test('a preview names the payer and refunds nothing, and sends a payment of another system to the merchant console', async () => {
+  const previewOf = (transactionId) => ({ params: { organisationId: town.id }, body: { transactionId, fen: 1000 } })
+  const { paidOn, payer } = await treasurer.call(contract.previewRefund, previewOf(order.transactionId))
+  expect({ paidOn, ...payer }).toEqual({
+    paidOn: '2026-06-10',
+    name: expect.stringMatching(/./),
+    organisationName: branch.name,
+    months: ['2026-06'],
+  })
+  expect(await states()).toEqual([])
+  await testApp.inside((ctx) =>
+    recordDifference(ctx, mock.merchantId, 'UNKNOWN_ORDER', { reference: '42000077', fen: 1000, day: '2026-06-09' }),
+  )
+  expect(JSON.stringify(await treasurer.refusal(contract.previewRefund, previewOf('42000077')))).toContain('请在微信支付商户平台退款')
 })
 
 test('the refund of a second payment of one order resolves its difference and leaves the ledger', async () => {

@@ -1,8 +1,8 @@
 /** Refunds of whole payments. A committee's clerk requests one, and a job follows it until WeChat Pay's result is final. */
 import type { z } from 'zod'
-import { type Refund, refundableDifferenceKinds, type requestRefund } from '#contract/administration/payments'
-import type { BodyOf } from '#contract/operation'
-import { lockLedgerOwner, reverseOrder } from '#modules/membership/dues'
+import { type Refund, refundableDifferenceKinds, type previewRefund, type requestRefund } from '#contract/administration/payments'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { findOrderPayer, lockLedgerOwner, reverseOrder } from '#modules/membership/dues'
 import {
   advisoryLock,
   auditWithAddress,
@@ -51,8 +51,8 @@ const notRefundableError = (zh: string, en: string) => validationError('NOT_REFU
 async function getPayment(
   ctx: Context,
   committee: Node,
-  { transactionId, fen }: Input,
-): Promise<Pick<RefundRow, 'merchantId' | 'orderId'>> {
+  { transactionId, fen }: BodyOf<typeof previewRefund>,
+): Promise<Pick<RefundRow, 'merchantId' | 'orderId'> & { day: string }> {
   const payment = await ctx.find(sql<Pick<RefundRow, 'merchantId' | 'orderId' | 'fen'> & { day: string; committeeId: string | null }>`
     select merchant_id, order_id, fen::float8, paid_on as day, committee_id from payments.payment
     where transaction_id = ${transactionId} and ${ofCommittee(committee)}
@@ -60,6 +60,12 @@ async function getPayment(
     select merchant_id, null, fen::float8, day, null from payments.difference
     where reference = ${transactionId} and kind = any(${refundableDifferenceKinds}::text[]) and ${ofCommittee(committee)}
     order by order_id nulls last limit 1`)
+  const isForeign = sql`select from payments.difference where reference = ${transactionId} and kind = 'UNKNOWN_ORDER' and ${ofCommittee(committee)}`
+  if (payment === undefined && (await ctx.find(isForeign)) !== undefined)
+    throw notRefundableError(
+      '该笔交易不是本平台的订单，请在微信支付商户平台退款。',
+      'This payment is not an order of this platform. Refund it in the WeChat Pay merchant console.',
+    )
   // The merchant may have belonged to another committee, in whose ledger the payment is.
   if (payment === undefined || (payment.committeeId !== null && (await lockLedgerOwner(ctx, payment.committeeId))?.id !== committee.id))
     throw notRefundableError(
@@ -78,14 +84,24 @@ async function getPayment(
       '交易已超过一年，微信支付不再受理退款。',
       'The payment is more than a year old, so WeChat Pay cannot refund it.',
     )
-  return { merchantId: payment.merchantId, orderId: payment.orderId }
+  return { merchantId: payment.merchantId, orderId: payment.orderId, day: payment.day }
+}
+
+/** Tells whose payment a refund would return. @throws DomainError NOT_REFUNDABLE, NOT_THE_AMOUNT */
+export async function describePayment(
+  ctx: Context,
+  committee: Node,
+  input: BodyOf<typeof previewRefund>,
+): Promise<ReturnsOf<typeof previewRefund>> {
+  const { orderId, day } = await getPayment(ctx, committee, input)
+  return { paidOn: day, payer: (orderId === null ? undefined : await findOrderPayer(ctx, orderId)) ?? null }
 }
 
 /** Stores the request before WeChat Pay hears of it, so that the job finds a refund whose answer was lost. */
 async function storeRequest(ctx: Context, committee: Node, input: Input): Promise<RefundRow> {
   const { transactionId, fen, reason } = input
   await advisoryLock(ctx, `refund of ${transactionId}`)
-  const payment = await getPayment(ctx, committee, input)
+  const { day: _day, ...payment } = await getPayment(ctx, committee, input)
   const earlier = await ctx.query(sql<RefundRow>`
     select ${columns} from payments.refund where merchant_id = ${payment.merchantId} and transaction_id = ${transactionId}`)
   const current = earlier.find(({ state }) => state !== 'CLOSED' && state !== 'REFUSED')

@@ -19,7 +19,7 @@ import { placeOrder } from './checkout.ts'
 import { describeMerchants, runMerchantTest, saveMerchant } from './merchants.ts'
 import { checkOrder, receiveNotification } from './orders.ts'
 import { loadReconciliation, markResolved } from './reconciliation.ts'
-import { startRefund } from './refunds.ts'
+import { describePayment, startRefund } from './refunds.ts'
 import { bookTransfers, previewStatement } from './statement/match.ts'
 import { openStatement, readStatement } from './statement/read.ts'
 import type { Correction } from './statement/transactions.ts'
@@ -77,6 +77,10 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.resolveDifferences, async (ctx, { node, body }) => {
     await requireClerk(ctx, node)
     return done(markResolved(ctx, node, body))
+  }),
+  handle(contract.previewRefund, async (ctx, { node, body }) => {
+    await requireClerk(ctx, node)
+    return describePayment(ctx, node, body)
   }),
   handleInSteps(contract.requestRefund, async ({ node, body }, within) => {
     await within((ctx) => requireClerk(ctx, node))

@@ -16,7 +16,7 @@ export { collectDues } from './collect.ts'
 export { importOpenings, type OpeningKey, type OpeningValues, undoOpenings } from './opening.ts'
 export { bookOrder } from './orders.ts'
 export { lockLedgerOwner } from './projections.ts'
-export { reverseOrder } from './refunds.ts'
+export { findOrderPayer, reverseOrder } from './refunds.ts'
 export { paymentProviderHook } from './providers.ts'
 
 export const dues: Module = {

@@ -11,6 +11,7 @@ import {
   sql,
   uuidFromHash,
 } from '#platform'
+import { formatFenAsYuan, formatMonthRange } from '#rules'
 import { lockAccounts } from './accounts.ts'
 import { getEntry, type NewEntry, recordEntries } from './entries.ts'
 import { directTransferId, systemAccountId } from './orders.ts'
@@ -45,15 +46,31 @@ export async function reverseOrder(ctx: Context, { words }: { words: LocalizedTe
   for (const kind of ['RECEIVED', 'REMITTED'] as const) await reverseEntry(ctx, directTransferId(orderId, kind), words.zh, note)
   const accountId = (await findAccountsBySubject(ctx, [memberId])).get(memberId)
   if (accountId === undefined) return
+  const { fen, months } = await getEntry(ctx, orderId)
+  const [amount, first] = [formatFenAsYuan(fen), months[0]]
+  const span = first && formatMonthRange(first.month, months.at(-1)?.month)
+  const why = reason.replace(/[。.]+$/, '')
   await notify(ctx, [
     {
       accountId,
       kind: 'dues.entry',
       title: { zh: '您网上交纳的一笔党费已退款', en: 'One of your online dues payments was refunded' },
-      body: { zh: `原因：${reason}。请查看是否需要重新交纳。`, en: `Reason: ${reason}. Check whether you need to pay again.` },
+      body: {
+        zh: `已退回 ${amount} 元${span ? `（${span.zh}）` : ''}。原因：${why}。请查看是否需要重新交纳。`,
+        en: `Refunded: ${amount} yuan${span ? ` (${span.en})` : ''}. Reason: ${why}. Check whether you need to pay again.`,
+      },
       because: { zh: '涉及您的党费。', en: 'This concerns your dues.' },
       href: '/dues',
       once: `dues.refund:${orderId}`,
     },
   ])
 }
+
+/** Finds who paid an order, and for which months. @returns undefined if the caller may not read the payer's ledger */
+export const findOrderPayer = (
+  ctx: Context,
+  orderId: string,
+): Promise<{ name: string; organisationName: string; months: string[] } | undefined> =>
+  ctx.find(
+    sql`select name, organisation_name, jsonb_path_query_array(months, '$[*].month') as months from dues.entry where id = ${orderId}`,
+  )

@@ -31,7 +31,7 @@ async function payDues(): Promise<{ transactionId: string; fen: number }> {
 }
 
 /** The simulated DOM does not understand the amount field's Unicode pattern, so a click would not submit. */
-const submit = () => fireEvent.submit(screen.getByText('确认退款').closest('form') as HTMLFormElement)
+const submit = (label = '核对交易') => fireEvent.submit(screen.getByText(label).closest('form') as HTMLFormElement)
 
 /** Node's own FormData cannot read a form. */
 class FormValues extends Map<string, string> {
@@ -40,7 +40,7 @@ class FormValues extends Map<string, string> {
   }
 }
 
-test('a committee’s clerk refunds a payment by its number, after a wrong amount was refused', async () => {
+test('a committee’s clerk refunds a payment by its number, after a wrong amount was refused and the payer was named', async () => {
   const { transactionId, fen } = await payDues()
   await render(`/console${pathTo(demoId('committee', '532530102000'), 'dues')}?part=reconcile`, '周丽萍')
   vi.stubGlobal('FormData', FormValues)
@@ -52,6 +52,8 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   await screen.findByText(/只能全额退款/)
   await fill('交纳金额（元）', formatFenAsYuan(fen))
   submit()
+  await screen.findByText(/退给 盘文亮（.*隔界村/)
+  submit('确认退款')
   expect((await screen.findByText('周丽萍申请：重复交纳')).parentElement?.textContent).toMatch(new RegExp(`^退款中.*${transactionId}`))
 
   await expect.poll(() => screen.queryByText('确认退款')).toBeNull()
@@ -60,5 +62,7 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   await fill('交纳金额（元）', formatFenAsYuan(fen))
   await fill('退款原因', '再次申请')
   submit()
+  await screen.findByText('确认退款')
+  submit('确认退款')
   await screen.findByText(/不会重复退款/)
 })

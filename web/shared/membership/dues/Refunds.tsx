@@ -1,20 +1,54 @@
 /** 退款: a committee's WeChat Pay refunds, and the forms that request one. */
 import { type ReactElement, useState } from 'react'
-import { type getReconciliation, refundableDifferenceKinds, refundStates, requestRefund } from '#contract/administration/payments'
+import {
+  type getReconciliation,
+  previewRefund,
+  refundableDifferenceKinds,
+  refundStates,
+  requestRefund,
+} from '#contract/administration/payments'
 import type { ReturnsOf } from '#contract/operation'
 import { parseYuanToFen } from '#rules'
 import { call } from '../../client.ts'
-import { formatDateTime } from '../../dates.ts'
+import { formatDate, formatDateTime } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
-import { CollapsibleForm, DuesField } from './parts.tsx'
-import { yuan } from './translations.ts'
+import { CollapsibleForm, DuesField, DuesForm } from './parts.tsx'
+import { months, yuan } from './translations.ts'
 
 type RefundsProps = Pick<ReturnsOf<typeof getReconciliation>, 'differences' | 'refunds'> & { organisationId: string }
+
+type Request = ReturnsOf<typeof previewRefund> & { transactionId: string; fen: number; reason: string }
+
+/** Names the payer before the refund, because the members of a branch often pay the same amount. */
+function Confirmation({ request, send, onClose }: { request: Request; send: () => Promise<void>; onClose: () => void }): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  const { payer, paidOn, fen, reason } = request
+  const [first] = payer?.months ?? []
+  return (
+    <DuesForm act={t('dues.refund.act')} send={send} onDone={onClose}>
+      <p role="status">
+        <b>
+          {payer === null ? t('dues.refund.unknownPayer') : t('dues.refund.payer', { name: payer.name, branch: payer.organisationName })}
+        </b>
+        <br />
+        {t('dues.refund.payment', { day: formatDate(paidOn, language), amount: yuan(fen) })}
+        {first !== undefined && ` · ${months(first, payer?.months.at(-1))}`}
+        <br />
+        {t('dues.refund.because', { reason })}
+      </p>
+      <button type="button" className="button outline" onClick={onClose}>
+        {t('dues.refund.cancel')}
+      </button>{' '}
+    </DuesForm>
+  )
+}
 
 export function Refunds({ organisationId, differences, refunds }: RefundsProps): ReactElement {
   const t = useT()
   const language = useLanguage()
   const [isRepeated, setRepeated] = useState(false)
+  const [request, setRequest] = useState<Request>()
   const requested = new Set(
     refunds.filter(({ state }) => state !== 'CLOSED' && state !== 'REFUSED').map(({ transactionId }) => transactionId),
   )
@@ -22,6 +56,9 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
     setRepeated(false)
     await call(requestRefund, { params: { organisationId }, body: { transactionId, fen, reason } })
     setRepeated(requested.has(transactionId))
+  }
+  async function preview(transactionId: string, fen: number, reason: string): Promise<void> {
+    setRequest({ ...(await call(previewRefund, { params: { organisationId }, body: { transactionId, fen } })), transactionId, fen, reason })
   }
   const unbooked = differences.filter(
     ({ kind, reference, resolvedAt }) => resolvedAt === null && refundableDifferenceKinds.includes(kind) && !requested.has(reference),
@@ -40,16 +77,24 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
           {reasonField}
         </CollapsibleForm>
       ))}
-      <CollapsibleForm
-        title={t('dues.refund.request')}
-        act={t('dues.refund.act')}
-        send={(field) => send(field('transactionId'), parseYuanToFen(field('fen')) ?? 0, field('reason'))}
-      >
-        <p className="quiet">{t('dues.refund.hint')}</p>
-        <DuesField label={t('dues.refund.transactionId')} name="transactionId" type="digits" />
-        <DuesField label={t('dues.refund.amount')} name="fen" type="money" />
-        {reasonField}
-      </CollapsibleForm>
+      {request === undefined ? (
+        <CollapsibleForm
+          title={t('dues.refund.request')}
+          act={t('dues.refund.check')}
+          send={(field) => preview(field('transactionId'), parseYuanToFen(field('fen')) ?? 0, field('reason'))}
+        >
+          <p className="quiet">{t('dues.refund.hint')}</p>
+          <DuesField label={t('dues.refund.transactionId')} name="transactionId" type="digits" />
+          <DuesField label={t('dues.refund.amount')} name="fen" type="money" />
+          {reasonField}
+        </CollapsibleForm>
+      ) : (
+        <Confirmation
+          request={request}
+          send={() => send(request.transactionId, request.fen, request.reason)}
+          onClose={() => setRequest(undefined)}
+        />
+      )}
       {isRepeated && <p role="status">{t('dues.refund.repeated')}</p>}
       <ul className="dues-lines">
         {refunds.map(({ id, transactionId, fen, state, reason, requestedBy, requestedAt, failure }) => (

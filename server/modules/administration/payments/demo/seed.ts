@@ -22,6 +22,7 @@ export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
   await storeMerchant(ctx, secrets, {
     ...keys,
     ...phoneDefaults,
+    h5Enabled: true,
     merchantId,
     committeeId: committee.id,
     enabled: true,
