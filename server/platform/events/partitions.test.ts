@@ -98,9 +98,19 @@ test('a projection reads across partitions, and then skips those before its curs
   await catchUp(pools.jobs, [projection])
   expect(seen).toBe(3)
   const plan = await transact(pools.jobs, (ctx) => ctx.query(sql`explain analyze ${unreadEventsSql(projection.name, 'test.thing.done')}`))
-  const scans = plan.map((row) => JSON.stringify(row)).filter((line) => / on event_\d/.test(line))
+  const scans = plan.map((row) => JSON.stringify(row)).filter((line) => / on event_\d/.test(line) && !line.includes('never executed'))
   expect(scans.join()).toContain('event_2')
   expect(scans.join()).not.toContain('event_1')
+})
+
+test('a scan of a whole partition reads the cursors once, and not for each event', async () => {
+  const plan = await transact(pools.jobs, async (ctx) => {
+    await ctx.query(sql`set local enable_indexscan = off`)
+    await ctx.query(sql`set local enable_bitmapscan = off`)
+    return JSON.stringify(await ctx.query(sql`explain ${unreadEventsSql('test.unread', 'test.thing.done')}`))
+  })
+  expect(plan).toContain('Seq Scan on event_')
+  expect(plan).not.toContain('lowest_cursor')
 })
 
 test('the web and worker roles cannot use a partition directly, and only the worker role can add one', async () => {

@@ -61,8 +61,11 @@ const retryMilliseconds = 2000
 
 type Row = Event & { transaction: string; position: number }
 
-/** SQL: the lowest transaction id that these projections have not passed. Bound each scan by it: a row comparison skips no partition. */
-const lowestCursorSql = (names: readonly string[]) => sql`platform.lowest_cursor(${names}::text[])`
+/**
+ * SQL: the lowest transaction id that these projections have not passed. Bound each scan by it: a row comparison skips no partition. It is
+ * a sub-select, because a plan made for an empty partition scans the table, and would call the function for each event.
+ */
+const lowestCursorSql = (names: readonly string[]) => sql`(select platform.lowest_cursor(${names}::text[]))`
 
 /** SQL: events after the cursor, which is zero before the first step. Sub-selects allow an index seek. */
 const isUnreadSql = (name: string) => sql<boolean>`
@@ -99,7 +102,7 @@ function skipIrrelevantEventsSql(projections: readonly Projection[]) {
   return sql<{ name: string }>`
     with own as (
       select name, transaction, position from platform.projection
-      where name = any(${names}::text[]) and transaction >= (select ${lowestCursorSql(names)}) for update skip locked),
+      where name = any(${names}::text[]) and transaction >= ${lowestCursorSql(names)} for update skip locked),
     latest as (
       select distinct on (type) * from (
         select type, transaction, position from platform.event e
