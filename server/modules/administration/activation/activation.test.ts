@@ -185,7 +185,8 @@ test('a person with several posts is listed once, at the first place, with every
   const { id, phone } = await addHolder('身兼三职', 'RECORDER', '甲村党支部')
   await addHolder('身兼三职', 'BRANCH_SECRETARY', '甲村党支部', phone)
   await addHolder('身兼三职', 'COMMITTEE_ADMIN', '甲镇党委', phone)
-  const find = async (query) => (await admin.call(listActivationPeople, { query })).items.filter((person) => person.id === id)
+  const find = async (query: { q?: string; placeId?: string }) =>
+    (await admin.call(listActivationPeople, { query })).items.filter((person) => person.id === id)
   const atTown = { roles: ['BRANCH_SECRETARY', 'COMMITTEE_ADMIN', 'RECORDER'], placeName: testApp.node('甲镇党委').name }
   expect(await find({})).toMatchObject([atTown])
   expect(await find({ q: '兼三' })).toMatchObject([atTown])

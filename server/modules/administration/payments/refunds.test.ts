@@ -111,7 +111,7 @@ test('a refund is requested once, and reverses the member’s, the branch’s an
 })
 
 test('a preview names the payer and refunds nothing, and sends a payment of another system to the merchant console', async () => {
-  const previewOf = (transactionId) => ({ params: { organisationId: town.id }, body: { transactionId, fen: 1000 } })
+  const previewOf = (transactionId = '') => ({ params: { organisationId: town.id }, body: { transactionId, fen: 1000 } })
   const { paidOn, payer } = await treasurer.call(contract.previewRefund, previewOf(order.transactionId))
   expect({ paidOn, ...payer }).toEqual({
     paidOn: '2026-06-10',

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { sql } from '#platform'
 import { ResultCache } from './resultCache.ts'
 
-function createCache(maxRows) {
-  const cache = new ResultCache(maxRows, ({ length }) => length)
-  const computed = []
-  const get = (value, rows = 1) =>
+function createCache(maxRows: number) {
+  const cache = new ResultCache<string[]>(maxRows, ({ length }) => length)
+  const computed: string[] = []
+  const get = (value: string, rows = 1) =>
     cache.get([sql`select ${value}`], async () => (computed.push(value), Array.from({ length: rows }, () => value)))
   return { get, computed }
 }
