@@ -35,17 +35,23 @@ export function registerMeasures(modules: readonly Module[]): void {
  * @param spans the kinds of period to compute: `now` (current state), `month` or `day`
  * @param nodes a relation (county, organisation_id), or undefined for all organisations
  * @param firstMonth the first month needed, as YYYY-MM. Ignore rows for earlier months, because a source may omit its part of them
+ * @param periods only these periods. At the turn of a month, duties change in months that lie more than a year apart
  */
 export function expectedCounts(
   ctx: Context,
   spans: readonly Span[],
   nodes?: RawBuilder<unknown>,
   firstMonth = '1900-01',
+  periods?: readonly string[],
 ): RawBuilder<unknown> {
   const since = (span: Span) => (span === 'day' ? firstRetainedDay(ctx) : `${firstMonth}-01`)
+  const isWanted = periods === undefined ? sql`true` : sql`period = any(${periods}::text[])`
   const parts = sources
     .filter(({ span }) => spans.includes(span))
-    .map((source) => sql`select county, organisation_id, period, measure, value from (${source.rows(nodes, since(source.span))}) source`)
+    .map(
+      (source) =>
+        sql`select county, organisation_id, period, measure, value from (${source.rows(nodes, since(source.span))}) source where ${isWanted}`,
+    )
   return groupMeasures(sql`
     select county, organisation_id, period collate "C" as period, measure, sum(value)::int as value from (${sql.join(parts, sql` union all `)}) part
     group by 1, 2, 3, 4`)

@@ -66,15 +66,16 @@ export async function recountRollups(
   )
   if (touched.length === 0) return []
   await addMissingAncestors(ctx, touched)
-  const spans = [...new Set(touched.map(({ period }) => spanOf(period)))]
-  const [firstMonth] = touched.flatMap(({ period }) => (spanOf(period) === 'month' ? [period] : [])).toSorted()
+  const periods = [...new Set(touched.map(({ period }) => period))].toSorted()
+  const spans = [...new Set(periods.map(spanOf))]
+  const firstMonth = periods.find((period) => spanOf(period) === 'month')
   const pairs = sql`select distinct * from unnest(${touched.map((t) => t.county)}::text[], ${touched.map((t) => t.organisationId)}::uuid[],
     ${touched.map((t) => t.period)}::text[]) as t(county, organisation_id, period)`
   const among = sql`select distinct * from unnest(${touched.map((t) => t.county)}::text[], ${touched.map((t) => t.organisationId)}::uuid[]) as a(county, organisation_id)`
   const changed = await ctx.query(sql<OrganisationPeriod & { fresh: MeasureCounts; kept: MeasureCounts }>`
     select t.county, t.organisation_id, t.period, coalesce(n.numbers, '{}') as fresh, coalesce(o.numbers, '{}') as kept
     from (${pairs}) t
-    left join (${expectedCounts(ctx, spans, among, firstMonth)}) n using (county, organisation_id, period)
+    left join (${expectedCounts(ctx, spans, among, firstMonth, periods)}) n using (county, organisation_id, period)
     left join overview.own o using (county, organisation_id, period)
     where coalesce(n.numbers, '{}') <> coalesce(o.numbers, '{}')`)
   if (changed.length === 0) return []
