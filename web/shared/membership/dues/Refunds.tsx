@@ -8,7 +8,7 @@ import {
   requestRefund,
 } from '#contract/administration/payments'
 import type { ReturnsOf } from '#contract/operation'
-import { parseYuanToFen } from '#rules'
+import { formatFenAsYuan, parseYuanToFen } from '#rules'
 import { call } from '../../client.ts'
 import { formatDate, formatDateTime } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
@@ -19,15 +19,25 @@ type RefundsProps = Pick<ReturnsOf<typeof getReconciliation>, 'differences' | 'r
 
 type Request = ReturnsOf<typeof previewRefund> & { transactionId: string; fen: number; reason: string }
 
+interface ConfirmationProps {
+  request: Request
+  send: () => Promise<void>
+  onBack: () => void
+  onDone: () => void
+}
+
+/** The confirmation is shorter than the form that it replaces, so a phone would show only its buttons. */
+const scrollToCentre = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' })
+
 /** Names the payer before the refund, because the members of a branch often pay the same amount. */
-function Confirmation({ request, send, onClose }: { request: Request; send: () => Promise<void>; onClose: () => void }): ReactElement {
+function Confirmation({ request, send, onBack, onDone }: ConfirmationProps): ReactElement {
   const t = useT()
   const language = useLanguage()
   const { payer, paidOn, fen, reason } = request
   const [first] = payer?.months ?? []
   return (
-    <DuesForm act={t('dues.refund.act')} send={send} onDone={onClose}>
-      <p role="status">
+    <DuesForm act={t('dues.refund.act')} send={send} onDone={onDone}>
+      <p role="status" ref={scrollToCentre}>
         <b>
           {payer === null ? t('dues.refund.unknownPayer') : t('dues.refund.payer', { name: payer.name, branch: payer.organisationName })}
         </b>
@@ -37,9 +47,10 @@ function Confirmation({ request, send, onClose }: { request: Request; send: () =
         <br />
         {t('dues.refund.because', { reason })}
       </p>
-      <button type="button" className="button outline" onClick={onClose}>
-        {t('dues.refund.cancel')}
-      </button>{' '}
+      <p className="quiet">{t('dues.refund.final')}</p>
+      <button type="button" className="button outline" onClick={onBack}>
+        {t('dues.refund.back')}
+      </button>
     </DuesForm>
   )
 }
@@ -49,6 +60,8 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
   const language = useLanguage()
   const [isRepeated, setRepeated] = useState(false)
   const [request, setRequest] = useState<Request>()
+  /** The request that the clerk went back from, which fills the form again. */
+  const [draft, setDraft] = useState<Request>()
   const requested = new Set(
     refunds.filter(({ state }) => state !== 'CLOSED' && state !== 'REFUSED').map(({ transactionId }) => transactionId),
   )
@@ -63,7 +76,10 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
   const unbooked = differences.filter(
     ({ kind, reference, resolvedAt }) => resolvedAt === null && refundableDifferenceKinds.includes(kind) && !requested.has(reference),
   )
-  const reasonField = <DuesField label={t('dues.refund.reason')} name="reason" />
+  function closeConfirmation(kept?: Request): void {
+    setDraft(kept)
+    setRequest(undefined)
+  }
   return (
     <section className="card">
       <h2>{t('dues.refund.title')}</h2>
@@ -74,25 +90,32 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
           act={t('dues.refund.act')}
           send={(field) => send(reference, fen, field('reason'))}
         >
-          {reasonField}
+          <DuesField label={t('dues.refund.reason')} name="reason" />
         </CollapsibleForm>
       ))}
       {request === undefined ? (
         <CollapsibleForm
           title={t('dues.refund.request')}
+          defaultOpen={draft !== undefined}
           act={t('dues.refund.check')}
           send={(field) => preview(field('transactionId'), parseYuanToFen(field('fen')) ?? 0, field('reason'))}
         >
           <p className="quiet">{t('dues.refund.hint')}</p>
-          <DuesField label={t('dues.refund.transactionId')} name="transactionId" type="digits" />
-          <DuesField label={t('dues.refund.amount')} name="fen" type="money" />
-          {reasonField}
+          <DuesField label={t('dues.refund.transactionId')} name="transactionId" type="digits" value={draft?.transactionId ?? ''} />
+          <DuesField
+            label={t('dues.refund.amount')}
+            name="fen"
+            type="money"
+            value={draft === undefined ? '' : formatFenAsYuan(draft.fen)}
+          />
+          <DuesField label={t('dues.refund.reason')} name="reason" value={draft?.reason ?? ''} />
         </CollapsibleForm>
       ) : (
         <Confirmation
           request={request}
           send={() => send(request.transactionId, request.fen, request.reason)}
-          onClose={() => setRequest(undefined)}
+          onBack={() => closeConfirmation(request)}
+          onDone={() => closeConfirmation()}
         />
       )}
       {isRepeated && <p role="status">{t('dues.refund.repeated')}</p>}

@@ -98,8 +98,8 @@ export function DuesForm({ act, ready = true, send, onDone, children }: DuesForm
 }
 
 /** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
-export function CollapsibleForm({ title, ...sending }: DuesFormProps & { title: string }) {
-  const [open, setOpen] = useState(false)
+export function CollapsibleForm({ title, defaultOpen = false, ...sending }: DuesFormProps & { title: string; defaultOpen?: boolean }) {
+  const [open, setOpen] = useState(defaultOpen)
   return (
     <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
