@@ -274,10 +274,6 @@ export const resolveDifferences = operation({
   fails: clerkErrors,
 })
 
-/**
- * Returns a whole payment to its payer, within 365 days. Idempotent: a payment has one refund under way or done. A booked payment is
- * reversed in the ledgers once WeChat Pay confirms the refund.
- */
 const RefundedPayment = z.strictObject({
   /** On the member's receipt, or the `reference` of a difference. */
   transactionId: line(64),
@@ -301,6 +297,10 @@ export const previewRefund = operation({
   fails: [...clerkErrors, 'NOT_REFUNDABLE', 'NOT_THE_AMOUNT'],
 })
 
+/**
+ * Returns a whole payment to its payer, within 365 days. Idempotent: a payment has one refund under way or done. A booked payment is
+ * reversed in the ledgers once WeChat Pay confirms the refund.
+ */
 export const requestRefund = operation({
   id: 'payments.requestRefund',
   method: 'POST',
