@@ -15,6 +15,8 @@ const { render } = setUpPages(<Console />, { console: texts })
 test('a merchant with another AppID has a warning until its AppSecret is saved, and H5 payment can be turned on', async () => {
   await render('/console/payments', '王海燕')
   await fill('关联的 AppID', 'wxcounty')
+  // The demo's merchant has H5 payment, so the first save turns it off.
+  fireEvent.click(screen.getByLabelText('H5 支付（手机浏览器）'))
   await press('保存设置')
   await screen.findByText(/无法在微信内直接支付/)
   await screen.findByText(/设置已保存/)
