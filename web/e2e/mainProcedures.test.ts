@@ -336,7 +336,8 @@ test("培训: a class is announced, a branch enrols members, and an attendee's h
   await takeStep('周丽萍', '待登记考勤', '盘文亮', '登记参训', {})
   const holder = consolePages.get('周丽萍') ?? expect.unreachable()
   await holder.locator('.beside-record').getByText('已参训（已计学时）').first().waitFor()
-  await backdateCases(10, 'enrolment', '盘文亮')
+  // Long enough for the period in working days to end, also across a public holiday.
+  await backdateCases(20, 'enrolment', '盘文亮')
   await holder.reload()
   await holder.locator('.beside-record').getByText('培训证明', { exact: true }).waitFor()
 })
