@@ -52,11 +52,11 @@ afterAll(() => testApp.close())
 async function hold(
   kind: 'COMMITTEE_MEETING' | 'GENERAL_MEETING',
   title: string,
-  { daysAgo = 0, agree = -1, isConfirmed = true, minutesEarlier = 0 } = {},
+  { daysAgo = 0, agree = -1, isConfirmed = true, minutesLater = 0 } = {},
 ) {
   const [{ person }, at, itemId] = [
     recorder,
-    new Date(Date.parse(earlierToday(daysAgo)) - minutesEarlier * 60_000).toISOString(),
+    new Date(Date.parse(earlierToday(daysAgo)) + minutesLater * 60_000).toISOString(),
     randomUUID(),
   ]
   const params = { organisationId, gatheringId: randomUUID() }
@@ -175,10 +175,10 @@ test.each([
 test('a stage suggests its only matching item, and warns of an earlier start or a missing vote', async () => {
   const title = '修缮礼堂'
   const caseId = await openMatter(title)
-  await hold('COMMITTEE_MEETING', title, { daysAgo: 2 })
+  await hold('COMMITTEE_MEETING', title, { daysAgo: 2, minutesLater: 2 })
   expect((await choicesOf(caseId, 'propose')).filter(({ suggested }) => suggested)).toHaveLength(1)
   await linkFirstChoice(caseId, 'propose')
-  await hold('COMMITTEE_MEETING', title, { daysAgo: 2, minutesEarlier: 2 })
+  await hold('COMMITTEE_MEETING', title, { daysAgo: 2 })
   expect(await choicesOf(caseId, 'consult', title)).toEqual([])
   expect((await stagesOf(caseId))[1]?.warning?.zh).toContain('早于上一环节')
   await hold('COMMITTEE_MEETING', title, { daysAgo: 1 })
