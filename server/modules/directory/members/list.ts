@@ -47,8 +47,16 @@ function memberRelation(node: Node, asOf: string | undefined): RawBuilder<unknow
       'IN_CONTACT', 'RESIDENT', joined_on, '{}', '', null from members.gone(${node.path}, ${asOf})) m`
 }
 
-/** Returns true for a node on the third level of the tree, where counties are. */
-const isCounty = ({ path }: Node): boolean => path.length === 27
+/** The length of a path on the third level of the tree, where counties are. Column `upper` has this part of a member's path. */
+const countyPathLength = 27
+const isCounty = ({ path }: Node): boolean => path.length === countyPathLength
+
+/** SQL: a condition that follows from the scope, and that the indexes of names can check. The top and a county need none. */
+function upperConditions(node: Node): RawBuilder<unknown>[] {
+  if (node.parentId === null || isCounty(node)) return []
+  const upper = node.path.slice(0, countyPathLength)
+  return [upper === node.path ? new Scope(upper).covers(sql`m.upper`) : sql`m.upper = ${upper}`]
+}
 
 /** Separator dots used in names such as 阿卜杜热合曼·买买提依明. */
 export const nameDots = '·•・‧.．∙⋅'
@@ -74,7 +82,9 @@ function searchConditions(typed: string): RawBuilder<unknown>[] {
   const first = letters.slice(0, 1)
   const otherPinyin =
     letters === first ? [] : [isInRange(sql`m.pinyin`, first, letters), isInRange(sql`m.pinyin`, endOf(letters), endOf(first))]
-  return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${initials}`), sql`${name} and not ${byPinyin} and not ${initials}`]
+  // The added condition changes no result. It selects the nearly empty index member_latin_initials.
+  const byInitials = /[iuv]/.test(letters) ? sql`${initials} and m.initials ~ '[iuv]'` : initials
+  return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${byInitials}`), sql`${name} and not ${byPinyin} and not ${initials}`]
 }
 
 /** SQL: the sort key. A search by Chinese characters sorts by the name itself, to match its index. */
@@ -127,9 +137,15 @@ export async function queryMembers(ctx: Context, node: Node, query: Query) {
     ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
     ...(mobility === undefined ? [] : [sql`m.mobility = ${mobility}`]),
     ...personalFilters(query),
+    ...(typed === '' || asOf !== undefined ? [] : upperConditions(node)),
   ]
   // For other nodes, the best query plan depends on the size of the scope.
   if (asOf === undefined && (node.parentId === null || isCounty(node))) ctx.keepPlans()
+  // PostgreSQL underestimates a range of paths. With a bitmap, it would read and sort the whole scope instead of one page of an index.
+  const avoidsBitmaps = asOf === undefined && (isCounty(node) || typed !== '')
+  const allowBitmaps = (value: 'on' | 'off') =>
+    avoidsBitmaps ? ctx.query(sql`set local enable_bitmapscan = ${sql.raw(value)}`) : undefined
+  const disabled = allowBitmaps('off')
   const from = memberRelation(node, asOf)
   const found = searchConditions(typed)
   const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...filters], sql` and `))
@@ -142,7 +158,7 @@ export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const first = ctx.query(sql<MemberListDbRow & { key: string }>`select * from (${firsts}) m order by key, id limit ${limit + 1}`)
   const counted = isUnfiltered ? undefined : countMatches(ctx, from, wheres, found.length === 0 ? countLimits.filtered : countLimits.byName)
   ctx.keepPlans()
-  const [rows, totals] = await Promise.all([first, counted ?? sumTallies(ctx, scope)])
+  const [rows, totals] = await Promise.all([first, counted ?? sumTallies(ctx, scope), disabled, allowBitmaps('on')])
   const { items, next } = pageBy(rows, limit, (last) => Buffer.from(`${last.key}~${last.id}`).toString('base64url'))
   return { items: items.map(({ key: _key, ...row }) => serializeMemberRow(ctx, row)), next, ...totals }
 }

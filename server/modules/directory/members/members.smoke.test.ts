@@ -297,6 +297,19 @@ describe('searching', () => {
     expect(await found('sh')).toEqual(['桑虎', ...names])
   })
 
+  test('a search finds the same member from every level above, also by initials with Latin letters', async () => {
+    await register(memberInput({ name: '艾力Umar' }))
+    const reader = await testApp.signIn('ORG_DEPARTMENT', '省委')
+    const found = async (at: string, q: string) => {
+      const { items, total } = await reader.call(listMembers, { params: { organisationId: testApp.node(at).id }, query: { q } })
+      return [total, ...items.map(({ name }) => name)]
+    }
+    for (const q of ['艾力', 'ailiu', 'alu']) {
+      for (const at of ['省委', '甲县委', '甲镇党委', '甲村党支部']) expect(await found(at, q), `${at} ${q}`).toEqual([1, '艾力Umar'])
+      for (const at of ['乙县委', '乙镇党委', '乙村党支部']) expect(await found(at, q), `${at} ${q}`).toEqual([0])
+    }
+  })
+
   // For example, the surname 曾 is read "zeng", not "ceng".
   test('uses surname readings for pinyin and ignores dots in names', async () => {
     for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(memberInput({ name }))
