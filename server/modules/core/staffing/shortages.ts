@@ -50,11 +50,14 @@ async function listEligible(ctx: Context, ids: readonly string[], permission: Pe
 async function listCandidates(ctx: Context, step: RequiredStep, wanted: number): Promise<string[]> {
   const { place, permission, barredIds, alternatives = [] } = step
   const found = await listEligible(ctx, [place.id], permission, barredIds)
+  const hasOwnCandidate = found.length > 0
   const addFrom = async (ids: string[], needed = permission) =>
     found.push(...(await listEligible(ctx, ids, needed, [...barredIds, ...found])))
   for (const other of alternatives) if (found.length < wanted) await addFrom([other.id], other.permission)
   if (found.length >= wanted) return found
-  if (step.hasStandIn === true && (await listEligible(ctx, [place.id], permission, [])).length === 0) {
+  const isUnstaffed = async () =>
+    !hasOwnCandidate && (barredIds.length === 0 || (await listEligible(ctx, [place.id], permission, [])).length === 0)
+  if (step.hasStandIn === true && (await isUnstaffed())) {
     for (let round = 0; round < wanted && found.length < wanted; round++) {
       const ids = [...barredIds, ...found]
       const standIn = await ctx.find(receiverOf(sql`${place.id}::uuid`, sql`${permission}::text`, { accounts: ids, subjects: ids }))

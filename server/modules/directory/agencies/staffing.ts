@@ -30,21 +30,24 @@ export const isStaffed = (
  *
  * The first staffed one of: the agency itself; then for its area and each area above, the office for the same matter, the office for general
  * matters (`ANY`), the government. A discipline office neither has a stand-in nor is one, because only it may read its complaints.
+ *
+ * `offset 0` makes PostgreSQL read the agency's matters once, and each candidate's rank once.
  */
 export const receiverOf = (agencyId: RawBuilder<unknown>, permission?: RawBuilder<unknown>, excluded?: Contributors) => sql<Office>`
-  select candidate.id, candidate.path, candidate.name
-  from agencies.agency origin join areas.area home on home.code = origin.area_code
-  cross join lateral (select array(select matter from agencies.charge where agency_id = origin.id) as matters) own
-  join agencies.agency candidate on candidate.area_code = any(home.above || home.code) and candidate.closed_on is null
-  cross join lateral (select case
-    when candidate.id = origin.id then 0
-    when 'DISCIPLINE' = any(own.matters) then null
-    when candidate.kind = 'GOVERNMENT' then 3
-    when origin.kind = 'GOVERNMENT' and candidate.area_code = origin.area_code then null
-    else (select min(case when matter = 'ANY' then 2 else 1 end) from agencies.charge
-      where agency_id = candidate.id and (matter = 'ANY' or matter = any(own.matters))) end as rank) fit
-  where origin.id = ${agencyId} and fit.rank is not null and ${isStaffed(sql`candidate.id`, permission, excluded)}
-  order by candidate.area_code desc, fit.rank, candidate.path limit 1`
+  select ranked.id, ranked.path, ranked.name from (
+    select candidate.id, candidate.path, candidate.name, candidate.area_code, case
+      when candidate.id = origin.id then 0
+      when 'DISCIPLINE' = any(own.matters) then null
+      when candidate.kind = 'GOVERNMENT' then 3
+      when origin.kind = 'GOVERNMENT' and candidate.area_code = origin.area_code then null
+      else (select min(case when matter = 'ANY' then 2 else 1 end) from agencies.charge
+        where agency_id = candidate.id and (matter = 'ANY' or matter = any(own.matters))) end as rank
+    from agencies.agency origin join areas.area home on home.code = origin.area_code
+    cross join lateral (select array(select matter from agencies.charge where agency_id = origin.id) as matters offset 0) own
+    join agencies.agency candidate on candidate.area_code = any(home.above || home.code) and candidate.closed_on is null
+    where origin.id = ${agencyId} offset 0) ranked
+  where ranked.rank is not null and ${isStaffed(sql`ranked.id`, permission, excluded)}
+  order by ranked.area_code desc, ranked.rank, ranked.path limit 1`
 
 /**
  * The office that takes a case in place of an agency at which no post holds the permission.

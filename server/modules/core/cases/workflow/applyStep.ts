@@ -113,7 +113,7 @@ export async function applyStep(
   await allInOrder([
     ...writes.map((write) => write && ctx.query(write)),
     syncTurns(ctx, next, today, isNew ? undefined : detail),
-    syncVacancies(ctx, next),
+    syncVacancies(ctx, next, isNew || input === null ? undefined : detail),
   ])
   emitCaseMoved(ctx, next)
   await hooks?.moved?.(ctx, services, next, added)

@@ -1,4 +1,5 @@
 /** Tells the staffing module which people a case still needs. */
+import { isDeepStrictEqual } from 'node:util'
 import { isOffice as isOfficerRole, permissionsOf, roleNames } from '#contract/roles'
 import {
   clearVacancies,
@@ -86,9 +87,14 @@ export function listRequiredSteps(
   return [...current, ...later]
 }
 
-/** Stores the posts that the case lacks after a step. */
-export const syncVacancies = (ctx: Context, detail: CaseDetail): Promise<unknown> =>
-  putVacancies(ctx, source, detail, listRequiredSteps(detail))
+/**
+ * Stores the posts that the case lacks after a step.
+ * @param before the case before a user's step. If it needed the same people, the stored posts stay; `recheckJob` keeps them current.
+ */
+export async function syncVacancies(ctx: Context, detail: CaseDetail, before?: CaseDetail): Promise<void> {
+  const steps = listRequiredSteps(detail)
+  if (before === undefined || !isDeepStrictEqual(steps, listRequiredSteps(before))) await putVacancies(ctx, source, detail, steps)
+}
 
 /** Returns the notice that names the posts that a case lacks, if any. The caller checks the access to the case. */
 export const findStaffingNotice = async (ctx: Context, caseId: string): Promise<LocalizedText | undefined> =>
