@@ -2,7 +2,9 @@
  * Counts and truncates text by whole characters. 𠮷 and emoji take two UTF-16 code units, and half of such a pair cannot be stored or
  * used in a name. Length limits count code points, like PostgreSQL's `length`.
  */
-const segmenter = new Intl.Segmenter('zh', { granularity: 'grapheme' })
+
+/** Created on first use, because loading its tables delays a page's start. */
+let segmenter: Intl.Segmenter | undefined
 const utf8 = new TextEncoder()
 
 export const lengthOf = (text: string): number => Array.from(text).length
@@ -14,6 +16,7 @@ export const bytesOf = (text: string): number => utf8.encode(text).length
  * @param size measures text in the unit of `most`
  */
 export function cut(text: string, most: number, size = lengthOf): string {
+  segmenter ??= new Intl.Segmenter('zh', { granularity: 'grapheme' })
   let prefix = ''
   let used = 0
   for (const { segment } of segmenter.segment(text)) {

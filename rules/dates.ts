@@ -6,14 +6,18 @@
 /** Returns the date of a moment in Asia/Shanghai. */
 export function dayOf(moment: Date): string {
   const time = moment.getTime()
-  return time >= fixedOffsetSince ? new Date(time + 8 * 3_600_000).toISOString().slice(0, 10) : shanghai.format(moment)
+  if (time >= fixedOffsetSince) return new Date(time + 8 * 3_600_000).toISOString().slice(0, 10)
+  // sv-SE writes dates as ISO 8601 does.
+  shanghai ??= new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', year: 'numeric', month: '2-digit', day: '2-digit' })
+  return shanghai.format(moment)
 }
 
 /** China has had no daylight saving time since 1992. Adding eight hours is much faster than `Intl`. */
 const fixedOffsetSince = Date.UTC(1992, 0)
 
-// sv-SE writes dates as ISO 8601 does.
-const shanghai = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', year: 'numeric', month: '2-digit', day: '2-digit' })
+/** Formatters are created on first use, because loading their tables delays a page's start. */
+let shanghai: Intl.DateTimeFormat | undefined
+let english: Intl.DateTimeFormat | undefined
 
 const datePattern = /^\d{4}-\d{2}-\d{2}$/
 
@@ -68,10 +72,9 @@ export function countDaysInclusive(first: string, last: string): number {
 /** Formats a date as 12月5日. */
 export const shortDay = (day: string): string => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
-const english = new Intl.DateTimeFormat('en-GB', { timeZone: 'UTC', day: 'numeric', month: 'short' })
-
 /** Formats a date as 12月5日 / 5 Dec. Adds the year if it differs from the year of `today`. */
 export function formatDay(day: string, today = day): { zh: string; en: string } {
+  english ??= new Intl.DateTimeFormat('en-GB', { timeZone: 'UTC', day: 'numeric', month: 'short' })
   const [year, zh, en] = [day.slice(0, 4), shortDay(day), english.format(new Date(day))]
   return today.startsWith(year) ? { zh, en } : { zh: `${year}年${zh}`, en: `${en} ${year}` }
 }

@@ -38,6 +38,8 @@ const draftPrefix = 'draft '
 export const cachedFilePrefix = 'cached '
 const cachedFiles = () => IDBKeyRange.bound(`file ${cachedFilePrefix}`, `file ${cachedFilePrefix}\uffff`)
 
+const utf8 = new TextDecoder()
+
 const databaseName = (accountId: string) => `yigongli.${accountId}`
 
 /** Creates the device key. If two tabs do so at once, both use the key that was stored first. */
@@ -110,7 +112,7 @@ export class EncryptedStore implements SyncStore, DraftStore {
   }
 
   async #open<T = unknown>(encrypted: Encrypted): Promise<T> {
-    return JSON.parse(new TextDecoder().decode(await this.#decrypt(encrypted))) as T
+    return JSON.parse(utf8.decode(await this.#decrypt(encrypted))) as T
   }
 
   async waiting(): Promise<PendingCommand[]> {

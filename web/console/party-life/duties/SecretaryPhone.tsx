@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { listToHelp } from '#contract/party-life/duties'
 import { useT } from '../../../shared/i18n.ts'
 import { useRevealPhone } from '../../../shared/directory/members/useRevealPhone.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import './translations.ts'
 
