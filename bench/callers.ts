@@ -73,9 +73,11 @@ export async function addCallers(
 export async function replacePlaceholders(ctx: Context, secrets: Secrets): Promise<void> {
   // Generated accounts have a placeholder for a phone number, but the server starts only if it can decrypt one.
   await ctx.query(sql`update platform.account set phone_sealed = ${secrets.seal('13800000000')} where phone_sealed = '\\x00'`)
-  // Members have a placeholder for an identity number. Key rotation would fail on each of them during the measurement.
+  // Members and applicants have a placeholder for an identity number. Key rotation would fail on each of them during the measurement.
   await ctx.query(sql`
-    insert into platform.rekeyed (name, bears, done) values ('members.member.identity_sealed', ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true)
+    insert into platform.rekeyed (name, bears, done)
+    select name, ${`${secrets.numbers.seal}/${secrets.numbers.find}`}, true
+    from unnest(array['members.member.identity_sealed', 'persons.person.identity_sealed']) name
     on conflict (name) do update set done = true`)
 }
 

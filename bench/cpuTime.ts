@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import pg from 'pg'
 
 interface ProcessStat {
+  program: string
   parent: number
   /** User plus system time in ticks: `own` for the process, `ended` for its exited children. */
   own: number
@@ -18,7 +19,7 @@ function readProcessStat(pid: number | string): ProcessStat | undefined {
       .map(Number)
     const [parent = 0] = fields.slice(1)
     const [user = 0, system = 0, endedUser = 0, endedSystem = 0] = fields.slice(11)
-    return { parent, own: user + system, ended: endedUser + endedSystem }
+    return { program: stat.slice(stat.indexOf('(') + 1, stat.lastIndexOf(')')), parent, own: user + system, ended: endedUser + endedSystem }
   } catch {
     return undefined
   }
@@ -26,6 +27,12 @@ function readProcessStat(pid: number | string): ProcessStat | undefined {
 
 /** Returns a process's CPU time in milliseconds. */
 export const cpuTimeOf = (pid: number): number => (readProcessStat(pid)?.own ?? 0) * 10
+
+/** Returns the CPU time of all running processes with this program name, such as `haproxy`, in milliseconds. */
+export function cpuTimeOfProgram(program: string): number {
+  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && readProcessStat(name)?.program === program)
+  return pids.reduce((sum, pid) => sum + cpuTimeOf(Number(pid)), 0)
+}
 
 /** Returns the process id of the PostgreSQL postmaster at `url`. */
 export async function getPostmasterPid(url: string): Promise<number> {

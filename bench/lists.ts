@@ -15,7 +15,7 @@ interface ListQuery {
 const allLevels = [1, 2, 3, 4, 5]
 /** Characters, pinyin and initials: rare terms, frequent terms and one without matches. */
 const organisationTerms = ['金水河', '茶叶合作社', '党支部', '小学', 'jinping', 'xishan', 'jp', 'dzb', '查无此处']
-const memberTerms = ['张建', '和', 'zhangjian', 'wangxiu', 'lzq', '查无此人']
+export const memberTerms = ['张建', '和', 'zhangjian', 'wangxiu', 'lzq', '查无此人']
 
 export const overviewQueries: ListQuery[] = [
   { name: 'overview of the province', path: '/organisations/{0}/overview', levels: [1] },

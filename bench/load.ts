@@ -66,6 +66,10 @@ export function buildRequest(method: string, path: string, headers: Record<strin
 export class LoadGenerator {
   readonly #child: ChildProcess = fork(fileURLToPath(new URL('generator.ts', import.meta.url)), { serialization: 'advanced' })
 
+  get pid(): number {
+    return this.#child.pid ?? 0
+  }
+
   async give(rows: TemplateRows): Promise<void> {
     await this.#ask({ rows })
   }

@@ -1,6 +1,7 @@
 /**
  * `npm run bench:visit`: measures the phone app's load time on a slow phone: the first visit on a slow network, the second offline. Builds
  * the pages and a demo in a temporary folder, then opens each visit in a new browser context.
+ *   --data <folder>  keeps the demo there for the next run
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -8,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { launchBrowser } from '../web/e2e/browser.ts'
 import { median } from './comparison.ts'
@@ -20,8 +22,8 @@ const visits = 5
 const port = 8399
 
 interface VisitTimings {
-  /** Milliseconds until the page is usable: `signIn` on the first visit, `home` after one tap, `again` when home is reopened offline. */
-  signIn: number
+  /** Milliseconds until the page is usable: `first` for a visitor, `home` after signing in, `again` when reopened offline. */
+  first: number
   home: number
   again: number
   /** Like `again`, without CPU throttling. */
@@ -40,7 +42,8 @@ async function openPage(context: BrowserContext, rate: number, offline: boolean)
 async function timeUntilVisible(page: Page, action: () => Promise<unknown>, selector: string): Promise<number> {
   const began = performance.now()
   await action()
-  await page.locator(selector).first().waitFor()
+  // A locator waits up to half a second between its checks.
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { polling: 10 })
   return performance.now() - began
 }
 
@@ -48,8 +51,11 @@ async function measureVisit(browser: Browser, url: string): Promise<VisitTimings
   const context = await browser.newContext({ viewport: { width: 360, height: 780 }, locale: 'zh-CN', timezoneId: 'Asia/Shanghai' })
   const page = await openPage(context, cpuThrottling, false)
   const open = (on: Page) => on.goto(url, { waitUntil: 'commit' })
-  const signIn = await timeUntilVisible(page, () => open(page), '.sign-in-demo button')
-  const home = await timeUntilVisible(page, () => page.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click(), '.page main')
+  const first = await timeUntilVisible(page, () => open(page), '.home-channels')
+  await page.locator('a[href="/sign-in"]').first().click()
+  await page.locator('.sign-in-demo summary').click()
+  const signIn = () => page.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click()
+  const home = await timeUntilVisible(page, signIn, '.home-channels')
   // Wait until the app has cached itself and the user's data for offline use.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   await page.waitForLoadState('networkidle')
@@ -58,23 +64,25 @@ async function measureVisit(browser: Browser, url: string): Promise<VisitTimings
   await context.setOffline(true)
   const reopenOffline = async (rate: number) => {
     const second = await openPage(context, rate, true)
-    return timeUntilVisible(second, () => open(second), '.page main')
+    return timeUntilVisible(second, () => open(second), '.home-channels').finally(() => second.close())
   }
   const [again, fast] = [await reopenOffline(cpuThrottling), await reopenOffline(1)]
   await context.close()
-  return { signIn, home, again, fast }
+  return { first, home, again, fast }
 }
 
+/** Waits for the whole demo, because generating it would slow the browser down. */
 async function waitUntilReady(server: ChildProcess): Promise<void> {
   for (;;) {
     if (server.exitCode !== null) throw new Error('the server ended while it started')
-    const response = await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined)
-    if (response?.ok === true) return
-    await pause(200)
+    const response = await fetch(`http://127.0.0.1:${port}/api/branding`).catch(() => undefined)
+    if (response?.ok === true && ((await response.json()) as { demoPercent?: number }).demoPercent === undefined) return
+    await pause(1000)
   }
 }
 
-const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-visit-'))
+const { values: options } = parseArgs({ options: { data: { type: 'string' } } })
+const dataDir = options.data ?? (await mkdtemp(join(tmpdir(), 'yigongli-visit-')))
 const server = fork(fileURLToPath(new URL('../server/main.ts', import.meta.url)), {
   env: { ...process.env, DATA_DIR: dataDir, PORT: String(port), LOG_LEVEL: 'fatal' },
   stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
@@ -95,8 +103,8 @@ try {
     formatTable(
       ['phone app', 'median', 'longest'],
       [
-        row('first visit, until one can sign in', 'signIn'),
-        row('from the tap until home can be used', 'home'),
+        row('first visit, until home can be used', 'first'),
+        row('from signing in until home can be used', 'home'),
         row('second visit without a network, until home can be used', 'again'),
         row('the same with a processor that is not slowed down', 'fast'),
       ],
@@ -106,5 +114,5 @@ try {
   const ended = new Promise((resolve) => server.once('exit', resolve))
   server.kill('SIGTERM')
   await ended
-  await rm(dataDir, { recursive: true, force: true })
+  if (options.data === undefined) await rm(dataDir, { recursive: true, force: true })
 }
