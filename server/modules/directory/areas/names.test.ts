@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shortName, toPinyin } from './names.ts'
+import { normalizeTypedPinyin, shortName, toPinyin } from './names.ts'
 
 test.each([
   ['金平苗族瑶族傣族自治县', '金平县'],
@@ -25,4 +25,14 @@ test('pinyin has no tones or spaces', () => {
   expect(toPinyin('金平县')).toEqual({ pinyin: 'jinpingxian', initials: 'jpx' })
   expect(toPinyin('绿春')).toEqual({ pinyin: 'lvchun', initials: 'lc' })
   expect(toPinyin('第1党支部')).toEqual({ pinyin: 'di1dangzhibu', initials: 'd1dzb' })
+})
+
+test.each([
+  ['lüchun', toPinyin('绿春').pinyin],
+  ['lyuliang', toPinyin('吕梁').pinyin],
+  ['lünü', toPinyin('吕女').pinyin],
+  ['chenyu', toPinyin('陈玉').pinyin],
+  ['Müller', 'Müller'],
+])('the typed text %s is searched as %s', (typed, searched) => {
+  expect(normalizeTypedPinyin(typed)).toBe(searched)
 })

@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { areaKeySql } from './codes.ts'
+import { normalizeTypedPinyin } from './names.ts'
 
 export type AreaView = z.output<typeof Area>
 
@@ -55,7 +56,7 @@ const maxAttempts = 12
  */
 export async function searchAreas(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaView[]> {
   const found: AreaView[] = []
-  const queue = [{ rest: text.replaceAll(/\s/g, ''), above: [] as string[] }]
+  const queue = [{ rest: normalizeTypedPinyin(text.replaceAll(/\s/g, '')), above: [] as string[] }]
   for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
     const next = queue.shift()
     if (next === undefined) break

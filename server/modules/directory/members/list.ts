@@ -1,6 +1,7 @@
 /** Lists the members of an organisation and its descendants, today or on a past day. */
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
+import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
 import { serializeMemberRow, rowColumns, type MemberListDbRow } from './rows.ts'
 import { educationLevelSql } from './subject.ts'
@@ -129,7 +130,7 @@ function personalFilters({
 export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
   const { asOf, stage, membership, mobility, sort, limit } = query
-  const typed = normalizeMemberName(query.q)
+  const typed = normalizeTypedPinyin(normalizeMemberName(query.q).replaceAll(/[Ａ-Ｚａ-ｚ]/g, (letter) => letter.normalize('NFKC')))
   const [afterKey, afterId] = query.cursor === undefined ? [] : decodeCursor(query.cursor, sort)
   const key = sortKey(sort, typed)
   const filters = [

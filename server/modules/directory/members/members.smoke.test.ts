@@ -312,7 +312,7 @@ describe('searching', () => {
 
   // For example, the surname 曾 is read "zeng", not "ceng".
   test('uses surname readings for pinyin and ignores dots in names', async () => {
-    for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(memberInput({ name }))
+    for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '吕女英', '阿卜杜热合曼·买买提依明']) await register(memberInput({ name }))
     const found = async (q: string) =>
       (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
         ({ name }) => name,
@@ -322,6 +322,10 @@ describe('searching', () => {
       ['shanxiao', '单晓梅'],
       ['qiuda', '仇大山'],
       ['xxp', '解小平'],
+      ['ｘｘｐ', '解小平'],
+      ['lvnv', '吕女英'],
+      ['Lü nü', '吕女英'],
+      ['lyunv', '吕女英'],
       ['阿卜杜热合曼•买买', '阿卜杜热合曼·买买提依明'],
       ['阿卜杜热合曼买买提', '阿卜杜热合曼·买买提依明'],
       ['阿卜杜热合曼.', '阿卜杜热合曼·买买提依明'],

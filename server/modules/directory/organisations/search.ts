@@ -5,7 +5,7 @@
  */
 import type { QueryOf } from '#contract/operation'
 import type { searchOrganisations } from '#contract/directory/organisations'
-import { toPinyin } from '#modules/directory/areas'
+import { toPinyin, normalizeTypedPinyin } from '#modules/directory/areas'
 import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { branchKinds } from '#rules/branches'
 import { findNode, superiorsOf, ancestorsOf } from './nodes.ts'
@@ -56,7 +56,7 @@ function isOfKind(kind: Query['kind']) {
 /** @returns one page of active organisations in the scope, each with a breadcrumb of its ancestors */
 export async function search(ctx: Context, within: Scope, query: Query) {
   const scope = await narrowScope(ctx, within, query.under)
-  const typed = query.q.trim().replaceAll(/\s+/g, '')
+  const typed = normalizeTypedPinyin(query.q.replaceAll(/\s+/g, ''))
   const from = decodeCursor(query.cursor)
   const inside = sql`${scope.covers(sql`o.path`)} and o.dissolved_on is null and ${isOfKind(query.kind)}`
   const wanted = query.limit + 1

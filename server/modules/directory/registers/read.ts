@@ -3,6 +3,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/directory/registers'
 import { findChoiceProblem, parseChoices } from '#contract/core/choiceFilter'
 import { placeName } from '#modules/directory/agencies'
+import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
 import { findRegister } from '#procedures/definitions'
 
@@ -38,7 +39,7 @@ async function queryEntries(
   const order = (entry: string) =>
     sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
   const last = sql`(select ${order('l')} from registers.entry l where l.latest and l.id = ${cursor})`
-  const terms = (q ?? '')
+  const terms = normalizeTypedPinyin(q ?? '')
     .toLowerCase()
     .split(/[\s，、]+/)
     .filter(Boolean)
@@ -122,7 +123,7 @@ export const listSelectableEntries = (
         select ${selectableColumns} from registers.entry e where ${isActiveIn(register)}
           and ${counties === undefined ? sql`true` : sql`e.county = any(${counties}::text[])`}
           and ${nameCondition(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
-          and ${q === undefined ? sql`true` : sql`(position(${q.toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
+          and ${q === undefined ? sql`true` : sql`(position(${normalizeTypedPinyin(q).toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
         order by starts_with(e.path, ${(register === 'stations' ? near?.replace(/[^/]+\/$/, '') : undefined) ?? ''}) desc, starts_with(${near ?? ''}, e.path) desc,
           length(e.path) desc, e.path, e.name limit ${maxSelectable}`)
     : Promise.resolve([])

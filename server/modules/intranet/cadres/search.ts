@@ -3,6 +3,7 @@ import { hash } from 'node:crypto'
 import * as contract from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { levels, opens } from '#contract/intranet/personnel'
+import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { getFromRoster } from '#modules/directory/members'
 import {
   advisoryLock,
@@ -53,7 +54,7 @@ export async function listCadres(ctx: Context, { node, query }: Call<typeof cont
       from cadres.fact where county = f.county and cadre_id = f.id and kind in ('OFFICE', 'REGISTRATION', 'GRADE')
         and platform.today() between from_day and coalesce(until_day, 'infinity')) o
     where f.node_id = ${node.id} and not ${isOwnOrKinFile(ctx)}
-      and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${searchText}) > 0 or strpos(f.spelt, ${searchText.replaceAll(' ', '')}) > 0
+      and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${searchText}) > 0 or strpos(f.spelt, ${normalizeTypedPinyin(searchText.replaceAll(' ', ''))}) > 0
         ${searchesSchools ? sql`or f.id in (select cadre_id from cadres.fact where node_id = ${node.id} and kind = 'EDUCATION' and strpos(lower(concat(answers ->> 'school', ' ', answers ->> 'degreeSchool')), ${searchText}) > 0)` : sql``})
       ${unitId === undefined ? sql`` : sql`and ${unitId}::uuid = any(o.units)`}
       ${level === undefined ? sql`` : sql`and o.level = ${level}`}

@@ -1,4 +1,5 @@
 /** The list of civil servants (always sorted by name), the office's tasks, and the choice providers for people and units. */
+import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { logCadreListAccess, isOwnOrKinFile, listUnitsAndPositions, isUndated } from '#modules/intranet/cadres'
 import type { ChoiceProvider } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
@@ -173,7 +174,7 @@ const toChoices = (office: Node, rows: readonly { id: string; name: string }[]) 
 
 export const personChoices: ChoiceProvider = async (ctx, { id, q = '' }) => {
   const office = findCallerOffice(ctx)
-  const condition = id === undefined ? sql`strpos(name || ' ' || spelt, lower(${q})) > 0` : sql`id::text = ${id}`
+  const condition = id === undefined ? sql`strpos(name || ' ' || spelt, lower(${normalizeTypedPinyin(q)})) > 0` : sql`id::text = ${id}`
   return office ? toChoices(office, (await listAccessibleFiles(ctx, office, condition)).slice(0, 50)) : []
 }
 

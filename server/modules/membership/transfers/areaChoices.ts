@@ -1,6 +1,6 @@
 /** The country's provinces, prefectures and counties as choices of a form, to locate an organisation that is not on the platform. */
 import type { ChoiceProvider } from '#modules/core/cases'
-import { type Division, isGrouping, readDivisions, shortName } from '#modules/directory/areas'
+import { type Division, isGrouping, readDivisions, shortName, normalizeTypedPinyin } from '#modules/directory/areas'
 import { type Context, sql } from '#platform'
 import { type Answers, type Chosen, isChosen } from '#procedures'
 import { areaDistance } from '#rules'
@@ -43,7 +43,7 @@ export async function findAreaChoice(ctx: Context, code: string): Promise<Chosen
 /** Searches by name (蒙自, 红河蒙自, 红河州蒙自市), and in the own province also by pinyin. The nearest areas come first. */
 export const listAreaChoices: ChoiceProvider = async (ctx, { from, q = '', id }) => {
   const areas = await loadAreas(ctx)
-  const text = q.replaceAll(/\s/g, '').toLowerCase()
+  const text = normalizeTypedPinyin(q.replaceAll(/\s/g, '')).toLowerCase()
   const matches = (area: Area) => {
     const line = withAncestors(areas, area)
     const spellings = [line.map(({ name }) => name), line.map((each) => each.shortName), line.map((each) => each.shortName.slice(0, -1))]

@@ -2,6 +2,7 @@
 import { ethnicities, listMinorityCodes } from '#contract/codes'
 import { educationTiers, levels, sexes } from '#contract/intranet/personnel'
 import { type Criteria, type RosterColumn, type RosterRow, textCriteria, yearCriteria } from '#contract/intranet/roster'
+import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { type Context, type Node, type RawBuilder, sql, type TableRow, validationError } from '#platform'
 import { addYears, dayOf, yearsOld } from '#rules'
 import { formatDottedMonth } from '../form/content.ts'
@@ -56,11 +57,12 @@ function conditionsOf(criteria: Criteria, today: string): Condition[] {
     // A file without any career is new, not that of a former cadre.
     former === undefined && sql`(s.level_index is not null or s.is_servant or s.career = '')`,
   ]
+  const typed = normalizeTypedPinyin(q)
   return [
     ...fixed.filter((condition) => typeof condition === 'object'),
     ...yearConditions(criteria, today),
     ...textCriteria.flatMap((key) => wordConditions(criteria[key] ?? '', [key === 'title' ? 'post' : key])),
-    ...wordConditions(q, /^[a-z\s]+$/i.test(q) ? ['spelt', 'name', 'post', 'school'] : ['name', 'post', 'school', 'career']),
+    ...wordConditions(typed, /^[a-z\s]+$/i.test(typed) ? ['spelt', 'name', 'post', 'school'] : ['name', 'post', 'school', 'career']),
   ]
 }
 
