@@ -53,7 +53,7 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   await fill('交纳金额（元）', formatFenAsYuan(fen))
   submit()
   fireEvent.click(await screen.findByText('返回修改'))
-  await screen.findByDisplayValue(transactionId)
+  expect(await screen.findByDisplayValue(transactionId)).toBe(document.activeElement)
   submit()
   await screen.findByText(/退给 盘文亮（.*隔界村/)
   submit('确认退款')

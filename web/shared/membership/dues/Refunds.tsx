@@ -27,7 +27,10 @@ interface ConfirmationProps {
 }
 
 /** The confirmation is shorter than the form that it replaces, so a phone would show only its buttons. */
-const scrollToCentre = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' })
+function focusInCentre(element: HTMLElement | null): void {
+  element?.focus({ preventScroll: true })
+  element?.scrollIntoView({ block: 'center' })
+}
 
 /** Names the payer before the refund, because the members of a branch often pay the same amount. */
 function Confirmation({ request, send, onBack, onDone }: ConfirmationProps): ReactElement {
@@ -37,7 +40,7 @@ function Confirmation({ request, send, onBack, onDone }: ConfirmationProps): Rea
   const [first] = payer?.months ?? []
   return (
     <DuesForm act={t('dues.refund.act')} send={send} onDone={onDone}>
-      <p role="status" ref={scrollToCentre}>
+      <p role="status" tabIndex={-1} ref={focusInCentre}>
         <b>
           {payer === null ? t('dues.refund.unknownPayer') : t('dues.refund.payer', { name: payer.name, branch: payer.organisationName })}
         </b>
@@ -101,7 +104,13 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
           send={(field) => preview(field('transactionId'), parseYuanToFen(field('fen')) ?? 0, field('reason'))}
         >
           <p className="quiet">{t('dues.refund.hint')}</p>
-          <DuesField label={t('dues.refund.transactionId')} name="transactionId" type="digits" value={draft?.transactionId ?? ''} />
+          <DuesField
+            label={t('dues.refund.transactionId')}
+            name="transactionId"
+            type="digits"
+            value={draft?.transactionId ?? ''}
+            autoFocus={draft !== undefined}
+          />
           <DuesField
             label={t('dues.refund.amount')}
             name="fen"

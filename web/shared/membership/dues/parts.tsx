@@ -26,13 +26,16 @@ interface DuesFieldProps {
   options?: readonly (readonly [value: string, words: string])[]
   type?: 'money' | 'digits' | 'date'
   optional?: boolean
+  /** Takes the focus when it appears, because the button that led here is gone. */
+  autoFocus?: boolean
 }
 
-export function DuesField({ label, name, value, onChange, options, type, optional = false }: DuesFieldProps) {
+export function DuesField({ label, name, value, onChange, options, type, optional = false, autoFocus = false }: DuesFieldProps) {
   const t = useT()
   const control = {
     name,
     required: !optional,
+    autoFocus,
     ...(onChange === undefined
       ? { defaultValue: value }
       : { value, onChange: ({ target }: { target: { value: string } }) => onChange(target.value) }),
