@@ -1,6 +1,7 @@
 /**
  * `npm run bench:media`: measures transcoding, upload memory, segment serving, live delay and playback on weak networks, on a real server.
- * Prints Markdown in about seven minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
+ * Prints Markdown in seven to fifteen minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
+ *   --seconds <n>  length of the video, 12 or more; default 45
  */
 import { execFile } from 'node:child_process'
 import { randomBytes, randomUUID } from 'node:crypto'
@@ -9,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
-import { promisify } from 'node:util'
+import { parseArgs, promisify } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
 import { ladderArguments, probe } from '#modules/media/library'
 import { startNginx } from '../deploy/localNginx.ts'
@@ -24,7 +25,8 @@ type Row = [measure: string, result: string, target: string]
 
 const folder = await mkdtemp(join(tmpdir(), 'yigongli-media-'))
 const sourcePath = join(folder, 'source.mp4')
-const sourceSeconds = 45
+const sourceSeconds = Number(parseArgs({ options: { seconds: { type: 'string', default: '45' } } }).values.seconds)
+if (!Number.isInteger(sourceSeconds) || sourceSeconds < 12) throw new Error('--seconds: a whole number, 12 or more')
 const run = (program: string, args: readonly string[]) => promisify(execFile)(program, args, { cwd: folder })
 const originOf = ({ server }: Installation): string => `http://127.0.0.1:${server.port}`
 
@@ -147,7 +149,7 @@ async function measurePlayback(site: Installation, browser: Browser): Promise<Ro
   const began = performance.now()
   const sending = run('ffmpeg', ['-re', '-i', sourcePath, '-c', 'copy', '-f', 'flv', `${serverUrl}/${streamKey}`])
   const live = await watch(browser, site, 10_000)
-  await pause(35_000 - (performance.now() - began))
+  await pause(sourceSeconds * 750 - (performance.now() - began))
   const position = await live.page.locator('video').evaluate((video: HTMLVideoElement) => video.currentTime)
   const delay = (performance.now() - began) / 1000 - position
   await Promise.all([live.page.close(), sending])

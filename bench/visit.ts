@@ -47,6 +47,18 @@ async function timeUntilVisible(page: Page, action: () => Promise<unknown>, sele
   return performance.now() - began
 }
 
+/** Runs in the page. The offline store gets the key `asOf` at the end of a sync. */
+async function hasSynced(): Promise<boolean> {
+  const resultOf = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)))
+  const name = (await indexedDB.databases()).find((each) => each.name?.startsWith('yigongli.'))?.name
+  if (name === undefined) return false
+  const database = await resultOf(indexedDB.open(name))
+  const count = await resultOf(database.transaction('words').objectStore('words').count('asOf'))
+  database.close()
+  return count > 0
+}
+
 async function measureVisit(browser: Browser, url: string): Promise<VisitTimings> {
   const context = await browser.newContext({ viewport: { width: 360, height: 780 }, locale: 'zh-CN', timezoneId: 'Asia/Shanghai' })
   const page = await openPage(context, cpuThrottling, false)
@@ -58,8 +70,7 @@ async function measureVisit(browser: Browser, url: string): Promise<VisitTimings
   const home = await timeUntilVisible(page, signIn, '.home-channels')
   // Wait until the app has cached itself and the user's data for offline use.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
-  await page.waitForLoadState('networkidle')
-  await pause(3000)
+  while (!(await page.evaluate(hasSynced))) await pause(500)
   await page.close()
   await context.setOffline(true)
   const reopenOffline = async (rate: number) => {
