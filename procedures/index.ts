@@ -57,6 +57,7 @@ export {
   type PendingAction,
   getPendingAction,
   getAwaitedSides,
+  listJointStepActors,
 } from './engine/machine.ts'
 export {
   type Attached,

@@ -290,6 +290,13 @@ function calculateNextState(
   return Object.keys(procedure.states).find((state) => reached.includes(state) && isJointState(procedure, state)) ?? reached[0] ?? to
 }
 
+/** Lists the people who have taken one of these joint steps (`each`) for another side, and so may not take it for this one. */
+export function listJointStepActors(procedure: CompiledProcedure, history: CaseHistory, side: string, steps: readonly string[]): string[] {
+  const joint = steps.filter((name) => procedure.steps[name]?.each === true)
+  const entries = joint.length === 0 ? [] : (getSideProgress(procedure, history, side)?.since ?? [])
+  return entries.flatMap(({ step, who }) => (who !== '' && joint.includes(step) ? [who] : []))
+}
+
 /** Returns the sides that must act next, each with its steps. A side that has only optional steps is not included. */
 export function getAwaitedSides(procedure: CompiledProcedure, history: CaseHistory): Map<string, string[]> {
   const currentState = getCaseState(history)

@@ -20,7 +20,7 @@ import { deleteConcernedSql, insertEntriesSql, putConcernedSql, updateCaseSql } 
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { syncVacancies } from './staffing.ts'
 import { findStepHooks } from './stepHooks.ts'
-import { updateTurnDeadlines, syncTurns } from './assignments.ts'
+import { reassignJointTurns, updateTurnDeadlines, syncTurns } from './assignments.ts'
 import { pushChange, pushNewTurns } from './urgentTurns.ts'
 import { unpackCase } from '../storage/packed.ts'
 import {
@@ -115,6 +115,7 @@ export async function applyStep(
     syncTurns(ctx, next, today, isNew ? undefined : detail),
     syncVacancies(ctx, next, isNew || input === null ? undefined : detail),
   ])
+  if (added[0] !== undefined) await reassignJointTurns(ctx, next, added[0])
   emitCaseMoved(ctx, next)
   await hooks?.moved?.(ctx, services, next, added)
   if (input !== null) await pushChange(ctx, detail, next, input.step)

@@ -16,11 +16,12 @@ import {
   type PendingAction,
   getPendingAction,
   getAwaitedSides,
+  listJointStepActors,
 } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { listBarredIds, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
-import { type CaseDetail, listOwnerSides } from '../caseDetail.ts'
+import { type CaseDetail, type EntryRow, listOwnerSides } from '../caseDetail.ts'
 
 /** Recomputes the deadlines of the pending turns, except escalated ones. */
 export function updateTurnDeadlines(ctx: Context, { defined, county, id, life }: CaseDetail): Promise<unknown> {
@@ -59,7 +60,7 @@ async function computeTurn(ctx: Context, detail: CaseDetail, name: string, steps
   }
   const usualOffice = detail.offices.get(name)
   if (usualOffice === undefined) return undefined
-  const barredIds = listBarredIds(detail, steps)
+  const barredIds = [...listBarredIds(detail, steps), ...listJointStepActors(detail.defined, detail.life, name, steps)]
   const may = permissionOf(side)
   const turn = { side: name, nodeId: usualOffice.id, path: usualOffice.path, personId: null, may, hands: barredIds, raised: false }
   // An agency's internal affairs, such as a swap of shifts, are not handed to another.
@@ -216,4 +217,19 @@ export async function rerouteSide(ctx: Context, detail: CaseDetail, side: string
   )
   await insertTurns(ctx, detail, [turn], today)
   ctx.emit({ type: 'cases.case.raised', county, nodeId: office.id, path: office.path, subjectId: id })
+}
+
+/**
+ * After a user's joint step (`each`): bars that user from the other sides' turns at the same office, and moves each turn that nobody there
+ * can take. One stand-in office can have the turns of several departments.
+ */
+export async function reassignJointTurns(ctx: Context, detail: CaseDetail, { step, nodeId, accountId }: EntryRow): Promise<void> {
+  const { county, id, defined, life } = detail
+  if (defined.steps[step]?.each !== true || nodeId === null || accountId === null) return
+  const sides = [...getAwaitedSides(defined, life)].flatMap(([side, steps]) => (steps.includes(step) ? [side] : []))
+  const turns = await ctx.query(sql<{ side: string }>`
+    update cases.turn set hands = hands || ${accountId}::uuid
+    where county = ${county} and case_id = ${id} and node_id = ${nodeId} and side = any(${sides}::text[]) and done_on is null and not raised
+    returning side`)
+  for (const { side } of turns) await rerouteSide(ctx, detail, side, [nodeId])
 }

@@ -12,6 +12,7 @@ import { getItem, listItems } from '#contract/public-services/services'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
+import { addDays, dayOf } from '#rules'
 import { county, type CountyApp, openCountyApp } from '../../../../test/fixtures/county.ts'
 import { type Desk, deskAt } from '../../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../../test/harness/passTime.ts'
@@ -100,6 +101,31 @@ test('with no staff anywhere a case waits and administrators get a task, then it
   await moveStranded()
   await head.take(id, 'grant')
   expect(await read(id)).toMatchObject({ state: 'ISSUED', end: 'done' })
+})
+
+test('a stand-in who has given one department’s opinion hands the other to the next office, or the missing clerk is named', async () => {
+  const today = dayOf(new Date())
+  const giveFirstOpinion = async (identityNumber: string) => {
+    const person = { name: '李老根', identityNumber, phone: '' }
+    const answers = { person, kinds: ['LIVING'], grade: '3', lowIncome: true, account: '6230000000001234' }
+    const body = { procedure: 'disability-subsidy', version: 1, areaCode: village.code, answers }
+    const { id } = await resident.call(openMyCase, { params: { caseId: randomUUID() }, body })
+    await bureau.take(id, 'accept')
+    await bureau.take(id, 'plan', { visitOn: today })
+    await bureau.take(id, 'visit', { found: '情况属实', fits: true })
+    await bureau.take(id, 'opine')
+    return id
+  }
+  expect(await assigneeNames(await giveFirstOpinion('530000190001010010'))).toEqual(['长沙县人民政府'])
+
+  const setHeadsUntil = (day: string | null) =>
+    testApp.inside((ctx) => ctx.query(sql`update platform.post set from_day = '2020-01-01', until_day = ${day} where role = 'AGENCY_HEAD'`))
+  await setHeadsUntil(addDays(today, -1))
+  const stranded = await giveFirstOpinion('530000190001010029')
+  expect(JSON.stringify(await read(stranded))).toContain('残疾人联合会缺少1名办事员')
+  await setHeadsUntil(null)
+  await runJobToEnd(testApp.app, 'staffing.recheck')
+  expect(await assigneeNames(stranded)).toEqual(['长沙县人民政府'])
 })
 
 test('a report for a department without staff is given to the next staffed office', async () => {
