@@ -109,7 +109,7 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
             name="transactionId"
             type="digits"
             value={draft?.transactionId ?? ''}
-            autoFocus={draft !== undefined}
+            takesFocus={draft !== undefined}
           />
           <DuesField
             label={t('dues.refund.amount')}

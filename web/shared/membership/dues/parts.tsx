@@ -27,15 +27,15 @@ interface DuesFieldProps {
   type?: 'money' | 'digits' | 'date'
   optional?: boolean
   /** Takes the focus when it appears, because the button that led here is gone. */
-  autoFocus?: boolean
+  takesFocus?: boolean
 }
 
-export function DuesField({ label, name, value, onChange, options, type, optional = false, autoFocus = false }: DuesFieldProps) {
+export function DuesField({ label, name, value, onChange, options, type, optional = false, takesFocus = false }: DuesFieldProps) {
   const t = useT()
   const control = {
     name,
     required: !optional,
-    autoFocus,
+    autoFocus: takesFocus,
     ...(onChange === undefined
       ? { defaultValue: value }
       : { value, onChange: ({ target }: { target: { value: string } }) => onChange(target.value) }),
