@@ -1,6 +1,7 @@
 /** The path of a test file decides its project. CONTRIBUTING.md explains the suffixes, and server/test/run.ts chooses the projects. */
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { PrioritySequencer } from './server/test/runner/sequencer.ts'
+import { defaultStart } from './server/test/harness/testClock.ts'
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>
 
@@ -13,11 +14,12 @@ const browserTests = 'web/e2e/**/*.test.ts'
 const packageTest = 'deploy/package.test.ts'
 
 const unit: Options = {
-  setupFiles: [setup('watchdog'), setup('properties')],
+  provide: { clockStart: defaultStart },
+  setupFiles: [setup('watchdog'), setup('clock'), setup('properties')],
   // Timeouts are generous, because a shared machine can stall for seconds. The watchdog ends a hung test sooner.
   testTimeout: 120_000,
   hookTimeout: 300_000,
-  // Test files share their imports, because loading the app for each file is slow. Each file still has its own database.
+  // Test files share their imports, because loading the app for each file is slow. Each file still starts on an empty database.
   isolate: false,
   // Tests often wait for PostgreSQL, so two workers would leave two cores partly idle.
   maxWorkers: 3,
@@ -26,7 +28,7 @@ const unit: Options = {
 /** Node imports the code itself, as in production. That is faster than transforming it with Vite. */
 const native: Options = {
   ...unit,
-  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('properties')],
+  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('clock'), setup('properties')],
   experimental: { viteModuleRunner: false, nodeLoader: false },
 }
 
@@ -36,7 +38,6 @@ const staticCheck: Options = { ...native, maxWorkers: 2, sequence: { groupOrder:
 const onServer: Options = {
   ...native,
   globalSetup: [setup('postgres')],
-  setupFiles: [setup('resolveCache'), setup('watchdog'), setup('clock'), setup('properties')],
   expect: { poll: { timeout: 90_000 } },
 }
 

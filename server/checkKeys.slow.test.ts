@@ -7,11 +7,11 @@ import { promisify } from 'node:util'
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { createKeyFile, readConfig } from '#platform'
 import { openYigongli } from './open.ts'
-import { databaseUrl, runStatement } from './test/harness/database.ts'
+import { databaseUrl, runStatement, createDatabase } from './test/harness/database.ts'
 
 test('keys and first share one key file, and a key file of another installation is refused', { timeout: 240_000 }, async () => {
   const name = `keys_${randomBytes(6).toString('hex')}`
-  await runStatement(inject('adminUrl'), `create database ${name} template ${inject('template')}`)
+  await createDatabase(inject('adminUrl'), name, inject('template'))
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-keys-'))
   onTestFinished(async () => {
     await runStatement(inject('adminUrl'), `drop database ${name} with (force)`)

@@ -14,7 +14,7 @@ const cleanups: (() => Promise<void>)[] = []
 
 async function start(): Promise<void> {
   const config = readConfig(process.env)
-  setClock(config.clock)
+  if (config.clock !== undefined) setClock(config.clock)
   if (config.role !== 'worker') await assertPortFree(config.host, config.port)
   // The pages build while the database starts. A build failure is reported once, where `pages` is awaited.
   const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))

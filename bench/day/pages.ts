@@ -8,7 +8,6 @@ import { type Board, getBoard } from '#contract/command/boards'
 import type { z } from 'zod'
 import { launchBrowser } from '../../web/e2e/browser.ts'
 import { openMenuPages } from '../../web/e2e/consoleMenu.ts'
-import { syncClock } from '../../web/e2e/devices.ts'
 import { shareSession } from '../../web/e2e/signInDevice.ts'
 import { send } from '../api.ts'
 import type { RunningServer } from '../server.ts'
@@ -80,7 +79,6 @@ async function recordMenu(browser: Browser, origin: string, { name: user, person
     serviceWorkers: 'block',
     reducedMotion: 'reduce',
   })
-  await syncClock(context)
   await shareSession(context, origin, person)
   const page = await context.newPage()
   const complete = recordRequests(page)

@@ -59,7 +59,7 @@ async function ensureKeyFile(url: string, pool: Pool, { keyFile, dataDir }: Inst
 export async function withInstallation(work: (installation: Installation) => Promise<void>): Promise<void> {
   const keyFile = resolve(process.env['KEY_FILE'] || defaultKeyFile(dataDirOf(process.env)))
   const config = { ...readConfig({ ...process.env, KEY_FILE: keyFile, DEMO: '0' }), keyFile }
-  setClock(config.clock)
+  if (config.clock !== undefined) setClock(config.clock)
   const { modules } = await loadZone(config.zone)
   const database = await useDatabase(config)
   const pool = withHooks(openPool(database.url, 'owner', 1), createHookRegistry(modules))

@@ -106,6 +106,8 @@ export interface AppOptions {
   poolSize?: number
   /** Size of the connection pool for public operations. */
   strangersPoolSize?: number
+  /** Opens the pools to the primary database. Tests pass their own, to reuse connections. */
+  openPool?: typeof openPool
 }
 
 export interface App {
@@ -144,15 +146,15 @@ export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] 
 
 /** Builds everything on a migrated database; nothing listens and nothing runs in the background yet. */
 export async function createApp(options: AppOptions): Promise<App> {
-  const { modules } = options
+  const { modules, openPool: open = openPool } = options
   const hooks = createHookRegistry(modules)
   const log = createLogger(options.logLevel ?? 'info', options.logTo)
   const accessLog = new AccessLog(join(options.dataDir, 'logs'), options.syslog, log)
-  const pool = withHooks(openPool(options.url, 'app', options.poolSize ?? 16), hooks)
-  const anonymousPool = withHooks(openPool(options.url, 'app', options.strangersPoolSize ?? 6), hooks)
-  const jobsPool = withHooks(openPool(options.url, 'jobs', 10, 300_000), hooks)
+  const pool = withHooks(open(options.url, 'app', options.poolSize ?? 16), hooks)
+  const anonymousPool = withHooks(open(options.url, 'app', options.strangersPoolSize ?? 6), hooks)
+  const jobsPool = withHooks(open(options.url, 'jobs', 10, 300_000), hooks)
   // Reserved for urgent jobs and text messages.
-  const urgentPool = withHooks(openPool(options.url, 'jobs', 4, 60_000), hooks)
+  const urgentPool = withHooks(open(options.url, 'jobs', 4, 60_000), hooks)
   const hierarchy = new CachedHierarchy(options.findNodes)
   const identity = new Identity(options.secrets, hierarchy)
   const sessions = new Sessions(pool, identity)

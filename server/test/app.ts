@@ -1,6 +1,6 @@
 /**
- * Gives each test file its own database, copied from the migrated template in a fraction of a second. `createTestDatabase` returns only the
- * database. `createTestApp` also starts the app on it, with a small organisation tree and sign-in functions.
+ * Gives each test file an empty, migrated database. `createTestDatabase` copies the template. `createTestApp` starts the app on the
+ * worker's warm database, with a small organisation tree and sign-in functions.
  */
 import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -19,18 +19,19 @@ import {
   type Node,
   createApp,
   readSecrets,
-  setClock,
-  transact,
-} from '#platform'
+  transact, openPool, sql } from '#platform'
 import { loadZone } from '../zoneModules.ts'
-import { fileCopyStrategy, databaseUrl, runStatement } from './harness/database.ts'
+import { databaseUrl, runStatement, createDatabase } from './harness/database.ts'
 import { registerMembers } from './drivers/membership.ts'
 import { passTime } from './harness/passTime.ts'
 import { Person, type SignInOptions, signInAs } from './harness/person.ts'
 import { assertProjectionsConsistent } from './harness/projectionConsistency.ts'
 import { createTestTree, type TestOrganisation, smallTree } from './harness/tree.ts'
+import { resetClock } from './harness/testClock.ts'
+import { borrowDatabase } from './harness/warmDatabase.ts'
 
 export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './harness/database.ts'
+export { resetClock }
 export type { Person, Problem } from './harness/person.ts'
 export type { TestOrganisation } from './harness/tree.ts'
 
@@ -46,7 +47,7 @@ let intranetTemplate: Promise<string> | undefined
 /** Each worker migrates it once, on first use. @returns its name */
 async function createIntranetTemplate(): Promise<string> {
   const name = `${inject('template')}_intranet_${randomBytes(4).toString('hex')}`
-  await runStatement(inject('adminUrl'), `create database ${name} template ${inject('template')} ${fileCopyStrategy}`)
+  await createDatabase(inject('adminUrl'), name, inject('template'))
   await migrate(databaseUrl(inject('adminUrl'), name), migrationFolders((await loadZone('intranet')).modules))
   return name
 }
@@ -56,7 +57,7 @@ export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'):
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
   const template = zone === 'intranet' ? await (intranetTemplate ??= createIntranetTemplate()) : inject('template')
-  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
+  await createDatabase(admin, name, template)
   return {
     url: databaseUrl(admin, name),
     close: () => runStatement(admin, `drop database if exists ${name} with (force)`),
@@ -98,13 +99,15 @@ export interface TestApp {
  * runs in the background until `app.startWorker()` is called.
  * @param tree organisations to create, parents first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and 省委 ›
  * 乙县委 › 乙镇党委 › 丙村党支部
- * @param options overrides of the app's options; `spoilt` skips the projection check on close, for tests that write to tables directly
+ * @param options overrides of the app's options; `spoilt` skips the projection check on close, for tests that write to tables directly;
+ * `newDatabase` is for tests of connections, statistics or table files, in which earlier tests leave traces
  */
 export async function createTestApp(
   tree: readonly TestOrganisation[] = smallTree,
-  options: Partial<AppOptions> & { spoilt?: true } = {},
+  options: Partial<AppOptions> & { spoilt?: true; newDatabase?: true } = {},
 ): Promise<TestApp> {
-  const database = await createTestDatabase(options.zone)
+  const isWarm = inject('keepsDatabases') === true && options.zone !== 'intranet' && options.newDatabase !== true
+  const database = isWarm ? await borrowDatabase(createTestDatabase) : { ...(await createTestDatabase(options.zone)), openPool }
   const { modules, operations } = await loadZone(options.zone ?? 'extranet')
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
   const messages: TestApp['messages'] = []
@@ -112,6 +115,7 @@ export async function createTestApp(
   const openBeside = (memoryDir: string, overrides: Partial<AppOptions> = {}) =>
     createApp({
       url: database.url,
+      openPool: database.openPool,
       dataDir,
       memoryDir,
       secrets: readSecrets(undefined, dataDir),
@@ -125,6 +129,8 @@ export async function createTestApp(
       metricsToken: 'the operator of this test',
       checkAnswers: true,
       logLevel: 'error',
+      // Vitest shows this with the test's name, and a quiet run only if the test fails.
+      logTo: { write: (line) => console.error(line.trimEnd()) },
       poolSize: 6,
       ...options,
       ...overrides,
@@ -135,6 +141,8 @@ export async function createTestApp(
     const created = await createTestTree(ctx, tree)
     // The tree was inserted without events, so rebuild the projections from the records.
     for (const projection of app.projections) if (projection.refills === true) await projection.reset(ctx)
+    // Without a cursor, a projection takes a whole step even for events that it ignores.
+    await ctx.query(sql`insert into platform.projection (name) select unnest(${app.services.projectionNames}::text[]) on conflict do nothing`)
     return created
   })
   const node = (name: string): Node => {
@@ -166,7 +174,7 @@ export async function createTestApp(
         // Check before the clock is reset, so that the test's last date applies. The intranet has no counters to check.
         if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(app)
       } finally {
-        setClock(process.env['CLOCK'])
+        resetClock()
         await app.close()
         await database.close()
         await rm(dataDir, { recursive: true, force: true })

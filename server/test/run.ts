@@ -113,7 +113,7 @@ function readPriorities(): Priorities {
 
 async function selectTests(): Promise<RunOptions> {
   if (modeName === '--changed') return selectChangedTests()
-  if (filters.length === 0) return { projects: mode.projects }
+  if (filters.length === 0) return { projects: mode.projects, isQuiet: true }
   const projects = withGates(modeName === '' ? allProjects : mode.projects)
   return onlyFiles(projects, await applyFilters(projects))
 }

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import type { FromPage } from '#contract/video'
 import { type TestApp, createTestApp } from '#test-app'
-import { clockAhead, setClock } from '#platform'
+import { setClock } from '#platform'
 import { joinAsLightClient } from '../test/services/lightClient.ts'
 import { withoutCandidates } from './media/sdp.ts'
 import { buildRtcp, rtcpTypes } from './media/rtcp.ts'
@@ -200,7 +200,7 @@ test('another process can record, send messages, remove a person and close the r
 test('when a web process is killed, its media process exits, its stays end and its recording is recovered', async () => {
   const { room, grant, told } = await openRoom()
   await video.record(room, ['a'])
-  const web = fork(join(import.meta.dirname, '../test/services/videoServer.ts'), [testApp.dataDir, String(clockAhead())], { execArgv: [] })
+  const web = fork(join(import.meta.dirname, '../test/services/videoServer.ts'), [testApp.dataDir], { execArgv: [] })
   try {
     const [address] = (await once(web, 'message')) as [string]
     const [a, w] = [await joinAsLightClient(address, grant('a')), await joinAsLightClient(address, grant('w', asViewer))]

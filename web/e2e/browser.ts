@@ -11,6 +11,7 @@ import { promisify } from 'node:util'
 import { createBrotliDecompress } from 'node:zlib'
 import { type Browser, chromium, selectors } from 'playwright-core'
 import { hasSharedMemory } from '../../server/test/harness/sharedMemory.ts'
+import { syncNewContexts } from './browserClock.ts'
 
 const require = createRequire(import.meta.url)
 const cacheDir = fileURLToPath(new URL('../../node_modules/.cache/yigongli', import.meta.url))
@@ -50,13 +51,14 @@ export async function launchBrowser(flags: readonly string[] = [], age: BrowserA
   const { executablePath, libraries } = await (age === 'old' ? findOldChromium() : findChromium())
   const libraryEnv =
     libraries === undefined ? {} : { LD_LIBRARY_PATH: [process.env['LD_LIBRARY_PATH'], libraries].filter(Boolean).join(':') }
-  return chromium.launch({
+  const browser = await chromium.launch({
     executablePath,
     args: [...defaultFlags, ...(age === 'today' ? cpuFlags : []), ...flags],
     // Without shared memory, Chromium passes rendered frames through disk files, which is about 10% slower.
     ...(hasSharedMemory(1) ? { ignoreDefaultArgs: ['--disable-dev-shm-usage'] } : {}),
     env: { ...definedEnvVariables(), ...libraryEnv, FONTCONFIG_FILE: await writeFontConfig() },
   })
+  return syncNewContexts(browser)
 }
 
 interface ChromiumLocation {

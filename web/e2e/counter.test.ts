@@ -10,9 +10,8 @@ import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
-import { clockAhead, dateAhead } from '#platform'
 import { checkCharacter } from '#rules'
-import { type TestSite, checkBothThemes, saveScreenshot, checkPage, createTestSite } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, checkPage, createTestSite, syncClock } from './testSite.ts'
 
 let site: TestSite
 let page: Page
@@ -266,7 +265,7 @@ test('applications taken offline survive a reload three days later and are each 
   await print()
 
   // The old woman's son submits a duplicate of her application. This is not one of the ten tasks.
-  await page.context().addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead() + 3 * 86_400_000})`)
+  await syncClock(page.context(), 3 * 86_400_000)
   await page.reload()
   await receivedList().getByText('3 件待同步').waitFor()
   await startApplication('aside', 'F2', 'gljt', '高龄津贴', createVisitor('her son', '19700102'))

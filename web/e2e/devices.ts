@@ -3,12 +3,13 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { getArticleFile } from '#contract/media/news'
 import { placeOf } from '#contract/operation'
 import { getShelf } from '#contract/portal/sync'
-import { type App, clockAhead, dateAhead } from '#platform'
+import type { App } from '#platform'
 import { reportProgress } from '../../server/test/harness/watchdog.ts'
 import { serveAxe } from './axe.ts'
 import { type BrowserAge, launchBrowser } from './browser.ts'
 import { deferServiceWorker } from './deferServiceWorker.ts'
 import { DevicePool } from './devicePool.ts'
+import { syncClock } from './browserClock.ts'
 
 const viewports = {
   phone: { width: 360, height: 780 },
@@ -128,8 +129,3 @@ export const waitForBusyButtons = (context: BrowserContext) =>
     sheet.replaceSync('.ant-btn-loading { pointer-events: none }')
     document.adoptedStyleSheets = [sheet]
   })
-
-/** Makes pages opened from now on use the server's simulated time. */
-export async function syncClock(context: BrowserContext): Promise<void> {
-  if (clockAhead() !== 0) await context.addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead()})`)
-}

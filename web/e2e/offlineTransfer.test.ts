@@ -12,7 +12,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launchBrowser } from './browser.ts'
-import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite, syncClock } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite } from './testSite.ts'
 
 const recorder = '白云芬'
 const carrier = '盘文亮'
@@ -51,7 +51,6 @@ async function openPhone(name: string): Promise<Page> {
     reducedMotion: 'reduce',
     permissions: ['camera'],
   })
-  await syncClock(context)
   const page = await context.newPage()
   await page.goto(`${site.url}/sign-in`)
   await chooseDemoUser(page, name)
@@ -108,7 +107,7 @@ const countRecords = () =>
   transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ acts: number; packages: number; present: number }>`
       select (select count(*)::int from sync.act) as acts, (select count(*)::int from sync.package) as packages,
-        (select count(*)::int from platform.event where type = 'meetings.gathering.rollCalled' and at > now() - interval '1 hour') as present`),
+        (select count(*)::int from platform.event where type = 'meetings.gathering.rollCalled' and at > platform.now() - interval '1 hour') as present`),
   )
 
 test('a package reaches the server through a second phone by QR codes, and its receipt comes back', async () => {

@@ -11,15 +11,20 @@ import type { Person } from '../../server/test/harness/person.ts'
  */
 export async function signInDevice(context: BrowserContext, url: string, person: string): Promise<string> {
   const deviceId = randomUUID()
-  const send = async ({ method, path }: { method: string; path: string }, data?: object) =>
-    (
-      await context.request.fetch(`${url}/api${path}`, {
-        method,
-        data,
-        headers: { 'x-device-id': deviceId, origin: url },
-        failOnStatusCode: true,
-      })
-    ).json()
+  // Not `context.request`: it dates a cookie's expiry by the test clock, and Chromium compares that with the real time.
+  const send = async ({ method, path }: { method: string; path: string }, data?: object): Promise<unknown> => {
+    const response = await fetch(`${url}/api${path}`, {
+      method,
+      body: data === undefined ? null : JSON.stringify(data),
+      headers: { 'x-device-id': deviceId, origin: url, 'content-type': 'application/json' },
+    })
+    if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`)
+    for (const cookie of response.headers.getSetCookie()) {
+      const [name = '', value = ''] = cookie.split(/[=;]/)
+      await context.addCookies([{ name, value, url, httpOnly: true, sameSite: 'Strict' }])
+    }
+    return response.json()
+  }
   const { items } = (await send(listDemoPeople)) as ReturnsOf<typeof listDemoPeople>
   const phone = items.find(({ name, post }) => name === person || post.includes(person))?.phone
   if (phone === undefined) throw new Error(`${person} is not a demo user`)

@@ -13,7 +13,8 @@ import { connectDevices, type Devices, type DisplayOptions } from './devices.ts'
 import { signInDevice } from './signInDevice.ts'
 
 export { signInDevice }
-export { type DisplayOptions, syncClock, waitForBusyButtons } from './devices.ts'
+export { syncClock } from './browserClock.ts'
+export { type DisplayOptions, waitForBusyButtons } from './devices.ts'
 
 /** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
 const screenshotDir = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))

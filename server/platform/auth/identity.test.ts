@@ -235,7 +235,7 @@ describe('a session', () => {
       const deviceId = randomUUID()
       await queryAsWebRole(sql`
         insert into platform.session (id, account_id, token_hash, device_id, device_name, expires_at, proven_at)
-        values (${randomUUID()}, ${victim.accountId}, sha256(${token}::bytea), ${deviceId}, '', now() + interval '1 day', now())`)
+        values (${randomUUID()}, ${victim.accountId}, sha256(${token}::bytea), ${deviceId}, '', platform.now() + interval '1 day', platform.now())`)
       return getMeStatus({ cookie: `yigongli=${token}`, 'x-device-id': deviceId })
     })
     expect(await Promise.all(answers)).toEqual([401, 401, 401])

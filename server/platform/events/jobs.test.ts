@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { createTestDatabase, type TestDatabase } from '#test-app'
+import { createTestDatabase, type TestDatabase, resetClock } from '#test-app'
 import {
   addJob,
   forEachInSavepoint,
@@ -69,7 +69,7 @@ test('a killed worker’s job resumes; a live worker keeps its job, even when fr
 
 test('a queued job runs when the clock is set to the past', async () => {
   setClock('2020-07-01T09:00:00+08:00')
-  onTestFinished(() => setClock(process.env['CLOCK']))
+  onTestFinished(() => resetClock())
   let runs = 0
   await transact(pool, (ctx) => addJob(ctx, 'test.past', {}))
   await startWorker({ name: 'test.past', work: async () => void (runs += 1) })

@@ -154,8 +154,8 @@ async function superviseWorker(
       concurrency,
       noHandleSignals: true,
       pollInterval: 1000,
-      // The queue's SQL uses real time; only Node's time follows a test clock.
-      useNodeTime: clockAhead() !== 0,
+      // The queue's SQL uses real time, also for retries, so a worker reads the later of that and the app's clock.
+      useNodeTime: clockAhead() > 0,
       parsedCronItems: schedulesOf(jobs),
       logger: quietLogger(log),
       taskList: Object.fromEntries(

@@ -6,15 +6,23 @@ import type { Logger } from 'pino'
 import { isDatabaseUnavailable, isOverload, isStatementTimeout } from '../db/database.ts'
 import { DomainError, preferredLanguage, tooLargeError, toProblemJson } from '../runtime/errors.ts'
 import type { ErrorFormatter } from '../operations/handle.ts'
+import { clockAhead } from '../runtime/clock.ts'
 
 /** Security headers for API responses: no scripts, framing or caching. */
-export const securityHeaders = {
+const securityHeaders = {
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',
   'referrer-policy': 'no-referrer',
   'cache-control': 'no-store',
 } as const
+
+/** Sets the headers that every response of the API has. */
+export function setStandardHeaders(reply: FastifyReply): FastifyReply {
+  // Phones set their clocks from this header, and Node's default ignores the test clock.
+  if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
+  return reply.headers(securityHeaders)
+}
 
 const problemType = 'application/problem+json; charset=utf-8'
 
@@ -80,7 +88,7 @@ export function sendError(
     mediaType: problemType,
     text: JSON.stringify(toProblemJson(error, language, instance)),
   }
-  reply.status(status).headers(securityHeaders).type(mediaType).send(text)
+  setStandardHeaders(reply).status(status).type(mediaType).send(text)
 }
 
 /** A fast `sendError` for errors sent hundreds of times a second in a flood: serialises each once and bypasses Fastify. */

@@ -14,7 +14,6 @@ import { GroupCommit } from '../load/groupCommit.ts'
 import { JsonText, StreamBody } from '../operations/body.ts'
 import type { Caller } from '../db/caller.ts'
 import { createResponseBuffer } from './response.ts'
-import { clockAhead } from '../runtime/clock.ts'
 import type { Context, Pause } from '../db/context.ts'
 import { transact, transactWithRetry } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
@@ -33,7 +32,7 @@ import {
   sendError,
   createCachedErrorSender,
   sendErrorToSocket,
-  securityHeaders,
+  setStandardHeaders,
   toDomainError,
   toRequestError,
 } from './errorResponse.ts'
@@ -269,9 +268,7 @@ function addRoute(app: FastifyInstance, deps: RouteDependencies, handler: RouteH
     const markDone = operation.nameless === true ? undefined : deps.lowPriority.claim()
     const result = await run(call).finally(markDone)
     if (trafficClass === 'strangers') await reportPublicPdf(deps, operation, clientKeyOf(requester), extras.findPdfHash())
-    reply.headers(securityHeaders)
-    // Phones set their clocks from this header, and Node's default ignores the test clock.
-    if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
+    setStandardHeaders(reply)
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
     if (extras.send()) return
     if (deps.checkAnswers) validateResponse(operation, result)

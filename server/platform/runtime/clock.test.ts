@@ -3,14 +3,14 @@
  * pass the clock's offset to PostgreSQL.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { type TestApp, createTestApp } from '#test-app'
+import { type TestApp, createTestApp, resetClock } from '#test-app'
 import { setClock, sql } from '#platform'
 
 let testApp: TestApp
 beforeAll(async () => {
   testApp = await createTestApp()
 })
-afterEach(() => setClock(process.env['CLOCK']))
+afterEach(() => resetClock())
 afterAll(() => testApp.close())
 
 const leapDay = new Date('2028-02-29T00:30:00+08:00')

@@ -20,14 +20,19 @@ export const dateAhead = (real: DateConstructor, milliseconds: () => number): Da
 /** How far the app's clock is ahead of the real time, in milliseconds. */
 export const clockAhead = (): number => offsetMilliseconds
 
+function offsetOf(to: string | Date | number): number {
+  if (typeof to === 'number') return to
+  return typeof to === 'string' && to.startsWith('+') ? Number(to) * 1000 : new realDate(to).getTime() - realDate.now()
+}
+
 /**
  * Sets the clock, or with `undefined` back to the real time.
- * @param to a timestamp with its offset, `2028-02-29T23:50:00+08:00`, or seconds ahead of the real time, `+86400`
- * @throws Error when it is neither
+ * @param to a timestamp with its offset, `2028-02-29T23:50:00+08:00`, or seconds ahead of the real time, `+86400`; a number is a value
+ * of `clockAhead`
+ * @throws Error when it is none of these
  */
-export function setClock(to: string | Date | undefined): void {
-  const next =
-    to === undefined ? 0 : typeof to === 'string' && to.startsWith('+') ? Number(to) * 1000 : new realDate(to).getTime() - realDate.now()
+export function setClock(to: string | Date | number | undefined): void {
+  const next = offsetOf(to ?? 0)
   if (!Number.isFinite(next)) throw new Error(`CLOCK 应为时刻或 +秒数 / must be a moment or +seconds: ${String(to)}`)
   offsetMilliseconds = next
   globalThis.Date = next === 0 ? realDate : dateAhead(realDate, clockAhead)

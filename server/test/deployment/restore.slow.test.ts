@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
 import { getFile, putFile } from '#contract/portal/files'
 import { type App, newKeys, readConfig, setClock, transact, uploadAudit, verifyAudit, Witness, writeKeys } from '#platform'
-import { databaseUrl, runStatement, waitForOpenTransactions } from '#test-app'
+import { databaseUrl, runStatement, waitForOpenTransactions, resetClock } from '#test-app'
 import { openWitness, type RunningWitness } from '#witness'
 import { createBackup, pruneBackups } from '../../backup/createBackup.ts'
 import { restoreBackup } from '../../backup/restoreBackup.ts'
@@ -20,6 +20,7 @@ import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts
 import { type ExtranetFixture, readFixture, restoreFixture } from '../upgrade/fixture.ts'
 import { describeSchema, query, summariseTables } from '../upgrade/inspect.ts'
 import { readVisible, type Session, signInSecretary } from '../upgrade/secretary.ts'
+import { createDatabase } from '../harness/database.ts'
 
 const fixture = (await readFixture('07f4d08c', 'extranet')) as ExtranetFixture
 const root = await mkdtemp(join(tmpdir(), 'yigongli-restore-'))
@@ -48,12 +49,12 @@ beforeAll(async () => {
   await chmod(root, 0o755)
   second = await startPostgres({ dataDir: embedded.DATA_DIR, durable: false, sharedBuffers: '32MB' })
   await runStatement(second.url, `create role operator login createrole password 'secret'`)
-  await runStatement(inject('adminUrl'), `create database ${sourceName}`)
+  await createDatabase(inject('adminUrl'), sourceName)
   await restoreFixture(fixture, source.DATABASE_URL, source.DATA_DIR)
 }, timeout)
 
 afterAll(async () => {
-  setClock(process.env['CLOCK'])
+  resetClock()
   await second.stop()
   await runStatement(inject('adminUrl'), `drop database ${sourceName} with (force)`)
   await rm(root, { recursive: true })

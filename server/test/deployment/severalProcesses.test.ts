@@ -8,7 +8,7 @@ import { listMembers } from '#contract/directory/members'
 import { signOut } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { type App, type Caller, consumeDailyQuota, openPool, setClock, sql, StandbyReader, transact } from '#platform'
-import { createTestApp, runStatement, type TestApp } from '#test-app'
+import { createTestApp, runStatement, type TestApp, resetClock } from '#test-app'
 
 const anonymousCaller: Caller = { account: null, post: null, purpose: null, language: 'zh', secret: null }
 
@@ -50,7 +50,7 @@ describe('revocations', () => {
       const { person, statusOnOther } = await signedIn()
       await runStatement(
         testApp.url,
-        `update platform.session set revoked_at = now() where account_id = '${person.accountId}';
+        `update platform.session set revoked_at = platform.now() where account_id = '${person.accountId}';
          select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and query = 'listen cache'`,
       )
       await expect.poll(statusOnOther).toBe(401)
@@ -70,7 +70,7 @@ describe('daily quotas', () => {
     expect((await list(other, 10)).status, 'a repeated request is free').toBe(200)
     setClock(new Date(Date.now() + 86_400_000))
     expect((await list(other, 11)).status, 'the next day').toBe(200)
-    setClock(process.env['CLOCK'])
+    resetClock()
   })
 
   test('concurrent requests cannot exceed the limit together', async () => {

@@ -63,6 +63,6 @@ export async function changeOrganisation(
 /** Inserts a request to the units below a node, without its case. */
 export async function insertTestFigureRequest(ctx: Context, id: string, nodeId: string): Promise<void> {
   await ctx.query(sql`
-    with form as (insert into reporting.form values (${id}, ${nodeId}, '表', 'a.xlsx', '', '', '表', 1, 'unit', '[]', now()))
-    insert into reporting.request values (${id}, ${id}, 'unit', '[]', '{"from": "2025-01", "until": "2025-01"}', '2025-02-01', '', now())`)
+    with form as (insert into reporting.form values (${id}, ${nodeId}, '表', 'a.xlsx', '', '', '表', 1, 'unit', '[]', platform.now()))
+    insert into reporting.request values (${id}, ${id}, 'unit', '[]', '{"from": "2025-01", "until": "2025-01"}', '2025-02-01', '', platform.now())`)
 }

@@ -68,4 +68,4 @@ export async function createTestFilm(
 export const insertTestReport = (ctx: Context, caseId: string): Promise<unknown> =>
   ctx.query(sql`
     insert into reports.report (county, id, number, area_code, category, ownership, source, words, address, made_at, moved_at, state, is_open, entries)
-    select county, id, number, area_code, 'E0102', 'PUBLIC', 'PHONE', '', '', now(), now(), 'NEW', true, entries from cases.case where id = ${caseId}`)
+    select county, id, number, area_code, 'E0102', 'PUBLIC', 'PHONE', '', '', platform.now(), platform.now(), 'NEW', true, entries from cases.case where id = ${caseId}`)

@@ -1,4 +1,16 @@
-/** Sets the clock from `CLOCK` before each test file, so that `npm run test:days` starts every file at the same time on another date. */
-import { setClock } from '#platform'
+/** Starts each test file, and the processes that it starts, on the test clock. */
+import { inject } from 'vitest'
+import { shareClockWithChildren } from './childClock.ts'
+import { startClock } from './testClock.ts'
 
-setClock(process.env['CLOCK'])
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** The time at which each test file of the project starts, as for `setClock`. */
+    clockStart: string
+  }
+}
+
+// A server that inherited it would go back to the start.
+delete process.env['CLOCK']
+startClock(inject('clockStart'))
+shareClockWithChildren()

@@ -1,6 +1,7 @@
 /** Creates and copies databases on the test server. */
 import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
+import { clockAhead } from '../../platform/runtime/clock.ts'
 
 /** Returns the URL of another database with the same server and user. */
 export function databaseUrl(url: string, name: string): string {
@@ -25,6 +26,22 @@ export const fileCopyStrategy = 'strategy file_copy'
 /** Runs one statement outside a transaction, as `create database` requires. */
 export const runStatement = (url: string, statement: string): Promise<void> => withClient(url, (client) => client.query(statement))
 
+/** Makes `platform.now()` follow the clock as it is set now, also on the new connections of a test or a migration. */
+export const syncDatabaseClock = (url: string): Promise<void> =>
+  runStatement(databaseUrl(url, 'postgres'), `alter database ${new URL(url).pathname.slice(1)} set app.clock = '${clockAhead() / 1000}'`)
+
+/**
+ * Creates a database on the test clock.
+ * @param template the database to copy; default: an empty one
+ * @returns its URL
+ */
+export async function createDatabase(adminUrl: string, name: string, template = 'template1'): Promise<string> {
+  const url = databaseUrl(adminUrl, name)
+  await runStatement(adminUrl, `create database ${name} template ${template} ${fileCopyStrategy}`)
+  await syncDatabaseClock(url)
+  return url
+}
+
 /**
  * Copies a database's files, including updated and deleted row versions. Ends its open connections first.
  * @returns the URL of the copy
@@ -46,6 +63,7 @@ export async function copyDatabase(url: string, name: string): Promise<string> {
       )
     }
   })
+  await syncDatabaseClock(databaseUrl(url, name))
   return databaseUrl(url, name)
 }
 

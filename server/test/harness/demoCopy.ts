@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, inject } from 'vitest'
 import { type Config, readConfig } from '#platform'
-import { databaseUrl, fileCopyStrategy, runStatement } from './database.ts'
+import { databaseUrl, runStatement, createDatabase } from './database.ts'
 import { stageOf } from './demoTemplates.ts'
 import { reportProgress } from './watchdog.ts'
 
@@ -42,7 +42,7 @@ export async function copyDemo(): Promise<DemoCopy> {
   const source = `${inject('template')}_${stageOf(expect.getState().testPath)}`
   const keyFile = join(inject('demo').dataDir, 'keys.json')
   const name = `demo_${randomBytes(6).toString('hex')}`
-  await runStatement(admin, `create database ${name} template ${source} ${fileCopyStrategy}`)
+  await createDatabase(admin, name, source)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-copy-'))
   const files = join(dirname(keyFile), 'files')
   if (existsSync(files)) await linkFolder(files, join(dataDir, 'files'))

@@ -6,7 +6,7 @@ import { catchUp, readConfig } from '#platform'
 import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
 import { seedDemo, seedDemoHistory, seedDemoProvince } from '../../seed.ts'
-import { databaseUrl, fileCopyStrategy, runStatement } from './database.ts'
+import { databaseUrl, runStatement, createDatabase } from './database.ts'
 import { waitForTemplate } from './testServer.ts'
 
 const stages = ['tours', 'province', 'history'] as const
@@ -25,7 +25,7 @@ export async function seedTemplates(project: TestProject, dataDir: string, last:
   const url = databaseUrl(adminUrl, seeded)
   try {
     await waitForTemplate(template)
-    await runStatement(adminUrl, `create database ${seeded} template ${template} ${fileCopyStrategy}`)
+    await createDatabase(adminUrl, seeded, template)
     for (const stage of stages.slice(0, stages.indexOf(last) + 1)) {
       const app = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url, undefined, { isMigrated: true })
       try {
@@ -38,7 +38,7 @@ export async function seedTemplates(project: TestProject, dataDir: string, last:
       }
       // Otherwise each copy would rewrite every page that it reads, to mark the rows as committed.
       await runStatement(url, 'vacuum')
-      await runStatement(adminUrl, `create database ${template}_${stage} template ${seeded} ${fileCopyStrategy}`)
+      await createDatabase(adminUrl, `${template}_${stage}`, seeded)
       await writeFile(stageMarker(dataDir, stage), '')
     }
   } finally {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { computeCacheKey, FolderCache } from './serverCache.ts'
+import { setClock } from '#platform'
 
 let root: string
 const write = (path: string, text = '') => {
@@ -15,11 +16,14 @@ const openCache = (key: string) => new FolderCache(join(root, 'cache'), key)
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), 'yigongli-cache-'))))
 afterEach(() => rmSync(root, { recursive: true }))
 
-test('the key changes with a migration, a rule, a package or the hour, but not with a page or a test', () => {
+test('the key changes with a migration, a rule, a package or the test clock, but not with a page, a test or the hour', () => {
   for (const folder of ['server', 'contract', 'search', 'pass', 'docx', 'procedures', 'rules', 'witness', 'web/shared/illustrations'])
     write(`${folder}/a`)
   for (const file of ['package.json', 'package-lock.json']) write(file)
-  const keyAt = (time = '15:00') => computeCacheKey(root, new Date(`2026-12-31T${time}:00Z`))
+  const keyAt = (time = '15:00') => {
+ setClock(`2026-12-31T${time}:00Z`)
+ return computeCacheKey(root)
+}
   const changesKey = (path: string) => {
     const before = keyAt()
     write(path, 'changed')
@@ -30,7 +34,8 @@ test('the key changes with a migration, a rule, a package or the hour, but not w
   )
   expect(['server/dues/dues.test.ts', 'web/console/Dues.tsx'].filter(changesKey)).toEqual([])
   expect(keyAt('15:59')).toBe(keyAt())
-  expect(keyAt('16:00'), 'midnight in China').not.toBe(keyAt())
+  expect(keyAt('16:00'), 'midnight in China').toBe(keyAt())
+  expect(changesKey('server/test/harness/testClock.ts')).toBe(true)
 })
 
 test('only the newest entry is restored, with its modes', () => {

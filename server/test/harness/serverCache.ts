@@ -19,16 +19,16 @@ import { crc32 } from 'node:zlib'
 const inputFolders = ['server', 'contract', 'search', 'pass', 'docx', 'procedures', 'rules', 'witness', 'web/shared/illustrations']
 
 /**
- * Identifies everything that the templates are made from, and the hour, because the demo's dates are relative to the time of seeding.
+ * Identifies everything that the templates are made from.
  * @param root the project's folder
  */
-export function computeCacheKey(root: string, now = new Date()): string {
+export function computeCacheKey(root: string): string {
   const sources = inputFolders.flatMap((folder) =>
     readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
       .filter((entry) => entry.isFile() && !entry.name.endsWith('.test.ts'))
       .map((entry) => join(entry.parentPath, entry.name)),
   )
-  const hash = createHash('sha256').update(`${now.toISOString().slice(0, 13)} ${process.env['PATH']}`)
+  const hash = createHash('sha256').update(process.env['PATH'] ?? '')
   for (const path of [join(root, 'package.json'), join(root, 'package-lock.json'), ...sources.sort()]) {
     const { size, ctimeMs } = statSync(path)
     hash.update(`${path} ${size} ${ctimeMs}\0`)

@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { type RunningPostgres, startPostgres, withConnection } from '../../postgres.ts'
-import { databaseUrl, runStatement } from './database.ts'
+import { databaseUrl, runStatement, createDatabase } from './database.ts'
 import { computeCacheKey, FolderCache } from './serverCache.ts'
 import { hasSharedMemory, sharedMemoryFolder } from './sharedMemory.ts'
+import { defaultStart, startSeedClock } from './testClock.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -16,6 +17,8 @@ declare module 'vitest' {
     adminUrl: string
     /** Name of the migrated, empty database. Databases whose names start with it are dropped at the end. */
     template: string
+    /** Workers may keep a database (warmDatabase.ts). Only on our own server, which is deleted at the end. */
+    keepsDatabases?: boolean
     demo: {
       /** The data folder of the seeded templates, with their keys and stored files. Empty until seeding begins. */
       dataDir: string
@@ -48,11 +51,8 @@ const dropDatabases = (url: string, pattern: string): Promise<void> =>
 
 /** The app is imported only here, so that the workers can start without waiting for it. */
 async function createTemplate(url: string, template: string): Promise<void> {
-  const [{ migrate, migrationFolders, setClock }, { modules }] = await Promise.all([import('#platform'), import('../../modules.ts')])
-  // Date the template's rows two minutes before the tests start.
-  const { CLOCK: moment } = process.env
-  if (moment !== undefined) setClock(new Date(Date.parse(moment) - 120_000))
-  await runStatement(url, `create database ${template}`)
+  const [{ migrate, migrationFolders }, { modules }] = await Promise.all([import('#platform'), import('../../modules.ts')])
+  await createDatabase(url, template)
   await migrate(databaseUrl(url, template), migrationFolders(modules))
   // Otherwise each copy would rewrite every page of the catalogue that it reads, to mark the rows as committed.
   await runStatement(databaseUrl(url, template), 'vacuum freeze pg_class, pg_attribute, pg_constraint, pg_index, pg_type, pg_proc')
@@ -82,8 +82,9 @@ async function cleanUpForCache({ url, template, demoDir }: Omit<TestServer, 'sto
   return rowCount === 1 || !hasFiles(demoDir)
 }
 
-/** @param usesCache false for a server that is started only once, or whose templates depend on more than the sources */
-async function startTemporaryServer(demoDir: string, usesCache: boolean): Promise<TestServer> {
+async function startTemporaryServer(demoDir: string, isShared: boolean): Promise<TestServer> {
+  // CI starts the server only once, and with `CLOCK` the templates depend on more than the sources.
+  const usesCache = isShared && process.env['CI'] !== 'true' && !process.env['CLOCK']
   const dataDir = await createTemporaryFolder(hasSharedMemory(8) ? sharedMemoryFolder : tmpdir(), 'yigongli-test-')
   // mkdtemp gives access only to the current user, and PostgreSQL may run as another user.
   await chmod(dataDir, 0o755)
@@ -92,6 +93,8 @@ async function startTemporaryServer(demoDir: string, usesCache: boolean): Promis
   const isRestored = cache?.restore({ dataDir, demoDir }) === true
   const wasSeeded = hasFiles(demoDir)
   const postgres = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
+  // Autovacuum would change the plans and the order of unsorted rows at any point of a test.
+  if (isShared) for (const statement of ['alter system set autovacuum = off', 'select pg_reload_conf()']) await runStatement(postgres.url, statement)
   const server = { url: postgres.url, template: key === undefined ? createTemplateName() : `template_${key}`, demoDir }
   if (!isRestored) migrateInBackground(server.url, server.template)
   return {
@@ -107,7 +110,7 @@ async function startTemporaryServer(demoDir: string, usesCache: boolean): Promis
 
 async function startServer(url: string, isShared: boolean): Promise<TestServer> {
   const demoDir = await createTemporaryFolder(tmpdir(), 'yigongli-demo-')
-  if (url === '') return startTemporaryServer(demoDir, isShared && process.env['CI'] !== 'true' && process.env['CLOCK'] === undefined)
+  if (url === '') return startTemporaryServer(demoDir, isShared)
   const template = createTemplateName()
   migrateInBackground(url, template)
   return { url, template, demoDir, stop: () => dropDatabases(url, `^${template}`) }
@@ -126,6 +129,7 @@ export async function provideServer(
   project: TestProject,
   { url = process.env['TEST_DATABASE_URL'] ?? '', isShared = true, inBackground = false } = {},
 ): Promise<() => Promise<void>> {
+  startSeedClock(defaultStart)
   const running = isShared ? sharedServers.get(url) : undefined
   const server = running ?? (await startServer(url, isShared))
   if (!inBackground)
@@ -136,6 +140,7 @@ export async function provideServer(
   if (isShared) sharedServers.set(url, server)
   project.provide('adminUrl', server.url)
   project.provide('template', server.template)
+  project.provide('keepsDatabases', url === '')
   project.provide('demo', { dataDir: server.demoDir })
   return async () => (running === undefined ? server.stop() : undefined)
 }

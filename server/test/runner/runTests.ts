@@ -1,26 +1,22 @@
 /** Runs projects of vitest.config.ts in the current folder, and counts their results. */
 import { relative } from 'node:path'
-import { createVitest, DefaultReporter, type TestModule } from 'vitest/node'
+import { createVitest, type TestModule } from 'vitest/node'
 import { isStory, type Priorities } from './sequencer.ts'
 import type { Tally } from './tally.ts'
+import { FileReporter, ProgressReporter } from './reporters.ts'
 
 export interface RunOptions {
   projects: string[]
   /** Parts of paths; empty runs all files. */
   filters?: string[]
   priorities?: Priorities
-  /** Epoch milliseconds. Stories that have not finished by then count as skipped, and other tests as failed. */
+  /** Epoch milliseconds of the real clock. Stories that have not finished by then count as skipped, and other tests as failed. */
   deadline?: number
+  /** Prints progress and failures, and not the files that pass or their output. */
+  isQuiet?: boolean
 }
 
 const messagesOf = (errors: readonly { message: string }[] = []): string => errors.map(({ message }) => message).join('\n')
-
-/** After a failed set-up, vitest's reporter would say that no test files were found. */
-class Reporter extends DefaultReporter {
-  override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {
-    if (result[0].length > 0) super.onTestRunEnd(...result)
-  }
-}
 
 /** Node names the file and line of a syntax error only in the first line of its stack. */
 const describeError = ({ message, stack = '' }: Error): string => [/^\S+:\d+$/m.exec(stack)?.[0] ?? [], message].flat().join(' ')
@@ -38,7 +34,7 @@ function countTests(path: string, module: TestModule, tally: Tally): void {
 }
 
 /** @returns the files that finished */
-export async function runTests({ projects, filters, priorities, deadline }: RunOptions, tally: Tally): Promise<TestModule[]> {
+export async function runTests({ projects, filters, priorities, deadline, isQuiet = false }: RunOptions, tally: Tally): Promise<TestModule[]> {
   const finished = new Set<TestModule>()
   const failing = new Set<TestModule>()
   let isLate = false
@@ -48,11 +44,11 @@ export async function runTests({ projects, filters, priorities, deadline }: RunO
     watch: false,
     project: projects,
     reporters: [
-      new Reporter(),
+      isQuiet ? new ProgressReporter({ silent: 'passed-only' }) : new FileReporter(),
       {
         // A run can only be cancelled once it has begun.
         onTestModuleQueued() {
-          if (deadline !== undefined) timer ??= setTimeout(cancel, Math.max(0, deadline - Date.now()))
+          if (deadline !== undefined) timer ??= setTimeout(cancel, Math.max(0, deadline - performance.timeOrigin - performance.now()))
         },
         onTestCaseResult: (test) => void (!isLate && !test.ok() && failing.add(test.module)),
         onTestModuleEnd: (module) => void (!isLate && finished.add(module)),

@@ -30,3 +30,9 @@ export function reportTimings(modules: readonly TestModule[]): void {
   writeFileSync(file, `${lines.join('\n')}\n`)
   console.log([`最慢的文件 Slowest files (all are in ${file}):`, ...lines.slice(0, 11)].join('\n'))
 }
+
+/** @returns minutes and seconds, such as `12:05` */
+export function formatDuration(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1000)
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+}

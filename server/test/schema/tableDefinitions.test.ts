@@ -252,12 +252,12 @@ describe('personal data', () => {
        completed as (insert into study.completion select id, id, '课程', 60, platform.today(), true from members.member),
        lesson as (
          insert into training.lesson
-         select id, id, organisation_id, '课', 'IN_ROOM', now(), now() + '1 hour', null, '', null, '', null, '', '' from members.member),
-       attended as (insert into training.attendance select id, id, path, 'ATTENDED', '', now() from members.member),
+         select id, id, organisation_id, '课', 'IN_ROOM', platform.now(), platform.now() + '1 hour', null, '', null, '', null, '', '' from members.member),
+       attended as (insert into training.attendance select id, id, path, 'ATTENDED', '', platform.now() from members.member),
        exam as (
-         insert into training.exam select id, organisation_id, '考试', now(), now() + '1 hour', now(), 1, 1, 60, '[]', '' from members.member)
+         insert into training.exam select id, organisation_id, '考试', platform.now(), platform.now() + '1 hour', platform.now(), 1, 1, 60, '[]', '' from members.member)
        insert into training.attempt (id, class_id, member_id, path, number, questions, started_at, ends_at, full_marks)
-       select id, id, id, path, 1, '[]', now(), now(), 100 from members.member`,
+       select id, id, id, path, 1, '[]', platform.now(), platform.now(), 100 from members.member`,
     )
     // Progress in a course, and having evaluated a class, are visible only to the learner, never by scope.
     const learnerTables = ['study.progress', 'training.respondent']

@@ -190,7 +190,7 @@ beforeAll(async () => {
     const [{ classId }, assignmentId] = [await openClass(admin, organisationId), randomUUID()]
     await testApp.inside((ctx) =>
       ctx.query(
-        sql`insert into study.assignment values (${assignmentId}, ${organisationId}, '必修', 'ALL_MEMBERS', '{}', null, false, now())`,
+        sql`insert into study.assignment values (${assignmentId}, ${organisationId}, '必修', 'ALL_MEMBERS', '{}', null, false, platform.now())`,
       ),
     )
     const [requestId, ownRequestId] = [randomUUID(), randomUUID()]

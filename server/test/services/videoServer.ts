@@ -1,16 +1,15 @@
 /**
- * A video-only web process for tests to kill: `videoServer.ts <app's data folder> <clock offset in milliseconds>`. It sends its URL to the
+ * A video-only web process for tests to kill: `videoServer.ts <app's data folder>`. It sends its URL to the
  * parent, then replies to each message with the id of its own child process.
  */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { pino } from 'pino'
-import { readSecrets, setClock } from '#platform'
+import { readSecrets } from '#platform'
 import { Video } from '#video'
 
 const dataDir = process.argv[2] ?? ''
-setClock(new Date(Date.now() + Number(process.argv[3])))
 const secrets = readSecrets(undefined, dataDir)
 const video = new Video({ folder: join(dataDir, 'video'), sign: (text) => secrets.passing('video', text), log: pino({ level: 'error' }) })
 const server = createServer()

@@ -11,7 +11,7 @@ import { json } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, inject, onTestFinished } from 'vitest'
-import { databaseUrl, runStatement } from '../../../server/test/harness/database.ts'
+import { databaseUrl, runStatement, createDatabase } from '../../../server/test/harness/database.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -32,7 +32,7 @@ export async function startGateway() {
 /** Runs the set-up command and starts the server. @returns its address, and the path of the set-up link */
 export async function install(smsUrl: string) {
   const name = `live_${randomBytes(6).toString('hex')}`
-  await runStatement(inject('adminUrl'), `create database ${name}`)
+  await createDatabase(inject('adminUrl'), name)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-live-'))
   const env = {
     PATH: process.env['PATH'],

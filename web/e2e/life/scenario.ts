@@ -13,6 +13,7 @@ import { readPdf } from '../../../server/test/readers/pdf.ts'
 import { type Person, type SignInOptions, signInAs, signInByName } from '../../../server/test/harness/person.ts'
 import { shareSession } from '../signInDevice.ts'
 import { type TestSite, type DisplayOptions, createTestSite } from '../testSite.ts'
+import { resetClock } from '../../../server/test/harness/testClock.ts'
 
 const pdfDir = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))
 
@@ -138,7 +139,7 @@ export async function createScenarioForSite(site: TestSite): Promise<Scenario> {
       try {
         await site.close()
       } finally {
-        setClock(process.env['CLOCK'])
+        resetClock()
       }
     },
   }

@@ -11,7 +11,7 @@ import { servePages } from '../../../server/staticPages.ts'
 import { modules } from '../../../server/intranet.ts'
 import { openYigongli } from '../../../server/open.ts'
 import { seedDemo } from '../../../server/seed.ts'
-import { fileCopyStrategy, databaseUrl, runStatement } from '../../../server/test/harness/database.ts'
+import { databaseUrl, runStatement, createDatabase } from '../../../server/test/harness/database.ts'
 import { createScenario, type Scenario, createScenarioForSite } from '../life/scenario.ts'
 
 export interface TestZones {
@@ -31,7 +31,7 @@ export interface TestZones {
 export async function createTestZones(): Promise<TestZones> {
   const admin = inject('adminUrl')
   const name = `inner_${randomBytes(6).toString('hex')}`
-  await runStatement(admin, `create database ${name} template ${inject('template')} ${fileCopyStrategy}`)
+  await createDatabase(admin, name, inject('template'))
   const [url, dataDir] = [databaseUrl(admin, name), await mkdtemp(join(tmpdir(), 'yigongli-inner-'))]
   const config = readConfig({ ZONE: 'intranet', DATA_DIR: dataDir, MEMORY_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' })
   const [outer, dist, app] = await Promise.all([

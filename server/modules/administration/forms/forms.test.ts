@@ -6,7 +6,7 @@ import { putAct } from '#contract/portal/sync'
 import { loadExceljs, setClock, sql } from '#platform'
 import { type DesignField, type FormDesign, listFormTemplates } from '#procedures'
 import { dayOf } from '#rules'
-import { createTestApp, type Person, type TestApp } from '#test-app'
+import { createTestApp, type Person, type TestApp, resetClock } from '#test-app'
 import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
 import { type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
   county = deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委'), testApp.node('甲县委').id)
   member = await testApp.signIn('MEMBER', '甲村党支部', { name: '李党员', phone: '19900000801' })
 })
-afterEach(() => setClock(undefined))
+afterEach(() => resetClock())
 afterAll(() => testApp.close())
 
 const options = [

@@ -4,7 +4,7 @@ import * as contract from '#contract/administration/integrations'
 import { searchSmsLog } from '#contract/administration/sms'
 import { listNotifications, putSms } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
-import { createTestApp, type Person, type TestApp } from '#test-app'
+import { createTestApp, type Person, type TestApp, resetClock } from '#test-app'
 import { findNotifiableSubjects, notifyAll, notifyUrgently, setClock, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
@@ -35,7 +35,7 @@ beforeEach(async () => {
   setTime(1, '08:00')
   await signInAdmin()
 })
-afterEach(() => setClock(process.env['CLOCK']))
+afterEach(() => resetClock())
 
 /** Turns a provider on, and links new members to it as `user0`, `user1` and so on. */
 async function setUp(provider: keyof typeof mocks, count: number): Promise<{ mock: MockChatProvider; people: Person[] }> {

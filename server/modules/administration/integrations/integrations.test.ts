@@ -11,7 +11,7 @@ import { me, revokeSession, setPassword } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getProcedurePaper } from '#contract/core/procedures'
 import { listMyTasks } from '#contract/portal/tasks'
-import { createTestApp, type TestApp } from '#test-app'
+import { createTestApp, type TestApp, resetClock } from '#test-app'
 import { type App, sendUrgently, setClock, sql, transact } from '#platform'
 import { type MockChatProvider, startMockDingtalk, startMockWechat, startMockWecom } from '../../../test/services/chatProviders.ts'
 import { startMockServer } from '../../../test/services/mockServer.ts'
@@ -41,7 +41,7 @@ beforeEach(async () => {
   member = await testApp.signIn('MEMBER', '甲村党支部')
 })
 afterEach(() => {
-  setClock(process.env['CLOCK'])
+  resetClock()
   expect(logged).not.toMatch(/the-app-secret|access-token-|oidc-secret/)
 })
 

@@ -59,7 +59,7 @@ test('one failing branch does not stop the others’ duties, and is shown until 
 test('a failed and late job, a refused message and an old backup show on the page and as metrics', async () => {
   const now = `'${new Date().toISOString()}'::timestamptz`
   await owner.query(`
-    select graphile_worker.add_job('cases.follow', run_at := pg_catalog.now() - interval '1 hour', job_key := 'late');
+    select graphile_worker.add_job('cases.follow', run_at := least(pg_catalog.now(), platform.now()) - interval '1 hour', job_key := 'late');
     update graphile_worker._private_jobs set attempts = 1, last_error = 'Error' where key = 'late';
     insert into sms.message (id, at, template, provider, outcome, reason) values (gen_random_uuid(), ${now}, 'CODE', 'MAS', 'REFUSED', '');
     insert into status.backup values (gen_random_uuid(), ${now} - interval '2 days', 1), (gen_random_uuid(), ${now} - interval '9 days', 1)`)

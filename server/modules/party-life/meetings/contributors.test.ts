@@ -30,7 +30,7 @@ beforeAll(async () => {
   ids = await testApp.addMembers(branch, 3)
   // End the post that the test setup used to register the members.
   await testApp.inside((ctx) =>
-    ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${testApp.node(branch).id}`),
+    ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${testApp.node(branch).id}`),
   )
   secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: memberIdAt(0) })
   recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: memberIdAt(1) })
@@ -153,7 +153,7 @@ test('an account without a member file and a member account of the same name cou
   await writeRecord(unknown, params)
   expect(await recorder.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
   expect((await fetchGathering(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
-  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = current_date - 1 where id = ${unknown.postId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where id = ${unknown.postId}`))
 })
 
 test('marking oneself before the record is written, or repeating an existing mark, still allows confirming', async () => {
@@ -207,7 +207,7 @@ test('if the secretary is the only officer, a branch committee member is asked t
   const small = testApp.node('乙村党支部')
   const [first = '', second = '', third = ''] = await testApp.addMembers(small, 3)
   await testApp.inside(async (ctx) => {
-    await ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${small.id}`)
+    await ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${small.id}`)
     await ctx.query(
       sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${small.id}, 1, '2024-01-01', '2099-01-01')`,
     )

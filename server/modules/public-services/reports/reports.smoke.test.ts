@@ -6,7 +6,7 @@ import { getCase, takeStep } from '#contract/core/cases'
 import * as office from '#contract/public-services/dispatch'
 import type { QueryIn } from '#contract/operation'
 import * as contract from '#contract/public-services/reports'
-import { type TestApp, createTestApp } from '#test-app'
+import { type TestApp, createTestApp, resetClock } from '#test-app'
 import { setClock, sql } from '#platform'
 import { getCategorySettings, defaultRoutingRules } from '#procedures/reports'
 import { addDays, dayOf } from '#rules'
@@ -49,7 +49,7 @@ beforeAll(async () => {
   committee = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '镇党委'), testApp.node('镇党委').id)
   secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '社区党支部'), testApp.node('社区党支部').id)
 })
-afterEach(() => setClock(process.env['CLOCK']))
+afterEach(() => resetClock())
 afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }

@@ -1,0 +1,130 @@
+/**
+ * One database for each worker, emptied between test apps, so that its connections keep their catalogue caches and plans. Rows are
+ * deleted, because `truncate` would invalidate the plans. A database is replaced if it can no longer pass for a new one.
+ */
+import pg from 'pg'
+import { openPool, type Pool } from '#platform'
+import type { TestDatabase } from '../app.ts'
+import { syncDatabaseClock } from './database.ts'
+
+export interface BorrowedDatabase extends TestDatabase {
+  /** For `AppOptions`. Ending such a pool leaves its connections to the next app. */
+  openPool: typeof openPool
+}
+
+/** 16384 is the first id of an object that is not built in. */
+const usedTables = `select oid from pg_class where relkind = 'r' and relpersistence <> 't' and oid >= 16384 and pg_relation_size(oid) > 0`
+
+/** Saves what the migrations have written. The last statement turns off this connection's triggers and foreign keys. */
+const saveSql = `
+  create temp table saved_rows (name regclass, columns text, rows text[]);
+  create temp table saved_sequences as select seqrelid, seqstart, pg_sequence_last_value(seqrelid) as last from pg_sequence;
+  do $$ declare t regclass; begin
+    for t in ${usedTables} loop
+      execute format('insert into saved_rows select $1, $2, array_agg((r.*)::text) from only %s r', t) using t,
+        (select string_agg(quote_ident(attname), ',') from pg_attribute where attrelid = t and attnum > 0 and not attisdropped and attgenerated = '');
+    end loop;
+  end $$;
+  set lock_timeout = '1s';
+  set session_replication_role = replica`
+
+const restoreSql = `
+  do $$ declare t regclass; saved record; begin
+    for t in ${usedTables} loop
+      execute format('delete from only %s', t);
+    end loop;
+    for saved in select * from saved_rows loop
+      execute format('insert into %1$s (%2$s) overriding system value select %2$s from unnest($1::%1$s[])', saved.name, saved.columns) using saved.rows;
+    end loop;
+    perform setval(seqrelid, coalesce(last, seqstart), last is not null) from saved_sequences;
+  end $$`
+
+const catalogues = ['pg_namespace', 'pg_class', 'pg_attribute', 'pg_proc', 'pg_trigger', 'pg_policy', 'pg_constraint']
+
+/** Changes with the schema and its rights. Also with `vacuum` and `analyze`, which alter plans and the order of unsorted rows. */
+const fingerprintSql = `select concat_ws(' ',
+  ${catalogues.map((name) => `(select sum(xmin::text::bigint) from ${name})`).join()},
+  (select sum(relpages + reltuples::numeric) from pg_class where oid >= 16384)) as fingerprint`
+
+/** Deleted rows stay in their tables, where they slow down later tests. */
+const maxTableBytes = 8 * 2 ** 20
+
+class WarmDatabase {
+  readonly database: TestDatabase
+  readonly #client: pg.Client
+  readonly #pools: { key: string; pool: Pool; isInUse: boolean }[] = []
+  #fingerprint: string | undefined
+
+  constructor(database: TestDatabase) {
+    this.database = database
+    this.#client = new pg.Client(database.url).on('error', () => {})
+  }
+
+  async save(): Promise<this> {
+    await this.#client.connect()
+    await this.#client.query(saveSql)
+    this.#fingerprint = await this.#readFingerprint()
+    return this
+  }
+
+  readonly openPool: typeof openPool = (...args) => {
+    const key = args.join()
+    const kept = this.#pools.find((each) => each.key === key && !each.isInUse) ?? { key, pool: openPool(...args), isInUse: true }
+    if (!this.#pools.includes(kept)) this.#pools.push(kept)
+    kept.isInUse = true
+    let isEnded = false
+    return {
+      ...kept.pool,
+      // Work that a closed app left behind must not reach the next test's rows. The message is the driver's.
+      connect: () => (isEnded ? Promise.reject(new Error('Cannot use a pool after calling end on the pool')) : kept.pool.connect()),
+      async end() {
+        if (!isEnded) kept.isInUse = false
+        isEnded = true
+      },
+    }
+  }
+
+  /** Restores the rows of a new database. @returns false if that would not be enough */
+  async restore(): Promise<boolean> {
+    if (this.#pools.some(({ pool, isInUse }) => isInUse || pool.load().idle < pool.load().total)) return false
+    const { rows } = await this.#client.query<{ bytes: string; connections: string }>(`
+      select (select sum(pg_relation_size(oid)) from (${usedTables}) t) as bytes,
+        (select count(*) from pg_stat_activity where datname = current_database() and state <> 'idle') as connections`)
+    if (Number(rows[0]?.bytes) > maxTableBytes || Number(rows[0]?.connections) > 1) return false
+    if ((await this.#readFingerprint()) !== this.#fingerprint) return false
+    await this.#client.query(restoreSql)
+    return true
+  }
+
+  async drop(): Promise<void> {
+    await Promise.all([this.#client.end(), ...this.#pools.map(({ pool }) => pool.end())])
+    await this.database.close()
+  }
+
+  async #readFingerprint(): Promise<string | undefined> {
+    return (await this.#client.query<{ fingerprint: string }>(fingerprintSql)).rows[0]?.fingerprint
+  }
+}
+
+let idle: WarmDatabase | undefined
+
+/**
+ * Lends this worker's database. `close` gives it back, after the apps on it are closed.
+ * @param create makes another one, if the worker's is in use or was replaced. Its user must be a superuser.
+ */
+export async function borrowDatabase(create: () => Promise<TestDatabase>): Promise<BorrowedDatabase> {
+  const taken = idle
+  idle = undefined
+  if (taken !== undefined) await syncDatabaseClock(taken.database.url)
+  const warm = taken ?? (await new WarmDatabase(await create()).save())
+  return {
+    url: warm.database.url,
+    openPool: warm.openPool,
+    async close() {
+      // Restoring fails if the test has ended the database's connections.
+      const isReusable = idle === undefined && (await warm.restore().catch((e) => (console.log('WARM', e.message), false)))
+      if (isReusable && idle === undefined) idle = warm
+      else (console.log('WARM replaced'), await warm.drop())
+    },
+  }
+}
