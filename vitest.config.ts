@@ -1,7 +1,8 @@
 /** The path of a test file decides its project. CONTRIBUTING.md explains the suffixes, and server/test/run.ts chooses the projects. */
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { PrioritySequencer } from './server/test/runner/sequencer.ts'
-import { defaultStart } from './server/test/harness/testClock.ts'
+import { defaultStart, calendarStarts } from './server/test/harness/testClock.ts'
+import { listMainPathFiles, mainPathTag } from './server/test/runner/mainPaths.ts'
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>
 
@@ -12,6 +13,9 @@ const staticTests = ['server/test/{static,compatibility}/*.test.ts', ...withSuff
 const provinceTests = withSuffix('province', 'history')
 const browserTests = 'web/e2e/**/*.test.ts'
 const packageTest = 'deploy/package.test.ts'
+const mainPathTests = listMainPathFiles().map(({ path }) => path)
+/** These modules count by the day. */
+const midnightTests = mainPathTests.filter((path) => /\/(meetings|decisions|duties|dues|overview|stations|roster|harness)\//.test(path))
 
 const unit: Options = {
   provide: { clockStart: defaultStart },
@@ -40,6 +44,8 @@ const onServer: Options = {
   globalSetup: [setup('postgres')],
   expect: { poll: { timeout: 90_000 } },
 }
+
+const mainPathsAt = (clockStart: string): Options & { testNamePattern: RegExp } => ({ ...onServer, testNamePattern: mainPathTag, provide: { clockStart } })
 
 /** Vite transforms only the pages. */
 const inDom: Options = {
@@ -96,6 +102,9 @@ export default defineConfig({
 
       // These repeat files of the projects above.
       project('browser-smoke', { ...inBrowser, maxWorkers: unit.maxWorkers, sequence: {} }, ['web/e2e/*.smoke.test.ts']),
+      project('main', mainPathsAt(defaultStart), mainPathTests),
+      project('january', mainPathsAt(calendarStarts.january), mainPathTests),
+      project('midnight', mainPathsAt(calendarStarts.midnight), midnightTests),
       project('smoke', onServer, ['server/**/*.smoke.test.ts', 'server/test/{upgrade,schema}/*.test.ts']),
       project('janus', { ...withoutDemo, env: { ENGINE: 'janus' } }, withSuffix('realtime')),
     ],

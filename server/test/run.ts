@@ -8,10 +8,11 @@ import type { Priorities } from './runner/sequencer.ts'
 import { allChecks, quickChecks, runStaticChecks, type StaticCheck } from './runner/staticChecks.ts'
 import { Tally } from './runner/tally.ts'
 import { reportTimings } from './runner/timings.ts'
+import { Phases } from './runner/phases.ts'
 
 const usage = `npm test [-- MODE] [--list] [FILTER…]
 
-(no mode)           quick static checks, unit and API tests with small simulations, and one browser story
+(no mode)           quick static checks, unit tests, the main path of each module, and one browser story
 --changed[=COMMIT]  quick static checks, and the tests that changes since COMMIT can affect (default: uncommitted changes)
 --all               all static checks and all tests, with simulations at full size
 --static            all static checks
@@ -26,9 +27,9 @@ const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browser
 
 /** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the static tests, first. */
 const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
-  '': { projects: ['pure', 'server', 'browser-smoke'], checks: quickChecks },
+  '': { projects: ['pure', 'main', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
-  '--all': { projects: [...allProjects, ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])], checks: allChecks },
+  '--all': { projects: [...allProjects, 'january', 'midnight', ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])], checks: allChecks },
   '--static': { projects: [], checks: allChecks },
   '--pages': { projects: ['component', ...browserProjects] },
   // Deprecated: use `--pages`.
@@ -103,7 +104,7 @@ async function selectChangedTests(): Promise<RunOptions> {
   const candidates = await (filters.length === 0 ? listTestFiles({ projects: mode.projects }) : applyFilters(mode.projects))
   const affected = findAffectedTests().filter((path) => candidates.some((each) => each.replaceAll('\\', '/') === path))
   console.log(`Test files that they can affect: ${affected.length}`)
-  return onlyFiles(mode.projects, affected)
+  return { ...onlyFiles(mode.projects, affected), isQuiet: true }
 }
 
 function readPriorities(): Priorities {
@@ -118,6 +119,14 @@ async function selectTests(): Promise<RunOptions> {
   return onlyFiles(projects, await applyFilters(projects))
 }
 
+/** Says what `--all` adds to plain `npm test`. */
+async function describeFullRun(): Promise<string> {
+  const all = await listTestFiles({ projects: ['gates', 'slow-gates', ...allProjects] })
+  const added = all.length - (await listTestFiles({ projects: withGates(mode.projects) })).length
+  return `npm test -- --all 另运行 ${added} 个测试文件、各模块的其余测试，以及类型和未用代码检查。
+npm test -- --all adds ${added} test files, the other tests of each module, and the checks of types and unused code.`
+}
+
 const selection = await selectTests()
 const checks = filters.length === 0 ? mode.checks : undefined
 if (args.includes('--list')) {
@@ -125,16 +134,25 @@ if (args.includes('--list')) {
   exitWith(0, [...gates, ...(await listTestFiles(selection))].sort().join('\n'))
 }
 
-if (checks !== undefined) await runStaticChecks(checks, tally)
-if (checks !== undefined && tally.failed.length === 0) await runTests({ projects: gateProjects }, tally)
+const phases = new Phases()
+const isShortRun = checks !== undefined && modeName === ''
+if (checks !== undefined) {
+  phases.begin('static checks')
+  await runStaticChecks(checks, tally)
+  phases.begin('static tests')
+  if (tally.failed.length === 0) await runTests({ projects: gateProjects, isQuiet: true }, tally)
+}
 if (tally.failed.length > 0) console.log('\n静态检查未通过，未运行其余测试 / A static check failed, so the other tests did not run.')
 else if (selection.projects.length > 0) {
+  phases.begin('set-up')
   const deadline = Number(process.env['TEST_DEADLINE']) * 1000
-  reportTimings(await runTests(deadline > 0 ? { ...selection, deadline, priorities: readPriorities() } : selection, tally))
+  const options: RunOptions = { ...selection, onFileStart: (project) => phases.begin(project) }
+  const finished = await runTests(deadline > 0 ? { ...options, deadline, priorities: readPriorities() } : options, tally)
+  reportTimings(finished, isShortRun ? 0 : 20)
+  if (filters.length === 0) console.log(`\n${phases.format(Number(process.env['TEST_INSTALL_SECONDS'] ?? 0))}`)
 }
 if (tally.passed + tally.failed.length === 0) tally.fail('no test ran', 'see npm test -- --help')
-if (checks !== undefined && modeName === '')
-  console.log('\n未运行 Not run: types, unused code, slow tests and the other tests of pages; see npm test -- --help')
+if (isShortRun) console.log(`\n${await describeFullRun()}`)
 if (checks !== undefined && modeName === '--all')
   console.log('\n未运行 Not run: deploy/package.test.ts, which needs the npm registry; use npm run test:package')
 // A failed set-up can leave a handle open.

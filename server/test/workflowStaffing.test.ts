@@ -90,7 +90,7 @@ test('every registered workflow either can be finished in that county or says wh
   expect(walks.find(({ code }) => code === 'article')?.appointed).toEqual(['县委 REVIEWER', '县委 REVIEWER', '县委 APPROVER'])
 })
 
-test('an article names the posts for all its reviews, and the appointed people get the work', async () => {
+test('an article names the posts for all its reviews, and the appointed people get the work @main:staffing', async () => {
   const { id: caseId, notice } = await submitArticle()
   expect(notice?.zh).toContain('县委缺少2名内容审核员，县委缺少1名审批人')
   for (const person of [admin, security]) expect(await listMissingPosts(person)).toEqual(['县委缺少1名审批人', '县委缺少2名内容审核员'])

@@ -1,5 +1,5 @@
 /** The demo opens on the places of its tours, and can be used while the rest of the province is written. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, inject } from 'vitest'
 import { demoId, listDemoParts } from '#modules/directory/organisations'
 import { sql, transact } from '#platform'
 import { modules } from '../../server/modules.ts'
@@ -7,10 +7,13 @@ import { seedDemoProvince } from '../../server/seed.ts'
 import { runStatement } from '../../server/test/harness/database.ts'
 import { assertProjectionsConsistent } from '../../server/test/harness/projectionConsistency.ts'
 import { checkPage, createTestSite, goToConsolePage, saveScreenshot, type TestSite } from './testSite.ts'
+import { startClock, workingDay } from '../../server/test/harness/testClock.ts'
 
 let site: TestSite
 beforeAll(async () => {
-  site = await createTestSite({ isLoading: true })
+  // The only test on the real clock, because a newcomer starts the demo on today's date. `CLOCK` still applies.
+  startClock(inject('clockStart') === workingDay ? undefined : inject('clockStart'))
+  site = await createTestSite({ isFirstStart: true })
 })
 afterAll(() => site.close())
 

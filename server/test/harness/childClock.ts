@@ -8,7 +8,7 @@ import { clockAhead } from '../../platform/runtime/clock.ts'
 
 /** @returns `NODE_OPTIONS` that set the child's clock to this process's */
 const withClock = (nodeOptions = ''): string =>
-  `${nodeOptions} --import=${new URL(`childClock.preload.mjs?${clockAhead()}`, import.meta.url).href}`
+  `--import=${new URL(`childClock.preload.mjs?${clockAhead()}`, import.meta.url).href} ${nodeOptions}`
 
 /** `spawn`, `fork`, `exec` and `execFile` all end in this method. */
 function wrapAsyncSpawn(): void {

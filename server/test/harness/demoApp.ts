@@ -7,6 +7,7 @@ import { openYigongli } from '../../open.ts'
 import { runStatement } from './database.ts'
 import { copyDemo } from './demoCopy.ts'
 import { runJobToEnd } from './passTime.ts'
+import { seedNewDemo } from './newDemo.ts'
 
 export interface DemoApp {
   app: App
@@ -21,8 +22,8 @@ export interface DemoAppOptions {
    * quarter.
    */
   dutyDue?: boolean
-  /** Keeps the demo's pending steps, so that pages show its progress. */
-  isLoading?: boolean
+  /** Seeds the demo now instead of copying it, and keeps its pending steps, so that pages show its progress. */
+  isFirstStart?: boolean
 }
 
 /** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
@@ -32,9 +33,9 @@ const earlyReminderSql = `
   update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
 
 /** Starts the app and its worker, without listening yet. Scheduled jobs run only when a test calls `runJobToEnd`. */
-export async function openDemoApp({ dutyDue = false, isLoading = false }: DemoAppOptions = {}): Promise<DemoApp> {
-  const demo = await copyDemo()
-  if (!isLoading) await runStatement(demo.url, 'delete from identity.demo_history where not is_done')
+export async function openDemoApp({ dutyDue = false, isFirstStart = false }: DemoAppOptions = {}): Promise<DemoApp> {
+  const demo = await (isFirstStart ? seedNewDemo() : copyDemo())
+  if (!isFirstStart) await runStatement(demo.url, 'delete from identity.demo_history where not is_done')
   if (dutyDue) await runStatement(demo.url, earlyReminderSql)
   const witness = await openWitness({ folder: join(demo.config.dataDir, 'witness'), host: '127.0.0.1', port: 0 })
   const app = await openYigongli(demo.config, demo.url, () => witness, { isMigrated: true })

@@ -2,7 +2,7 @@
 import { clockAhead, setClock } from '../../platform/runtime/clock.ts'
 
 /** A Thursday, far from a holiday and from the end of its month. It is in the past, so the real date never crosses it. */
-const workingDay = '2026-12-17T10:00:00+08:00'
+export const workingDay = '2026-12-17T10:00:00+08:00'
 
 /** The further starts of the calendar tests, by project. 3 January 2027 is a Sunday and a holiday, in a year without records. */
 export const calendarStarts = { midnight: '2026-12-18T00:00:00+08:00', january: '2027-01-03T10:00:00+08:00' }

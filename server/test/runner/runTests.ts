@@ -14,6 +14,8 @@ export interface RunOptions {
   deadline?: number
   /** Prints progress and failures, and not the files that pass or their output. */
   isQuiet?: boolean
+  /** Called with the name of its project when a file starts. */
+  onFileStart?: (project: string) => void
 }
 
 const messagesOf = (errors: readonly { message: string }[] = []): string => errors.map(({ message }) => message).join('\n')
@@ -24,6 +26,8 @@ const describeError = ({ message, stack = '' }: Error): string => [/^\S+:\d+$/m.
 function countTests(path: string, module: TestModule, tally: Tally): void {
   for (const suite of [module, ...module.children.allSuites()]) if (suite.errors().length > 0) tally.fail(path, messagesOf(suite.errors()))
   for (const test of module.children.allTests()) {
+    // The project runs only a part of the file.
+    if (module.project.config.testNamePattern?.test(test.fullName) === false) continue
     const name = `${path} > ${test.fullName}`
     const { state, errors } = test.result()
     if (state === 'passed') tally.passed += 1
@@ -34,7 +38,7 @@ function countTests(path: string, module: TestModule, tally: Tally): void {
 }
 
 /** @returns the files that finished */
-export async function runTests({ projects, filters, priorities, deadline, isQuiet = false }: RunOptions, tally: Tally): Promise<TestModule[]> {
+export async function runTests({ projects, filters, priorities, deadline, isQuiet = false, onFileStart }: RunOptions, tally: Tally): Promise<TestModule[]> {
   const finished = new Set<TestModule>()
   const failing = new Set<TestModule>()
   let isLate = false
@@ -46,8 +50,9 @@ export async function runTests({ projects, filters, priorities, deadline, isQuie
     reporters: [
       isQuiet ? new ProgressReporter({ silent: 'passed-only' }) : new FileReporter(),
       {
-        // A run can only be cancelled once it has begun.
-        onTestModuleQueued() {
+        onTestModuleQueued({ project }) {
+          onFileStart?.(project.name)
+          // A run can only be cancelled once it has begun.
           if (deadline !== undefined) timer ??= setTimeout(cancel, Math.max(0, deadline - performance.timeOrigin - performance.now()))
         },
         onTestCaseResult: (test) => void (!isLate && !test.ok() && failing.add(test.module)),
@@ -65,6 +70,8 @@ export async function runTests({ projects, filters, priorities, deadline, isQuie
   try {
     const files = await vitest.globTestSpecifications(filters)
     if (files.length === 0) return []
+    // Global set-ups run in this order. That of the stories builds the pages while the database is migrated and seeded.
+    files.sort((a, b) => Number(b.project.name.startsWith('browser')) - Number(a.project.name.startsWith('browser')))
     vitest.provide('priorities', priorities)
     await vitest.standalone()
     const { unhandledErrors } = await vitest.runTestSpecifications(files, true)
@@ -91,5 +98,5 @@ export async function listTestFiles({ projects, filters }: RunOptions): Promise<
   if (projects.length === 0) return []
   const vitest = await createVitest('test', { watch: false, project: projects })
   const files = await vitest.globTestSpecifications(filters).finally(() => vitest.close())
-  return files.map(({ moduleId }) => relative('.', moduleId)).sort()
+  return [...new Set(files.map(({ moduleId }) => relative('.', moduleId)))].sort()
 }

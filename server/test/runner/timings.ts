@@ -11,8 +11,8 @@ function measure(module: TestModule): [imports: number, hooks: number, tests: nu
   return [setupDuration + collectDuration, duration - tests, tests]
 }
 
-/** Prints the ten slowest files, and writes all to a file. */
-export function reportTimings(modules: readonly TestModule[]): void {
+/** Prints the slowest files, and writes all to a file. */
+export function reportTimings(modules: readonly TestModule[], printedCount: number): void {
   if (modules.length === 0) return
   const row = (cells: string[], name: string): string => `${cells.map((cell) => cell.padStart(8)).join('')}  ${name}`
   const lines = [
@@ -22,13 +22,13 @@ export function reportTimings(modules: readonly TestModule[]): void {
       .map((module) =>
         row(
           measure(module).map((milliseconds) => (milliseconds / 1000).toFixed(1)),
-          module.relativeModuleId,
+          `[${module.project.name}] ${module.relativeModuleId}`,
         ),
       ),
   ]
   mkdirSync('test-results', { recursive: true })
   writeFileSync(file, `${lines.join('\n')}\n`)
-  console.log([`最慢的文件 Slowest files (all are in ${file}):`, ...lines.slice(0, 11)].join('\n'))
+  if (printedCount > 0) console.log([`最慢的文件 Slowest files (all are in ${file}):`, ...lines.slice(0, printedCount + 1)].join('\n'))
 }
 
 /** @returns minutes and seconds, such as `12:05` */

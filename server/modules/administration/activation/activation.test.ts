@@ -64,7 +64,7 @@ const attempt = (phone: string, code: string) => ({
 const statusOf = async (phone: string, code: string) => (await testApp.stranger.ask(activate, attempt(phone, code))).status
 const stateOf = async (q: string) => (await admin.call(listActivationPeople, { query: { q } })).items[0]?.state
 
-test('a branch gets slips for its members, and a slip opens the member’s account once', async () => {
+test('a branch gets slips for its members, and a slip opens the member’s account once @main', async () => {
   const [{ id, phone }] = [await addMember('龙正华'), await addMember('无手机', null)]
   const body = { placeId: testApp.node('甲村党支部').id }
   const { slips } = await admin.call(issueActivationCodes, { body })

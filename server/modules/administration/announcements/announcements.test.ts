@@ -79,7 +79,7 @@ test('the count before sending follows tree, kind and post, and equals the deliv
   }
 })
 
-test('an organisation that gets a notice both ways signs once, which ends the task of every officer', async () => {
+test('an organisation that gets a notice both ways signs once, which ends the task of every officer @main', async () => {
   const params = await send()
   await county.call(api.putAnnouncement, { params, body: input })
   const forwarded = await forward(town, params)

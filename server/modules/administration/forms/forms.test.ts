@@ -71,7 +71,7 @@ test('a draft is hidden from respondents, rejects a stale save, and can be delet
   )
 })
 
-test('a member gets known values, answers once, and may answer again after withdrawing', async () => {
+test('a member gets known values, answers once, and may answer again after withdrawing @main', async () => {
   const { id } = await publish(county, listFormTemplates().signUp)
   const { prefilled } = (await member.call(contract.listMyForms)).items.find((form) => form.id === id) ?? {}
   expect(prefilled).toEqual({ name: '李党员', phone: '19900000801' })

@@ -64,7 +64,7 @@ async function storeFirstBatch(person: Person, { id, version }: imports.ImportSu
 const loadWorkbook = (content: unknown) => new exceljs.Workbook().xlsx.load(content as exceljs.Buffer)
 
 describe('template and upload', () => {
-  test('a filled template imports with nothing left out, and has text columns, hints and lists', async () => {
+  test('a filled template imports with nothing left out, and has text columns, hints and lists @main', async () => {
     const person = await signIn()
     const template = await loadWorkbook(await person.call(imports.getImportTemplate, { query: { kind: 'roster' } }))
     const sheet = template.worksheets[0]

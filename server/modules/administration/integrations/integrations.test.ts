@@ -114,7 +114,7 @@ describe.each([
 ] as const)('%s', (provider, startMock) => {
   beforeEach(async () => void (await use(provider, startMock())))
 
-  test('an identity signs in only while it is linked, and its session is no fresh proof', async () => {
+  test('an identity signs in only while it is linked, and its session is no fresh proof @main', async () => {
     expect(await signIn(provider)).toBe('IDENTITY_NOT_LINKED')
     await link(member, provider)
     expect((await member.call(listNotifications)).items.map(({ kind }) => kind)).toContain('integrations.linked')

@@ -76,7 +76,7 @@ async function reorganise(name: string, change: BodyIn<typeof putChange>['change
   await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => province.call(putChange, request))
 }
 
-test('each audience finds only its documents', async () => {
+test('each audience finds only its documents @main', async () => {
   for (const audience of contract.knowledgeAudiences) await publish(town, `草果${audience}`, { audience })
   await publish(province, '草果全省', { audience: 'PUBLIC' })
   expect(await search('草果', ['RECORDER', '甲村党支部'])).toEqual(['草果MEMBERS', '草果PUBLIC', '草果STAFF', '草果全省'])

@@ -42,7 +42,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('a pledge is a case, and a repeated request counts once', async () => {
+test('a pledge is a case, and a repeated request counts once @main', async () => {
   const { member, memberId, secretary, hostBranch, home: organisationId } = scenario
   const [promiseId, followUpId] = [randomUUID(), randomUUID()]
   const put = { params: { promiseId }, body: { year, text: '修路灯' } }

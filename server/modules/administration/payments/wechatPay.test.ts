@@ -80,7 +80,7 @@ async function runJobAt(time: string, name: string) {
   await runJobToEnd(testApp.app, name)
 }
 
-test('a QR payment is booked once however often it is notified, and the branch has nothing to remit', async () => {
+test('a QR payment is booked once however often it is notified, and the branch has nothing to remit @main', async () => {
   const { params, order } = await placeOrder()
   expect(order).toMatchObject({ total: 1000, notifyUrl: `https://dj.example/api/wechat-pay/${mock.merchantId}/notices` })
   expect(await member.call(contract.checkPayment, { params })).toEqual({ state: 'PENDING', fen: 1000 })

@@ -24,7 +24,7 @@ const body = {
   administrators: [administrator, approver],
 }
 
-test('the link sets up a county of another province once, and the checklist shows what is missing', { timeout: 180_000 }, async () => {
+test('the link sets up a county of another province once, and the checklist shows what is missing @main', { timeout: 180_000 }, async () => {
   const { stranger } = testApp
   const replaced = (await testApp.inside(createSetupToken)) ?? ''
   const secret = (await testApp.inside(createSetupToken)) ?? ''

@@ -32,7 +32,7 @@ const newFeedback = () => ({
   body: { procedure: 'platform-feedback', version: 1, answers: { kind: 'FAULT', what: '视频无法播放' } },
 })
 
-test('a visitor sees the saved details; a replay is accepted and a stale change is not', async () => {
+test('a visitor sees the saved details; a replay is accepted and a stale change is not @main', async () => {
   await admin.call(putSiteDetails, { params, body: details })
   await admin.call(putSiteDetails, { params, body: details })
   expect((await admin.refusal(putSiteDetails, { params, body: { ...details, contact: '12345' } })).code).toBe('STALE_VERSION')

@@ -76,7 +76,7 @@ describe.each([
   ['Aliyun', startMockAliyun, 'SignatureDoesNotMatch', 'isv.MOBILE_NUMBER_ILLEGAL'],
   ['Tencent Cloud', startMockTencent, 'AuthFailure.SignatureFailure', 'FailedOperation.PhoneNumberInBlacklist'],
 ])('%s', (_name, start, wrongSecret, refusal) => {
-  test('sends a code that signs in, once a minute, and logs it without the code', async () => {
+  test('sends a code that signs in, once a minute, and logs it without the code @main', async () => {
     const { messages } = await use(start())
     await askCode()
     await expect.poll(log).toMatchObject([{ phoneMasked: '198****0001', template: 'CODE', outcome: 'ACCEPTED', tries: 1 }])

@@ -26,7 +26,7 @@ const findTask = async () => (await admin.call(listMyTasks)).items.find(({ kind 
 const getMetrics = async () =>
   (await testApp.app.http.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })).body
 
-test('a new installation lacks only a backup', async () => {
+test('a new installation lacks only a backup @main', async () => {
   expect((await getStatus()).checks.filter(({ ok }) => !ok)).toMatchObject([{ key: 'backupAge', value: null }])
   expect(await getMetrics()).toContain('yigongli_backup_age_seconds +Inf')
 })

@@ -126,7 +126,7 @@ describe('findings', () => {
     body: { code, value, reason: '7月因台账不实被通报' },
   })
 
-  test('are rejected for formula or rubric indicators, above the weight, or from a member of the unit', async () => {
+  test('are rejected for formula or rubric indicators, above the weight, or from a member of the unit @main', async () => {
     for (const [code, value, path] of [
       ['1.1', 100, 'body.code'],
       ['2', 100, 'body.code'],
@@ -141,7 +141,7 @@ describe('findings', () => {
     expect(await unitMember.refusal(contract.putFinding, findingRequest('4', 300))).toMatchObject({ code: 'SAME_PERSON' })
   })
 
-  test('count once when sent twice', async () => {
+  test('count once when sent twice @main', async () => {
     const once = findingRequest('3', 400)
     await Promise.all([findingAuthor.call(contract.putFinding, once), findingAuthor.call(contract.putFinding, once)])
     expect(await findingAuthor.refusal(contract.putFinding, findingRequest('3', 300, once.params.findingId))).toMatchObject({
@@ -154,7 +154,7 @@ describe('findings', () => {
 })
 
 describe('releasing results', () => {
-  test('is a task for the office, which sees totals and bands by area; the unit sees nothing yet', async () => {
+  test('is a task for the office, which sees totals and bands by area; the unit sees nothing yet @main', async () => {
     expect(await tasksOf(releaser, 'assessments.tell')).toMatchObject([{ note: { zh: '甲村党支部、乙村党支部' } }])
     const { items } = await releaser.call(contract.listResults, { params: office })
     expect(items.map(({ unitName, state, band }) => [unitName, state, band])).toEqual([
@@ -167,7 +167,7 @@ describe('releasing results', () => {
     expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ code: 'WRONG_STATE' })
   })
 
-  test('is rejected before scores are settled, or if the result changed after the office read it', async () => {
+  test('is rejected before scores are settled, or if the result changed after the office read it @main', async () => {
     const only = (unit: Unit, seen: number) => ({ params: office, body: { units: [{ sessionId: sessions[unit], seen }] } })
     expect((await releaser.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分尚未确认')
     const { seen } = await releaser.call(contract.getResult, { params: atOffice('second') })
@@ -175,12 +175,12 @@ describe('releasing results', () => {
     expect(await releaser.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
   })
 
-  test('proposes no rectification for an item that the panel marked fairly good', async () => {
+  test('proposes no rectification for an item that the panel marked fairly good @main', async () => {
     const { draft } = await releaser.call(contract.getResult, { params: atOffice('first') })
     expect(draft?.lines.filter(({ toMend }) => toMend).map(({ code }) => code)).toEqual(['1.1', '3'])
   })
 
-  test('gives the unit one version with a generated explanation for each line', async () => {
+  test('gives the unit one version with a generated explanation for each line @main', async () => {
     const params = atOffice('first')
     const { draft, seen } = await releaser.call(contract.getResult, { params })
     expect(draft).toMatchObject({

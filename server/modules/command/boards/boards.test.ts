@@ -65,7 +65,7 @@ async function report(body: Partial<BodyIn<typeof putIncident>>): Promise<string
 }
 
 describe('boards', () => {
-  test('a local committee has seven boards, each with defined figures and four charts, at every level', async () => {
+  test('a local committee has seven boards, each with defined figures and four charts, at every level @main', async () => {
     const first = await read(people.province)
     expect([first.title.zh, keysOf(first)]).toEqual(['全省总览', boardKeys.slice(0, 7)])
     expect(first.figures.map(({ metric }) => metric.label.zh)).toEqual([

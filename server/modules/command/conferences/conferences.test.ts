@@ -87,7 +87,7 @@ describe('the directory', () => {
 })
 
 describe('a group call', () => {
-  test('rings the person on duty or else the staff, and all staff when it rings again', async () => {
+  test('rings the person on duty or else the staff, and all staff when it rings again @main', async () => {
     const { roomId, host, states } = await startCall(officer, [centreId, stationId])
     expect(await Promise.all([onDuty, offDuty, stationClerk].map(isRinging))).toEqual([true, false, true])
     expect(await offDuty.refusal(rooms.enterRoom, { params: { roomId }, body: {} })).toMatchObject({ status: 404 })

@@ -45,7 +45,7 @@ const refusedStep = ({ person }: Desk, id: string, body: Parameters<typeof stepI
 const figures = async () => (await desks.county.person.call(contract.getCommandDesk)).figures
 const listIds = async ({ person }: Desk, query = {}) => (await person.call(contract.listIncidents, { query })).items.map(({ id }) => id)
 
-test('each step gives a task to whoever acts next, and the report has the whole timeline', async () => {
+test('each step gives a task to whoever acts next, and the report has the whole timeline @main', async () => {
   const { county: centre, water } = desks
   const title = '河水漫堤<b>&'
   const id = await reportIncident(desks.village, { title, level: 'IV', contact: '李某 13900000000' })

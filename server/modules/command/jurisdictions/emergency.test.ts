@@ -37,7 +37,7 @@ const noticesOf = async ({ person }: Desk) =>
     )
   ).map(({ title }) => title)
 
-test('a second officer of the area starts the mode, the offices below hear of it, and one officer ends it', async () => {
+test('a second officer of the area starts the mode, the offices below hear of it, and one officer ends it @main', async () => {
   const pending = await request()
   expect(await Promise.all([officer, mayor, below, bureau].map((desk) => desk.waiting()))).toEqual([[], ['确认启动金平县应急状态'], [], []])
   expect((await below.person.call(getEmergency)).mode).toBeNull()

@@ -28,7 +28,7 @@ const pointsOf = async (person: Person, layer: MapLayer, query = {}) =>
 const addEntry = (person: Person, organisationId: string, register: string, answers: Record<string, string | number>) =>
   person.call(putEntry, { params: { organisationId, register, entryId: randomUUID() }, body: { answers } })
 
-test('an emergency office drills down through its county, and cannot leave it', async () => {
+test('an emergency office drills down through its county, and cannot leave it @main', async () => {
   const { trail, children } = await duty.person.call(getLayers, { query: { area: community } })
   expect([trail.map(({ name }) => name), children]).toEqual([['楚雄市', '东瓜镇', '彝人古镇社区'], []])
   expect(await pointsOf(duty.person, 'STATION', { area: community })).toEqual([[community, 1, 0, null]])

@@ -66,7 +66,7 @@ const night = ({ organisationId }: Desk, changes: object = {}) => ({
   },
 })
 
-test('a rotation is previewed, fills only free time, and is undone', async () => {
+test('a rotation is previewed, fills only free time, and is undone @main', async () => {
   const [first, second, head] = (await staff('WATER', '张甲', '李乙', '赵局长')) as [Desk, Desk, Desk]
   await head.person.call(putShift, night(head))
   const preview = await head.person.call(putRotation, rotation(head, { isPreview: true }))

@@ -61,7 +61,7 @@ const warningsOf = async (person: Person, state: 'ACTIVE' | 'ENDED' = 'ACTIVE') 
 const setTotal = (id: string, period: string, measure: string, value: number) =>
   testApp.inside((ctx) => ctx.query(insert('overview.rollup', { county: '532530', organisationId: id, period, measure, value })))
 
-test('a warning is raised once, gives its owner a task, and ends with its cause or its rule', async () => {
+test('a warning is raised once, gives its owner a task, and ends with its cause or its rule @main', async () => {
   const entry = { organisationId: clerk.organisationId, register: 'stock', entryId: randomUUID() }
   const setStock = (amount: number, version?: number) =>
     clerk.person.call(putEntry, { params: entry, body: { answers: { name: '沙袋', amount, least: 100, unit: '条' }, version } })

@@ -77,7 +77,7 @@ const pendingCaseIds = async (who: Officer) =>
   (await people[who].call(contract.listCases, { params: { organisationId: offices[who] } })).items.map(({ id }) => id)
 
 describe('a subsidy application', () => {
-  test('appears in the worklist of each responsible office in turn until it is paid', async () => {
+  test('appears in the worklist of each responsible office in turn until it is paid @main', async () => {
     const { id, number, waitsFor } = await apply()
     expect(number).toMatch(/^532530\d{11}$/)
     expect(waitsFor).toMatchObject([{ name: { zh: '金水河镇便民服务中心' }, yours: false }])

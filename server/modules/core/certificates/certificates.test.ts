@@ -84,7 +84,7 @@ const officeRequest = ({ organisationId }: Desk, caseId: string, reason: string)
 })
 const lossRequest = (caseId: string) => ({ params: { caseId, actId: randomUUID() }, body: { reason: '遗失' } })
 
-test('a third-party library accepts the token, which has no full name or identity number and detects any changed character', async () => {
+test('a third-party library accepts the token, which has no full name or identity number and detects any changed character @main', async () => {
   const person = makePerson('李阿香')
   const { id, number, office, certified } = await seniorCard(person)
   const [{ text, pages, token }, again] = await Promise.all([downloadCertificate(id), downloadCertificate(id)])

@@ -71,7 +71,7 @@ afterAll(async () => {
   await extranet.close()
 })
 
-test('a missing package is requested, overwrites nothing newer when it arrives, and is ignored the second time', async () => {
+test('a missing package is requested, overwrites nothing newer when it arrives, and is ignored the second time @main', async () => {
   const [old, fresh] = [await exportItem('a', 'old'), await exportItem('a', 'new')]
   expect(await importPackage(fresh)).toEqual(['TAKEN', 'GAP'])
   expect(await importPackage(await downloadExchangeFile(intranet, intranetOfficers.maker), extranetOfficers)).toEqual(['RECEIPT', 'ASKED'])

@@ -67,7 +67,7 @@ async function connectAndWait(sitter: SeatClient, by: SeatClient) {
 afterEach(() => runSql(sql`update rooms.ring set state = 'MISSED' where state = 'RINGING'`))
 
 describe('a call', () => {
-  test('rings at once for all officers of the organisation, and stops for all when one answers', async () => {
+  test('rings at once for all officers of the organisation, and stops for all when one answers @main', async () => {
     const stop = new AbortController()
     const stream = await fetch(`${origin}/api/me/rings`, { headers: recorder.headers, signal: stop.signal })
     let received = ''

@@ -73,14 +73,14 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 describe('the facts', () => {
-  test('are built on first use, with a message that says so', async () => {
+  test('are built on first use, with a message that says so @main', async () => {
     const refusal = await province.refusal(answerOperation, { body: { question: members() } })
     expect(refusal).toMatchObject({ status: 409, code: 'ANALYTICS_NOT_READY' })
     expect(await figures(province, members({ dimensions: ['unit'] }))).toEqual({ 乙县委: 5, 甲县委: 12, 合计: 17 })
     expect((await readdir(folder())).filter((name) => name.startsWith('dues'))).toEqual([])
   })
 
-  test('follow a correction, also into the past, and only the changed county is written again', async () => {
+  test('follow a correction, also into the past, and only the changed county is written again @main', async () => {
     const params = { organisationId: testApp.node('丙村党支部').id, memberId: randomUUID() }
     const body = memberBody({ name: '更正人', branchSince: '2020-01-01' })
     const { version } = await secretaryOf('丙村党支部').call(putMember, { params, body })

@@ -42,7 +42,7 @@ test('a complete record has no finding', async () => {
   expect(await open()).toEqual([])
 })
 
-test('a branch’s findings are one task, which ends when the records are corrected', async () => {
+test('a branch’s findings are one task, which ends when the records are corrected @main', async () => {
   const fixes = [
     await register('甲村党支部', { name: '缺项人', landline: '' }),
     await register('甲村党支部', { name: '早入党', joinedOn: '1996-07-01' }),

@@ -57,7 +57,7 @@ async function fill(formId: string, body: { period: typeof period } | { requestI
 }
 
 describe('an office’s own form', () => {
-  test('is bound by its headings and filled for every unit, keeping its title, merged cells, formulas and footer', async () => {
+  test('is bound by its headings and filled for every unit, keeping its title, merged cells, formulas and footer @main', async () => {
     const form = await upload(
       await drawForm(
         [

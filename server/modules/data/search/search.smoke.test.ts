@@ -94,7 +94,7 @@ test('the exact title finds an early issue of a long series', async () => {
   expect((await first(app.stranger, titleOf(2)))?.title).toBe(titleOf(2))
 })
 
-test('an internal article is found only below its publisher, and not after its recall', async () => {
+test('an internal article is found only below its publisher, and not after its recall @main', async () => {
   const articleId = await publish({ title: '板蓝根收购价格', audience: 'SUBTREE', audienceId: app.node('甲县委').id })
   expect(await whoFinds('板蓝根', articleId)).toEqual(['county', 'secretary', 'member'])
   await county.call(recallArticle, { params: { organisationId: app.node('甲县委').id, articleId }, body: { reason: '有误', again: false } })

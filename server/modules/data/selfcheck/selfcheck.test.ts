@@ -16,7 +16,7 @@ async function openInstallation(zone: 'extranet' | 'intranet') {
   return { testApp, admin, params, readStates }
 }
 
-test('states follow the installation, and only its top administrators and auditors read them', async () => {
+test('states follow the installation, and only its top administrators and auditors read them @main', async () => {
   const { testApp, admin, params, readStates } = await openInstallation('extranet')
   const unchanged = { passwords: 'NOT_MET', policeNumber: 'NOT_MET', audit: 'NOT_MET', backup: 'MANUAL', virusScan: 'ABSENT' }
   expect(await readStates()).toMatchObject({ ...unchanged, secondFactor: 'NOT_MET', administrators: 'NOT_MET', icpNumber: 'NOT_MET' })

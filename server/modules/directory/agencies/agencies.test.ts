@@ -34,7 +34,7 @@ afterAll(() => testApp.close())
 const responsibleNames = async (area: string, matter?: 'DISABILITY') =>
   (await testApp.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
 
-test('lists the agencies responsible for a matter in an area, nearest first', async () => {
+test('lists the agencies responsible for a matter in an area, nearest first @main', async () => {
   expect(await responsibleNames(village, 'DISABILITY')).toEqual([
     '金水河村便民服务站',
     '金水河镇便民服务中心',

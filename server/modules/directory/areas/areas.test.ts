@@ -34,7 +34,7 @@ test('the seed loads every area of the province', async () => {
   })
 })
 
-test('an area is returned with its ancestors and its number of children', async () => {
+test('an area is returned with its ancestors and its number of children @main', async () => {
   const town = await inReadTransaction((ctx) => findArea(ctx, '532530102000'))
   expect(town).toMatchObject({ name: '金水河镇', level: 'TOWNSHIP', parentCode: '532530000000' })
   expect(town?.trail.map((area) => area.name)).toEqual(['云南省', '红河州', '金平县'])

@@ -60,7 +60,7 @@ test('an invalid schedule, a distant year and a lower organisation are rejected,
   expect((await testApp.stranger.call(listHolidaySchedules)).items).toEqual([])
 })
 
-test('an entered year ends the task and moves the deadline of an open case, also in a worker that has not reloaded', async () => {
+test('an entered year ends the task and moves the deadline of an open case, also in a worker that has not reloaded @main', async () => {
   setClock('2034-12-29T10:00:00+08:00')
   await seedOffices(testApp)
   const desk = await deskAt(testApp, '罗窗口', '532530102000')

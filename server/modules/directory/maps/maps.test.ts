@@ -42,7 +42,7 @@ const gridRequest = (name: string, corners: string, area = village) => ({
 })
 const triangle = '103.15,22.62 103.151,22.62 103.15,22.621'
 
-test('a point resolves to the smallest active grid that contains it, accurate to about 10 cm', async () => {
+test('a point resolves to the smallest active grid that contains it, accurate to about 10 cm @main', async () => {
   const small = gridRequest('小', triangle)
   await head.call(putEntry, gridRequest('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
   await head.call(putEntry, small)

@@ -123,7 +123,7 @@ test('a phone number that another member uses is rejected until it is confirmed 
 })
 
 describe('registering', () => {
-  test('masks and encrypts personal numbers, and increments the branch count', async () => {
+  test('masks and encrypts personal numbers, and increments the branch count @main', async () => {
     const before = await totals('甲村党支部', secretary)
     const body = memberInput()
     const id = await register(body)

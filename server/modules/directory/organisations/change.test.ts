@@ -171,7 +171,7 @@ afterAll(async () => {
 })
 
 describe('a rename', () => {
-  test('applies from its effective day, and earlier days keep the old name', async () => {
+  test('applies from its effective day, and earlier days keep the old name @main', async () => {
     const id = randomUUID()
     const change: ChangeDocument['change'] = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' }
     const record = await applyDocument('甲县委', '学校党支部', change, { version: 1 }, id)

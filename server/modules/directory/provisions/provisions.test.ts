@@ -49,7 +49,7 @@ test('a rule is returned with its parameters and citation', async () => {
   expect((await testApp.stranger.refusal(getRule, { params: { ruleId: 'MEET-NOTHING' } })).status).toBe(404)
 })
 
-test('an approved provision applies from its start day, only in its county', async () => {
+test('an approved provision applies from its start day, only in its county @main', async () => {
   const id = randomUUID()
   const refusal = await county.refusal(putProvision, provisionRequest({}, id))
   expect(refusal.code).toBe('AGREEMENT_NEEDED')

@@ -30,7 +30,7 @@ const entryNames = async (who: Person, name: string, query: object = {}) => {
   return items.map(({ answers, organisationName }) => `${organisationName} ${String(answers['name'])}`)
 }
 
-test('an entry can be created, updated with history, and given an end day', async () => {
+test('an entry can be created, updated with history, and given an end day @main', async () => {
   const params = { ...registerParams('甲村党支部'), entryId: randomUUID() }
   const written = await secretary.call(contract.putEntry, { params, body: { answers: room('活动室') } })
   expect(written).toMatchObject({ organisationName: '甲村党支部', answers: { seats: 40 }, version: 0 })

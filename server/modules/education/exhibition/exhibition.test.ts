@@ -48,7 +48,7 @@ async function submit(more: Partial<BodyIn<typeof halls.putHall>> = {}) {
   return { hallId, fileId, request, hall: await curator.call(halls.putHall, request) }
 }
 
-test('visitors get a hall and its pictures only between its approval and its closing, and never a draft', async () => {
+test('visitors get a hall and its pictures only between its approval and its closing, and never a draft @main', async () => {
   const { hallId, fileId, request, hall } = await submit()
   const query = { draft: 'true' as const }
   const statuses = async () => [

@@ -167,7 +167,7 @@ test('the organiser has a task while a coming lesson has a retired teacher, or l
   expect(await taskKindsOf(params)).toEqual(['training.timetableProblem'])
 })
 
-test('attendance decides graduation, which books the hours once and lowers the need', async () => {
+test('attendance decides graduation, which books the hours once and lowers the need @main', async () => {
   const params = await openClass(town, townId)
   const ids = memberIds.slice(10, 13)
   await enrol(params, ids)

@@ -53,7 +53,7 @@ async function start(questions: BankQuestion[], more: Partial<BodyIn<typeof exam
 
 const question = (values: Parameters<typeof addQuestion>[2] = {}) => addQuestion(town, organisationId, values)
 
-test('a learner gets no key until the exam has closed', async () => {
+test('a learner gets no key until the exam has closed @main:questionbank', async () => {
   const { attempt, save, read } = await start([await question({ explanation: '条例规定' })])
   const handedIn = await save([[0, ['B']]], true)
   expect(handedIn).toMatchObject({ mark: 10, isPassed: true })

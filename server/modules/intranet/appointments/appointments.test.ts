@@ -277,7 +277,7 @@ test('a travel document is released after approval and due ten days after the tr
   expect(await factsOf(who, 'TRAVEL')).toMatchObject([{ until: '2026-03-06', answers: { to: '越南', reason: '探亲' } }])
 })
 
-test('an appointment runs from motion to the end of probation, with a late package and an objection', async () => {
+test('an appointment runs from motion to the end of probation, with a late package and an objection @main', async () => {
   const { chief, deputy } = await createBureau(officer, office, '农业局')
   const [candidate, slow, unfit] = [
     await createCadre('普永祥', 'TOWNSHIP_DEPUTY', deputy),

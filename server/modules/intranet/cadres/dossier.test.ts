@@ -39,7 +39,7 @@ async function createFile(name: string) {
   return file
 }
 
-test("files are searchable by name, pinyin, initials, office and level, with paging, excluding the reader's relatives", async () => {
+test("files are searchable by name, pinyin, initials, office and level, with paging, excluding the reader's relatives @main", async () => {
   const [, chief, near] = [await createFile('安一'), await createFile('安二'), await createFile('安三')]
   await addCadreFact(officer, chief, { kind: 'OFFICE', from, answers: { title: '甲县财政局局长', level: 'TOWNSHIP_CHIEF' } })
   await addCadreFact(officer, chief, { kind: 'OFFICE', from, until: '2021-01-01', answers: { title: '甲镇镇长', level: 'COUNTY_DEPUTY' } })

@@ -57,7 +57,7 @@ async function submitApplication(name: string, n: number) {
   return { applicant, caseId, params, text, giving, own }
 }
 
-test('an application is checked on the extranet and reviewed blind on the intranet, and only its result returns', async () => {
+test('an application is checked on the extranet and reviewed blind on the intranet, and only its result returns @main', async () => {
   const [one, two, three, four] = reviewers
   const { caseId, params, text, giving, own } = await submitApplication('李春华', 1)
   const province = await deskAt(extranet, '李省人社', '530000000000', 'LABOUR')

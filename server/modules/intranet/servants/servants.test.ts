@@ -126,7 +126,7 @@ test('the heaviest sanction of a year decides the allowed outcomes', async () =>
   expect(items).toMatchObject([{ may: ['UNDETERMINED', 'UNFIT', 'BASIC'], why: { zh: '记大过处分期间，一般不定等次' } }])
 })
 
-test('a recruit needs a vacancy to register, and gets a grade and the registration form after a year', async () => {
+test('a recruit needs a vacancy to register, and gets a grade and the registration form after a year @main', async () => {
   await advanceTo('2026-05-06')
   const [unit, full] = [await createUnit('民政局', 1), await createUnit('统计局', 0)]
   const person = chosen((await createCadreFile(officer, office, '刀小玉')).cadreId, '刀小玉')

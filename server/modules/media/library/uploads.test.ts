@@ -31,7 +31,7 @@ const describeFile = (bytes: number) => ({ params: paramsOf(randomUUID()), body:
 const getOffset = async (url: string) =>
   Number((await fetch(origin + url, { method: 'HEAD', headers: editor.headers })).headers.get('upload-offset'))
 
-test('an upload that is cut twenty times ends with the right hash', async () => {
+test('an upload that is cut twenty times ends with the right hash @main', async () => {
   const file = randomBytes(3_000_000)
   const { id, uploadUrl } = await editor.call(contract.putAsset, describeFile(file.length))
   for (let cut = 0; cut < 20; cut += 1) {

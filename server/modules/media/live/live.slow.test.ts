@@ -59,7 +59,7 @@ const askSegment = ({ broadcastId }: Params, person: Person) =>
   person.ask(api.getLiveSegment, { params: { broadcastId, name: 'low-0.ts' } })
 
 describe('an announcement', () => {
-  test('reaches the members below, is replaced by its cancellation, and is hidden from others', async () => {
+  test('reaches the members below, is replaced by its cancellation, and is hidden from others @main', async () => {
     const params = await announce({ title: '冬训第一课' })
     async function titlesOf(person: Person): Promise<string[]> {
       await runQueuedJobs(testApp.app, 'live.notifyMembers')

@@ -113,7 +113,7 @@ test('a draft takes only the author’s files, which reviewers load before reade
   expect(await readLatestDocument(testApp, desk.author, articleId, desk.organisationId)).toMatch(/汛期安全提示.*暴雨时远离河道/s)
 })
 
-test('an article is frozen during its review, and a correction is reviewed again as the next revision', async () => {
+test('an article is frozen during its review, and a correction is reviewed again as the next revision @main', async () => {
   const { author, reviewers } = desk
   const id = await desk.submit()
   const params = desk.paramsOf(id)

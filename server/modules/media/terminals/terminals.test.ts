@@ -75,7 +75,7 @@ test('row-level security shows a terminal only within the scope, and to itself',
   await province.call(contract.unpairTerminal, { params })
 })
 
-test('a code pairs one terminal once; after unpairing its secret is refused', async () => {
+test('a code pairs one terminal once; after unpairing its secret is refused @main', async () => {
   const secret = newSecret()
   const code = await codeOf(secret)
   expect(await codeOf(secret)).toBe(code)

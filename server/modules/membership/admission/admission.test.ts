@@ -128,7 +128,7 @@ const createTarget = async (where: AdmissionActors, name: string) =>
     targetOn: '2023-03-01',
   })
 
-test('an applicant becomes a full member, can see their own progress, and ends with a complete file', async () => {
+test('an applicant becomes a full member, can see their own progress, and ends with a complete file @main', async () => {
   const phone = '19800000001'
   const { id, memberId, next } = await applyForAdmission(secondBranch, '刀玉香', '2022-01-31', nextApplicantIdentityNumber(), phone)
   expect(next).toMatchObject({ number: stepNumber.talk, by: '乙村党支部', late: true, latest: { day: '2022-02-28' } })

@@ -104,7 +104,7 @@ function addApprovedEntry(clerk: Person, approver: Person, { id }: Node, body: B
 const fen = (yuan: string) => parseYuanToFen(yuan) ?? null
 
 describe('receipts match the test vectors', () => {
-  test('for monthly dues and voluntary contributions', async () => {
+  test('for monthly dues and voluntary contributions @main', async () => {
     const { branch, clerk, ids, one, at, batch } = await newBranch(monthlyVectors.length)
     const items = monthlyVectors.map(([category, declared], n) => ({
       memberId: ids[n] ?? '',

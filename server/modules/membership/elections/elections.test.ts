@@ -136,7 +136,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('a village election runs from the request to the reply, which transfers the posts immediately', async () => {
+test('a village election runs from the request to the reply, which transfers the posts immediately @main', async () => {
   const names = ['李阿普', '白云芬', '盘文亮', '王伟', '王伟', '邓小梅', '马永福', '罗志明', '普阿诺', '陈金梅', '杨春兰']
   const ids = await register(
     '甲村党支部',

@@ -77,7 +77,7 @@ async function getLastDocumentText({ id: caseId, entries }: Awaited<ReturnType<t
   return readPdf((await secretary.ask(getCasePaper, { params: { organisationId: branch.id, caseId, entryId } })).body as Buffer).text
 }
 
-test('lost contact, suspension and removal are separate changes, each with its own document and date', async () => {
+test('lost contact, suspension and removal are separate changes, each with its own document and date @main', async () => {
   await setDay('2027-03-01')
   const member = await createMember()
   expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('请先登记失去联系')

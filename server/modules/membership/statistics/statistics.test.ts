@@ -92,7 +92,7 @@ test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))
   if (isUnexplained) await ends(null)
 })
 
-test('members are counted by their age on 31 December, including those born on 29 February', async () => {
+test('members are counted by their age on 31 December, including those born on 29 February @main', async () => {
   for (const bornOn of new Set(ageVectors.map((vector) => vector.bornOn))) await addMember('年龄', bornOn, { bornOn })
   for (const { bornOn, year, band } of ageVectors) {
     const { figures } = await admin.call(getStatistics, { params: paramsFor('年龄', year) })

@@ -146,7 +146,7 @@ const inboundLetter = (name: string, more: object = {}) => ({
   ...more,
 })
 
-test('letters and receipts show the dates that the test vectors expect', async () => {
+test('letters and receipts show the dates that the test vectors expect @main', async () => {
   const committees: Record<string, string> = { 532530: '甲镇党委', 532501: '丁镇党委', 530602: '乙镇党委' }
   const letters = letterVectors.map(({ issuedOn, to, wanted, bornOn, gives }) => ({
     day: issuedOn,

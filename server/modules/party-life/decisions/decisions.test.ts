@@ -117,7 +117,7 @@ async function followDisclosures() {
   await runQueuedJobs(testApp.app, 'decisions.followDisclosure')
 }
 
-test('a matter takes its facts from the records, and both disclosures reach 三务公开 with links back', async () => {
+test('a matter takes its facts from the records, and both disclosures reach 三务公开 with links back @main', async () => {
   const { caseId, gatheringId } = await passPartyMeetings('道路硬化')
   expect((await stagesOf(caseId))[2]).toMatchObject({ on: addDays(today, -1), href: `/meetings/${organisationId}/${gatheringId}` })
   expect(await linksOf(gatheringId)).toMatchObject([{ title: '道路硬化', stage: 'review' }])
@@ -172,7 +172,7 @@ test.each([
   expect((await stagesOf(caseId))[2]?.summary?.zh).toContain(`${summary}（表决结果为会后补录）`)
 })
 
-test('a stage suggests its only matching item, and warns of an earlier start or a missing vote', async () => {
+test('a stage suggests its only matching item, and warns of an earlier start or a missing vote @main', async () => {
   const title = '修缮礼堂'
   const caseId = await openMatter(title)
   await hold('COMMITTEE_MEETING', title, { daysAgo: 2, minutesLater: 2 })

@@ -58,7 +58,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 describe('a theme day', () => {
-  test("once confirmed, meets its month's duty after one projection run and is listed in the duty", async () => {
+  test("once confirmed, meets its month's duty after one projection run and is listed in the duty @main", async () => {
     const month = dayOf(new Date()).slice(0, 7)
     expect(await dutyOf(branch(), 'MEET-THEME', month)).toMatchObject({ required: 1, done: 0 })
     // Months before the branch started using the platform are not missed.
@@ -84,7 +84,7 @@ describe('a theme day', () => {
     expect((await listRecomputedEvents(branch())).at(-1)?.months).toContain(month)
   })
 
-  test('recorded weeks late meets the duty as a late entry, and the event names only that month', async () => {
+  test('recorded weeks late meets the duty as a late entry, and the event names only that month @main', async () => {
     const begun = new Date(Date.now() - 45 * 86_400_000)
     const month = dayOf(begun).slice(0, 7)
     // Nothing was recorded in time before today.

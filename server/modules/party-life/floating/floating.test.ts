@@ -61,7 +61,7 @@ beforeEach(async () => {
 const year = Number(today.slice(0, 4))
 
 describe('the full lifecycle', () => {
-  test('attendance at the host creates one row that member, home and host all see, and is credited at home', async () => {
+  test('attendance at the host creates one row that member, home and host all see, and is credited at home @main', async () => {
     const { member, memberId, secretary, hostBranch, home, branch } = story
     const registrationId = await registerDeparture(story, memberId)
     await issueTestPass(testApp, story, registrationId)

@@ -114,7 +114,7 @@ const vote = (more: Partial<NonNullable<Record['resolutions']>[number]> = {}) =>
 })
 
 describe('the lifecycle of a gathering', () => {
-  test('a gathering is planned, announced, started, recorded, confirmed by a second person, archived and amended', async () => {
+  test('a gathering is planned, announced, started, recorded, confirmed by a second person, archived and amended @main', async () => {
     const gatheringId = await createPlannedGathering(['GENERAL_MEETING', 'THEME_DAY'])
     expect(await fetchGathering(gatheringId)).toMatchObject({ state: 'PLANNED', roster: [] })
 

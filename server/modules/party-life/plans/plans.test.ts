@@ -156,7 +156,7 @@ describe('a proposed schedule', () => {
     })
   }
 
-  test('is created once when accepted twice, and leaves no duty unplanned', async () => {
+  test('is created once when accepted twice, and leaves no duty unplanned @main', async () => {
     const proposed = await propose()
     expect(proposed.served).toBeGreaterThan(1)
     expect(proposed.gatherings.length).toBeLessThan(proposed.served)

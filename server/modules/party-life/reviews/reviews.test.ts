@@ -82,7 +82,7 @@ const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIF
 const rowsOf = (table: string) => testApp.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
 
 describe('a review', () => {
-  test("is created once, with the branch's roster and the preparation steps of the rule", async () => {
+  test("is created once, with the branch's roster and the preparation steps of the rule @main", async () => {
     const begun = await recorder.call(reviews.putReview, { params: reviewParams({}), body: {} })
     expect(begun).toMatchObject({ state: 'PREPARING', version: 1, ballots: 0, gathering: null })
     expect(begun.people).toHaveLength(11)
@@ -107,7 +107,7 @@ describe('a review', () => {
     })
   })
 
-  test('notifies members once when it opens, and encrypts their self-assessments', async () => {
+  test('notifies members once when it opens, and encrypts their self-assessments @main', async () => {
     expect(await recorder.refusal(reviews.openRatings, { params: reviewParams({}), body: { version: 2 } })).toMatchObject({ status: 403 })
     const { version } = await fetchReview()
     const opened = await secretary.call(reviews.openRatings, { params: reviewParams({}), body: { version } })
@@ -131,7 +131,7 @@ describe('a review', () => {
     expect(stored.some(({ sealed }) => sealed?.includes(text))).toBe(false)
   })
 
-  test('accepts one ballot per member, across phones and posts', async () => {
+  test('accepts one ballot per member, across phones and posts @main', async () => {
     await cast(2, 'EXCELLENT')
     await expect(cast(2, 'UNQUALIFIED')).rejects.toThrow('TOKEN_TAKEN')
     // A vote cast in the secretary's post uses the member's only token. This ballot is blank.
@@ -145,7 +145,7 @@ describe('a review', () => {
     expect((await member(2).call(life.getMyLife)).review).toMatchObject({ cast: true })
   })
 
-  test('is not counted with too few ballots, and is counted only once when there are enough', async () => {
+  test('is not counted with too few ballots, and is counted only once when there are enough @main', async () => {
     const { version } = await fetchReview()
     expect(await secretary.refusal(reviews.closeRatings, { params: reviewParams({}), body: { version } })).toMatchObject({
       code: 'TOO_FEW_BALLOTS',
@@ -194,7 +194,7 @@ describe('a review', () => {
     ).toBe(true)
   })
 
-  test('closes only when all grades and opinions are written, and needs a reason if over a third are 优秀', async () => {
+  test('closes only when all grades and opinions are written, and needs a reason if over a third are 优秀 @main', async () => {
     const write = async (n: number, grade: (typeof reviews.grades)[number], opinion = '能履行党员义务。') => {
       const version = (await fetchReview()).people.find(({ memberId }) => memberId === memberIdAt(n))?.version ?? 0
       const asked = { params: reviewParams({ memberId: memberIdAt(n) }), body: { grade, opinion, version } }

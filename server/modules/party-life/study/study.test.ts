@@ -59,7 +59,7 @@ async function upload(by = town): Promise<string> {
 const offeredTitles = async (to: Person) => (await to.call(study.listPacks, {})).items.map(({ title }) => title)
 
 describe('a pack', () => {
-  test('reports its size and is offered only to organisations below the publisher', async () => {
+  test('reports its size and is offered only to organisations below the publisher @main', async () => {
     const pack = await publish({ title: '只给甲镇', parts: [article('一二三')] })
     expect(pack).toMatchObject({ bytes: 9, kinds: ['ARTICLE'], organisationName: '甲镇党委' })
     expect(await offeredTitles(member)).toContain('只给甲镇')
@@ -162,7 +162,7 @@ const item = (minutes: number, form: 'COLLECTIVE' | 'TRAINING' = 'COLLECTIVE') =
 })
 
 describe('collective study', () => {
-  test('is credited to attendees after confirmation, up to the duration of the gathering', async () => {
+  test('is credited to attendees after confirmation, up to the duration of the gathering @main', async () => {
     const { params, gathering, at } = await beginThemeDay(recorder, branch())
     const plan = await recorder.call(study.putStudyPlan, { params, body: { items: [item(20), item(25)], version: 0 } })
     expect(plan).toMatchObject({ minutes: 45, counted: null, version: 1 })

@@ -80,7 +80,7 @@ const signInError = (body: { phone: string; code?: string; password?: string }) 
   testApp.stranger.refusal(signIn, { body: { ...body, deviceId: randomUUID() } })
 
 describe('sign-in by SMS code', () => {
-  test('a code opens a session and works only once', async () => {
+  test('a code opens a session and works only once @main', async () => {
     const phone = await createAccount()
     const code = await codeFor(phone)
     const session = await signInOverHttp(phone, { code })

@@ -76,7 +76,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 describe('a gathering', () => {
-  test('is counted once by its branch and each ancestor when confirmed, and nowhere else', async () => {
+  test('is counted once by its branch and each ancestor when confirmed, and nowhere else @main', async () => {
     const line = ['甲村党支部', '甲镇党委', '甲县委', '省委']
     const before = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
     await holdMeeting('甲村党支部', 1)

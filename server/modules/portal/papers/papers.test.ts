@@ -142,7 +142,7 @@ async function download(person: Person, operation: Operation, params: Record<str
 describe('PDFs', () => {
   const paper = (person: Person, params: Record<string, string>, kind: string) => download(person, contract.getPaper, params, { kind })
 
-  test('minutes contain the place, attendance, leave reasons, agenda, votes and digest', async () => {
+  test('minutes contain the place, attendance, leave reasons, agenda, votes and digest @main', async () => {
     const { content, mediaType, name } = await paper(recorder, confirmedMeeting, 'MINUTES')
     expect(mediaType).toBe('application/pdf')
     expect(name).toMatch(/^甲村党支部_\d{4}-\d\d-\d\d_=HYPERLINK\( x \)巡边护河大会_会议记录\.pdf$/)

@@ -91,7 +91,7 @@ async function download(person: Person): Promise<string> {
   return JSON.stringify(book.worksheets.map((sheet) => [sheet.name, sheet.getSheetValues()]))
 }
 
-test('the download has the person’s data in words, and nothing about other people', async () => {
+test('the download has the person’s data in words, and nothing about other people @main', async () => {
   const { person, phone } = await createApplicant('李阿香')
   await createApplicant('王邻居')
   await apply(person, '盘阿婆', '6230000000009999')

@@ -68,7 +68,7 @@ const countEvents = (type: string) =>
   testApp.inside(async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from platform.event where type = ${type}`)).n)
 
 describe('an offline command', () => {
-  test('returns the same receipt and changes nothing when repeated', async () => {
+  test('returns the same receipt and changes nothing when repeated @main', async () => {
     const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     const first = await recorder.call(putAct, sent)
     expect(first).toMatchObject({ outcome: 'DONE', repeated: false, answer: { present: 1 } })

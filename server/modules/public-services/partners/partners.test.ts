@@ -136,7 +136,7 @@ const post = (format: string, more: Values = {}) => {
   return open311(`requests.${format}`, { api_key: app.secret, lat: '', ...thing, ...person, ...more }, 'POST')
 }
 
-test('a generic GeoReport v2 client can file a report and track it', async () => {
+test('a generic GeoReport v2 client can file a report and track it @main', async () => {
   const call = createGeoReportClient(`${appOrigin}/open311/v2`, { jurisdiction_id: county, api_key: app.secret })
   const [service] = await call<Values[]>('service types')
   const { attributes } = await call<{ attributes: { code: string; values: Values[] }[] }>(

@@ -63,7 +63,7 @@ const listAt = ({ person, organisationId }: Desk, query = {}) => person.call(lis
 const withdraw = (caseId: string) =>
   resident.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 1 } })
 
-test('a wish is public only after review, and a unit sees the contact only after claiming', async () => {
+test('a wish is public only after review, and a unit sees the contact only after claiming @main', async () => {
   const { id: caseId } = await resident.call(openMyCase, await postRequest('杨春梅想要台灯'))
   expect(await onBoard(caseId)).toBeUndefined()
   expect((await school.person.refusal(claimWish, claimRequest(school, caseId))).code).toBe('NOT_FOUND')

@@ -94,7 +94,7 @@ async function getPublishedStatistics({ person, organisationId }: Desk, day = to
 }
 
 describe('a rating', () => {
-  test("can be given once, with the link's secret but not the receipt's, and the secret is not stored", async () => {
+  test("can be given once, with the link's secret but not the receipt's, and the secret is not stored @main", async () => {
     const { id, link, rate, read, phone } = await serveApplicant()
     const body = { level: 'GOOD' as const, reasons: ['MANNER' as const] }
     expect(await device().refusal(putRating, { ...link, secret: receiptSecret, body })).toMatchObject({ code: 'NOT_FOUND' })

@@ -33,7 +33,7 @@ async function lockTable(table: string, mode = 'access exclusive') {
   const waiters = sql`select from pg_locks where relation = ${table}::regclass and not granted
     and database = (select oid from pg_database where datname = current_database())`
   const pausers = sql`select from pg_stat_activity where datname = current_database() and application_name = 'yigongli-app'
-    and state = 'idle in transaction' and state_change < now() - interval '0.1 second'`
+    and state = 'idle in transaction' and state_change < pg_catalog.now() - interval '0.1 second'`
   const count = (rows: typeof waiters) => async () => (await transact(pool, (ctx) => ctx.query(rows))).length
   return { open, waiting: count(waiters), pausing: count(pausers) }
 }

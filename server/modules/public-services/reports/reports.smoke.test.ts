@@ -73,7 +73,7 @@ async function getFinalState(caseId: string): Promise<string> {
   return (await read(caseId)).row.state
 }
 
-test('a report is reassigned, reopened and confirmed; each office gets its task, and the deadline restarts once', async () => {
+test('a report is reassigned, reopened and confirmed; each office gets its task, and the deadline restarts once @main', async () => {
   const submitted = await submitTestReport(testApp.stranger)
   expect(await centre.waiting()).toEqual(['随手拍：已提交，待受理'])
   expect(await listReportsAt(centre)).toMatchObject([{ category: 'E0102', proposed: 'URBAN' }])

@@ -90,7 +90,7 @@ async function advanceToDay(day: string) {
 describe('the catalogue', () => {
   const find = async (q: string) => (await testApp.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
 
-  test('an item is found by name, pinyin and initials, and examples are hidden outside demo mode', async () => {
+  test('an item is found by name, pinyin and initials, and examples are hidden outside demo mode @main', async () => {
     for (const q of ['高龄', 'gaolingjintie', 'gljt', "gao'ling jin’tie"]) expect((await find(q))[0]).toBe(allowance)
     expect(await find('示例')).toEqual([])
     expect((await testApp.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
@@ -112,7 +112,7 @@ describe('the catalogue', () => {
 })
 
 describe('an application', () => {
-  test('is received at the station, accepted, examined, decided by a second person and delivered in the village', async () => {
+  test('is received at the station, accepted, examined, decided by a second person and delivered in the village @main:persons', async () => {
     const id = await desks.station.open(allowance, allowanceAnswers({ delivery: 'STATION' }), village)
     await desks.window.take(id, 'accept')
     expect(await desks.civil.waiting()).toContain('高龄津贴：已受理，审查中')

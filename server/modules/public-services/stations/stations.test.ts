@@ -90,7 +90,7 @@ test('a morning that has passed cannot be booked', async () => {
   expect(fields[0]?.message).toContain('该时段已过')
 })
 
-test('a half day has limited slots, also on a Sunday, and elderly or disabled people can book beyond them', async () => {
+test('a half day has limited slots, also on a Sunday, and elderly or disabled people can book beyond them @main', async () => {
   const day = addDays(today, 7 - new Date(today).getUTCDay())
   const four = Array.from({ length: 4 }, () => booking({ day }))
   const people = await Promise.all(four.map(() => testApp.signIn('MEMBER', '甲村党支部')))

@@ -66,7 +66,7 @@ async function applyAndAccept(programme: object, name: string, born: number): Pr
 }
 const decision = { decision: '人才办〔2026〕1号' }
 
-test('an imported pool is searched by several terms and counted in the overview', async () => {
+test('an imported pool is searched by several terms and counted in the overview @main', async () => {
   const people = [
     { name: '白医生', born: `${year - 35}`, unit: '县医院', level: 'PROVINCIAL', field: 'HEALTH', education: '1' },
     { name: '安农艺', born: `${year - 36}`, unit: '县农技站', level: 'COUNTY', field: 'AGRICULTURE' },
