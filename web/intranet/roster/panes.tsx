@@ -15,7 +15,7 @@ import {
   searchCadres,
 } from '#contract/intranet/roster'
 import { CheckboxChips } from '../../console/ui/field/CheckboxChips.tsx'
-import { FormError } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/FormError.tsx'
 import { DataTable } from '../../console/ui/list/DataTable.tsx'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { callForFile } from '../../shared/client.ts'

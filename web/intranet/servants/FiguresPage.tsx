@@ -2,7 +2,7 @@
 import { Button } from 'antd'
 import { getServantFigures, getServantFiguresBook } from '#contract/intranet/servants'
 import { DayField } from '../../console/ui/field/DayField.tsx'
-import { FormError } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/FormError.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'

@@ -9,7 +9,7 @@ import { getRegistrationPaper, getServantsBook, listServants } from '#contract/i
 import { addYears } from '#rules'
 import { NewCaseForm } from '../../console/core/cases/NewCaseForm.tsx'
 import { CaseDetailPane } from '../../console/core/cases/CaseDetailPane.tsx'
-import { FormError } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/FormError.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'

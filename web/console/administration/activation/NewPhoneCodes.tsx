@@ -5,7 +5,7 @@ import { issueActivationCodes, listActivationPeople } from '#contract/administra
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { type Issued, Slips } from './Slips.tsx'
 

@@ -5,7 +5,8 @@ import { getImportMapping, type ImportDetail, type ImportSheet, maxHeaderLine, p
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DiscardButton } from './parts.tsx'
 

@@ -3,7 +3,8 @@ import { type SyntheticEvent, useState } from 'react'
 import { type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 
 interface RowEditorProps {
   detail: ImportDetail

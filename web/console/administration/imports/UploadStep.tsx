@@ -7,7 +7,8 @@ import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { ImportTarget } from './ImportButton.tsx'
 
 const megabytes = maxImportBytes / 2 ** 20

@@ -15,7 +15,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 
 /** Every sheet, column and row of the file that is not imported. A long list is folded. */
 export function Notices({ importId }: { importId: string }) {

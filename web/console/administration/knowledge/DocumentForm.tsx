@@ -14,7 +14,7 @@ import { Articles } from '../../../shared/administration/knowledge/DocumentView.
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { FileButton } from '../../ui/field/FileButton.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'

@@ -7,7 +7,7 @@ import { dayOf, momentAt } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { MomentField } from '../../ui/field/MomentField.tsx'
 

@@ -17,7 +17,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import './emergency.css'
 

@@ -20,7 +20,7 @@ import { optionsFrom } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToast } from '../../ui/toast.tsx'
 

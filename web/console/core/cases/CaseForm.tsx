@@ -8,7 +8,7 @@ import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../ui/field/keyboard.ts'
 import { ProcedureField } from './ProcedureField.tsx'
 

@@ -12,7 +12,7 @@ import { ElectionStep, isElectionStep } from '../../../shared/membership/electio
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { editorPath } from '../../media/news/paths.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { useToast } from '../../ui/toast.tsx'
 import { CaseForm } from './CaseForm.tsx'

@@ -5,7 +5,8 @@ import { unsealReporter } from '#contract/public-services/dispatch'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import './translations.ts'
 
 export function RevealReporter(params: { organisationId: string; caseId: string }) {

@@ -6,7 +6,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../../shared/i18n.ts'
 import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 

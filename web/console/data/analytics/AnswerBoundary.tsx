@@ -2,7 +2,7 @@ import { Spin } from 'antd'
 import type { ReactElement, ReactNode } from 'react'
 import type { Answer } from '#contract/data/question'
 import type { AnswerRequest } from '../../../shared/data/analytics/useAnswer.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
 /** Shows an answer, how far its facts are built, or why it was refused. */

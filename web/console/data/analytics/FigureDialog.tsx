@@ -9,7 +9,7 @@ import { type CellAddress, narrowQuestion } from '../../../shared/data/analytics
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { usePermittedPages } from '../../ui/permissions.ts'
 import { Changes } from './Changes.tsx'

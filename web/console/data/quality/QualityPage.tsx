@@ -9,7 +9,7 @@ import { useAction, useOperation, usePagedOperation } from '../../../shared/quer
 import { optionsFrom } from '../../../shared/questions.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'

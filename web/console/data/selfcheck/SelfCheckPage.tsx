@@ -8,7 +8,7 @@ import { useFileDownload } from '../../../shared/download.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 

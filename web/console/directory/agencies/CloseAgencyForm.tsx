@@ -5,7 +5,8 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 
 interface AgencyRef {
   id: string

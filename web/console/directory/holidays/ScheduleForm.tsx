@@ -7,7 +7,8 @@ import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { YearCalendar } from './YearCalendar.tsx'
 
 interface ScheduleFormProps {

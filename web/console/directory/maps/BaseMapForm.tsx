@@ -4,7 +4,7 @@ import { type baseKinds, type CoordinateSystem, coordinateSystems, getMap, putBa
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { GeoJsonFileInput } from './GeoJsonFileInput.tsx'
 

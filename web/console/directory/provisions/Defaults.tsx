@@ -7,7 +7,7 @@ import { addTranslations, useLanguage, useLocalize, useT } from '../../../shared
 import en from '../../../shared/directory/provisions/i18n/ruleDefaults.en.json'
 import zh from '../../../shared/directory/provisions/i18n/ruleDefaults.zh.json'
 import { useAction } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 
 addTranslations({ ruleDefaults: zh }, { ruleDefaults: en })

@@ -10,7 +10,7 @@ import { useAction, useOperation, usePagedOperation } from '../../../shared/quer
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'

@@ -4,7 +4,7 @@ import { classPapers, getClassPaper } from '#contract/education/classes'
 import { callForFile } from '../../../shared/client.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { ClassTabProps } from './classProps.ts'
 
 type Kind = (typeof classPapers)[number]

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react'
 import { type BatchResult, learnerBatchSize } from '#contract/education/classes'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 
 export interface Person {

@@ -3,7 +3,7 @@ import { Alert } from 'antd'
 import type { ReactElement } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { FileButton } from '../../ui/field/FileButton.tsx'
 import { startUpload } from './uploads.ts'
 

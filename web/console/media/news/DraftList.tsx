@@ -13,7 +13,7 @@ import { useAction, useOperation, usePagedOperation } from '../../../shared/quer
 import { useSession } from '../../../shared/session.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'

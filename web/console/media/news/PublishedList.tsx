@@ -11,7 +11,7 @@ import { useAction, useOperation, usePagedOperation } from '../../../shared/quer
 import { optionsFrom } from '../../../shared/questions.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'

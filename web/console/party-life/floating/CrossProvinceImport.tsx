@@ -7,7 +7,7 @@ import { importExchange } from '#contract/party-life/passes'
 import type { ReturnsOf } from '#contract/operation'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 export function CrossProvinceImport({ organisationId }: { organisationId: string }) {

@@ -7,7 +7,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useFileDownload } from '../../../shared/download.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { Registration } from './labels.ts'
 
 interface RegistrationDocumentsProps {

@@ -13,7 +13,8 @@ import { RecordingField } from '../../media/library/RecordingField.tsx'
 import { RichEditor } from '../../media/news/editor/RichEditor.tsx'
 import '../../media/news/editor/editor.css'
 import '../../media/news/translations.ts'
-import { Field, FormError } from '../../ui/field/Field.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { type ChosenQuestion, QuestionPicker } from '../questionbank/QuestionPicker.tsx'
 
 export type PartFormValues = Omit<PartInput, 'questionIds'> & { questions?: ChosenQuestion[] }

@@ -4,7 +4,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { type PaperKind, availableDocuments } from '../../../shared/party-life/meetings/availableDocuments.ts'
 import { useFileDownload } from '../../../shared/download.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import type { Gathering } from '../../../shared/party-life/meetings/gathering.ts'
 
 export function GatheringDocuments({ gathering }: { gathering: Gathering }) {

@@ -10,7 +10,7 @@ import { useAction, useOperation, usePagedOperation } from '../../../shared/quer
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
 import type { Register } from '../../directory/registers/register.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { type Filter, useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'

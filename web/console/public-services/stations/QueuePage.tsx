@@ -7,7 +7,7 @@ import { currentLanguage, useLanguage, useT, translate } from '../../../shared/i
 import { useSession } from '../../../shared/session.tsx'
 import '../../../shared/public-services/stations/translations.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { TodayAppointments } from './TodayAppointments.tsx'

@@ -6,7 +6,7 @@ import { dayOf } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { FormError } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/FormError.tsx'
 
 interface TodayAppointmentsProps {
   organisationId: string

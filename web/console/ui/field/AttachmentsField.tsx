@@ -3,7 +3,7 @@ import type { Attached } from '#procedures'
 import { useFileUpload } from '../../../shared/core/cases/useFileUpload.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useToast } from '../toast.tsx'
-import { FormError } from './Field.tsx'
+import { FormError } from './FormError.tsx'
 
 interface AttachmentsFieldProps {
   files: Attached[]

@@ -3,7 +3,6 @@ import { Form } from 'antd'
 import { cloneElement, type ReactElement, type ReactNode, useId } from 'react'
 
 // The workbench imports it from its own file, so that the console starts without Ant Design's form code.
-export { FormError } from './FormError.tsx'
 
 interface FieldProps {
   label: string

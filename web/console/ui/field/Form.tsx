@@ -13,7 +13,7 @@ import { Fields } from '../form/Fields.tsx'
 import { ConflictTable } from '../list/ConflictTable.tsx'
 import { ConfirmPanel } from './ConfirmPanel.tsx'
 import type { Draft } from './draft.ts'
-import { FormError } from './Field.tsx'
+import { FormError } from './FormError.tsx'
 import { useSaveKey } from './keyboard.ts'
 
 type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }

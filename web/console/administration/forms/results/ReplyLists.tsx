@@ -9,7 +9,7 @@ import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administrati
 import { formatTimestamp } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../../shared/query.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'

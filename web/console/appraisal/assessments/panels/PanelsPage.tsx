@@ -10,7 +10,7 @@ import { useT } from '../../../../shared/appraisal/assessments/panels/translatio
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'
 import { useUrlState } from '../../../ui/urls.ts'

@@ -20,7 +20,7 @@ import { useAction, useOperation, useAsyncAction } from '../../../../shared/quer
 import { useSession } from '../../../../shared/session.tsx'
 import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { type Draft, useDraft } from '../../../ui/field/draft.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { useUrlState } from '../../../ui/urls.ts'

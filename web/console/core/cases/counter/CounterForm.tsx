@@ -13,7 +13,7 @@ import {
 } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
 import { useLocalize } from '../../../../shared/i18n.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { CounterField } from './CounterField.tsx'
 import { focusNextStop, focusFirstError } from './focusStops.ts'

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import { type listPosts, putOffice } from '#contract/portal/posts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { usePermission } from '../../../ui/permissions.ts'
 
 interface SecretaryPostRequestProps {

@@ -7,7 +7,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { formatKey } from '../../../../shared/party-life/questionbank/QuestionView.tsx'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { DataTable } from '../../../ui/list/DataTable.tsx'
 import type { ClassTabProps } from '../classProps.ts'
 

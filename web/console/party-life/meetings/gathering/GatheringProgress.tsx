@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useGatheringActions } from '../../../../shared/party-life/meetings/steps.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { StepReasonForm } from './StepReasonForm.tsx'
 

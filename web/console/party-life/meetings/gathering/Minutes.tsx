@@ -9,7 +9,7 @@ import { type Gathering, useRefetchGathering, useGatheringMutation } from '../..
 import { useT, translate } from '../../../../shared/i18n.ts'
 import { type RecordValues, useSavedRecord, useRecordForm, snapshotRecord } from '../../../../shared/party-life/meetings/record.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { getOpening, openToGuests } from '#contract/party-life/hosts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 

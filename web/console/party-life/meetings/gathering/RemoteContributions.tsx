@@ -4,7 +4,7 @@ import { formatDateTime } from '../../../../shared/dates.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { VoiceNotePlayer } from '../../../../shared/party-life/meetings/VoiceNotePlayer.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 
 /** Lists contributions sent by members who are travelling, and whether each counts as online attendance. */
 export function RemoteContributions({ gathering }: { gathering: Gathering }) {

@@ -3,7 +3,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { addToPlan, type PlanValues } from '../../../../shared/party-life/meetings/plan.ts'
 import { useAsyncAction } from '../../../../shared/query.ts'
 import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 
 interface SameMonthProps {
   branchId: string

@@ -3,7 +3,7 @@ import type { FormEvent } from 'react'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 

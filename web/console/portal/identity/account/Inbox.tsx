@@ -4,7 +4,7 @@ import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 

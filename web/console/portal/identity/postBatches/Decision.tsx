@@ -6,7 +6,7 @@ import { decidePostBatch, type PostBatch } from '#contract/portal/postBatches'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 
 export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBatch>; excludedIds: string[] }) {
   const t = useT()

@@ -3,7 +3,7 @@ import { endPost, type HeldPost } from '#contract/portal/posts'
 import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import '../translations.ts'
 

@@ -7,7 +7,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 

@@ -6,7 +6,7 @@ import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
-import { FormError } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/FormError.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 
 /** Lists the imported spreadsheets of past cases, each with a button to undo the import. */
