@@ -2,6 +2,7 @@
 import type { LoadGenerator, LoadResult } from './load.ts'
 import { cpuTimeOf, postgresCpuTime } from './cpuTime.ts'
 import type { RunningServer } from './server.ts'
+import { formatNumber } from './table.ts'
 
 export interface ComparedServer {
   server: RunningServer
@@ -77,3 +78,7 @@ export const medianRatio = ({ ours, bare }: Comparison): number =>
   median(ours.map((measured, i) => measured.perSecond / (bare[i]?.perSecond ?? 1)))
 
 export const medianRate = (side: readonly LoadResult[]): number => median(side.map((measured) => measured.perSecond))
+
+/** The median CPU microseconds of a request, as `server + PostgreSQL`. */
+export const formatCpuTime = (runs: readonly TimedRun[]): string =>
+  (['serverMicroseconds', 'postgresMicroseconds'] as const).map((key) => formatNumber(median(runs.map((run) => run[key])))).join(' + ')

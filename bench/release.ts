@@ -14,7 +14,7 @@ import { migrate, migrationFolders } from '#platform'
 import { modules } from '../server/modules.ts'
 import { withConnection } from '../server/postgres.ts'
 import type * as callers from './callers.ts'
-import { compareWithBaseline, median, medianRate, medianRatio, type TimedRun } from './comparison.ts'
+import { compareWithBaseline, median, medianRate, medianRatio, formatCpuTime } from './comparison.ts'
 import { getPostmasterPid } from './cpuTime.ts'
 import type * as environments from './environment.ts'
 import { listLeaders, memberTerms } from './lists.ts'
@@ -69,9 +69,6 @@ async function measureFirstSearches({ port }: servers.RunningServer, users: read
     }
   return [median(times), Math.max(...times)].map(formatMs)
 }
-
-const formatCpuTime = (runs: readonly TimedRun[]): string =>
-  (['serverMicroseconds', 'postgresMicroseconds'] as const).map((key) => formatNumber(median(runs.map((run) => run[key])))).join(' + ')
 
 const environment = await (await fromRelease<typeof environments>('environment.ts')).createBenchEnvironment(options.data)
 const running: servers.RunningServer[] = []

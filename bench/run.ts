@@ -22,7 +22,7 @@ import { measureSustainedCheckIns, minCheckInsPerSecond, measureCheckIns, rounds
 import { listQueries, measureLists, overviewQueries } from './lists.ts'
 import { LoadGenerator, type LoadResult } from './load.ts'
 import { getPostmasterPid } from './cpuTime.ts'
-import { median, type Comparison, medianRate, medianRatio } from './comparison.ts'
+import { median, type Comparison, medianRate, medianRatio, formatCpuTime } from './comparison.ts'
 import { measureDay } from './day/day.ts'
 import { createBenchEnvironment, openOwnerPool } from './environment.ts'
 import { buildProvince, vacuum } from './province.ts'
@@ -174,8 +174,6 @@ async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt
 }
 
 function printComparisons({ behind }: ProjectionMonitor, pairs: [string, Comparison][]): void {
-  const cost = (side: Comparison['ours']) =>
-    `${formatNumber(median(side.map((turn) => turn.serverMicroseconds)))} + ${formatNumber(median(side.map((turn) => turn.postgresMicroseconds)))}`
   log(
     formatTable(
       [
@@ -197,8 +195,8 @@ function printComparisons({ behind }: ProjectionMonitor, pairs: [string, Compari
         [pair.ours, pair.bare].map((side) => formatNumber(Math.min(...side.map((turn) => turn.slowestSecond)))).join(' / '),
         formatMs(median(pair.ours.map((turn) => turn.p50))),
         formatMs(Math.max(...pair.ours.map((turn) => turn.p99))),
-        cost(pair.ours),
-        cost(pair.bare),
+        formatCpuTime(pair.ours),
+        formatCpuTime(pair.bare),
       ]),
     ),
   )

@@ -6,6 +6,7 @@ import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, s
 import { serializeMemberRow, rowColumns, type MemberListDbRow } from './rows.ts'
 import { educationLevelSql } from './subject.ts'
 import { isVoterSql } from './tallies.ts'
+import { countyPathLength } from '#modules/directory/organisations'
 
 type Query = QueryOf<typeof listMembers>
 
@@ -48,8 +49,7 @@ function memberRelation(node: Node, asOf: string | undefined): RawBuilder<unknow
       'IN_CONTACT', 'RESIDENT', joined_on, '{}', '', null from members.gone(${node.path}, ${asOf})) m`
 }
 
-/** The length of a path on the third level of the tree, where counties are. Column `upper` has this part of a member's path. */
-const countyPathLength = 27
+/** Column `upper` has the county's part of a member's path. */
 const isCounty = ({ path }: Node): boolean => path.length === countyPathLength
 
 /** SQL: a condition that follows from the scope, and that the indexes of names can check. The top and a county need none. */

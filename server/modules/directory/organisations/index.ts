@@ -25,7 +25,7 @@ export {
 export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
 export { findGoLiveDay, goLiveDaySql, loadGoLiveDays, setGoLiveDay } from './goLive.ts'
-export { pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
+export { countyPathLength, pathUnder, superiorPaths, superiorPathsOf } from './paths.ts'
 export { appointDemoActor, type DemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
 export { listDemoParts } from './demo/parts.ts'

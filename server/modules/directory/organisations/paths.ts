@@ -4,6 +4,9 @@ import { sql, type RawBuilder } from '#platform'
 /** The last eight hexadecimal digits of the id: its random part in every version of UUID in use. */
 export const segmentOf = (id: string): string => id.slice(-8).toLowerCase()
 
+/** The length of a path on the third level of the tree, where a province has its counties. */
+export const countyPathLength = 27
+
 /** Path of an organisation under this superior. */
 export const pathUnder = (superior: string, id: string): string => `${superior}${segmentOf(id)}/`
 

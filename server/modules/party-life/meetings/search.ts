@@ -21,6 +21,7 @@ import {
   presentCount,
 } from './read.ts'
 import { candidatesInWeek, titleContains, usesTitleIndex, weeksWithGatherings } from './titleSearch.ts'
+import { countyPathLength } from '#modules/directory/organisations'
 
 type Query = QueryOf<typeof listGatherings>
 type Filter = Pick<Query, 'reach' | 'kind' | 'state' | 'heldIn' | 'heldUntil' | 'q'>
@@ -49,7 +50,7 @@ const soonestFirst = sql`order by g.planned_start, g.id`
 const keepBitmapsExact = (ctx: Context) => ctx.query(sql`set local work_mem = '32MB'`)
 
 /** True on the third level of the tree, whose gatherings have an index in time order. */
-const isOnCountyLevel = ({ path }: Node): boolean => path.length === 27
+const isOnCountyLevel = ({ path }: Node): boolean => path.length === countyPathLength
 
 /**
  * SQL conditions on gathering `g`. `otherFilters` are the `filters` without the one for the kind. `byTitle` and `byCounty` say which index
