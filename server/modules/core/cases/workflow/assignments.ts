@@ -16,10 +16,9 @@ import {
   type PendingAction,
   getPendingAction,
   getAwaitedSides,
-  listJointStepActors,
 } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { listBarredIds, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
+import { listBarredOnSide, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { type CaseDetail, type EntryRow, listOwnerSides } from '../caseDetail.ts'
 
@@ -60,7 +59,7 @@ async function computeTurn(ctx: Context, detail: CaseDetail, name: string, steps
   }
   const usualOffice = detail.offices.get(name)
   if (usualOffice === undefined) return undefined
-  const barredIds = [...listBarredIds(detail, steps), ...listJointStepActors(detail.defined, detail.life, name, steps)]
+  const barredIds = listBarredOnSide(detail, name, steps)
   const may = permissionOf(side)
   const turn = { side: name, nodeId: usualOffice.id, path: usualOffice.path, personId: null, may, hands: barredIds, raised: false }
   // An agency's internal affairs, such as a swap of shifts, are not handed to another.

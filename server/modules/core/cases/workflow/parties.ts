@@ -16,6 +16,7 @@ import {
   permissionOf,
   type Procedure,
   waysOf,
+  listJointStepActors,
 } from '#procedures'
 import { findStepHooks } from './stepHooks.ts'
 import type { CaseDetail } from '../caseDetail.ts'
@@ -177,6 +178,12 @@ export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'app
   ])
   return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
 }
+
+/** Like `listBarredIds`, with the people who have taken one of these joint steps for another side. */
+export const listBarredOnSide = (detail: CaseDetail, side: string, steps: readonly string[]): string[] => [
+  ...listBarredIds(detail, steps),
+  ...listJointStepActors(detail.defined, detail.life, side, steps),
+]
 
 export const toContributors = (barredIds: readonly string[]): Contributors => ({ accounts: barredIds, subjects: barredIds })
 

@@ -10,20 +10,11 @@ import {
   type StaffedWorkflow,
 } from '#modules/core/staffing'
 import { type Context, isContributorSql, isCurrentPostSql, type LocalizedText, sql } from '#platform'
-import {
-  getAwaitedSides,
-  getCaseState,
-  isOffice,
-  isOfOrganisation,
-  isSideActive,
-  list,
-  listJointStepActors,
-  permissionOf,
-} from '#procedures'
+import { getAwaitedSides, getCaseState, isOffice, isOfOrganisation, isSideActive, list, permissionOf } from '#procedures'
 import { dayOf } from '#rules'
 import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
 import { rerouteSide } from './assignments.ts'
-import { listBarredIds } from './parties.ts'
+import { listBarredOnSide } from './parties.ts'
 import { listRemainingSteps } from './remainingSteps.ts'
 
 const source = 'case'
@@ -53,7 +44,7 @@ function toRequiredStep(
   })
   if (first === undefined) return []
   const { permission, ...place } = first
-  const barredIds = [...listBarredIds(detail, steps), ...listJointStepActors(defined, life, sides[0] ?? '', steps)]
+  const barredIds = listBarredOnSide(detail, sides[0] ?? '', steps)
   const { notWhoDid = [], each, from = [] } = defined.steps[name] ?? {}
   const isCurrent = list(from).includes(getCaseState(life))
   const assigned = isCurrent ? turns.filter(({ side }) => sides.includes(side)).map(({ nodeId }) => ({ id: nodeId, permission })) : []

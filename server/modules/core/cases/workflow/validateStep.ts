@@ -29,7 +29,7 @@ import {
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, formatDayWithYear, nationalDefault } from '#rules'
-import { listBarredIds, toContributors, isDecision, interestedPartyIds, recusedAccountIds } from './parties.ts'
+import { listBarredOnSide, toContributors, isDecision, interestedPartyIds, recusedAccountIds } from './parties.ts'
 import { type EntryRow, toCaseHistory, type CaseDetail } from '../caseDetail.ts'
 import type { StepInput } from './applyStep.ts'
 
@@ -147,7 +147,12 @@ async function samePersonError(
   const place = office && { ...office, above: await agenciesAbove(ctx, office.path) }
   const others =
     hasPermissionSide && place
-      ? await withAlternateApprovers(ctx, place, side.may, toContributors([...listBarredIds(detail, [step]), ctx.account.id])).instead?.()
+      ? await withAlternateApprovers(
+          ctx,
+          place,
+          side.may,
+          toContributors([...listBarredOnSide(detail, name, [step]), ctx.account.id]),
+        ).instead?.()
       : undefined
   return new DomainError('SAME_PERSON', { sentence: { zh: `${why.zh}${others?.zh ?? ''}`, en: `${why.en} ${others?.en ?? ''}`.trim() } })
 }
