@@ -15,29 +15,21 @@ export interface BorrowedDatabase extends TestDatabase {
 /** 16384 is the first id of an object that is not built in. */
 const usedTables = `select oid from pg_class where relkind = 'r' and relpersistence <> 't' and oid >= 16384 and pg_relation_size(oid) > 0`
 
-/** Saves what the migrations have written. The last statement turns off this connection's triggers and foreign keys. */
-const saveSql = `
-  create temp table saved_rows (name regclass, columns text, rows text[]);
-  create temp table saved_sequences as select seqrelid, seqstart, pg_sequence_last_value(seqrelid) as last from pg_sequence;
-  do $$ declare t regclass; begin
-    for t in ${usedTables} loop
-      execute format('insert into saved_rows select $1, $2, array_agg((r.*)::text) from only %s r', t) using t,
-        (select string_agg(quote_ident(attname), ',') from pg_attribute where attrelid = t and attnum > 0 and not attisdropped and attgenerated = '');
-    end loop;
-  end $$;
-  set lock_timeout = '1s';
-  set session_replication_role = replica`
-
-const restoreSql = `
-  do $$ declare t regclass; saved record; begin
-    for t in ${usedTables} loop
-      execute format('delete from only %s', t);
-    end loop;
-    for saved in select * from saved_rows loop
-      execute format('insert into %1$s (%2$s) overriding system value select %2$s from unnest($1::%1$s[])', saved.name, saved.columns) using saved.rows;
-    end loop;
-    perform setval(seqrelid, coalesce(last, seqstart), last is not null) from saved_sequences;
-  end $$`
+/** Reads what the migrations have written. @returns the statements that put it back, in place of all rows */
+async function buildRestoreSql(client: pg.Client): Promise<string> {
+  const statements = [`do $$ declare t regclass; begin for t in ${usedTables} loop execute format('delete from only %s', t); end loop; end $$`]
+  const tables = await client.query<{ name: string; columns: string }>(`
+    select attrelid::regclass as name, string_agg(quote_ident(attname), ',') as columns from pg_attribute
+    where attrelid in (${usedTables}) and attnum > 0 and not attisdropped and attgenerated = '' group by 1`)
+  for (const { name, columns } of tables.rows) {
+    const { rows } = await client.query<{ saved: string }>(`select quote_nullable(array_agg((r.*)::text)) as saved from only ${name} r`)
+    statements.push(`insert into ${name} (${columns}) overriding system value select ${columns} from unnest(${rows[0]?.saved}::${name}[])`)
+  }
+  const sequences = await client.query<{ statement: string }>(`
+    select format('select setval(%s, %s, %L)', seqrelid, coalesce(last, seqstart), last is not null) as statement
+    from pg_sequence, pg_sequence_last_value(seqrelid) last`)
+  return [...statements, ...sequences.rows.map(({ statement }) => statement)].join(';')
+}
 
 const catalogues = ['pg_namespace', 'pg_class', 'pg_attribute', 'pg_proc', 'pg_trigger', 'pg_policy', 'pg_constraint']
 
@@ -54,6 +46,7 @@ class WarmDatabase {
   readonly #client: pg.Client
   readonly #pools: { key: string; pool: Pool; isInUse: boolean }[] = []
   #fingerprint: string | undefined
+  #restoreSql = ''
 
   constructor(database: TestDatabase) {
     this.database = database
@@ -62,7 +55,9 @@ class WarmDatabase {
 
   async save(): Promise<this> {
     await this.#client.connect()
-    await this.#client.query(saveSql)
+    // The role turns off this connection's triggers and foreign keys.
+    await this.#client.query(`set lock_timeout = '1s'; set session_replication_role = replica`)
+    this.#restoreSql = await buildRestoreSql(this.#client)
     this.#fingerprint = await this.#readFingerprint()
     return this
   }
@@ -92,7 +87,7 @@ class WarmDatabase {
         (select count(*) from pg_stat_activity where datname = current_database() and state <> 'idle') as connections`)
     if (Number(rows[0]?.bytes) > maxTableBytes || Number(rows[0]?.connections) > 1) return false
     if ((await this.#readFingerprint()) !== this.#fingerprint) return false
-    await this.#client.query(restoreSql)
+    await this.#client.query(this.#restoreSql)
     return true
   }
 

@@ -454,6 +454,19 @@ test('an activist who transfers to another county keeps their progress', async (
   expect(items).toMatchObject([{ memberId, state: 'ACTIVIST', missing: [] }])
 })
 
+// Before the tests that admit members some months ago, which may be in this year.
+test('the quota set by the superior is displayed but not enforced', async () => {
+  const quota = { params: { organisationId: firstBranch.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
+  expect((await firstBranch.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
+  await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
+  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, stepNumber.reportToSuperior, today)
+  expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
+    planned: 1,
+    admitted: 1,
+    sentence: { zh: expect.stringContaining('计划名额已满') },
+  })
+})
+
 test('a death during probation ends the admission and removes its reminders', async () => {
   const { id, memberId } = await createProbationer(secondBranch, '杨志强', addMonths(today, -12))
   await settleAdmissions(testApp.app)
@@ -483,18 +496,6 @@ test('users cannot decide their own request, handle their own admission, or name
   const asked = await advanceAdmission(secondBranch, (await applyForAdmission(both, '李阿武', '2025-01-10')).id, stepNumber.chooseActivist)
   await take(secondBranch, asked.id, 'choose')
   await expect(take(secondBranch, asked.id, 'file')).rejects.toThrow('nobody is offered')
-})
-
-test('the quota set by the superior is displayed but not enforced', async () => {
-  const quota = { params: { organisationId: firstBranch.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
-  expect((await firstBranch.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
-  await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
-  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, stepNumber.reportToSuperior, today)
-  expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
-    planned: 1,
-    admitted: 1,
-    sentence: { zh: expect.stringContaining('计划名额已满') },
-  })
 })
 
 test('an officer cannot read their own admission file, and a recorder cannot reveal the identity number', async () => {
