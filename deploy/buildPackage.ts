@@ -34,6 +34,8 @@ async function copySources(): Promise<void> {
       if (path.endsWith('.ts')) await write(path.replace(/\.ts$/, '.js'), compile(path, await readFile(file, 'utf8')))
       else await cp(file, join(dist, path))
     }
+  // The server shares this file with the launcher.
+  await cp(join(projectRoot, 'bin/progressLine.mjs'), join(dist, 'bin/progressLine.mjs'))
   // Node resolves `#` imports with the nearest package.json.
   const { imports } = JSON.parse(await readFile(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
   const compiled = Object.entries(imports).map(([name, target]) => [name, target.replace(/\.ts$/, '.js')])

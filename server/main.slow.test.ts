@@ -37,7 +37,7 @@ beforeAll(async () => {
   await writeFile(join(folder, 'dist', 'assets', 'a-1234.js'), 'export {}')
   writeKeys(join(folder, 'keys.json'), newKeys())
   port = await freePort()
-  server = startServer({ PORT: String(port) })
+  server = startServer({ PORT: String(port), LOG_LEVEL: '' })
   await waitForOutput(server, 'Ctrl-C')
 })
 
@@ -93,6 +93,11 @@ const fetchPath = (path: string) => fetch(`http://127.0.0.1:${port}${path}`)
 test('prints the URLs of the three front ends', () => {
   for (const path of ['/', '/console', '/screen']) expect(server.said()).toContain(`http://localhost:${port}${path}\n`)
   expect(server.said(), 'only a demo lists users').not.toContain('demo users')
+})
+
+test('without LOG_LEVEL, prints progress and no JSON', () => {
+  expect(server.said()).toContain('… 正在启动 / starting')
+  expect(server.said()).not.toContain('"level"')
 })
 
 test('serves each front end with a same-origin script policy and a new nonce per request', async () => {
@@ -161,6 +166,7 @@ function isAlive(pid: number): boolean {
 test('the local witness restarts after a crash, and exits when the server is killed', { timeout: 120_000 }, async () => {
   const killed = startServer({ PORT: String(await freePort()), DATA_DIR: join(folder, 'killed') })
   await waitForOutput(killed, 'Ctrl-C')
+  expect(killed.said(), 'the JSON log has no progress lines').not.toContain('…')
   const [first = 0] = childPidsOf(killed.process.pid)
   process.kill(first, 'SIGKILL')
   await expect.poll(() => childPidsOf(killed.process.pid).some((pid) => pid !== first)).toBe(true)

@@ -2,20 +2,26 @@
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Config, type App, type Module, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
+import { ProgressLine } from '../bin/progressLine.mjs'
 import { buildPages } from './build.ts'
 import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
 import { servePages } from './staticPages.ts'
 import { startPostgres } from './postgres.ts'
+import { formatLogLine } from './readableLog.ts'
 import { startWitness } from './witness.ts'
 
 /** Cleanup functions, run in reverse order at shutdown. */
 const cleanups: (() => Promise<void>)[] = []
+/** Undefined with the JSON log, which has no progress line. */
+let progress: ProgressLine | undefined
 
 async function start(): Promise<void> {
   const config = readConfig(process.env)
   if (config.clock !== undefined) setClock(config.clock)
   if (config.role !== 'worker') await assertPortFree(config.host, config.port)
+  if (config.hasReadableLog) progress = new ProgressLine()
+  progress?.show(describeStart)
   // The pages build while the database starts. A build failure is reported once, where `pages` is awaited.
   const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))
   if (pages instanceof Promise) pages.catch(() => {})
@@ -23,28 +29,49 @@ async function start(): Promise<void> {
   // Imported only now, because loading the modules takes seconds that the build can use.
   const { openYigongli } = await import('./open.ts')
   const { loadZone } = await import('./zoneModules.ts')
-  const app = await openYigongli(config, url, startLocalWitness(config))
+  const readableLog = { logLevel: 'warn', logTo: { write: (json: string) => log(formatLogLine(json)) } }
+  const app = await openYigongli(config, url, startLocalWitness(config), config.hasReadableLog ? { log: readableLog } : {})
   cleanups.push(() => closeApp(app))
   // Only a warning: if the files are lost for good, the other data must stay usable.
-  await assertFilesPresent(url, config.dataDir, config.s3).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
+  await assertFilesPresent(url, config.dataDir, config.s3).catch((error: unknown) => warn(`! ${describeFailure(error)}`))
   const { modules } = await loadZone(config.zone)
-  if (app.services.demo) {
-    const { seedDemo } = await import('./seed.ts')
-    const announce = logOnce('首次启动，正在准备演示数据… / first start: preparing the demo…')
-    await seedDemo(url, app, modules, (module, seconds) => (announce(), log(`  ${module} ${seconds.toFixed(1)} s`)), 'tours')
-  }
+  if (app.services.demo) await prepareDemo(url, app, modules)
   if (config.role !== 'web') await app.startWorker()
   if (config.role === 'worker' && config.workerMetricsPort !== undefined) await app.serveMetrics(config.host, config.workerMetricsPort)
-  if (config.role === 'worker') return log('后台进程已启动 / the worker is running')
+  if (config.role === 'worker') {
+    progress?.hide()
+    return log('后台进程已启动 / the worker is running')
+  }
   if (!app.services.demo && config.publicUrl === undefined)
     log('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
   const { listFooterTexts } = await import('#modules/administration/site')
   const loadFooter = (): Promise<string[]> => transact(app.pool, listFooterTexts, { reads: true })
   await servePages(app.http, await pages, config.zone, config.zone === 'extranet' ? loadFooter : undefined)
   const address = await app.http.listen({ port: config.port, host: config.host })
+  progress?.hide()
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
   await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
   if (app.services.demo) completeDemo(url, app, modules)
+}
+
+const describeStart = (): string => `正在启动 / starting (${Math.round(process.uptime())} s)`
+
+/** Stays below 100%, because the line is hidden when the work is done. */
+const formatShare = (done: number, total: number): string => `${Math.min(99, Math.floor((100 * done) / total))}%`
+
+/** Seeds an empty database with the places of the tours. */
+async function prepareDemo(url: string, app: App, modules: readonly Module[]): Promise<void> {
+  const { seedDemo } = await import('./seed.ts')
+  const total = modules.filter((module) => module.seed !== undefined).length
+  let done = 0
+  const onProgress = (module: string, seconds: number): void => {
+    done += 1
+    if (progress === undefined) {
+      if (done === 1) log('首次启动，正在准备演示数据… / first start: preparing the demo…')
+      log(`  ${module} ${seconds.toFixed(1)} s`)
+    } else if (done === 1) progress.show(() => `正在准备演示数据 / preparing the demo ${formatShare(done, total)}`)
+  }
+  if (await seedDemo(url, app, modules, onProgress, 'tours')) progress?.show(describeStart)
 }
 
 /** Writes the rest of the province and its history in the background. The demo works without them, so a failure is only logged. */
@@ -53,24 +80,34 @@ function completeDemo(url: string, app: App, modules: readonly Module[]): void {
   let seconds = 0
   const announce = logOnce('其余演示数据正在后台生成 / the rest of the demo is loading in the background')
   const run = async () => {
-    const { seedDemoHistory, seedDemoProvince } = await import('./seed.ts')
-    for (const seed of [seedDemoProvince, seedDemoHistory])
-      await seed(url, app, modules, (_, taken) => (announce(), (seconds += taken)), controller.signal)
+    const { countDemoSteps, seedDemoHistory, seedDemoProvince } = await import('./seed.ts')
+    const steps = await countDemoSteps(app)
+    if (steps.done < steps.total)
+      progress?.show(() => `其余演示数据生成中 / loading the rest of the demo ${formatShare(steps.done, steps.total)}`)
+    const onProgress = (_step: string, taken: number): void => {
+      if (progress === undefined) announce()
+      steps.done += 1
+      seconds += taken
+    }
+    for (const seed of [seedDemoProvince, seedDemoHistory]) await seed(url, app, modules, onProgress, controller.signal)
     if (controller.signal.aborted) log('演示数据将在下次启动时接着生成 / the next start continues to load the demo')
     else if (seconds > 0) log(`演示历史数据已生成（${seconds.toFixed(1)} 秒）/ the demo history is complete`)
   }
-  const running = run().catch((error: unknown) =>
-    console.error(
-      `! 演示历史数据不完整，下次启动时重试 / the demo history is incomplete; the next start retries: ${(error as Error).message}`,
-    ),
-  )
+  const running = run()
+    .finally(() => progress?.hide())
+    .catch((error: unknown) =>
+      console.error(
+        `! 演示历史数据不完整，下次启动时重试 / the demo history is incomplete; the next start retries: ${(error as Error).message}`,
+      ),
+    )
   cleanups.push(() => {
     controller.abort()
     return running
   })
 }
 
-const log = (line: string) => console.log(line)
+const log = (line: string): void => (progress?.isInteractive ? progress.print(line) : console.log(line))
+const warn = (line: string): void => (progress?.isInteractive ? progress.print(line) : console.error(line))
 
 /** @returns a function that prints the line on its first call */
 function logOnce(line: string): () => void {
@@ -158,6 +195,7 @@ let stopping = false
 async function stop(code: number): Promise<void> {
   if (stopping) process.exit(code === 0 ? 130 : code)
   stopping = true
+  progress?.hide()
   for (const close of cleanups.toReversed()) await close().catch((error: unknown) => console.error((error as Error).message))
   // Lets V8's background compilation finish. Node can deadlock if it exits meanwhile (nodejs/node#54918).
   await sleep(200)
@@ -166,6 +204,7 @@ async function stop(code: number): Promise<void> {
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void stop(0))
 start().catch((error: unknown) => {
+  progress?.hide()
   console.error(`\n${describeFailure(error)}`)
   return stop(1)
 })

@@ -54,13 +54,14 @@ async function checkStandby(url: string): Promise<void> {
  * Migrates the database and creates the app, without listening yet.
  * @param witness returns the endpoint of a locally started audit witness; defaults to the configured one
  * @param isMigrated skips the migration and its checks, for a copy of a database that this code has just migrated
+ * @param log replaces the configured log level and the standard output
  * @throws Error with the remedy
  */
 export async function openYigongli(
   config: Config,
   url: string,
   witness?: () => WitnessEndpoint | undefined,
-  { isMigrated = false } = {},
+  { isMigrated = false, log }: { isMigrated?: boolean; log?: Pick<AppOptions, 'logLevel' | 'logTo'> } = {},
 ): Promise<App> {
   await checkBucketAtStart(config.s3)
   const { modules, operations } = await loadZone(config.zone)
@@ -100,6 +101,7 @@ export async function openYigongli(
     video: config.video,
     rtmp: config.rtmp,
     logLevel: config.logLevel,
+    ...log,
     syslog: config.syslog,
   })
   if (config.zone === 'extranet') addDocs(app.http, readOpenapi())

@@ -66,6 +66,16 @@ export async function seedDemo(
   }
 }
 
+/** Counts the background steps of the demo, as the pages' progress bar does. */
+export const countDemoSteps = (app: App): Promise<{ done: number; total: number }> =>
+  transact(
+    app.jobsPool,
+    (ctx) =>
+      ctx.get(sql<{ done: number; total: number }>`
+      select (count(*) filter (where is_done))::int as done, count(*)::int as total from identity.demo_history`),
+    { reads: true },
+  )
+
 interface Step {
   name: string
   /** @returns false if the step was written before */

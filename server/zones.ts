@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { zones } from '#contract/portal/identity'
 import { pairDemo } from '#modules/core/exchange'
 import { openPool, readConfig, readSecrets, transact } from '#platform'
+import { ProgressLine, progressPrefix } from '../bin/progressLine.mjs'
 import { useDatabase } from './postgres.ts'
 
 type Zone = (typeof zones)[number]
@@ -23,6 +24,22 @@ export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({
   extranet: join(folder || '.zones', 'extranet'),
   intranet: join(folder || '.zones', 'intranet'),
 })
+
+const progress = new ProgressLine()
+/** The last line of each zone, if it reported progress. */
+const progressByZone = new Map<Zone, string>()
+
+/** Prints a line with the name of its zone. In a terminal, the zones share one progress line. */
+function printZoneLine(zone: Zone, line: string): void {
+  const label = `${zones.words[zone].zh} │ `
+  if (progress.isInteractive && line.startsWith(progressPrefix)) progressByZone.set(zone, label + line.slice(progressPrefix.length))
+  else {
+    progressByZone.delete(zone)
+    progress.print(label + line)
+  }
+  if (progressByZone.size === 0) progress.hide()
+  else progress.show(() => zones.flatMap((each) => progressByZone.get(each) ?? []).join('   '))
+}
 
 /** Starts one zone. Resolves when it prints the last line of its startup banner, which begins with Ctrl-C. */
 function startZone(zone: Zone, port: number, started: ChildProcess[]): Promise<void> {
@@ -39,7 +56,7 @@ function startZone(zone: Zone, port: number, started: ChildProcess[]): Promise<v
   return new Promise((ready) => {
     for (const input of [child.stdout, child.stderr]) {
       createInterface({ input }).on('line', (line) => {
-        console.log(`${zones.words[zone].zh} │ ${line}`)
+        printZoneLine(zone, line)
         if (line.startsWith('Ctrl-C')) ready()
       })
     }
@@ -54,7 +71,7 @@ async function pairBoth(): Promise<void> {
     const other = otherOf[zone]
     await transact(pool, (ctx) => pairDemo(ctx, other, readSecrets(undefined, folders[other]))).finally(() => pool.end())
   }
-  console.log('内外网已配对，交换包批准后自动传送 / the zones are paired: approved packages are delivered automatically')
+  progress.print('内外网已配对，交换包批准后自动传送 / the zones are paired: approved packages are delivered automatically')
 }
 
 async function startBoth(): Promise<void> {
@@ -78,8 +95,10 @@ async function startBoth(): Promise<void> {
 }
 
 if (import.meta.main) {
-  await startBoth().catch((error: unknown) => {
-    console.error((error as Error).message)
-    process.exitCode = 1
-  })
+  await startBoth()
+    .finally(() => progress.hide())
+    .catch((error: unknown) => {
+      console.error((error as Error).message)
+      process.exitCode = 1
+    })
 }

@@ -118,7 +118,7 @@ const Environment = z.object({
     .optional(),
   SYSLOG_CA_FILE: z.string().optional(),
   WEB_DIST: z.string().min(1).optional(),
-  LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).default('info'),
+  LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).optional(),
   // A misspelled value must not disable the production safeguards.
   NODE_ENV: z.enum(['production', 'staging', 'development', 'test'], 'must be production, staging, development or test').optional(),
   CLOCK: z
@@ -234,6 +234,8 @@ export interface Config {
   /** Folder of prebuilt front ends; undefined: they are built at start-up. */
   webDist: string | undefined
   logLevel: string
+  /** Whether the server prints progress, warnings and errors as text instead of the JSON log: outside production, without `LOG_LEVEL`. */
+  hasReadableLog?: boolean
   /** The receiver of a copy of the access log. */
   syslog?: SyslogSettings | undefined
   /** Overrides the app's time (clock.ts) for tests and demos; rejected in production. */
@@ -334,7 +336,8 @@ export function readConfig(environment: Record<string, string | undefined>, { is
     rtmp: e.RTMP_PORT === undefined ? undefined : { host: e.HOST, port: e.RTMP_PORT, publicPort: e.RTMP_PUBLIC_PORT },
     exchangeFolders: { inward: e.EXCHANGE_IN, outward: e.EXCHANGE_OUT },
     webDist: e.WEB_DIST,
-    logLevel: e.LOG_LEVEL,
+    logLevel: e.LOG_LEVEL ?? 'info',
+    hasReadableLog: !production && e.LOG_LEVEL === undefined,
     syslog: readSyslogSettings(e.SYSLOG_URL, e.SYSLOG_CA_FILE),
     clock: e.CLOCK,
     production,
