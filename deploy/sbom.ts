@@ -63,7 +63,7 @@ export async function writePackageSbom(
   )
   const runtime = new Set(
     Object.entries(packages).flatMap(([path, { name, version, dev }]) =>
-      dev === true ? [] : [`${name ?? path.replace(/^.*node_modules\//, '')}@${version}`],
+      dev === true || manifest.workspaces.includes(path) ? [] : [`${name ?? path.replace(/^.*node_modules\//, '')}@${version}`],
     ),
   )
   const bundled = await Promise.all(
