@@ -37,7 +37,7 @@ beforeAll(async () => {
   await writeFile(join(folder, 'dist', 'assets', 'a-1234.js'), 'export {}')
   writeKeys(join(folder, 'keys.json'), newKeys())
   port = await freePort()
-  server = startServer({ PORT: String(port), LOG_LEVEL: '' })
+  server = startServer({ PORT: String(port), LOG_LEVEL: '', NODE_ENV: 'development' })
   await waitForOutput(server, 'Ctrl-C')
 })
 
@@ -95,7 +95,7 @@ test('prints the URLs of the three front ends', () => {
   expect(server.said(), 'only a demo lists users').not.toContain('demo users')
 })
 
-test('without LOG_LEVEL, prints progress and no JSON', () => {
+test('in development without LOG_LEVEL, prints progress and no JSON', () => {
   expect(server.said()).toContain('… 正在启动 / starting')
   expect(server.said()).not.toContain('"level"')
 })

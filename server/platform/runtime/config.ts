@@ -234,7 +234,7 @@ export interface Config {
   /** Folder of prebuilt front ends; undefined: they are built at start-up. */
   webDist: string | undefined
   logLevel: string
-  /** Whether the server prints progress, warnings and errors as text instead of the JSON log: outside production, without `LOG_LEVEL`. */
+  /** Whether the server prints progress, warnings and errors as text instead of the JSON log: in the demo and in development. */
   hasReadableLog?: boolean
   /** The receiver of a copy of the access log. */
   syslog?: SyslogSettings | undefined
@@ -337,7 +337,8 @@ export function readConfig(environment: Record<string, string | undefined>, { is
     exchangeFolders: { inward: e.EXCHANGE_IN, outward: e.EXCHANGE_OUT },
     webDist: e.WEB_DIST,
     logLevel: e.LOG_LEVEL ?? 'info',
-    hasReadableLog: !production && e.LOG_LEVEL === undefined,
+    // A real platform has a key file, and may have programs that read its log, even without NODE_ENV.
+    hasReadableLog: e.LOG_LEVEL === undefined && (e.NODE_ENV === undefined ? keyFile === undefined : e.NODE_ENV === 'development'),
     syslog: readSyslogSettings(e.SYSLOG_URL, e.SYSLOG_CA_FILE),
     clock: e.CLOCK,
     production,
