@@ -1,11 +1,11 @@
 /** The time at which each test file starts. The clock runs on from there (../../platform/runtime/clock.ts). */
 import { clockAhead, setClock } from '../../platform/runtime/clock.ts'
 
-/** A Thursday, far from a holiday and from the end of its month. It is in the past, so the real date never crosses it. */
-export const workingDay = '2026-12-17T10:00:00+08:00'
+/** A Tuesday in an ordinary week. It is after the last change of a rule, and in the past, so that the real date never crosses it. */
+export const workingDay = '2026-12-22T10:00:00+08:00'
 
 /** The further starts of the calendar tests, by project. 3 January 2027 is a Sunday and a holiday, in a year without records. */
-export const calendarStarts = { midnight: '2026-12-18T00:00:00+08:00', january: '2027-01-03T10:00:00+08:00' }
+export const calendarStarts = { midnight: '2026-12-23T00:00:00+08:00', january: '2027-01-03T10:00:00+08:00' }
 
 /** The start of all other tests. `CLOCK` replaces it, and `CLOCK=+0` is the real time. */
 export const defaultStart: string = process.env['CLOCK'] || workingDay

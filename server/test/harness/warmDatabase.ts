@@ -119,7 +119,7 @@ export async function borrowDatabase(create: () => Promise<TestDatabase>): Promi
       // Restoring fails if the test has ended the database's connections.
       const isReusable = idle === undefined && (await warm.restore().catch((e) => (console.log('WARM', e.message), false)))
       if (isReusable && idle === undefined) idle = warm
-      else (console.log('WARM replaced'), await warm.drop())
+      else (process.stdout.write('DONE WARM replaced\n'), await warm.drop())
     },
   }
 }
