@@ -1,3 +1,3 @@
-/** `#contract/meetings`, with the exports that it had in release 148b933. */
+/** `#contract/meetings`, with the exports that it had in release 0.1.0. */
 export * from '#contract/party-life/meetings'
 export { Sentence } from '#contract/schemas'

@@ -1,3 +1,3 @@
-/** `#contract/passes`, with the exports that it had in release 148b933. */
+/** `#contract/passes`, with the exports that it had in release 0.1.0. */
 export * from '#contract/party-life/passes'
 export * from '#contract/legacy/passes'

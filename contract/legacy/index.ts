@@ -1,4 +1,4 @@
-/** The deprecated part of the API, for programs written against release 148b933 (docs/upgrade.md). */
+/** The deprecated part of the API, for programs written against release 0.1.0 (docs/upgrade.md). */
 import type { Operation } from '../operation.ts'
 import { extendedOperations, extendedSchemas } from './fields.ts'
 import * as passes from './passes.ts'

@@ -1,4 +1,4 @@
-/** Operations on activity passes and issuer keys as release 148b933 published them. */
+/** Operations on activity passes and issuer keys as release 0.1.0 published them. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { floatingReaders, Registration } from '../party-life/floating.ts'

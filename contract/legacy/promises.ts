@@ -1,4 +1,4 @@
-/** Public pledges (公开承诺) as release 148b933 published them. They are stored as cases. */
+/** Public pledges (公开承诺) as release 0.1.0 published them. They are stored as cases. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Rectification } from './rectifications.ts'

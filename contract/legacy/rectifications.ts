@@ -1,4 +1,4 @@
-/** Rectification items (整改清单) as release 148b933 published them. They are stored as cases. */
+/** Rectification items (整改清单) as release 0.1.0 published them. They are stored as cases. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { reviewWriters, Year } from '../party-life/reviews.ts'

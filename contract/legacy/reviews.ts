@@ -1,4 +1,4 @@
-/** The ballot as release 148b933 published it. */
+/** The ballot as release 0.1.0 published it. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { grades, reviewReaders, Year } from '../party-life/reviews.ts'

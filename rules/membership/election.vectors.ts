@@ -309,7 +309,7 @@ export const nameOrderVectors: string[][] = [
 export const runNameOrderVector = (names: readonly string[]): string[] =>
   names.map((_, n) => names[names.length - 1 - n] ?? '').sort(compareByStrokes)
 
-/** @public @deprecated The names in release 07f4d08c. */
+/** @public @deprecated The names in release 0.2.0. */
 export {
   quorumVectors as quorums,
   candidateVectors as surpluses,

@@ -1,6 +1,6 @@
 import type { categories } from './categories.ts'
 
-/** Category names in workbooks that release 07f4d08c exported. Imports still accept them. */
+/** Category names in workbooks that release 0.2.0 exported. Imports still accept them. */
 export const formerCategoryNames: Record<string, (typeof categories)[number]> = {
   生孩子: 'BIRTH',
   养孩子: 'CHILDCARE',

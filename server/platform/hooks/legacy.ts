@@ -1,6 +1,6 @@
 /**
  * Supports the deprecated maps and setters in the modules' `deprecated.ts`. A write during `Module.provides` goes to the app that is being
- * created. A write at any other time names no app, so it applies to all apps, as it did in release 07f4d08c.
+ * created. A write at any other time names no app, so it applies to all apps, as it did in release 0.2.0.
  */
 import { type Hook, type HookId, type HookImplementation, type SingleHook, singleKey } from './hook.ts'
 

@@ -61,7 +61,7 @@ export function createHookRegistry(modules: readonly HookProvider[]): HookRegist
 }
 
 /**
- * The hooks of every app in the process, for a context that was given no registry. Programs written against release 07f4d08c open their
+ * The hooks of every app in the process, for a context that was given no registry. Programs written against release 0.2.0 open their
  * own pools and expect hooks to run. New code uses `withHooks`.
  */
 export const processWideHooks: HookRegistry = new HookRegistry(legacyMapOf)

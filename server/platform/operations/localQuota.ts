@@ -1,4 +1,4 @@
-/** The daily quota of release 07f4d08c, kept for modules written against it. */
+/** The daily quota of release 0.2.0, kept for modules written against it. */
 import type { Context } from '../db/context.ts'
 import { hashOf } from '../runtime/hash.ts'
 

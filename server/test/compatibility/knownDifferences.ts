@@ -22,13 +22,13 @@ const lostTransfer = (path: string) => [
 ]
 
 export const knownDifferences: Record<string, { api: string[]; exports: Record<string, string[]> }> = {
-  ed29c51e: { api: [], exports: {} },
-  '07f4d08c': { api: [], exports: {} },
-  '148b933': {
+  '0.3.0': { api: [], exports: {} },
+  '0.2.0': { api: [], exports: {} },
+  '0.1.0': {
     api: [
-      // The route is unchanged. Release 07f4d08c published it as `provisions.getRule`, and a route has one id.
+      // The route is unchanged. Release 0.2.0 published it as `provisions.getRule`, and a route has one id.
       'duties.getRule was removed from get /rules/{ruleId}',
-      // Release 07f4d08c published these nulls, for rows and situations that 148b933 did not have.
+      // Release 0.2.0 published these nulls, for rows and situations that 0.1.0 did not have.
       `${response('duties.listToRing')}.items[].plannedStart may now be null`,
       `${response('floating.rotateIssuerKey')}.items[].organisationId may now be null`,
       `${response('floating.rotateIssuerKey')}.items[].validUntil may now be null`,

@@ -1,6 +1,6 @@
 /**
  * Records the public interface of a release: `node start.mjs server/test/compatibility/snapshot.ts CHECKOUT NAME` writes `NAME.json.br` here.
- * The checkout needs its packages. Its contract is described by today's generator, since that of 07f4d08c confused schemas of one name.
+ * The checkout needs its packages. Its contract is described by today's generator, since that of 0.2.0 confused schemas of one name.
  */
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -22,7 +22,7 @@ import { describeSchema, query, summariseTables } from '../upgrade/inspect.ts'
 import { readVisible, type Session, signInSecretary } from '../upgrade/secretary.ts'
 import { createDatabase } from '../harness/database.ts'
 
-const fixture = (await readFixture('07f4d08c', 'extranet')) as ExtranetFixture
+const fixture = (await readFixture('0.2.0', 'extranet')) as ExtranetFixture
 const root = await mkdtemp(join(tmpdir(), 'yigongli-restore-'))
 const backups = join(root, 'backups')
 const settings = { BACKUP_PASSPHRASE: '一句足够长的 passphrase', DEMO: '1', LOG_LEVEL: 'error', MEMORY_DIR: root }

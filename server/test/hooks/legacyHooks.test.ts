@@ -1,4 +1,4 @@
-/** Hooks that are registered as in release 07f4d08c still take effect. */
+/** Hooks that are registered as in release 0.2.0 still take effect. */
 import { expect, onTestFinished, test } from 'vitest'
 import { caseStepsHook, consequences, stepHooks } from '#modules/core/cases'
 import { assertNoPendingDecision, provideUndecided } from '#modules/directory/members'

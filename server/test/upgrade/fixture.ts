@@ -18,7 +18,7 @@ export interface Fixture {
   nextTransaction: number
   /** The data folder: base64 contents by relative path. */
   files: Record<string, string>
-  /** By scenario of scenarios.ts. Absent before release ed29c51e. */
+  /** By scenario of scenarios.ts. Absent before release 0.3.0. */
   responses?: Record<string, RecordedResponse[]>
 }
 

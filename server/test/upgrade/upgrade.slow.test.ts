@@ -27,7 +27,7 @@ import { normalise, readResponse } from './responses.ts'
 import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
-const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
+const replacedSinceFormat1 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
 
 interface StartingPoint {
   name: string
@@ -41,11 +41,11 @@ interface StartingPoint {
 }
 
 const startingPoints: StartingPoint[] = [
-  { name: '148b933', release: '148b933', replaced: replacedSince148b933 },
-  { name: '148b933, stranded by 07f4d08c', release: '148b933', isStranded: true, replaced: replacedSince148b933 },
-  { name: '07f4d08c', release: '07f4d08c' },
-  { name: 'ed29c51e', release: 'ed29c51e', scenarios: ['media', 'exams', 'incidents', 'payments'] },
-  { name: 'ed29c51e, intranet', release: 'ed29c51e', zone: 'intranet', scenarios: ['personnel'] },
+  { name: '0.1.0', release: '0.1.0', replaced: replacedSinceFormat1 },
+  { name: '0.1.0, stranded by 0.2.0', release: '0.1.0', isStranded: true, replaced: replacedSinceFormat1 },
+  { name: '0.2.0', release: '0.2.0' },
+  { name: '0.3.0', release: '0.3.0', scenarios: ['media', 'exams', 'incidents', 'payments'] },
+  { name: '0.3.0, intranet', release: '0.3.0', zone: 'intranet', scenarios: ['personnel'] },
 ]
 
 const freshSchemas: Partial<Record<Config['zone'], string[]>> = {}
@@ -79,7 +79,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
   const database = `upgrade_${randomBytes(5).toString('hex')}`
   const url = databaseUrl(inject('adminUrl'), database)
   /** Defines a test for the first release only, without reporting it as skipped for the others. */
-  const onlyFormat1 = release === '148b933' ? [release] : []
+  const onlyFormat1 = release === '0.1.0' ? [release] : []
   let fixture: Fixture
   let modules: readonly Module[]
   let dataDir: string
@@ -182,7 +182,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
         .filter(([path]) => /^files\/(strangers\/)?\w\w\/\w{64}$/.test(path))
         .map(([, content]) => Buffer.from(content, 'base64').subarray(-64))
       expect(markers.length).toBeGreaterThan(0)
-      expect(downloads.length > 1).toBe(release === 'ed29c51e')
+      expect(downloads.length > 1).toBe(release === '0.3.0')
       for (const marker of markers) expect(await listFilesContaining(dataDir, marker)).not.toEqual([])
       // The fixture leaves out the demo's large files, which the job reports as missing.
       await runJobToEnd(upgraded, 'platform.encryptFiles')
@@ -196,8 +196,8 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     test('shows the same members, meetings and photo after a new sign-in', async () => {
       const { visible, session: old } = fixture as ExtranetFixture
       expect(Math.min(visible.members.length, visible.gatherings.length)).toBeGreaterThan(5)
-      // Session tokens changed their format after 148b933, so its users sign in again.
-      if (release !== '148b933') expect(await readVisible(upgraded.app, old)).toEqual(visible)
+      // Session tokens changed their format after 0.1.0, so its users sign in again.
+      if (release !== '0.1.0') expect(await readVisible(upgraded.app, old)).toEqual(visible)
       session = await signInSecretary(upgraded.app)
       expect(await readVisible(upgraded.app, session)).toEqual(visible)
     })
@@ -239,14 +239,14 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
         params: { organisationId, packId: randomUUID() },
         body: { title: '党章导读', minutes: 30, parts: [{ id: randomUUID(), kind: 'ARTICLE', title: '总纲', text: '正文' }] },
       })
-      expect(pack.isPublished).toBe(release !== 'ed29c51e')
+      expect(pack.isPublished).toBe(release !== '0.3.0')
       if (pack.isPublished) return
       await approvePack(pack.id, await Promise.all(Object.values(reviewRoles).map((role) => appoint(upgraded, role, organisationId))))
       expect(await admin.call(getPack, { params: { packId: pack.id } })).toMatchObject({ isPublished: true })
     })
 
     // The first release had no articles.
-    if (release === '148b933') return
+    if (release === '0.1.0') return
 
     test.each([
       { state: 'FIRST', steps: ['first', 'second', 'final'] },

@@ -1,4 +1,4 @@
-/** Deprecated adapters for programs written against release 148b933. They store nothing and call the current operations. */
+/** Deprecated adapters for programs written against release 0.1.0. They store nothing and call the current operations. */
 import { castMyBallot } from '#contract/legacy/reviews'
 import { domainError, handle, type Module } from '#platform'
 import { commitmentRoutes } from './commitments.ts'

@@ -1,4 +1,4 @@
-/** Calls the API as a program written against release 148b933 does. Other tests check every response against the extended schemas. */
+/** Calls the API as a program written against release 0.1.0 does. Other tests check every response against the extended schemas. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase } from '#contract/core/cases'

@@ -1,4 +1,4 @@
-/** Presents a case as the pledge or rectification item of release 148b933. Its version is the number of its entries. */
+/** Presents a case as the pledge or rectification item of release 0.1.0. Its version is the number of its entries. */
 import type { z } from 'zod'
 import { PublicPromise } from '#contract/legacy/promises'
 import { Rectification } from '#contract/legacy/rectifications'
