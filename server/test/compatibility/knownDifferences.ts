@@ -22,6 +22,7 @@ const lostTransfer = (path: string) => [
 ]
 
 export const knownDifferences: Record<string, { api: string[]; exports: Record<string, string[]> }> = {
+  '0.4.0': { api: [], exports: {} },
   '0.3.0': { api: [], exports: {} },
   '0.2.0': { api: [], exports: {} },
   '0.1.0': {

@@ -1,5 +1,5 @@
 /**
- * Records the public interface of a release: `node start.mjs server/test/compatibility/snapshot.ts CHECKOUT NAME` writes `NAME.json.br` here.
+ * Records a release's interface: `node start.mjs server/test/compatibility/snapshot.ts CHECKOUT VERSION` writes `VERSION.json.br` here.
  * The checkout needs its packages. Its contract is described by today's generator, since that of 0.2.0 confused schemas of one name.
  */
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
@@ -19,7 +19,7 @@ export interface Snapshot {
 }
 
 const [checkout, name] = process.argv.slice(2)
-if (checkout === undefined || name === undefined) throw new Error('Usage: snapshot.ts CHECKOUT NAME')
+if (checkout === undefined || name === undefined) throw new Error('Usage: snapshot.ts CHECKOUT VERSION')
 const load = (path: string) => import(resolve(checkout, path)) as Promise<Record<string, Operation[]>>
 const { imports, scripts } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as Record<
   'imports' | 'scripts',
