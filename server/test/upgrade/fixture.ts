@@ -3,9 +3,19 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import pg from 'pg'
+import type { SignInPolicy } from '#contract/portal/signInPolicy'
 import type { Config } from '#platform'
 import type { RecordedResponse } from './responses.ts'
 import type { Session, Visible } from './secretary.ts'
+
+/** The second factors of the security administrator, and the policy that they stored. */
+export interface SecondFactor {
+  phone: string
+  /** The authenticator app's key, in Base32. */
+  secret: string
+  recoveryCodes: string[]
+  policy: SignInPolicy
+}
 
 export interface Fixture {
   /** When the fixture was made (ISO 8601). Tests set the clock to it, so that its sessions and posts never expire. */
@@ -20,6 +30,8 @@ export interface Fixture {
   files: Record<string, string>
   /** By scenario of scenarios.ts. Absent before release 0.3.0. */
   responses?: Record<string, RecordedResponse[]>
+  /** Absent before release 0.4.0. */
+  secondFactor?: SecondFactor
 }
 
 /** The extranet also has a branch secretary. */

@@ -8,6 +8,7 @@ export async function query<Row extends pg.QueryResultRow>(url: string, text: st
 }
 
 const ownSchemas = `select oid from pg_namespace where nspname !~ '^pg_' and nspname not in ('information_schema', 'public')`
+const ownTables = `pg_class where relkind in ('r', 'p') and not relispartition and relnamespace in (${ownSchemas})`
 
 /**
  * One sorted line for each table, column, constraint, index, policy, trigger, function and privilege. Column order is left out, and so are the
@@ -38,13 +39,23 @@ export async function describeSchema(url: string): Promise<string[]> {
   return rows.map(({ line }) => line).toSorted()
 }
 
+/** The number of rows in each table. */
+export async function countRows(url: string): Promise<Record<string, number>> {
+  const selects = await query<{ text: string }>(
+    url,
+    `select format('select %1$L as table, count(*)::int as rows from %1$s', oid::regclass) as text from ${ownTables}`,
+  )
+  const tables = await query<{ table: string; rows: number }>(url, selects.map(({ text }) => text).join(' union all '))
+  return Object.fromEntries(tables.map(({ table, rows }) => [table, rows]))
+}
+
 /** The number of rows in each table, and a hash of them. */
 export async function summariseTables(url: string): Promise<Record<string, { rows: number; hash: string | null }>> {
   const selects = await query<{ text: string }>(
     url,
     `select format('select %L as table, count(*)::int as rows, md5(string_agg(md5(t.*::text), %L order by md5(t.*::text))) as hash from %s t',
        oid::regclass, '', oid::regclass) as text
-     from pg_class where relkind in ('r', 'p') and not relispartition and relnamespace in (${ownSchemas})`,
+     from ${ownTables}`,
   )
   const tables = await query<{ table: string; rows: number; hash: string | null }>(url, selects.map(({ text }) => text).join(' union all '))
   return Object.fromEntries(tables.map(({ table, ...summary }) => [table, summary]))

@@ -2,7 +2,9 @@
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import sharp from 'sharp'
+import { TOTP } from 'otpauth'
+import * as announcements from '#contract/administration/announcements'
+import { getForm, getReply, getReplyFile, getTotals, listReplies, publishForm, putForm, putReply } from '#contract/administration/forms'
 import { checkPayment, getReconciliation, listMerchants, startPayment } from '#contract/administration/payments'
 import { getIncident, getIncidentPhoto, listIncidents, putCommandStep, putFieldUpdate, putIncident } from '#contract/command/incidents'
 import { listClasses, listResults } from '#contract/education/classes'
@@ -13,66 +15,18 @@ import { listServants } from '#contract/intranet/servants'
 import { getAsset, putAsset } from '#contract/media/library'
 import { getPlayback, listFilms } from '#contract/media/playback'
 import { getBook, getMyDues, putMyOrder } from '#contract/membership/dues'
-import { type Operation, placeOf, type ReturnsOf } from '#contract/operation'
 import { putFile } from '#contract/portal/files'
+import { addTotp, startTotp } from '#contract/portal/secondFactors'
+import { proposedSignInPolicy, putSignInPolicy } from '#contract/portal/signInPolicy'
 import { agencyId } from '#modules/directory/agencies'
-import { demoId } from '#modules/directory/organisations'
-import type { App, Config } from '#platform'
 import { calculatePaymentDue, dayOf } from '#rules'
 import { archiveDocumentBody } from '../drivers/dossier.ts'
-import { Person } from '../harness/person.ts'
-import { readResponse, type RecordedResponse } from './responses.ts'
-import { signInDemoUser } from './secretary.ts'
-
-const provinceId = demoId('committee', '530000000000')
-const countyId = demoId('committee', '532530000000')
-const townId = demoId('committee', '532530102000')
-
-/** A small JPEG of one colour. */
-export const createPhoto = (background: string): Promise<Buffer> =>
-  sharp({ create: { width: 64, height: 48, channels: 3, background } })
-    .jpeg()
-    .toBuffer()
-
-/** The running release. */
-export interface Release {
-  http: App['http']
-  runQueuedJobs(name: string): Promise<void>
-}
-
-/** Reads from the release and keeps the responses. */
-class Recorder {
-  readonly responses: RecordedResponse[] = []
-  readonly release: Release
-
-  constructor(release: Release) {
-    this.release = release
-  }
-
-  async signIn(phone: string): Promise<Person> {
-    return new Person(this.release.http, await signInDemoUser(this.release.http, phone))
-  }
-
-  async readUrl({ headers }: Person, url: string): Promise<unknown> {
-    const body = await readResponse(this.release.http, { url, headers })
-    this.responses.push({ url, headers, body })
-    return body
-  }
-
-  read<O extends Operation>(person: Person, operation: O, params: Record<string, string> = {}, query = ''): Promise<ReturnsOf<O>> {
-    const path = placeOf(operation).replaceAll(/:(\w+)/g, (_all, name: string) => params[name] ?? '')
-    return this.readUrl(person, path + query) as Promise<ReturnsOf<O>>
-  }
-
-  /** Reads an HLS playlist and every playlist and segment that it names. */
-  async readPlaylist(person: Person, url: string): Promise<void> {
-    await this.readUrl(person, url)
-    if (!url.includes('.m3u8')) return
-    const { body } = await this.release.http.inject({ url, headers: person.headers })
-    for (const name of new Set(body.match(/^[^#\n].*|(?<=URI=")[^"]+/gm)))
-      await this.readPlaylist(person, name.startsWith('/') ? name : url.replace(/[^/]+$/, name))
-  }
-}
+import { designOf, replyTo, visitsField } from '../drivers/forms.ts'
+import { enrolTotp } from '../drivers/signInPolicy.ts'
+import type { Fixture, SecondFactor } from './fixture.ts'
+import { countyId, createPhoto, provinceId, Recorder, type Release, townId } from './recorder.ts'
+import type { RecordedResponse } from './responses.ts'
+import { correctedCadreDeath, correctedDeath, importedDues, mergedBranch } from './rosterScenarios.ts'
 
 /** Uploads and transcodes a video of two seconds. */
 async function media(recorder: Recorder): Promise<void> {
@@ -158,13 +112,78 @@ async function personnel(recorder: Recorder): Promise<void> {
   await recorder.read(officer, listServants, office)
 }
 
-/** Runs a zone's scenarios. @returns the responses by scenario */
-export async function runScenarios(release: Release, zone: Config['zone']): Promise<Record<string, RecordedResponse[]>> {
-  const responses: Record<string, RecordedResponse[]> = {}
-  for (const scenario of zone === 'intranet' ? [personnel] : [media, exams, incidents, payments]) {
-    const recorder = new Recorder(release)
-    await scenario(recorder)
-    responses[scenario.name] = recorder.responses
+/** Publishes a form, to which two members reply with a photo. */
+async function forms(recorder: Recorder): Promise<void> {
+  const office = await recorder.signIn('19900000031')
+  const params = { organisationId: townId, formId: randomUUID() }
+  const design = designOf({ fields: [visitsField, { key: 'photos', type: 'PHOTO', label: '现场照片', required: true }] })
+  const { revision } = await office.call(putForm, { params, body: { design, revision: 0 } })
+  await office.call(publishForm, { params, body: { revision } })
+  for (const [phone, visits] of [
+    ['19900000004', 17],
+    ['19900000005', 25],
+  ] as const) {
+    const member = await recorder.signIn(phone)
+    const photo = { fileId: randomUUID(), name: '走访.jpg', mediaType: 'image/jpeg' }
+    await member.call(putFile, { params: { fileId: photo.fileId }, query: { name: photo.name }, body: await createPhoto(`#${visits}8040`) })
+    const { id: replyId } = await member.call(putReply, replyTo(params.formId, { visits, photos: [photo] }))
+    await recorder.read(member, getReply, { replyId })
+    await recorder.read(member, getReplyFile, { replyId, fileId: photo.fileId })
   }
-  return responses
+  await recorder.release.catchUp()
+  for (const operation of [getForm, listReplies, getTotals]) await recorder.read(office, operation, params)
+}
+
+/** Sends a notice with an attachment, for which the township signs. */
+async function notices(recorder: Recorder): Promise<void> {
+  const [county, town] = [await recorder.signIn('19900000032'), await recorder.signIn('19900000031')]
+  const [announcementId, fileId] = [randomUUID(), randomUUID()]
+  await county.call(putFile, { params: { fileId }, query: { name: '日程.jpg' }, body: await createPhoto('#e0a010') })
+  await county.call(announcements.putAnnouncement, {
+    params: { announcementId },
+    body: {
+      title: '换届通知',
+      text: '请按期换届。',
+      fileIds: [fileId],
+      audience: { roles: [...announcements.signingRoles], organisationIds: [townId] },
+    },
+  })
+  const params = { announcementId, organisationId: townId }
+  await town.call(announcements.signAnnouncement, { params })
+  await recorder.read(town, announcements.getReceivedAnnouncement, params)
+  await recorder.read(town, announcements.getAnnouncementFile, { announcementId, fileId })
+  await recorder.read(county, announcements.getSentAnnouncement, params)
+  await recorder.read(county, announcements.listAnnouncementReceipts, params)
+}
+
+/**
+ * Gives the security administrator an authenticator app, and stores a sign-in policy. The policy is on in the intranet. In the extranet it
+ * is off, because the upgrade test signs in other staff.
+ */
+async function enrolSecondFactors(recorder: Recorder): Promise<SecondFactor> {
+  const enabled = recorder.release.zone === 'intranet'
+  if (enabled) for (const person of recorder.people.values()) await enrolTotp(person)
+  const phone = enabled ? '19900000106' : '19900000042'
+  const admin = await recorder.signIn(phone)
+  const { secret } = await admin.call(startTotp)
+  const { recoveryCodes } = await admin.call(addTotp, { body: { code: new TOTP({ secret }).generate() } })
+  const { policy } = await admin.call(putSignInPolicy, { body: { ...proposedSignInPolicy, enabled, idleMinutes: 120 } })
+  return { phone, secret, recoveryCodes, policy }
+}
+
+/** A scenario must not change what an earlier one has read. */
+const scenarios = {
+  extranet: [mergedBranch, correctedDeath, importedDues, media, exams, incidents, payments, forms, notices],
+  intranet: [correctedCadreDeath, personnel],
+}
+
+/** Runs the scenarios of the release's zone, and then enrols second factors. */
+export async function runScenarios(release: Release): Promise<Pick<Fixture, 'responses' | 'secondFactor'>> {
+  const recorder = new Recorder(release)
+  const responses: Record<string, RecordedResponse[]> = {}
+  for (const scenario of scenarios[release.zone]) {
+    await scenario(recorder)
+    responses[scenario.name] = recorder.responses.splice(0)
+  }
+  return { responses, secondFactor: await enrolSecondFactors(recorder) }
 }

@@ -1,16 +1,32 @@
 /** Data from released versions upgrades to this version without loss. The fixtures come from makeFixture.ts; add one for each release. */
-import { randomBytes, randomInt, randomUUID } from 'node:crypto'
+import { createHash, randomBytes, randomInt, randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { TOTP } from 'otpauth'
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
 import { getPack, putPack } from '#contract/party-life/study'
 import { me } from '#contract/portal/identity'
+import { verifyFactor } from '#contract/portal/secondFactors'
+import { getSignInPolicy, type SignInPolicy } from '#contract/portal/signInPolicy'
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
 import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
-import { type App, type Config, migrate, migrationFolders, type Module, platformTables, readConfig, setClock, transact } from '#platform'
+import {
+  type App,
+  clockAhead,
+  type Config,
+  findSignInPolicy,
+  migrate,
+  migrationFolders,
+  type Module,
+  platformTables,
+  putSignInPolicy,
+  readConfig,
+  setClock,
+  transact,
+} from '#platform'
 import { dayOf } from '#rules'
 import { openYigongli } from '../../open.ts'
 import { assertZone } from '../../zone.ts'
@@ -22,8 +38,8 @@ import { Person } from '../harness/person.ts'
 import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
 import { listFilesContaining } from '../readers/folder.ts'
 import { type ExtranetFixture, type Fixture, readFixture, restoreFixture } from './fixture.ts'
-import { describeSchema, query, summariseTables } from './inspect.ts'
-import { normalise, readResponse } from './responses.ts'
+import { countRows, describeSchema, query, summariseTables } from './inspect.ts'
+import { normalise, readResponse, type RecordedResponse } from './responses.ts'
 import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
@@ -32,6 +48,8 @@ const replacedSinceFormat1 = ['reviews.follow_up', 'reviews.promise', 'reviews.r
 interface StartingPoint {
   name: string
   release: string
+  /** Its data format in docs/upgrade.md. */
+  format: number
   zone?: Config['zone']
   isStranded?: boolean
   /** Tables that the upgrade empties. */
@@ -41,12 +59,61 @@ interface StartingPoint {
 }
 
 const startingPoints: StartingPoint[] = [
-  { name: '0.1.0', release: '0.1.0', replaced: replacedSinceFormat1 },
-  { name: '0.1.0, stranded by 0.2.0', release: '0.1.0', isStranded: true, replaced: replacedSinceFormat1 },
-  { name: '0.2.0', release: '0.2.0' },
-  { name: '0.3.0', release: '0.3.0', scenarios: ['media', 'exams', 'incidents', 'payments'] },
-  { name: '0.3.0, intranet', release: '0.3.0', zone: 'intranet', scenarios: ['personnel'] },
+  { name: '0.1.0', release: '0.1.0', format: 1, replaced: replacedSinceFormat1 },
+  { name: '0.1.0, stranded by 0.2.0', release: '0.1.0', format: 1, isStranded: true, replaced: replacedSinceFormat1 },
+  { name: '0.2.0', release: '0.2.0', format: 2 },
+  { name: '0.3.0', release: '0.3.0', format: 3, scenarios: ['media', 'exams', 'incidents', 'payments'] },
+  { name: '0.3.0, intranet', release: '0.3.0', format: 3, zone: 'intranet', scenarios: ['personnel'] },
+  {
+    name: '0.4.0',
+    release: '0.4.0',
+    format: 4,
+    scenarios: ['media', 'exams', 'incidents', 'payments', 'forms', 'notices', 'importedDues', 'correctedDeath', 'mergedBranch'],
+  },
+  { name: '0.4.0, intranet', release: '0.4.0', format: 4, zone: 'intranet', scenarios: ['personnel', 'correctedCadreDeath'] },
 ]
+
+const photo = { mediaType: 'image/jpeg' }
+
+/** What each response of a scenario must hold, in order. Without it, a scenario that stored nothing would pass. */
+const expectedRecords: Record<string, object[]> = {
+  forms: [
+    { answers: { visits: 17 } },
+    photo,
+    { answers: { visits: 25 } },
+    photo,
+    { state: 'OPEN', replies: 2 },
+    { items: [{ state: 'SUBMITTED' }, { state: 'SUBMITTED' }] },
+    { fields: [{ numbers: { sum: 42 } }, { answered: 2 }] },
+  ],
+  notices: [
+    { title: '换届通知', signedBy: '周丽萍' },
+    photo,
+    { state: 'SENT', totals: { signed: 1 } },
+    { items: expect.arrayContaining([expect.objectContaining({ state: 'PENDING' })]) },
+  ],
+  importedDues: [
+    { items: [{ state: 'IMPORTED' }] },
+    { items: [{ outcome: 'added' }] },
+    { imported: { monthly: 1250 }, paidUntil: '2026-06' },
+  ],
+  correctedDeath: [
+    { membership: 'NORMAL', changes: [{ kind: 'REGISTERED' }, { kind: 'DIED' }, { kind: 'CORRECTED_IN' }] },
+    { counts: 1 },
+    { state: 'APPROVED' },
+  ],
+  correctedCadreDeath: [
+    { facts: [{ kind: 'REGISTRATION', answers: { endedBy: 'OTHER' } }] },
+    { papers: [] },
+    { entries: [{ answers: { what: 'DIED' } }, { step: 'approve' }] },
+  ],
+  mergedBranch: [
+    { dissolvedOn: '2026-11-18' },
+    { items: [{ change: { kind: 'MERGE' } }, { change: { kind: 'TERM' } }] },
+    { total: 5 },
+    { organisationName: '头寨村第一党支部', changes: [{ kind: 'MOVED_OUT' }, { kind: 'MOVED_IN' }] },
+  ],
+}
 
 const freshSchemas: Partial<Record<Config['zone'], string[]>> = {}
 
@@ -59,6 +126,12 @@ function missingFrom(lines: string[], others: string[]): string[] {
   const known = new Set(others)
   return lines.filter((line) => !known.has(line))
 }
+
+/** The recorded responses that are files. */
+const listDownloads = ({ responses = {} }: Fixture): RecordedResponse[] =>
+  Object.values(responses)
+    .flat()
+    .filter(({ body }) => 'mediaType' in body)
 
 /** Gives a new account a post, and signs it in. */
 async function appoint({ jobsPool, services, http }: App, role: Role, nodeId: string): Promise<Person> {
@@ -73,13 +146,22 @@ async function appoint({ jobsPool, services, http }: App, role: Role, nodeId: st
   return new Person(http, { accountId, postId, deviceId, memberId: null, token })
 }
 
+/** Stores the sign-in policy without an administrator, and applies it to the open sessions. */
+async function storePolicy({ jobsPool, services }: App, policy: SignInPolicy): Promise<void> {
+  await transact(jobsPool, (ctx) => putSignInPolicy(ctx, policy))
+  services.forget()
+}
+
 const reviewRoles = { first: 'REVIEWER', second: 'REVIEWER', final: 'APPROVER' } as const
 
-describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', isStranded = false, replaced = [], scenarios = [] }) => {
+describe.each(startingPoints)('data of $name', (startingPoint) => {
+  const { release, format, zone = 'extranet', isStranded = false, replaced = [], scenarios = [] } = startingPoint
   const database = `upgrade_${randomBytes(5).toString('hex')}`
   const url = databaseUrl(inject('adminUrl'), database)
-  /** Defines a test for the first release only, without reporting it as skipped for the others. */
-  const onlyFormat1 = release === '0.1.0' ? [release] : []
+  /** Each defines a test for some formats only, without reporting it as skipped for the others. */
+  const onlyFormat1 = format === 1 ? [release] : []
+  const beforeFormat4 = format < 4 ? [release] : []
+  const sinceFormat4 = format >= 4 ? [release] : []
   let fixture: Fixture
   let modules: readonly Module[]
   let dataDir: string
@@ -91,6 +173,8 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
     dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
     await runStatement(inject('adminUrl'), `create database ${database}`)
+    // Migrations use their own connection, on which `platform.today()` would be the real date.
+    await runStatement(url, `alter database ${database} set app.clock = '${clockAhead() / 1000}'`)
     await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
     before = await summariseTables(url)
   })
@@ -141,53 +225,86 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     })
 
     test('has lost no rows', async () => {
-      const after = await summariseTables(url)
+      const after = await countRows(url)
       expect(before[zone === 'intranet' ? 'cadres.fact' : 'members.member']?.rows).toBeGreaterThan(100)
-      const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table]?.rows ?? 0) < rows)
+      const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table] ?? 0) < rows)
       expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
     })
 
     test('decrypts every encrypted value with the old key file and finds it by its hash', async () => {
       const { secrets } = upgraded.services
-      let opened = 0
-      for (const { table, sealed = [] } of [...platformTables, ...modules.flatMap((module) => module.tables)]) {
-        for (const { column, hash } of sealed) {
-          const rows = await query<{ value: Buffer; stored: Buffer | null }>(
-            url,
-            `select ${column} as value, ${hash?.column ?? 'null'} as stored from ${table} where length(${column}) > 0`,
-          )
-          for (const { value, stored } of rows) {
-            const text = secrets.open(value)
-            if (hash !== undefined) expect(secrets.lookups(hash.kind, hash.of?.(text) ?? text), `${table}.${column}`).toContainEqual(stored)
-          }
-          opened += rows.length
+      const columns = [...platformTables, ...modules.flatMap((module) => module.tables)].flatMap(({ table, sealed = [] }) =>
+        sealed.map(({ column, hash }) => ({ table, column, hash })),
+      )
+      const selects = columns.map(
+        ({ table, column, hash }, n) =>
+          `select ${n} as source, ${column} as value, ${hash?.column ?? 'null::bytea'} as stored from ${table} where length(${column}) > 0`,
+      )
+      const rows = await query<{ source: number; value: Buffer; stored: Buffer | null }>(url, selects.join(' union all '))
+      for (const [n, { table, column, hash }] of columns.entries())
+        for (const { value, stored } of rows.filter(({ source }) => source === n)) {
+          const text = secrets.open(value)
+          if (hash !== undefined) expect(secrets.lookups(hash.kind, hash.of?.(text) ?? text), `${table}.${column}`).toContainEqual(stored)
         }
-      }
-      expect(opened).toBeGreaterThan(before['members.member']?.rows ?? Infinity)
+      expect(rows.length).toBeGreaterThan(before['members.member']?.rows ?? Infinity)
     })
 
     for (const scenario of scenarios)
       test(`returns the same records and files to the old sessions: ${scenario}`, async () => {
         const responses = fixture.responses?.[scenario] ?? []
         expect(responses.length).toBeGreaterThan(2)
-        for (const recorded of responses)
-          expect.soft(normalise(await readResponse(upgraded.http, recorded)), recorded.url).toMatchObject(normalise(recorded.body))
+        const bodies: object[] = []
+        for (const recorded of responses) {
+          const body = await readResponse(upgraded.http, recorded)
+          expect.soft(normalise(body), recorded.url).toMatchObject(normalise(recorded.body))
+          bodies.push(body)
+        }
+        const expected = expectedRecords[scenario]
+        if (expected !== undefined) expect(bodies).toMatchObject(expected)
       })
 
-    test('has no plain upload left in the data folder once the job has run, and still opens the scans', async () => {
-      const downloads = Object.values(fixture.responses ?? {})
-        .flat()
-        .filter(({ body }) => 'mediaType' in body)
+    test.each(beforeFormat4)('has no plain upload left in the data folder once the job has run, and still opens the scans', async () => {
+      const downloads = listDownloads(fixture)
       const markers = Object.entries(fixture.files)
         .filter(([path]) => /^files\/(strangers\/)?\w\w\/\w{64}$/.test(path))
         .map(([, content]) => Buffer.from(content, 'base64').subarray(-64))
       expect(markers.length).toBeGreaterThan(0)
-      expect(downloads.length > 1).toBe(release === '0.3.0')
+      expect(downloads.length > 1).toBe(format === 3)
       for (const marker of markers) expect(await listFilesContaining(dataDir, marker)).not.toEqual([])
       // The fixture leaves out the demo's large files, which the job reports as missing.
       await runJobToEnd(upgraded, 'platform.encryptFiles')
       for (const marker of markers) expect(await listFilesContaining(dataDir, marker)).toEqual([])
       for (const recorded of downloads) expect(await readResponse(upgraded.http, recorded), recorded.url).toEqual(recorded.body)
+    })
+
+    test.each(sinceFormat4)('opens the photos that the release encrypted, and leaves no plain copy in the data folder', async () => {
+      const photos = listDownloads(fixture).filter(({ body }) => 'mediaType' in body && body.mediaType === photo.mediaType)
+      expect(photos.length).toBeGreaterThan(2)
+      expect(Object.keys(fixture.files).filter((path) => /^files\/(?!encrypted\/)/.test(path))).toEqual([])
+      await runJobToEnd(upgraded, 'platform.encryptFiles')
+      for (const recorded of photos) {
+        const { rawPayload } = await upgraded.http.inject({ url: recorded.url, headers: recorded.headers })
+        expect(recorded.body, recorded.url).toMatchObject({ sha256: createHash('sha256').update(rawPayload).digest('hex') })
+        expect(await listFilesContaining(dataDir, rawPayload.subarray(-64))).toEqual([])
+      }
+    })
+
+    test.each(sinceFormat4)('keeps the sign-in policy, and signs in with the old authenticator app or a recovery code', async () => {
+      if (fixture.secondFactor === undefined) throw new Error('the fixture has no second factor')
+      const { phone, secret, recoveryCodes, policy } = fixture.secondFactor
+      expect(await transact(upgraded.jobsPool, findSignInPolicy)).toMatchObject({ ...policy, enabled: zone === 'intranet' })
+      // The other tests sign in staff who have no second factor.
+      onTestFinished(() => storePolicy(upgraded, policy))
+      await storePolicy(upgraded, { ...policy, enabled: true })
+      const admin = new Person(upgraded.http, await signInDemoUser(upgraded.http, phone))
+      for (const [device, body] of [
+        [admin, { code: new TOTP({ secret }).generate() }],
+        [await admin.elsewhere(upgraded), { recoveryCode: recoveryCodes[0] }],
+      ] as const) {
+        expect(await device.refusal(getSignInPolicy)).toMatchObject({ code: 'STAFF_SIGN_IN_NEEDED' })
+        await device.call(verifyFactor, { body })
+        expect(await device.call(getSignInPolicy)).toMatchObject({ policy: { enabled: true } })
+      }
     })
 
     // The intranet has no branch secretaries, reviews or counters.
@@ -197,7 +314,7 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
       const { visible, session: old } = fixture as ExtranetFixture
       expect(Math.min(visible.members.length, visible.gatherings.length)).toBeGreaterThan(5)
       // Session tokens changed their format after 0.1.0, so its users sign in again.
-      if (release !== '0.1.0') expect(await readVisible(upgraded.app, old)).toEqual(visible)
+      if (format > 1) expect(await readVisible(upgraded.app, old)).toEqual(visible)
       session = await signInSecretary(upgraded.app)
       expect(await readVisible(upgraded.app, session)).toEqual(visible)
     })
@@ -226,8 +343,8 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
     })
 
     test('has counters and duties that agree with the records, once the queued recount has run', { timeout: 170_000 }, async () => {
-      // A dump has no planner statistics, and without them the comparison can take minutes.
-      await runStatement(url, 'analyze')
+      // A dump has no planner statistics, and without them the comparison can take minutes. A small sample is enough.
+      await runStatement(url, 'set default_statistics_target = 10; analyze')
       await runQueuedJobs(upgraded, 'overview.countAgain')
       await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
     })
@@ -239,14 +356,14 @@ describe.each(startingPoints)('data of $name', ({ release, zone = 'extranet', is
         params: { organisationId, packId: randomUUID() },
         body: { title: '党章导读', minutes: 30, parts: [{ id: randomUUID(), kind: 'ARTICLE', title: '总纲', text: '正文' }] },
       })
-      expect(pack.isPublished).toBe(release !== '0.3.0')
+      expect(pack.isPublished).toBe(format < 3)
       if (pack.isPublished) return
       await approvePack(pack.id, await Promise.all(Object.values(reviewRoles).map((role) => appoint(upgraded, role, organisationId))))
       expect(await admin.call(getPack, { params: { packId: pack.id } })).toMatchObject({ isPublished: true })
     })
 
     // The first release had no articles.
-    if (release === '0.1.0') return
+    if (format === 1) return
 
     test.each([
       { state: 'FIRST', steps: ['first', 'second', 'final'] },
