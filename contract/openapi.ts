@@ -251,7 +251,7 @@ export function openapi(included: readonly Operation[], moreContracts: readonly 
     jsonSchemaDialect: 'https://json-schema.org/draft/2020-12/schema',
     info: {
       title: '一公里 Yigongli',
-      version: '0.3.0',
+      version: '0.5.0',
       description: '组织生活与基层公共服务平台 / Organisational life and grassroots public services of a province',
       license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
     },
