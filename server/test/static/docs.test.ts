@@ -167,6 +167,14 @@ test.each(checks)('a wrong $kind is reported', ({ find, mistakes }) => {
   expect(mistakes.filter((text) => find(text, 'docs/station.md').length === 0)).toEqual([])
 })
 
+test('the docs name the commit of a release only in the table of the upgrade guide', () => {
+  const tableRow = /^\| \d+\.\d+\.\d+ \| ([0-9a-f]{7})[0-9a-f]* \|/gm
+  const commits = matches(read('docs/upgrade.md'), tableRow)
+  expect(commits).toHaveLength(files.filter((path) => /^server\/test\/compatibility\/.*\.json\.br$/.test(path)).length)
+  const mentions = docs.flatMap((doc) => matches(read(doc), new RegExp(commits.join('|'), 'g')).map((commit) => `${doc}: ${commit}`))
+  expect(mentions).toEqual(commits.map((commit) => `docs/upgrade.md: ${commit}`))
+})
+
 test('every doc that the product code names exists', () => {
   expect(productCode.flatMap((code) => matches(code, /\bdocs\/[\w./-]+\.md/g)).filter((path) => !exists(path))).toEqual([])
 })
