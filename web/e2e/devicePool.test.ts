@@ -1,9 +1,11 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, inject, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, inject, test, onTestFinished } from 'vitest'
+import { setClock } from '#platform'
+import { resetClock } from '#test-app'
 import { readObjectStore } from './phone.ts'
-import { createTestSite, type TestSite } from './testSite.ts'
+import { createTestSite, type TestSite, syncClock } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -49,6 +51,19 @@ test('a page reports its requests once a test listens to them, and goes offline 
   const next = await site.open('/icon.svg')
   await next.context().setOffline(true)
   await expect(next.evaluate(() => fetch('/api/me'))).rejects.toThrow('Failed to fetch')
+})
+
+test('a page has the server’s time, in any context and however often the clock is moved', async () => {
+  onTestFinished(resetClock)
+  const minutesOff = async (page: Page) => Math.round(Math.abs((await page.evaluate(() => new Date().getTime())) - Date.now()) / 60_000)
+  const [device, plain] = [await site.open('/icon.svg'), await site.browser.newPage()]
+  await plain.goto(`${site.url}/icon.svg`)
+  expect([await minutesOff(device), await minutesOff(plain)]).toEqual([0, 0])
+  setClock(new Date(Date.now() + 3_600_000))
+  await syncClock(device.context())
+  await device.reload()
+  expect([await minutesOff(device), await minutesOff(plain)]).toEqual([0, 60])
+  await site.closePages()
 })
 
 test('a device with a fake clock is not used again', async () => {

@@ -46,6 +46,12 @@ test('Node, SQL and column defaults all follow a clock set to a leap day', async
   expect(new Date(0)).toBeInstanceOf(Date)
 })
 
+test('an error response has the app’s time in its Date header', async () => {
+  setClock(leapDay)
+  const { statusCode, headers } = await testApp.app.http.inject('/api/me')
+  expect([statusCode, headers.date]).toEqual([401, expect.stringContaining('28 Feb 2028 16:30')])
+})
+
 test('no column default bypasses the platform clock', async () => {
   const others = await testApp.inside((ctx) =>
     ctx.query(sql<{ name: string }>`

@@ -9,13 +9,15 @@ const realDate = globalThis.Date
 let offsetMilliseconds = 0
 
 /** A `Date` whose current time is ahead of `real`; explicit dates are unchanged. Self-contained, so its source can run in a browser. */
-export const dateAhead = (real: DateConstructor, milliseconds: () => number): DateConstructor =>
-  new Proxy(real, {
-    construct: (target, args: [], newTarget) =>
-      Reflect.construct(target, args.length === 0 ? [target.now() + milliseconds()] : args, newTarget) as Date,
-    apply: (target) => new target(target.now() + milliseconds()).toString(),
-    get: (target, name) => (name === 'now' ? () => target.now() + milliseconds() : (Reflect.get(target, name) as unknown)),
-  })
+export const dateAhead = (real: DateConstructor, milliseconds: () => number): DateConstructor => {
+  const now = (): number => real.now() + milliseconds()
+  // Not a Proxy, which makes every date several times slower.
+  function Date(...args: unknown[]): unknown {
+    if (new.target === undefined) return new real(now()).toString()
+    return Reflect.construct(real, args.length === 0 ? [now()] : args, new.target === Date ? real : new.target)
+  }
+  return Object.assign(Date, { prototype: real.prototype, parse: real.parse, UTC: real.UTC, now }) as unknown as DateConstructor
+}
 
 /** How far the app's clock is ahead of the real time, in milliseconds. */
 export const clockAhead = (): number => offsetMilliseconds

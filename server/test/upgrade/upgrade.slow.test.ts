@@ -12,10 +12,9 @@ import { getSignInPolicy, type SignInPolicy } from '#contract/portal/signInPolic
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
-import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
+import { databaseUrl, createTestDatabase, runStatement, resetClock } from '#test-app'
 import {
   type App,
-  clockAhead,
   type Config,
   findSignInPolicy,
   migrate,
@@ -41,6 +40,7 @@ import { type ExtranetFixture, type Fixture, readFixture, restoreFixture } from 
 import { countRows, describeSchema, query, summariseTables } from './inspect.ts'
 import { normalise, readResponse, type RecordedResponse } from './responses.ts'
 import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
+import { createDatabase } from '../harness/database.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSinceFormat1 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
@@ -172,15 +172,13 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
     modules = (await loadZone(zone)).modules
     setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
     dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
-    await runStatement(inject('adminUrl'), `create database ${database}`)
-    // Migrations use their own connection, on which `platform.today()` would be the real date.
-    await runStatement(url, `alter database ${database} set app.clock = '${clockAhead() / 1000}'`)
+    await createDatabase(inject('adminUrl'), database)
     await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
     before = await summariseTables(url)
   })
 
   afterAll(async () => {
-    setClock(process.env['CLOCK'])
+    resetClock()
     await runStatement(inject('adminUrl'), `drop database if exists ${database} with (force)`)
     await rm(dataDir, { recursive: true, force: true })
   })

@@ -2,7 +2,6 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { clockAhead } from '#platform'
 import { addDays, dayOf, momentOn } from '#rules'
 import { startFaultProxy } from '../faultProxy.ts'
 import { checkPage, type TestSite } from '../testSite.ts'
@@ -78,7 +77,7 @@ export async function playOnTerminal(site: TestSite, { title }: { id: string; ti
     await card.waitFor()
 
     // At its time the film starts by itself.
-    await Promise.all([playsOn(tv), tv.evaluate((now) => void (Date.now = () => now), start + 3000 - clockAhead())])
+    await Promise.all([playsOn(tv), tv.evaluate((now) => void (Date.now = () => now), start + 3000)])
     await tv.keyboard.press('Escape')
     await card.waitFor()
 

@@ -187,6 +187,19 @@ test('an applicant becomes a full member, can see their own progress, and ends w
   expect(books).toMatchObject({ free: 18, issued: 1, spoilt: 1 })
 })
 
+// Before the tests that admit further members in this year.
+test('the quota set by the superior is displayed but not enforced', async () => {
+  const quota = { params: { organisationId: firstBranch.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
+  expect((await firstBranch.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
+  await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
+  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, stepNumber.reportToSuperior, today)
+  expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
+    planned: 1,
+    admitted: 1,
+    sentence: { zh: expect.stringContaining('计划名额已满') },
+  })
+})
+
 test('the printed file shows the dates that the test vectors expect', async () => {
   const templates = {
     adult: '，$年满',
@@ -452,19 +465,6 @@ test('an activist who transfers to another county keeps their progress', async (
     secretary: await testApp.signIn('BRANCH_SECRETARY', there),
   })
   expect(items).toMatchObject([{ memberId, state: 'ACTIVIST', missing: [] }])
-})
-
-// Before the tests that admit members some months ago, which may be in this year.
-test('the quota set by the superior is displayed but not enforced', async () => {
-  const quota = { params: { organisationId: firstBranch.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
-  expect((await firstBranch.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
-  await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
-  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, stepNumber.reportToSuperior, today)
-  expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
-    planned: 1,
-    admitted: 1,
-    sentence: { zh: expect.stringContaining('计划名额已满') },
-  })
 })
 
 test('a death during probation ends the admission and removes its reminders', async () => {
