@@ -107,6 +107,9 @@ export default defineConfig({
       project('midnight', mainPathsAt(calendarStarts.midnight), midnightTests),
       project('smoke', onServer, ['server/**/*.smoke.test.ts', 'server/test/{upgrade,schema}/*.test.ts']),
       project('janus', { ...withoutDemo, env: { ENGINE: 'janus' } }, withSuffix('realtime')),
+      project('navigation', { ...inBrowser, globalSetup: ['./web/e2e/province.setup.ts'], env: { NAVIGATION: 'full' } }, [
+        'web/e2e/navigation.*.test.ts',
+      ]),
     ],
   },
 })

@@ -1,108 +1,70 @@
-/** Opens every entry and tab of the console's menu, for each distinct role of the demo. */
-import type { Page } from 'playwright-core'
+/**
+ * Checks every entry and tab of the console's menu, for each distinct role of the demo. The browser opens each layout of a page once, and
+ * its requests are replayed for the other users. `npm run test:navigation` opens every page for every user.
+ */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import type { ReturnsOf } from '#contract/operation'
-import { listDemoPeople, me as getMe } from '#contract/portal/identity'
-import { isOffice } from '#contract/roles'
-import { audienceOf } from '../console/ui/audience.ts'
-import { openMenuPages } from './consoleMenu.ts'
-import { a11yViolations, createTestSite, goToConsolePage, saveScreenshot, signInDevice, type TestSite } from './testSite.ts'
+import { listKnowledgeDocuments } from '#contract/administration/knowledge'
+import type { Role } from '#contract/roles'
+import { listMenuPages } from './navigation/menu.ts'
+import { stubResponse } from './navigation/stubResponse.ts'
+import { listDistinctUsers, type User } from './navigation/users.ts'
+import { type MenuResult, MenuWalk } from './navigation/walk.ts'
+import { createTestSite, goToConsolePage, type TestSite } from './testSite.ts'
 
 const timeout = 3_000_000
-/** Pages that open on the work that waits for this user, on a search field, or on a file to upload. */
-const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 'posts', 'posts-people', 'imports', 'o-national']
+const isFull = process.env['NAVIGATION'] === 'full'
 
 let site: TestSite
+let users: User[]
 
 beforeAll(async () => {
   site = await createTestSite()
+  users = await listDistinctUsers(site)
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())
 
-/** Names one demo user for each combination of role, level and menu. */
-async function listDistinctUsers(): Promise<string[]> {
-  const { items } = (await (await fetch(`${site.url}/api${listDemoPeople.path}`)).json()) as ReturnsOf<typeof listDemoPeople>
-  const users = new Map<string, string>()
-  const device = await site.browser.newContext()
-  for (const name of new Set(items.map((person) => person.name))) {
-    await device.clearCookies()
-    const headers = { 'x-device-id': await signInDevice(device, site.url, name) }
-    const me = (await (await device.request.get(`${site.url}/api${getMe.path}`, { headers })).json()) as ReturnsOf<typeof getMe>
-    const post = me.posts.find(({ role }) => isOffice(role))
-    if (post === undefined) continue
-    const key = [post.role, /(00)*$/.exec(post.county)?.[0], audienceOf(post)].join()
-    if (!users.has(key)) users.set(key, name)
-  }
-  await device.close()
-  return [...users.values()]
-}
+const getUser = (role: Role): User => users.find(({ post }) => post.role === role) ?? expect.unreachable(`the demo has no ${role}`)
 
-/** Runs in the browser. A page with a table row, a chart or a form is not empty, even if one of its sections is. */
-function readPageState(): 'loading' | 'refused' | 'blank' | 'empty' | 'filled' {
-  const has = (selector: string) => document.querySelector(`#main :is(${selector})`) !== null
-  const text = [...document.querySelectorAll('#main .selected > :not(header)')].map((part) => part.textContent).join('')
-  if (has('[data-state=loading]')) return 'loading'
-  if (has('[data-state=error]') || /无权|页面不存在/.test(text)) return 'refused'
-  if (text.trim() === '') return 'blank'
-  const hasContent = has('tbody tr:not(.ant-table-placeholder), canvas, form, dd, .ant-statistic')
-  return has('[data-state=empty], .ant-empty') && !hasContent ? 'empty' : 'filled'
-}
+const checkKnowledgePage = (walk: MenuWalk, user: User): Promise<MenuResult> =>
+  walk.check(
+    user,
+    listMenuPages(user.post).filter(({ id }) => id === 'knowledge'),
+  )
 
-/** Tracks the page's requests. Returns a function that waits for them, and then gives the page's state. */
-function watchPage(page: Page, onFault: (fault: string) => void): () => Promise<string> {
-  const pending = new Set<unknown>()
-  page.on('request', (request) => request.resourceType() !== 'eventsource' && pending.add(request))
-  page.on('requestfailed', (request) => pending.delete(request))
-  page.on('response', (response) => {
-    pending.delete(response.request())
-    if (response.status() === 403 || response.status() >= 500) onFault(`${response.status()} from ${response.url()}`)
-  })
-  page.on('pageerror', ({ message }) => onFault(message))
-  return async () => {
-    let [state, calmPolls] = ['loading', 0]
-    // One response can start the next request, so a fault must last for several polls.
-    const isSettled = async () => {
-      state = await page.evaluate(readPageState)
-      calmPolls = state === 'loading' || pending.size > 0 ? 0 : calmPolls + 1
-      return calmPolls > (state === 'filled' ? 0 : 4)
-    }
-    await expect.poll(isSettled, { interval: 30, timeout: 60_000 }).toBe(true)
-    return state
+test('no menu entry of a demo role is blank, refused or empty', { timeout }, async ({ annotate }) => {
+  const walk = new MenuWalk(site, { isFull })
+  const checked = new Set<string>()
+  let [visits, replays] = [0, 0]
+  for (const user of users) {
+    const { visited, replayed, faults } = await walk.check(user)
+    expect.soft(faults.join('\n')).toBe('')
+    const covered = isFull ? visited : [...visited, ...replayed]
+    expect.soft(covered, `${user.name}'s pages`).toEqual(expect.arrayContaining(listMenuPages(user.post).map(({ path }) => path)))
+    for (const path of covered) checked.add(path)
+    visits += visited.length
+    replays += replayed.length
   }
-}
+  expect([...checked], 'tabs inside a page').toEqual(expect.arrayContaining(['/o/:scope/dues?part=money', '/elections?kind=election']))
+  await annotate(`${users.length} users, ${checked.size} pages, ${visits} visits, ${replays} replays`)
+})
 
-/** @param seen pages that axe has checked for an earlier user */
-async function findMenuFaults(user: string, seen: Set<string>): Promise<string[]> {
-  const faults: string[] = []
-  const page = await site.openAs(user, '/console', { size: 'console' })
-  const pageName = () =>
-    page
-      .url()
-      .replace(/.*\/console\/?/, '')
-      .replace(/^o\/[\w-]+/, 'o')
-      .replaceAll(/\W/g, '-')
-  const report = (fault: string) => void faults.push(`${user} /${pageName()}: ${fault}`)
-  const settle = watchPage(page, report)
-  const check = async () => {
-    const [state, name] = [await settle(), pageName()]
-    if (state !== 'filled' && !(state === 'empty' && inboxes.includes(name))) report(state)
-    if (seen.has(name)) return
-    seen.add(name)
-    for (const violation of await a11yViolations(page)) report(violation)
-    await saveScreenshot(page, `menu-${name}`)
-  }
-  for await (const link of openMenuPages(page)) {
-    await check()
-    if ((await link?.getAttribute('aria-current')) === null) report(`opened instead of ${await link?.textContent()}`)
-  }
-  await site.closePages()
-  return faults
-}
+test('a page that throws is reported', async () => {
+  const user = getUser('BRANCH_SECRETARY')
+  stubResponse(site, { user, operation: listKnowledgeDocuments, status: 200, body: { items: [null], next: null } })
+  expect((await checkKnowledgePage(new MenuWalk(site), user)).faults).toContain(`${user.name} /knowledge: blank`)
+})
 
-test('no menu entry of a demo role is blank, refused or empty', { timeout }, async () => {
-  const seen = new Set<string>()
-  for (const user of await listDistinctUsers()) expect.soft((await findMenuFaults(user, seen)).join('\n')).toBe('')
+test.each([
+  { state: 'refused', status: 403, body: { code: 'FORBIDDEN', title: 'Forbidden' } },
+  { state: 'empty', status: 200, body: { items: [], next: null } },
+])('a page that is $state only for a replayed role is reported', async ({ state, status, body }) => {
+  const walk = new MenuWalk(site)
+  const user = getUser('RECORDER')
+  expect(await checkKnowledgePage(walk, getUser('BRANCH_SECRETARY'))).toEqual({ visited: ['/knowledge'], replayed: [], faults: [] })
+  expect(await checkKnowledgePage(walk, user)).toEqual({ visited: [], replayed: ['/knowledge'], faults: [] })
+  stubResponse(site, { user, operation: listKnowledgeDocuments, status, body })
+  expect((await checkKnowledgePage(walk, user)).faults).toContain(`${user.name} /knowledge: ${state}`)
 })
 
 test('an old address redirects with its query, and the big screen opens from the menu', async () => {
