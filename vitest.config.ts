@@ -45,7 +45,11 @@ const onServer: Options = {
   expect: { poll: { timeout: 90_000 } },
 }
 
-const mainPathsAt = (clockStart: string): Options & { testNamePattern: RegExp } => ({ ...onServer, testNamePattern: mainPathTag, provide: { clockStart } })
+const mainPathsAt = (clockStart: string): Options & { testNamePattern: RegExp } => ({
+  ...onServer,
+  testNamePattern: mainPathTag,
+  provide: { clockStart },
+})
 
 /** Vite transforms only the pages. */
 const inDom: Options = {

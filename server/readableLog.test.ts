@@ -17,8 +17,13 @@ test('an error is followed by its stack', () => {
   )
 })
 
-test('a real platform, staging and an explicit LOG_LEVEL keep the JSON log', () => {
+test('a real platform and an explicit LOG_LEVEL keep the JSON log', () => {
   expect(readConfig({}).hasReadableLog).toBe(true)
-  for (const settings of [{ LOG_LEVEL: 'info' }, { NODE_ENV: 'staging' }, { KEY_FILE: 'keys.json' }, { NODE_ENV: 'production', KEY_FILE: 'keys.json' }])
+  for (const settings of [
+    { LOG_LEVEL: 'info' },
+    { NODE_ENV: 'staging', KEY_FILE: 'keys.json' },
+    { KEY_FILE: 'keys.json' },
+    { NODE_ENV: 'production', KEY_FILE: 'keys.json' },
+  ])
     expect(readConfig(settings)).toMatchObject({ hasReadableLog: false, logLevel: 'info' })
 })

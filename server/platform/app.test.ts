@@ -155,7 +155,7 @@ describe('an operation', () => {
 })
 
 test('closing ends open streams at once and leaves no connection', async () => {
-  const other = await createTestApp()
+  const other = await createTestApp(undefined, { newDatabase: true })
   await other.app.startWorker()
   await other.app.http.listen({ port: 0, host: '127.0.0.1' })
   const { port } = other.app.http.server.address() as AddressInfo

@@ -19,9 +19,12 @@ import {
   type Node,
   createApp,
   readSecrets,
-  transact, openPool, sql } from '#platform'
+  transact,
+  openPool,
+  sql,
+} from '#platform'
 import { loadZone } from '../zoneModules.ts'
-import { databaseUrl, runStatement, createDatabase } from './harness/database.ts'
+import { databaseUrl, runStatement, createDatabase, type TestDatabase } from './harness/database.ts'
 import { registerMembers } from './drivers/membership.ts'
 import { passTime } from './harness/passTime.ts'
 import { Person, type SignInOptions, signInAs } from './harness/person.ts'
@@ -31,16 +34,9 @@ import { resetClock } from './harness/testClock.ts'
 import { borrowDatabase } from './harness/warmDatabase.ts'
 
 export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './harness/database.ts'
-export { resetClock }
+export { resetClock, type TestDatabase }
 export type { Person, Problem } from './harness/person.ts'
 export type { TestOrganisation } from './harness/tree.ts'
-
-export interface TestDatabase {
-  /** The owner's connection URL. The database is migrated and empty. */
-  url: string
-  /** Drops the database, ending any open connections. */
-  close(): Promise<void>
-}
 
 let intranetTemplate: Promise<string> | undefined
 
@@ -142,7 +138,9 @@ export async function createTestApp(
     // The tree was inserted without events, so rebuild the projections from the records.
     for (const projection of app.projections) if (projection.refills === true) await projection.reset(ctx)
     // Without a cursor, a projection takes a whole step even for events that it ignores.
-    await ctx.query(sql`insert into platform.projection (name) select unnest(${app.services.projectionNames}::text[]) on conflict do nothing`)
+    await ctx.query(
+      sql`insert into platform.projection (name) select unnest(${app.services.projectionNames}::text[]) on conflict do nothing`,
+    )
     return created
   })
   const node = (name: string): Node => {

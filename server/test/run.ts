@@ -29,7 +29,10 @@ const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browser
 const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
   '': { projects: ['pure', 'main', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
-  '--all': { projects: [...allProjects, 'january', 'midnight', ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])], checks: allChecks },
+  '--all': {
+    projects: [...allProjects, 'january', 'midnight', ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])],
+    checks: allChecks,
+  },
   '--static': { projects: [], checks: allChecks },
   '--pages': { projects: ['component', ...browserProjects] },
   // Deprecated: use `--pages`.

@@ -18,6 +18,8 @@ import {
 let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
+  // The demo's copy has all facts. The first question must wait for its own, as on a new installation.
+  await transact(site.app.jobsPool, (ctx) => ctx.query(sql`delete from analytics.dataset where key = 'members'`))
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())

@@ -1,6 +1,6 @@
 /** Keeps the pages of a browser on this process's clock. */
 import type { Browser, BrowserContext } from 'playwright-core'
-import { clockAhead, dateAhead } from '../../server/platform/runtime/clock.ts'
+import { clockAhead, dateAhead } from '#platform/clock'
 
 /**
  * Sets the clock of the pages that load from now on. Call it again after `setClock`.

@@ -76,6 +76,15 @@ test('a queued job runs when the clock is set to the past', async () => {
   await expect.poll(() => runs).toBe(1)
 })
 
+test('a failed job is tried again when the clock is set to the past', async () => {
+  setClock('2020-07-01T09:00:00+08:00')
+  onTestFinished(resetClock)
+  let runs = 0
+  await transact(pool, (ctx) => addJob(ctx, 'test.retry', {}))
+  await startWorker({ name: 'test.retry', work: async () => ((runs += 1) === 1 ? Promise.reject(new Error('once')) : undefined) })
+  await expect.poll(() => runs).toBe(2)
+})
+
 test('a stopping worker ends a long job between two batches, and the next worker continues it', async () => {
   const payloads: unknown[] = []
   const endless: Job = { name: 'test.long', work: async (_ctx, payload) => (payloads.push(payload) > 0 ? 'again' : undefined) }

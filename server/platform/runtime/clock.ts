@@ -3,6 +3,7 @@
  *
  * Node: `Date` itself is shifted, so code, packages and tests agree. SQL: `platform.now()` and `platform.today()` add `app.clock`, which
  * each transaction sets (../db/transact.ts). Cron follows `Date`. Code that opens a browser injects `dateAhead`.
+ * `#platform/clock` imports this file without loading the platform.
  */
 
 const realDate = globalThis.Date
@@ -10,13 +11,13 @@ let offsetMilliseconds = 0
 
 /** A `Date` whose current time is ahead of `real`; explicit dates are unchanged. Self-contained, so its source can run in a browser. */
 export const dateAhead = (real: DateConstructor, milliseconds: () => number): DateConstructor => {
-  const now = (): number => real.now() + milliseconds()
+  const readTime = (): number => real.now() + milliseconds()
   // Not a Proxy, which makes every date several times slower.
   function Date(...args: unknown[]): unknown {
-    if (new.target === undefined) return new real(now()).toString()
-    return Reflect.construct(real, args.length === 0 ? [now()] : args, new.target === Date ? real : new.target)
+    if (new.target === undefined) return new real(readTime()).toString()
+    return Reflect.construct(real, args.length === 0 ? [readTime()] : args, new.target === Date ? real : new.target)
   }
-  return Object.assign(Date, { prototype: real.prototype, parse: real.parse, UTC: real.UTC, now }) as unknown as DateConstructor
+  return Object.assign(Date, { prototype: real.prototype, parse: real.parse, UTC: real.UTC, now: readTime }) as unknown as DateConstructor
 }
 
 /** How far the app's clock is ahead of the real time, in milliseconds. */

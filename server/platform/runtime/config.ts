@@ -338,7 +338,7 @@ export function readConfig(environment: Record<string, string | undefined>, { is
     webDist: e.WEB_DIST,
     logLevel: e.LOG_LEVEL ?? 'info',
     // A real platform has a key file, and may have programs that read its log, even without NODE_ENV.
-    hasReadableLog: e.LOG_LEVEL === undefined && (e.NODE_ENV === undefined ? keyFile === undefined : e.NODE_ENV === 'development'),
+    hasReadableLog: e.LOG_LEVEL === undefined && (keyFile === undefined || e.NODE_ENV === 'development'),
     syslog: readSyslogSettings(e.SYSLOG_URL, e.SYSLOG_CA_FILE),
     clock: e.CLOCK,
     production,

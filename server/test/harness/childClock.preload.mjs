@@ -6,6 +6,6 @@ import { fileURLToPath } from 'node:url'
 if (process.features.typescript) {
   // A child with an environment of its own also lacks the launcher's cache, and would compile the whole app again.
   module.enableCompileCache(fileURLToPath(new URL('../../../node_modules/.cache/node', import.meta.url)))
-  const { setClock } = await import('../../platform/runtime/clock.ts')
+  const { setClock } = await import('#platform/clock')
   setClock(Number(new URL(import.meta.url).search.slice(1)))
 }

@@ -4,7 +4,7 @@
  */
 import childProcess, { ChildProcess, type SpawnSyncOptions } from 'node:child_process'
 import { syncBuiltinESMExports } from 'node:module'
-import { clockAhead } from '../../platform/runtime/clock.ts'
+import { clockAhead } from '#platform/clock'
 
 /** @returns `NODE_OPTIONS` that set the child's clock to this process's */
 const withClock = (nodeOptions = ''): string =>

@@ -1,7 +1,14 @@
 /** Creates and copies databases on the test server. */
 import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
-import { clockAhead } from '../../platform/runtime/clock.ts'
+import { clockAhead } from '#platform/clock'
+
+export interface TestDatabase {
+  /** The owner's connection URL. The database is migrated and empty. */
+  url: string
+  /** Drops the database, ending any open connections. */
+  close(): Promise<void>
+}
 
 /** Returns the URL of another database with the same server and user. */
 export function databaseUrl(url: string, name: string): string {
@@ -21,7 +28,7 @@ async function withClient(url: string, work: (client: pg.Client) => Promise<unkn
 }
 
 /** Copying a database's files is fifteen times faster than copying through the write-ahead log, on a server with durability turned off. */
-export const fileCopyStrategy = 'strategy file_copy'
+const fileCopyStrategy = 'strategy file_copy'
 
 /** Runs one statement outside a transaction, as `create database` requires. */
 export const runStatement = (url: string, statement: string): Promise<void> => withClient(url, (client) => client.query(statement))

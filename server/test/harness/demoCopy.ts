@@ -39,13 +39,15 @@ async function linkFolder(from: string, to: string): Promise<void> {
 /** Copies the stage of the demo that the test file's name asks for (demoTemplates.ts). */
 export async function copyDemo(): Promise<DemoCopy> {
   const admin = inject('adminUrl')
-  const source = `${inject('template')}_${stageOf(expect.getState().testPath)}`
+  const stage = stageOf(expect.getState().testPath)
+  const source = `${inject('template')}_${stage}`
   const keyFile = join(inject('demo').dataDir, 'keys.json')
   const name = `demo_${randomBytes(6).toString('hex')}`
   await createDatabase(admin, name, source)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-copy-'))
   const files = join(dirname(keyFile), 'files')
   if (existsSync(files)) await linkFolder(files, join(dataDir, 'files'))
+  if (stage === 'history') await linkFolder(join(dirname(keyFile), 'analytics'), join(dataDir, 'analytics'))
   // A test can wait minutes for the province's analytics files. It is not hung while they appear.
   await mkdir(join(dataDir, 'analytics'), { recursive: true })
   const watcher = watch(join(dataDir, 'analytics'), { persistent: false }, reportProgress)

@@ -2,12 +2,14 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { catchUp, readConfig } from '#platform'
+import { activateDatasets, listDatasets } from '#modules/data/analytics'
+import { catchUp, readConfig, type App, transact } from '#platform'
 import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
 import { seedDemo, seedDemoHistory, seedDemoProvince } from '../../seed.ts'
 import { databaseUrl, runStatement, createDatabase } from './database.ts'
 import { waitForTemplate } from './testServer.ts'
+import { runJobToEnd } from './passTime.ts'
 
 const stages = ['tours', 'province', 'history'] as const
 type DemoStage = (typeof stages)[number]
@@ -17,6 +19,12 @@ export const stageOf = (testPath = ''): DemoStage => stages.find((stage) => test
 
 /** This file appears in the data folder when seeding of a stage has ended. */
 export const stageMarker = (dataDir: string, stage: DemoStage): string => join(dataDir, `${stage}.ended`)
+
+/** Several tests need the analytics files of the whole province, which take minutes to build. */
+async function buildFacts(app: App): Promise<void> {
+  await transact(app.jobsPool, (ctx) => activateDatasets(ctx, app.services, listDatasets()))
+  await runJobToEnd(app, 'analytics.refresh')
+}
 
 /** Creates the database `<template>_<stage>` for each stage up to `last`. They share one data folder. */
 export async function seedTemplates(project: TestProject, dataDir: string, last: DemoStage, signal?: AbortSignal): Promise<void> {
@@ -33,6 +41,7 @@ export async function seedTemplates(project: TestProject, dataDir: string, last:
         else await (stage === 'province' ? seedDemoProvince : seedDemoHistory)(url, app, modules, () => {}, signal)
         if (signal?.aborted === true) return
         await catchUp(app.jobsPool, app.projections)
+        if (stage === 'history') await buildFacts(app)
       } finally {
         await app.close()
       }

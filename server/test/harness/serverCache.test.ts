@@ -21,9 +21,9 @@ test('the key changes with a migration, a rule, a package or the test clock, but
     write(`${folder}/a`)
   for (const file of ['package.json', 'package-lock.json']) write(file)
   const keyAt = (time = '15:00') => {
- setClock(`2026-12-31T${time}:00Z`)
- return computeCacheKey(root)
-}
+    setClock(`2026-12-31T${time}:00Z`)
+    return computeCacheKey(root)
+  }
   const changesKey = (path: string) => {
     const before = keyAt()
     write(path, 'changed')

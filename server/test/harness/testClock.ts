@@ -1,5 +1,5 @@
 /** The time at which each test file starts. The clock runs on from there (../../platform/runtime/clock.ts). */
-import { clockAhead, setClock } from '../../platform/runtime/clock.ts'
+import { clockAhead, setClock } from '#platform/clock'
 
 /** A Tuesday in an ordinary week. It is after the last change of a rule, and in the past, so that the real date never crosses it. */
 export const workingDay = '2026-12-22T10:00:00+08:00'

@@ -94,7 +94,8 @@ async function startTemporaryServer(demoDir: string, isShared: boolean): Promise
   const wasSeeded = hasFiles(demoDir)
   const postgres = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
   // Autovacuum would change the plans and the order of unsorted rows at any point of a test.
-  if (isShared) for (const statement of ['alter system set autovacuum = off', 'select pg_reload_conf()']) await runStatement(postgres.url, statement)
+  if (isShared)
+    for (const statement of ['alter system set autovacuum = off', 'select pg_reload_conf()']) await runStatement(postgres.url, statement)
   const server = { url: postgres.url, template: key === undefined ? createTemplateName() : `template_${key}`, demoDir }
   if (!isRestored) migrateInBackground(server.url, server.template)
   return {

@@ -4,8 +4,7 @@
  */
 import pg from 'pg'
 import { openPool, type Pool } from '#platform'
-import type { TestDatabase } from '../app.ts'
-import { syncDatabaseClock } from './database.ts'
+import { syncDatabaseClock, type TestDatabase } from './database.ts'
 
 export interface BorrowedDatabase extends TestDatabase {
   /** For `AppOptions`. Ending such a pool leaves its connections to the next app. */
@@ -17,7 +16,9 @@ const usedTables = `select oid from pg_class where relkind = 'r' and relpersiste
 
 /** Reads what the migrations have written. @returns the statements that put it back, in place of all rows */
 async function buildRestoreSql(client: pg.Client): Promise<string> {
-  const statements = [`do $$ declare t regclass; begin for t in ${usedTables} loop execute format('delete from only %s', t); end loop; end $$`]
+  const statements = [
+    `do $$ declare t regclass; begin for t in ${usedTables} loop execute format('delete from only %s', t); end loop; end $$`,
+  ]
   const tables = await client.query<{ name: string; columns: string }>(`
     select attrelid::regclass as name, string_agg(quote_ident(attname), ',') as columns from pg_attribute
     where attrelid in (${usedTables}) and attnum > 0 and not attisdropped and attgenerated = '' group by 1`)
@@ -117,9 +118,9 @@ export async function borrowDatabase(create: () => Promise<TestDatabase>): Promi
     openPool: warm.openPool,
     async close() {
       // Restoring fails if the test has ended the database's connections.
-      const isReusable = idle === undefined && (await warm.restore().catch((e) => (console.log('WARM', e.message), false)))
+      const isReusable = idle === undefined && (await warm.restore().catch(() => false))
       if (isReusable && idle === undefined) idle = warm
-      else (process.stdout.write('DONE WARM replaced\n'), await warm.drop())
+      else await warm.drop()
     },
   }
 }

@@ -29,14 +29,18 @@ export class ProgressReporter extends FileReporter {
 
   protected override printTestModule(module: TestModule): void {
     this.#finished += 1
-    if (process.env['LIVE']) this.log('DONE', Math.round(performance.now() / 1000), Math.round(module.diagnostic().duration / 1000), module.relativeModuleId)
+    if (process.env['LIVE'])
+      this.log('DONE', Math.round(performance.now() / 1000), Math.round(module.diagnostic().duration / 1000), module.relativeModuleId)
     if (module.state() !== 'failed') return
     this.#failed += 1
     this.log(`✗ [${module.project.name}] ${module.relativeModuleId}`)
     // The details follow at the end of the run.
     for (const { message } of module.errors()) this.log(`    ${message.split('\n')[0]}`)
-    for (const test of module.children.allTests('failed')) this.log(`    ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n')[0]}`)
-    if (process.env['LIVE']) for (const test of module.children.allTests('failed')) this.log(test.result().errors?.[0]?.stack?.slice(0, 900), test.result().errors?.[0]?.diff?.slice(0, 700))
+    for (const test of module.children.allTests('failed'))
+      this.log(`    ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n')[0]}`)
+    if (process.env['LIVE'])
+      for (const test of module.children.allTests('failed'))
+        this.log(test.result().errors?.[0]?.stack?.slice(0, 900), test.result().errors?.[0]?.diff?.slice(0, 700))
   }
 
   override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {

@@ -48,7 +48,10 @@ test('a test that waits or loops for ever fails, and the next file runs', () => 
 
 test.each([0, 8000])('at a deadline in %i ms, unfinished stories are skipped and other tests fail', (milliseconds) => {
   const endless = `test('waits', () => new Promise(() => {}))`
-  const { summary } = run({ 'web/e2e/a': endless, 'web/e2e/b': endless, api: endless }, performance.timeOrigin + performance.now() + milliseconds)
+  const { summary } = run(
+    { 'web/e2e/a': endless, 'web/e2e/b': endless, api: endless },
+    performance.timeOrigin + performance.now() + milliseconds,
+  )
   expect(summary).toContain('web/e2e/b.test.mjs: not reached before the deadline')
   expect(summary).toMatch(/\n0 passed, 1 failed, 2 skipped\n$/)
 })

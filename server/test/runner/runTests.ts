@@ -38,7 +38,10 @@ function countTests(path: string, module: TestModule, tally: Tally): void {
 }
 
 /** @returns the files that finished */
-export async function runTests({ projects, filters, priorities, deadline, isQuiet = false, onFileStart }: RunOptions, tally: Tally): Promise<TestModule[]> {
+export async function runTests(
+  { projects, filters, priorities, deadline, isQuiet = false, onFileStart }: RunOptions,
+  tally: Tally,
+): Promise<TestModule[]> {
   const finished = new Set<TestModule>()
   const failing = new Set<TestModule>()
   let isLate = false

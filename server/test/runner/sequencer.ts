@@ -20,7 +20,20 @@ declare module 'vitest' {
 export const isStory = (path: string): boolean => /(^|\/)web\/e2e\//.test(path)
 
 /** Files of one project stay together, because a worker restarts when the project changes. */
-const projectOrder = ['browser-smoke', 'main', 'slow', 'server', 'january', 'midnight', 'component', 'smoke', 'office', 'pure', 'province', 'browser']
+const projectOrder = [
+  'browser-smoke',
+  'main',
+  'slow',
+  'server',
+  'january',
+  'midnight',
+  'component',
+  'smoke',
+  'office',
+  'pure',
+  'province',
+  'browser',
+]
 
 /** Bytes of a test file. A long story keeps its steps in a subfolder, so those count too. */
 function sizeOf(path: string): number {

@@ -8,6 +8,7 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { onTestFinished, vi } from 'vitest'
+import { clockAhead } from '#platform'
 
 export const ossHosts = {
   public: 's3.oss-cn-hangzhou.aliyun.test',
@@ -20,7 +21,7 @@ export const ossKey = { id: 'oss-key', secret: 'oss-secret' }
 export interface AliyunOss {
   port: number
   objects: Map<string, Buffer>
-  /** How far its clock is ahead, in milliseconds. */
+  /** How far its clock is ahead of the real time, in milliseconds. */
   clockAhead: number
   /** False, as behind a proxy that removes the header. */
   sendsDate: boolean
@@ -71,7 +72,7 @@ export async function startAliyunOss(): Promise<AliyunOss> {
     const chunks: Buffer[] = []
     request.on('data', (chunk: Buffer) => chunks.push(chunk))
     request.on('end', () => {
-      const [url, now] = [new URL(`http://${request.headers.host}${request.url}`), Date.now() + oss.clockAhead]
+      const [url, now] = [new URL(`http://${request.headers.host}${request.url}`), Date.now() - clockAhead() + oss.clockAhead]
       const result = oss.refusal ?? findRefusal(request, url, now) ?? respond(request.method, url, Buffer.concat(chunks))
       response.sendDate = false
       if (oss.sendsDate) response.setHeader('date', new Date(now).toUTCString())

@@ -15,7 +15,10 @@ test('every module has a test of its main path', () => {
 
 test('on the day of the tests, every rule has its newest version', () => {
   const lastDays = readFileSync(join(root, 'rules/rules.json'), 'utf8').match(/(?<="until": ")\d{4}-\d\d-\d\d/g)
-  expect(lastDays?.filter((day) => day >= workingDay.slice(0, 10)), 'move the dates in server/test/harness/testClock.ts').toEqual([])
+  expect(
+    lastDays?.filter((day) => day >= workingDay.slice(0, 10)),
+    'move the dates in server/test/harness/testClock.ts',
+  ).toEqual([])
 })
 
 const lines = globSync(['{server,web}/**/*.test.{ts,tsx}', '{server/test/{drivers,fixtures},web/e2e}/**/*.ts'], { cwd: root })

@@ -47,9 +47,7 @@ export function watchPage(page: Page, onFault: (fault: string) => void): () => P
       calmPolls = state === 'loading' || pending.size > 0 ? 0 : calmPolls + 1
       return calmPolls > (state === 'filled' ? 0 : 4)
     }
-    // The data overview builds the facts of every subject when it is first opened.
-    const timeout = page.url().endsWith('/console/data') ? 300_000 : 60_000
-    await expect.poll(isSettled, { interval: 30, timeout }).toBe(true)
+    await expect.poll(isSettled, { interval: 30, timeout: 60_000 }).toBe(true)
     return state
   }
 }

@@ -357,7 +357,9 @@ test('a recusal after settling drops the marks, and the replacement sees no mark
       await ctx.query(statement)
       await handlePanelChange(ctx, { county, id: sessionId })
     })
-  await changePanel(sql`update assessments.seat set recused_at = platform.now() where session_id = ${sessionId} and account_id = ${third.accountId}`)
+  await changePanel(
+    sql`update assessments.seat set recused_at = platform.now() where session_id = ${sessionId} and account_id = ${third.accountId}`,
+  )
   expect(await third.refusal(contract.getSeatedSession, { params })).toMatchObject({ status: 404 })
   await changePanel(insert('assessments.seat', { county, sessionId, accountId: fourth.accountId, path, name: '替补' }))
   expect(await readSession(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })

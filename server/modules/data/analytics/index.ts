@@ -17,6 +17,8 @@ export { describeMetric, getSubject, planQuestion } from './query/plan.ts'
 export { isOfType, qualityEventTypes, qualityRules, registerAnalytics, subjects } from './registry.ts'
 export { exportLimit } from './routes.ts'
 export { listSubjectsFor, resolveScope } from './scope.ts'
+export { listDatasets } from './store/datasets.ts'
+export { activateDatasets } from './store/partitions.ts'
 
 export const analytics: Module = {
   name: 'analytics',

@@ -16,7 +16,7 @@ let secretary: Person
 let otherSecretary: Person
 
 beforeAll(async () => {
-  testApp = await createTestApp()
+  testApp = await createTestApp(undefined, { newDatabase: true })
   secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
   otherSecretary = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '赵书记' })
 })

@@ -21,7 +21,7 @@ const fixtures: [title: string, kind: string, count: number, from: string, until
 const hasKind = (kind: string) => `id in (select gathering_id from meetings.segment where kind = '${kind}')`
 
 beforeAll(async () => {
-  testApp = await createTestApp()
+  testApp = await createTestApp(undefined, { newDatabase: true })
   const { id, county, path } = testApp.node('甲村党支部')
   await testApp.inside(async (ctx) => {
     for (const [title, kind, count, from, until] of fixtures) {

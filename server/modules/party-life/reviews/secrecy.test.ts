@@ -42,7 +42,7 @@ beforeAll(async () => {
     organisation('镇党委', 'GRASSROOTS_COMMITTEE', '县委'),
     ...branches.map((name) => organisation(name, 'BRANCH', '镇党委')),
   ]
-  testApp = await createTestApp(tree, { logLevel: 'debug', logTo: { write: (line) => void logLines.push(line) } })
+  testApp = await createTestApp(tree, { newDatabase: true, logLevel: 'debug', logTo: { write: (line) => void logLines.push(line) } })
   watcher = new pg.Client({ connectionString: databaseUrl(testApp.url, 'postgres') })
   await watcher.connect()
   const { rows } = await watcher.query<{ lsn: string }>(`select lsn from pg_create_physical_replication_slot('${copies[0]}', true, true)`)
