@@ -30,7 +30,12 @@ export class Journal {
   static async open(folder: string): Promise<Journal> {
     await mkdir(folder, { recursive: true, mode: 0o700 })
     const journal = new Journal(await open(join(folder, 'journal'), constants.O_RDWR | constants.O_CREAT, 0o600))
-    await journal.#findEnd()
+    try {
+      await journal.#findEnd()
+    } catch (error) {
+      await journal.close()
+      throw error
+    }
     return journal
   }
 
