@@ -77,6 +77,8 @@ const inBrowser: Options = {
 const withoutDemo: Options = { ...inBrowser, globalSetup: [], setupFiles: [setup('watchdog'), setup('clock')] }
 
 const project = (name: string, options: Options, include: string[], exclude: string[] = []): TestProjectInlineConfiguration => ({
+  // Vite warns about each source map of a package that ships without its sources.
+  logLevel: 'error',
   test: { ...options, name, include, exclude: ['**/node_modules/**', '**/dist/**', '**/.*/**', ...exclude] },
 })
 
@@ -91,11 +93,11 @@ export default defineConfig({
         'pure',
         { ...unit, server: { deps: { inline: ['@ldclabs/cose-ts'] } } },
         ['**/*.test.ts'],
-        ['server/**', browserTests, packageTest, ...staticTests],
+        ['server/**', browserTests, packageTest, ...staticTests, ...withSuffix('slow')],
       ),
       project('component', inDom, ['web/**/*.test.tsx']),
       project('server', onServer, ['server/**/*.test.ts'], [...staticTests, ...provinceTests, ...withSuffix('slow', 'office')]),
-      project('slow', onServer, ['server/**/*.slow.test.ts'], staticTests),
+      project('slow', onServer, withSuffix('slow'), staticTests),
       project('office', unit, withSuffix('office')),
       project('browser', inBrowser, [browserTests], [...provinceTests, ...withSuffix('realtime')]),
       project('province', { ...inBrowser, globalSetup: ['./web/e2e/province.setup.ts'] }, provinceTests),

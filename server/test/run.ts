@@ -152,7 +152,7 @@ else if (selection.projects.length > 0) {
   const options: RunOptions = { ...selection, onFileStart: (project) => phases.begin(project) }
   const finished = await runTests(deadline > 0 ? { ...options, deadline, priorities: readPriorities() } : options, tally)
   reportTimings(finished, isShortRun ? 0 : 20)
-  if (filters.length === 0) console.log(`\n${phases.format(Number(process.env['TEST_INSTALL_SECONDS'] ?? 0))}`)
+  if (filters.length === 0 && !isShortRun) console.log(`\n${phases.format(Number(process.env['TEST_INSTALL_SECONDS'] ?? 0))}`)
 }
 if (tally.passed + tally.failed.length === 0) tally.fail('no test ran', 'see npm test -- --help')
 if (isShortRun) console.log(`\n${await describeFullRun()}`)

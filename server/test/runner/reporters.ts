@@ -14,23 +14,19 @@ const progressMilliseconds = process.env['CI'] === 'true' ? 60_000 : 15_000
 
 /** Lists only the files that fail. A terminal shows vitest's live summary, and a log gets a line of progress at intervals. */
 export class ProgressReporter extends FileReporter {
+  #total = 0
   #finished = 0
   #failed = 0
   #timer: NodeJS.Timeout | undefined
 
   override onTestRunStart(files: readonly TestSpecification[]): void {
     super.onTestRunStart(files)
-    if (this.isTTY) return
-    this.#timer = setInterval(() => {
-      const failed = this.#failed === 0 ? '' : `, ${this.#failed} 未通过 failing`
-      this.log(`${formatDuration(performance.now())}  ${this.#finished}/${files.length} 个文件 files${failed}`)
-    }, progressMilliseconds).unref()
+    this.#total = files.length
+    if (!this.isTTY) this.#timer = setInterval(() => this.#printProgress(), progressMilliseconds).unref()
   }
 
   protected override printTestModule(module: TestModule): void {
     this.#finished += 1
-    if (process.env['LIVE'])
-      this.log('DONE', Math.round(performance.now() / 1000), Math.round(module.diagnostic().duration / 1000), module.relativeModuleId)
     if (module.state() !== 'failed') return
     this.#failed += 1
     this.log(`✗ [${module.project.name}] ${module.relativeModuleId}`)
@@ -38,9 +34,16 @@ export class ProgressReporter extends FileReporter {
     for (const { message } of module.errors()) this.log(`    ${message.split('\n')[0]}`)
     for (const test of module.children.allTests('failed'))
       this.log(`    ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n')[0]}`)
-    if (process.env['LIVE'])
-      for (const test of module.children.allTests('failed'))
-        this.log(test.result().errors?.[0]?.stack?.slice(0, 900), test.result().errors?.[0]?.diff?.slice(0, 700))
+  }
+
+  /** Vitest would count the tests outside the main paths as skipped. The runner prints its own count. */
+  override reportTestSummary(): void {
+    this.#printProgress()
+  }
+
+  #printProgress(): void {
+    const failed = this.#failed === 0 ? '' : `, ${this.#failed} 未通过 failing`
+    this.log(`${formatDuration(performance.now())}  ${this.#finished}/${this.#total} 个文件 files${failed}`)
   }
 
   override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {

@@ -81,8 +81,8 @@ async function runRecheckJob(): Promise<void> {
 }
 
 beforeAll(async () => {
-  testApp = await createTestApp(tree)
   setClock('2026-01-05T09:00:00+08:00')
+  testApp = await createTestApp(tree)
   for (const [actor, [role, at, name]] of Object.entries(posts))
     actors[actor as 'home'] = { who: await testApp.signIn(role, at, { name }), at: node(at) }
   const pair = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify'])
@@ -146,7 +146,7 @@ const inboundLetter = (name: string, more: object = {}) => ({
   ...more,
 })
 
-test('letters and receipts show the dates that the test vectors expect @main', async () => {
+test('letters and receipts show the dates that the test vectors expect', async () => {
   const committees: Record<string, string> = { 532530: '甲镇党委', 532501: '丁镇党委', 530602: '乙镇党委' }
   const letters = letterVectors.map(({ issuedOn, to, wanted, bornOn, gives }) => ({
     day: issuedOn,
@@ -190,7 +190,8 @@ test('letters and receipts show the dates that the test vectors expect @main', a
 }, 120_000)
 
 describe('inside the province', () => {
-  test('each step creates a task, and the home branch changes only when the new branch confirms arrival', async () => {
+  test('each step creates a task, and the home branch changes only when the new branch confirms arrival @main', async () => {
+    await setDay('2026-10-12')
     const { branch, sender, receiver, home } = actors
     const member = await createMember('白世志', { ethnicity: '16' })
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
