@@ -25,7 +25,7 @@ const unit: Options = {
   hookTimeout: 300_000,
   // Test files share their imports, because loading the app for each file is slow. Each file still starts on an empty database.
   isolate: false,
-  // Tests often wait for PostgreSQL, so two workers would leave two cores partly idle.
+  // Tests often wait for PostgreSQL or a page, so two workers would leave two cores partly idle.
   maxWorkers: 3,
 }
 
@@ -65,8 +65,6 @@ const inBrowser: Options = {
   globalSetup: ['./web/e2e/demo.setup.ts'],
   setupFiles: [setup('resolveCache'), setup('watchdog'), './web/e2e/waitForDemo.setup.ts', setup('clock')],
   testTimeout: 600_000,
-  // A story keeps several processes busy, so a third worker would only add polling.
-  maxWorkers: 2,
   sequence: { groupOrder: 1 },
   // Print the whole list when it should have been empty.
   chaiConfig: { truncateThreshold: 0 },
@@ -74,7 +72,7 @@ const inBrowser: Options = {
   retry: process.env['CI'] === 'true' ? 1 : 0,
 }
 
-const withoutDemo: Options = { ...inBrowser, globalSetup: [], setupFiles: [setup('watchdog'), setup('clock')] }
+const withoutDemo: Options = { ...inBrowser, maxWorkers: 2, globalSetup: [], setupFiles: [setup('watchdog'), setup('clock')] }
 
 const project = (name: string, options: Options, include: string[], exclude: string[] = []): TestProjectInlineConfiguration => ({
   // Vite warns about each source map of a package that ships without its sources.
@@ -107,7 +105,7 @@ export default defineConfig({
       project('package', { testTimeout: 1_200_000, hookTimeout: 600_000 }, [packageTest]),
 
       // These repeat files of the projects above.
-      project('browser-smoke', { ...inBrowser, maxWorkers: unit.maxWorkers, sequence: {} }, ['web/e2e/*.smoke.test.ts']),
+      project('browser-smoke', { ...inBrowser, sequence: {} }, ['web/e2e/*.smoke.test.ts']),
       project('main', mainPathsAt(defaultStart), mainPathTests),
       project('january', mainPathsAt(calendarStarts.january), mainPathTests),
       project('midnight', mainPathsAt(calendarStarts.midnight), midnightTests),

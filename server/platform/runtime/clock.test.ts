@@ -44,6 +44,7 @@ test('Node, SQL and column defaults all follow a clock set to a leap day', async
   }
   expect(new Date(0).toISOString(), 'an explicit date is not shifted').toBe('1970-01-01T00:00:00.000Z')
   expect(new Date(0)).toBeInstanceOf(Date)
+  expect(Object.keys(Date), 'fake timers copy enumerable properties').toEqual([])
 })
 
 test('an error response has the app’s time in its Date header', async () => {

@@ -17,7 +17,9 @@ export const dateAhead = (real: DateConstructor, milliseconds: () => number): Da
     if (new.target === undefined) return new real(readTime()).toString()
     return Reflect.construct(real, args.length === 0 ? [readTime()] : args, new.target === Date ? real : new.target)
   }
-  return Object.assign(Date, { prototype: real.prototype, parse: real.parse, UTC: real.UTC, now: readTime }) as unknown as DateConstructor
+  // As on the real one, these are not enumerable: fake timers would copy `now` over their own.
+  const properties = { ...Object.getOwnPropertyDescriptors(real), now: { value: readTime, writable: true, configurable: true } }
+  return Object.defineProperties(Date, properties) as unknown as DateConstructor
 }
 
 /** How far the app's clock is ahead of the real time, in milliseconds. */
