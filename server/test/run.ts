@@ -23,6 +23,8 @@ const usage = `npm test [-- MODE] [--list] [FILTER…]
 FILTER              only the test files whose path contains it, without the static checks`
 
 const browserProjects = ['browser', 'province', 'video']
+/** These repeat the main paths at other times. */
+const calendarProjects = ['january', 'midnight']
 const allProjects = ['pure', 'server', 'component', 'slow', 'office', ...browserProjects]
 
 /** The projects of vitest.config.ts that each mode runs. A mode with checks runs them, and the static tests, first. */
@@ -30,7 +32,7 @@ const modes: Record<string, { projects: string[]; checks?: StaticCheck[] }> = {
   '': { projects: ['pure', 'main', 'browser-smoke'], checks: quickChecks },
   '--changed': { projects: allProjects, checks: quickChecks },
   '--all': {
-    projects: [...allProjects, 'january', 'midnight', ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])],
+    projects: [...allProjects, ...calendarProjects, ...(process.env['SMOKE_DATABASE_URL'] ? ['smoke'] : [])],
     checks: allChecks,
   },
   '--static': { projects: [], checks: allChecks },
@@ -134,7 +136,8 @@ const selection = await selectTests()
 const checks = filters.length === 0 ? mode.checks : undefined
 if (args.includes('--list')) {
   const gates = checks === undefined ? [] : await listTestFiles({ projects: gateProjects })
-  exitWith(0, [...gates, ...(await listTestFiles(selection))].sort().join('\n'))
+  const projects = selection.projects.filter((name) => !calendarProjects.includes(name))
+  exitWith(0, [...gates, ...(await listTestFiles({ ...selection, projects }))].sort().join('\n'))
 }
 
 const phases = new Phases()

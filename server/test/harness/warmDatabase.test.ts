@@ -43,12 +43,13 @@ describe.runIf(inject('keepsDatabases'))('the next test', () => {
     await expect(first.inside((ctx) => ctx.query(sql`select`))).rejects.toThrow('Cannot use a pool')
   })
 
-  test('gets the same connections', async () => {
+  test('gets the same connections, also after a second close', async () => {
     const readProcessId = async () => {
       const database = await borrowDatabase(createTestDatabase)
       const pool = database.openPool(database.url, 'jobs', 1)
       const row = await transact(pool, (ctx) => ctx.get(sql`select pg_backend_pid()`))
       await pool.end()
+      await database.close()
       await database.close()
       return row
     }

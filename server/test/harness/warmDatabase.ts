@@ -2,6 +2,7 @@
  * One database for each worker, emptied between test apps, so that its connections keep their catalogue caches and plans. Rows are
  * deleted, because `truncate` would invalidate the plans. A database is replaced if it can no longer pass for a new one.
  */
+import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
 import { openPool, type Pool } from '#platform'
 import { syncDatabaseClock, type TestDatabase } from './database.ts'
@@ -74,15 +75,17 @@ class WarmDatabase {
       // Work that a closed app left behind must not reach the next test's rows. The message is the driver's.
       connect: () => (isEnded ? Promise.reject(new Error('Cannot use a pool after calling end on the pool')) : kept.pool.connect()),
       async end() {
-        if (!isEnded) kept.isInUse = false
+        if (isEnded) return
         isEnded = true
+        while (kept.pool.load().idle < kept.pool.load().total) await pause(10)
+        kept.isInUse = false
       },
     }
   }
 
   /** Restores the rows of a new database. @returns false if that would not be enough */
   async restore(): Promise<boolean> {
-    if (this.#pools.some(({ pool, isInUse }) => isInUse || pool.load().idle < pool.load().total)) return false
+    if (this.#pools.some(({ isInUse }) => isInUse)) return false
     const { rows } = await this.#client.query<{ bytes: string; connections: string }>(`
       select (select sum(pg_relation_size(oid)) from (${usedTables}) t) as bytes,
         (select count(*) from pg_stat_activity where datname = current_database() and state <> 'idle') as connections`)
@@ -113,10 +116,13 @@ export async function borrowDatabase(create: () => Promise<TestDatabase>): Promi
   idle = undefined
   if (taken !== undefined) await syncDatabaseClock(taken.database.url)
   const warm = taken ?? (await new WarmDatabase(await create()).save())
+  let isClosed = false
   return {
     url: warm.database.url,
     openPool: warm.openPool,
     async close() {
+      if (isClosed) return
+      isClosed = true
       // Restoring fails if the test has ended the database's connections.
       const isReusable = idle === undefined && (await warm.restore().catch(() => false))
       if (isReusable && idle === undefined) idle = warm

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 const importOf = (name: string, path: string) => `import { ${name} } from '${new URL(path, import.meta.url).href}';`
 
-function run(files: Record<string, string>, deadline?: number) {
+function run(files: Record<string, string>, deadline?: number, isQuiet = false) {
   const cwd = mkdtempSync(join(tmpdir(), 'yigongli-runner-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   mkdirSync(join(cwd, 'web/e2e'), { recursive: true })
@@ -20,11 +20,11 @@ function run(files: Record<string, string>, deadline?: number) {
     join(cwd, 'run.mjs'),
     `${importOf('runTests', './runTests.ts')} ${importOf('Tally', './tally.ts')}
     const tally = new Tally()
-    await runTests({ projects: ['p'], deadline: ${deadline} }, tally)
+    await runTests({ projects: ['p'], deadline: ${deadline}, isQuiet: ${isQuiet} }, tally)
     console.log('SUMMARY', tally.format())`,
   )
   const { stdout, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, env: {}, encoding: 'utf8', timeout: 100_000 })
-  return { summary: stdout.split('SUMMARY')[1] ?? stderr, stderr }
+  return { summary: stdout.split('SUMMARY')[1] ?? stderr, stdout, stderr }
 }
 
 test('the last lines name retried, skipped and failed tests, and files that do not load', () => {
@@ -35,6 +35,14 @@ test('the last lines name retried, skipped and failed tests, and files that do n
   expect(summary).toMatch(/only on retry:\n.*flaky.*\n\n.*Skipped:\n.*left out\n/)
   expect(summary).toContain('does not load')
   expect(summary).toMatch(/\n1 passed, 2 failed, 1 skipped\n$/)
+})
+
+test('a quiet run prints its progress, and the output of only the tests that fail', () => {
+  const printing = (word: string, value: number) => `test('t', () => { console.log('${word}'); expect(1).toBe(${value}) })`
+  const { stdout, summary } = run({ good: printing('hidden', 1), bad: printing('shown', 2) }, undefined, true)
+  expect(stdout).toMatch(/shown.*✗ \[p\] bad.test.mjs.*2\/2 个文件 files, 1 未通过/s)
+  expect(stdout).not.toMatch(/hidden|good\.test/)
+  expect(summary).toMatch(/\n1 passed, 1 failed\n$/)
 })
 
 test('a test that waits or loops for ever fails, and the next file runs', () => {

@@ -101,5 +101,5 @@ export async function listTestFiles({ projects, filters }: RunOptions): Promise<
   if (projects.length === 0) return []
   const vitest = await createVitest('test', { watch: false, project: projects })
   const files = await vitest.globTestSpecifications(filters).finally(() => vitest.close())
-  return [...new Set(files.map(({ moduleId }) => relative('.', moduleId)))].sort()
+  return files.map(({ moduleId }) => relative('.', moduleId)).sort()
 }

@@ -25,6 +25,14 @@ test('--all runs every test file once, except the one that needs the npm registr
   expect(listed.trim().split('\n')).toEqual(allTests.filter((path) => path !== 'deploy/package.test.ts'))
 })
 
+test('plain npm test runs the main paths and one story, and a filter reaches the other files', () => {
+  const list = (...filters: string[]) =>
+    execFileSync(process.execPath, ['server/test/run.ts', '--list', ...filters], { cwd: root, env: {}, encoding: 'utf8' }).split('\n')
+  const [main, other] = ['dues', 'summary'].map((name) => `server/modules/membership/dues/${name}.test.ts`)
+  expect(list().filter((path) => /modules\/membership\/dues|e2e/.test(path))).toEqual([main, 'web/e2e/story.smoke.test.ts'])
+  expect(list('membership/dues')).toEqual(expect.arrayContaining([main, other]))
+})
+
 test.each([
   ['web/console/directory/holidays/ScheduleForm.tsx', ['e2e/holidays', 'e2e/navigation'], ['holidays/holidays', 'e2e/media']],
   ['web/console/command/incidents/InstructionsPage.tsx', ['e2e/command'], ['e2e/holidays']],
@@ -86,9 +94,14 @@ test('a commit after --changed without an equals sign is refused', () => {
 
 test('API tests come first, then affected stories, and the seed orders the others', () => {
   const stories = Array.from({ length: 9 }, (_, n) => ({ moduleId: `/web/e2e/${n}.test.ts`, project: { name: 'browser' } }))
-  const files = [...stories, { moduleId: import.meta.filename, project: { name: 'server' } }]
-  const order = (seed: string) => sortTestFiles(files, { seed, affected: ['/web/e2e/7.test.ts'] }).map(({ moduleId }) => moduleId)
-  expect(order('a').slice(0, 2)).toEqual([import.meta.filename, '/web/e2e/7.test.ts'])
+  const affected = join(root, 'web/e2e/holidays.test.ts')
+  const files = [
+    ...stories,
+    { moduleId: affected, project: { name: 'browser' } },
+    { moduleId: import.meta.filename, project: { name: 'server' } },
+  ]
+  const order = (seed: string) => sortTestFiles(files, { seed, affected: [affected] }).map(({ moduleId }) => moduleId)
+  expect(order('a').slice(0, 2)).toEqual([import.meta.filename, affected])
   expect(order('a')).toEqual(order('a'))
   expect(order('a')).not.toEqual(order('b'))
 })

@@ -41,7 +41,7 @@ function sizeOf(path: string): number {
   return [path, ...steps.map(([, step = '']) => join(path, '..', step))].reduce((sum, file) => sum + statSync(file).size, 0)
 }
 
-/** Sorts API tests first, then affected stories, then the others. Without priorities, larger files of a project start first. */
+/** Sorts API tests first, then affected stories, then the others in shuffled order. Larger files start first, so that no core idles at the end. */
 export function sortTestFiles<File extends { moduleId: string; project: { name: string } }>(
   files: readonly File[],
   priorities?: Priorities,
@@ -49,8 +49,9 @@ export function sortTestFiles<File extends { moduleId: string; project: { name: 
   const keyOf = ({ moduleId, project }: File): [group: number, project: number, place: number] => {
     const rank = projectOrder.indexOf(project.name)
     if (priorities === undefined || !isStory(moduleId)) return [0, rank, -sizeOf(moduleId)]
+    if (priorities.affected.includes(moduleId)) return [1, rank, -sizeOf(moduleId)]
     const place = hash('sha256', `${priorities.seed} ${moduleId.split('/').at(-1)}`, 'buffer').readUInt32BE()
-    return [priorities.affected.includes(moduleId) ? 1 : 2, rank, place]
+    return [2, rank, place]
   }
   return files
     .map((file) => ({ file, key: keyOf(file) }))
