@@ -83,6 +83,7 @@ async function runNpm(args) {
   let stopSignal
   const stop = (signal) => {
     stopSignal = signal
+    progress.show(() => '正在停止，等待 npm 退出 / stopping, waiting for npm')
     // In a terminal, Ctrl-C reaches npm directly.
     if (signal !== 'SIGINT' || !process.stdin.isTTY) npm.kill(signal)
   }

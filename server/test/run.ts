@@ -1,5 +1,7 @@
 /** `npm test`: runs the static checks, and then the tests if those pass. The last line is `N passed, N failed`. */
 import { join } from 'node:path'
+import { z } from 'zod'
+import { defaultStart, workingDay } from './harness/testClock.ts'
 import { createTestSelector } from './runner/affected.ts'
 import { matchFilter } from './runner/filters.ts'
 import { listChangedFiles, readRecentChanges } from './runner/git.ts'
@@ -59,6 +61,9 @@ const [modeName = '', value] = args
 if (args.includes('--help') || args.includes('-h')) exitWith(0, usage)
 const mode = modes[modeName] ?? exitWith(2, `无法识别 / unknown mode: ${modeName}\n\n${usage}`)
 if (value !== undefined && modeName !== '--changed') exitWith(2, `${modeName} 不带参数 / ${modeName} takes no value\n\n${usage}`)
+// `Date` would read 86400 as a year, and 30 February as a day in March.
+if (!/^\+\d+$/.test(defaultStart) && !z.iso.date().safeParse(defaultStart.slice(0, 10)).success)
+  exitWith(2, `CLOCK 应为时刻或 +秒数 / CLOCK must be a moment such as ${workingDay}, or +seconds: ${defaultStart}`)
 const since = value ?? 'HEAD'
 // As vitest's own command does.
 Object.assign(process.env, { VITEST: 'true', NODE_ENV: process.env['NODE_ENV'] ?? 'test' })

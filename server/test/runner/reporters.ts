@@ -1,5 +1,6 @@
 /** What a run prints while it works. */
 import { DefaultReporter, type TestModule, type TestSpecification } from 'vitest/node'
+import { ProgressLine } from '../../../bin/progressLine.mjs'
 import { formatDuration } from './timings.ts'
 
 /** Lists every file. */
@@ -10,44 +11,45 @@ export class FileReporter extends DefaultReporter {
   }
 }
 
-const progressMilliseconds = process.env['CI'] === 'true' ? 60_000 : 15_000
-
-/** Lists only the files that fail. A terminal shows vitest's live summary, and a log gets a line of progress at intervals. */
+/** Shows a progress line, and lists only the files that fail. Vitest's own summaries would count the tests outside the main paths as skipped. */
 export class ProgressReporter extends FileReporter {
+  readonly #progress = new ProgressLine()
   #total = 0
   #finished = 0
   #failed = 0
-  #timer: NodeJS.Timeout | undefined
+
+  constructor() {
+    super({ silent: 'passed-only', summary: false, isTTY: false })
+  }
 
   override onTestRunStart(files: readonly TestSpecification[]): void {
     super.onTestRunStart(files)
     this.#total = files.length
-    if (!this.isTTY) this.#timer = setInterval(() => this.#printProgress(), progressMilliseconds).unref()
+    this.#progress.show(() => this.#describeProgress())
   }
 
   protected override printTestModule(module: TestModule): void {
     this.#finished += 1
     if (module.state() !== 'failed') return
     this.#failed += 1
-    this.log(`✗ [${module.project.name}] ${module.relativeModuleId}`)
+    this.#progress.print(`✗ [${module.project.name}] ${module.relativeModuleId}`)
     // The details follow at the end of the run.
-    for (const { message } of module.errors()) this.log(`    ${message.split('\n')[0]}`)
+    for (const { message } of module.errors()) this.#progress.print(`    ${message.split('\n')[0]}`)
     for (const test of module.children.allTests('failed'))
-      this.log(`    ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n')[0]}`)
+      this.#progress.print(`    ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n')[0]}`)
   }
 
-  /** Vitest would count the tests outside the main paths as skipped. The runner prints its own count. */
   override reportTestSummary(): void {
-    this.#printProgress()
+    this.log(`${this.#failed === 0 ? '✓' : '✗'} ${this.#describeProgress()}`)
   }
 
-  #printProgress(): void {
+  #describeProgress(): string {
     const failed = this.#failed === 0 ? '' : `, ${this.#failed} 未通过 failing`
-    this.log(`${formatDuration(performance.now())}  ${this.#finished}/${this.#total} 个文件 files${failed}`)
+    return `${formatDuration(performance.now())}  ${this.#finished}/${this.#total} 个文件 files${failed}`
   }
 
   override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {
-    clearInterval(this.#timer)
+    this.#progress.hide()
     super.onTestRunEnd(...result)
   }
 }

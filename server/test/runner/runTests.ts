@@ -51,7 +51,7 @@ export async function runTests(
     watch: false,
     project: projects,
     reporters: [
-      isQuiet ? new ProgressReporter({ silent: 'passed-only' }) : new FileReporter(),
+      isQuiet ? new ProgressReporter() : new FileReporter(),
       {
         onTestModuleQueued({ project }) {
           onFileStart?.(project.name)

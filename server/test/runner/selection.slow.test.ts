@@ -92,6 +92,11 @@ test('a commit after --changed without an equals sign is refused', () => {
   expect([status, String(stdout)]).toEqual([2, expect.stringContaining('--changed=HEAD~1')])
 })
 
+test.each(['86400', '2027-02-30T10:00:00+08:00'])('CLOCK=%s is refused with an example', (CLOCK) => {
+  const { status, stdout } = spawnSync(process.execPath, ['server/test/run.ts', '--list'], { cwd: root, env: { CLOCK } })
+  expect([status, String(stdout)]).toEqual([2, expect.stringContaining('must be a moment such as')])
+})
+
 test('API tests come first, then affected stories, and the seed orders the others', () => {
   const stories = Array.from({ length: 9 }, (_, n) => ({ moduleId: `/web/e2e/${n}.test.ts`, project: { name: 'browser' } }))
   const affected = join(root, 'web/e2e/holidays.test.ts')

@@ -32,7 +32,7 @@ const lines = globSync(['{server,web}/**/*.test.{ts,tsx}', '{server/test/{driver
 test.each([
   ['resetClock()', /setClock\((undefined|process\.env)/],
   ['platform.today()', /\bcurrent_date\b/],
-  ['platform.now(), or pg_catalog.now() for the real time', /(sql`|\b(select|update|values|where|and) ).*[ (]now\(\)/],
+  ['platform.now(), or pg_catalog.now() for the real time', /(sql`|\b(select|update|values|where|and)\b).*[ (]now\(\)/],
 ])('tests use %s', (_remedy, realClock) => {
   expect(lines.filter(({ text }) => realClock.test(text)).map(({ place }) => place)).toEqual([])
 })
