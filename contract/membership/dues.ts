@@ -5,6 +5,7 @@ import { operation } from '../operation.ts'
 import { Year } from '../party-life/reviews.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Month, Sentence } from '../schemas.ts'
+import { clerkErrors, ledgerAccess, ledgerPath } from './ledgerAccess.ts'
 
 export const categories = vocabulary(duesCategories)
 
@@ -239,15 +240,6 @@ export const payForTest = operation({
   returns: z.object({ message: z.string(), signature: z.string() }),
   fails: ['NOT_FOUND'],
 })
-
-const own = ['own'] as const
-const ledgerAccess = {
-  may: 'keep:dues',
-  within: 'organisationId',
-  expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own, BRANCH_SECRETARY: own, RECORDER: own },
-} as const
-const ledgerPath = '/organisations/:organisationId/dues' as const
-const clerkErrors = ['NOT_THE_CLERK', 'KIND_NOT_APPLICABLE'] as const
 
 export const getBook = operation({
   id: 'dues.getBook',
