@@ -107,7 +107,8 @@ export default defineConfig({
       // These repeat files of the projects above.
       project('browser-smoke', { ...inBrowser, sequence: {} }, ['web/e2e/*.smoke.test.ts']),
       project('main', mainPathsAt(defaultStart), mainPathTests),
-      project('january', mainPathsAt(calendarStarts.january), mainPathTests),
+      // There it is still 2 January, which shows code that takes the machine's date for China's.
+      project('january', { ...mainPathsAt(calendarStarts.january), env: { TZ: 'America/Los_Angeles' } }, mainPathTests),
       project('midnight', mainPathsAt(calendarStarts.midnight), midnightTests),
       project('smoke', onServer, ['server/**/*.smoke.test.ts', 'server/test/{upgrade,schema}/*.test.ts']),
       project('janus', { ...withoutDemo, env: { ENGINE: 'janus' } }, withSuffix('realtime')),

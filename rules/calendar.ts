@@ -2,13 +2,13 @@
  * The calendar of a county: working days, holidays, lunar dates, local holidays of autonomous areas, and market days. Published years
  * follow the State Council's notice. Other years use the statutory holidays and are marked provisional.
  */
-import calendar from 'chinese-days'
 import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
+import { gregorianDayOf, listDaysOff, lunarDateOf, qingmingOf } from './chineseDays.ts'
 import { addDays, countDaysInclusive } from './dates.ts'
 import { enteredSchedules } from './enteredSchedules.ts'
 import type { LocalizedText } from './rule.ts'
-import { calendarChanges, changeOn, holidaySchedules, isPublished, noonOf, noticeOn } from './workdays.ts'
+import { calendarChanges, changeOn, holidaySchedules, isPublished, noticeOn } from './workdays.ts'
 
 export interface CalendarDay {
   day: string
@@ -118,8 +118,7 @@ export function calendarEdition(): unknown {
   dropStaleCaches()
   if (notices === undefined) {
     notices = []
-    for (let year = 2025; isYearPublished(String(year)); year += 1)
-      notices.push(calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), true))
+    for (let year = 2025; isYearPublished(String(year)); year += 1) notices.push(listDaysOff(String(year), { withWeekends: true }))
   }
   return [notices, data, calendarChanges, holidaySchedules()]
 }
@@ -139,7 +138,7 @@ function dayAt(day: string, local: readonly Holiday[], market: Market | null): C
 const nationalDays = new Map<string, Omit<CalendarDay, 'market'>>()
 
 function nationalDay(day: string): Omit<CalendarDay, 'market'> {
-  const lunar = calendar.getLunarDate(day)
+  const lunar = lunarDateOf(day)
   const weekday = ((new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7) + 1
   const published = isYearPublished(day.slice(0, 4))
   const national = published ? publishedHoliday(day) : statutoryHolidayOn(day)
@@ -185,9 +184,9 @@ function firstDay(entry: HolidayEntry, year: string): string | undefined {
   const announced = 'announced' in entry ? entry.announced?.find((day) => day.startsWith(year)) : undefined
   if (announced !== undefined) return announced
   if ('solar' in entry && entry.solar !== undefined) return `${year}-${entry.solar}`
-  if ('term' in entry && entry.term !== undefined) return calendar.getSolarTermDate(Number(year), 4, 'pure_brightness')
+  if ('term' in entry && entry.term !== undefined) return qingmingOf(Number(year))
   if (!('lunar' in entry) || entry.lunar === undefined) return undefined
-  const { date } = calendar.getSolarDateFromLunar(`${year}-${entry.lunar}`)
+  const date = gregorianDayOf(`${year}-${entry.lunar}`)
   return 'before' in entry && entry.before !== undefined ? addDays(date, -entry.before) : date
 }
 
@@ -243,7 +242,7 @@ function localHolidays(county: string, from: string, until: string): Map<string,
 /** Returns the date of 春节 (lunar New Year) in a Gregorian year. It falls between 21 January and 21 February. */
 export function springFestival(year: number): string {
   for (let day = `${year}-01-20`; day <= `${year}-02-22`; day = addDays(day, 1)) {
-    const { lunarMon, lunarDay, isLeap } = calendar.getLunarDate(day)
+    const { lunarMon, lunarDay, isLeap } = lunarDateOf(day)
     if (lunarMon === 1 && lunarDay === 1 && !isLeap) return day
   }
   throw new RangeError(`no first lunar month in ${year}`)

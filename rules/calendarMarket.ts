@@ -1,5 +1,5 @@
 /** Market days 街天. A town schedules them by the last digit of the lunar or Gregorian date, by earthly branch, or at a fixed interval. */
-import calendar from 'chinese-days'
+import { lunarDateOf } from './chineseDays.ts'
 import { countDaysInclusive } from './dates.ts'
 import type { LocalizedText } from './rule.ts'
 
@@ -19,7 +19,7 @@ const numerals = '十一二三四五六七八九'
 export function isMarketDay(day: string, market: Market): boolean {
   switch (market.by) {
     case 'LUNAR_TEN':
-      return market.ends.includes(calendar.getLunarDate(day).lunarDay % 10)
+      return market.ends.includes(lunarDateOf(day).lunarDay % 10)
     case 'SOLAR_TEN':
       return market.ends.includes(Number(day.slice(8)) % 10)
     case 'BRANCH':

@@ -2,10 +2,10 @@
  * The State Council's annual holiday notices and later changes. To count working days, use calendar.ts, which also covers unpublished
  * years.
  */
-import calendar from 'chinese-days'
 import changes from './calendarChanges.json' with { type: 'json' }
 import data from './calendarDays.json' with { type: 'json' }
 import bundled from './calendarSchedules.json' with { type: 'json' }
+import { getDayDetail, listDaysOff } from './chineseDays.ts'
 import { enteredSchedules, type HolidaySchedule } from './enteredSchedules.ts'
 
 /** The schedules that take precedence over the `chinese-days` library, which ends with 2026. An entered year replaces the bundled one. */
@@ -46,17 +46,13 @@ export function noticeOn(day: string): { work: boolean; name: { zh: string; en: 
     if (name !== undefined) return { work: false, name: { zh: name, en: data.national.days.find(({ zh }) => zh === name)?.en ?? name } }
   }
   if (scheduleOf(day) !== undefined) return undefined
-  const { work, name } = calendar.getDayDetail(day)
+  const { work, name } = getDayDetail(day)
   const [en = '', zh] = name.split(',')
   return zh === undefined ? undefined : { work, name: { zh, en } }
 }
 
-/** Returns local noon. The library reads a `Date` in the device's time zone, so this gives the same day in every zone. */
-export const noonOf = (day: string) => new Date(`${day}T12:00:00`)
-
 /** Returns whether the holiday notice for the day's year is known. If not, deadlines are marked provisional. */
 export function isPublished(day: string): boolean {
   if (scheduleOf(day) !== undefined) return true
-  const year = day.slice(0, 4)
-  return calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), false).length > 0
+  return listDaysOff(day.slice(0, 4), { withWeekends: false }).length > 0
 }
