@@ -5,8 +5,10 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { listKnowledgeDocuments } from '#contract/administration/knowledge'
 import type { Role } from '#contract/roles'
+import { layoutOf } from './navigation/layouts.ts'
 import { listMenuPages } from './navigation/menu.ts'
 import { stubResponse } from './navigation/stubResponse.ts'
+import { findTraits } from './navigation/traits.ts'
 import { listDistinctUsers, type User } from './navigation/users.ts'
 import { type MenuResult, MenuWalk } from './navigation/walk.ts'
 import { createTestSite, goToConsolePage, type TestSite } from './testSite.ts'
@@ -49,10 +51,13 @@ test('no menu entry of a demo role is blank, refused or empty', { timeout }, asy
   await annotate(`${users.length} users, ${checked.size} pages, ${visits} visits, ${replays} replays`)
 })
 
-test('a page that throws is reported', async () => {
+test('a page that throws is reported with its error', async () => {
   const user = getUser('BRANCH_SECRETARY')
   stubResponse(site, { user, operation: listKnowledgeDocuments, status: 200, body: { items: [null], next: null } })
-  expect((await checkKnowledgePage(new MenuWalk(site), user)).faults).toContain(`${user.name} /knowledge: blank`)
+  expect((await checkKnowledgePage(new MenuWalk(site), user)).faults).toEqual([
+    expect.stringContaining('/knowledge: TypeError: Cannot read properties of null'),
+    `${user.name} (BRANCH_SECRETARY) /knowledge: crashed`,
+  ])
 })
 
 test.each([
@@ -64,7 +69,27 @@ test.each([
   expect(await checkKnowledgePage(walk, getUser('BRANCH_SECRETARY'))).toEqual({ visited: ['/knowledge'], replayed: [], faults: [] })
   expect(await checkKnowledgePage(walk, user)).toEqual({ visited: [], replayed: ['/knowledge'], faults: [] })
   stubResponse(site, { user, operation: listKnowledgeDocuments, status, body })
-  expect((await checkKnowledgePage(walk, user)).faults).toContain(`${user.name} /knowledge: ${state}`)
+  expect((await checkKnowledgePage(walk, user)).faults).toContain(`${user.name} (RECORDER) /knowledge: ${state}`)
+})
+
+test.each([
+  ["useSession().post?.role === 'RECORDER' && <Hint />", true],
+  ['const { role } = post', true],
+  ["may('decide:review') && <Decision />", true],
+  ["holds(post.role, 'decide:review', true)", true],
+  ['holds(post.role, permission)', true],
+  ["holds(post.role, 'read:organisation')", false],
+  ['<p role="alert">{post.organisationName}</p>', false],
+  ['seats.map(({ role }) => role)', false],
+])('the code %s gives a recorder another layout than a secretary: %s', (source, differs) => {
+  const [secretary, recorder] = [getUser('BRANCH_SECRETARY').post, getUser('RECORDER').post]
+  expect(findTraits(source).some((trait) => String(trait(secretary)) !== String(trait(recorder)))).toBe(differs)
+})
+
+test('a check in a file that a page imports gives the page another layout', async () => {
+  const [secretary, recorder] = [getUser('BRANCH_SECRETARY'), getUser('RECORDER')]
+  const page = listMenuPages(recorder.post).find(({ id }) => id === 'reviews') ?? expect.unreachable()
+  expect(await layoutOf(page, recorder)).not.toBe(await layoutOf(page, secretary))
 })
 
 test('an old address redirects with its query, and the big screen opens from the menu', async () => {

@@ -13,7 +13,7 @@ export interface MenuPage {
   id: PageId
   /** Below `/console`, with the query, and with `:scope` for the organisation. */
   path: string
-  /** The position of its group in the menu. Undefined for a page that is opened by a tab. */
+  /** The position of its group in the menu. Undefined for a page that is opened by a tab or from the header. */
   group: number | undefined
   /** The paths of its entry's tabs. */
   tabs: string[]
@@ -28,22 +28,22 @@ const hooks = registerHooks({
 })
 registerFeatures((await import('../../console/features.ts').finally(() => hooks.deregister())).features)
 
-/** Lists the groups of the side menu, as `useMenu` and `SideMenu` do. */
+/** Lists the groups of the menu, as `useMenu` does. The last, for the user's account, has no icon and is not in the side menu. */
 export function listMenuGroups(post: Post): MenuGroup[] {
   const may = (permission: Permission): boolean =>
     holds(post.role, permission, true) && (!permission.endsWith(':installation') || post.atTop === true)
   const pages = pagesFor(may, post.organisationKind).filter((id) => getPage(id).notInMenuIf?.(post) !== true)
-  return buildMenu(pages, audienceOf(post)).filter(({ icon }) => icon !== undefined)
+  return buildMenu(pages, audienceOf(post))
 }
 
 /** Lists each entry, followed by its further tabs. The big screen is left out, because it is a separate app. */
 export function listMenuPages(post: Post): MenuPage[] {
-  const pages = listMenuGroups(post).flatMap(({ entries }, group) =>
+  const pages = listMenuGroups(post).flatMap(({ entries, icon }, group) =>
     entries.flatMap((entry): MenuPage[] => {
       const [first, ...others] = entry.pages
       const tabs = others.length === 0 ? [] : entry.pages.map((id) => pathOf(id, ':scope'))
       return [
-        { id: first, path: entryPath(entry, ':scope'), group, tabs },
+        { id: first, path: entryPath(entry, ':scope'), group: icon === undefined ? undefined : group, tabs },
         ...others.map((id) => ({ id, path: pathOf(id, ':scope'), group: undefined, tabs })),
       ]
     }),

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 
-type PageState = 'loading' | 'refused' | 'blank' | 'empty' | 'filled'
+type PageState = 'loading' | 'crashed' | 'refused' | 'blank' | 'empty' | 'filled'
 
 /** Pages that open on the work that waits for this user, on a search field, or on a file to upload. */
 const inboxes = ['', 'cases', 'reports', 'sessions', 'counter', 'post-batches', 'posts', 'posts-people', 'imports', 'o-national']
@@ -14,13 +14,14 @@ export const pageNameOf = (path: string): string =>
     .replace(/^o\/[:\w-]+/, 'o')
     .replaceAll(/\W/g, '-')
 
-/** @param path below `/console` */
-export const mayBeEmpty = (path: string): boolean => inboxes.includes(pageNameOf(path))
+/** The pages of a user's own account may be empty too. @param path below `/console` */
+export const mayBeEmpty = (path: string): boolean => inboxes.includes(pageNameOf(path)) || path.startsWith('/me/')
 
 /** Runs in the browser. A page with a table row, a chart or a form is not empty, even if one of its sections is. */
 function readPageState(): PageState {
   const has = (selector: string): boolean => document.querySelector(`#main :is(${selector})`) !== null
   const text = [...document.querySelectorAll('#main .selected > :not(header)')].map((part) => part.textContent).join('')
+  if (document.querySelector('[data-state=unexpected]') !== null) return 'crashed'
   if (has('[data-state=loading]')) return 'loading'
   if (has('[data-state=error]') || /无权|页面不存在/.test(text)) return 'refused'
   if (text.trim() === '') return 'blank'
@@ -35,9 +36,12 @@ export function watchPage(page: Page, onFault: (fault: string) => void): () => P
   page.on('requestfailed', (request) => pending.delete(request))
   page.on('response', (response) => {
     pending.delete(response.request())
-    if (response.status() === 403 || response.status() >= 500) onFault(`${response.status()} from ${response.url()}`)
+    if ([400, 403].includes(response.status()) || response.status() >= 500) onFault(`${response.status()} from ${response.url()}`)
   })
   page.on('pageerror', ({ message }) => onFault(message))
+  // React logs an error that a boundary has caught, and does not throw it.
+  let lastLoggedError = ''
+  page.on('console', (message) => message.type() === 'error' && (lastLoggedError = message.text().split('\n', 2).join('')))
   return async () => {
     let state: PageState = 'loading'
     let calmPolls = 0
@@ -48,6 +52,7 @@ export function watchPage(page: Page, onFault: (fault: string) => void): () => P
       return calmPolls > (state === 'filled' ? 0 : 4)
     }
     await expect.poll(isSettled, { interval: 30, timeout: 60_000 }).toBe(true)
+    if ((state as PageState) === 'crashed') onFault(lastLoggedError)
     return state
   }
 }

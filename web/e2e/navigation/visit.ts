@@ -52,11 +52,12 @@ export async function openConsole(
   const { name, post } = user
   const page = await site.open('/console', { size: 'console' }, (device) => restoreSession(device, user))
   const pathOf = (href: string): string => href.replace(/.*\/console\/?/, '/').replace(post.organisationId, ':scope')
-  const report = (fault: string): void => onFault(`${name} ${pathOf(page.url())}: ${fault}`)
+  const report = (fault: string): void => onFault(`${name} (${post.role}) ${pathOf(page.url())}: ${fault}`)
   const settle = watchPage(page, report)
 
   await page.locator('.rail').waitFor()
-  const titles = listMenuGroups(post).map(({ entries }) => entries.map(({ title }) => title.zh).join('\n'))
+  const sideMenu = listMenuGroups(post).filter(({ icon }) => icon !== undefined)
+  const titles = sideMenu.map(({ entries }) => entries.map(({ title }) => title.zh).join('\n'))
   expect(await page.locator('.rail > ul > li').evaluateAll(readEntryTitles), `${name}'s menu`).toEqual(titles)
   expect(await page.evaluate(() => localStorage.getItem('yigongli.post')), `${name}'s post`).toBe(post.id)
 

@@ -45,7 +45,8 @@ export class MenuWalk {
         await this.#site.closePages()
         session = undefined
       } else {
-        this.#visitsByLayout.set(layoutOf(page, user), [...this.#listVisits(page, user), visit])
+        const layout = await layoutOf(page, user)
+        this.#visitsByLayout.set(layout, [...(this.#visitsByLayout.get(layout) ?? []), visit])
         queue.unshift(...innerTabsOf(page, visit))
       }
     }
@@ -59,7 +60,8 @@ export class MenuWalk {
     const queue = [...pages]
     const remaining: MenuPage[] = []
     for (const page of queue) {
-      const visit = await replayer.findMatchingVisit(this.#listVisits(page, user), mayBeEmpty(page.path))
+      const visits = this.#visitsByLayout.get(await layoutOf(page, user)) ?? []
+      const visit = await replayer.findMatchingVisit(visits, mayBeEmpty(page.path))
       if (visit === undefined) remaining.push(page)
       else {
         result.replayed.push(page.path)
@@ -67,9 +69,5 @@ export class MenuWalk {
       }
     }
     return remaining
-  }
-
-  #listVisits(page: MenuPage, user: User): Visit[] {
-    return this.#visitsByLayout.get(layoutOf(page, user)) ?? []
   }
 }
