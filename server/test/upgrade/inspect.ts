@@ -60,3 +60,27 @@ export async function summariseTables(url: string): Promise<Record<string, { row
   const tables = await query<{ table: string; rows: number; hash: string | null }>(url, selects.map(({ text }) => text).join(' union all '))
   return Object.fromEntries(tables.map(({ table, ...summary }) => [table, summary]))
 }
+
+/** Lists the columns of each table, quoted where SQL needs that. @param except tables, and columns as `schema.table.column` */
+export async function listColumns(url: string, except: readonly string[]): Promise<Record<string, string[]>> {
+  const rows = await query<{ table: string; columns: string[] }>(
+    url,
+    `select attrelid::regclass::text as table, array_agg(quote_ident(attname) order by attnum) as columns from pg_attribute
+     where attrelid in (select oid from ${ownTables}) and attnum > 0 and not attisdropped group by 1`,
+  )
+  return Object.fromEntries(
+    rows
+      .filter(({ table }) => !except.includes(table))
+      .map(({ table, columns }) => [table, columns.filter((column) => !except.includes(`${table}.${column}`))]),
+  )
+}
+
+/** Hashes these columns of every row. @returns the hashes by table */
+export async function hashRows(url: string, columnsByTable: Record<string, string[]>): Promise<Map<string, Set<string>>> {
+  const selects = Object.entries(columnsByTable).map(
+    ([table, columns]) =>
+      `select '${table}' as table, array(select hashtextextended(row(${columns.join()})::text, 0) from ${table}) as hashes`,
+  )
+  const tables = await query<{ table: string; hashes: string[] }>(url, selects.join(' union all '))
+  return new Map(tables.map(({ table, hashes }) => [table, new Set(hashes)]))
+}

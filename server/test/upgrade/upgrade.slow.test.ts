@@ -37,13 +37,16 @@ import { Person } from '../harness/person.ts'
 import { assertProjectionsConsistent } from '../harness/projectionConsistency.ts'
 import { listFilesContaining } from '../readers/folder.ts'
 import { type ExtranetFixture, type Fixture, readFixture, restoreFixture } from './fixture.ts'
-import { countRows, describeSchema, query, summariseTables } from './inspect.ts'
+import { countRows, describeSchema, hashRows, listColumns, query, summariseTables } from './inspect.ts'
 import { normalise, readResponse, type RecordedResponse } from './responses.ts'
 import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
 import { createDatabase } from '../harness/database.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSinceFormat1 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
+
+/** The tables, and the columns as `schema.table.column`, whose values an upgrade from format 4 may change. Give the reason for each. */
+const rewrittenSinceFormat4: string[] = []
 
 interface StartingPoint {
   name: string
@@ -166,6 +169,8 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
   let modules: readonly Module[]
   let dataDir: string
   let before: Awaited<ReturnType<typeof summariseTables>>
+  let keptColumns: Record<string, string[]>
+  let keptRows: Map<string, Set<string>>
 
   beforeAll(async () => {
     fixture = await readFixture(release, zone)
@@ -175,6 +180,9 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
     await createDatabase(inject('adminUrl'), database)
     await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
     before = await summariseTables(url)
+    if (format < 4) return
+    keptColumns = await listColumns(url, rewrittenSinceFormat4)
+    keptRows = await hashRows(url, keptColumns)
   })
 
   afterAll(async () => {
@@ -227,6 +235,16 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
       expect(before[zone === 'intranet' ? 'cadres.fact' : 'members.member']?.rows).toBeGreaterThan(100)
       const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table] ?? 0) < rows)
       expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
+    })
+
+    test.each(sinceFormat4)('has every stored value of each row unchanged', async () => {
+      const after = await hashRows(url, keptColumns)
+      expect(keptRows.get('members.member')?.size).toBe(before['members.member']?.rows)
+      const changed = [...keptRows].filter(([table, rows]) => [...rows].some((row) => after.get(table)?.has(row) !== true))
+      expect(
+        changed.map(([table]) => table),
+        'if a migration must change them, name the columns in rewrittenSinceFormat4',
+      ).toEqual([])
     })
 
     test('decrypts every encrypted value with the old key file and finds it by its hash', async () => {
