@@ -36,6 +36,8 @@ export async function ensureInstalled({ withTools }) {
   const unrecorded = isAdding ? listUnrecorded(needed) : []
   const expected = needed.flatMap(([folder, locked]) => (locked.optional || (isAdding && !unrecorded.includes(folder)) ? [] : folder))
   showProgress(isAdding ? '正在安装测试工具 / installing the test tools' : '正在安装所需的包 / installing packages', expected)
+  // `npm ci` may be killed while it deletes the old packages, whose record would then be wrong.
+  if (!isAdding) rmSync(join(projectRoot, 'node_modules/.package-lock.json'), { force: true })
   for (let attempt = 1; attempt <= 3; attempt += 1) {
     // After a killed installation, npm would take a half-written package for a whole one.
     for (const folder of unrecorded) rmSync(join(projectRoot, folder), { recursive: true, force: true })
@@ -64,7 +66,7 @@ function showProgress(label, folders) {
 }
 
 /**
- * Runs npm and prints its errors. On a stop signal, this process waits for npm's rollback and exits.
+ * Runs npm and prints its errors. A stop signal ends both processes; the next start repeats the installation.
  * @param {string[]} args
  * @returns {Promise<boolean>} whether npm succeeded
  */
@@ -83,9 +85,8 @@ async function runNpm(args) {
   let stopSignal
   const stop = (signal) => {
     stopSignal = signal
-    progress.show(() => '正在停止，等待 npm 退出 / stopping, waiting for npm')
-    // In a terminal, Ctrl-C reaches npm directly.
-    if (signal !== 'SIGINT' || !process.stdin.isTTY) npm.kill(signal)
+    // On any other signal, npm first unpacks all packages, which takes minutes.
+    npm.kill('SIGKILL')
   }
   process.once('SIGINT', stop).once('SIGTERM', stop)
   const status = await new Promise((resolve) => npm.on('close', resolve))

@@ -68,6 +68,12 @@ test('--install installs everything and runs nothing', () => {
   for (const args of [['server/test/run.ts'], []]) expect(launch(args).stdout).toBe('ran\n')
 })
 
+test('Ctrl-C ends an npm that ignores it, and the next start installs again', () => {
+  write('npm.js', `process.on('SIGINT', () => {}); process.kill(process.ppid, 'SIGINT'); setTimeout(console.error, 30_000, 'went on')`)
+  expect(launch([], { npm_execpath: join(checkout, 'npm.js') })).toMatchObject({ status: 130, stderr: '' })
+  expect(launch([]).stdout).toMatch(/installed\nran\n$/)
+})
+
 test('when npm fails three times, the launcher shows its errors and runs nothing', () => {
   write('npm.js', `console.error('no network'); process.exit(1)`)
   const { status, stdout, stderr } = launch([], { npm_execpath: join(checkout, 'npm.js') })
