@@ -62,7 +62,8 @@ if (args.includes('--help') || args.includes('-h')) exitWith(0, usage)
 const mode = modes[modeName] ?? exitWith(2, `无法识别 / unknown mode: ${modeName}\n\n${usage}`)
 if (value !== undefined && modeName !== '--changed') exitWith(2, `${modeName} 不带参数 / ${modeName} takes no value\n\n${usage}`)
 // `Date` would read 86400 as a year, and 30 February as a day in March.
-if (!/^\+\d+$/.test(defaultStart) && !z.iso.date().safeParse(defaultStart.slice(0, 10)).success)
+const isMoment = z.iso.date().safeParse(defaultStart.slice(0, 10)).success && !Number.isNaN(Date.parse(defaultStart))
+if (!isMoment && !/^\+\d+$/.test(defaultStart))
   exitWith(2, `CLOCK 应为时刻或 +秒数 / CLOCK must be a moment such as ${workingDay}, or +seconds: ${defaultStart}`)
 const since = value ?? 'HEAD'
 // As vitest's own command does.
@@ -73,6 +74,7 @@ if (modeName === '' || modeName === '--changed') {
 }
 
 const tally = new Tally()
+const progressLabel = '测试 tests'
 const gateProjects = modeName === '' && filters.length === 0 ? ['gates'] : ['gates', 'slow-gates']
 const withGates = (projects: string[]): string[] => (mode.checks === undefined ? projects : [...gateProjects, ...projects])
 const onlyFiles = (projects: string[], files: string[]): RunOptions => ({
@@ -114,7 +116,7 @@ async function selectChangedTests(): Promise<RunOptions> {
   const candidates = await (filters.length === 0 ? listTestFiles({ projects: mode.projects }) : applyFilters(mode.projects))
   const affected = findAffectedTests().filter((path) => candidates.some((each) => each.replaceAll('\\', '/') === path))
   console.log(`Test files that they can affect: ${affected.length}`)
-  return { ...onlyFiles(mode.projects, affected), isQuiet: true }
+  return { ...onlyFiles(mode.projects, affected), progressLabel }
 }
 
 function readPriorities(): Priorities {
@@ -124,7 +126,7 @@ function readPriorities(): Priorities {
 
 async function selectTests(): Promise<RunOptions> {
   if (modeName === '--changed') return selectChangedTests()
-  if (filters.length === 0) return { projects: mode.projects, isQuiet: true }
+  if (filters.length === 0) return { projects: mode.projects, progressLabel }
   const projects = withGates(modeName === '' ? allProjects : mode.projects)
   return onlyFiles(projects, await applyFilters(projects))
 }
@@ -151,7 +153,7 @@ if (checks !== undefined) {
   phases.begin('static checks')
   await runStaticChecks(checks, tally)
   phases.begin('static tests')
-  if (tally.failed.length === 0) await runTests({ projects: gateProjects, isQuiet: true }, tally)
+  if (tally.failed.length === 0) await runTests({ projects: gateProjects, progressLabel: '静态测试 static tests' }, tally)
 }
 if (tally.failed.length > 0) console.log('\n静态检查未通过，未运行其余测试 / A static check failed, so the other tests did not run.')
 else if (selection.projects.length > 0) {

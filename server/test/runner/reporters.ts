@@ -14,18 +14,26 @@ export class FileReporter extends DefaultReporter {
 /** Shows a progress line, and lists only the files that fail. Vitest's own summaries would count the tests outside the main paths as skipped. */
 export class ProgressReporter extends FileReporter {
   readonly #progress = new ProgressLine()
+  readonly #label: string
+  #isSettingUp = true
   #total = 0
   #finished = 0
   #failed = 0
 
-  constructor() {
+  constructor(label: string) {
     super({ silent: 'passed-only', summary: false, isTTY: false })
+    this.#label = label
+  }
+
+  override onTestModuleQueued(module: TestModule): void {
+    super.onTestModuleQueued(module)
+    this.#isSettingUp = false
   }
 
   override onTestRunStart(files: readonly TestSpecification[]): void {
     super.onTestRunStart(files)
     this.#total = files.length
-    this.#progress.show(() => this.#describeProgress())
+    this.#progress.show(() => this.#describeProgress() + (this.#isSettingUp ? ', 正在准备 setting up' : ''))
   }
 
   protected override printTestModule(module: TestModule): void {
@@ -45,7 +53,7 @@ export class ProgressReporter extends FileReporter {
 
   #describeProgress(): string {
     const failed = this.#failed === 0 ? '' : `, ${this.#failed} 未通过 failing`
-    return `${formatDuration(performance.now())}  ${this.#finished}/${this.#total} 个文件 files${failed}`
+    return `${formatDuration(performance.now())}  ${this.#label} ${this.#finished}/${this.#total} 个文件 files${failed}`
   }
 
   override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 const importOf = (name: string, path: string) => `import { ${name} } from '${new URL(path, import.meta.url).href}';`
 
-function run(files: Record<string, string>, deadline?: number, isQuiet = false) {
+function run(files: Record<string, string>, deadline?: number, progressLabel?: string) {
   const cwd = mkdtempSync(join(tmpdir(), 'yigongli-runner-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   mkdirSync(join(cwd, 'web/e2e'), { recursive: true })
@@ -20,7 +20,7 @@ function run(files: Record<string, string>, deadline?: number, isQuiet = false) 
     join(cwd, 'run.mjs'),
     `${importOf('runTests', './runTests.ts')} ${importOf('Tally', './tally.ts')}
     const tally = new Tally()
-    await runTests({ projects: ['p'], deadline: ${deadline}, isQuiet: ${isQuiet} }, tally)
+    await runTests({ projects: ['p'], deadline: ${deadline}, progressLabel: ${JSON.stringify(progressLabel)} }, tally)
     console.log('SUMMARY', tally.format())`,
   )
   const { stdout, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, env: {}, encoding: 'utf8', timeout: 100_000 })
@@ -30,17 +30,17 @@ function run(files: Record<string, string>, deadline?: number, isQuiet = false) 
 test('the last lines name retried, skipped and failed tests, and files that do not load', () => {
   const { summary } = run({
     a: `let tries = 0; test('flaky', () => expect(++tries).toBe(2)); test.skip('left out'); test('wrong', () => expect(1).toBe(2))`,
-    b: `throw new Error('does not load')`,
+    b: `throw new Error('does not load' + '\\nmore'.repeat(8))`,
   })
   expect(summary).toMatch(/only on retry:\n.*flaky.*\n\n.*Skipped:\n.*left out\n/)
-  expect(summary).toContain('does not load')
+  expect(summary).toMatch(/does not load(\n +more){5}\n.* 3 more lines above\n/)
   expect(summary).toMatch(/\n1 passed, 2 failed, 1 skipped\n$/)
 })
 
 test('a quiet run prints its progress, and the output of only the tests that fail', () => {
   const printing = (word: string, value: number) => `test('t', () => { console.log('${word}'); expect(1).toBe(${value}) })`
-  const { stdout, summary } = run({ good: printing('hidden', 1), bad: printing('shown', 2) }, undefined, true)
-  expect(stdout).toMatch(/shown.*✗ \[p\] bad.test.mjs.*2\/2 个文件 files, 1 未通过/s)
+  const { stdout, summary } = run({ good: printing('hidden', 1), bad: printing('shown', 2) }, undefined, 'my tests')
+  expect(stdout).toMatch(/setting up.*shown.*✗ \[p\] bad.test.mjs.*my tests 2\/2 个文件 files, 1 未通过/s)
   expect(stdout).not.toMatch(/hidden|good\.test/)
   expect(summary).toMatch(/\n1 passed, 1 failed\n$/)
 })

@@ -12,8 +12,8 @@ export interface RunOptions {
   priorities?: Priorities
   /** Epoch milliseconds of the real clock. Stories that have not finished by then count as skipped, and other tests as failed. */
   deadline?: number
-  /** Prints progress and failures, and not the files that pass or their output. */
-  isQuiet?: boolean
+  /** With it, the run prints a progress line and failures, and not the files that pass or their output. */
+  progressLabel?: string
   /** Called with the name of its project when a file starts. */
   onFileStart?: (project: string) => void
 }
@@ -39,7 +39,7 @@ function countTests(path: string, module: TestModule, tally: Tally): void {
 
 /** @returns the files that finished */
 export async function runTests(
-  { projects, filters, priorities, deadline, isQuiet = false, onFileStart }: RunOptions,
+  { projects, filters, priorities, deadline, progressLabel, onFileStart }: RunOptions,
   tally: Tally,
 ): Promise<TestModule[]> {
   const finished = new Set<TestModule>()
@@ -51,7 +51,7 @@ export async function runTests(
     watch: false,
     project: projects,
     reporters: [
-      isQuiet ? new ProgressReporter() : new FileReporter(),
+      progressLabel === undefined ? new FileReporter() : new ProgressReporter(progressLabel),
       {
         onTestModuleQueued({ project }) {
           onFileStart?.(project.name)

@@ -92,7 +92,7 @@ test('a commit after --changed without an equals sign is refused', () => {
   expect([status, String(stdout)]).toEqual([2, expect.stringContaining('--changed=HEAD~1')])
 })
 
-test.each(['86400', '2027-02-30T10:00:00+08:00'])('CLOCK=%s is refused with an example', (CLOCK) => {
+test.each(['86400', '2027-02-30T10:00:00+08:00', '2027-01-03T10:00:00+8'])('CLOCK=%s is refused with an example', (CLOCK) => {
   const { status, stdout } = spawnSync(process.execPath, ['server/test/run.ts', '--list'], { cwd: root, env: { CLOCK } })
   expect([status, String(stdout)]).toEqual([2, expect.stringContaining('must be a moment such as')])
 })

@@ -8,7 +8,9 @@ export class Tally {
 
   /** Records a failure with the first six lines of its message. */
   fail(name: string, message = ''): void {
-    this.failed.push([name, ...message.trim().split('\n').slice(0, 6)].join('\n    '))
+    const lines = message.trim().split('\n')
+    const rest = lines.length > 6 ? [`… 另有 ${lines.length - 6} 行，见上文 / ${lines.length - 6} more lines above`] : []
+    this.failed.push([name, ...lines.slice(0, 6), ...rest].join('\n    '))
   }
 
   /** Names all that did not simply pass, for readers who see only the end of the log. The last line is `N passed, N failed`. */
