@@ -37,7 +37,7 @@ const days: [name: string, moment: Date][] = [
   ["New Year's Eve, last minutes of year, quarter and month", nextOccurrence(everyYear('12-31'), '23:48')],
   ['1 January, first minutes of the year', nextOccurrence(everyYear('01-01'), '00:02')],
   ['early in a quarter, when nothing is due and the year has no records', nextOccurrence(everyYear('01-05'), '10:00')],
-  ['Spring Festival', nextOccurrence((n) => springFestival(n), '10:00')],
+  ['Spring Festival', nextOccurrence(springFestival, '10:00')],
   ['29 February', nextOccurrence((n) => (isLeap(n) ? `${n}-02-29` : undefined), '10:00')],
   ['last minutes of a month', nextOccurrence(everyYear('05-31'), '23:48')],
   ['first minutes of a month', nextOccurrence(everyYear('06-01'), '00:02')],

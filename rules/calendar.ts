@@ -110,7 +110,7 @@ function dropStaleCaches(): void {
   if (cachedFor === enteredSchedules()) return
   cachedFor = enteredSchedules()
   notices = undefined
-  for (const cache of [workDayCache, nationalDays, published]) cache.clear()
+  for (const cache of [workDayCache, nationalDays]) cache.clear()
 }
 
 /** Returns all data that working days depend on. Due dates need recalculating only when this value changes. */
@@ -118,7 +118,7 @@ export function calendarEdition(): unknown {
   dropStaleCaches()
   if (notices === undefined) {
     notices = []
-    for (let year = 2025; isYearPublished(String(year)); year += 1) notices.push(listDaysOff(String(year), { withWeekends: true }))
+    for (let year = 2025; isPublished(`${year}-01-01`); year += 1) notices.push(listDaysOff(year))
   }
   return [notices, data, calendarChanges, holidaySchedules()]
 }
@@ -140,7 +140,7 @@ const nationalDays = new Map<string, Omit<CalendarDay, 'market'>>()
 function nationalDay(day: string): Omit<CalendarDay, 'market'> {
   const lunar = lunarDateOf(day)
   const weekday = ((new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7) + 1
-  const published = isYearPublished(day.slice(0, 4))
+  const published = isPublished(day)
   const national = published ? publishedHoliday(day) : statutoryHolidayOn(day)
   const working = (published ? noticeOn(day)?.work : undefined) ?? (weekday <= 5 && national === undefined)
   return {
@@ -155,15 +155,6 @@ function nationalDay(day: string): Omit<CalendarDay, 'market'> {
     holidays: national === undefined ? [] : [national],
     provisional: !published,
   }
-}
-
-/** Cache by year, because the library scans the whole year on each call. */
-const published = new Map<string, boolean>()
-
-function isYearPublished(year: string): boolean {
-  const known = published.get(year) ?? isPublished(`${year}-01-01`)
-  published.set(year, known)
-  return known
 }
 
 function publishedHoliday(day: string): Holiday | undefined {

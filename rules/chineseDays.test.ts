@@ -1,29 +1,20 @@
+import { execFileSync } from 'node:child_process'
 import { SolarTerm } from 'tyme4ts'
-import { afterEach, describe, expect, test, vi } from 'vitest'
-import { getDayDetail, gregorianDayOf, listDaysOff, lunarDateOf, qingmingOf } from './chineseDays.ts'
+import { expect, test } from 'vitest'
+import { calendarEdition, calendarOf } from './calendar.ts'
+import { qingmingOf } from './chineseDays.ts'
 
-afterEach(() => void vi.unstubAllEnvs())
-
-describe.each([
-  ['Asia/Shanghai', -8],
-  ['UTC', 0],
-  ['America/Los_Angeles', 8],
-  ['Pacific/Auckland', -13],
-])('on a device in %s', (zone, hoursBehind) => {
-  test('holidays and lunar dates fall on their days in China', () => {
-    vi.stubEnv('TZ', zone)
-    expect(new Date('2027-01-03').getTimezoneOffset()).toBe(hoursBehind * 60)
-    expect(lunarDateOf('2027-02-06')).toMatchObject({ lunarMon: 1, lunarDay: 1, isLeap: false })
-    expect(['2027-01-01', '2026-08-15'].map(gregorianDayOf)).toEqual(['2027-02-06', '2026-09-25'])
-    expect(['2026-09-30', '2026-10-01', '2026-10-07', '2026-10-08'].map((day) => getDayDetail(day).work)).toEqual([
-      true,
-      false,
-      false,
-      true,
-    ])
-    expect(listDaysOff('2026', { withWeekends: false }).slice(0, 4)).toEqual(['2026-01-01', '2026-01-02', '2026-01-03', '2026-02-15'])
-  })
-})
+// Each zone needs a process, because the library builds its table when it is loaded.
+test.each(['Asia/Shanghai', 'UTC', 'America/Los_Angeles', 'Atlantic/Azores', 'Pacific/Auckland'])(
+  'the calendar is the same in %s',
+  (TZ) => {
+    const range = ['2024-01-01', '2029-12-31', { county: '532301', market: { by: 'LUNAR_TEN', ends: [3, 8] } }] as const
+    const script = `const { calendarEdition, calendarOf } = await import('#rules')
+    console.log(JSON.stringify([calendarOf(...${JSON.stringify(range)}), calendarEdition()]))`
+    const output = execFileSync(process.execPath, ['-e', script], { env: { TZ }, encoding: 'utf8', maxBuffer: 2 ** 24 })
+    expect(JSON.parse(output)).toEqual([calendarOf(...range), calendarEdition()])
+  },
+)
 
 test('清明 matches a reference library from 1950 to 2099', () => {
   const years = Array.from({ length: 150 }, (_, n) => 1950 + n)

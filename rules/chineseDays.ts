@@ -4,8 +4,8 @@
  */
 // oxlint-disable-next-line no-restricted-imports -- this is the one importer
 import library from 'chinese-days'
-
-const localNoon = (day: string): Date => new Date(`${day}T12:00:00`)
+import { addDays } from './dates.ts'
+import type { LocalizedText } from './rule.ts'
 
 /** Converts a Gregorian day from 1900 to 2100. */
 export function lunarDateOf(
@@ -16,7 +16,7 @@ export function lunarDateOf(
 }
 
 /** @param lunarDate such as `2027-08-15`, outside a leap month. It must also be a valid Gregorian date. */
-export const gregorianDayOf = (lunarDate: string): string => library.getSolarDateFromLunar(localNoon(lunarDate)).date
+export const gregorianDayOf = (lunarDate: string): string => library.getSolarDateFromLunar(new Date(`${lunarDate}T12:00:00`)).date
 
 /** Returns the day of 清明 by the 寿星 formula. The library has the same, but no form of it that takes a `Date`. @param year 1901 to 2099 */
 export function qingmingOf(year: number): string {
@@ -24,9 +24,18 @@ export function qingmingOf(year: number): string {
   return `${year}-04-0${Math.floor(inCentury * 0.2422 + (year < 2000 ? 5.59 : 4.81)) - Math.floor(inCentury / 4)}`
 }
 
-/** Returns the library's entry for a day. The name of a holiday or make-up day is `English,中文,days`. */
-export const getDayDetail = (day: string): { work: boolean; name: string } => library.getDayDetail(localNoon(day))
+/** Looks a day up in the State Council's notices from 2004 to 2026. @returns undefined for an ordinary workday or weekend */
+export function findInNotices(day: string): { work: boolean; name: LocalizedText } | undefined {
+  // Not a `Date`: the library builds its table from such strings, so both are early by the same day.
+  const { work, name } = library.getDayDetail(day)
+  const [en = '', zh] = name.split(',')
+  return zh === undefined ? undefined : { work, name: { zh, en } }
+}
 
-/** Lists the days off in a year. Without weekends, the list is empty for a year whose notice the library lacks. */
-export const listDaysOff = (year: string, { withWeekends }: { withWeekends: boolean }): string[] =>
-  library.getHolidaysInRange(localNoon(`${year}-01-01`), localNoon(`${year}-12-31`), withWeekends)
+/** Lists a year's holidays and free weekend days by those notices. */
+export function listDaysOff(year: number): string[] {
+  const days: string[] = []
+  for (let day = `${year}-01-01`; day <= `${year}-12-31`; day = addDays(day, 1))
+    if (!(findInNotices(day)?.work ?? new Date(day).getUTCDay() % 6 !== 0)) days.push(day)
+  return days
+}

@@ -5,7 +5,7 @@
 import changes from './calendarChanges.json' with { type: 'json' }
 import data from './calendarDays.json' with { type: 'json' }
 import bundled from './calendarSchedules.json' with { type: 'json' }
-import { getDayDetail, listDaysOff } from './chineseDays.ts'
+import { findInNotices } from './chineseDays.ts'
 import { enteredSchedules, type HolidaySchedule } from './enteredSchedules.ts'
 
 /** The schedules that take precedence over the `chinese-days` library, which ends with 2026. An entered year replaces the bundled one. */
@@ -45,14 +45,11 @@ export function noticeOn(day: string): { work: boolean; name: { zh: string; en: 
     const name = holidays.find(({ from, until }) => from <= day && day <= until)?.name
     if (name !== undefined) return { work: false, name: { zh: name, en: data.national.days.find(({ zh }) => zh === name)?.en ?? name } }
   }
-  if (scheduleOf(day) !== undefined) return undefined
-  const { work, name } = getDayDetail(day)
-  const [en = '', zh] = name.split(',')
-  return zh === undefined ? undefined : { work, name: { zh, en } }
+  return scheduleOf(day) === undefined ? findInNotices(day) : undefined
 }
 
 /** Returns whether the holiday notice for the day's year is known. If not, deadlines are marked provisional. */
 export function isPublished(day: string): boolean {
-  if (scheduleOf(day) !== undefined) return true
-  return listDaysOff(day.slice(0, 4), { withWeekends: false }).length > 0
+  // 1 January is a holiday in every notice.
+  return scheduleOf(day) !== undefined || findInNotices(`${day.slice(0, 4)}-01-01`) !== undefined
 }
