@@ -243,7 +243,7 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
       const changed = [...keptRows].filter(([table, rows]) => [...rows].some((row) => after.get(table)?.has(row) !== true))
       expect(
         changed.map(([table]) => table),
-        'if a migration must change them, name the columns in rewrittenSinceFormat4',
+        'the upgrade changed rows of these tables. If that is intended, add the columns to rewrittenSinceFormat4',
       ).toEqual([])
     })
 
