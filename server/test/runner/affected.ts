@@ -4,7 +4,7 @@
  */
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { filesBelow, importsOf } from '../static/importGraph.ts'
+import { filesBelow, importsOf, listReachable } from '../static/importGraph.ts'
 import { isStory } from './sequencer.ts'
 
 const sourceFolders = ['rules', 'procedures', 'pass', 'docx', 'witness', 'contract', 'server', 'web', 'bench', 'deploy', 'bin']
@@ -23,13 +23,6 @@ const usesPages = (path: string): boolean => isStory(path) || path.endsWith('.te
 /** `<group>/<name>` for a file of a module, its contract or its pages. */
 const featureOf = (path: string): string | undefined =>
   (/^(?:server\/modules|web\/(?:console|mobile|shared))\/([\w-]+\/\w+)\//.exec(path) ?? /^contract\/([\w-]+\/\w+)\.ts$/.exec(path))?.[1]
-
-/** The start files and all that `next` leads to. */
-function reach(start: readonly string[], next: (file: string) => string[]): string[] {
-  const reached = new Set(start)
-  for (const file of reached) for (const each of next(file)) reached.add(each)
-  return [...reached]
-}
 
 const chinesePhrases = (file: string): string[] => readFileSync(file, 'utf8').match(/\p{Script=Han}{2,}/gu) ?? []
 
@@ -64,7 +57,7 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
 
   /** A test uses the features whose code it or its drivers import, and a test of pages also those whose labels it quotes. */
   const tests = files.filter(isTest).map((path) => {
-    const used = reach([path], (file) =>
+    const used = listReachable([path], (file) =>
       file === path || /^(server\/test\/(drivers|fixtures)|web\/e2e)\//.test(file) ? importedBy(file) : [],
     )
     const quoted = used.filter(usesPages).flatMap((file) => chinesePhrases(join(root, file)).flatMap((label) => labels.get(label) ?? []))
@@ -97,7 +90,7 @@ export function createTestSelector(root: string): (changed: readonly string[]) =
   function selectFor(changed: string): string[] {
     if (affectsEveryTest.test(changed)) return tests.map(({ path }) => path)
     const brokenImporters = existsSync(join(root, changed)) ? [] : importersOf('nowhere')
-    const reached = reach([...codeAround(changed), ...testsNaming(changed), ...brokenImporters], importersOf)
+    const reached = listReachable([...codeAround(changed), ...testsNaming(changed), ...brokenImporters], importersOf)
     const code = reached.filter((path) => !isTest(path))
     const featuresIn = (folder: string) => new Set(code.filter((path) => path.startsWith(folder)).flatMap((path) => featureOf(path) ?? []))
     const [modules, pages] = [featuresIn('server/'), featuresIn('web/')]

@@ -75,6 +75,13 @@ function resolve(root: string, from: string, specifier: string): string | undefi
   return path.startsWith('..') || path.split('/').includes('node_modules') ? undefined : path
 }
 
+/** Lists these files and all that `next` leads to from them, directly or not. */
+export function listReachable(start: readonly string[], next: (file: string) => string[]): string[] {
+  const reached = new Set(start)
+  for (const file of reached) for (const each of next(file)) reached.add(each)
+  return [...reached]
+}
+
 /** Finds import cycles, including type imports, with Tarjan's algorithm. @returns the files of each cycle */
 export function findCycles(imports: readonly Import[]): string[][] {
   const next = Map.groupBy(

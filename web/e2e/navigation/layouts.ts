@@ -1,17 +1,14 @@
 /** Which users get the same components and requests on a page. */
 import { holds } from '#contract/roles'
-import { isBranch } from '#rules/branches'
 import { audienceOf } from '../../console/ui/audience.ts'
 import { casePageOf } from '../../console/ui/casePages.ts'
 import type { PageId } from '../../console/ui/navigation.ts'
 import type { MenuPage } from './menu.ts'
-import { readPageSources } from './pageSources.ts'
-import { findTraits, type PostTrait } from './traits.ts'
+import { listPageFiles } from './pageSources.ts'
+import { isInBranch, kind, type PostTrait, readTraits, role } from './traits.ts'
 import type { Post, User } from './users.ts'
 
 const eachPost: PostTrait = (post) => post.id
-const role: PostTrait = (post) => post.role
-const kind: PostTrait = (post) => post.organisationKind
 
 /** The differences that a page's code does not show, because they come from a response or a table. */
 const listedTraits: Partial<Record<PageId, PostTrait[]>> = {
@@ -19,7 +16,7 @@ const listedTraits: Partial<Record<PageId, PostTrait[]>> = {
   today: [eachPost],
   // It prepares for offline work with requests that are not recorded.
   counter: [eachPost],
-  partyOverview: [(post) => isBranch({ kind: post.organisationKind })],
+  partyOverview: [isInBranch],
   floating: [kind],
   registers: [audienceOf],
   resources: [audienceOf],
@@ -35,7 +32,7 @@ const hasTree = (post: Post): boolean => holds(post.role, 'read:organisation')
 const traitsByPage = new Map<PageId, PostTrait[]>()
 
 async function listTraits(id: PageId): Promise<PostTrait[]> {
-  const traits = traitsByPage.get(id) ?? [hasTree, ...(listedTraits[id] ?? []), ...new Set((await readPageSources(id)).flatMap(findTraits))]
+  const traits = traitsByPage.get(id) ?? [...new Set([hasTree, ...(listedTraits[id] ?? []), ...(await listPageFiles(id)).flatMap(readTraits)])]
   traitsByPage.set(id, traits)
   return traits
 }

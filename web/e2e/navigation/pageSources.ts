@@ -1,9 +1,8 @@
 /** Finds the source files of a console page. */
-import { readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { importsOf } from '../../../server/test/static/importGraph.ts'
+import { importsOf, listReachable } from '../../../server/test/static/importGraph.ts'
 import { getPage, type PageId } from '../../console/ui/navigation.ts'
 
 const root = join(import.meta.dirname, '../../..')
@@ -40,9 +39,6 @@ function listImportedFiles(file: string): string[] {
   return imported
 }
 
-/** Reads the page's file and the files below `web/` that it imports, directly or not. Call it for one page at a time. */
-export async function readPageSources(id: PageId): Promise<string[]> {
-  const files = new Set(await findEntryFiles(id))
-  for (const file of files) for (const imported of listImportedFiles(file)) files.add(imported)
-  return [...files].map((file) => readFileSync(join(root, file), 'utf8'))
-}
+/** Lists the page's file and the files below `web/` that it imports, directly or not. Call it for one page at a time. */
+export const listPageFiles = async (id: PageId): Promise<string[]> =>
+  listReachable(await findEntryFiles(id), listImportedFiles).map((file) => join(root, file))
