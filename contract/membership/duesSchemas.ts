@@ -1,0 +1,171 @@
+/** The vocabularies and records of party dues (党费). Amounts are integer 分. */
+import { z } from 'zod'
+import { duesCategories } from '#rules'
+import { Day, Id, line, Month, Sentence } from '../schemas.ts'
+import { vocabulary } from '../vocabulary.ts'
+
+export const categories = vocabulary(duesCategories)
+
+export const entryKinds = vocabulary({
+  DUES: { zh: '党费', en: 'Dues' },
+  VOLUNTARY: { zh: '自愿多交', en: 'Voluntary contribution' },
+  RECEIVED: { zh: '下级上缴', en: 'Remittance received' },
+  ALLOTTED: { zh: '上级下拨', en: 'Allocation received' },
+  CARRIED: { zh: '期初余额', en: 'Opening balance' },
+  REMITTED: { zh: '上缴', en: 'Remitted' },
+  USED: { zh: '使用', en: 'Expenditure' },
+})
+
+/** Payment methods. Deduction by an employer and advance payment by another person are not allowed, so they are not listed. */
+export const ways = vocabulary({
+  CASH: { zh: '现金', en: 'Cash' },
+  TRANSFER: { zh: '本人转账', en: 'Bank transfer' },
+  ONLINE: { zh: '网上交纳', en: 'Online' },
+})
+
+/** Permitted uses of dues. Source: FEE-USE. */
+export const uses = vocabulary({
+  TRAINING: { zh: '培训党员', en: 'Member training' },
+  MATERIAL: { zh: '党员教育报刊、资料和设备', en: 'Study publications, materials and equipment' },
+  HONOURS: { zh: '表彰先进', en: 'Honours' },
+  HARDSHIP: { zh: '补助生活困难的党员', en: 'Hardship assistance' },
+  DISASTER: { zh: '补助受灾党员、修缮受灾的教育设施', en: 'Disaster relief and repairs' },
+  ALLOTMENT: { zh: '下拨给下级党组织', en: 'Allocation to subordinate organisations' },
+})
+
+/** Up to ten million 元. */
+export const Fen = z.int().min(0).max(1_000_000_000)
+export const Amount = Fen.min(1, '金额应大于 0 / the amount must be above 0')
+const DuesMonth = z.object({ month: Month, due: z.int(), paid: z.int() })
+
+export const DuesEntry = z.object({
+  id: Id,
+  number: z.string(),
+  kind: z.enum(entryKinds),
+  on: Day,
+  /** Negative for a reversal. */
+  fen: z.int(),
+  /** The share of the amount that goes to the party centre. */
+  central: z.int(),
+  /** The payer, or the other organisation. */
+  name: z.string(),
+  /** The organisation whose ledger contains the entry. */
+  organisationId: Id,
+  organisationName: z.string(),
+  months: z.array(z.object({ month: Month, fen: z.int() })),
+  way: z.enum(ways).nullable(),
+  use: z.enum(uses).nullable(),
+  /** The person who delivered the member's money. */
+  through: z.string(),
+  note: z.string(),
+  byName: z.string(),
+  reverses: Id.nullable(),
+  reversed: z.boolean(),
+})
+
+export const DuesAssessment = z.object({
+  from: Month,
+  category: z.enum(categories),
+  /** The income base; for a farmer, the agreed amount. */
+  fen: z.int().nullable(),
+  percent: z.number().nullable(),
+  monthly: z.int(),
+  sentence: Sentence,
+  reason: z.string(),
+  byName: z.string(),
+  on: Day,
+})
+
+/** The dues of one member, for that member and the fee clerk of their branch. */
+export const DuesAccount = z.object({
+  memberId: Id,
+  name: z.string(),
+  /** Newest first. */
+  assessments: z.array(DuesAssessment),
+  /** Imported from the paper ledger. `monthly` is due from the month `from` until an assessment replaces it. */
+  imported: z.object({ from: Month, monthly: z.int().nullable(), paidUntil: Month.nullable(), byName: z.string(), on: Day }).optional(),
+  reliefs: z.array(z.object({ from: Month, until: Month, monthly: z.int() })),
+  /** All months up to the last one payable today, each with the member's home branch at that time. */
+  months: z.array(DuesMonth.extend({ home: z.string() })),
+  paidUntil: Month.nullable(),
+  entries: z.array(DuesEntry),
+})
+
+const YearTotals = z.object({
+  opening: z.int(),
+  /** `kinds`: totals by kind of entry. `uses`: spending by purpose. */
+  kinds: z.record(z.enum(entryKinds), z.int()),
+  uses: z.partialRecord(z.enum(uses), z.int()),
+  central: z.int(),
+  closing: z.int(),
+})
+
+export const DuesPublication = YearTotals.extend({
+  /** True if collected and remitted totals are hidden, because so few members pay by income that the totals could reveal it. */
+  withheld: z.boolean(),
+  organisationName: z.string(),
+  year: z.int(),
+  on: Day,
+  byName: z.string(),
+})
+
+export const BankAccount = z.strictObject({
+  name: line(60),
+  bank: line(60),
+  number: z.string().regex(/^\d{8,32}$/, '账号须为 8 至 32 位数字 / the account number must have 8 to 32 digits'),
+})
+
+/** A transfer between two ledgers. */
+const Remittance = z.object({
+  id: Id,
+  /** True for money sent down to a subordinate to spend. */
+  isAllotment: z.boolean(),
+  number: z.string(),
+  on: Day,
+  from: z.string(),
+  to: z.string(),
+  fen: z.int(),
+  central: z.int(),
+  /** The amount that the recipient confirmed; null until it confirms. */
+  received: z.int().nullable(),
+  note: z.string(),
+})
+
+export const DuesBook = z.object({
+  /** True for a branch, which collects from members. A committee receives from its subordinates. */
+  collects: z.boolean(),
+  /** True if the caller may see individual amounts and write entries. */
+  keeps: z.boolean(),
+  /** True if the caller may appoint the fee clerks. */
+  arranges: z.boolean(),
+  day: z.int().nullable(),
+  account: BankAccount.nullable(),
+  /** The officers who can be fee clerks; `keeps` marks the current ones. */
+  officers: z.array(z.object({ accountId: Id, name: z.string(), keeps: z.boolean(), isMe: z.boolean() })),
+  superior: z.object({ name: z.string(), isCentre: z.boolean(), account: BankAccount.nullable() }),
+  /** The subordinates that remit to this organisation and can receive allotments. */
+  below: z.array(z.object({ id: Id, name: z.string() })),
+  people: z.array(
+    z.object({
+      memberId: Id,
+      name: z.string(),
+      apart: Sentence.nullable(),
+      paidUntil: Month.nullable(),
+      /** 党费交至 on the transfer letter of a member who has no assessment yet. */
+      letterPaidUntil: Month.optional(),
+      /** The first unpaid month, which may be in the future. Null if the member is not assessed or is exempt. */
+      openFrom: Month.nullable(),
+      /** For the fee clerk only: `months` are the unsettled months, and `proposed` is the suggested assessment if this year has none. */
+      months: z.array(DuesMonth),
+      proposed: z.object({ category: z.enum(categories).nullable(), fen: z.int().nullable(), from: Month }).nullable(),
+    }),
+  ),
+  /** Only for callers who manage the ledger, because two readings of a total would reveal a single payment. */
+  money: z.object({ balance: z.int(), toRemit: z.int(), central: z.int(), toUse: z.int() }).nullable(),
+  /** The latest entries that do not concern a member. */
+  entries: z.array(DuesEntry),
+  remitted: z.array(Remittance),
+  incoming: z.array(Remittance),
+  publications: z.array(DuesPublication),
+})
+
