@@ -15,6 +15,9 @@ export const dutyStates = vocabulary({
   EXEMPT: { zh: '已批准例外', en: 'Exempt' },
 })
 
+/** The name of DUE_SOON once the duty's period has ended: a meeting that was held can still be recorded on time (MEET-LATE-ENTRY). */
+export const toRecordLabel = { zh: '待补录', en: 'To be recorded' }
+
 /** Groups of states for filtering. */
 export const dutyGroups = {
   DONE: ['MET', 'MET_LATE_ENTRY'],
@@ -45,7 +48,7 @@ export const Duty = z.object({
   /** `2199-12-31` for a permanent duty without a deadline. */
   periodEnd: Day,
   state: z.enum(dutyStates),
-  /** Replaces the state's usual label for an open duty without a deadline, such as 已届满. */
+  /** Replaces the label 即将到期 where it is wrong: with 待补录 after the period's end, or with 已届满 or 待办理 without a deadline. */
   stateName: Sentence.optional(),
   required: z.int(),
   done: z.int(),
@@ -64,8 +67,8 @@ export const dutyReaders = {
 } as const
 
 export const DutyFilter = z.strictObject({
-  /** `DONE`: met, including by late entry. `OPEN`: neither met nor missed yet. */
-  state: z.enum([...dutyStates, 'DONE', 'OPEN', 'ASKED', 'UNMET', 'APPLICABLE']).optional(),
+  /** `DONE`: met, including by late entry. `OPEN`: neither met nor missed yet. `TO_RECORD` (待补录) and `ENDING_SOON` divide DUE_SOON. */
+  state: z.enum([...dutyStates, 'DONE', 'OPEN', 'ASKED', 'UNMET', 'APPLICABLE', 'TO_RECORD', 'ENDING_SOON']).optional(),
   ruleId: z.string().max(40).optional(),
   /** As in `Duty.period`. */
   period: z.string().max(7).optional(),
@@ -73,11 +76,18 @@ export const DutyFilter = z.strictObject({
   until: Day.optional(),
   /** Only duties whose period ends in this month. */
   endsIn: Month.optional(),
+  /** Extends `endsIn` to a range of months that ends with this one. */
+  endsUntil: Month.optional(),
   /** `own` only this organisation; `below` its whole subtree. */
   reach: z.enum(['own', 'below']).default('own'),
   /** Part of the organisation's name. */
   q: text(40).optional(),
   reminded: z.enum(['true', 'false']).optional(),
+  /**
+   * Only the unmet duties of subordinates that are worth a reminder today: not those with a scheduled meeting, those overdue by more than
+   * two months, or upcoming ones that end after this month.
+   */
+  toRemind: z.literal('true').optional(),
 })
 
 export const listDuties = operation({
@@ -87,7 +97,10 @@ export const listDuties = operation({
   summary: { zh: '查询党组织及其下级的应办事项', en: 'List the duties of an organisation and its subordinates' },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
-  query: PageQuery.extend(DutyFilter.shape),
+  query: PageQuery.extend(DutyFilter.shape).extend({
+    /** `urgency`: to be recorded, ending soon, overdue, then the rest; each by deadline. The default is by organisation. */
+    order: z.enum(['organisation', 'urgency']).optional(),
+  }),
   returns: page(Duty),
 })
 
@@ -148,6 +161,8 @@ export const listToHelp = operation({
           period: true,
           periodStart: true,
           periodEnd: true,
+          state: true,
+          stateName: true,
           citation: true,
         }).extend({
           /** The suggested help, in one sentence. */

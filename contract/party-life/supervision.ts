@@ -30,7 +30,12 @@ export const countDuties = operation({
   query: DutyFilter,
   returns: z.object({
     items: z.array(
-      Duty.pick({ ruleId: true, ruleName: true, shortName: true, kind: true }).extend({ state: z.enum(dutyStates), count: z.int() }),
+      Duty.pick({ ruleId: true, ruleName: true, shortName: true, kind: true }).extend({
+        state: z.enum(dutyStates),
+        count: z.int(),
+        /** How many of them are to be recorded (待补录). */
+        toRecord: z.int(),
+      }),
     ),
   }),
 })

@@ -35,7 +35,7 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
                       {trail !== '' && <small>{trail}</small>}
                       {first && (
                         <p>
-                          {formatUnmetDuty(first, today, t)} {localize(first.help)}{' '}
+                          {formatUnmetDuty(first, t)} {localize(first.help)}{' '}
                           {!others && more.length > 0 && t('console.today.more', { count: more.length })}
                         </p>
                       )}

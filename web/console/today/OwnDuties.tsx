@@ -1,7 +1,7 @@
 /** Open duties of the user's branch, most urgent first, each with the easiest action that fulfils it. */
 import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { Link } from 'wouter'
-import { listDuties } from '#contract/party-life/duties'
+import { dutyStates, listDuties } from '#contract/party-life/duties'
 import { listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
 import { formatMonthDay } from '../../shared/dates.ts'
@@ -9,7 +9,9 @@ import { type Duty, isElectionDuty, isReviewDuty, openDutiesByUrgency, suggestDu
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { periodNameWithYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
+import { dutyTones } from '../party-life/duties/columns.tsx'
 import { useToday } from '../ui/field/today.ts'
+import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/urls.ts'
 
@@ -63,7 +65,8 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
                     <div>
                       <b>
                         {duty.period !== '-' && periodNameWithYear(duty.period, t)} {dutyName(duty, t)}
-                      </b>
+                      </b>{' '}
+                      <StatusBadge tone={dutyTones[duty.state]}>{t(duty.stateName ?? dutyStates.words[duty.state])}</StatusBadge>
                       {duty.reminder && <p>{t('shared.dutyWay.reminded', duty.reminder)}</p>}
                       <p>{note}</p>
                     </div>

@@ -41,7 +41,7 @@ export function TodayPage() {
           {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
         </p>
         {showsPartyLife && may('read:overview') && (
-          <Link href={pathTo(post.organisationId, 'duties') + (may('remind:duty') ? '?state=UNMET' : '')} className="button outline">
+          <Link href={pathTo(post.organisationId, 'duties') + (may('remind:duty') ? '?remind=yes' : '')} className="button outline">
             {t(may('remind:duty') ? 'console.duties.toRemind' : pageTitle('duties'))}
           </Link>
         )}

@@ -44,7 +44,7 @@ export function formatDuty(duty: Duty, suggestion: ReturnType<typeof suggestDuty
         ? name
         : t('mobile.duty.lacking', { period: periodName(duty.period, t), count: duty.required - duty.done, name }),
     action: findAction(duty, suggestion, { t, say, language }),
-    by: duty.period === '-' ? '' : t(duty.state === 'MISSED' ? 'mobile.duty.was' : 'mobile.duty.by', { day }),
+    by: duty.period === '-' ? '' : t(duty.state === 'MISSED' || duty.stateName ? 'mobile.duty.was' : 'mobile.duty.by', { day }),
     how: isReviewDuty(duty)
       ? t('shared.dutyWay.review')
       : suggestion === undefined || suggestion.how === 'PLAN'

@@ -1,4 +1,5 @@
-/** Labels of the duties that have no period. */
+/** The labels of duties and their states that the contract's vocabularies do not give. */
+import { toRecordLabel } from '#contract/party-life/duties'
 import type { Words } from '#contract/vocabulary'
 import { type CalculatedDuty, forever } from '#rules'
 
@@ -12,8 +13,12 @@ export const shortNames: Partial<Record<string, Words>> = {
   'ORG-JOINT-UNITS': { zh: '分设联合党支部', en: 'Dividing the joint branch' },
 }
 
-/** Names the state of an open duty without a deadline, for which 即将到期 is wrong. A term has none if it ended before go-live. */
-export function findStateName({ ruleId, state, periodEnd }: Pick<CalculatedDuty, 'ruleId' | 'state' | 'periodEnd'>): Words | undefined {
-  if (state !== 'DUE_SOON' || periodEnd !== forever) return undefined
+/** Names the state of an open duty for which 即将到期 is wrong: its period has ended, or it has no deadline. A term has none if it ended before go-live. */
+export function findStateName(
+  { ruleId, state, period, periodEnd }: Pick<CalculatedDuty, 'ruleId' | 'state' | 'period' | 'periodEnd'>,
+  today: string,
+): Words | undefined {
+  if (state !== 'DUE_SOON') return undefined
+  if (periodEnd !== forever) return period !== '-' && periodEnd < today ? toRecordLabel : undefined
   return ruleId === 'ORG-TERM-REMIND' ? { zh: '已届满', en: 'Term ended' } : { zh: '待办理', en: 'Pending' }
 }

@@ -5,11 +5,13 @@ import type { countDuties } from '#contract/party-life/supervision'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, type MeasureSource, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
-import { addDays, addMonths, citeRuleVersion, dayOf, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
+import { citeRuleVersion, dayOf, endOfMonth, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
 import { findStateName, shortNames } from './labels.ts'
+import { isToRecordSql, isToRemindSql, urgencySql } from './urgency.ts'
 
 type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind' | 'reminder'> & {
   path: string
+  urgency: number
   reminder: z.output<typeof Duty>['reminder'] | null
 }
 
@@ -25,15 +27,17 @@ interface Cursor {
   path: string
   periodEnd: string
   ruleId: string
+  urgency: number
 }
 
-const encodeCursor = ({ path, periodEnd, ruleId }: Cursor) => Buffer.from(`${path} ${periodEnd} ${ruleId}`).toString('base64url')
+const encodeCursor = ({ path, periodEnd, ruleId, urgency }: Cursor) =>
+  Buffer.from(`${path} ${periodEnd} ${ruleId} ${urgency}`).toString('base64url')
 
 function decodeCursor(cursor: string): Cursor {
-  const parts = /^((?:[0-9a-z]+\/)+) (\d{4}-\d\d-\d\d) ([A-Z0-9-]+)$/.exec(Buffer.from(cursor, 'base64url').toString())
-  const [, path = '', periodEnd, ruleId = ''] = parts ?? []
+  const parts = /^((?:[0-9a-z]+\/)+) (\d{4}-\d\d-\d\d) ([A-Z0-9-]+)(?: (\d))?$/.exec(Buffer.from(cursor, 'base64url').toString())
+  const [, path = '', periodEnd, ruleId = '', urgency = 0] = parts ?? []
   if (!isDay(periodEnd)) throw invalidCursor()
-  return { path, periodEnd, ruleId }
+  return { path, periodEnd, ruleId, urgency: Number(urgency) }
 }
 
 /**
@@ -50,21 +54,26 @@ export const describeDutyRule = (ruleId: string, version = '') => {
   }
 }
 
-const statesOf = (filter: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
-  filter in dutyGroups ? dutyGroups[filter as keyof typeof dutyGroups] : [filter]
+function matchesState(filter: NonNullable<QueryOf<typeof listDuties>['state']>, today: string): RawBuilder<boolean> {
+  if (filter in dutyGroups) return sql`state = any(${dutyGroups[filter as keyof typeof dutyGroups]}::text[])`
+  if (filter === 'TO_RECORD' || filter === 'ENDING_SOON')
+    return sql`${matchesState('DUE_SOON', today)} and ${isToRecordSql(today)} = ${filter === 'TO_RECORD'}`
+  // Repeats the predicate of the partial index so that PostgreSQL can use it.
+  return filter === 'DUE_SOON' || filter === 'MISSED' ? sql`state = ${filter} and state in ('DUE_SOON', 'MISSED')` : sql`state = ${filter}`
+}
 
 /** SQL: the condition on the duty `d` that the list and its counts share. */
-function matchesFilter(node: Node, query: QueryOf<typeof countDuties>): RawBuilder<boolean> {
+function matchesFilter(ctx: Context, node: Node, query: QueryOf<typeof countDuties>): RawBuilder<boolean> {
+  const today = dayOf(ctx.now)
   const conditions: RawBuilder<boolean>[] = [
     query.reach === 'own' ? sql<boolean>`county = ${node.county} and organisation_id = ${node.id}` : new Scope(node.path).covers(sql`path`),
-    ...(query.state === undefined ? [] : [sql<boolean>`state = any(${statesOf(query.state)}::text[])`]),
-    // Repeats the predicate of the partial index so that PostgreSQL can use it.
-    ...(query.state === 'DUE_SOON' || query.state === 'MISSED' ? [sql<boolean>`state in ('DUE_SOON', 'MISSED')`] : []),
+    ...(query.state === undefined ? [] : [matchesState(query.state, today)]),
+    ...(query.toRemind === undefined ? [] : [isToRemindSql(ctx.post.node, today)]),
     ...(query.ruleId === undefined ? [] : [sql<boolean>`rule_id = ${query.ruleId}`]),
     ...(query.endsIn === undefined
       ? []
       : [
-          sql<boolean>`period <> '-' and period_end between ${`${query.endsIn}-01`} and ${addDays(addMonths(`${query.endsIn}-01`, 1), -1)}`,
+          sql<boolean>`period <> '-' and period_end between ${`${query.endsIn}-01`} and ${endOfMonth(`${query.endsUntil ?? query.endsIn}-01`)}`,
         ]),
     ...(query.period === undefined ? [] : [sql<boolean>`period = ${query.period}`]),
     ...(query.from === undefined ? [] : [sql<boolean>`period_end >= ${query.from}`]),
@@ -80,8 +89,9 @@ function matchesFilter(node: Node, query: QueryOf<typeof countDuties>): RawBuild
 
 /** Counts the rows that `list` returns for this filter, by rule and state. */
 export async function countListed(ctx: Context, node: Node, query: QueryOf<typeof countDuties>): Promise<ReturnsOf<typeof countDuties>> {
-  const rows = await ctx.query(sql<Pick<Row, 'ruleId' | 'state'> & { count: number }>`
-    select rule_id, state, count(*)::int as count from duties.duty d where ${matchesFilter(node, query)} group by 1, 2 order by 1, 2`)
+  const rows = await ctx.query(sql<Pick<Row, 'ruleId' | 'state'> & { count: number; toRecord: number }>`
+    select rule_id, state, count(*)::int as count, (count(*) filter (where ${isToRecordSql(dayOf(ctx.now))}))::int as to_record
+    from duties.duty d where ${matchesFilter(ctx, node, query)} group by 1, 2 order by 1, 2`)
   return {
     items: rows.map((row) => {
       const { ruleName, shortName, kind } = describeDutyRule(row.ruleId)
@@ -90,31 +100,33 @@ export async function countListed(ctx: Context, node: Node, query: QueryOf<typeo
   }
 }
 
-/** Lists the duties of a node or its subtree, ordered by organisation and then by latest period first. */
+function isAfter({ path, periodEnd, ruleId, urgency }: Cursor, byUrgency: RawBuilder<number> | undefined): RawBuilder<boolean> {
+  if (byUrgency) return sql`(${byUrgency}, period_end, path, rule_id) > (${urgency}::int, ${periodEnd}::date, ${path}, ${ruleId})`
+  return sql`path >= ${path} and (path > ${path} or period_end < ${periodEnd} or (period_end = ${periodEnd} and rule_id > ${ruleId}))`
+}
+
+/** Lists the duties of a node or its subtree: by urgency, or by organisation and then latest period first. */
 export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
-  const after = query.cursor === undefined ? undefined : decodeCursor(query.cursor)
-  const conditions: RawBuilder<boolean>[] = [
-    matchesFilter(node, query),
-    ...(after === undefined
-      ? []
-      : [
-          sql<boolean>`path >= ${after.path} and (path > ${after.path} or period_end < ${after.periodEnd}
-            or (period_end = ${after.periodEnd} and rule_id > ${after.ruleId}))`,
-        ]),
+  const today = dayOf(ctx.now)
+  const byUrgency = query.order === 'urgency' ? urgencySql(today) : undefined
+  const conditions = [
+    matchesFilter(ctx, node, query),
+    ...(query.cursor === undefined ? [] : [isAfter(decodeCursor(query.cursor), byUrgency)]),
   ]
   const rows = await ctx.query(sql<Row>`
     select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version,
-      ${reminderSql} as reminder
-    from duties.duty d where ${sql.join(conditions, sql` and `)} order by path, period_end desc, rule_id limit ${query.limit + 1}`)
+      ${reminderSql} as reminder, ${byUrgency ?? sql`0`} as urgency
+    from duties.duty d where ${sql.join(conditions, sql` and `)}
+    order by ${byUrgency ? sql`urgency, period_end, path` : sql`path, period_end desc`}, rule_id limit ${query.limit + 1}`)
   const page = rows.slice(0, query.limit)
   const last = rows.length > query.limit ? page.at(-1) : undefined
   const names = await namesOf(ctx, [...new Set(page.map((row) => row.organisationId))])
   return {
-    items: page.map(({ path: _path, reminder, ...row }) => ({
+    items: page.map(({ path: _path, urgency: _urgency, reminder, ...row }) => ({
       ...row,
       ...(reminder && { reminder }),
       ...describeDutyRule(row.ruleId, row.ruleVersion),
-      stateName: findStateName(row),
+      stateName: findStateName(row, today),
       organisationName: names.get(row.organisationId) ?? '',
     })),
     next: last === undefined ? null : encodeCursor(last),

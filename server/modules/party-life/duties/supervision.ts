@@ -23,6 +23,7 @@ import {
 import { activityOf, addDays, dayOf, suggestForDuty } from '#rules'
 import { listPlannedForDuties, noticeKeyOf, suggestionHref } from './jobs.ts'
 import { describeDutyRule, isReminderOfDuty, reminderSql } from './read.ts'
+import { listedDays } from './urgency.ts'
 
 type DutyKey = BodyOf<typeof putReminders>['duties'][number]
 type Result = ReturnsOf<typeof putReminders>
@@ -43,9 +44,6 @@ interface Batch {
 
 /** A committee has duties too, such as its election. */
 const recipientRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'COMMITTEE_ADMIN']
-
-/** The home pages list a duty until this many days after its deadline. */
-const listedDays = 62
 
 const isRecipientPost = sql`p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isCurrentPostSql}`
 

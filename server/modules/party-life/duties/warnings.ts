@@ -17,6 +17,7 @@ import {
 } from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, ruleInteger, dayOf, forever, suggestHelp } from '#rules'
+import { findStateName } from './labels.ts'
 import { describeDutyRule } from './read.ts'
 
 interface UnmetDuty {
@@ -27,6 +28,7 @@ interface UnmetDuty {
   period: string
   periodStart: string
   periodEnd: string
+  state: 'DUE_SOON' | 'MISSED'
   /** True if other branches under the same secretary also have unmet duties. */
   others: boolean
 }
@@ -70,7 +72,7 @@ async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: st
           from (${lacking}) l left join unnest(${await listChildPathsWithSecretary(ctx, node)}::text[]) led on starts_with(path, led)
           group by coalesce(led, path) order by 2, 1 limit ${organisations}`
   return ctx.query(sql<UnmetDuty>`
-    select county, organisation_id, path, rule_id, period, period_start, period_end, others from duties.duty join (${page}) s using (path)
+    select county, organisation_id, path, rule_id, period, period_start, period_end, state, others from duties.duty join (${page}) s using (path)
     where ${missed} order by since, path, organisation_id, ${waitingSinceSql}, rule_id`)
 }
 
@@ -105,7 +107,7 @@ export async function listBranchesNeedingHelp(
     items: page.flatMap(([path, duties]) => {
       const [{ organisationId, others } = { organisationId: '', others: false }] = duties
       const organisationName = names.get(organisationId) ?? ''
-      const items = duties.map(({ ruleId, period, periodStart, periodEnd }) => {
+      const items = duties.map(({ ruleId, period, periodStart, periodEnd, state }) => {
         const rule = describeDutyRule(ruleId)
         const within = (day: string) => day >= periodStart && day <= periodEnd
         const own = planned.filter(
@@ -118,6 +120,8 @@ export async function listBranchesNeedingHelp(
           period,
           periodStart,
           periodEnd,
+          state,
+          stateName: findStateName({ ruleId, state, period, periodEnd }, dayOf(ctx.now)),
           help: suggestHelp(rule.kind, own, lackedQuorum, periodEnd >= dayOf(ctx.now)),
         }
       })

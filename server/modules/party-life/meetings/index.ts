@@ -32,7 +32,7 @@ export {
   checkInEventType,
 } from './confirmed.ts'
 export { type ConfirmedResolution, listResolutionsSince, listUnconfirmedGatherings } from './resolutions.ts'
-export { listExpectedAttendees, type PlannedGathering, plannedGatherings } from './planned.ts'
+export { isScheduledSql, listExpectedAttendees, type PlannedGathering, plannedGatherings } from './planned.ts'
 export { confirmedStates, listCallerGatherings, listOwnGatheringIds, loadGathering as storedGathering } from './read.ts'
 export { list as listGatherings, listOwn as listOwnGatherings } from './search.ts'
 export { type Revision, revisionsOf } from './revisions.ts'

@@ -1,6 +1,6 @@
 /** Queries for planned gatherings and expected members, used by duty reminders and the call list. */
 import { listMergedPredecessors } from '#modules/directory/organisations'
-import { type Context, type Node, sql } from '#platform'
+import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { ConfirmedSegment } from './confirmed.ts'
 
 export interface PlannedGathering {
@@ -31,6 +31,14 @@ export async function plannedGatherings(
     where g.county = any(${counties}::text[]) and g.organisation_id = any(${organisationIds}::uuid[]) and g.state <> 'CANCELLED'
       and ${dayPlanned} between ${from} and ${until} order by g.planned_start, g.id`)
 }
+
+type Expressions = Record<'county' | 'organisationId' | 'kind' | 'from' | 'until', RawBuilder<unknown>>
+
+/** SQL: the organisation has a gathering of this kind that is planned within [from, until] and has not ended. */
+export const isScheduledSql = ({ county, organisationId, kind, from, until }: Expressions): RawBuilder<boolean> => sql`exists (
+  select from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
+  where g.county = ${county} and g.organisation_id = ${organisationId} and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS')
+    and s.kind = (${kind}) and ${dayPlanned} between ${from} and ${until})`
 
 export interface ExpectedAttendee {
   gatheringId: string

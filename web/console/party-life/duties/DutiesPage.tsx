@@ -40,7 +40,7 @@ function DutyList({ organisation, other }: { organisation: Organisation; other: 
   const canRemind = usePermission()('remind:duty') && organisation.dissolvedOn === null
   const { filters, params, query, periodLabel } = useDutyFilters(organisation)
   const state = query.state ?? 'APPLICABLE'
-  const request = usePagedOperation(listDuties, { params, query: { ...query, state, limit: 100 } })
+  const request = usePagedOperation(listDuties, { params, query: { ...query, state, order: query.toRemind && 'urgency', limit: 100 } })
   const counts = useOperation(countDuties, { params, query: { ...query, state: undefined } }).data?.items
   const columns = useDutyColumns(query.reach === 'below')
   const selection = useSelection<Duty>({
@@ -53,12 +53,16 @@ function DutyList({ organisation, other }: { organisation: Organisation; other: 
     <ListPage<Duty, 'duty'>
       label={t(pageTitle('duties'))}
       above={
-        <DutySummary
-          counts={counts}
-          periodLabel={periodLabel}
-          chosen={query.state}
-          onChoose={(next) => filters.address.set({ state: next })}
-        />
+        query.toRemind ? (
+          <p className="note">{t('console.duties.remindNote')}</p>
+        ) : (
+          <DutySummary
+            counts={counts}
+            periodLabel={periodLabel}
+            chosen={query.state}
+            onChoose={(next) => filters.address.set({ state: next })}
+          />
+        )
       }
       filters={filters}
       request={request}

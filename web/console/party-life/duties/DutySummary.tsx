@@ -9,6 +9,9 @@ type Counts = ReturnsOf<typeof countDuties>['items']
 
 /** Sums the duties in a state or a group of states. */
 export function sumCounts(counts: Counts, filter: string): number {
+  const toRecord = counts.reduce((sum, each) => sum + each.toRecord, 0)
+  if (filter === 'TO_RECORD') return toRecord
+  if (filter === 'ENDING_SOON') return sumCounts(counts, 'DUE_SOON') - toRecord
   const states = (dutyGroups as Partial<Record<string, readonly string[]>>)[filter] ?? [filter]
   return counts.reduce((sum, { state, count }) => sum + (states.includes(state) ? count : 0), 0)
 }
@@ -28,6 +31,7 @@ export function DutySummary({ counts, periodLabel, chosen, onChoose }: DutySumma
     ASKED: t('console.duties.askedIn', { period: periodLabel }),
     DONE: t('console.duties.groups.DONE'),
     UNMET: t('console.duties.groups.UNMET'),
+    ...(sumCounts(counts ?? [], 'TO_RECORD') > 0 && { TO_RECORD: t('console.duties.ofWhichToRecord') }),
     MISSED: t('console.duties.ofWhichMissed'),
     ...(sumCounts(counts ?? [], 'EXEMPT') > 0 && { EXEMPT: t(dutyStates.words.EXEMPT) }),
   }

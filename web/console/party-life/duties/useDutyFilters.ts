@@ -1,11 +1,13 @@
 /** The filters of the duty list, and the request that they describe. */
+import { formatPeriod } from '#contract/data/figures'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import type { QueryOf } from '#contract/operation'
-import { dutyStates } from '#contract/party-life/duties'
+import { dutyStates, toRecordLabel } from '#contract/party-life/duties'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { countDuties } from '#contract/party-life/supervision'
+import type { Words } from '#contract/vocabulary'
 import { addMonths, gatheringKinds } from '#rules'
-import { dynamicKey, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -29,14 +31,15 @@ const quarterOf = (month: string): string => `${month.slice(0, 4)}-Q${Math.ceil(
 const isPeriod = (value: string | undefined): value is string =>
   monthPattern.test(value ?? '') || /^(all|-|\d{4}(-Q[1-4])?)$/.test(value ?? '')
 
-/** This month, unless a link names another period, all periods (`view=all`) or a date range. */
+/** This month, unless a link names another period, all periods (`view=all`), a date range or the duties to remind of. */
 function getDefaultPeriod(address: UrlState, today: string): string {
-  const isOpenEnded = ['view', 'from', 'until'].some((name) => address.get(name) !== undefined)
+  const isOpenEnded = ['view', 'from', 'until', 'remind'].some((name) => address.get(name) !== undefined)
   return [address.get('endsIn'), address.get('period')].find(isPeriod) ?? (isOpenEnded ? 'all' : today.slice(0, 7))
 }
 
 export function useDutyFilters(organisation: Organisation): DutyFilters {
   const t = useT()
+  const language = useLanguage()
   const today = useToday()
   const address = useUrlState()
   const scope = { organisationId: organisation.id }
@@ -45,13 +48,18 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
   const usual = getDefaultPeriod(address, today)
   const when = [address.get('when')].find(isPeriod) ?? usual
   // As in the overview, a month includes the quarterly and yearly duties that end in it.
-  const time = when === 'all' ? {} : monthPattern.test(when) && when !== address.get('period') ? { endsIn: when } : { period: when }
+  const endsUntil = when === address.get('endsIn') ? monthPattern.exec(address.get('endsUntil') ?? '')?.[0] : undefined
+  const time =
+    when === 'all' ? {} : monthPattern.test(when) && when !== address.get('period') ? { endsIn: when, endsUntil } : { period: when }
   const reach = hasUnits && address.get('reach') !== 'own' ? 'below' : 'own'
   const rules = useOperation(countDuties, { params: scope, query: { ...time, reach } }, { keep: true }).data?.items ?? []
   const months = Array.from({ length: storedMonths }, (_, n) => addMonths(today, -n).slice(0, 7))
   const periods = [...months, ...months.map(quarterOf), ...months.map((month) => month.slice(0, 4))]
-  const nameOfPeriod = (period: string): string =>
-    period === 'all' ? t('console.duties.anyPeriod') : period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)
+  function nameOfPeriod(period: string): string {
+    if (period === when && endsUntil !== undefined) return formatPeriod({ from: when, until: endsUntil }, language)
+    return period === 'all' ? t('console.duties.anyPeriod') : period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)
+  }
+  const stateLabels: Partial<Record<string, Words>> = { ...dutyStates.words, TO_RECORD: toRecordLabel }
   // A link may name a rule that has no duty in this period.
   const linkedRule = address.get('rule')
   const filters = useFilters({
@@ -74,8 +82,8 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
       type: 'one of',
       label: t('console.duties.state'),
       none: t('console.duties.anyState'),
-      options: ['UNMET', 'DONE', 'ASKED', ...dutyStates],
-      nameOf: (state) => t(dutyStates.words[state as (typeof dutyStates)[number]] ?? dynamicKey(`console.duties.groups.${state}`)),
+      options: ['UNMET', 'DONE', 'ASKED', 'TO_RECORD', ...dutyStates],
+      nameOf: (state) => t(stateLabels[state] ?? dynamicKey(`console.duties.groups.${state}`)),
     },
     unit: {
       type: 'one of',
@@ -92,6 +100,7 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
       options: ['false', 'true'],
       nameOf: (value) => t(value === 'true' ? 'console.duties.reminded' : 'console.duties.notReminded'),
     },
+    remind: { type: 'given', label: t('console.duties.toRemind'), words: t('console.duties.remindOnly') },
     reach: { type: 'given', label: t('console.duties.reach'), words: t(`console.duties.${reach}`) },
     from: { type: 'given', label: t('console.duties.dueFrom'), words: `${t('console.duties.dueFrom')} ${address.get('from')}` },
     until: { type: 'given', label: t('console.duties.startedBy'), words: `${t('console.duties.startedBy')} ${address.get('until')}` },
@@ -102,12 +111,22 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
       t,
     )
   }
-  const { keyword: q, rule: ruleId, state, unit, reminded, from, until } = filters.chosen
+  const { keyword: q, rule: ruleId, state, unit, reminded, remind, from, until } = filters.chosen
   const { unit: _unit, ...withoutUnit } = filters.all
   return {
     filters: hasUnits ? filters : { ...filters, all: withoutUnit },
     params: { organisationId: unit ?? organisation.id },
-    query: { ...time, reach: unit === organisation.id ? 'own' : reach, q, ruleId, state, reminded, from, until },
+    query: {
+      ...time,
+      reach: unit === organisation.id ? 'own' : reach,
+      q,
+      ruleId,
+      state: state === 'DUE_SOON' ? 'ENDING_SOON' : state,
+      reminded,
+      from,
+      until,
+      ...(remind && { toRemind: 'true' }),
+    },
     periodLabel: nameOfPeriod(when),
   }
 }

@@ -9,16 +9,9 @@ type NamedDuty = Pick<Duty, 'ruleName' | 'shortName' | 'kind'>
 export const dutyName = ({ ruleName, shortName, kind }: NamedDuty, t: ReturnType<typeof useT>): string =>
   kind === null ? (shortName ? t(shortName) : ruleName) : t(segmentKinds.words[kind])
 
-/**
- * Formats an unmet duty, such as 2026年9月的主题党日没有办成。 Before the deadline it ends in 还没有办。
- * @param today `YYYY-MM-DD`
- */
-export const formatUnmetDuty = (
-  duty: NamedDuty & { period: string; periodEnd: string },
-  today: string,
-  t: ReturnType<typeof useT>,
-): string =>
-  t(duty.period === '-' ? 'shared.lacking.standing' : duty.periodEnd < today ? 'shared.lacking.since' : 'shared.lacking.yet', {
+/** Formats an unmet duty, such as 2026年9月主题党日未按期完成。 It names the same state as the duty list. */
+export const formatUnmetDuty = (duty: NamedDuty & Pick<Duty, 'period' | 'state' | 'stateName'>, t: ReturnType<typeof useT>): string =>
+  t(`shared.lacking.${duty.period === '-' ? 'standing' : duty.state === 'MISSED' ? 'since' : duty.stateName ? 'toRecord' : 'yet'}`, {
     period: periodNameWithYear(duty.period, t),
     name: dutyName(duty, t),
   })

@@ -9,7 +9,6 @@ import { useSession } from '../../../../shared/session.tsx'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { postHasPermission } from '../../../party-life/meetings/meeting/gathering.ts'
 import { PhoneNumber } from '../../../portal/identity/notices/CallListPage.tsx'
-import { today } from '../../../ui/days.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { LinkList } from '../../../ui/LinkList.tsx'
 import '../translations.ts'
@@ -48,16 +47,12 @@ export function OrganisationsToHelp({ organisationId, most }: { organisationId: 
         <article className="card" key={id}>
           <h3>{others ? t('shared.lacking.others', { name: organisationName }) : organisationName}</h3>
           {trail !== '' && <p className="quiet">{trail}</p>}
-          {first && <p>{formatUnmetDuty(first, today(), t)}</p>}
+          {first && <p>{formatUnmetDuty(first, t)}</p>}
           {first && <p className="quiet">{localize(first.help)}</p>}
           {first && secretary && postHasPermission(post, 'reveal:member') && (
             <div className="apart">
               <span>{t('shared.lacking.secretary', { organisation: secretary.organisationName, name: secretary.name })}</span>
-              <PhoneNumber
-                organisationId={secretary.organisationId}
-                memberId={secretary.memberId}
-                title={formatUnmetDuty(first, today(), t)}
-              />
+              <PhoneNumber organisationId={secretary.organisationId} memberId={secretary.memberId} title={formatUnmetDuty(first, t)} />
             </div>
           )}
           <Suspense>{most === undefined && !others && <CallButton organisationId={id} />}</Suspense>
