@@ -37,6 +37,7 @@ export {
   type RecordedSegment,
   type CalculatedDuty,
   dutyRecordRange,
+  firstDutyDay,
 } from './party-life/duties.ts'
 export {
   validateDuesDeclaration,

@@ -1,5 +1,6 @@
 /** The boards of the big screen (大屏看板). All have one shape: figures, regions for the map, and charts. */
 import { z } from 'zod'
+import { dashboardPeriods } from '../data/periods.ts'
 import { Answer, displays, Figure, MetricInfo } from '../data/question.ts'
 import { operation } from '../operation.ts'
 import { AreaCode, Id, Moment, Sentence } from '../schemas.ts'
@@ -25,6 +26,8 @@ export const BoardFigure = Figure.pick({ value: true, isHidden: true, isRounded:
   metric: MetricInfo,
   /** Such as 本月 or 累计. */
   period: Sentence,
+  /** The period has no record of this subject. Pages say so instead of showing 0. */
+  isEmpty: z.literal(true).optional(),
   /** All earlier changes are included. Null while the figure is being prepared. */
   asOf: Moment.nullable(),
   /** The figure of each of the board's regions. Empty if it cannot be split. */
@@ -59,6 +62,8 @@ export type BoardForces = z.output<typeof BoardForces>
 export const Board = z.object({
   key: z.enum(boardKeys),
   title: Sentence,
+  /** The requested period. Absent if none was requested, or if the board has its own, as an assessment has. */
+  period: z.enum(dashboardPeriods).optional(),
   /** The boards that the viewer has. */
   boards: z.array(z.object({ key: z.enum(boardKeys), title: Sentence })),
   /** The shown area, or the viewer's unit if it oversees no area. */
@@ -90,8 +95,8 @@ export const getBoard = operation({
   path: '/command/board',
   summary: { zh: '查询大屏看板', en: 'Get a board of the big screen' },
   access: commandAccess,
-  /** By default the viewer's first board. */
-  query: AreaQuery.extend({ board: z.enum(boardKeys).optional() }),
+  /** By default the viewer's first board. Without `period`, each figure counts either this month or this year. */
+  query: AreaQuery.extend({ board: z.enum(boardKeys).optional(), period: z.enum(dashboardPeriods).optional() }),
   returns: Board,
   fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE'],
 })

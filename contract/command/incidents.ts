@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { coordinateSystems } from '../directory/maps.ts'
 import { operation } from '../operation.ts'
-import { AreaCode, Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { AreaCode, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Alarm, incidentLevels } from './alarms.ts'
 import {
@@ -169,6 +169,9 @@ export const listIncidents = operation({
     view: z.enum(incidentViews).default('OPEN'),
     /** Only the incidents that this figure counts. */
     figure: z.enum(incidentFigures).optional(),
+    /** The month that `figure` counts instead of this one. `fromMonth` extends it to a range. */
+    month: Month.optional(),
+    fromMonth: Month.optional(),
     q: line(60).optional(),
     level: z.enum(incidentLevels).optional(),
     source: z.enum(incidentSources).optional(),

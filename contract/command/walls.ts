@@ -67,6 +67,8 @@ export const followWall = operation({
   summary: { zh: '大屏订阅看板、告警和设置', en: 'Stream the board, alarms and settings of this wall' },
   access: byWall,
   nameless: true,
+  /** `DEFAULT`: boards count the period on which dashboards open that day. Without it, each figure has its own period. */
+  query: z.strictObject({ period: z.literal('DEFAULT').optional() }),
   stream: true,
   returns: WallEvent,
 })

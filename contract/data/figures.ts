@@ -6,6 +6,7 @@ type Language = keyof Words
 
 export const figureLabels = {
   noData: { zh: '暂无数据', en: 'No data' },
+  other: { zh: '其他', en: 'Other' },
   total: { zh: '合计', en: 'Total' },
   remainder: { zh: '本级及直属单位', en: 'This level and its direct units' },
   allTime: { zh: '以下为累计数据。', en: 'These figures cover all time.' },

@@ -2,20 +2,12 @@
 import { z } from 'zod'
 import { Id, Moment, Month, Sentence } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
+import { relativePeriods } from './periods.ts'
+
+export { relativePeriods }
 
 /** `cells` counts the figures of an answer, totals included. */
 export const questionLimits = { metrics: 8, dimensions: 3, filters: 10, months: 120, cells: 50_000, seconds: 10, units: 10 } as const
-
-/** Periods that move with the calendar (Asia/Shanghai). They end with the current month at the latest. */
-export const relativePeriods = vocabulary({
-  THIS_MONTH: { zh: '本月', en: 'This month' },
-  LAST_MONTH: { zh: '上月', en: 'Last month' },
-  THIS_QUARTER: { zh: '本季度', en: 'This quarter' },
-  LAST_QUARTER: { zh: '上季度', en: 'Last quarter' },
-  THIS_YEAR: { zh: '今年', en: 'This year' },
-  LAST_YEAR: { zh: '去年', en: 'Last year' },
-  LAST_12_MONTHS: { zh: '近12个月', en: 'Last 12 months' },
-})
 
 /** Every subject has these dimensions. A question can use one of each vocabulary. */
 export const unitDimensions = vocabulary({
@@ -34,6 +26,9 @@ export const timeDimensions = vocabulary({
   quarter: { zh: '季度', en: 'Quarter' },
   year: { zh: '年度', en: 'Year' },
 })
+
+export const isUnitDimension = (key: string | undefined): boolean => unitGroupings.some((each) => each === key)
+export const isTimeDimension = (key: string | undefined): boolean => timeDimensions.some((each) => each === key)
 
 export const comparisons = vocabulary({
   lastYear: { zh: '同比', en: 'Year on year' },

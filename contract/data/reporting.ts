@@ -23,6 +23,8 @@ export const getBriefing = operation({
   summary: { zh: '下载月度数据简报（Word）', en: 'Download the monthly briefing as .docx' },
   access,
   params: z.strictObject({ month: Month }),
+  /** Extends the briefing to the months from this one to `month`. */
+  query: z.strictObject({ fromMonth: Month.optional() }),
   returns: z.unknown(),
   fails: questionErrors,
 })

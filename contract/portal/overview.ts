@@ -1,12 +1,15 @@
 /** The overview: rollups per organisation and month, maintained by a projection, and the live activity feed. */
 import { z } from 'zod'
 import { caseMeasureNames, type MeasureName, measureNames, reportMeasureNames } from './measures.ts'
+import { Rates } from './rates.ts'
+import { dashboardPeriods } from '../data/periods.ts'
+import { MonthRange } from '../data/question.ts'
 import { operation } from '../operation.ts'
 import { organisationKinds } from '../directory/organisations.ts'
 import { Day, Id, idParams, Moment, Month, Sentence } from '../schemas.ts'
 
 /**
- * Figures of an organisation and its subordinates by measure: current totals, the requested month and today. Outside the caller's own
+ * Figures of an organisation and its subordinates by measure: current totals, the requested period and today. Outside the caller's own
  * branch, a floating-member count below 5 is suppressed (null).
  */
 export const Measures = z.object({
@@ -24,6 +27,7 @@ export const OverviewChild = z.object({
   /** True if the organisation is dissolved. Its earlier activity still counts. */
   ended: z.boolean(),
   measures: Measures,
+  rates: Rates,
 })
 
 export const Overview = z.object({
@@ -32,18 +36,35 @@ export const Overview = z.object({
   shortName: z.string(),
   kind: z.enum(organisationKinds),
   areaCode: z.string(),
+  /** The last month of `period`. */
   month: Month,
+  period: MonthRange,
+  /** The months behind `rates.completion`: those of `period` that have ended and whose duties are still kept. Null if there are none. */
+  completionPeriod: MonthRange.nullable(),
   trail: z.array(z.object({ id: Id, name: z.string() })),
   measures: Measures,
+  rates: Rates,
   children: z.array(OverviewChild),
   /** The twelve months up to `month`, as `YYYY-MM`, oldest first. They may start before the earliest month that can be requested. */
   series: z.array(
-    z.object({ month: z.string(), gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), dutiesMissed: z.int() }),
+    z.object({
+      month: z.string(),
+      gatherings: z.int(),
+      expected: z.int(),
+      present: z.int(),
+      dutiesMet: z.int(),
+      dutiesMissed: z.int(),
+      rates: Rates,
+    }),
   ),
-  /** The same figures of the month before, up to the same day. Null for a month that is over, or without an equal, recorded period. */
-  sameDay: z.object({ day: Day, gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), duties: z.int() }).nullable(),
+  /** The same figures of the month before, up to the same day. Null unless the period is this month, or without an equal, recorded period. */
+  sameDay: z
+    .object({ day: Day, gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), duties: z.int(), rates: Rates })
+    .nullable(),
   asOf: z.object({ at: Moment, lagMilliseconds: z.int(), source: z.string() }),
 })
+
+const PeriodQuery = z.strictObject({ period: z.enum(dashboardPeriods).optional() })
 
 const viewers = {
   ORG_DEPARTMENT: ['own', 'child'],
@@ -59,7 +80,8 @@ export const getOverview = operation({
   summary: { zh: '查询本级和下一级的总览', en: 'Get the overview of an organisation and its direct subordinates' },
   access: { may: 'read:overview', within: 'organisationId', expect: viewers },
   params: idParams('organisationId'),
-  query: z.strictObject({ month: Month.optional() }),
+  /** `period` takes precedence over `month`. The default is this month. */
+  query: PeriodQuery.extend({ month: Month.optional() }),
   returns: Overview,
   fails: ['NOT_FOUND'],
 })
@@ -92,6 +114,8 @@ export const countCases = operation({
     },
   },
   params: idParams('organisationId'),
+  /** The default is this month. */
+  query: PeriodQuery,
   returns: z.object({
     /**
      * The systems that have a count or that name this office. Counts cover cases received here and below; for a department, the cases it
@@ -125,7 +149,9 @@ const AreaFigures = z.object({
 const FiguresBySystem = z.record(z.string(), CaseFigures)
 
 export const Governance = AreaFigures.extend({
+  /** The last month of `period`. */
   month: Month,
+  period: MonthRange,
   trail: Overview.shape.trail,
   systems: z.array(SystemFigures),
   /** The part within the caller's own subtree, which `listCases` can list. */
@@ -144,6 +170,8 @@ export const getGovernance = operation({
   summary: { zh: '查询本级和下一级的治理和服务数据', en: 'Get case and report figures for this level and the next' },
   access: { may: 'read:governance', within: 'organisationId', expect: { ...viewers, AGENCY_HEAD: ['own', 'child'] } },
   params: idParams('organisationId'),
+  /** The default is this month. Open and overdue counts are always today's. */
+  query: PeriodQuery,
   returns: Governance,
 })
 
@@ -154,6 +182,8 @@ export const getGovernanceTrend = operation({
   summary: { zh: '查询近 12 个月的治理和服务数据', en: 'Get case and report figures for the last twelve months' },
   access: { may: 'read:governance', within: 'organisationId', expect: { ...viewers, AGENCY_HEAD: ['own', 'child'] } },
   params: idParams('organisationId'),
+  /** The twelve months end with this period; by default with this month. */
+  query: PeriodQuery,
   returns: z.object({
     /** Oldest first, with the same scope as `getGovernance`. */
     series: z.array(

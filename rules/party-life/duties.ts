@@ -127,11 +127,12 @@ export function activityOf(ruleId: string): LocalizedText {
 
 /** Returns the date range of the records needed to calculate today's duties. */
 export function dutyRecordRange(today: string): { from: string; until: string } {
-  return { from: periodOf('YEAR', firstMonth(today)).start, until: today }
+  return { from: periodOf('YEAR', firstDutyDay(today)).start, until: today }
 }
 
 /** Returns the first day of the oldest month for which duties are tracked. */
-const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -ruleInteger('DUTY-PERIODS', 'monthsBack', nationalDefault))
+export const firstDutyDay = (today: string): string =>
+  addMonths(periodOf('MONTH', today).start, -ruleInteger('DUTY-PERIODS', 'monthsBack', nationalDefault))
 
 /** Calculates all duties of one organisation, ordered by rule and period. */
 export function calculateDuties(organisation: DutyContext, record: readonly RecordedSegment[], today: string): CalculatedDuty[] {
@@ -184,7 +185,7 @@ function trackedPeriods(per: PeriodUnit, today: string): readonly Period[] {
   const known = periodCache.calendars.get(per)
   if (known !== undefined) return known
   const until = periodOf(per === 'MONTH' ? 'QUARTER' : 'YEAR', today).end
-  const calendar = periodsBetween(per, firstMonth(today), until)
+  const calendar = periodsBetween(per, firstDutyDay(today), until)
   periodCache.calendars.set(per, calendar)
   return calendar
 }

@@ -1,5 +1,5 @@
 /**
- * After a seeded run of random changes, every registered figure has one value: on its tile and board, in the data centre, in the export and
+ * After a seeded run of random changes, every registered figure has one value: on its tile and board, in charts, in the data centre, in the export and
  * in its list. A new metric, measure or widget is read without a change here; add a change that moves it. `SEED=3` gives another run.
  */
 import { randomUUID } from 'node:crypto'
@@ -31,10 +31,13 @@ import {
   readAreaTiles,
   readAssessmentProgress,
   readBoards,
+  readCompletion,
   readDataCentre,
   readDutyDesk,
   type Reading,
   readLedgers,
+  readMonths,
+  readOverviewPeriods,
   readPartyTiles,
 } from './readers/figures.ts'
 
@@ -207,9 +210,9 @@ beforeAll(async () => {
   await testApp.catchUp()
   await refreshFacts(testApp.app)
   readings = await readLedgers(branches.map(({ secretary, node }) => deskOf(secretary, node.id)))
-  for (const read of [readPartyTiles, readAssessmentProgress]) readings.push(...(await read(county)))
+  for (const read of [readPartyTiles, readAssessmentProgress, readOverviewPeriods, readCompletion]) readings.push(...(await read(county)))
   for (const desk of [county, mayor])
-    for (const read of [readAreaTiles, readDutyDesk, readBoards, readDataCentre]) readings.push(...(await read(desk)))
+    for (const read of [readAreaTiles, readDutyDesk, readBoards, readDataCentre, readMonths]) readings.push(...(await read(desk)))
 }, 600_000)
 afterAll(() => testApp.close())
 
@@ -221,14 +224,18 @@ test('every figure has the same value wherever the county’s committee or gover
 })
 
 test('a figure above zero is found in a second place under the same name, except the sizes of the service network', () => {
-  const alone = listFigures().filter(([, each]) => each[0]?.value && new Set(each.map(({ source }) => source)).size === 1)
+  const isAlone = (each: Reading[]) => each[0]?.value && new Set(each.map(({ source }) => source)).size === 1
+  // Single past months are read only to check the charts.
+  const alone = listFigures().filter(([figure, each]) => !/^\d{4}-/.test(figure) && isAlone(each))
   expect(alone.map(([figure]) => figure)).toEqual(['当前 服务站点', '当前 服务事项', '累计 节约办事成本'])
 })
 
 test.each(['当前 党支部', '当前 党员', '当前 流动党员', '本月 组织生活', '本月 受理', '本月 办结', '本月 随手拍接收'])(
   '%s is above zero in all five places',
   (name) => {
-    const sources = new Set(readings.flatMap(({ figure, source, value }) => (figure === name && value ? [source] : [])))
+    const sources = new Set(
+      readings.flatMap(({ figure, source, value }) => (figure === name && value && source !== 'chart' ? [source] : [])),
+    )
     expect([...sources].toSorted()).toEqual(['board', 'data centre', 'export', 'list', 'tile'])
   },
 )
@@ -244,6 +251,29 @@ test.each([
   '本年 三会一课',
 ])('%s opens its list', (figure) => {
   expect(readings.find((each) => each.figure === figure && each.source === 'list')?.value).toBeGreaterThan(0)
+})
+
+test.each([
+  '2026-03 受理',
+  '2026-03 随手拍接收',
+  '2026-03 完成率',
+  '本月 进度',
+  '本月 主题党日',
+  '本年 随手拍接收',
+  '本年 接报事件',
+  '当前 党员',
+])('a chart draws %s above zero, and another place shows it too', (name) => {
+  const sources = new Set(readings.flatMap(({ figure, source, value }) => (figure === name && value ? [source] : [])))
+  expect([sources.has('chart'), sources.size > 1]).toEqual([true, true])
+})
+
+test('a board says that a year without records has none, and names the period of each figure', async () => {
+  const { figures } = await desks.county.person.call(getBoard, { query: { board: 'services', period: 'LAST_YEAR' } })
+  expect(figures.slice(0, 3).map(({ period, isEmpty }) => [period.zh, isEmpty])).toEqual([
+    ['上年', true],
+    ['上年', true],
+    ['当前', undefined],
+  ])
 })
 
 test('floating organisations count as branches, and branches outside every region are the remainder of the map', async () => {

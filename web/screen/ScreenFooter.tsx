@@ -28,6 +28,11 @@ function FooterControls({ children }: { children: ReactNode }) {
     <div className="switches">
       {children}
       <PostChoice />
+      {session.me.demo && (
+        <button type="button" onClick={() => location.assign('/portal')}>
+          {t('shared.frontPage')}
+        </button>
+      )}
       <button type="button" onClick={() => chooseTheme(other)}>
         {t(`screen.switches.${other}`)}
       </button>

@@ -1,20 +1,24 @@
 /** Reads every registered figure that one viewer can see: on tiles and boards, in the data centre, in its export and in the linked list. */
-import { vi } from 'vitest'
+import { expect, vi } from 'vitest'
 import { listAssessments } from '#contract/appraisal/assessments'
 import { listProgress } from '#contract/appraisal/sessions'
-import { getBoard } from '#contract/command/boards'
+import { type BoardChart, getBoard } from '#contract/command/boards'
 import { getCommandDesk, listIncidents } from '#contract/command/incidents'
 import { listCases } from '#contract/core/cases'
 import { answerQuestion, exportAnswer, getModel, locateRecords } from '#contract/data/analytics'
-import { questionLimits, relativePeriods } from '#contract/data/question'
+import { toChartData } from '#contract/data/chartData'
+import { type DashboardPeriod, relativePeriods } from '#contract/data/periods'
+import { questionLimits } from '#contract/data/question'
 import { listMembers } from '#contract/directory/members'
 import { searchOrganisations } from '#contract/directory/organisations'
 import type { Operation } from '#contract/operation'
+import { countDuties } from '#contract/party-life/supervision'
+import { dutyGroups } from '#contract/party-life/duties'
 import { listFloating } from '#contract/party-life/floating'
 import { listGatherings } from '#contract/party-life/meetings'
 import { listLedgers } from '#contract/party-life/study'
 import * as declared from '#contract/portal/measures'
-import { countCases, getGovernance, getOverview } from '#contract/portal/overview'
+import { countCases, getGovernance, getGovernanceTrend, getOverview } from '#contract/portal/overview'
 import { listReports } from '#contract/public-services/dispatch'
 import { dayOf } from '#rules'
 import { readSheetCells } from '../drivers/statistics.ts'
@@ -23,13 +27,13 @@ import type { Desk } from '../fixtures/offices.ts'
 export interface Reading {
   /** The period and the name, such as `本月 主题党日`. Readings with the same text must have the same value. */
   figure: string
-  source: 'tile' | 'board' | 'data centre' | 'export' | 'list'
+  source: 'tile' | 'board' | 'chart' | 'data centre' | 'export' | 'list'
   value: number | null
 }
 
 /** Names may differ in their measure word, as in 党员 and 党员数, and in nothing else. */
 const identify = (period: string, name: string) =>
-  `${period.replace('今年', '本年')} ${name.replaceAll(/本月|随手拍(?=(本月)?重复)|(办件|件数|次数|场次|人次|数)$/g, '')}`
+  `${period} ${name.replaceAll(/本月|随手拍(?=(本月)?重复)|(办件|件数|次数|场次|人次|数)$/g, '')}`
 
 const toReadings = (source: Reading['source'], values: Record<string, number | null>): Reading[] =>
   Object.entries(values).map(([figure, value]) => ({ figure, source, value }))
@@ -92,13 +96,14 @@ export async function readAreaTiles({ person, organisationId }: Desk): Promise<R
   const { systems, reports } = await person.call(getGovernance, { params })
   const workbench = (await person.call(countCases, { params })).reports?.figures
   const cases = systems.find(({ code }) => code === declared.residentSystem)?.figures
+  const community = systems.find(({ code }) => code === 'community')?.figures
   const tile = (name: string, value: number | null = null): Reading => ({
     figure: identify(name.includes('本月') ? '本月' : '当前', name),
     source: 'tile',
     value,
   })
   return [
-    tile('共建议事在办', systems.find(({ code }) => code === 'community')?.figures.open),
+    ...(['open', 'opened', 'closed'] as const).map((name) => tile(`共建议事${declared.caseMeasures[name].words.zh}`, community?.[name])),
     ...declared.caseMeasureNames.map((name) => tile(declared.caseMeasures[name].words.zh, cases?.[name])),
     ...[reports, workbench].flatMap((counts) =>
       declared.reportMeasureNames.map((name) => tile(`随手拍${declared.reportMeasures[name].words.zh}`, counts?.[name])),
@@ -142,27 +147,113 @@ export async function readAssessmentProgress({ person, organisationId }: Desk): 
   })
 }
 
-/** Reads the figures of all boards, and the lists behind their counts. */
+/** Names a month's point as the tile of that month is named. */
+const nameMonth = (month: string) => (month === dayOf(new Date()).slice(0, 7) ? '本月' : month)
+
+/** Reads what a chart draws: each month of a trend, or the sum of a ring. A gap stands for no records. */
+function readChart({ answer, display }: BoardChart, period: string): Reading[] {
+  if (answer === null) return []
+  const { kind, series } = toChartData(answer, display, 'zh')
+  const months = answer.dimensions[0]?.key === 'month' ? answer.dimensions[0].values : []
+  return series.flatMap(({ values, texts }, n): Reading[] => {
+    const { label, isAdditive } = answer.metrics[n] ?? expect.unreachable()
+    const read = (name: string, value: number | null): Reading => ({ figure: identify(name, label.zh), source: 'chart', value })
+    if (kind !== 'PIE')
+      return months.flatMap(({ key }, m) => (texts[m] === '*' ? [] : read(nameMonth(key), values[m] ?? (isAdditive ? 0 : null))))
+    return texts.includes('*')
+      ? []
+      : [
+          read(
+            answer.isStock ? '当前' : period,
+            values.reduce((sum: number, value) => sum + (value ?? 0), 0),
+          ),
+        ]
+  })
+}
+
+/** Reads the figures and charts of all boards in their own periods and in requested ones, and the lists behind their counts. */
 export async function readBoards(desk: Desk): Promise<Reading[]> {
   const readings: Reading[] = []
-  for (const { key: board } of (await desk.person.call(getBoard)).boards) {
-    const readComplete = async () => {
-      const { figures } = await desk.person.call(getBoard, { query: { board } })
-      return figures.every(({ asOf }) => asOf !== null) && figures
+  for (const { key: board } of (await desk.person.call(getBoard)).boards)
+    for (const period of [undefined, 'THIS_MONTH', 'THIS_YEAR', 'LAST_YEAR'] as const) {
+      const readComplete = async () => {
+        const read = await desk.person.call(getBoard, { query: { board, period } })
+        return read.figures.every(({ asOf }) => asOf !== null) && read.charts.every(({ isPending }) => !isPending) && read
+      }
+      const { figures, charts, period: followed } = await vi.waitUntil(readComplete, { timeout: 60_000 })
+      if (followed !== undefined) readings.push(...charts.flatMap((chart) => readChart(chart, relativePeriods.words[followed].zh)))
+      for (const { metric, period: label, value, isHidden, href } of figures) {
+        const figure = identify(label.zh, metric.label.zh)
+        if (!isHidden) readings.push({ figure, source: 'board', value })
+        if (href !== null && metric.format === 'count') readings.push(...(await readLinkedList(desk, figure, metric.key, href)))
+      }
     }
-    for (const { metric, period, value, isHidden, href } of await vi.waitUntil(readComplete, { timeout: 60_000 })) {
-      const figure = identify(period.zh, metric.label.zh)
-      if (!isHidden) readings.push({ figure, source: 'board', value })
-      if (href !== null && metric.format === 'count') readings.push(...(await readLinkedList(desk, figure, metric.key, href)))
+  return readings
+}
+
+/** Reads the overviews' tiles for this year and last year, and the points of their trends. */
+export async function readOverviewPeriods({ person, organisationId }: Desk): Promise<Reading[]> {
+  const params = { organisationId }
+  const readings: Reading[] = []
+  for (const period of ['THIS_YEAR', 'LAST_YEAR'] as const) {
+    const name = relativePeriods.words[period].zh
+    const { measures, rates } = await person.call(getOverview, { params, query: { period } })
+    const { systems, reports } = await person.call(getGovernance, { params, query: { period } })
+    const cases = systems.find(({ code }) => code === declared.residentSystem)?.figures
+    const incidents = systems.find(({ code }) => code === 'command')?.figures
+    const values = {
+      组织生活: measures.gatherings,
+      参会率: rates.attendance?.value,
+      受理: cases?.opened,
+      办结: cases?.closed,
+      接报事件: incidents?.opened,
+      随手拍接收: reports?.received,
     }
+    for (const [figure, value = null] of Object.entries(values)) readings.push({ figure: `${name} ${figure}`, source: 'tile', value })
+  }
+  for (const { month, systems, reports } of (await person.call(getGovernanceTrend, { params })).series) {
+    const name = nameMonth(month)
+    readings.push(
+      ...toReadings('chart', { [`${name} 受理`]: systems[declared.residentSystem]?.opened ?? 0, [`${name} 随手拍接收`]: reports }),
+    )
   }
   return readings
 }
 
-async function readQuestion(
-  desk: Desk,
-  question: { subject: string; metrics: string[]; period: 'THIS_MONTH' | 'THIS_YEAR' },
-): Promise<Reading[]> {
+/** Reads each month's completion as the party overview draws it, and as the duty list of that month counts it. */
+export async function readCompletion({ person, organisationId }: Desk): Promise<Reading[]> {
+  const params = { organisationId }
+  const readings: Reading[] = []
+  for (const { month, rates } of (await person.call(getOverview, { params })).series) {
+    const { items } = await person.call(countDuties, { params, query: { endsIn: month, reach: 'below' } })
+    const sumOf = (states: readonly string[]) => items.reduce((sum, { state, count }) => sum + (states.includes(state) ? count : 0), 0)
+    const [figure, share] = nameMonth(month) === '本月' ? ['本月 进度', rates.progress] : [`${month} 完成率`, rates.completion]
+    const listed = sumOf(dutyGroups.ASKED) === 0 ? null : sumOf(dutyGroups.DONE) / sumOf(dutyGroups.ASKED)
+    readings.push({ figure, source: 'chart', value: share?.value ?? null }, { figure, source: 'list', value: listed })
+  }
+  return readings
+}
+
+/** Reads each month of every subject that counts events, to compare the charts with. */
+export async function readMonths({ person }: Desk): Promise<Reading[]> {
+  const readings: Reading[] = []
+  for (const { key: subject, metrics: all } of (await person.call(getModel)).subjects.filter(({ isStock }) => !isStock)) {
+    const keys = all.slice(0, questionLimits.metrics).map(({ key }) => key)
+    const { metrics, rows } = await person.call(answerQuestion, {
+      body: { question: { subject, metrics: keys, dimensions: ['month'], period: 'LAST_12_MONTHS' } },
+    })
+    for (const {
+      keys: [month],
+      figures,
+    } of rows)
+      for (const [n, { value, isHidden }] of figures.entries())
+        if (month && !isHidden)
+          readings.push({ figure: identify(nameMonth(month), metrics[n]?.label.zh ?? ''), source: 'data centre', value })
+  }
+  return readings
+}
+
+async function readQuestion(desk: Desk, question: { subject: string; metrics: string[]; period: DashboardPeriod }): Promise<Reading[]> {
   const { metrics, rows, isStock } = await desk.person.call(answerQuestion, { body: { question } })
   const [, cells = []] = await readSheetCells((await desk.person.ask(exportAnswer, { body: { question } })).body)
   const readings: Reading[] = []
@@ -183,11 +274,11 @@ async function readQuestion(
   return readings
 }
 
-/** Reads every metric of every subject for this month and this year, with its export and its list. The facts must be built. */
+/** Reads every metric of every subject for this month, this year and last year, with its export and its list. The facts must be built. */
 export async function readDataCentre(desk: Desk): Promise<Reading[]> {
   const readings: Reading[] = []
   for (const { key: subject, metrics, isStock } of (await desk.person.call(getModel)).subjects)
-    for (const period of isStock ? (['THIS_MONTH'] as const) : (['THIS_MONTH', 'THIS_YEAR'] as const))
+    for (const period of isStock ? (['THIS_MONTH'] as const) : (['THIS_MONTH', 'THIS_YEAR', 'LAST_YEAR'] as const))
       for (let n = 0; n < metrics.length; n += questionLimits.metrics) {
         const keys = metrics.slice(n, n + questionLimits.metrics).map(({ key }) => key)
         readings.push(...(await readQuestion(desk, { subject, metrics: keys, period })))

@@ -15,7 +15,7 @@ import { minBrowserVersions, minBrowserNames } from '../../../web/browsers.ts'
 import { importsOf } from './importGraph.ts'
 
 const projectRoot = fileURLToPath(new URL('../../..', import.meta.url))
-const apps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition']
+const apps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition', 'portal']
 const entryPoints = [...apps.map((app) => `web/${app}/main.tsx`), 'web/mobile/sw.ts', 'web/shared/sw.ts']
 const browsers = [
   ['chrome', minBrowserVersions.chrome],

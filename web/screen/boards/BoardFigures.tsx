@@ -27,7 +27,7 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
   return (
     <>
       <ul className="key-figures" style={{ '--figure': `${Math.min(maxSize, ...sizes).toFixed(2)}rem` } as CSSProperties}>
-        {shown.map(({ figure: { metric, period, asOf }, digits, unit }) => (
+        {shown.map(({ figure: { metric, period, isEmpty, asOf }, digits, unit }) => (
           <li key={metric.key}>
             <button type="button" data-figure={metric.key} aria-haspopup="dialog" onClick={() => setOpenKey(metric.key)}>
               <span>{t(metric.label)}</span>
@@ -36,7 +36,9 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
                 <small>{unit}</small>
               </span>
               <small>
-                {asOf === null ? t('boards.pending') : t('boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })}
+                {asOf === null
+                  ? t('boards.pending')
+                  : t(isEmpty ? 'boards.noRecordsIn' : 'boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })}
               </small>
             </button>
           </li>

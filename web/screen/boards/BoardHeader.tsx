@@ -1,6 +1,7 @@
 /** The banner of a board, between the names of the other boards. Below it: the place, emergency mode and the time. */
 import { type ReactElement, useEffect, useRef } from 'react'
 import type { Board, BoardAlarms } from '#contract/command/boards'
+import { dashboardPeriods, relativePeriods } from '#contract/data/periods'
 import { formatDateTime } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { Clock, formatTimeOfDay, useCurrentTime } from '../overview/Clock.tsx'
@@ -24,7 +25,7 @@ interface BoardHeaderProps {
 }
 
 export function BoardHeader({
-  board: { key, title, boards, placeName, trail },
+  board: { key, title, period, boards, placeName, trail },
   emergency,
   connection,
   controls,
@@ -75,6 +76,15 @@ export function BoardHeader({
           <p className="emergency-banner" role="alert">
             {t('boards.emergency', { area: emergency.areaName, until: formatDateTime(emergency.expiresAt, language) })}
           </p>
+        )}
+        {controls && period && (
+          <div className="board-periods" role="group" aria-label={t('boards.period')}>
+            {dashboardPeriods.map((each) => (
+              <ScreenLink key={each} to={controls.pathTo({ period: each })} aria-current={each === period}>
+                {t(relativePeriods.words[each])}
+              </ScreenLink>
+            ))}
+          </div>
         )}
         <TimeAndAge {...connection} />
       </div>

@@ -1,6 +1,6 @@
 /** Draws any board, for a signed-in operator or on a wall. */
 import type { ReactElement, ReactNode } from 'react'
-import type { Board, BoardAlarms } from '#contract/command/boards'
+import type { Board, BoardAlarms, BoardFigure } from '#contract/command/boards'
 import { useT } from '../../shared/i18n.ts'
 import { Empty } from '../../shared/states.tsx'
 import { AlarmStrip } from './AlarmStrip.tsx'
@@ -25,8 +25,16 @@ interface BoardViewProps {
   footer: ReactNode
 }
 
-export function BoardView({ board, alarms, connection, focusId, controls, footer }: BoardViewProps): ReactElement {
+/** A figure of a period without records has no value, anywhere on the board. */
+const withoutValue = (figure: BoardFigure): BoardFigure => ({
+  ...figure,
+  value: null,
+  byRegion: figure.byRegion.map(() => ({ value: null })),
+})
+
+export function BoardView({ board: received, alarms, connection, focusId, controls, footer }: BoardViewProps): ReactElement {
   const t = useT()
+  const board = { ...received, figures: received.figures.map((figure) => (figure.isEmpty ? withoutValue(figure) : figure)) }
   const items = alarms?.items ?? []
   // A board has room for four panels. The two of the forces replace the first charts.
   const charts = board.charts.slice(board.forces ? 2 : 0).map((chart, n) => <ChartPanel key={n} chart={chart} />)

@@ -1,13 +1,15 @@
 /** The boards of a signed-in operator, who can drill down, rotate them, and act on alarms and units. */
 import { lazy, type ReactElement, Suspense, useState } from 'react'
-import { Redirect, useLocation } from 'wouter'
+import { Redirect, useLocation, useSearchParams } from 'wouter'
 import type { ActionTarget } from '#contract/command/alarms'
 import { type Board, type BoardKey, getBoard, listBoardAlarms } from '#contract/command/boards'
+import { dashboardPeriods, defaultPeriod } from '#contract/data/periods'
 import { holds } from '#contract/roles'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
+import { thisMonth } from '../gathering/month.ts'
 import { NoPost } from '../NoPost.tsx'
 import { ScreenFooter } from '../ScreenFooter.tsx'
 import { ScreenLink, useScreenNavigate } from '../steer/ScreenLink.tsx'
@@ -32,8 +34,10 @@ export function BoardsPage({ post, board: key, area }: BoardsPageProps): ReactEl
   const navigate = useScreenNavigate()
   const [, setLocation] = useLocation()
   const [target, setTarget] = useState<ActionTarget>()
+  const [search] = useSearchParams()
+  const chosenPeriod = dashboardPeriods.find((each) => each === search.get('period'))
   const options = { refetchInterval: refetchMilliseconds, keep: true }
-  const request = useOperation(getBoard, { query: { board: key, area } }, options)
+  const request = useOperation(getBoard, { query: { board: key, area, period: chosenPeriod ?? defaultPeriod(thisMonth()) } }, options)
   const alarms = useOperation(listBoardAlarms, { query: { area } }, options)
   // The last board stays on the screen while the next cannot be loaded, so that an unattended rotation outlasts a lost connection.
   const [last, setLast] = useState<{ board: Board; receivedAt: number }>()
@@ -43,7 +47,8 @@ export function BoardsPage({ post, board: key, area }: BoardsPageProps): ReactEl
   const isRefused = error !== null && error.status >= 400 && error.status < 500
   const shown = isRefused ? undefined : last
   const controls: BoardControls = {
-    pathTo: (to) => ['/boards', to.board ?? key ?? shown?.board.key, to.area ?? area].filter(Boolean).join('/'),
+    pathTo: ({ period = chosenPeriod, ...to }) =>
+      ['/boards', to.board ?? key ?? shown?.board.key, to.area ?? area].filter(Boolean).join('/') + (period ? `?period=${period}` : ''),
     openArea: (code) => navigate(controls.pathTo({ area: code })),
     act: setTarget,
   }

@@ -28,7 +28,7 @@ export function MapPanel({ board, alarms, focus, controls }: MapPanelProps): Rea
   const regions = board.regions.map((region, n) => {
     const part = figure?.byRegion[n] ?? { value: null }
     const { digits = '', unit = '' } = figure ? formatBoardFigure(part, figure.metric, language) : {}
-    return { ...region, value: part.value, text: `${digits}${unit}` }
+    return { ...region, value: part.value, text: `${digits}${/^[a-z]{2}/.test(unit) ? ' ' : ''}${unit}` }
   })
   // Warnings would crowd the other boards' maps.
   const mapped = board.key === 'command' ? alarms : alarms.filter(({ kind }) => kind === 'INCIDENT')

@@ -1,14 +1,15 @@
 import { figureLabels } from '#contract/data/figures'
 import { useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { attendanceShare, formatCount, dutyShare, formatPercent } from '../../shared/portal/overview/figures.ts'
+import { formatCount } from '../../shared/portal/overview/figures.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
-import type { Measures, Overview } from '../../shared/portal/overview/figures.ts'
+import type { Counted, Overview } from '../../shared/portal/overview/figures.ts'
+import { contributionOf, labelOf } from './metrics.ts'
 
 interface ChildTableProps {
   below: Overview['children']
   /** What the organisation counts beyond them. */
-  remainder: Measures
+  remainder: Counted
   /** True for the current month. Member counts of other months are not stored. */
   now: boolean
   moved: ReadonlySet<string>
@@ -27,11 +28,11 @@ export function ChildTable({ below, remainder, now, moved }: ChildTableProps) {
             {now && <th scope="col">{t('screen.column.members')}</th>}
             <th scope="col">{t('screen.figure.gatherings')}</th>
             <th scope="col">{t('screen.figure.attendance')}</th>
-            <th scope="col">{t('screen.figure.duties')}</th>
+            <th scope="col">{t(labelOf('duties', now))}</th>
           </tr>
         </thead>
         <tbody>
-          {below.map(({ organisationId, name, ended, measures }) => (
+          {below.map(({ organisationId, name, ended, ...counted }) => (
             <tr key={organisationId} className={moved.has(organisationId) ? 'moved' : undefined}>
               <th scope="row">
                 <ScreenLink to={`/o/${organisationId}`} way={organisationId}>
@@ -39,13 +40,15 @@ export function ChildTable({ below, remainder, now, moved }: ChildTableProps) {
                 </ScreenLink>
                 {ended && <small> {t('screen.tile.ended')}</small>}
               </th>
-              <MeasureCells measures={measures} now={now} />
+              <MeasureCells counted={counted} now={now} />
             </tr>
           ))}
-          {((now && remainder.members > 0) || remainder.gatherings > 0 || dutyShare(remainder) !== null) && (
+          {((now && remainder.measures.members > 0) ||
+            remainder.measures.gatherings > 0 ||
+            contributionOf('duties', remainder).value !== null) && (
             <tr>
               <th scope="row">{t(figureLabels.remainder)}</th>
-              <MeasureCells measures={remainder} now={now} />
+              <MeasureCells counted={remainder} now={now} />
             </tr>
           )}
         </tbody>
@@ -54,19 +57,18 @@ export function ChildTable({ below, remainder, now, moved }: ChildTableProps) {
   )
 }
 
-function MeasureCells({ measures, now }: { measures: Measures; now: boolean }) {
+function MeasureCells({ counted, now }: { counted: Counted; now: boolean }) {
   const t = useT()
+  const { measures } = counted
   return (
     <>
       {now && <td>{formatCount(measures.members)}</td>}
       <td>{formatCount(measures.gatherings)}</td>
-      <td>{formatShare(attendanceShare(measures))}</td>
+      <td>{contributionOf('attendance', counted).value ?? '—'}</td>
       <td>
-        {formatShare(dutyShare(measures))}
+        {contributionOf('duties', counted).value ?? '—'}
         {measures.dutiesMissed > 0 && <small className="late"> ▲ {t('screen.column.missed', { count: measures.dutiesMissed })}</small>}
       </td>
     </>
   )
 }
-
-const formatShare = (value: number | null) => (value === null ? '—' : `${formatPercent(value)} %`)

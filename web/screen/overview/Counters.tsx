@@ -1,9 +1,10 @@
+import type { Share } from '#contract/portal/rates'
+import { Sparkline } from '../../shared/chart/Sparkline.tsx'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { monthName, thisMonth } from '../gathering/month.ts'
-import { attendanceShare, formatCount, dutyShare, formatPercent, seriesOf } from '../../shared/portal/overview/figures.ts'
+import { formatCount, formatPercent, seriesOf, shareOf } from '../../shared/portal/overview/figures.ts'
 import type { Figure, Overview } from '../../shared/portal/overview/figures.ts'
-import { Sparkline } from './Sparkline.tsx'
-import type { Metric } from './metrics.ts'
+import { labelOf, type Metric } from './metrics.ts'
 
 interface CountersProps {
   overview: Overview
@@ -23,13 +24,13 @@ export function Counters({ overview, open, onOpen }: CountersProps) {
         <div key={figure} className={`counter counter-${figure}`}>
           <button type="button" aria-expanded={open === figure} onClick={() => onOpen(figure)} data-testid={`counter-${figure}`}>
             <span className="counter-name">
-              {t(`screen.figure.${figure}`)} <span className="quiet">{month}</span>
+              {t(labelOf(figure, overview.month === thisMonth()))} <span className="quiet">{month}</span>
             </span>
             <span className="counter-value">
               <b>{value}</b> {value !== noValue && (unit === 'share' ? '%' : t('screen.unit.gatherings'))}
             </span>
             <LastMonthValue figure={figure} overview={overview} />
-            <CounterNote figure={figure} measures={overview.measures} />
+            <CounterNote figure={figure} overview={overview} />
           </button>
           <CounterSparkline figure={figure} overview={overview} />
           {figure === 'duties' && <DutyBar measures={overview.measures} />}
@@ -41,12 +42,12 @@ export function Counters({ overview, open, onOpen }: CountersProps) {
 
 const noValue = '—'
 
-function countersOf({ measures }: Overview) {
-  const share = (value: number | null) => (value === null ? noValue : formatPercent(value))
+function countersOf({ measures, rates }: Overview) {
+  const share = (rate: Share) => (rate === null ? noValue : formatPercent(rate.value))
   return [
-    { figure: 'duties', value: share(dutyShare(measures)), unit: 'share' },
+    { figure: 'duties', value: share(shareOf('duties', rates)), unit: 'share' },
     { figure: 'gatherings', value: formatCount(measures.gatherings), unit: 'count' },
-    { figure: 'attendance', value: share(attendanceShare(measures)), unit: 'share' },
+    { figure: 'attendance', value: share(rates.attendance), unit: 'share' },
   ] as const
 }
 
@@ -54,23 +55,26 @@ function countersOf({ measures }: Overview) {
 function LastMonthValue({ figure, overview: { sameDay } }: { figure: Figure; overview: Overview }) {
   const t = useT()
   if (sameDay === null) return null
-  const { gatherings, expected, present, dutiesMet, duties } = sameDay
-  const share = (part: number, all: number) => (all === 0 ? noValue : `${formatPercent(part / all)} %`)
+  const share = figure === 'gatherings' ? undefined : shareOf(figure, sameDay.rates)
   const value =
-    figure === 'duties'
-      ? share(dutiesMet, duties)
-      : figure === 'attendance'
-        ? share(present, expected)
-        : `${formatCount(gatherings)} ${t('screen.unit.gatherings')}`
+    share === undefined
+      ? `${formatCount(sameDay.gatherings)} ${t('screen.unit.gatherings')}`
+      : share
+        ? `${formatPercent(share.value)} %`
+        : noValue
   return <span className="counter-before">{t('screen.counter.before', { value })}</span>
 }
 
-function CounterNote({ figure, measures }: { figure: Figure; measures: Overview['measures'] }) {
+function CounterNote({ figure, overview: { measures, month } }: { figure: Figure; overview: Overview }) {
   const t = useT()
   const { dutiesMet, dutiesDue, dutiesMissed, present, expected } = measures
   const note =
     figure === 'duties'
-      ? t('screen.counter.duties', { met: formatCount(dutiesMet), due: formatCount(dutiesDue), missed: formatCount(dutiesMissed) })
+      ? t(month < thisMonth() ? 'screen.counter.endedDuties' : 'screen.counter.duties', {
+          met: formatCount(dutiesMet),
+          due: formatCount(dutiesDue),
+          missed: formatCount(dutiesMissed),
+        })
       : figure === 'attendance'
         ? t('screen.counter.attendance', { present: formatCount(present), expected: formatCount(expected) })
         : ''
@@ -104,6 +108,12 @@ function CounterSparkline({ figure, overview }: { figure: Figure; overview: Over
     to: last.month,
     last: formatValue(values.at(-1)),
   })
-  const most = isRate ? 1 : Math.max(...values.map((value) => value ?? 0))
-  return <Sparkline values={values} most={most} unfinished={last.month === thisMonth()} label={`${t(`screen.line.${figure}`)}: ${label}`} />
+  return (
+    <Sparkline
+      values={values}
+      most={isRate ? 1 : undefined}
+      isLastRunning={last.month === thisMonth()}
+      label={`${t(`screen.line.${figure}`)}: ${label}`}
+    />
+  )
 }

@@ -5,12 +5,13 @@ import { dayOf, formatDate, formatDateTime } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { MonthlyChart } from './MonthlyChart.tsx'
 import { Gatherings } from '../gathering/Gatherings.tsx'
+import { thisMonth } from '../gathering/month.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { Duties } from './Duties.tsx'
-import { formatCount, remainderMeasures } from '../../shared/portal/overview/figures.ts'
+import { formatCount, remainderOfMonth } from '../../shared/portal/overview/figures.ts'
 import type { Overview } from '../../shared/portal/overview/figures.ts'
 import { GatheringsByKind } from './GatheringsByKind.tsx'
-import { contributionOf, isMonthly, isToday } from './metrics.ts'
+import { contributionOf, isMonthly, isToday, labelOf } from './metrics.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { Metric } from './metrics.ts'
 import { DutyProgress } from './DutyProgress.tsx'
@@ -26,7 +27,7 @@ export function MetricPanel({ opening, overview, onClose }: MetricPanelProps) {
   const t = useT()
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
-  const name = isMonthly(opening) ? t(`screen.figure.${opening}`) : t(`screen.unit.${opening}`)
+  const name = isMonthly(opening) ? t(labelOf(opening, overview.month === thisMonth())) : t(`screen.unit.${opening}`)
   return (
     <section className="opening" aria-label={name} data-opening={opening}>
       <header>
@@ -52,15 +53,16 @@ export function MetricPanel({ opening, overview, onClose }: MetricPanelProps) {
   )
 }
 
-function formatMetricValue(opening: Metric, { measures }: Overview): string | null {
+function formatMetricValue(opening: Metric, overview: Overview): string | null {
+  const { measures } = overview
   if (isToday(opening)) return formatCount(opening === 'todayGatherings' ? measures.begun : measures.signIns)
-  return contributionOf(opening, measures).value ?? (opening === 'floating' ? null : '—')
+  return contributionOf(opening, overview).value ?? (opening === 'floating' ? null : '—')
 }
 
 function MetricDefinition({ opening, overview }: Omit<MetricPanelProps, 'onClose'>) {
   const t = useT()
   const language = useLanguage()
-  const { value, arithmetic } = contributionOf(opening, overview.measures)
+  const { value, arithmetic } = contributionOf(opening, overview)
   const { at } = overview.asOf
   const facts = [
     ['definition', t(`screen.define.${opening}`)],
@@ -96,8 +98,8 @@ function Records({ opening, overview: { organisationId, month, asOf } }: Omit<Me
 
 function BreakdownTable({ opening, overview }: Omit<MetricPanelProps, 'onClose'>) {
   const t = useT()
-  const rows = overview.children.map((child) => ({ ...child, ...contributionOf(opening, child.measures) }))
-  const remainder = contributionOf(opening, remainderMeasures(overview))
+  const rows = overview.children.map((child) => ({ ...child, ...contributionOf(opening, child) }))
+  const remainder = contributionOf(opening, remainderOfMonth(overview))
   const showsCalculation = [...rows, remainder].some(({ arithmetic }) => arithmetic !== null)
   return (
     <ScrollRegion className="rows" label={t('screen.opening.rows')}>

@@ -17,7 +17,7 @@ import { ChildTable } from './ChildTable.tsx'
 import { Counters } from './Counters.tsx'
 import { Duties } from './Duties.tsx'
 import { Facts } from './Facts.tsx'
-import { type Figure, type Overview, remainderMeasures } from '../../shared/portal/overview/figures.ts'
+import { type Figure, type Overview, remainderOfMonth } from '../../shared/portal/overview/figures.ts'
 import { ScreenHeader } from './ScreenHeader.tsx'
 import { NeedsHelpList } from './NeedsHelpList.tsx'
 import { ActivityFeed } from './ActivityFeed.tsx'
@@ -131,7 +131,7 @@ function ChildOrganisations({ overview, figure, onFigure, moved }: ChildOrganisa
       </div>
     )
   }
-  const remainder = remainderMeasures(overview)
+  const remainder = remainderOfMonth(overview)
   if (children.length > maxTiles || children.every((child) => child.children === 0))
     return <ChildTable below={children} remainder={remainder} now={month === thisMonth()} moved={moved} />
   return (
@@ -142,7 +142,7 @@ function ChildOrganisations({ overview, figure, onFigure, moved }: ChildOrganisa
         <Tile key={child.organisationId} child={child} place={place} figure={figure} moved={moved.has(child.organisationId)} />
       )}
     >
-      <TileLegend remainder={remainder} figure={figure} onFigure={onFigure} />
+      <TileLegend remainder={remainder.measures} isRunning={month === thisMonth()} figure={figure} onFigure={onFigure} />
     </TileMap>
   )
 }

@@ -1,7 +1,7 @@
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { attendanceShare, formatCount, dutyShare, formatPercent, shadeOf } from '../../shared/portal/overview/figures.ts'
-import type { Figure, Measures, Overview } from '../../shared/portal/overview/figures.ts'
+import { formatCount, formatPercent, shadeOf, shareOf } from '../../shared/portal/overview/figures.ts'
+import type { Counted, Figure, Measures, Overview } from '../../shared/portal/overview/figures.ts'
 import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
 
 interface TileProps {
@@ -21,7 +21,7 @@ export function Tile({ child, place, figure, moved }: TileProps) {
     <ScreenLink
       to={`/o/${child.organisationId}`}
       way={child.organisationId}
-      className={`tile shade-${shadeOf(figure, measures) ?? 'none'}${moved ? ' moved' : ''}`}
+      className={`tile shade-${shadeOf(figure, child) ?? 'none'}${moved ? ' moved' : ''}`}
       style={place && { gridRow: place.row, gridColumn: `${place.column} / span 2` }}
       data-area={child.areaCode}
       title={child.name}
@@ -29,8 +29,8 @@ export function Tile({ child, place, figure, moved }: TileProps) {
       <span className="tile-name">{name}</span>
       {measures.branches > 0 && (
         <span className="tile-figure">
-          <b>{formatHeadline(figure, measures)}</b>
-          {figure !== 'gatherings' && formatHeadline(figure, measures) !== '—' && '%'}
+          <b>{formatHeadline(figure, child)}</b>
+          {figure !== 'gatherings' && formatHeadline(figure, child) !== '—' && '%'}
         </span>
       )}
       <span className="tile-note">
@@ -47,8 +47,8 @@ function formatNote(figure: Figure, measures: Measures, t: ReturnType<typeof use
   return t('screen.tile.gatherings', { count: formatCount(measures.gatherings) })
 }
 
-function formatHeadline(figure: Figure, measures: Measures): string {
+function formatHeadline(figure: Figure, { measures, rates }: Counted): string {
   if (figure === 'gatherings') return formatCount(measures.gatherings)
-  const share = figure === 'duties' ? dutyShare(measures) : attendanceShare(measures)
-  return share === null ? '—' : formatPercent(share)
+  const share = shareOf(figure, rates)
+  return share === null ? '—' : formatPercent(share.value)
 }

@@ -2,9 +2,18 @@ import { figureLabels } from '#contract/data/figures'
 import { useT } from '../../shared/i18n.ts'
 import { figures, formatCount } from '../../shared/portal/overview/figures.ts'
 import type { Figure, Measures } from '../../shared/portal/overview/figures.ts'
+import { labelOf } from './metrics.ts'
+
+interface TileLegendProps {
+  remainder: Measures
+  figure: Figure
+  /** The shown month is not over. */
+  isRunning: boolean
+  onFigure: (figure: Figure) => void
+}
 
 /** Selects the figure that colours the tiles, and shows the legend with the count that no tile has. */
-export function TileLegend({ remainder, figure, onFigure }: { remainder: Measures; figure: Figure; onFigure: (figure: Figure) => void }) {
+export function TileLegend({ remainder, figure, isRunning, onFigure }: TileLegendProps) {
   const t = useT()
   const scale = figure === 'gatherings' ? 'each' : 'share'
   const unit = figure === 'attendance' ? 'present' : 'gatherings'
@@ -13,7 +22,7 @@ export function TileLegend({ remainder, figure, onFigure }: { remainder: Measure
       <div className="shades-choice" role="group" aria-label={t('screen.map.shade')}>
         {figures.map((one) => (
           <button key={one} type="button" aria-pressed={one === figure} onClick={() => onFigure(one)}>
-            {t(`screen.figure.${one}`)}
+            {t(labelOf(one, isRunning))}
           </button>
         ))}
       </div>

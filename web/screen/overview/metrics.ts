@@ -1,6 +1,7 @@
 /** The figures that have a detail panel, and each child organisation's contribution to them. */
-import { attendanceShare, formatCount, dutyShare, formatPercent } from '../../shared/portal/overview/figures.ts'
-import type { Measures } from '../../shared/portal/overview/figures.ts'
+import type { Share } from '#contract/portal/rates'
+import type { TranslationKey } from '../../shared/i18n.ts'
+import { type Counted, type Figure, formatCount, formatPercent, shareOf } from '../../shared/portal/overview/figures.ts'
 
 /** A figure with a detail panel. */
 export type Metric = 'duties' | 'gatherings' | 'attendance' | 'branches' | 'members' | 'floating' | 'todayGatherings' | 'todaySignIns'
@@ -12,12 +13,11 @@ export interface Contribution {
 }
 
 /** Returns the contribution of an organisation and its descendants to a figure. Today's figures have no breakdown by child. */
-export function contributionOf(metric: Metric, measures: Measures): Contribution {
+export function contributionOf(metric: Metric, { measures, rates }: Counted): Contribution {
   switch (metric) {
     case 'duties':
-      return shareOf(dutyShare(measures), measures.dutiesMet, measures.dutiesMet + measures.dutiesDue + measures.dutiesMissed)
     case 'attendance':
-      return shareOf(attendanceShare(measures), measures.present, measures.expected)
+      return describeShare(shareOf(metric, rates))
     case 'floating':
       return { value: measures.floating === null ? null : formatCount(measures.floating), arithmetic: null }
     case 'gatherings':
@@ -38,8 +38,12 @@ export const isToday = (metric: Metric): metric is 'todayGatherings' | 'todaySig
 export const isMonthly = (metric: Metric): metric is 'duties' | 'gatherings' | 'attendance' =>
   metric === 'duties' || metric === 'gatherings' || metric === 'attendance'
 
-function shareOf(share: number | null, part: number, all: number): Contribution {
+/** While a month runs, its open duties are not late, so their share is named progress. */
+export const labelOf = (figure: Figure, isRunning: boolean): TranslationKey =>
+  figure === 'duties' && isRunning ? 'screen.figure.progress' : `screen.figure.${figure}`
+
+function describeShare(share: Share): Contribution {
   return share === null
     ? { value: null, arithmetic: null }
-    : { value: `${formatPercent(share)} %`, arithmetic: `${formatCount(part)} ÷ ${formatCount(all)}` }
+    : { value: `${formatPercent(share.value)} %`, arithmetic: `${formatCount(share.part)} ÷ ${formatCount(share.whole)}` }
 }

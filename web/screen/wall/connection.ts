@@ -26,7 +26,11 @@ async function isOutdated(signal: AbortSignal): Promise<boolean> {
 
 /** Reads server-sent events until the stream ends. An EventSource could not send the secret in a header. */
 async function readStream(secret: string, signal: AbortSignal, onEvent: (event: WallEvent) => void): Promise<void> {
-  const response = await fetch(buildApiUrl(followWall, {}), { headers: { 'x-secret': secret }, credentials: 'omit', signal })
+  const response = await fetch(buildApiUrl(followWall, { query: { period: 'DEFAULT' } }), {
+    headers: { 'x-secret': secret },
+    credentials: 'omit',
+    signal,
+  })
   const reader = response.ok ? response.body?.pipeThrough(new TextDecoderStream()).getReader() : undefined
   let rest = ''
   for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {

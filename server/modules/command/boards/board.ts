@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Board, type BoardFigure, type BoardKey, boardKeys } from '#contract/command/boards'
 import type { NamedArea } from '#contract/command/jurisdictions'
+import type { DashboardPeriod } from '#contract/data/periods'
 import { isAgency, type Role } from '#contract/roles'
 import { listScreenPins } from '#modules/data/analytics'
 import { rollupsName } from '#modules/portal/overview'
@@ -25,6 +26,8 @@ export interface BoardRequest {
   /** By default the viewer's first board. */
   board?: BoardKey | undefined
   area?: string | undefined
+  /** By default each figure has its own. */
+  period?: DashboardPeriod | undefined
 }
 
 const overviewNames: Record<NamedArea['level'], string> = {
@@ -59,7 +62,7 @@ export const noBoardError = (): Error =>
     'Your post does not have this board. Party boards are for party organisations, and the others need a jurisdiction. Choose another board or post.',
   )
 
-function toFigure({ metric, period, asOf, href, recordsNote, ...reading }: Reading, place: Place, now: string): BoardFigure {
+function toFigure({ metric, period, isEmpty, asOf, href, recordsNote, ...reading }: Reading, place: Place, now: string): BoardFigure {
   const parts = place.regions.map((region) => reading.figureAt(region))
   const byRegion = parts.some((part) => part !== undefined) ? parts.map((part) => part ?? { value: null }) : []
   return {
@@ -67,6 +70,7 @@ function toFigure({ metric, period, asOf, href, recordsNote, ...reading }: Readi
     ...reading.figureAt(place),
     metric,
     period,
+    ...(isEmpty === true && { isEmpty }),
     asOf: asOf === undefined ? now : asOf,
     byRegion,
     href: href ?? null,
@@ -74,7 +78,7 @@ function toFigure({ metric, period, asOf, href, recordsNote, ...reading }: Readi
   }
 }
 
-async function buildBoard(ctx: Context, answers: AnswerCache, { viewer, role, board, area }: BoardRequest): Promise<Board> {
+async function buildBoard(ctx: Context, answers: AnswerCache, { viewer, role, board, area, period }: BoardRequest): Promise<Board> {
   const [place, { lag }] = await Promise.all([getPlace(ctx, viewer, area), projectionStatus(ctx, rollupsName)])
   const hasArea = place.areaCode !== null
   const keys = await listBoardKeys(ctx, viewer, hasArea)
@@ -82,7 +86,7 @@ async function buildBoard(ctx: Context, answers: AnswerCache, { viewer, role, bo
   // The board of pinned charts also opens while it is empty, and then says how to pin one.
   if (key === undefined || (key !== 'analyses' && !keys.includes(key))) throw noBoardError()
   const rollupsAsOf = new Date(ctx.now.getTime() - lag * 1000).toISOString()
-  const source: Source = { ctx, viewer, role, place, answers, rollupsAsOf, month: dayOf(ctx.now).slice(0, 7) }
+  const source: Source = { ctx, viewer, role, place, answers, rollupsAsOf, period, month: dayOf(ctx.now).slice(0, 7) }
   const read = <Result>(widgets: readonly { needs: 'party' | 'area'; read(source: Source): Promise<Result> }[], most: number) =>
     Promise.all(
       widgets
@@ -98,6 +102,7 @@ async function buildBoard(ctx: Context, answers: AnswerCache, { viewer, role, bo
   return {
     key,
     title: titleOf(key, place.trail.at(-1)),
+    period: key === 'analyses' || key === 'assessment' ? undefined : period,
     boards: keys.map((each) => ({ key: each, title: titleOf(each, place.trail.at(-1)) })),
     placeName: place.name,
     trail: place.trail,

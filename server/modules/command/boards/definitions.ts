@@ -41,13 +41,13 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
     figures: [
       party.members,
       party.branches,
-      ...questionFigures('admission', ['admitted'], (source) =>
-        partyPage(source, 'read:member', `/members?joinedFrom=${source.month.slice(0, 4)}-01`),
+      ...questionFigures('admission', ['admitted'], (source, { from, until }) =>
+        partyPage(source, 'read:member', `/members?joinedFrom=${from}&joinedUntil=${until}`),
       ),
       ...questionFigures('floating', ['floating'], (source) => partyPage(source, 'read:floating', '/floating?side=OUT')),
       party.requiredMeetings,
       party.themeDays,
-      party.meetingsThisMonth,
+      party.meetings,
       party.attendanceRate,
     ],
     charts: [

@@ -23,8 +23,8 @@ export function routes(services: Services): RouteHandler[] {
     handle(listBoardAlarms, async (ctx, { node, query }) => listAlarms(ctx, (await getViewerTrail(ctx, node, query.area)).at(-1)?.code)),
 
     handle(contract.requestWallCode, async (ctx, { network }) => ({ code: await issueCode(ctx, codes, network) })),
-    handleStream(contract.followWall, ({ caller: { secret } }, channel) => {
-      if (isDisplaySecret(secret)) return streams.follow(displayIdOf(secret), channel)
+    handleStream(contract.followWall, ({ caller: { secret }, query }, channel) => {
+      if (isDisplaySecret(secret)) return streams.follow(displayIdOf(secret), channel, query.period === 'DEFAULT')
       sendEvent(channel, { type: 'unpaired' })
       channel.close()
     }),

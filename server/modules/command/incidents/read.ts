@@ -15,6 +15,7 @@ import {
   sql,
   timestampKey,
 } from '#platform'
+import { dayOf } from '#rules'
 import { listAssignments } from './assignment.ts'
 import { areaName, getVisibleIncident, incidentAreaName, severityRank, type StoredIncident } from './incident.ts'
 import { listAllowedSteps, listAllowedUpdates, standingOf } from './permissions.ts'
@@ -37,7 +38,19 @@ export const needsReview = sql<boolean>`(i.state = 'CLOSED' and i.level <> 'ROUT
 /** @throws DomainError INVALID for a malformed cursor */
 export async function listIncidents(
   ctx: Context,
-  { view, figure, q, level, source, areaCode, reportId, cursor, limit }: QueryOf<typeof contract.listIncidents>,
+  {
+    view,
+    figure,
+    month = dayOf(ctx.now).slice(0, 7),
+    fromMonth,
+    q,
+    level,
+    source,
+    areaCode,
+    reportId,
+    cursor,
+    limit,
+  }: QueryOf<typeof contract.listIncidents>,
 ): Promise<ReturnsOf<typeof contract.listIncidents>> {
   const jurisdiction = await findJurisdiction(ctx)
   const views = {
@@ -57,7 +70,7 @@ export async function listIncidents(
     views[view],
     sql`(${rank} > ${lastRank} or (${rank} = ${lastRank} and ${isLater}))`,
     reportId && sql`i.dedup_key = ${`REPORT ${reportId.toLowerCase()}`}`,
-    figure && figureConditions(ctx)[figure],
+    figure && figureConditions(ctx, { from: fromMonth ?? month, until: month })[figure],
     level && sql`i.level = ${level}`,
     source && sql`i.source = ${source}`,
     areaCode && (await buildAreaFilter(ctx, sql`i.area_code`, areaCode, { isFigure: figure !== undefined })),

@@ -10,6 +10,8 @@ import {
   incidentStates,
 } from '#contract/command/incidents'
 import type { NamedArea } from '#contract/command/jurisdictions'
+import { listMonths, monthsOfPeriod } from '#contract/data/periods'
+import type { MonthRange } from '#contract/data/question'
 import type { ReturnsOf } from '#contract/operation'
 import { dutyOfficeOf, getJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { placeName } from '#modules/directory/agencies'
@@ -53,40 +55,55 @@ export const listDispatchedUnits = (ctx: Context, areaCode: string): Promise<Boa
     from incidents.incident i, incidents.units_at_work(i.id) s where ${figureConditions(ctx).open} and ${withinArea(sql`i.area_code`, areaCode)}
     order by ${severityRank}, i.received_at desc, i.id, s.is_lead desc, s.unit_id limit ${maxDispatched}`)
 
+const startOfMonth = (month: string): string => `${month.slice(0, 7)}-01T00:00:00+08:00`
+
 const isCounted = sql`not i.is_drill and i.state <> 'MERGED'`
 const isSolved = sql`i.state in ('CLOSED', 'REVIEWED')`
 
-/** SQL: the condition on incident `i` for each figure and its list. */
-export function figureConditions({ now }: Context): Record<IncidentFigure, RawBuilder<unknown>> {
-  const monthStart = `${dayOf(now).slice(0, 7)}-01T00:00:00+08:00`
+/** SQL: the condition on incident `i` for each figure and its list. @param period replaces “this month” */
+export function figureConditions(
+  { now }: Context,
+  period = monthsOfPeriod('THIS_MONTH', dayOf(now)),
+): Record<IncidentFigure, RawBuilder<unknown>> {
+  const [start, end] = [startOfMonth(period.from), startOfMonth(addMonths(`${period.until}-01`, 1))]
+  const isReceived = sql`i.received_at >= ${start} and i.received_at < ${end}`
   return {
     open: sql`${isCounted} and i.closed_at is null`,
     overdue: sql`${isCounted} and i.closed_at is null and i.due_at < ${now}`,
-    receivedThisMonth: sql`${isCounted} and i.received_at >= ${monthStart}`,
-    closedThisMonth: sql`${isCounted} and ${isSolved} and i.closed_at >= ${monthStart}`,
-    minutesToAcknowledge: sql`${isCounted} and i.received_at >= ${monthStart} and i.acknowledged_at is not null`,
-    minutesToClose: sql`${isCounted} and i.received_at >= ${monthStart} and ${isSolved}`,
+    receivedThisMonth: sql`${isCounted} and ${isReceived}`,
+    closedThisMonth: sql`${isCounted} and ${isSolved} and i.closed_at >= ${start} and i.closed_at < ${end}`,
+    minutesToAcknowledge: sql`${isCounted} and ${isReceived} and i.acknowledged_at is not null`,
+    minutesToClose: sql`${isCounted} and ${isReceived} and ${isSolved}`,
   }
 }
 
 export type IncidentStatistics = CommandDesk['figures'] & {
   /** Open incidents. */
   byLevel: Record<IncidentLevel, number>
-  /** Received in the last twelve months. */
+  /** Received in the period; without one, in the months of `byMonth`. */
   bySource: { label: LocalizedText; count: number }[]
-  /** The last twelve months, oldest first. */
+  /** The twelve months up to the period's end, oldest first. */
   byMonth: { month: string; received: number; closed: number }[]
-  /** By area directly below. `received` and `closed` count this month. */
+  /** By area directly below. `received` and `closed` count the period. */
   byChild: { areaCode: string; open: number; overdue: number; received: number; closed: number }[]
 }
 
-/** Counts the incidents in an area, without drills and merged duplicates. @param monthCount shortens `byMonth` and `bySource` */
-export async function getIncidentStatistics(ctx: Context, areaCode: string, monthCount = 12): Promise<IncidentStatistics> {
-  const firstDay = `${dayOf(ctx.now).slice(0, 7)}-01`
-  const months = Array.from({ length: monthCount }, (_, n) => addMonths(firstDay, n + 1 - monthCount).slice(0, 7))
-  const [monthStart, yearStart] = [`${firstDay}T00:00:00+08:00`, `${months[0]}-01T00:00:00+08:00`]
+/**
+ * Counts the incidents in an area, without drills and merged duplicates.
+ * @param monthCount shortens `byMonth` and `bySource`
+ * @param period at most twelve months, which replace “this month” in all figures
+ */
+export async function getIncidentStatistics(
+  ctx: Context,
+  areaCode: string,
+  monthCount = 12,
+  period?: MonthRange,
+): Promise<IncidentStatistics> {
+  const { from, until: lastMonth } = period ?? monthsOfPeriod('THIS_MONTH', dayOf(ctx.now))
+  const months = listMonths({ from: addMonths(`${lastMonth}-01`, 1 - monthCount).slice(0, 7), until: lastMonth })
+  const [periodStart, yearStart] = [startOfMonth(from), startOfMonth(months[0] ?? from)]
   const counted = sql`from incidents.incident i where ${withinArea(sql`area_code`, areaCode)} and ${isCounted}`
-  const conditions = figureConditions(ctx)
+  const conditions = figureConditions(ctx, period)
   const monthOf = (column: string) => sql`to_char(${sql.ref(column)} at time zone 'Asia/Shanghai', 'YYYY-MM')`
   const medianMinutes = (until: string) =>
     sql`round(percentile_cont(0.5) within group (order by extract(epoch from ${sql.ref(until)} - received_at) / 60)::numeric, 1)::float`
@@ -97,7 +114,7 @@ export async function getIncidentStatistics(ctx: Context, areaCode: string, mont
       from (select area_code, level, count(*) filter (where ${conditions.open})::int as open,
           count(*) filter (where ${conditions.overdue})::int as overdue, count(*) filter (where ${conditions.receivedThisMonth})::int as received,
           count(*) filter (where ${conditions.closedThisMonth})::int as closed
-        ${counted} and (closed_at is null or received_at >= ${monthStart} or closed_at >= ${monthStart}) group by 1, 2) t`),
+        ${counted} and (closed_at is null or received_at >= ${periodStart} or closed_at >= ${periodStart}) group by 1, 2) t`),
     ctx.query(sql<{ source: IncidentSource; receivedIn: string; closedIn: string | null; count: number }>`
       select source, ${monthOf('received_at')} as received_in, case when ${isSolved} then ${monthOf('closed_at')} end as closed_in, count(*)::int
       ${counted} and (received_at >= ${yearStart} or closed_at >= ${yearStart}) group by 1, 2, 3`),
@@ -127,7 +144,7 @@ export async function getIncidentStatistics(ctx: Context, areaCode: string, mont
     byLevel: Object.fromEntries(incidentLevels.map((level) => [level, openAt(level)])) as Record<IncidentLevel, number>,
     bySource: incidentSources.map((source) => ({
       label: incidentSources.words[source],
-      count: countOf((row) => row.source === source && months.includes(row.receivedIn)),
+      count: countOf((row) => row.source === source && (period ? listMonths(period) : months).includes(row.receivedIn)),
     })),
     byMonth,
     byChild: [...Map.groupBy(current, ({ childCode }) => childCode)].flatMap(([code, rows]) =>

@@ -1,4 +1,5 @@
 /** Case statistics. Each case is counted once, at the office that received it, as `cases.<procedure>.<measure>`. */
+import { monthsOfPeriod } from '#contract/data/periods'
 import type { z } from 'zod'
 import { agencyId, selectAllPlaces, placesWithin } from '#modules/directory/agencies'
 import { type CaseMeasure, caseMeasureNames, systems } from '#contract/portal/measures'
@@ -104,12 +105,15 @@ const measureKeySql = (measure: RawBuilder<unknown>) => sql`'cases.' || ${caseKi
  * Counts a department's cases that are open or were closed this month. Several departments share one case, so no rollup stores these
  * counts.
  */
-export async function countDepartmentCases(ctx: Context, department: Node): Promise<Record<string, number>> {
-  const month = dayOf(ctx.now).slice(0, 7)
-  const each = Object.entries(measureConditions(month)).map(([name, condition]) => sql`(${sql.lit(name)}, ${condition})`)
+export async function countDepartmentCases(
+  ctx: Context,
+  department: Node,
+  { from, until } = monthsOfPeriod('THIS_MONTH', dayOf(ctx.now)),
+): Promise<Record<string, number>> {
+  const each = Object.entries(measureConditions(until, from)).map(([name, condition]) => sql`(${sql.lit(name)}, ${condition})`)
   const rows = await ctx.query(sql<{ measure: string; value: number }>`
     select ${measureKeySql(sql`m.name`)} as measure, count(*)::int as value from cases.case k cross join lateral (values ${sql.join(each)}) m(name, holds)
-    where ${isCountedFor(department)} and ${isCounted} and ${isRecent(`${month}-01`)} and m.holds group by 1`)
+    where ${isCountedFor(department)} and ${isCounted} and ${isRecent(`${from}-01`)} and m.holds group by 1`)
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }
 

@@ -195,7 +195,7 @@ test.each([
   ['金水河镇有多少培训班', '培训班数：1期。'],
   ['上月培训班数', '培训班数：0期。'],
   ['还有多少组织关系转接没办完', '在途1件，其中滞留0件。'],
-  ['今年各乡镇主题党日开展率', '金水河镇党委 33.3%，应办12项，已完成4项，逾期8项。'],
+  ['今年各乡镇主题党日开展率', '金水河镇党委 目前进度33.3%，应办12项，已完成4项，逾期8项。'],
   ['到期还没换届的支部有几个', '应换届党支部数：'],
   ['微心愿完成了多少个', '办结0件'],
   ['各乡镇失联党员', '金水河镇党委 1名。'],
@@ -229,7 +229,7 @@ test('completion rates equal those of the duty summary and the overview', async 
   const params = { organisationId: testApp.node('金水河镇党委').id }
   const { items } = await province.call(summariseDuties, { params, query: {} })
   expect(items.find(({ kind }) => kind === 'THEME_DAY')?.counts).toMatchObject({ MET_LATE_ENTRY: 1, MISSED: 0 })
-  expect((await reply('金水河镇主题党日开展率'))?.text).toContain('2026年12月，主题党日完成率：100.0%，应办1项，已完成1项')
+  expect((await reply('金水河镇主题党日开展率'))?.text).toContain('2026年12月，主题党日完成率：目前进度100.0%，应办1项，已完成1项')
   const { dutiesMet, dutiesDue, dutiesMissed } = (await province.call(getOverview, { params, query: {} })).measures
   expect((await reply('金水河镇应办事项完成率'))?.text).toContain(`应办${dutiesMet + dutiesDue + dutiesMissed}项，已完成${dutiesMet}项`)
   const { measures } = await province.call(getOverview, { params, query: { month: '2026-11' } })

@@ -1,4 +1,5 @@
 /** Months as integers (year × 12 + month − 1), as the facts store them, and the periods of questions. */
+import { monthsOfPeriod } from '#contract/data/periods'
 import { type MonthRange, type Period, questionLimits } from '#contract/data/question'
 import { type RawBuilder, sql, validationError } from '#platform'
 import { endOfMonth } from '#rules'
@@ -26,19 +27,6 @@ export const lastDayOf = (month: number): string => endOfMonth(`${toMonthText(mo
 export const monthNumberSql = (day: RawBuilder<unknown>): RawBuilder<number> =>
   sql`(date_part('year', ${day})::int * 12 + date_part('month', ${day})::int - 1)`
 
-function relativeMonths(period: Exclude<Period, MonthRange>, now: number): Months {
-  const [year, quarter] = [now - (now % 12), now - (now % 3)]
-  return {
-    THIS_MONTH: { from: now, until: now },
-    LAST_MONTH: { from: now - 1, until: now - 1 },
-    THIS_QUARTER: { from: quarter, until: now },
-    LAST_QUARTER: { from: quarter - 3, until: quarter - 1 },
-    THIS_YEAR: { from: year, until: now },
-    LAST_YEAR: { from: year - 12, until: year - 1 },
-    LAST_12_MONTHS: { from: now - 11, until: now },
-  }[period]
-}
-
 /**
  * Returns the months of a period, without those in the future.
  * @param today in Asia/Shanghai
@@ -47,8 +35,8 @@ function relativeMonths(period: Exclude<Period, MonthRange>, now: number): Month
  */
 export function resolvePeriod(period: Period, today: string, path = 'body.question.period'): Months {
   const now = toMonthNumber(today)
-  if (typeof period === 'string') return relativeMonths(period, now)
-  const [from, until] = [toMonthNumber(period.from), toMonthNumber(period.until)]
+  const range = typeof period === 'string' ? monthsOfPeriod(period, today) : period
+  const [from, until] = [toMonthNumber(range.from), toMonthNumber(range.until)]
   const refuse = (zh: string, en: string) => validationError('INVALID', path, zh, en)
   if (from > until) throw refuse('起始月份不能晚于截止月份。', 'The first month cannot be after the last.')
   if (from > now)

@@ -53,8 +53,9 @@ export function routes(services: Services): RouteHandler[] {
   return [
     handleInSteps(
       contract.getBriefing,
-      async ({ node, params, answer, caller }, within) => {
-        const { title, content } = await writeBriefing({ within, dataDir, files, node }, params.month, caller.language)
+      async ({ node, params, query, answer, caller }, within) => {
+        const period = { from: query.fromMonth ?? params.month, until: params.month }
+        const { title, content } = await writeBriefing({ within, dataDir, files, node }, period, caller.language)
         await within(audit(contract.getBriefing.id, node))
         answer.bytes(content, wordMediaType, fileName([title], 'docx'))
       },

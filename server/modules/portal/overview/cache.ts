@@ -3,6 +3,7 @@
  * overview is never older than a recomputed one.
  */
 import type { z } from 'zod'
+import type { MonthRange } from '#contract/data/question'
 import type { Overview } from '#contract/portal/overview'
 import { type Context, type Node, projectionStatus } from '#platform'
 import { dayOf } from '#rules'
@@ -23,23 +24,19 @@ export class OverviewCache {
   #mark: string | null = null
   #counted = new Map<string, OverviewData>()
 
-  /**
-   * @param month such as `2026-03`; defaults to the current month
-   * @throws DomainError NOT_FOUND
-   */
-  async get(ctx: Context, node: Node, month: string | undefined): Promise<z.output<typeof Overview>> {
+  /** @throws DomainError NOT_FOUND */
+  async get(ctx: Context, node: Node, period: MonthRange): Promise<z.output<typeof Overview>> {
     const { lag, mark } = await projectionStatus(ctx, rollupsName)
     const asOf = freshness(ctx, lag)
     const today = dayOf(ctx.now)
-    const selectedMonth = month ?? today.slice(0, 7)
-    if (mark === null) return { ...(await buildOverview(ctx, node, selectedMonth)), asOf }
+    if (mark === null) return { ...(await buildOverview(ctx, node, period)), asOf }
     if (mark !== this.#mark) [this.#mark, this.#counted] = [mark, new Map()]
     const cache = this.#counted
     // The key includes the caller's node, because the visible ancestors and floating counts depend on it.
-    const key = [ctx.post.node.path, node.id, selectedMonth, today].join(' ')
+    const key = [ctx.post.node.path, node.id, period.from, period.until, today].join(' ')
     const cached = cache.get(key)
     if (cached !== undefined) return { ...cached, asOf }
-    const fresh = await buildOverview(ctx, node, selectedMonth)
+    const fresh = await buildOverview(ctx, node, period)
     if (cache.size >= maxEntries) cache.clear()
     cache.set(key, fresh)
     return { ...fresh, asOf }

@@ -21,10 +21,19 @@ const selectOrdered = <Row extends Child>(below: RawBuilder<unknown>, extraColum
 export const listCurrentChildren = (ctx: Context, superiorIds: readonly string[]): Promise<Child[]> =>
   ctx.query(selectOrdered(directlyBelow(superiorIds)))
 
-/** Lists an organisation's children in a month, including those dissolved in it. `stays` is true if the child has not moved away since. */
-export const listChildrenInMonth = (
-  ctx: Context,
-  superiorId: string,
-  month: string,
-): Promise<(Child & { stays: boolean; ended: boolean })[]> =>
-  ctx.query(selectOrdered(selectChildrenInMonth(superiorId, month), sql`, stays, ended`))
+interface ChildInMonths extends Child {
+  /** It has not moved away since. */
+  stays: boolean
+  ended: boolean
+  /** Those of the months in which it was a child. */
+  months: string[]
+}
+
+/** Lists the organisations that were this one's children in any of these months, including those dissolved in them. */
+export function listChildrenInMonths(ctx: Context, superiorId: string, months: readonly string[]): Promise<ChildInMonths[]> {
+  const monthly = months.map((month) => sql`select *, ${month}::text as month from (${selectChildrenInMonth(superiorId, month)}) c`)
+  const below = sql`
+    select ${columns}, path, stays, ended, array_agg(month order by month) as months from (${sql.join(monthly, sql` union all `)}) m
+    group by ${columns}, path, stays, ended`
+  return ctx.query(selectOrdered(below, sql`, stays, ended, months`))
+}

@@ -1,6 +1,6 @@
 /** Reads the totals of an organisation and its descendants with a few index lookups. */
+import { listMonths, monthsOfPeriod } from '#contract/data/periods'
 import { type Context, sql } from '#platform'
-import { addMonths } from '#rules'
 import type { MeasureCounts } from './records.ts'
 
 /**
@@ -55,10 +55,13 @@ export async function sumMeasures(
   return new Map(rows.map(({ key, numbers }) => [key, numbers]))
 }
 
-/** Merges one organisation's counts for several periods. Each measure must occur in only one of them. */
-export const mergePeriods = (counts: ReadonlyMap<string, MeasureCounts>, id: string, periods: readonly string[]): MeasureCounts =>
-  Object.assign({}, ...periods.map((period) => counts.get(`${id} ${period}`)))
+/** Adds up one organisation's counts for several periods, from `countsOf`. */
+export function sumPeriods(counts: ReadonlyMap<string, MeasureCounts>, id: string, periods: readonly string[]): MeasureCounts {
+  const sums: MeasureCounts = {}
+  for (const period of periods)
+    for (const [measure, value] of Object.entries(counts.get(`${id} ${period}`) ?? {})) sums[measure] = (sums[measure] ?? 0) + value
+  return sums
+}
 
 /** Returns the twelve months up to this one (`2026-03`), oldest first. */
-export const twelveMonthsTo = (month: string): string[] =>
-  Array.from({ length: 12 }, (_, n) => addMonths(`${month}-01`, n - 11).slice(0, 7))
+export const twelveMonthsTo = (month: string): string[] => listMonths(monthsOfPeriod('LAST_12_MONTHS', month))

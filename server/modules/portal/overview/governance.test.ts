@@ -16,7 +16,7 @@ import { addDays, addMonths, dayOf } from '#rules'
 import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
 import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
-import { findDrift } from './index.ts'
+import { findDrift, getAreaWithNeighbours, readReportCounts } from './index.ts'
 
 const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']
 let testApp: TestApp
@@ -159,6 +159,26 @@ test('small township report counts, and counts that would reveal them, are hidde
   for (const code of [township, otherTownship]) expect((await getBoard(mayor, agencyId(code))).reports).toEqual(figures(code))
   expect((await getBoard(committee)).reports).toEqual(figures(township))
   expect((await getBoard(mayor, agencyId(otherTownship))).below.filter(({ reports }) => reports?.received !== null)).toEqual([])
+})
+
+test('under the sign-in policy, a sum of months is hidden if it would reveal a hidden month', async () => {
+  const lastMonth = addMonths(dayOf(new Date()), -1).slice(0, 7)
+  const counts = await testApp.inside(async (ctx) => {
+    await ctx.query(sql`savepoint before`)
+    // Two reports that were made in the township a month earlier.
+    await ctx.query(sql`insert into overview.rollup (county, organisation_id, period, measure, value)
+      select '532301', id, ${lastMonth}, 'reports.received', 2 from unnest(${[township, city].map((code) => agencyId(code))}::uuid[]) id`)
+    const place = await getAreaWithNeighbours(ctx, city)
+    const read = async () => (await readReportCounts(ctx, place, { from: lastMonth, until: dayOf(ctx.now).slice(0, 7) }))(township).received
+    const withoutPolicy = await read()
+    await ctx.query(
+      sql`insert into platform.sign_in_policy (enabled, idle_minutes, max_session_hours, allowed_networks) values (true, 15, 8, '{}')`,
+    )
+    const withPolicy = await read()
+    await ctx.query(sql`rollback to savepoint before`)
+    return [withoutPolicy, withPolicy]
+  })
+  expect(counts).toEqual([9, null])
 })
 
 test('a relocated report is counted in its new area, and its unprocessed event is not drift', async () => {

@@ -2,18 +2,20 @@
 import type { z } from 'zod'
 import { agenciesAbove } from '#modules/directory/agencies'
 import { countDepartmentCases, sumCaseFigures, isDepartment, isDepartmentOfProcedure } from '#modules/core/cases'
+import { listMonths } from '#contract/data/periods'
+import type { MonthRange } from '#contract/data/question'
 import type { ReturnsOf } from '#contract/operation'
 import type { countCases, Governance, SystemFigures } from '#contract/portal/overview'
 import { isAgency } from '#contract/roles'
 import { withGeographicCounty, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type Node, projectionStatus } from '#platform'
 import { countOverdueReports, countVisibleReports, isCentre, reportFiguresOf } from '#modules/public-services/reports'
-import { dayOf } from '#rules'
-import { type Area, type AreaHead, isHeadOf, findAreaLedBy, officeOf, visibleReportCounts } from './areas.ts'
+import { type Area, type AreaHead, isHeadOf, findAreaLedBy, officeOf } from './areas.ts'
 import { listCurrentChildren } from './children.ts'
-import { countsOf, mergePeriods } from './counts.ts'
+import { countsOf, sumPeriods } from './counts.ts'
 import { incidentCountsHook, withIncidents } from './incidents.ts'
 import { type MeasureCounts, rollupsName } from './records.ts'
+import { readReportCounts } from './reportCounts.ts'
 import { freshness } from './cache.ts'
 
 const hasNonZero = (figures: Readonly<Record<string, number>>) => Object.values(figures).some((value) => value > 0)
@@ -21,14 +23,19 @@ const hasNonZero = (figures: Readonly<Record<string, number>>) => Object.values(
 const bySystem = (systems: readonly z.output<typeof SystemFigures>[]) =>
   Object.fromEntries(systems.flatMap(({ code, figures }) => (hasNonZero(figures) ? [[code, figures]] : [])))
 
-/** Reads the current and this month's counts of the node and the other heads, and returns a lookup function. */
-async function readNumbers(ctx: Context, node: Node, others: readonly AreaHead[]): Promise<(place: Pick<AreaHead, 'id'>) => MeasureCounts> {
-  const periods = ['now', dayOf(ctx.now).slice(0, 7)]
+/** Reads the current counts and a period's counts of the node and the other heads, and returns a lookup function. */
+async function readNumbers(
+  ctx: Context,
+  node: Node,
+  others: readonly AreaHead[],
+  period: MonthRange,
+): Promise<(place: Pick<AreaHead, 'id'>) => MeasureCounts> {
+  const periods = ['now', ...listMonths(period)]
   const [counts, handled] = await Promise.all([
     countsOf(ctx, [node, ...others], periods, true),
-    isDepartment(node) ? countDepartmentCases(ctx, node) : undefined,
+    isDepartment(node) ? countDepartmentCases(ctx, node, period) : undefined,
   ])
-  const numbers = new Map([node, ...others].map(({ id }) => [id, mergePeriods(counts, id, periods)]))
+  const numbers = new Map([node, ...others].map(({ id }) => [id, sumPeriods(counts, id, periods)]))
   if (handled !== undefined) numbers.set(node.id, handled)
   return ({ id }) => numbers.get(id) ?? {}
 }
@@ -40,13 +47,13 @@ const canListReports = async (ctx: Context, node: Node) => !node.county.endsWith
  * Counts a node's cases and reports. Centres, governments and local committees count their area's reports; other offices count their own
  * list.
  */
-export async function getCaseCounts(ctx: Context, node: Node): Promise<ReturnsOf<typeof countCases>> {
+export async function getCaseCounts(ctx: Context, node: Node, period: MonthRange): Promise<ReturnsOf<typeof countCases>> {
   const located = await withGeographicCounty(ctx, node)
   const areaCode = `${located.county}000000`
   const government = officeOf(areaCode)
   const hasArea = node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
-  const numbersOf = await readNumbers(ctx, node, hasArea ? [government] : [])
-  const figures = reportFiguresOf(hasArea ? numbersOf(government) : await countVisibleReports(ctx, located))
+  const numbersOf = await readNumbers(ctx, node, hasArea ? [government] : [], period)
+  const figures = reportFiguresOf(hasArea ? numbersOf(government) : await countVisibleReports(ctx, located, period))
   if (hasArea) figures.late = (await countOverdueReports(ctx, areaCode))(areaCode)
   return {
     systems: sumCaseFigures([numbersOf(node)]).filter(
@@ -78,13 +85,13 @@ async function listVisibleAncestors(ctx: Context, node: Node): Promise<Pick<Node
 const headsOf = ({ area, ...own }: BoardNode): AreaHead[] =>
   area === undefined ? [own] : [area.office, ...(area.party ? [area.party] : [])]
 
-export async function getGovernanceBoard(ctx: Context, node: Node): Promise<z.output<typeof Governance>> {
+export async function getGovernanceBoard(ctx: Context, node: Node, period: MonthRange): Promise<z.output<typeof Governance>> {
   const [{ lag }, ledArea, trail, opensReports, incidents] = await Promise.all([
     projectionStatus(ctx, rollupsName),
     findAreaLedBy(ctx, node),
     listVisibleAncestors(ctx, node),
     canListReports(ctx, ctx.post.node),
-    ctx.hooks.find(incidentCountsHook)?.(ctx, node, 1),
+    ctx.hooks.find(incidentCountsHook)?.(ctx, node, 1, period),
   ])
   const around = ledArea?.around ?? []
   const here: BoardNode = { id: node.id, county: node.county, shortName: node.name, area: ledArea?.area }
@@ -93,12 +100,8 @@ export async function getGovernanceBoard(ctx: Context, node: Node): Promise<z.ou
     node,
     around.filter(({ parentCode }) => parentCode === ledArea?.area.code),
   )
-  const numbersOf = await readNumbers(ctx, node, [...[here, ...below].flatMap(headsOf), ...around.map(({ office }) => office)])
-  const overdueIn = ledArea && (await countOverdueReports(ctx, ledArea.area.code))
-  const reportsOf =
-    ledArea &&
-    overdueIn &&
-    visibleReportCounts(ledArea, (office, code) => ({ ...reportFiguresOf(numbersOf(office)), late: overdueIn(code) }))
+  const numbersOf = await readNumbers(ctx, node, [here, ...below].flatMap(headsOf), period)
+  const reportsOf = ledArea && (await readReportCounts(ctx, ledArea, period))
   const systemsOf = (place: BoardNode) =>
     withIncidents(
       sumCaseFigures(headsOf(place).map(numbersOf)),
@@ -112,7 +115,8 @@ export async function getGovernanceBoard(ctx: Context, node: Node): Promise<z.ou
   })
   return {
     ...serialize(here),
-    month: dayOf(ctx.now).slice(0, 7),
+    month: period.until,
+    period,
     trail,
     systems: systemsOf(here),
     own: bySystem(sumCaseFigures([numbersOf(node)])),

@@ -1,5 +1,6 @@
 /** The row 值班调度 of the governance figures. It counts incidents, which include the cases of the retired procedure `event`. */
 import type { z } from 'zod'
+import type { MonthRange } from '#contract/data/question'
 import type { CaseMeasure } from '#contract/portal/measures'
 import { incidentSystem, type SystemFigures } from '#contract/portal/overview'
 import { type Context, defineSingleHook, type Node } from '#platform'
@@ -14,9 +15,11 @@ export interface IncidentCounts {
   byMonth: ReadonlyMap<string, Pick<Figures, 'opened' | 'closed'>>
 }
 
-/** Counts the incidents in a node's jurisdiction, with a series of the last months. Undefined if it has no jurisdiction. */
+/** Counts the incidents in a node's jurisdiction, in a period (by default this month), with a series that ends with it. Undefined if it has no jurisdiction. */
 export const incidentCountsHook =
-  defineSingleHook<(ctx: Context, node: Node, monthCount: number) => Promise<IncidentCounts | undefined>>('overview.incidentCounts')
+  defineSingleHook<(ctx: Context, node: Node, monthCount: number, period?: MonthRange) => Promise<IncidentCounts | undefined>>(
+    'overview.incidentCounts',
+  )
 
 const words = { zh: '值班调度', en: 'Duty and dispatch' }
 

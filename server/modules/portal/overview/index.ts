@@ -10,6 +10,7 @@ export { listCurrentChildren } from './children.ts'
 export { countsOf, sumMeasures, twelveMonthsTo } from './counts.ts'
 export { type IncidentCounts, incidentCountsHook } from './incidents.ts'
 export { type Drift, findDrift } from './reconcile.ts'
+export { readReportCounts } from './reportCounts.ts'
 export { placesOf } from './places.ts'
 export { registerMeasures, rollupsName } from './records.ts'
 

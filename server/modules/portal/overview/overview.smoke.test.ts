@@ -37,7 +37,7 @@ const holdMeeting = async (branch: string, absent = 0, daysAgo = 0) =>
     earlierToday(daysAgo),
   )
 
-const overviewOf = async (name: string, more: { month?: string } = {}) =>
+const overviewOf = async (name: string, more: { month?: string; period?: 'LAST_12_MONTHS' } = {}) =>
   (await userAt('ORG_DEPARTMENT', '省委')).call(getOverview, { params: { organisationId: testApp.node(name).id }, query: more })
 
 async function applyChange(name: string, change: Parameters<typeof changeDocument>[0]) {
@@ -218,6 +218,13 @@ describe('a change of the tree', () => {
     const to = await overviewOf('乙县委', { month: past })
     expect(to.series).toEqual(then.to.series)
     expect(to.children.map((child) => child.name)).toEqual(['乙镇党委'])
+    // Over several months, each parent counts the child for its own months.
+    const countsOfYear = async (name: string) => {
+      const { measures, children } = await overviewOf(name, { period: 'LAST_12_MONTHS' })
+      return [measures.gatherings, children.find((child) => child.name === '甲镇党委')?.measures.gatherings]
+    }
+    expect(await countsOfYear('甲县委')).toEqual([1, 1])
+    expect((await countsOfYear('乙县委'))[1]).toBe(moving.measures.gatherings)
     const { items } = await (
       await userAt('ORG_DEPARTMENT', '甲县委')
     ).call(listHappenings, { params: { organisationId: testApp.node('甲县委').id } })

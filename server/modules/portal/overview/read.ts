@@ -1,13 +1,16 @@
 /** Builds an organisation's overview: its counts, its children's counts, a twelve-month series and today's activity. */
 import type { z } from 'zod'
+import { isRunningMonth, listMonths, monthsOfPeriod } from '#contract/data/periods'
+import type { MonthRange } from '#contract/data/question'
 import type { Measures, Overview } from '#contract/portal/overview'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
+import { calculateRates, type Rates } from '#contract/portal/rates'
 import { getOrganisation, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
-import { addDays, addMonths, dayOf } from '#rules'
+import { addDays, addMonths, dayOf, firstDutyDay } from '#rules'
 import { isBranch } from '#rules/branches'
-import { listChildrenInMonth } from './children.ts'
-import { countsOf, mergePeriods, twelveMonthsTo } from './counts.ts'
+import { listChildrenInMonths } from './children.ts'
+import { countsOf, sumPeriods, twelveMonthsTo } from './counts.ts'
 import { findHiddenFloatingIds } from './floating.ts'
 import type { MeasureCounts } from './records.ts'
 
@@ -32,36 +35,42 @@ function lastMonthTotals(counts: ReadonlyMap<string, MeasureCounts>, id: string,
   const sum = (name: MeasureName) => days.reduce((all, day) => all + (counts.get(`${id} ${day}`)?.[`day.${name}`] ?? 0), 0)
   const month = counts.get(`${id} ${days[0]?.slice(0, 7)}`) ?? {}
   const duties = (month['dutiesMet'] ?? 0) + (month['dutiesDue'] ?? 0) + (month['dutiesMissed'] ?? 0)
-  return {
-    day: days.at(-1) ?? today,
-    gatherings: sum('gatherings'),
-    expected: sum('expected'),
-    present: sum('present'),
-    dutiesMet: sum('dutiesMet'),
-    duties,
-  }
+  const totals = { gatherings: sum('gatherings'), expected: sum('expected'), present: sum('present'), dutiesMet: sum('dutiesMet') }
+  const rates = calculateRates({ running: { ...totals, dutiesDue: duties - totals.dutiesMet } })
+  return { day: days.at(-1) ?? today, ...totals, duties, rates }
+}
+
+function ratesIn(counts: ReadonlyMap<string, MeasureCounts>, id: string, months: readonly string[], today: string): Rates {
+  const { ended = [], running = [] } = Object.groupBy(months, (month) => (month < today.slice(0, 7) ? 'ended' : 'running'))
+  return calculateRates({ ended: sumPeriods(counts, id, ended), running: sumPeriods(counts, id, running) })
+}
+
+function findCompletionPeriod(period: MonthRange, today: string): MonthRange | null {
+  const [firstKept, lastEnded] = [firstDutyDay(today).slice(0, 7), monthsOfPeriod('LAST_MONTH', today).until]
+  const [from, until] = [period.from > firstKept ? period.from : firstKept, period.until < lastEnded ? period.until : lastEnded]
+  return from > until ? null : { from, until }
 }
 
 /** The cacheable part of an overview. `cache.ts` adds `asOf` for each request. */
 export type OverviewData = Omit<z.output<typeof Overview>, 'asOf'>
 
 /**
- * Builds the overview for a month.
- * @param chosen such as `2026-03`
+ * Builds the overview for a period of at most twelve months.
  * @throws DomainError NOT_FOUND
  */
-export async function buildOverview(ctx: Context, node: Node, chosen: string): Promise<OverviewData> {
+export async function buildOverview(ctx: Context, node: Node, period: MonthRange): Promise<OverviewData> {
   const today = dayOf(ctx.now)
-  const months = twelveMonthsTo(chosen)
+  const [months, trendMonths] = [listMonths(period), twelveMonthsTo(period.until)]
+  const isThisMonth = isRunningMonth(period.from, today)
   const [organisation, superiors, children, own] = await Promise.all([
     getOrganisation(ctx, node.id),
     superiorsOf(ctx, [node.path]),
-    listChildrenInMonth(ctx, node.id, chosen),
-    countsOf(ctx, [node], ['now', today, ...months, ...(chosen === today.slice(0, 7) ? lastMonthToDate(today) : [])]),
+    listChildrenInMonths(ctx, node.id, months),
+    countsOf(ctx, [node], ['now', today, ...trendMonths, ...(isThisMonth ? lastMonthToDate(today) : [])]),
   ])
   const ancestors = ancestorsOf(node.path, superiors)
   const [below, hidden] = await Promise.all([
-    countsOf(ctx, children, [today, 'now', chosen]),
+    countsOf(ctx, children, [today, 'now', ...months]),
     findHiddenFloatingIds(ctx, [...ancestors, node]),
   ])
   // A branch already knows its own floating members, so their count is not hidden from it.
@@ -72,12 +81,15 @@ export async function buildOverview(ctx: Context, node: Node, chosen: string): P
     shortName: organisation.shortName,
     kind: organisation.kind,
     areaCode: organisation.areaCode,
-    month: chosen,
+    month: period.until,
+    period,
+    completionPeriod: findCompletionPeriod(period, today),
     trail: ancestors.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
-    measures: measuresOf(mergePeriods(own, node.id, [today, 'now', chosen]), hidden.has(node.id) && !isOwn),
-    // Omit dissolved children that have no counts in this month.
+    measures: measuresOf(sumPeriods(own, node.id, [today, 'now', ...months]), hidden.has(node.id) && !isOwn),
+    rates: ratesIn(own, node.id, months, today),
+    // Omit dissolved children that have no counts in this period.
     children: children
-      .filter(({ id, ended }) => !ended || below.has(`${id} ${chosen}`))
+      .filter((child) => !child.ended || child.months.some((month) => below.has(`${child.id} ${month}`)))
       .map((child) => ({
         organisationId: child.id,
         name: child.name,
@@ -86,16 +98,17 @@ export async function buildOverview(ctx: Context, node: Node, chosen: string): P
         areaCode: child.areaCode,
         children: child.children,
         ended: child.ended,
-        // A child that has moved away shows only that month's counts. Its current counts belong to its new parent.
+        // A child that has moved away shows only the counts of its months here. Its current counts belong to its new parent.
         measures: measuresOf(
-          mergePeriods(below, child.id, child.stays ? [today, 'now', chosen] : [chosen]),
+          sumPeriods(below, child.id, child.stays ? [today, 'now', ...child.months] : child.months),
           !child.stays || hidden.has(child.id),
         ),
+        rates: ratesIn(below, child.id, child.months, today),
       })),
-    series: months.map((each) => {
+    series: trendMonths.map((each) => {
       const { gatherings, expected, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
-      return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed }
+      return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed, rates: ratesIn(own, node.id, [each], today) }
     }),
-    sameDay: chosen === today.slice(0, 7) ? lastMonthTotals(own, node.id, today) : null,
+    sameDay: isThisMonth ? lastMonthTotals(own, node.id, today) : null,
   }
 }

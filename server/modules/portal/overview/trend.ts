@@ -4,13 +4,13 @@ import type { getGovernanceTrend } from '#contract/portal/overview'
 import { countDepartmentCasesByMonth, isDepartment, sumCaseFigures } from '#modules/core/cases'
 import { isCentre, reportFiguresOf } from '#modules/public-services/reports'
 import type { Context, Node } from '#platform'
-import { dayOf } from '#rules'
 import { type AreaHead, findAreaLedBy, officeOf, visibleReportCounts } from './areas.ts'
 import { countsOf, twelveMonthsTo } from './counts.ts'
 import { incidentCountsHook, withIncidents } from './incidents.ts'
 
-export async function getTrend(ctx: Context, node: Node): Promise<ReturnsOf<typeof getGovernanceTrend>> {
-  const months = twelveMonthsTo(dayOf(ctx.now).slice(0, 7))
+/** @param lastMonth such as `2026-03` */
+export async function getTrend(ctx: Context, node: Node, lastMonth: string): Promise<ReturnsOf<typeof getGovernanceTrend>> {
+  const months = twelveMonthsTo(lastMonth)
   const led = await findAreaLedBy(ctx, node)
   const heads = led ? [led.area.office, led.area.party].filter((head) => head !== undefined) : [node]
   const government = officeOf(`${node.county}000000`)
@@ -19,7 +19,7 @@ export async function getTrend(ctx: Context, node: Node): Promise<ReturnsOf<type
     countsOf(ctx, led?.around.map(({ office }) => office) ?? [government], months),
     isDepartment(node) ? countDepartmentCasesByMonth(ctx, node, months[0] ?? '') : undefined,
     isCentre(ctx, node),
-    ctx.hooks.find(incidentCountsHook)?.(ctx, node, months.length),
+    ctx.hooks.find(incidentCountsHook)?.(ctx, node, months.length, { from: lastMonth, until: lastMonth }),
   ])
   const reportsIn = (month: string) => {
     const figuresOf = ({ id }: AreaHead) => reportFiguresOf(reports.get(`${id} ${month}`) ?? {})

@@ -77,7 +77,11 @@ export function countedAt(ctx: Context, events: readonly Pick<Event, 'subjectId'
  * Counts the reports in the list of a unit, township or community, which differs from any area total. Reads only open reports and this
  * month's.
  */
-export async function countVisibleReports(ctx: Context, node: Node): Promise<Record<string, number>> {
+export async function countVisibleReports(
+  ctx: Context,
+  node: Node,
+  period?: { from: string; until: string },
+): Promise<Record<string, number>> {
   const visible = sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`
   const part = (names: readonly ReportMeasure[], among: RawBuilder<unknown>) =>
     sql`select m.measure, count(*)::int as value from reports.report r ${joinMeasures(names, isDueBy(ctx.now))} where ${visible} and ${among} group by 1`
@@ -85,7 +89,7 @@ export async function countVisibleReports(ctx: Context, node: Node): Promise<Rec
     sql<{
       measure: string
       value: number
-    }>`${part(currentMeasures, sql`r.is_open and ${isInArea(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(monthlyMeasures, isOfMonth(ctx))}`,
+    }>`${part(currentMeasures, sql`r.is_open and ${isInArea(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(monthlyMeasures, isOfMonth(ctx, period?.until, period?.from))}`,
   )
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }

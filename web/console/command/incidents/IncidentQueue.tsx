@@ -1,13 +1,23 @@
 /** 事件管理: the one queue for incidents from all sources. */
 import type { ReactElement } from 'react'
 import { incidentLevels } from '#contract/command/alarms'
-import { type Incident, incidentFigures, incidentSources, incidentStates, incidentViews, listIncidents } from '#contract/command/incidents'
+import {
+  type Incident,
+  incidentFigures,
+  incidentSources,
+  incidentStates,
+  incidentViews,
+  listIncidents,
+  type IncidentFigure,
+} from '#contract/command/incidents'
+import { inPeriod } from '#contract/data/periods'
 import { Countdown, describeSituation, LevelFlag, liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
+import { useUrlState } from '../../ui/urls.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/tableProps.ts'
@@ -48,12 +58,20 @@ const columnsOf = (t: typeof translate): Column<Incident>[] => [
 
 export function IncidentQueue(): ReactElement {
   const t = useT()
+  const address = useUrlState()
+  const hasPeriod = (address.get('month') ?? address.get('fromMonth')) !== undefined
+  function nameOf(figure: string): string {
+    const words = incidentFigures.words[figure as IncidentFigure]
+    return t(hasPeriod ? inPeriod(words) : words)
+  }
   const filters = useFilters({
     view: { type: 'one of', label: t('incidents.view'), options: incidentViews, usual: 'OPEN', spread: true },
     q: { type: 'text', label: t('incidents.search') },
     level: { type: 'one of', label: t('incidents.level'), options: incidentLevels, none: t('incidents.allLevels') },
     source: { type: 'one of', label: t('incidents.source'), options: incidentSources, none: t('incidents.allSources') },
-    figure: { type: 'one of', label: t('incidents.figure'), options: incidentFigures, none: t('incidents.anyFigure') },
+    figure: { type: 'one of', label: t('incidents.figure'), options: incidentFigures, none: t('incidents.anyFigure'), nameOf },
+    fromMonth: { type: 'given', label: t('incidents.fromMonth') },
+    month: { type: 'given', label: t('incidents.untilMonth') },
     areaCode: { type: 'given', label: t('incidents.place'), words: t('incidents.place') },
   })
   const request = usePagedOperation(listIncidents, { query: filters.chosen }, liveUpdates)

@@ -1,12 +1,12 @@
 /** Saves, shares and exports the answer on the analysis page. */
 import { Button, Modal } from 'antd'
 import { type ReactElement, useState } from 'react'
+import { toChartData } from '#contract/data/chartData'
 import { type Analysis, exportAnswer } from '#contract/data/analytics'
 import { describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { callForFile } from '../../../shared/client.ts'
 import { listChartNotes } from '../../../shared/data/analytics/AnswerChart.tsx'
-import { toChartData } from '../../../shared/data/analytics/chartData.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { newIdFor } from '../../ui/field/draft.ts'

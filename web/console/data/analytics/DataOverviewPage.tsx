@@ -3,8 +3,9 @@ import { Card } from 'antd'
 import type { ReactElement } from 'react'
 import { Link, useLocation } from 'wouter'
 import { listAnalyses, listCatalogue, type Model, type SubjectInfo } from '#contract/data/analytics'
+import { toChartData } from '#contract/data/chartData'
 import { getQualitySummary, ruleKinds } from '#contract/data/quality'
-import type { Answer } from '#contract/data/question'
+import { Sparkline } from '../../../shared/chart/Sparkline.tsx'
 import { createQuestion } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -62,20 +63,6 @@ function Overview({ model: { subjects } }: { model: Model }): ReactElement {
   )
 }
 
-/** A line through the monthly values, from a zero baseline and without axes. Hidden months are left out. */
-function Sparkline({ answer }: { answer: Answer }): ReactElement {
-  const values = answer.rows
-    .slice(0, -1)
-    .flatMap(({ figures: [figure] }, month) => (typeof figure?.value === 'number' ? [{ month, value: figure.value }] : []))
-  const most = Math.max(1, ...values.map(({ value }) => value))
-  const points = values.map(({ month, value }) => `${month * 10},${26 - (24 * value) / most}`)
-  return (
-    <svg className="sparkline" viewBox="0 0 110 28" preserveAspectRatio="none" aria-hidden>
-      <polyline points={points.join(' ')} />
-    </svg>
-  )
-}
-
 function SubjectTile({ subject: { key, label, isStock, dashboard } }: { subject: SubjectInfo }): ReactElement {
   const t = useT()
   const question = createQuestion({
@@ -94,9 +81,10 @@ function SubjectTile({ subject: { key, label, isStock, dashboard } }: { subject:
         <AnswerBoundary request={request}>{() => null}</AnswerBoundary>
       </Card>
     )
+  const { series, isLastRunning = false } = toChartData(answer, 'LINE', 'zh')
   return (
     <FigureTile question={question} answer={answer} metric={0}>
-      <Sparkline answer={answer} />
+      <Sparkline values={series[0]?.values ?? []} isLastRunning={isLastRunning} />
       <p className="tile-footer">
         <span className="quiet">{t(isStock ? 'analytics.now' : 'analytics.lastTwelve')}</span>
         <Link href={`/subjects?subject=${key}`}>{t(label)}</Link>

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react'
 import { formatMonth } from '#contract/data/figures'
+import { monthsOfPeriod } from '#contract/data/periods'
 import { type MonthRange, type Period, questionLimits, relativePeriods } from '#contract/data/question'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { monthAfter } from '../../../shared/months.ts'
@@ -7,7 +8,7 @@ import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { useToday } from '../../ui/field/today.ts'
 
 /** Chooses one of the months of the last ten years. */
-export function MonthSelect({ label, month, onMonth }: { label: string; month: string; onMonth: (month: string) => void }): ReactElement {
+function MonthSelect({ label, month, onMonth }: { label: string; month: string; onMonth: (month: string) => void }): ReactElement {
   const language = useLanguage()
   const now = useToday().slice(0, 7)
   const months = [...new Set([...Array.from({ length: questionLimits.months }, (_, n) => monthAfter(now, -n)), month])]
@@ -48,15 +49,15 @@ export function MonthRangeField({
   )
 }
 
-/** Returns the months from January to this month. */
-export function useYearSoFar(): MonthRange {
+/** Returns the months of a period today. */
+export function useMonths(period: Period): MonthRange {
   const today = useToday()
-  return { from: `${today.slice(0, 4)}-01`, until: today.slice(0, 7) }
+  return typeof period === 'string' ? monthsOfPeriod(period, today) : period
 }
 
 export function PeriodField({ period, onPeriod }: { period: Period; onPeriod: (period: Period) => void }): ReactElement {
   const t = useT()
-  const yearSoFar = useYearSoFar()
+  const months = useMonths(period)
   return (
     <span className="period-field">
       <NativeSelect
@@ -64,7 +65,7 @@ export function PeriodField({ period, onPeriod }: { period: Period; onPeriod: (p
         value={typeof period === 'string' ? period : ''}
         none={t('analytics.customPeriod')}
         options={relativePeriods}
-        onChoose={(chosen) => onPeriod(chosen ?? yearSoFar)}
+        onChoose={(chosen) => onPeriod(chosen ?? months)}
       />
       {typeof period !== 'string' && <MonthRangeField range={period} onRange={onPeriod} />}
     </span>

@@ -1,8 +1,16 @@
 /** The form that builds a question. Every change is answered at once. */
 import type { ReactElement } from 'react'
 import type { Model, SubjectInfo } from '#contract/data/analytics'
-import { comparisons, type Question, questionLimits, timeDimensions, unitGroupings } from '#contract/data/question'
-import { createQuestion, isTimeDimension, isUnitDimension } from '../../../shared/data/analytics/questions.ts'
+import {
+  comparisons,
+  isTimeDimension,
+  isUnitDimension,
+  type Question,
+  questionLimits,
+  timeDimensions,
+  unitGroupings,
+} from '#contract/data/question'
+import { createQuestion } from '../../../shared/data/analytics/questions.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'

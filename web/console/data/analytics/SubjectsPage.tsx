@@ -3,11 +3,13 @@ import { Button } from 'antd'
 import type { ReactElement } from 'react'
 import { useLocation } from 'wouter'
 import type { Model, SubjectInfo } from '#contract/data/analytics'
+import { defaultPeriod, trendPeriodOf } from '#contract/data/periods'
 import type { Question } from '#contract/data/question'
 import { createQuestion } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { useToday } from '../../ui/field/today.ts'
 import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { AnswerBoundary } from './AnswerBoundary.tsx'
@@ -42,7 +44,8 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
   const t = useT()
   const address = useUrlState()
   const [, navigate] = useLocation()
-  const [unitId, period = isStock ? 'THIS_MONTH' : 'THIS_YEAR'] = [address.get('unit'), parsePeriod(address.get('period'))]
+  const today = useToday()
+  const [unitId, period = isStock ? 'THIS_MONTH' : defaultPeriod(today)] = [address.get('unit'), parsePeriod(address.get('period'))]
   const ask = (parts: Partial<Question>) => createQuestion({ subject: key, metrics: dashboard.metrics, period, unitId, ...parts })
   const totals = ask({ compare: ['lastYear', 'previous'] })
   const request = useAnswer(totals)
@@ -72,7 +75,7 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
                 question={ask({
                   metrics: main,
                   dimensions: ['month'],
-                  period: 'LAST_12_MONTHS',
+                  period: trendPeriodOf(period),
                   compare: ['lastYear'],
                   display: isStock ? 'LINE' : 'BAR',
                 })}

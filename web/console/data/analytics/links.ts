@@ -20,7 +20,7 @@ export const periodText = (period: Question['period']): string => (typeof period
 /** Reads a question from the URL. Returns undefined if it is damaged or about a subject that the user cannot view; the server checks the rest. */
 export function parseQuestion(text: string | undefined, { subjects }: Model): Question | undefined {
   try {
-    const question = createQuestion(JSON.parse(text ?? '') as Question)
+    const question = createQuestion({ period: 'THIS_YEAR', ...(JSON.parse(text ?? '') as Pick<Question, 'subject' | 'metrics'>) })
     const { subject, metrics, dimensions, filters, period, compare, display } = question
     const isSound =
       subjects.some(({ key }) => key === subject) &&

@@ -13,7 +13,7 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
-import { MonthRangeField, useYearSoFar } from '../analytics/PeriodField.tsx'
+import { MonthRangeField, useMonths } from '../analytics/PeriodField.tsx'
 import { FormPreview } from './FormPreview.tsx'
 import { RequestProgress } from './RequestProgress.tsx'
 import { useReportDownload } from '../../../shared/data/reporting/useReportDownload.ts'
@@ -21,7 +21,7 @@ import { useReportDownload } from '../../../shared/data/reporting/useReportDownl
 export function FormPane({ form, onBind }: { form: ReportForm; onBind: (formId: string) => void }): ReactElement {
   const { id: formId, fileName, columns } = form
   const t = useT()
-  const [period, setPeriod] = useState(useYearSoFar())
+  const [period, setPeriod] = useState(useMonths('THIS_YEAR'))
   const [requestId, setRequestId] = useState<string>()
   const [isDeleting, setDeleting] = useState(false)
   const deleting = useAction(deleteForm)

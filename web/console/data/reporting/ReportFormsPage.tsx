@@ -2,19 +2,17 @@
 import { UploadOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
-import { unitDimensions } from '#contract/data/question'
+import { type MonthRange, type Period, unitDimensions } from '#contract/data/question'
 import { formLimits, getBriefing, listForms, type ReportForm, uploadForm } from '#contract/data/reporting'
 import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { monthAfter } from '../../../shared/months.ts'
 import { useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { FileButton } from '../../ui/field/FileButton.tsx'
-import { useToday } from '../../ui/field/today.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { MonthSelect } from '../analytics/PeriodField.tsx'
+import { PeriodField, useMonths } from '../analytics/PeriodField.tsx'
 import { BindingsForm } from './BindingsForm.tsx'
 import { FormPane } from './FormPane.tsx'
 import { useReportDownload } from '../../../shared/data/reporting/useReportDownload.ts'
@@ -80,15 +78,18 @@ export function ReportFormsPage(): ReactElement {
 
 function Briefing(): ReactElement {
   const t = useT()
-  const [month, setMonth] = useState(monthAfter(useToday().slice(0, 7), -1))
-  const download = useReportDownload((of: string) => callForFile(getBriefing, { params: { month: of } }))
+  const [period, setPeriod] = useState<Period>('LAST_MONTH')
+  const months = useMonths(period)
+  const download = useReportDownload(({ from, until }: MonthRange) =>
+    callForFile(getBriefing, { params: { month: until }, query: { fromMonth: from } }),
+  )
   return (
     <section className="stack briefing">
       <h2>{t('reporting.briefing')}</h2>
       <p className="quiet">{t('reporting.briefingHint')}</p>
       <div className="period-field">
-        <MonthSelect label={t('reporting.month')} month={month} onMonth={setMonth} />
-        <Button loading={download.taking !== undefined} onClick={() => download.take(month)}>
+        <PeriodField period={period} onPeriod={setPeriod} />
+        <Button loading={download.taking !== undefined} onClick={() => download.take(months)}>
           {t('reporting.downloadBriefing')}
         </Button>
         <span role="status">{download.progress}</span>

@@ -1,12 +1,14 @@
 /** The first pages of governance (基层治理) and public services (便民服务). */
 import { Fragment } from 'react'
 import { figureLabels, hiddenMark } from '#contract/data/figures'
+import { relativePeriods, toListMonths } from '#contract/data/periods'
 import { residentSystem } from '#contract/portal/measures'
 import { countCases, getGovernance } from '#contract/portal/overview'
 import { useT } from '../../../shared/i18n.ts'
 import { countRemainder, formatCount } from '../../../shared/portal/overview/figures.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { CaseTrend } from './CaseTrend.tsx'
 import { type KeyFigure, KeyFigures } from './KeyFigures.tsx'
@@ -14,7 +16,7 @@ import { OverdueWarnings } from './OverdueWarnings.tsx'
 import { BreakdownPanel } from './BreakdownPanel.tsx'
 import { KindsPanel } from './panels.tsx'
 import { ScopeBar, useScope } from './Scope.tsx'
-import { countOf, type Governance, listPath, measureOf, type Subject, toKeyFigure, type View, viewsOf } from './subjects.ts'
+import { countOf, type Governance, isCurrentView, listPath, measureOf, type Subject, toKeyFigure, type View, viewsOf } from './subjects.ts'
 
 export const GovernanceOverviewPage = () => <CaseOverviewPage subjects={['reports', 'community']} />
 export const ServicesOverviewPage = () => <CaseOverviewPage subjects={[residentSystem]} />
@@ -23,8 +25,8 @@ export const ServicesOverviewPage = () => <CaseOverviewPage subjects={[residentS
 const reasons = { reports: 'whyReports', services: 'whyServices', community: 'whyOtherTree' } as const
 
 function CaseOverviewPage({ subjects }: { subjects: readonly Subject[] }) {
-  const { organisationId } = useScope()
-  const request = useOperation(getGovernance, { params: { organisationId } })
+  const { organisationId, period } = useScope()
+  const request = useOperation(getGovernance, { params: { organisationId }, query: { period } })
   return (
     <div className="page overview" data-colour="service" key={organisationId}>
       <QueryBoundary request={request}>{(governance) => <CaseOverview governance={governance} wanted={subjects} />}</QueryBoundary>
@@ -33,11 +35,13 @@ function CaseOverviewPage({ subjects }: { subjects: readonly Subject[] }) {
 }
 
 /** Returns the counts of the displayed place and their cards. An area counts more cases than one post may list, and the card says so. */
-function useCaseFigures({ organisationId, area, systems, reports, own, opensReports }: Governance) {
+function useCaseFigures({ organisationId, area, systems, reports, own, opensReports, period: months }: Governance) {
   const t = useT()
+  const today = useToday()
+  const { period } = useScope()
   const params = { organisationId }
   const isOwn = useSession().post?.organisationId === organisationId
-  const officeReports = useOperation(countCases, { params }, { enabled: isOwn }).data?.reports
+  const officeReports = useOperation(countCases, { params, query: { period } }, { enabled: isOwn }).data?.reports
   const listable = { systems: own, reports: opensReports && reports ? reports : officeReports?.opens ? officeReports.figures : null }
   // A department leads no area, so it shows the reports that it handles.
   const here = {
@@ -46,14 +50,14 @@ function useCaseFigures({ organisationId, area, systems, reports, own, opensRepo
   }
   const figureOf = (subject: Subject, view: View): KeyFigure => {
     const [value, listed] = [countOf(here, subject, view), countOf(listable, subject, view)]
-    const figure = toKeyFigure(t, subject, view, value)
+    const figure = toKeyFigure(t, here, subject, view, period)
     figure.title = t('overview.cases.figure', { subject: t(`overview.subject.${subject}`), measure: figure.title })
     const isAreaWide = area !== null || (subject === 'reports' && officeReports?.isAreaWide === true)
     if (!isAreaWide) figure.title = t('overview.part.office', { name: figure.title })
     if (value && !listed) figure.note = t('overview.cases.totalOnly')
     if (listed && listed !== value) figure.note = t('overview.cases.listed', { value: formatCount(listed) })
     const place = isOwn ? '' : subject === 'reports' ? `&area=${area?.code}` : `&at=${organisationId}`
-    if (listed) figure.href = listPath(subject, view) + place
+    if (listed) figure.href = listPath(subject, view) + place + (isCurrentView(view) ? '' : toListMonths(months, today))
     return figure
   }
   const isListed = (subject: Subject) => viewsOf(subject).every((view) => countOf(here, subject, view) === countOf(listable, subject, view))
@@ -62,7 +66,7 @@ function useCaseFigures({ organisationId, area, systems, reports, own, opensRepo
 
 function CaseOverview({ governance, wanted }: { governance: Governance; wanted: readonly Subject[] }) {
   const t = useT()
-  const { organisationId, pathAt } = useScope()
+  const { organisationId, period, pathAt } = useScope()
   const { here, figureOf, isListed } = useCaseFigures(governance)
   const subjects = wanted.filter((subject) => subject !== 'reports' || here.reports !== null)
   const below = governance.below.map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName }))
@@ -85,7 +89,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
   )
   const columns = subjects.flatMap((subject) =>
     viewsOf(subject).map((view) => ({
-      title: `${t(`overview.subject.${subject}`)}\n${t(measureOf(subject, view).words)}`,
+      title: `${t(`overview.subject.${subject}`)}\n${t(measureOf(subject, view, period).words)}`,
       unit: t('overview.unit.cases'),
       cell: (row: (typeof below)[number]) => countOf(row, subject, view)?.toLocaleString('zh-CN') ?? (row.area === null ? '—' : hiddenMark),
       // A unit that leads no area has no reports.
@@ -106,13 +110,13 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
       ))}
       <div className="overview-columns">
         {subjects.map((subject) => (
-          <CaseTrend key={subject} organisationId={organisationId} subject={subject} />
+          <CaseTrend key={subject} organisationId={organisationId} subject={subject} period={period} />
         ))}
       </div>
       <div className="overview-columns">
         <OverdueWarnings rows={warnings} />
         <KindsPanel
-          title={t('overview.cases.kinds', { subject: t(`overview.subject.${system}`) })}
+          title={t('overview.cases.kinds', { subject: t(`overview.subject.${system}`), period: t(relativePeriods.words[period]) })}
           unit={t('overview.unit.cases')}
           kinds={kinds.map(({ words, figures }) => ({ name: t(words), value: figures.opened }))}
         />

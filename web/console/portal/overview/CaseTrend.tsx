@@ -1,3 +1,4 @@
+import { type DashboardPeriod, trendPeriodOf } from '#contract/data/periods'
 import { getGovernanceTrend } from '#contract/portal/overview'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -6,9 +7,9 @@ import { TrendPanel } from './panels.tsx'
 import type { Subject } from './subjects.ts'
 
 /** Twelve months of reports received, or of cases opened and closed. Shows nothing if no report count may be shown. */
-export function CaseTrend({ organisationId, subject }: { organisationId: string; subject: Subject }) {
+export function CaseTrend({ organisationId, subject, period }: { organisationId: string; subject: Subject; period?: DashboardPeriod }) {
   const t = useT()
-  const request = useOperation(getGovernanceTrend, { params: { organisationId } })
+  const request = useOperation(getGovernanceTrend, { params: { organisationId }, query: { period: trendPeriodOf(period) } })
   if (subject === 'reports' && request.data?.series.every(({ reports }) => reports === null)) return null
   return (
     <QueryBoundary request={request}>

@@ -11,6 +11,8 @@ export interface KeyFigure {
   icon: ComponentType
   /** Null if it is suppressed or undefined. */
   value: number | string | null
+  /** The period has no record of this subject, which the card says instead of 0. */
+  isEmpty?: boolean
   unit: string
   note: string
   /** The definition, shown on hover. */
@@ -25,7 +27,7 @@ export function KeyFigures({ figures }: { figures: readonly KeyFigure[] }) {
   const t = useT()
   return (
     <ul className="key-figures" aria-label={t('overview.figures')}>
-      {figures.map(({ title, icon: Icon, value, unit, note, means, href, colour }) => {
+      {figures.map(({ title, icon: Icon, value, isEmpty, unit, note, means, href, colour }) => {
         const card = (
           <Card size="small" hoverable={href !== undefined}>
             <Statistic
@@ -37,8 +39,8 @@ export function KeyFigures({ figures }: { figures: readonly KeyFigure[] }) {
                   {title}
                 </>
               }
-              value={value ?? '—'}
-              suffix={value !== null && unit}
+              value={isEmpty ? t('overview.empty') : (value ?? '—')}
+              suffix={value !== null && !isEmpty && unit}
             />
             <p>
               {note}
@@ -47,7 +49,7 @@ export function KeyFigures({ figures }: { figures: readonly KeyFigure[] }) {
           </Card>
         )
         return (
-          <li key={title} title={means} data-colour={colour}>
+          <li key={title} title={means} data-colour={colour} data-empty={isEmpty || undefined}>
             {href === undefined ? card : <Link href={href}>{card}</Link>}
           </li>
         )

@@ -1,29 +1,74 @@
 /** Key figures and trends of party building, for its overview page and the workbench. */
-import { CalendarOutlined, CarryOutOutlined, CheckCircleOutlined, FlagOutlined, SwapOutlined, TeamOutlined } from '@ant-design/icons'
+import {
+  CalendarOutlined,
+  CarryOutOutlined,
+  CheckCircleOutlined,
+  FlagOutlined,
+  HourglassOutlined,
+  SwapOutlined,
+  TeamOutlined,
+} from '@ant-design/icons'
+import { formatPeriod } from '#contract/data/figures'
+import { type DashboardPeriod, inPeriod, relativePeriods } from '#contract/data/periods'
 import { measures as defined } from '#contract/portal/measures'
-import { useT } from '../../../shared/i18n.ts'
-import { attendanceShare, dutyShare, formatCount, formatPercent, type Overview, seriesOf } from '../../../shared/portal/overview/figures.ts'
+import type { Share } from '#contract/portal/rates'
+import { endOfMonth } from '#rules'
+import { formatMonthDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { formatCount, formatPercent, type Overview, seriesOf } from '../../../shared/portal/overview/figures.ts'
 import { pathTo } from '../../ui/urls.ts'
-import { KeyFigures } from './KeyFigures.tsx'
+import { type KeyFigure, KeyFigures } from './KeyFigures.tsx'
 import { TrendPanel } from './panels.tsx'
 
-const percent = (share: number | null) => (share === null ? null : formatPercent(share))
+const percent = (share: Share) => (share === null ? null : formatPercent(share.value))
 
-export function PartyFigures({ overview: { organisationId, month, measures, sameDay } }: { overview: Overview }) {
+/** The completion of the months that have ended, and the progress of the running one. */
+function useDutyFigures({ organisationId, month, completionPeriod, measures, rates: { completion, progress } }: Overview): KeyFigure[] {
   const t = useT()
+  const language = useLanguage()
+  const list = `${pathTo(organisationId, 'duties')}?view=all`
+  const cards: (KeyFigure | null)[] = [
+    completionPeriod && {
+      title: t('overview.party.completion'),
+      means: t('overview.party.completionMeans', { period: formatPeriod(completionPeriod, language) }),
+      icon: CarryOutOutlined,
+      value: percent(completion),
+      isEmpty: completion === null,
+      unit: '%',
+      note: t('overview.party.ended', { missed: formatCount(measures.dutiesMissed) }),
+      href: `${list}&endsIn=${completionPeriod.from}&endsUntil=${completionPeriod.until}`,
+    },
+    progress && {
+      title: t('overview.party.progress'),
+      means: t('overview.party.progressMeans'),
+      icon: HourglassOutlined,
+      value: progress.part,
+      unit: `/ ${formatCount(progress.whole)} ${t('overview.unit.duties')}`,
+      note: t('overview.party.dueOn', { day: formatMonthDay(endOfMonth(`${month}-01`), language) }),
+      href: `${list}&endsIn=${month}`,
+    },
+  ]
+  return cards.filter((card) => card !== null)
+}
+
+export function PartyFigures({ overview, period }: { overview: Overview; period: DashboardPeriod }) {
+  const t = useT()
+  const duties = useDutyFigures(overview)
+  const { organisationId, period: months, measures, rates, sameDay } = overview
   /** The list's filter comes from the measure's definition. */
   const filterOf = (name: keyof typeof defined) =>
-    new URLSearchParams(defined[name].lists({ organisationId, month, day: '' }).query as Record<string, string>).toString()
-  const gatherings = `${pathTo(organisationId, 'gatherings')}?view=list&${filterOf('gatherings')}`
+    new URLSearchParams(defined[name].lists({ organisationId, month: months.from, day: '' }).query as Record<string, string>).toString()
+  const untilFilter = months.from === months.until ? '' : `&heldUntil=${months.until}`
+  const gatherings = `${pathTo(organisationId, 'gatherings')}?view=list&${filterOf('gatherings')}${untilFilter}`
   const members = pathTo(organisationId, 'members')
   const count = (name: keyof typeof defined, unit: 'branches' | 'members' | 'gatherings') => ({
     title: t(defined[name].words),
-    means: t(defined[name].means),
+    means: t(inPeriod(defined[name].means)),
     value: measures[name],
     unit: t(`overview.unit.${unit}`),
   })
-  const before = (value: string) => (sameDay === null ? t('overview.party.toDate') : t('overview.party.before', { value }))
-  const rateBefore = (part = 0, all = 0) => before(all === 0 ? '—' : `${formatPercent(part / all)}%`)
+  const periodNote = t(period === 'THIS_MONTH' ? 'overview.party.toDate' : relativePeriods.words[period])
+  const before = (value: string) => (sameDay === null ? periodNote : t('overview.party.before', { value }))
   return (
     <KeyFigures
       figures={[
@@ -47,27 +92,22 @@ export function PartyFigures({ overview: { organisationId, month, measures, same
         },
         {
           ...count('gatherings', 'gatherings'),
-          title: t('overview.party.gatherings'),
+          ...(period === 'THIS_MONTH' && { title: t('overview.party.gatherings') }),
           icon: CalendarOutlined,
+          isEmpty: measures.gatherings === 0,
           note: before(`${formatCount(sameDay?.gatherings ?? 0)} ${t('overview.unit.gatherings')}`),
           href: gatherings,
         },
         {
           title: t('overview.party.attendance'),
           icon: CheckCircleOutlined,
-          value: percent(attendanceShare(measures)),
+          value: percent(rates.attendance),
+          isEmpty: rates.attendance === null,
           unit: '%',
-          note: rateBefore(sameDay?.present, sameDay?.expected),
+          note: before(sameDay?.rates.attendance ? `${percent(sameDay.rates.attendance)}%` : '—'),
           href: gatherings,
         },
-        {
-          title: t('overview.party.duties'),
-          icon: CarryOutOutlined,
-          value: percent(dutyShare(measures)),
-          unit: '%',
-          note: rateBefore(sameDay?.dutiesMet, sameDay?.duties),
-          href: `${pathTo(organisationId, 'duties')}?view=all&endsIn=${month}`,
-        },
+        ...duties,
       ]}
     />
   )

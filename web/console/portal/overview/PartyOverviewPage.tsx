@@ -1,15 +1,10 @@
+import { relativePeriods } from '#contract/data/periods'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { measures as defined } from '#contract/portal/measures'
 import { getOverview } from '#contract/portal/overview'
+import type { Share } from '#contract/portal/rates'
 import { useT } from '../../../shared/i18n.ts'
-import {
-  attendanceShare,
-  dutyShare,
-  formatCount,
-  formatPercent,
-  type Overview,
-  countRemainder,
-} from '../../../shared/portal/overview/figures.ts'
+import { formatCount, formatPercent, type Overview, countRemainder } from '../../../shared/portal/overview/figures.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { NeedsHelpSection } from '../../today/NeedsHelpSection.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
@@ -21,20 +16,20 @@ import { ScopeBar, useScope } from './Scope.tsx'
 /** The first page of party building (基层党建). */
 export function PartyOverviewPage() {
   const t = useT()
-  const { organisationId } = useScope()
-  const request = useOperation(getOverview, { params: { organisationId } })
+  const { organisationId, period } = useScope()
+  const request = useOperation(getOverview, { params: { organisationId }, query: { period } })
   return (
     <div className="page overview" key={organisationId}>
       <QueryBoundary request={request}>
         {(overview) => (
           <>
             <ScopeBar shown={overview} board="/screen" />
-            <PartyFigures overview={overview} />
+            <PartyFigures overview={overview} period={period} />
             <PartyTrends overview={overview} />
             <div className="overview-columns">
               <NeedsHelpSection organisationId={organisationId} maxItems={3} />
               <KindsPanel
-                title={t('overview.party.kinds')}
+                title={t('overview.party.kinds', { period: t(relativePeriods.words[period]) })}
                 note={t('overview.party.combined')}
                 unit={t('overview.unit.gatherings')}
                 kinds={segmentKinds.map((kind) => ({ name: t(segmentKinds.words[kind]), value: overview.measures[`held.${kind}`] }))}
@@ -48,17 +43,26 @@ export function PartyOverviewPage() {
   )
 }
 
-const rateCell = (share: number | null) => (share === null ? '—' : formatPercent(share))
+const rateCell = (share: Share) => (share === null ? '—' : formatPercent(share.value))
+const progressCell = (share: Share) => (share === null ? '—' : `${formatCount(share.part)} / ${formatCount(share.whole)}`)
 
-function PartyBreakdown({ overview: { children: rows, measures: totals } }: { overview: Overview }) {
+type Row = Overview['children'][number]
+
+function PartyBreakdown({ overview: { children: rows, measures: totals, rates: totalRates } }: { overview: Overview }) {
   const t = useT()
-  const count = (name: 'branches' | 'members' | 'gatherings' | 'dutiesDue') => ({
-    cell: ({ measures }: (typeof rows)[number]) => formatCount(measures[name]),
+  const count = (name: 'branches' | 'members' | 'gatherings' | 'dutiesMissed') => ({
+    cell: ({ measures }: Row) => formatCount(measures[name]),
     remainder: countRemainder(
       totals[name],
       rows.map(({ measures }) => measures[name]),
     ),
   })
+  const unit = t('overview.unit.duties')
+  const endedColumns = [
+    { title: t('overview.party.duties'), unit: '%', cell: ({ rates }: Row) => rateCell(rates.completion) },
+    { title: t(defined.dutiesMissed.words), unit, ...count('dutiesMissed') },
+  ]
+  const progressColumn = { title: t('overview.party.progress'), unit, cell: ({ rates }: Row) => progressCell(rates.progress) }
   return (
     <BreakdownPanel
       rows={rows}
@@ -66,13 +70,13 @@ function PartyBreakdown({ overview: { children: rows, measures: totals } }: { ov
         { title: t(defined.branches.words), unit: t('overview.unit.branches'), ...count('branches') },
         { title: t(defined.members.words), unit: t('overview.unit.members'), ...count('members') },
         {
-          title: t('overview.party.gatherings'),
+          title: t(defined.gatherings.words),
           unit: t('overview.unit.gatherings'),
           ...count('gatherings'),
         },
-        { title: t('overview.party.attendance'), unit: '%', cell: ({ measures }) => rateCell(attendanceShare(measures)) },
-        { title: t('overview.party.duties'), unit: '%', cell: ({ measures }) => rateCell(dutyShare(measures)) },
-        { title: t(defined.dutiesDue.words), unit: t('overview.unit.duties'), ...count('dutiesDue') },
+        { title: t('overview.party.attendance'), unit: '%', cell: ({ rates }) => rateCell(rates.attendance) },
+        ...(totalRates.completion === null ? [] : endedColumns),
+        ...(totalRates.progress === null ? [] : [progressColumn]),
       ]}
     />
   )

@@ -1,19 +1,25 @@
-/** The scope of an overview page: the post's own node or a lower one. Offices are not in the tree under `/o/`, so they use `?at=`. */
+/** The period and place of an overview page. The place is the post's own node or a lower one. Offices are not in the tree under `/o/`, so they use `?at=`. */
 import { FundProjectionScreenOutlined } from '@ant-design/icons'
-import { Breadcrumb, Button } from 'antd'
+import { Breadcrumb, Button, Segmented } from 'antd'
 import { Link, useLocation } from 'wouter'
+import { type DashboardPeriod, dashboardPeriods, defaultPeriod, relativePeriods } from '#contract/data/periods'
 import { formatTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { useToday } from '../../ui/field/today.ts'
 import { useUrlState } from '../../ui/urls.ts'
 
-export function useScope(): { organisationId: string; pathAt: (id: string) => string } {
+export function useScope(): { organisationId: string; period: DashboardPeriod; pathAt: (id: string) => string } {
   const { post } = useSession()
   const [path] = useLocation()
-  const at = useUrlState().get('at')
+  const address = useUrlState()
+  const today = useToday()
+  const chosen = dashboardPeriods.find((each) => each === address.get('period'))
+  const period = chosen ?? defaultPeriod(today)
+  const keepPeriod = (separator: string) => (chosen === undefined ? '' : `${separator}period=${chosen}`)
   const selected = /^\/o\/([^/]+)/.exec(path)?.[1]
-  if (selected !== undefined) return { organisationId: selected, pathAt: (id) => path.replace(selected, id) }
-  return { organisationId: at ?? post?.organisationId ?? '', pathAt: (id) => `${path}?at=${id}` }
+  if (selected !== undefined) return { organisationId: selected, period, pathAt: (id) => path.replace(selected, id) + keepPeriod('?') }
+  return { organisationId: address.get('at') ?? post?.organisationId ?? '', period, pathAt: (id) => `${path}?at=${id}${keepPeriod('&')}` }
 }
 
 interface ScopeBarProps {
@@ -25,12 +31,19 @@ interface ScopeBarProps {
 export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarProps) {
   const t = useT()
   const language = useLanguage()
-  const { organisationId, pathAt } = useScope()
+  const address = useUrlState()
+  const { organisationId, period, pathAt } = useScope()
   const above = trail.map(({ id, name }) => ({ title: <Link href={pathAt(id)}>{name}</Link> }))
   return (
     <div className="overview-scope">
       <Breadcrumb aria-label={t('overview.scope')} items={[...above, { title: <b>{shortName}</b> }]} />
       <span className="quiet">{t('overview.updated', { time: formatTime(asOf.at, language) })}</span>
+      <Segmented
+        aria-label={t('overview.period')}
+        value={period}
+        options={dashboardPeriods.map((value) => ({ value, label: t(relativePeriods.words[value]) }))}
+        onChange={(chosen) => address.set({ period: chosen })}
+      />
       <Button href={`${board}/o/${organisationId}`} target="_blank" icon={<FundProjectionScreenOutlined aria-hidden />}>
         {t('overview.screen')}
       </Button>

@@ -11,7 +11,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { CaseTrend } from './CaseTrend.tsx'
 import { KeyFigures } from './KeyFigures.tsx'
 import { PartyFigures, PartyTrends } from './PartyFigures.tsx'
-import { countOf, listPath, toKeyFigure, viewsOf } from './subjects.ts'
+import { listPath, toKeyFigure, viewsOf } from './subjects.ts'
 import { usePartName } from './usePartName.ts'
 
 /** The cards above the tasks. */
@@ -19,7 +19,7 @@ export function WorkbenchFigures({ organisationId }: { organisationId: string })
   const isParty = usePermission()('read:overview')
   const request = useOperation(getOverview, { params: { organisationId } }, { enabled: isParty })
   if (!isParty) return <OfficeFigures organisationId={organisationId} />
-  return <QueryBoundary request={request}>{(overview) => <PartyFigures overview={overview} />}</QueryBoundary>
+  return <QueryBoundary request={request}>{(overview) => <PartyFigures overview={overview} period="THIS_MONTH" />}</QueryBoundary>
 }
 
 /** The charts below the tasks. */
@@ -53,7 +53,7 @@ function OfficeFigures({ organisationId }: { organisationId: string }) {
     <KeyFigures
       key={code}
       figures={viewsOf(code).map((view) => {
-        const figure = toKeyFigure(t, code, view, countOf(counts, code, view))
+        const figure = toKeyFigure(t, counts, code, view)
         return {
           ...figure,
           title: partName(code, t('overview.cases.figure', { subject: name, measure: figure.title })),

@@ -1,8 +1,9 @@
 /** The cards that overview pages are made of. */
 import { Card, Empty } from 'antd'
 import type { ReactNode } from 'react'
+import { formatPeriod } from '#contract/data/figures'
 import { type Trend, TrendChart } from '../../../shared/chart/TrendChart.tsx'
-import { useT } from '../../../shared/i18n.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatCount } from '../../../shared/portal/overview/figures.ts'
 
 export function Panel({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
@@ -19,9 +20,9 @@ function NoData() {
 }
 
 export function TrendPanel({ title, ...trend }: Trend & { title: string }) {
-  const t = useT()
+  const [from = '', until = from] = [trend.months[0], trend.months.at(-1)]
   return (
-    <Panel title={title} note={t('overview.year')}>
+    <Panel title={title} note={formatPeriod({ from, until }, useLanguage())}>
       <TrendChart {...trend} empty={<NoData />} />
     </Panel>
   )

@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react'
+import { type ChartData, toChartData } from '#contract/data/chartData'
 import { figureLabels } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { translate, useLanguage, useT } from '../../i18n.ts'
 import { Chart } from './Chart.tsx'
-import { type ChartData, toChartData } from './chartData.ts'
 import './translations.ts'
 
 /** Says what a chart leaves out of its answer. */

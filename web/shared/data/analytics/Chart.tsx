@@ -1,7 +1,8 @@
 import { type ReactElement, useEffect, useEffectEvent, useState } from 'react'
+import type { ChartData } from '#contract/data/chartData'
 import { useColours } from '../../appearance.ts'
 import { useLanguage } from '../../i18n.ts'
-import type { ChartData } from './chartData.ts'
+import type { Colours } from '../../tokens.ts'
 
 /** Lists the first values as text, for screen readers. */
 const describe = ({ categories, series }: ChartData): string =>
@@ -12,26 +13,30 @@ const describe = ({ categories, series }: ChartData): string =>
 
 interface ChartProps {
   data: ChartData
+  /** The colours of the first series. */
+  colourNames?: (keyof Colours)[]
   /** Called when a unit is clicked. */
   onOpenUnit?: ((unitId: string) => void) | undefined
 }
 
 /** Draws categories and series. The page gives `.answer-chart` its height. */
-export function Chart({ data, onOpenUnit }: ChartProps): ReactElement {
+export function Chart({ data, colourNames, onOpenUnit }: ChartProps): ReactElement {
   const colours = useColours()
   const language = useLanguage()
   const [target, setTarget] = useState<HTMLDivElement | null>(null)
   const openUnit = useEffectEvent((unitId: string) => onOpenUnit?.(unitId))
   // Compared as JSON, so that a refetch with the same values does not redraw the chart.
-  const content = JSON.stringify(data)
+  const content = JSON.stringify([data, colourNames ?? null])
   const isClickable = onOpenUnit !== undefined
   useEffect(() => {
     if (target === null) return undefined
     let isCurrent = true
     let dispose: (() => void) | undefined
     const onOpen = isClickable ? (unitId: string) => openUnit(unitId) : undefined
+    const [drawn, names] = JSON.parse(content) as [ChartData, (keyof Colours)[] | null]
+    const look = { colours, language, colourNames: names ?? undefined }
     void import('./drawChart.ts').then(
-      ({ drawChart }) => (dispose = isCurrent ? drawChart(target, JSON.parse(content) as ChartData, colours, language, onOpen) : undefined),
+      ({ drawChart }) => (dispose = isCurrent ? drawChart(target, drawn, look, onOpen) : undefined),
       // Without a network the rest of the page stays usable.
       () => undefined,
     )

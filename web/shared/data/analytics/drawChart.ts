@@ -3,11 +3,12 @@ import { BarChart, LineChart, PieChart } from 'echarts/charts'
 import { GraphicComponent, GridComponent, LegendComponent, TitleComponent, TooltipComponent } from 'echarts/components'
 import { type EChartsCoreOption, init, use } from 'echarts/core'
 import { CanvasRenderer, SVGRenderer } from 'echarts/renderers'
+import { type ChartData, type Series } from '#contract/data/chartData'
 import { withoutYear } from '#contract/data/figures'
 import type { Language } from '../../i18n.ts'
 import { type Colours, light } from '../../tokens.ts'
-import { type ChartData, type Series, toBars } from './chartData.ts'
 import { fade, ringOptions } from './screenChartOptions.ts'
+import { toBars, toLinePoints } from './seriesOptions.ts'
 import { type Box, tileMapElements } from './tileMapOptions.ts'
 
 use([
@@ -28,6 +29,8 @@ export interface ChartStyle {
   language: Language
   fontSize: number
   fontFamily: string
+  /** The colours of the first series. */
+  colourNames?: readonly (keyof Colours)[] | undefined
 }
 
 /** After the theme's own colour. They can be told apart on light and dark grounds. */
@@ -36,18 +39,21 @@ const palette = ['#e0a030', '#3f86e0', '#3aa874', '#9272d8', '#e2794a', '#36aebb
 /** Only the big screen's colours have a glow. */
 const isScreen = (colours: Colours) => 'glow' in colours
 
-const seriesColours = (colours: Colours) =>
-  isScreen(colours) ? [colours.accent, colours.gold, ...palette.slice(1)] : [colours.accent, ...palette]
+function seriesColours({ colours, colourNames }: ChartStyle): string[] {
+  if (colourNames !== undefined) return [...colourNames.map((name) => colours[name]), ...palette]
+  return isScreen(colours) ? [colours.accent, colours.gold, ...palette.slice(1)] : [colours.accent, ...palette]
+}
 
 /** ECharts reads braces in a text as markup. */
 const plain = (text: string) => text.replaceAll('{', '(').replaceAll('}', ')')
 
 function axisOptions(
-  { kind, categories, series }: ChartData,
+  { kind, categories, series, isLastRunning }: ChartData,
   { top, width }: Box,
-  { colours, language, fontSize }: ChartStyle,
+  style: ChartStyle,
   textStyle: object,
 ): object {
+  const { colours, language, fontSize } = style
   const isRate = ({ format }: Series) => format === 'percent'
   const valueAxis = (isShare: boolean, n: number) => ({
     type: 'value',
@@ -83,34 +89,47 @@ function axisOptions(
     },
   }
   const hasLabels = kind === 'BAR' && !isTime && names.length * series.length <= 20
-  const fillOf = (n: number, alphas: [string, string]) =>
-    isScreen(colours) && { color: fade(seriesColours(colours)[n] ?? colours.accent, alphas, isSideways) }
+  const colourOf = (n: number) => seriesColours(style)[n] ?? colours.accent
+  const fillOf = (n: number, alphas: [string, string]) => isScreen(colours) && { color: fade(colourOf(n), alphas, isSideways) }
+  // It has the name of its line, and so the same colour and legend entry.
+  const runningPoints = (kind === 'LINE' && isLastRunning ? series : []).map((each) => ({
+    name: plain(each.name),
+    type: 'line',
+    data: toLinePoints(each, true).running,
+    yAxisIndex: axes.indexOf(isRate(each)),
+    symbol: 'emptyCircle',
+    symbolSize: 10,
+    showAllSymbol: true,
+    tooltip: { show: false },
+  }))
+  const wholeSeries = series.map((each, n) => ({
+    name: plain(each.name),
+    data: kind === 'BAR' ? toBars(each, colourOf(n), isLastRunning) : toLinePoints(each, isLastRunning).line,
+    yAxisIndex: axes.indexOf(isRate(each)),
+    tooltip: { valueFormatter: (_value: unknown, index: number) => each.texts[index] },
+    ...(kind === 'LINE'
+      ? {
+          type: 'line',
+          symbol: ['circle', 'diamond', 'triangle', 'rect'][n % 4],
+          symbolSize: 7,
+          showAllSymbol: isTime || 'auto',
+          lineStyle: { width: 2.5, type: n % 2 === 0 ? 'solid' : 'dashed' },
+          areaStyle: (n === 0 && fillOf(n, ['59', '00'])) || undefined,
+        }
+      : { type: 'bar', barMaxWidth: 2 * fontSize, itemStyle: { borderRadius: 2, ...fillOf(n, ['ff', '4d']) } }),
+    label: {
+      ...textStyle,
+      show: hasLabels,
+      position: isSideways ? 'right' : 'top',
+      formatter: ({ dataIndex }: { dataIndex: number }) => each.texts[dataIndex],
+    },
+    labelLayout: { hideOverlap: true },
+  }))
   return {
     grid: { left: 0, right: isSideways ? 4 * fontSize : fontSize, top: top + 2.6 * fontSize, bottom: 0, outerBoundsMode: 'same' },
     xAxis: isSideways ? axes.map(valueAxis) : categoryAxis,
     yAxis: isSideways ? categoryAxis : axes.map(valueAxis),
-    series: series.map((each, n) => ({
-      name: plain(each.name),
-      data: kind === 'BAR' ? toBars(each) : each.values,
-      yAxisIndex: axes.indexOf(isRate(each)),
-      tooltip: { valueFormatter: (_value: unknown, index: number) => each.texts[index] },
-      ...(kind === 'LINE'
-        ? {
-            type: 'line',
-            symbol: ['circle', 'diamond', 'triangle', 'rect'][n % 4],
-            symbolSize: 7,
-            lineStyle: { width: 2.5, type: n % 2 === 0 ? 'solid' : 'dashed' },
-            areaStyle: (n === 0 && fillOf(n, ['59', '00'])) || undefined,
-          }
-        : { type: 'bar', barMaxWidth: 2 * fontSize, itemStyle: { borderRadius: 2, ...fillOf(n, ['ff', '4d']) } }),
-      label: {
-        ...textStyle,
-        show: hasLabels,
-        position: isSideways ? 'right' : 'top',
-        formatter: ({ dataIndex }: { dataIndex: number }) => each.texts[dataIndex],
-      },
-      labelLayout: { hideOverlap: true },
-    })),
+    series: [...wholeSeries, ...runningPoints],
   }
 }
 
@@ -145,7 +164,7 @@ function buildOptions(data: ChartData, box: Box, style: ChartStyle, onOpen?: (un
   const hasAxes = data.kind === 'BAR' || data.kind === 'LINE'
   return {
     animation: false,
-    color: seriesColours(colours),
+    color: seriesColours(style),
     legend: { show: hasAxes, type: 'scroll', top: box.top, right: 0, textStyle, itemHeight: 0.8 * fontSize, selectedMode: false },
     // The content security policy forbids the inline styles of an HTML tooltip.
     tooltip: { trigger: hasAxes ? 'axis' : 'item', renderMode: 'richText', confine: true, backgroundColor: colours.surface, textStyle },
@@ -165,8 +184,7 @@ function buildOptions(data: ChartData, box: Box, style: ChartStyle, onOpen?: (un
 export function drawChart(
   element: HTMLElement,
   data: ChartData,
-  colours: Colours,
-  language: Language,
+  look: Pick<ChartStyle, 'colours' | 'language' | 'colourNames'>,
   onOpen?: (unitId: string) => void,
 ): () => void {
   const chart = init(element, null, { renderer: 'svg' })
@@ -176,7 +194,7 @@ export function drawChart(
   })
   const observer = new ResizeObserver(() => {
     const font = getComputedStyle(element)
-    const style = { colours, language, fontSize: Number.parseFloat(font.fontSize), fontFamily: font.getPropertyValue('font-family') }
+    const style = { ...look, fontSize: Number.parseFloat(font.fontSize), fontFamily: font.getPropertyValue('font-family') }
     chart.resize()
     chart.setOption(buildOptions(data, { top: 0, width: element.clientWidth, height: element.clientHeight }, style, onOpen), true)
   })

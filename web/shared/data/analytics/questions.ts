@@ -1,14 +1,13 @@
 /** Builds questions, and derives one question from another. */
-import { type Answer, isYearsDimension, type Question, timeDimensions, unitGroupings } from '#contract/data/question'
+import { defaultPeriod } from '#contract/data/periods'
+import { type Answer, isUnitDimension, isYearsDimension, type Question } from '#contract/data/question'
+import { dayOf } from '../../dates.ts'
 
-export const isUnitDimension = (key: string | undefined): boolean => unitGroupings.some((each) => each === key)
-export const isTimeDimension = (key: string | undefined): boolean => timeDimensions.some((each) => each === key)
-
-/** Fills in the defaults of the contract. */
+/** Fills in the defaults of the contract, and the period on which dashboards open. */
 export const createQuestion = (parts: Pick<Question, 'subject' | 'metrics'> & Partial<Question>): Question => ({
   dimensions: [],
   filters: [],
-  period: 'THIS_YEAR',
+  period: defaultPeriod(dayOf(new Date())),
   compare: [],
   display: 'TABLE',
   ...parts,

@@ -1,7 +1,7 @@
 /** A schematic map of hexagons for ECharts. No boundaries are shipped, because a public map needs approval (审图号). */
+import type { ChartData } from '#contract/data/chartData'
 import { findTilePosition } from '../../directory/maps/tileLayout.ts'
 import type { Colours } from '../../tokens.ts'
-import type { ChartData } from './chartData.ts'
 
 export interface Box {
   top: number

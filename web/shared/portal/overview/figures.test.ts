@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
-import { attendanceShare, dutyShare, findChangedChildren, formatPercent, seriesOf, shadeOf, remainderMeasures } from './figures.ts'
+import { calculateRates } from '#contract/portal/rates'
+import { findChangedChildren, formatPercent, remainderOfMonth, seriesOf, shadeOf } from './figures.ts'
 import type { Measures, Overview } from './figures.ts'
 
 const measures: Measures = {
@@ -17,22 +18,24 @@ const measures: Measures = {
   dutiesMissed: 2,
 }
 
+const rates = calculateRates({ ended: measures })
+const shadeWith = (figure: 'duties' | 'attendance', changes: Partial<Measures>) =>
+  shadeOf(figure, { measures, rates: calculateRates({ ended: { ...measures, ...changes } }) })
+
 test('the duty share is met / all and the attendance share is present / expected', () => {
-  expect(dutyShare(measures)).toBe(0.75)
-  expect(attendanceShare(measures)).toBe(0.9)
+  expect([rates.completion?.value, rates.attendance?.value]).toEqual([0.75, 0.9])
 })
 
-test('the share and shade are null, not zero, when no duties are due', () => {
-  expect(dutyShare({ ...measures, dutiesMet: 0, dutiesDue: 0, dutiesMissed: 0 })).toBeNull()
-  expect(shadeOf('duties', { ...measures, dutiesMet: 0, dutiesDue: 0, dutiesMissed: 0 })).toBeNull()
-  expect(shadeOf('duties', { ...measures, dutiesMet: 0 })).toBe(0)
+test('the shade is null, not zero, when no duties are due', () => {
+  expect(shadeWith('duties', { dutiesMet: 0, dutiesDue: 0, dutiesMissed: 0 })).toBeNull()
+  expect(shadeWith('duties', { dutiesMet: 0 })).toBe(0)
 })
 
 test('uses five shades and reserves the highest for 100 per cent', () => {
-  expect(shadeOf('attendance', { ...measures, expected: 10, present: 10 })).toBe(4)
-  expect(shadeOf('attendance', { ...measures, expected: 10, present: 3 })).toBe(0)
-  expect(shadeOf('attendance', { ...measures, expected: 1000, present: 999 }), 'one member is absent').toBe(3)
-  expect(shadeOf('gatherings', measures)).toBe(2)
+  expect(shadeWith('attendance', { expected: 10, present: 10 })).toBe(4)
+  expect(shadeWith('attendance', { expected: 10, present: 3 })).toBe(0)
+  expect(shadeWith('attendance', { expected: 1000, present: 999 }), 'one member is absent').toBe(3)
+  expect(shadeOf('gatherings', { measures, rates })).toBe(2)
 })
 
 test('never rounds a percentage up to 100', () => {
@@ -50,6 +53,7 @@ function createOverview(id: string, gatherings: number): Overview {
     areaCode: '532500000000',
     children: 1,
     ended: false,
+    rates,
   } as const
   return {
     organisationId: id,
@@ -58,6 +62,9 @@ function createOverview(id: string, gatherings: number): Overview {
     kind: 'LOCAL_COMMITTEE',
     areaCode: '530000000000',
     month: '2026-11',
+    period: { from: '2026-11', until: '2026-11' },
+    completionPeriod: null,
+    rates,
     trail: [],
     measures,
     series: [],
@@ -74,19 +81,24 @@ test('reports a child as changed only if its numbers differ within the same orga
 })
 
 test('a count is plotted as a count, and a rate as a rate', () => {
+  const ended = { month: '2026-10', gatherings: 3, expected: 40, present: 20, dutiesMet: 3, dutiesMissed: 0 }
+  const running = { month: '2026-11', gatherings: 2, expected: 12, present: 12, dutiesMet: 1, dutiesMissed: 0 }
   const series = [
-    { month: '2026-10', gatherings: 3, expected: 40, present: 20, dutiesMet: 3, dutiesMissed: 1 },
-    { month: '2026-11', gatherings: 2, expected: 12, present: 12, dutiesMet: 30, dutiesMissed: 2 },
+    { ...ended, rates: calculateRates({ ended: { ...ended, dutiesDue: 1 } }) },
+    { ...running, rates: calculateRates({ running: { ...running, dutiesDue: 9 } }) },
   ]
-  const data = { series, measures, month: '2026-11' }
-  expect([seriesOf('gatherings', data), seriesOf('attendance', data)]).toEqual([
+  expect([seriesOf('gatherings', { series }), seriesOf('attendance', { series })]).toEqual([
     [3, 2],
     [0.5, 1],
   ])
-  expect(seriesOf('duties', data), 'the series ends with the displayed figure').toEqual([0.75, dutyShare(measures)])
+  expect(seriesOf('duties', { series }), 'a duty to be recorded is not complete, and a running month has no completion').toEqual([
+    0.75,
+    null,
+  ])
 })
 
 test('the remainder makes the children add up to the total, and reveals no hidden count', () => {
   const children = [{ measures: { gatherings: 3, floating: null } }, { measures: { gatherings: 4, floating: 6 } }]
-  expect(remainderMeasures({ measures: { gatherings: 9, floating: 8 }, children } as Overview)).toEqual({ gatherings: 2, floating: null })
+  const overview = { measures: { gatherings: 9, floating: 8 }, children, rates } as Overview
+  expect(remainderOfMonth(overview).measures).toEqual({ gatherings: 2, floating: null })
 })

@@ -1,6 +1,7 @@
-/** Calculates the dashboard figures from an organisation's measures, so that each number can be traced to its source. */
+/** Selects and formats the figures of the party overview. Its rates come from the server. */
 import type { z } from 'zod'
 import { remainderOf } from '#contract/data/figures'
+import { calculateRates, type Rates, type Share } from '#contract/portal/rates'
 import type { Measures as MeasuresShape, Overview as OverviewShape } from '#contract/portal/overview'
 
 export { formatPercent } from '#contract/data/figures'
@@ -12,23 +13,15 @@ export type Overview = z.output<typeof OverviewShape>
 export const figures = ['duties', 'gatherings', 'attendance'] as const
 export type Figure = (typeof figures)[number]
 
-/** Share (0–1) of the month's duties that are MET or MET_LATE_ENTRY; null when none was due. */
-export function dutyShare({
-  dutiesMet,
-  dutiesDue,
-  dutiesMissed,
-}: Pick<Measures, 'dutiesMet' | 'dutiesDue' | 'dutiesMissed'>): number | null {
-  const all = dutiesMet + dutiesDue + dutiesMissed
-  return all === 0 ? null : dutiesMet / all
-}
+/** The counts and rates of an organisation with its subordinates. */
+export type Counted = Pick<Overview, 'measures' | 'rates'>
 
-/** Returns present (实到) divided by expected (应到) for the month's confirmed gatherings, or null if no members were expected. */
-export function attendanceShare({ expected, present }: Pick<Measures, 'expected' | 'present'>): number | null {
-  return expected === 0 ? null : present / expected
-}
+/** Returns a rate of one month. For duties it is the completion once the month has ended, and the progress before. */
+export const shareOf = (figure: Exclude<Figure, 'gatherings'>, { attendance, completion, progress }: Rates): Share =>
+  figure === 'duties' ? (completion ?? progress) : attendance
 
 /** Confirmed gatherings per branch in the month; null when there is no branch. */
-export function gatheringsPerBranch({ gatherings, branches }: Measures): number | null {
+function gatheringsPerBranch({ gatherings, branches }: Measures): number | null {
   return branches === 0 ? null : gatherings / branches
 }
 
@@ -36,29 +29,20 @@ export function gatheringsPerBranch({ gatherings, branches }: Measures): number 
 const shadeThresholds = [0.5, 0.75, 0.9, 1]
 
 /** Returns a tile's shade from 0 to 4, or null without data. For gatherings it is the number per branch, capped at 4. */
-export function shadeOf(figure: Figure, measures: Measures): number | null {
+export function shadeOf(figure: Figure, { measures, rates }: Counted): number | null {
   if (figure === 'gatherings') {
     const each = gatheringsPerBranch(measures)
     return each === null ? null : Math.min(4, Math.floor(each))
   }
-  const share = figure === 'duties' ? dutyShare(measures) : attendanceShare(measures)
-  return share === null ? null : shadeThresholds.filter((step) => share >= step).length
+  const share = shareOf(figure, rates)
+  return share === null ? null : shadeThresholds.filter((step) => share.value >= step).length
 }
 
-/**
- * Returns twelve months of a figure, oldest first. Gatherings are counts. Attendance and duties are shares, or null if nothing was
- * due. For the selected month, open duties count in the denominator, as in the headline figure.
- */
-export function seriesOf(
-  figure: Figure,
-  { series, month: selectedMonth, measures }: Pick<Overview, 'series' | 'month' | 'measures'>,
-): (number | null)[] {
-  if (figure === 'gatherings') return series.map(({ gatherings }) => gatherings)
-  if (figure === 'attendance') return series.map(attendanceShare)
-  return series.map(({ month, dutiesMet, dutiesMissed }) =>
-    dutyShare({ dutiesMet, dutiesMissed, dutiesDue: month === selectedMonth ? measures.dutiesDue : 0 }),
+/** Returns twelve months of a figure, oldest first. A rate is null if nothing was due, and a running month has no completion yet. */
+export const seriesOf = (figure: Figure, { series }: Pick<Overview, 'series'>): (number | null)[] =>
+  series.map(({ gatherings, rates }) =>
+    figure === 'gatherings' ? gatherings : (rates[figure === 'duties' ? 'completion' : figure]?.value ?? null),
   )
-}
 
 const integerFormat = new Intl.NumberFormat('zh-CN', { maximumFractionDigits: 0 })
 
@@ -67,8 +51,8 @@ export function formatCount(value: number): string {
   return integerFormat.format(value)
 }
 
-/** Returns what an organisation counts beyond its children, such as a committee's own meetings. Null stays hidden. */
-export function remainderMeasures({ measures, children }: Pick<Overview, 'measures' | 'children'>): Measures {
+/** Returns what an organisation counts in one month beyond its children, such as a committee's own meetings. Null stays hidden. */
+export function remainderOfMonth({ measures, children, rates }: Pick<Overview, 'measures' | 'children' | 'rates'>): Counted {
   const entries = (Object.keys(measures) as (keyof Measures)[]).map((name) => [
     name,
     countRemainder(
@@ -76,7 +60,8 @@ export function remainderMeasures({ measures, children }: Pick<Overview, 'measur
       children.map((child) => child.measures[name]),
     ) ?? null,
   ])
-  return Object.fromEntries(entries) as Measures
+  const rest = Object.fromEntries(entries) as Measures
+  return { measures: rest, rates: calculateRates(rates.progress === null ? { ended: rest } : { running: rest }) }
 }
 
 /** Returns what a count has beyond its rows, or undefined if one of them is hidden (null). */

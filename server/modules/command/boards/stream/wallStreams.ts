@@ -5,10 +5,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BoardKey } from '#contract/command/boards'
 import { wallHeartbeatSeconds, type WallSettings } from '#contract/command/walls'
+import { defaultPeriod } from '#contract/data/periods'
 import { findJurisdiction, isWithinArea } from '#modules/command/jurisdictions'
 import { findPlaces } from '#modules/directory/agencies'
 import { areaCodePrefix } from '#modules/directory/areas'
 import { type Caller, type Channel, type Context, type Node, type RunInTransaction, type Services, sql, transact } from '#platform'
+import { dayOf } from '#rules'
 import { listAlarms } from '../alarms.ts'
 import type { AnswerCache } from '../answerCache.ts'
 import { hasPendingParts, listBoardKeys, readBoard } from '../board.ts'
@@ -35,6 +37,7 @@ interface Owner {
 
 interface Subscriber {
   wallId: string
+  hasDefaultPeriod: boolean
   /** The settings that the last status event was about, and when it was sent. */
   steeredAt?: string
   sentAt: number
@@ -71,8 +74,8 @@ export class WallStreams {
   }
 
   /** Sends a wall's events until the channel closes or the wall is unpaired. */
-  follow(wallId: string, channel: Channel): void {
-    this.#subscribers.set(channel, { wallId, sentAt: 0 })
+  follow(wallId: string, channel: Channel, hasDefaultPeriod = false): void {
+    this.#subscribers.set(channel, { wallId, hasDefaultPeriod, sentAt: 0 })
     channel.closed.addEventListener('abort', () => this.#remove(channel))
     if (!this.#isPolling) void this.#run()
   }
@@ -168,6 +171,7 @@ export class WallStreams {
     const area =
       jurisdiction !== undefined && wall.areaCode !== null && isWithinArea(wall.areaCode, jurisdiction) ? wall.areaCode : jurisdiction
     const board = boardAt(wall, owner.boards, Date.now())
+    const period = subscriber.hasDefaultPeriod ? defaultPeriod(dayOf(new Date())) : undefined
     const countyPrefix = area === undefined ? '' : areaCodePrefix(area).slice(0, 6)
     const within: RunInTransaction = (work) => transact(this.#services.pool, work, { caller: callerFor(viewer), reads: true })
     this.#alarms.follow(channel, {
@@ -177,10 +181,10 @@ export class WallStreams {
       read: async () => ({ event: { type: 'alarms', alarms: await within((ctx) => listAlarms(ctx, area)) }, maxAge: maxAgeMilliseconds }),
     })
     this.#boards.follow(channel, {
-      key: `${viewer.path} ${area} ${board}`,
+      key: `${viewer.path} ${area} ${board} ${period}`,
       countyPrefix,
       read: async () => {
-        const result = await readBoard(within, this.#answers, { viewer, board, area }, false)
+        const result = await readBoard(within, this.#answers, { viewer, board, area, period }, false)
         return { event: { type: 'board', board: result }, maxAge: hasPendingParts(result) ? pendingAgeMilliseconds : boardAgeMilliseconds }
       },
     })

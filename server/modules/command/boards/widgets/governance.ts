@@ -1,44 +1,31 @@
 /** Residents' reports (随手拍) and community partnership. Small report counts below county level are hidden, as in the overview. */
+import { inPeriod, toListMonths } from '#contract/data/periods'
 import type { Figure } from '#contract/data/question'
 import { caseMeasures, type ReportMeasure, reportMeasures } from '#contract/portal/measures'
-import { sumMeasures, visibleReportCounts } from '#modules/portal/overview'
-import { countOverdueReports, isCentre, reportFiguresOf } from '#modules/public-services/reports'
+import { readReportCounts, sumMeasures, visibleReportCounts } from '#modules/portal/overview'
+import { isCentre, reportFiguresOf } from '#modules/public-services/reports'
 import type { LocalizedText } from '#platform'
-import { type Counter, monthsOf, rollupFigure, rollupTrend } from './rollups.ts'
+import { type Counter, rollupFigure, rollupTrend } from './rollups.ts'
 import { caseMeasuresOf } from './services.ts'
 import {
   type ChartWidget,
   defineMetric,
   type FigureWidget,
-  lastTwelveMonths,
+  listTrendMonths,
   may,
   once,
-  periods,
-  type Source,
+  periodOf,
   toChart,
+  trendMonthsOf,
   units,
 } from './widget.ts'
 
-/**
- * Reads a report measure for the shown area and those around it, which decide what must be hidden.
- * @returns a function that gives the figure of an area; it needs the month if the counts were read by month
- */
-async function readReports({ ctx, place: { neighbourhood } }: Source, measure: ReportMeasure, months: Parameters<typeof sumMeasures>[3]) {
-  const counts = await sumMeasures(ctx, neighbourhood?.around.map(({ office }) => office) ?? [], [`reports.${measure}`], months)
-  const overdueIn = measure === 'late' && neighbourhood ? await countOverdueReports(ctx, neighbourhood.area.code) : () => 0
-  return (month?: string): ((areaCode: string) => Figure) => {
-    const visible =
-      neighbourhood &&
-      visibleReportCounts(neighbourhood, ({ id }, code) => ({
-        ...reportFiguresOf(counts.get(month ? `${id} ${month}` : id) ?? {}),
-        late: overdueIn(code),
-      }))
-    return (areaCode) => {
-      const value = visible?.(areaCode)[measure] ?? null
-      return value === null ? { value, isHidden: true } : { value }
-    }
-  }
-}
+const readReports = once(async (source) => {
+  const { neighbourhood } = source.place
+  return neighbourhood && readReportCounts(source.ctx, neighbourhood, periodOf(source, 'THIS_MONTH').months)
+})
+
+const toFigure = (count: number | null = null): Figure => (count === null ? { value: null, isHidden: true } : { value: count })
 
 /** Only a county's centre lists all reports of its area. */
 const listsReports = once(
@@ -46,18 +33,20 @@ const listsReports = once(
 )
 
 const reportMetric = (measure: ReportMeasure, label: LocalizedText) =>
-  defineMetric(`${measure}Reports`, label, units.cases, reportMeasures[measure].means)
+  defineMetric(`${measure}Reports`, label, units.cases, inPeriod(reportMeasures[measure].means))
 
-const reportFigure = (measure: ReportMeasure, period: 'NOW' | 'THIS_MONTH', label: LocalizedText): FigureWidget => ({
+const reportFigure = (measure: ReportMeasure, own: 'NOW' | 'THIS_MONTH', label: LocalizedText): FigureWidget => ({
   needs: 'area',
   async read(source) {
-    const figureIn = (await readReports(source, measure, monthsOf(period, source.month)))()
+    const [countsIn, period, area] = [await readReports(source), periodOf(source, own), source.place.areaCode ?? '']
+    const href = `/console/reports?view=${measure}&area=${area}${toListMonths(period.months, source.month)}`
     return {
       metric: reportMetric(measure, label),
-      period: periods[period],
+      period: period.label,
+      isEmpty: period.hasEvents && countsIn?.(area).received === 0,
       asOf: source.rollupsAsOf,
-      figureAt: ({ areaCode }) => (areaCode === null ? undefined : figureIn(areaCode)),
-      href: (await listsReports(source)) ? `/console/reports?view=${measure}&area=${source.place.areaCode}` : undefined,
+      figureAt: ({ areaCode }) => (areaCode === null ? undefined : toFigure(countsIn?.(areaCode)[measure])),
+      href: (await listsReports(source)) ? href : undefined,
     }
   },
 })
@@ -71,14 +60,19 @@ export const reportsRepeated = reportFigure('repeated', 'THIS_MONTH', { zh: '重
 export const reportsTrend: ChartWidget = {
   needs: 'area',
   async read(source) {
-    const categories = lastTwelveMonths(source)
-    const inMonth = await readReports(source, 'received', { from: categories[0]?.key ?? source.month, until: source.month, byMonth: true })
+    const { neighbourhood } = source.place
+    const offices = neighbourhood?.around.map(({ office }) => office) ?? []
+    const counts = await sumMeasures(source.ctx, offices, ['reports.received'], { ...trendMonthsOf(source), byMonth: true })
+    function figureOf(month: string): Figure {
+      const countsIn = neighbourhood && visibleReportCounts(neighbourhood, ({ id }) => reportFiguresOf(counts.get(`${id} ${month}`) ?? {}))
+      return toFigure(countsIn?.(source.place.areaCode ?? '').received)
+    }
     return toChart(source, {
       title: { zh: '随手拍趋势', en: 'Reports by month' },
       display: 'LINE',
       by: 'month',
-      categories,
-      series: [{ metric: reportMetric('received', receivedLabel), figureOf: (month) => inMonth(month)(source.place.areaCode ?? '') }],
+      categories: listTrendMonths(source),
+      series: [{ metric: reportMetric('received', receivedLabel), figureOf }],
       asOf: source.rollupsAsOf,
     })
   },
@@ -86,8 +80,8 @@ export const reportsTrend: ChartWidget = {
 
 const community = (measure: 'open' | 'opened' | 'closed', label: LocalizedText): Counter => ({
   metric: defineMetric(`${measure}Community`, label, units.cases, {
-    zh: `吹哨报到、共建项目和议事事项中，${caseMeasures[measure].means.zh}`,
-    en: `Joint calls, partnership projects and consultations: ${caseMeasures[measure].means.en}`,
+    zh: `吹哨报到、共建项目和议事事项中，${inPeriod(caseMeasures[measure].means).zh}`,
+    en: `Joint calls, partnership projects and consultations: ${inPeriod(caseMeasures[measure].means).en}`,
   }),
   tree: 'both',
   measures: caseMeasuresOf('community', measure),
@@ -100,6 +94,6 @@ export const communityOpen = rollupFigure(community('open', { zh: '共建议事�
 export const communityTrend = rollupTrend(
   { zh: '共建议事', en: 'Community partnership' },
   'BAR',
-  community('opened', { zh: '受理', en: 'Opened' }),
-  community('closed', { zh: '办结', en: 'Closed' }),
+  community('opened', { zh: '共建议事受理', en: 'Opened' }),
+  community('closed', { zh: '共建议事办结', en: 'Closed' }),
 )

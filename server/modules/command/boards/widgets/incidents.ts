@@ -2,14 +2,29 @@
 import { incidentLevels } from '#contract/command/alarms'
 import { type IncidentFigure, incidentFigurePath } from '#contract/command/incidents'
 import { figureLabels } from '#contract/data/figures'
+import { toListMonths } from '#contract/data/periods'
 import type { MetricInfo } from '#contract/data/question'
 import { getIncidentStatistics, type IncidentStatistics } from '#modules/command/incidents'
 import { isWithinArea } from '#modules/command/jurisdictions'
 import { listWarningAlarms } from '#modules/command/warnings'
 import type { LocalizedText } from '#platform'
-import { type ChartWidget, defineMetric, type FigureWidget, lastTwelveMonths, may, once, periods, type Source, toChart } from './widget.ts'
+import {
+  type ChartWidget,
+  defineMetric,
+  type FigureWidget,
+  listTrendMonths,
+  may,
+  once,
+  periodOf,
+  periods,
+  type Source,
+  toChart,
+  trendMonthsOf,
+} from './widget.ts'
 
-const readStatistics = once(({ ctx, place }) => getIncidentStatistics(ctx, place.areaCode ?? ''))
+const readStatistics = once((source) =>
+  getIncidentStatistics(source.ctx, source.place.areaCode ?? '', 12, source.period && periodOf(source, 'THIS_MONTH').months),
+)
 
 const count = (key: string, label: LocalizedText, zh: string, en: string) =>
   defineMetric(
@@ -30,19 +45,22 @@ const open = count(
 const received = count('receivedIncidents', { zh: '接报事件', en: 'Received' }, '期内接报的事件。', 'Incidents received in the period.')
 const closed = count('closedIncidents', { zh: '办结事件', en: 'Closed' }, '期内办结的事件。', 'Incidents closed in the period.')
 
-const figure = (metric: MetricInfo, period: keyof typeof periods, name: IncidentFigure, part?: 'open' | 'received'): FigureWidget => ({
+const figure = (metric: MetricInfo, own: 'NOW' | 'THIS_MONTH', name: IncidentFigure, part?: 'open' | 'received'): FigureWidget => ({
   needs: 'area',
   async read(source) {
     const statistics = await readStatistics(source)
+    const { label, months, hasEvents } = periodOf(source, own)
+    const href = `/console${incidentFigurePath(name, source.place.areaCode ?? '')}${toListMonths(months, source.month)}`
     return {
       metric,
-      period: periods[period],
+      period: label,
+      isEmpty: hasEvents && statistics.receivedThisMonth + statistics.closedThisMonth === 0,
       figureAt(unit) {
         if (unit === source.place) return { value: statistics[name] }
         if (part === undefined || unit.areaCode === null) return undefined
         return { value: statistics.byChild.find(({ areaCode }) => areaCode === unit.areaCode)?.[part] ?? 0 }
       },
-      href: may(source, 'use:command') ? `/console${incidentFigurePath(name, source.place.areaCode ?? '')}` : undefined,
+      href: may(source, 'use:command') ? href : undefined,
     }
   },
 })
@@ -64,8 +82,8 @@ export const timeToAcknowledge = figure(
   minutes(
     'minutesToAcknowledge',
     { zh: '签收用时', en: 'To acknowledge' },
-    '本月接报的事件从接报到签收用时的中位数。',
-    'Median time from receipt to acknowledgement, of this month’s incidents.',
+    '期内接报的事件从接报到签收用时的中位数。',
+    'Median time from receipt to acknowledgement, of the period’s incidents.',
   ),
   'THIS_MONTH',
   'minutesToAcknowledge',
@@ -74,8 +92,8 @@ export const timeToClose = figure(
   minutes(
     'minutesToClose',
     { zh: '办结用时', en: 'To close' },
-    '本月接报的事件从接报到办结用时的中位数。',
-    'Median time from receipt to closure, of this month’s incidents.',
+    '期内接报的事件从接报到办结用时的中位数。',
+    'Median time from receipt to closure, of the period’s incidents.',
   ),
   'THIS_MONTH',
   'minutesToClose',
@@ -112,7 +130,7 @@ export const incidentsTrend = chart(({ byMonth }, source) => ({
   title: { zh: '事件趋势', en: 'Incidents by month' },
   display: 'LINE',
   by: 'month',
-  categories: lastTwelveMonths(source),
+  categories: listTrendMonths(source),
   series: (['received', 'closed'] as const).map((part) => ({
     metric: { received, closed }[part],
     figureOf: (key) => ({ value: byMonth.find(({ month }) => month === key)?.[part] ?? 0 }),
@@ -133,7 +151,7 @@ export const incidentsBySource = chart(({ bySource }, source) => ({
   by: 'source',
   categories: bySource.map(({ label }, n) => ({ key: String(n), label })),
   series: [{ metric: received, figureOf: (n) => ({ value: bySource[Number(n)]?.count ?? 0 }) }],
-  period: { from: lastTwelveMonths(source)[0]?.key ?? source.month, until: source.month },
+  period: source.period ? periodOf(source, 'THIS_MONTH').months : trendMonthsOf(source),
 }))
 
 /** Incidents that name no lower area get a bar of their own, so that the bars add up to the figure. */
@@ -149,6 +167,6 @@ export const incidentsByRegion = chart(({ byChild, receivedThisMonth }, source) 
     by: 'unit',
     categories: own > 0 ? [...regions, { key: 'own', label: figureLabels.remainder }] : regions,
     series: [{ metric: received, figureOf: (key) => ({ value: countOf(key) }) }],
-    period: { from: source.month, until: source.month },
+    period: periodOf(source, 'THIS_MONTH').months,
   }
 })

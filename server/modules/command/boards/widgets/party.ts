@@ -4,15 +4,17 @@ import { measures } from '#contract/portal/measures'
 import { terminalStateSql } from '#modules/media/terminals'
 import { sumMeasures } from '#modules/portal/overview'
 import { type RawBuilder, Scope, sql } from '#platform'
-import { type Counter, monthsOf, rollupFigure, rollupTrend } from './rollups.ts'
+import { type Counter, rollupFigure, rollupTrend } from './rollups.ts'
 import {
   type ChartWidget,
   defineMetric,
   type FigureWidget,
   libraryMetric,
   partyPage,
+  periodOf,
   periods,
   type Reading,
+  type RecordsLink,
   type Source,
   toChart,
   units,
@@ -46,14 +48,14 @@ const lecture: Counter = {
   measures: ['held.PARTY_LECTURE'],
 }
 
-const meetingsPage = (period: 'THIS_MONTH' | 'THIS_YEAR', kind?: string) => (source: Source) => {
-  const { from, until } = monthsOf(period, source.month)
-  return partyPage(
-    source,
-    'read:gathering',
-    `/gatherings?view=list&state=ON_RECORD&heldIn=${from}&heldUntil=${until}${kind ? `&kind=${kind}` : ''}`,
-  )
-}
+const meetingsPage =
+  (kind?: string): RecordsLink =>
+  (source, { from, until }) =>
+    partyPage(
+      source,
+      'read:gathering',
+      `/gatherings?view=list&state=ON_RECORD&heldIn=${from}&heldUntil=${until}${kind ? `&kind=${kind}` : ''}`,
+    )
 
 export const members = rollupFigure(
   {
@@ -73,13 +75,13 @@ export const branches = rollupFigure(
   'NOW',
   (source) => partyPage(source, 'read:organisation', '/organisations?kind=ANY_BRANCH'),
 )
-export const requiredMeetings = rollupFigure(required, 'THIS_YEAR', meetingsPage('THIS_YEAR', 'REQUIRED'))
-export const themeDays = rollupFigure(themeDay, 'THIS_YEAR', meetingsPage('THIS_YEAR', 'THEME_DAY'))
-export const lectures = rollupFigure(lecture, 'THIS_YEAR', meetingsPage('THIS_YEAR', 'PARTY_LECTURE'))
-export const meetingsThisMonth = rollupFigure(
+export const requiredMeetings = rollupFigure(required, 'THIS_YEAR', meetingsPage('REQUIRED'))
+export const themeDays = rollupFigure(themeDay, 'THIS_YEAR', meetingsPage('THEME_DAY'))
+export const lectures = rollupFigure(lecture, 'THIS_YEAR', meetingsPage('PARTY_LECTURE'))
+export const meetings = rollupFigure(
   libraryCounter('meetings', 'meetings', '组织生活', 'Meetings', 'gatherings'),
   'THIS_MONTH',
-  meetingsPage('THIS_MONTH'),
+  meetingsPage(),
 )
 export const attendanceRate = rollupFigure(
   {
@@ -91,7 +93,7 @@ export const attendanceRate = rollupFigure(
     calculate: ({ present = 0, expected }) => (expected ? present / expected : null),
   },
   'THIS_MONTH',
-  meetingsPage('THIS_MONTH'),
+  meetingsPage(),
 )
 
 export const meetingsTrend = rollupTrend({ zh: '组织生活趋势', en: 'Meetings by month' }, 'LINE', required, themeDay)
@@ -101,7 +103,7 @@ export const meetingKinds: ChartWidget = {
   needs: 'party',
   async read(source) {
     const { party } = source.place
-    const period = monthsOf('THIS_YEAR', source.month)
+    const period = periodOf(source, 'THIS_YEAR').months
     const counts = (await sumMeasures(source.ctx, party ? [party] : [], ['held.%'], period)).get(party?.id ?? '')
     return toChart(source, {
       title: { zh: '会议类型', en: 'Meetings by type' },

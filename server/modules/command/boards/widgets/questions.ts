@@ -1,12 +1,12 @@
 /** Figures and charts from the big-data centre. They are a few minutes old, and small groups of people are hidden. */
-import type { z } from 'zod'
 import type { BoardChart } from '#contract/command/boards'
 import { createFigureLookup } from '#contract/data/figures'
+import { trendPeriodOf } from '#contract/data/periods'
 import { Question } from '#contract/data/question'
 import { findRecordList, getSubject, listScreenPins } from '#modules/data/analytics'
 import type { LocalizedText } from '#platform'
 import type { Unit } from '../place.ts'
-import { type ChartWidget, type FigureWidget, libraryMetric, periods, type Source, subjectPage } from './widget.ts'
+import { type ChartWidget, type FigureWidget, libraryMetric, periodOf, type RecordsLink, type Source, subjectPage } from './widget.ts'
 
 const nodeOf = (subject: string, { office, party }: Unit) => (getSubject(subject).ofAgencies ? office : party)
 
@@ -14,6 +14,10 @@ function ask({ answers, place }: Source, question: Question) {
   const node = nodeOf(question.subject, place)
   return node === undefined ? null : answers.peek(node, question)
 }
+
+/** Moves a question to the board's period. A stock is always counted today, like the board's other current totals. */
+const inBoardPeriod = ({ period }: Source, question: Question): Question =>
+  period === undefined || getSubject(question.subject).isStock ? question : { ...question, period }
 
 /** Subjects are registered after this file is loaded, so a widget's needs are read late. */
 const needsOf = (subject: string) => (getSubject(subject).ofAgencies ? 'area' : 'party')
@@ -27,34 +31,33 @@ async function findExactList({ ctx, viewer, role, place }: Source, question: Que
 }
 
 /**
- * This year's figures of a subject, from one question. Each links to its records, or else to the subject's dashboard.
+ * The figures of a subject, by default this year's, from one question. Each links to its records, or else to the subject's dashboard.
  * @param href the page for a viewer who can open neither
  */
-export function questionFigures(
-  subject: string,
-  metrics: readonly string[],
-  href?: (source: Source) => string | undefined,
-): FigureWidget[] {
-  const question = Question.parse({ subject, metrics, dimensions: ['unit'] })
+export function questionFigures(subject: string, metrics: readonly string[], href?: RecordsLink): FigureWidget[] {
+  const usual = Question.parse({ subject, metrics, dimensions: ['unit'] })
   return metrics.map((key, n) => ({
     get needs() {
       return needsOf(subject)
     },
     async read(source) {
+      const question = inBoardPeriod(source, usual)
+      const { label, months, hasEvents } = periodOf(source, getSubject(subject).isStock ? 'NOW' : 'THIS_YEAR')
       const answer = ask(source, question)
       const lookUp = answer && createFigureLookup(answer)
       return {
         metric: libraryMetric(subject, key),
-        period: periods[getSubject(subject).isStock ? 'NOW' : 'THIS_YEAR'],
+        period: label,
+        isEmpty: hasEvents && answer?.isEmpty,
         ...(answer !== null && { asOf: answer?.asOf ?? null }),
         figureAt: (unit) => lookUp?.(unit === source.place ? null : (nodeOf(subject, unit)?.id ?? 'none'))[n],
-        href: (await findExactList(source, { ...question, metrics: [key] })) ?? subjectPage(source, subject) ?? href?.(source),
+        href: (await findExactList(source, { ...question, metrics: [key] })) ?? subjectPage(source, subject) ?? href?.(source, months),
       }
     },
   }))
 }
 
-/** A chart of a metric by one dimension: over the last twelve months by `month`, otherwise of this year. */
+/** A chart of a metric by one dimension: over twelve months by `month`, otherwise of the board's period. */
 export function questionChart(
   title: LocalizedText,
   display: Question['display'],
@@ -62,19 +65,13 @@ export function questionChart(
   metric: string,
   by: string,
 ): ChartWidget {
-  const input: z.input<typeof Question> = {
-    subject,
-    metrics: [metric],
-    dimensions: [by],
-    ...(by === 'month' && { period: 'LAST_12_MONTHS' }),
-  }
-  const question = Question.parse(input)
+  const usual = Question.parse({ subject, metrics: [metric], dimensions: [by] })
   return {
     get needs() {
       return needsOf(subject)
     },
     async read(source) {
-      const answer = ask(source, question)
+      const answer = ask(source, by === 'month' ? { ...usual, period: trendPeriodOf(source.period) } : inBoardPeriod(source, usual))
       return { title, display, answer: answer ?? null, isPending: answer === undefined }
     },
   }

@@ -1,10 +1,18 @@
 /** Figures and charts from the overview's rollups. They follow a commit within a second. */
-import { firstMonth } from '#contract/data/figures'
 import type { MetricInfo, Question } from '#contract/data/question'
 import { sumMeasures } from '#modules/portal/overview'
 import type { LocalizedText, Node } from '#platform'
 import type { Place, Unit } from '../place.ts'
-import { type ChartWidget, type FigureWidget, lastTwelveMonths, periods, type Source, toChart } from './widget.ts'
+import {
+  type ChartWidget,
+  type FigureWidget,
+  listTrendMonths,
+  periodOf,
+  type RecordsLink,
+  toChart,
+  trendMonthsOf,
+  type WidgetPeriod,
+} from './widget.ts'
 
 type Counts = Readonly<Record<string, number>>
 
@@ -37,35 +45,28 @@ function total(
   return { value: values.length === 0 ? null : values.reduce((sum, n) => sum + n) }
 }
 
-export const monthsOf = (period: keyof typeof periods, month: string): { from: string; until: string } =>
-  period === 'NOW'
-    ? { from: 'now', until: 'now' }
-    : { from: { THIS_MONTH: month, THIS_YEAR: `${month.slice(0, 4)}-01`, ALL: firstMonth }[period], until: month }
-
-export const rollupFigure = (
-  counter: Counter,
-  period: keyof typeof periods,
-  href?: (source: Source) => string | undefined,
-): FigureWidget => ({
+export const rollupFigure = (counter: Counter, own: WidgetPeriod, href?: RecordsLink): FigureWidget => ({
   needs: needsOf(counter),
   async read(source) {
-    const { ctx, place, month, rollupsAsOf } = source
+    const { ctx, place, rollupsAsOf } = source
+    const { label, months, hasEvents } = periodOf(source, own)
     const nodes = [place, ...place.regions].flatMap((unit) => nodesOf(counter, place, unit))
-    const counts = await sumMeasures(ctx, nodes, counter.measures, monthsOf(period, month))
+    const counts = await sumMeasures(ctx, nodes, counter.measures, own === 'NOW' ? { from: 'now', until: 'now' } : months)
     function figureAt(unit: Unit) {
       const parts = nodesOf(counter, place, unit).map(({ id }) => counts.get(id))
       return parts.length === 0 ? undefined : total(counter, parts)
     }
-    return { metric: counter.metric, period: periods[period], asOf: rollupsAsOf, figureAt, href: href?.(source) }
+    const isEmpty = hasEvents && [...counts.values()].every((each) => Object.values(each).every((count) => count === 0))
+    return { metric: counter.metric, period: label, isEmpty, asOf: rollupsAsOf, figureAt, href: href?.(source, months) }
   },
 })
 
-/** The last twelve months, with one series for each counter. */
+/** Twelve months, with one series for each counter. */
 export const rollupTrend = (title: LocalizedText, display: Question['display'], ...counters: [Counter, ...Counter[]]): ChartWidget => ({
   needs: needsOf(counters[0]),
   async read(source) {
-    const categories = lastTwelveMonths(source)
-    const months = { from: categories[0]?.key ?? source.month, until: source.month, byMonth: true }
+    const categories = listTrendMonths(source)
+    const months = { ...trendMonthsOf(source), byMonth: true }
     const series = await Promise.all(
       counters.map(async (counter) => {
         const nodes = nodesOf(counter, source.place, source.place)

@@ -1,6 +1,7 @@
 /** Public services: stations, items, residents' cases and the money that they saved. */
 import { mapLayers } from '#contract/command/layers'
 import { firstMonth } from '#contract/data/figures'
+import { inPeriod, toListMonths } from '#contract/data/periods'
 import { type CaseMeasure, caseMeasures, residentSystem, systems } from '#contract/portal/measures'
 import { isDepartment } from '#modules/core/cases'
 import { withinArea } from '#modules/command/jurisdictions'
@@ -11,23 +12,30 @@ import { type LocalizedText, sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { type Counter, rollupFigure, rollupTrend } from './rollups.ts'
-import { defineMetric, type FigureWidget, may, periods, type Source, units } from './widget.ts'
+import { defineMetric, type FigureWidget, may, periods, type RecordsLink, units } from './widget.ts'
 
 /** Names the rollups of one measure for all procedures of a system. */
 export const caseMeasuresOf = (system: string, measure: CaseMeasure): string[] =>
   systems.flatMap(({ code, kinds }) => (code === system ? kinds.map((kind) => `cases.${kind}.${measure}`) : []))
 
-const cases = (measure: CaseMeasure, label: LocalizedText, definition = caseMeasures[measure].means, key: string = measure): Counter => ({
+const cases = (
+  measure: CaseMeasure,
+  label: LocalizedText,
+  definition = inPeriod(caseMeasures[measure].means),
+  key: string = measure,
+): Counter => ({
   metric: defineMetric(`${key}Cases`, label, units.cases, definition),
   tree: 'office',
   measures: caseMeasuresOf(residentSystem, measure),
 })
 
 /** Party organisations and departments see these counts, but cannot list the cases. */
-const casesPage = (view: CaseMeasure, fromMonth?: string) => (source: Source) =>
-  may(source, 'handle:case') && !isDepartment(source.viewer) && source.place.office
-    ? `/console/cases?system=${residentSystem}&view=${view}&at=${source.place.office.id}${fromMonth ? `&fromMonth=${fromMonth}` : ''}`
-    : undefined
+const casesPage =
+  (view: CaseMeasure): RecordsLink =>
+  (source, months) =>
+    may(source, 'handle:case') && !isDepartment(source.viewer) && source.place.office
+      ? `/console/cases?system=${residentSystem}&view=${view}&at=${source.place.office.id}${toListMonths(months, source.month)}`
+      : undefined
 
 const opened = cases('opened', { zh: '受理件数', en: 'Cases opened' })
 const closed = cases('closed', { zh: '办结件数', en: 'Cases closed' })
@@ -66,7 +74,7 @@ export const casesOpened = rollupFigure(opened, 'THIS_MONTH', casesPage('opened'
 export const casesClosed = rollupFigure(closed, 'THIS_MONTH', casesPage('closed'))
 export const casesOpen = rollupFigure(cases('open', { zh: '在办办件', en: 'In progress' }), 'NOW', casesPage('open'))
 export const casesLate = rollupFigure(cases('late', { zh: '超期办件', en: 'Overdue' }), 'NOW', casesPage('late'))
-export const casesCompleted = rollupFigure(completed, 'ALL', casesPage('closed', firstMonth))
+export const casesCompleted = rollupFigure(completed, 'ALL', casesPage('closed'))
 export const moneySaved = rollupFigure(saved, 'ALL', (source) =>
   may(source, 'handle:case') && source.place.office
     ? `/console/ratings?view=savings&at=${source.place.office.id}&fromMonth=${firstMonth}`

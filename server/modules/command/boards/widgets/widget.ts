@@ -1,10 +1,10 @@
 /** The types of a board's figures and charts, and what they share. */
 import type { BoardChart } from '#contract/command/boards'
-import { formatMonth } from '#contract/data/figures'
+import { firstMonth, formatMonth } from '#contract/data/figures'
+import { type DashboardPeriod, listMonths, monthsOfPeriod, relativePeriods, trendPeriodOf } from '#contract/data/periods'
 import { type Answer, type DimensionValue, type Figure, type MetricInfo, type MonthRange, type Question } from '#contract/data/question'
 import { holds, type Permission, type Role } from '#contract/roles'
 import { describeMetric, getSubject } from '#modules/data/analytics'
-import { twelveMonthsTo } from '#modules/portal/overview'
 import type { Context, LocalizedText, Node } from '#platform'
 import type { AnswerCache } from '../answerCache.ts'
 import type { Place, Unit } from '../place.ts'
@@ -18,6 +18,8 @@ export interface Source {
   place: Place
   /** The current month, such as `2026-03`. */
   month: string
+  /** The requested period, which all counts of events follow. */
+  period: DashboardPeriod | undefined
   /** How current the overview's rollups are. */
   rollupsAsOf: string
   answers: AnswerCache
@@ -32,6 +34,8 @@ export interface Widget<Result> {
 export interface Reading {
   metric: MetricInfo
   period: LocalizedText
+  /** The period has no record of this subject. */
+  isEmpty?: boolean | undefined
   /** By default the time of reading. Null while the figure is being prepared. */
   asOf?: string | null
   /** Undefined where the figure does not apply. */
@@ -40,15 +44,26 @@ export interface Reading {
   recordsNote?: LocalizedText | undefined
 }
 
+/** Returns the page with the records of these months, if the viewer may open it. */
+export type RecordsLink = (source: Source, months: MonthRange) => string | undefined
+
 export type FigureWidget = Widget<Reading>
 export type ChartWidget = Widget<BoardChart>
 
-export const periods = {
-  NOW: { zh: '当前', en: 'Now' },
-  THIS_MONTH: { zh: '本月', en: 'This month' },
-  THIS_YEAR: { zh: '本年', en: 'This year' },
-  ALL: { zh: '累计', en: 'All time' },
-} as const
+export const periods = { ...relativePeriods.words, NOW: { zh: '当前', en: 'Now' }, ALL: { zh: '累计', en: 'All time' } } as const
+
+/** What a widget counts. The requested period replaces this month and this year. */
+export type WidgetPeriod = 'NOW' | 'ALL' | 'THIS_MONTH' | 'THIS_YEAR'
+
+/** Returns the period that a widget counts on this board. `hasEvents` is false for current totals and for all time. */
+export function periodOf({ period, month }: Source, own: WidgetPeriod): { label: LocalizedText; months: MonthRange; hasEvents: boolean } {
+  if (own === 'NOW' || own === 'ALL')
+    return { label: periods[own], months: { from: own === 'ALL' ? firstMonth : month, until: month }, hasEvents: false }
+  return { label: periods[period ?? own], months: monthsOfPeriod(period ?? own, month), hasEvents: true }
+}
+
+/** The twelve months of the board's trends. */
+export const trendMonthsOf = ({ period, month }: Source): MonthRange => monthsOfPeriod(trendPeriodOf(period), month)
 
 export const units = {
   cases: { zh: '件', en: 'cases' },
@@ -81,7 +96,8 @@ export const partyPage = (source: Source, permission: Permission, page: string):
 /** Returns a subject's dashboard in the big-data centre, for a figure that no list shows exactly. */
 export function subjectPage(source: Source, subject: string): string | undefined {
   const node = getSubject(subject).ofAgencies ? source.place.office : source.place.party
-  return node && may(source, 'read:governance') ? `/console/subjects?subject=${subject}&unit=${node.id}` : undefined
+  const period = source.period === undefined || getSubject(subject).isStock ? '' : `&period=${source.period}`
+  return node && may(source, 'read:governance') ? `/console/subjects?subject=${subject}&unit=${node.id}${period}` : undefined
 }
 
 /** Makes a function that runs once per reading, for the figures and charts that share a query. */
@@ -94,8 +110,8 @@ export function once<Result>(read: (source: Source) => Promise<Result>): (source
   }
 }
 
-export const lastTwelveMonths = ({ month }: Source): DimensionValue[] =>
-  twelveMonthsTo(month).map((key) => ({ key, label: { zh: formatMonth(key, 'zh'), en: key } }))
+export const listTrendMonths = (source: Source): DimensionValue[] =>
+  listMonths(trendMonthsOf(source)).map((key) => ({ key, label: { zh: formatMonth(key, 'zh'), en: key } }))
 
 interface ChartContent {
   title: LocalizedText
@@ -112,7 +128,7 @@ interface ChartContent {
 /** Gives counts the shape of an analytics answer, so that one component draws all charts. */
 export function toChart({ ctx, viewer, place, month }: Source, content: ChartContent): BoardChart {
   const { title, display, by, categories, series, asOf = ctx.now.toISOString() } = content
-  const period = by === 'month' ? { from: categories[0]?.key ?? month, until: month } : content.period
+  const period = by === 'month' ? { from: categories[0]?.key ?? month, until: categories.at(-1)?.key ?? month } : content.period
   const rows = categories.map(({ key }) => ({ keys: [key], figures: series.map((each) => each.figureOf(key)) }))
   const answer: Answer = {
     title,

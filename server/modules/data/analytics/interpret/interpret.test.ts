@@ -36,7 +36,7 @@ test('a sentence fills the question, and each part is explained', async () => {
   })
   expect(understood.map(({ text, meaning }) => `${text} ${meaning.zh}`)).toEqual([
     '红河州 范围：红河州委',
-    '今年 时间：今年',
+    '今年 时间：本年',
     '各县 分组：县（市、区）',
     '主题党日次数 指标：主题党日次数',
   ])

@@ -9,8 +9,8 @@ const relativeNames: Record<(typeof relativePeriods)[number], string> = {
   LAST_MONTH: '上个月|上月底|上月份',
   THIS_QUARTER: '这个季度|这季度|本季',
   LAST_QUARTER: '上个季度|上一季度',
-  THIS_YEAR: '本年|本年度|今年以来|年初以来|年初至今|全年|年内',
-  LAST_YEAR: '上年|上年度|上一年|去年底|去年全年|上年末',
+  THIS_YEAR: '今年|本年度|今年以来|年初以来|年初至今|全年|年内',
+  LAST_YEAR: '去年|上年度|上一年|去年底|去年全年|上年末',
   LAST_12_MONTHS: '近一年|最近一年|过去一年|一年来|最近12个月|近十二个月',
 }
 

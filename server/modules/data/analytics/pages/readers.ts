@@ -58,12 +58,13 @@ type DutyCounts = ReturnsOf<typeof countDuties>['items']
 const sumDuties = (items: DutyCounts, states: readonly string[]): number =>
   items.reduce((sum, { state, count }) => sum + (states.includes(state) ? count : 0), 0)
 
-function describeCompletion(items: DutyCounts): LocalizedText {
+/** While the period runs, open duties are not late, so the share is named progress. */
+function describeCompletion(items: DutyCounts, isRunning: boolean): LocalizedText {
   const [done, due, missed] = [sumDuties(items, dutyGroups.DONE), sumDuties(items, dutyGroups.ASKED), sumDuties(items, ['MISSED'])]
   if (due === 0) return { zh: '没有应办事项。', en: 'nothing is due.' }
   return {
-    zh: `${percent(done, due)}，应办${due}项，已完成${done}项，逾期${missed}项。`,
-    en: `${percent(done, due)}, ${done} of ${due} duties completed, ${missed} overdue.`,
+    zh: `${isRunning ? '目前进度' : ''}${percent(done, due)}，应办${due}项，已完成${done}项，逾期${missed}项。`,
+    en: `${isRunning ? 'progress so far ' : ''}${percent(done, due)}, ${done} of ${due} duties completed, ${missed} overdue.`,
   }
 }
 
@@ -74,14 +75,21 @@ export const readMeetingRate =
     const period = source.period ?? oneMonth(thisMonth(source))
     const query = { from: `${period.from}-01`, until: endOfMonth(`${period.until}-01`) }
     const { items } = await call(source, countDuties, { ...query, reach: 'below' })
-    return { ...describeCompletion(items.filter(({ kind }) => kinds.includes(kind ?? ''))), period, query }
+    return {
+      ...describeCompletion(
+        items.filter(({ kind }) => kinds.includes(kind ?? '')),
+        period.until === thisMonth(source),
+      ),
+      period,
+      query,
+    }
   }
 
 /** Reads the completion of all duties that end in a month, as the overview shows it. */
 export const readDutyRate: Reader = async (source) => {
   const endsIn = source.period?.until ?? thisMonth(source)
   const { items } = await call(source, countDuties, { endsIn, reach: 'below' })
-  return { ...describeCompletion(items), period: oneMonth(endsIn), query: { endsIn } }
+  return { ...describeCompletion(items, endsIn === thisMonth(source)), period: oneMonth(endsIn), query: { endsIn } }
 }
 
 /** Without a month, counts the overdue duties of all stored periods. */

@@ -1,9 +1,10 @@
-/** The monthly briefing (月度数据简报) as .docx. Its charts are Word's own, so they can be edited. */
+/** The briefing (数据简报) of a month or a longer period, as .docx. Its charts are Word's own, so they can be edited. */
+import { toChartData } from '#contract/data/chartData'
 import {
   describeComparison,
   describePeriod,
   figureLabels,
-  formatMonth,
+  formatPeriod,
   hasHiddenFigures,
   hasRoundedFigures,
   headingOf,
@@ -11,7 +12,7 @@ import {
   markRunning,
   nameOf,
 } from '#contract/data/figures'
-import { type Answer, Question } from '#contract/data/question'
+import { type Answer, type MonthRange, Question } from '#contract/data/question'
 import {
   answerQuestion,
   type Asker,
@@ -54,16 +55,16 @@ function toTable({ dimensions: [units], metrics, rows }: Answer, language: Langu
   return [{ table: [[units.label[language], ...metrics.map((metric) => headingOf(metric, language))], ...body] }]
 }
 
-async function loadFigures(asker: Asker, subject: Subject, month: string): Promise<SubjectFigures> {
+async function loadFigures(asker: Asker, subject: Subject, { from: first, until: month }: MonthRange): Promise<SubjectFigures> {
   const { metrics } = subject.dashboard
   const ask = (from: string, more: object) =>
     answerQuestion(asker, Question.parse({ subject: subject.key, metrics, period: { from, until: month }, ...more }))
   return {
     subject,
-    totals: await ask(month, { compare: ['lastYear', 'previous'] }),
+    totals: await ask(first, { compare: ['lastYear', 'previous'] }),
     yearToDate: await ask(`${month.slice(0, 4)}-01`, { compare: [subject.isStock ? 'previous' : 'lastYear'] }),
     trend: await ask(toMonthText(toMonthNumber(month) - 11), { metrics: metrics.slice(0, 1), dimensions: ['month'] }),
-    byUnit: await ask(month, { dimensions: ['unit'] }),
+    byUnit: await ask(first, { dimensions: ['unit'] }),
   }
 }
 
@@ -79,17 +80,18 @@ function limitComparisons(own: SubjectFigures, members: SubjectFigures | undefin
   return { ...own, totals: limit('totals'), yearToDate: limit('yearToDate') }
 }
 
-function writeSection({ subject, totals, trend, byUnit }: SubjectFigures, month: string, language: Language): Block[] {
+function writeSection({ subject, totals, trend, byUnit }: SubjectFigures, language: Language): Block[] {
   if (trend.isEmpty) return [{ paragraph: figureLabels.noData[language] }]
   const months = trend.dimensions[0]?.values ?? []
+  const { series, isLastRunning } = toChartData(trend, 'LINE', language)
   const chart = {
     title: trend.metrics.map((metric) => headingOf(metric, language)).join(),
     type: subject.isStock ? ('line' as const) : ('column' as const),
     categories: months.map(({ key }, n) => {
-      const name = key === month && trend.isPartial && !trend.isStock ? markRunning(key, language) : key
+      const name = isLastRunning && n === months.length - 1 ? markRunning(key, language) : key
       return trend.rows[n]?.figures[0]?.isHidden ? name + hiddenMark : name
     }),
-    values: months.map((_, n) => trend.rows[n]?.figures[0]?.value ?? null),
+    values: series[0]?.values ?? [],
   }
   const chartNotes = hasHiddenFigures(trend) ? [{ note: hiddenMonthsNote[language] }] : []
   const table = byUnit.isEmpty ? [] : toTable(byUnit, language)
@@ -101,33 +103,36 @@ function writeSection({ subject, totals, trend, byUnit }: SubjectFigures, month:
 
 /**
  * Writes the briefing of the asker's unit: an opening in prose, then for each subject its key figures, a year's trend and a table of the units below.
- * @throws DomainError INVALID for a future month, and as `answerQuestion` does
+ * @throws DomainError INVALID for a reversed or future period, and as `answerQuestion` does
  */
-export async function writeBriefing(asker: Asker, month: string, language: Language): Promise<{ title: string; content: Buffer }> {
+export async function writeBriefing(asker: Asker, period: MonthRange, language: Language): Promise<{ title: string; content: Buffer }> {
   const { subjects, today, duties } = await asker.within(async (ctx) => {
-    resolvePeriod({ from: month, until: month }, dayOf(ctx.now), 'params.month')
+    resolvePeriod(period, dayOf(ctx.now), 'params.month')
     const available = await listSubjectsFor(ctx, asker.node)
     await assertSubjectsReady(ctx, asker, available)
-    const counts = await sumMeasures(ctx, [asker.node], ['dutiesMissed', 'dutiesDue'], { from: month, until: month })
-    const earlierMonths = { from: `${month.slice(0, 4)}-01`, until: toMonthText(toMonthNumber(month) - 1) }
+    const counts = await sumMeasures(ctx, [asker.node], ['dutiesMissed', 'dutiesDue'], period)
+    const earlierMonths = { from: `${period.until.slice(0, 4)}-01`, until: toMonthText(toMonthNumber(period.from) - 1) }
     const earlier = await sumMeasures(ctx, [asker.node], ['dutiesMissed'], earlierMonths)
     const missedEarlier = earlier.get(asker.node.id)?.['dutiesMissed'] ?? 0
     return { subjects: available, today: dayOf(ctx.now), duties: { ...counts.get(asker.node.id), missedEarlier } }
   })
-  const title = { zh: `${asker.node.name}${formatMonth(month, 'zh')}数据简报`, en: `${asker.node.name}: briefing for ${month}` }[language]
+  const title = {
+    zh: `${asker.node.name}${formatPeriod(period, 'zh')}数据简报`,
+    en: `${asker.node.name}: briefing for ${formatPeriod(period, 'en')}`,
+  }[language]
   const source = {
     zh: `数据由平台根据业务记录自动汇总，生成于${formatDate(today, 'zh')}。各单位按行政区划排列，不作排名。`,
     en: `Computed from the platform’s records on ${today}. Units are in administrative order and are not ranked.`,
   }
   const loaded: SubjectFigures[] = []
-  for (const subject of subjects) loaded.push(await loadFigures(asker, subject, month))
+  for (const subject of subjects) loaded.push(await loadFigures(asker, subject, period))
   const members = loaded.find(({ subject }) => subject.key === 'members')
   const figures = loaded.map((each) => limitComparisons(each, members))
   const blocks: Block[] = [
     ...writeOpening(figures, duties, language),
     ...figures.flatMap((each, n) => [
       { heading: language === 'zh' ? `${ordinalOf(n)}、${each.subject.label.zh}` : `${n + 1}. ${each.subject.label.en}` },
-      ...writeSection(each, month, language),
+      ...writeSection(each, language),
     ]),
     { note: source[language] },
     { note: describeComparison({ isStock: false })[language] },

@@ -25,7 +25,7 @@ export interface SubjectFigures {
   byUnit: Answer
 }
 
-/** The overview's counts of the month, by measure, and `missedEarlier` for the year's earlier months. */
+/** The overview's counts of the period, by measure, and `missedEarlier` for the year's earlier months. */
 type DutyCounts = Partial<Record<string, number>>
 
 /** The smallest changes that are reported: a share of the earlier amount, or a difference of rates. */
@@ -35,6 +35,8 @@ const thresholds = { amount: 0.05, rate: 0.01, warning: 0.05 }
 const watchedRates = new Set(['meetings.attendanceRate', 'floating.hostedShare', 'reports.solvedRate', 'reports.satisfiedRate'])
 
 const maxNamedUnits = 5
+
+const isOneMonth = ({ period }: Answer): boolean => period.from === period.until
 
 /** Writes one sentence for the stocks or the events, with each subject's first metric unless that is zero. */
 function summarise(
@@ -75,7 +77,7 @@ interface Change {
 
 /** Sets a finished month's first metric beside the whole of the shorter month before, if it has no other comparison. */
 function compareWholeMonths({ subject, totals, trend }: SubjectFigures): Change[] {
-  if (subject.isStock || totals.isPartial || !monthsAfterShorter.has(totals.period.until.slice(5))) return []
+  if (subject.isStock || totals.isPartial || !isOneMonth(totals) || !monthsAfterShorter.has(totals.period.until.slice(5))) return []
   const total = listTotals(subject.key, totals).find(({ metric }) => metric === totals.metrics[0])
   if (total === undefined || changeOf(total.figure, 'lastYear', total.metric) !== null) return []
   const values = (trend.dimensions[0]?.values ?? []).map((_, n) => trend.rows[n]?.figures[0]?.value)
@@ -114,7 +116,7 @@ function describeIdleUnits({ subject, byUnit, trend }: SubjectFigures): Localize
   const more = idle.length - maxNamedUnits
   return [
     {
-      zh: `${names('zh').join('、')}${more > 0 ? `等${idle.length}个单位` : ''}当月没有已确认的组织生活记录`,
+      zh: `${names('zh').join('、')}${more > 0 ? `等${idle.length}个单位` : ''}${isOneMonth(byUnit) ? '当月' : '期内'}没有已确认的组织生活记录`,
       en: `no confirmed meeting at ${names('en').join(', ')}${more > 0 ? ` and ${more} more` : ''}`,
     },
   ]
@@ -131,14 +133,19 @@ function listWarnings(
   const unhosted = valueOf('floating.floating') - valueOf('floating.hosted')
   const open = Math.round(valueOf('reports.received') * (1 - valueOf('reports.closedRate')))
   const [aboutUnhosted, aboutOpen] = [qualifierOf(figureOf('floating.floating')), qualifierOf(figureOf('reports.received'))]
+  const span = figures.every((each) => isOneMonth(each.totals)) ? { zh: '当月', en: 'month' } : { zh: '期内', en: 'period' }
   const backlog = [
-    { count: dutiesMissed, zh: `当月到期的组织生活有${dutiesMissed}项逾期`, en: `overdue duties of the month: ${dutiesMissed}` },
+    { count: dutiesMissed, zh: `${span.zh}到期的组织生活有${dutiesMissed}项逾期`, en: `overdue duties of the ${span.en}: ${dutiesMissed}` },
     {
       count: missedEarlier,
       zh: `本年此前各月到期的组织生活有${missedEarlier}项逾期`,
       en: `overdue duties of the year’s earlier months: ${missedEarlier}`,
     },
-    { count: dutiesDue, zh: `当月应办的组织生活尚有${dutiesDue}项待完成或待确认`, en: `pending duties of the month: ${dutiesDue}` },
+    {
+      count: dutiesDue,
+      zh: `${span.zh}应办的组织生活尚有${dutiesDue}项待完成或待确认`,
+      en: `pending duties of the ${span.en}: ${dutiesDue}`,
+    },
     {
       count: unhosted,
       zh: `${aboutUnhosted.zh}${unhosted}名流动党员没有向流入地报到的记录`,
@@ -146,8 +153,8 @@ function listWarnings(
     },
     {
       count: open,
-      zh: `当月接收的随手拍事件尚有${aboutOpen.zh}${open}件未结案`,
-      en: `reports of the month that are still open: ${aboutOpen.en}${open}`,
+      zh: `${span.zh}接收的随手拍事件尚有${aboutOpen.zh}${open}件未结案`,
+      en: `reports of the ${span.en} that are still open: ${aboutOpen.en}${open}`,
     },
   ]
   const falls = figures.flatMap(listChanges).filter(({ total, change }) => watchedRates.has(total.key) && change <= -thresholds.warning)

@@ -87,6 +87,13 @@ describe('the briefing', () => {
     expect(new Set(charts.map((chart) => chart.includes('<c:min val="0"/>')))).toEqual(new Set([true]))
   })
 
+  test('covers several months, and names them instead of one', async () => {
+    const { text } = await download(() => township.ask(getBriefing, { params: { month: '2026-04' }, query: { fromMonth: '2026-01' } }))
+    expect(text).toContain('2026年1至4月数据简报')
+    expect(text).toMatch(/2026年1至4月，开展组织生活3场.*年度累计.*期内到期的组织生活有\d+项逾期/)
+    expect(text).not.toContain('当月')
+  })
+
   test('counts the month’s overdue duties as their list does', async () => {
     const { text } = await read('2026-03')
     const { items } = await secretary.call(listDuties, { params: { organisationId }, query: { endsIn: '2026-03', state: 'MISSED' } })
