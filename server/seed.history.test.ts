@@ -1,6 +1,6 @@
 /** Checks the demo with its history, because much of it is inserted in bulk. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type App, type RawBuilder, sql, transact } from '#platform'
+import { type App, type RawBuilder, sql, type Task, transact } from '#platform'
 import { listImports } from '#contract/administration/imports'
 import { getSeatedSession } from '#contract/appraisal/sessions'
 import { searchAreas } from '#contract/directory/areas'
@@ -87,6 +87,16 @@ test.each(['dues', 'candidates', 'meetings', 'studyHours', 'floating'] as const)
 test.each(['安和新村', '和顺新村'])('the former village %s leads to the community that replaced it', async (q) => {
   const { items } = await new Person(app.http).call(searchAreas, { query: { q, within: '532530000000' } })
   expect(items).toMatchObject([{ shortName: '和顺社区', officialCode: '532530208091' }])
+})
+
+test('no demo user has a task that chains unlabelled values, or a case task without a subject', async () => {
+  const phones = await queryRows(sql<{ phone: string }>`select phone from identity.demo_person`)
+  const tasks: Task[] = []
+  for (const { phone } of phones) tasks.push(...(await (await signIn(phone, 'ANY')).call(listMyTasks)).items)
+  expect(tasks.length).toBeGreaterThan(200)
+  const isUnreadable = ({ kind, title, note }: Task) =>
+    /\s·\s|？：|(^|[（，])[是否]($|[，）])/.test(title.zh + note.zh) || (kind === 'cases.handle' && note.zh === '')
+  expect(tasks.filter(isUnreadable).map(({ title, note }) => `${title.zh} ${note.zh}`)).toEqual([])
 })
 
 test('the history lets the first three experts on the sign-in page score 昭通 today', async () => {

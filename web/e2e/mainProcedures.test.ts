@@ -5,7 +5,15 @@ import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
 import { catchUp, setClock, sql, transact } from '#platform'
 import { runJobToEnd } from '../../server/test/harness/passTime.ts'
-import { type TestSite, checkPage as lookedAt, createTestSite, goToConsolePage, waitForLoaded, syncClock } from './testSite.ts'
+import {
+  type TestSite,
+  checkPage as lookedAt,
+  createTestSite,
+  showAllTasks,
+  goToConsolePage,
+  waitForLoaded,
+  syncClock,
+} from './testSite.ts'
 import { type FormAnswers, fillForm } from './fillForm.ts'
 import { addField } from './daily-work/forms.ts'
 import { callApi } from './phone.ts'
@@ -63,7 +71,7 @@ async function openConsole(who: string, path = ''): Promise<Page> {
  */
 async function takeStep(who: string, kind: string | RegExp, what: string, step: string, answers?: FormAnswers): Promise<Page> {
   const page = await openConsole(who)
-  const lines = page.getByRole('region', { name: '待办事项' }).getByRole('listitem').filter({ hasText: kind })
+  const lines = (await showAllTasks(page)).getByRole('listitem').filter({ hasText: kind })
   await lines.first().waitFor()
   const own = lines.filter({ hasText: what })
   const waiting = ((await own.count()) > 0 ? own : lines).first()

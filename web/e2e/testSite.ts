@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
 import { servePages } from '../../server/staticPages.ts'
 import { type DemoApp, type DemoAppOptions, openDemoApp } from '../../server/test/harness/demoApp.ts'
@@ -53,6 +53,16 @@ export async function chooseDemoUser(page: Page, name: string): Promise<void> {
   await page.locator('.sign-in-demo summary').click()
   await page.locator('.demo-people button', { hasText: name }).first().click()
   await page.locator('.sign-in').waitFor({ state: 'detached' })
+}
+
+/** Opens the workbench's groups of tasks beyond the five most urgent. @returns its to-do list */
+export async function showAllTasks(page: Page): Promise<Locator> {
+  const tasks = page.getByRole('region', { name: '待办事项' })
+  await tasks.getByRole('listitem').first().waitFor()
+  await waitForLoaded(page)
+  const closed = tasks.locator('[aria-expanded=false]')
+  while ((await closed.count()) > 0) await closed.first().click()
+  return tasks
 }
 
 /** Waits until the page shows no loading state. */

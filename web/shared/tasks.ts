@@ -21,6 +21,8 @@ export interface PendingTask {
   votes: boolean
   /** The post to use for the task, if it differs from the selected one. */
   postId?: string | null
+  /** The day on which it arrived. */
+  since?: string | null
   /** The due date, and the time of day for limits in minutes. */
   due?: string | null
   time?: string | undefined
@@ -83,20 +85,22 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
   const formatOverdue = (days: number | undefined) =>
     days === undefined ? undefined : t(days > 0 ? 'shared.turn.lateDays' : 'shared.turn.late', { count: days })
   return [
-    ...tasks.map(({ key, kind, title, note, act, href, postId, due, time, grave }) => ({
+    ...tasks.map(({ key, kind, title, note, act, href, postId, since, due, time, grave }) => ({
       key,
       title: localize(title),
-      note: [
-        due === null ? localize(note) : localize(note).replace(/[。.]$/, ''),
-        due === null ? '' : t('shared.turn.until', { day: formatDeadline(due, time, language) }),
-      ]
-        .filter((part) => part !== '')
-        .join(' · '),
+      note:
+        due === null
+          ? localize(note)
+          : t(note.zh === '' ? 'shared.turn.due' : 'shared.turn.until', {
+              note: localize(note).replace(/[。.]$/, ''),
+              day: formatDeadline(due, time, language),
+            }),
       subject: href?.startsWith('/cases/') ? localize(note) : undefined,
       act: localize(act),
       href: isOfficer && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),
       postId,
+      since,
       due,
       time,
       grave: grave && localize(grave),

@@ -1,4 +1,5 @@
-import type { ReactElement } from 'react'
+import { Button } from 'antd'
+import { type ReactElement, useState } from 'react'
 import { listProcedures } from '#contract/core/procedures'
 import { listNotifications } from '#contract/portal/notifications'
 import { useT } from '../../shared/i18n.ts'
@@ -8,10 +9,10 @@ import { actionableNotificationsQuery, type PendingTask, usePendingTasks } from 
 import { TaskTitle } from '../../shared/TaskTitle.tsx'
 import { PlaceLink } from '../ui/PlaceLink.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
-import { findTaskKind, groupTasks } from './taskGroups.ts'
+import { findTaskKind, splitTasks } from './taskGroups.ts'
 
 /**
- * 待办事项, grouped by kind. Only the most urgent task has a filled button.
+ * 待办事项: the five most urgent tasks, and the rest counted by kind. A count opens its tasks.
  * @param quiet hides the section when there are no tasks, for pages that have other content
  */
 export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null {
@@ -21,10 +22,12 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
   // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
   const tasks = usePendingTasks().filter(({ votes }) => !votes)
   const procedures = useOperation(listProcedures, {}, { staleTime: 60_000 })
+  const [opened, setOpened] = useState<readonly string[]>([])
   if (quiet && request.data !== undefined && tasks.length === 0) return null
-  const groups = groupTasks(tasks, (task) =>
+  const { first, groups } = splitTasks(tasks, (task) =>
     t(findTaskKind(task, post?.organisationId ?? '', procedures.data?.items ?? []) ?? 'overview.tasks.other'),
   )
+  const toggle = (name: string) => setOpened(opened.includes(name) ? opened.filter((each) => each !== name) : [...opened, name])
   const late = tasks.filter((task) => task.late !== undefined).length
   return (
     <section aria-labelledby="turns">
@@ -39,18 +42,34 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
             <p className="quiet">{t('console.today.noTurns')}</p>
           ) : (
             <div className="task-groups">
-              {groups.map(([name, own], place) => (
-                <div key={name}>
-                  <h3>
-                    {name} <span>{own.length}</span>
-                  </h3>
-                  <ul className="to-do">
-                    {own.map((task, n) => (
-                      <TaskRow key={task.key} task={task} isNext={place === 0 && n === 0} />
-                    ))}
-                  </ul>
-                </div>
-              ))}
+              <ul className="to-do">
+                {first.map((task, n) => (
+                  <TaskRow key={task.key} task={task} isNext={n === 0} />
+                ))}
+              </ul>
+              {groups.size > 0 && (
+                <p className="task-counts">
+                  {t('overview.tasks.rest', { value: tasks.length - first.length })}
+                  {[...groups].map(([name, own]) => (
+                    <Button key={name} size="small" aria-expanded={opened.includes(name)} onClick={() => toggle(name)}>
+                      {name} <b>{own.length}</b>
+                    </Button>
+                  ))}
+                </p>
+              )}
+              {[...groups].map(
+                ([name, own]) =>
+                  opened.includes(name) && (
+                    <div key={name}>
+                      <h3>{name}</h3>
+                      <ul className="to-do">
+                        {own.map((task) => (
+                          <TaskRow key={task.key} task={task} isNext={false} />
+                        ))}
+                      </ul>
+                    </div>
+                  ),
+              )}
             </div>
           )
         }

@@ -1,5 +1,6 @@
 /** Groups the workbench's tasks by the part of the menu in which they are done, so that a new kind of task needs no entry here. */
 import type { Words } from '#contract/vocabulary'
+import { sortByDueDate } from '../../shared/sortByDueDate.ts'
 import type { PendingTask } from '../../shared/tasks.ts'
 import { areas } from '../ui/areas.ts'
 import { casePageOf } from '../ui/casePages.ts'
@@ -20,14 +21,13 @@ export function findTaskKind(
   return page.area === areas.party || page.area === areas.workbench ? page.title : page.area.title
 }
 
-const urgencyOf = ({ urgent, due, time }: PendingTask): string => `${urgent ? 0 : 1} ${due ?? '9999'} ${time ?? '24:00'}`
+const maxUrgentTasks = 5
 
-/** Puts grave tasks first, then the earliest deadlines. A group takes the place of its most urgent task. */
-export function groupTasks(tasks: readonly PendingTask[], nameOf: (task: PendingTask) => string): [string, PendingTask[]][] {
-  return [
-    ...Map.groupBy(
-      tasks.toSorted((a, b) => urgencyOf(a).localeCompare(urgencyOf(b))),
-      nameOf,
-    ),
-  ]
+/** Splits the tasks into the most urgent ones and groups of the rest. A group takes the place of its most urgent task. */
+export function splitTasks(
+  tasks: readonly PendingTask[],
+  nameOf: (task: PendingTask) => string,
+): { first: PendingTask[]; groups: Map<string, PendingTask[]> } {
+  const sorted = sortByDueDate(tasks)
+  return { first: sorted.slice(0, maxUrgentTasks), groups: Map.groupBy(sorted.slice(maxUrgentTasks), nameOf) }
 }

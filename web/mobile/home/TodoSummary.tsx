@@ -3,9 +3,11 @@ import { useLargeText } from '../../shared/appearance.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { TaskTitle } from '../../shared/TaskTitle.tsx'
+import { today } from '../ui/days.ts'
 import { PlaceLink } from '../ui/PlaceLink.tsx'
 import { ReadAloud } from '../ui/ReadAloud.tsx'
 import { Section } from '../ui/Section.tsx'
+import { chooseHomeTodos } from './chooseHomeTodos.ts'
 import { useTodos } from './useTodos.ts'
 
 interface TodoSummaryProps {
@@ -20,7 +22,11 @@ export function TodoSummary({ limit, leadId }: TodoSummaryProps): ReactNode {
   const isLargeText = useLargeText()
   const { post, choosePost } = useSession()
   const todos = useTodos()
-  const shown = todos.filter(({ key }) => key !== leadId).slice(0, isLargeText ? 1 : limit)
+  const shown = chooseHomeTodos(
+    todos.filter(({ key }) => key !== leadId),
+    isLargeText ? 1 : limit,
+    today(),
+  )
   if (shown.length === 0) return null
   return (
     <Section title={t('mobile.home.urgent')} more="/tasks" total={todos.length}>

@@ -1,11 +1,11 @@
 import { formatDateTime, momentAt } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { type Duty, openDutiesByUrgency, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
+import { sortByDueDate } from '../../shared/sortByDueDate.ts'
 import { formatShortDay, today } from '../ui/days.ts'
 import { formatDuty } from './formatDuty.ts'
 import { type MyTask, useMyTasks } from './useMyTasks.ts'
 import { useAgenda } from './useAgenda.ts'
-import { sortByDueDate } from './sortByDueDate.ts'
 
 interface Todo extends MyTask {
   /** Replaces the note where there is room for only one line. */
@@ -23,7 +23,7 @@ export function useTodos(): Todo[] {
     time ? formatDateTime(momentAt(day, time), language) : formatShortDay(day, language)
   const tasks = useMyTasks().map((task): Todo => ({
     summary: task.due
-      ? [t('mobile.duty.by', { day: formatDue(task.due, task.time) }), task.subject].filter(Boolean).join(' · ')
+      ? t(task.subject ? 'shared.turn.dueWithSubject' : 'shared.turn.due', { day: formatDue(task.due, task.time), subject: task.subject })
       : task.note,
     ...task,
   }))
@@ -54,7 +54,7 @@ export function useTodos(): Todo[] {
       href: action?.href ?? null,
       votes: false,
       due: duty.periodEnd,
-      late: duty.state === 'MISSED' ? t('shared.turn.late') : undefined,
+      late: duty.state === 'MISSED' ? t('shared.turn.late') : duty.stateName && say(duty.stateName),
       duty,
     }
   })

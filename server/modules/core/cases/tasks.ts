@@ -9,19 +9,19 @@ import {
   type Answers,
   type CompiledCondition,
   isScheduledState,
-  isChosen,
   list,
   type Procedure,
   getPendingActionLabel,
   getAwaitedSteps,
 } from '#procedures'
 import { procedures } from '#procedures/definitions'
-import { formatDay, dayOf, isDay, type LocalizedText } from '#rules'
-import { overdueOfficesSql, formatStillWaiting } from './workflow/overdue.ts'
+import { dayOf, type LocalizedText } from '#rules'
+import { overdueOfficesSql } from './workflow/overdue.ts'
 import { findExcludedCaseIds, isTurnForCaller, loadListedAnswers } from './list.ts'
 import { getCaseSubject } from './lists/subjects.ts'
 import { listDueSubmissions } from './reporting/dueSubmissions.ts'
 import { formatTimeOfDay } from './serialize.ts'
+import { describeCase, describeGroup, formatAnswer } from './taskNotes.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
 
 interface TaskRow {
@@ -161,7 +161,7 @@ function toTask({ post, now }: Context, row: TaskRow, listedAnswers: Answers): T
     key: `cases ${post.id} ${procedure} ${stands}${count === 1 && (dueAt ?? follows) ? ` ${id}` : ''}`,
     kind: follows ? 'cases.follow' : 'cases.handle',
     title: { zh: `${words.zh}${more.zh}：${stateLabel.zh}`, en: `${words.en}${more.en}: ${stateLabel.en}` },
-    note: count > 1 ? { zh: '按到期时间排序。', en: 'Sorted by due date.' } : summarizeCase(defined, row, others, until, dayOf(now)),
+    note: count > 1 ? describeGroup(count, until) : describeCase(defined, row, others, until, dayOf(now)),
     act: actionLabel(defined, row),
     href: taskHref(defined, row, post.node),
     postId: post.id,
@@ -170,34 +170,6 @@ function toTask({ post, now }: Context, row: TaskRow, listedAnswers: Answers): T
     ...(dueAt !== null && { time: formatTimeOfDay(dueAt) }),
     ...(level !== undefined && { grave: formatAnswer(defined, grave?.by ?? '', level) }),
   }
-}
-
-/**
- * Summarises the person and subject of a case.
- * @param until the due date shown next to the task
- */
-function summarizeCase(
-  defined: Procedure<CompiledCondition>,
-  { stands, name, late }: TaskRow,
-  listedAnswers: Answers,
-  until: string | null,
-  today: string,
-): LocalizedText {
-  // Skip a date that only repeats the task's due date.
-  const { until: dueBy, within } = defined.states[stands] ?? {}
-  const answers = Object.entries(listedAnswers).flatMap(([key, answer]) => {
-    const text = isChosen(answer) ? answer.name : answer
-    if ((key === dueBy && within === undefined && text === until) || typeof text !== 'string') return []
-    return [isDay(text) ? formatDay(text, today) : formatAnswer(defined, key, text)]
-  })
-  const parts = [
-    ...(name ? [{ zh: name, en: name }] : []),
-    ...answers.filter(({ zh }) => zh !== late),
-    ...(late ? [formatStillWaiting(late)] : []),
-  ]
-  // Remove duplicates, such as equal start and end dates.
-  const about = parts.filter(({ zh }, i) => parts.findIndex((part) => part.zh === zh) === i)
-  return { zh: about.map(({ zh }) => zh).join(' · '), en: about.map(({ en }) => en).join(' · ') }
 }
 
 /**
@@ -218,12 +190,6 @@ function taskHref({ code, page, area }: Procedure<CompiledCondition>, { id, coun
   if (count > 1) return `/organisation/cases?kind=${code}&area=${area ?? 'services'}`
   if (area === 'governance' || area === 'data') return `/cases/${id}?of=${node.id}&kind=${code}&area=${area}`
   return isAgency(node) ? `/console/cases?case=${id}` : `/cases/${id}?of=${node.id}`
-}
-
-/** Returns the label of a selected option, or else the answer itself. */
-function formatAnswer({ forms }: Procedure<CompiledCondition>, key: string, answer: string): LocalizedText {
-  const { options } = Object.values(forms).find((form) => Object.hasOwn(form, key))?.[key] ?? {}
-  return options?.[answer] ?? { zh: answer, en: answer }
 }
 
 async function listPersonalTasks(ctx: Context, keys: Parameters<TaskSource>[1]): Promise<Task[]> {

@@ -74,7 +74,7 @@ export async function listQualityTasks(ctx: Context): Promise<Task[]> {
       key: `quality ${node.id}`,
       kind: 'quality.findings',
       title: { zh: `核实整改 ${count} 条数据问题`, en: `Check ${count} data ${count === 1 ? 'problem' : 'problems'}` },
-      note: { zh: `${node.name} · 更正记录后自动销号`, en: `${node.name} · closes when the records are corrected` },
+      note: { zh: `${node.name}的记录更正后，问题自动销号。`, en: `A finding closes when the record of ${node.name} is corrected.` },
       act: { zh: '去整改', en: 'Review' },
       href: `/console/o/${node.id}/quality`,
       postId: post.id,

@@ -238,7 +238,7 @@ export async function listPendingFloatingSteps(ctx: Context): Promise<PendingSte
     const { by, when } = stepDefinitions[turn]
     if (when === undefined) return []
     return sql`(select ${turn} as turn, r.id, r.member_id, r.name, r.organisation_id as "homeId",
-      concat_ws(' · ', nullif(r.place, ''), nullif(r.unit, '')) as place, count(*) over ()::int as count
+      concat_ws('，', nullif(r.place, ''), nullif(r.unit, '')) as place, count(*) over ()::int as count
       from floating.registration r where ${conditionBySide[by]} and ${when(today)} order by r.out_on desc, r.id limit ${maxListedMembers})`
   })
   // If the host is in another province, the home branch answers. If it has ended, its superior does.
@@ -267,7 +267,7 @@ export async function listPendingFloatingSteps(ctx: Context): Promise<PendingSte
       registrationId,
       memberId,
       name,
-      about: by === 'HOME' ? place : [homes.get(homeId) ?? '', place].filter((part) => part !== '').join(' · '),
+      about: describeMove(by === 'HOME' ? undefined : homes.get(homeId), place, turn),
     }))
     const names = formatNameList(
       stepRows.map(({ name }) => name),
@@ -276,6 +276,9 @@ export async function listPendingFloatingSteps(ctx: Context): Promise<PendingSte
     return [{ turn, title: title(names), act, side: by === 'HOST' ? ('IN' as const) : ('OUT' as const), count: first.count, people }]
   })
 }
+
+const describeMove = (home: string | undefined, place: string, turn: PendingStep['turn']): string =>
+  [home && `来自${home}`, place && `${turn === 'ANSWER' ? '活动' : '去向'}：${place}`].filter(Boolean).join('，')
 
 /** Returns the console link for a pending step: the filtered list with the first registration selected. */
 function consoleHref({ turn, side, count: all, people }: PendingStep): string {

@@ -15,13 +15,18 @@ type CaseRow = Pick<TableRow<'cases.case'>, 'id' | 'county' | 'procedure' | 'ver
 /** In characters. */
 const maxSubjectLength = 24
 
+/** Shortens a typed text to one line. */
+export function shortenSubject(text: string): string {
+  const characters = Array.from(text.replaceAll(/\s+/g, ' ').trim())
+  return characters.slice(0, maxSubjectLength).join('') + (characters.length > maxSubjectLength ? '…' : '')
+}
+
 /** Returns the first listed text or record of the opening form, shortened to one line. Empty if there is none. */
 export function getCaseSubject({ forms, opens }: Procedure<CompiledCondition>, answers: Answers): string {
   const texts = Object.entries(forms[opens.form] ?? {})
     .filter(([, { listed, type }]) => listed === true && (type === 'text' || type === 'entry'))
-    .map(([key]) => answerText(answers[key]).replaceAll(/\s+/g, ' ').trim())
-  const characters = Array.from(texts.find(Boolean) ?? '')
-  return characters.slice(0, maxSubjectLength).join('') + (characters.length > maxSubjectLength ? '…' : '')
+    .map(([key]) => shortenSubject(answerText(answers[key])))
+  return texts.find(Boolean) ?? ''
 }
 
 /** Finds the post in which the user may read the case: null for their own case, and undefined if its subject stays hidden. */

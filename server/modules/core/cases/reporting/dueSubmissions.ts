@@ -83,13 +83,13 @@ export async function listDueSubmissions(
       const form = await ctx.hooks.find(requestFormHook)?.findSubmission(ctx, requestId, id)
       if (form?.isOwed === false) return []
       const { rest, every, dueBy } = answers as Partial<Record<string, string>>
-      const note = every === 'ONCE' ? requester.name : `${requester.name} · ${dueBy}`
+      const note = every === 'ONCE' ? '' : `（${dueBy}）`
       return [
         {
           key: `cases owed ${requestId} ${postId}`,
           kind: 'cases.owed',
           title: { zh: `${words.zh}：${form?.title ?? rest}`, en: `${words.en}: ${form?.title ?? rest}` },
-          note: { zh: note, en: note },
+          note: { zh: `报${requester.name}${note}`, en: `To ${requester.name}${note}` },
           act: words,
           href:
             form?.href ??

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { chooseHomeTodos } from './chooseHomeTodos.ts'
+
+const todos = [
+  { key: 'exam' },
+  { key: 'article' },
+  { key: 'announcement:old', since: '2026-12-20' },
+  { key: 'announcement:earlier', since: '2027-01-02' },
+  { key: 'announcement:newest', since: '2027-01-03' },
+]
+
+test.each([
+  ['2027-01-05', ['exam', 'article', 'announcement:newest']],
+  ['2027-01-06', ['exam', 'article']],
+])('on %s the home page shows %j', (today, keys) => {
+  expect(chooseHomeTodos(todos, 2, today).map(({ key }) => key)).toEqual(keys)
+})
