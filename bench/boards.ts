@@ -162,7 +162,7 @@ async function measureHeap(server: RunningServer, topId: string): Promise<Row> {
   const secret = await addWall(topId, null)
   const browser = await launchBrowser()
   try {
-    const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } })
+    const page = await browser.newPage({ viewport: { width: 1920, height: 1080 }, locale: 'zh-CN' })
     await page.addInitScript((value) => localStorage.setItem('yigongli.wall', value), secret)
     await page.goto(`http://127.0.0.1:${server.port}/screen/wall`)
     const session = await page.context().newCDPSession(page)

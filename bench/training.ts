@@ -158,7 +158,7 @@ async function measureKiosk(site: Installation, app: App): Promise<Row> {
   const hallId = await addHall(site, app)
   const browser = await launchBrowser()
   try {
-    const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } })
+    const page = await browser.newPage({ viewport: { width: 1920, height: 1080 }, locale: 'zh-CN' })
     await page.goto(`http://127.0.0.1:${site.server.port}/exhibition/kiosk/${hallId}`)
     await page.locator('.hall-tiles').waitFor()
     const session = await page.context().newCDPSession(page)

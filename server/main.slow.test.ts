@@ -119,6 +119,11 @@ test('serves each front end with a same-origin script policy and a new nonce per
   expect(await (await fetchPath('/')).text()).not.toBe(await (await fetchPath('/')).text())
 })
 
+test('outside the demo there is no route that starts the intranet’s demo', async () => {
+  const response = await fetch(`http://127.0.0.1:${port}/demo/intranet`, { method: 'POST', headers: { 'x-requested-with': 'fetch' } })
+  expect(response.status).toBe(404)
+})
+
 test('serves hashed assets as immutable, and returns 404 for missing files', async () => {
   const file = await fetchPath('/assets/a-1234.js')
   expect(file.headers.get('cache-control')).toContain('immutable')

@@ -6,6 +6,7 @@ import { ProgressLine } from '../bin/progressLine.mjs'
 import { buildPages } from './build.ts'
 import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
+import { serveIntranetDemo } from './intranetDemo.ts'
 import { servePages } from './staticPages.ts'
 import { startPostgres } from './postgres.ts'
 import { formatLogLine } from './readableLog.ts'
@@ -47,6 +48,9 @@ async function start(): Promise<void> {
   const { listFooterTexts } = await import('#modules/administration/site')
   const loadFooter = (): Promise<string[]> => transact(app.pool, listFooterTexts, { reads: true })
   await servePages(app.http, await pages, config.zone, config.zone === 'extranet' ? loadFooter : undefined)
+  // A proxy forwards only one port, so a visitor could not reach a second demo.
+  if (app.services.demo && config.zone === 'extranet' && config.publicUrl === undefined)
+    cleanups.push(serveIntranetDemo(app.http, config, log, Number(process.env['INTRANET_DEMO_PORT']) || undefined))
   const address = await app.http.listen({ port: config.port, host: config.host })
   progress?.hide()
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
@@ -159,6 +163,7 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
   log(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
   if (app.services.zone === 'intranet') log(`  内网办公 intranet console  ${address}/console`)
   else {
+    log(`  首页 portal   ${address}/portal`)
     log(`  手机 phone    ${address}/`)
     log(`  办公 console  ${address}/console`)
     log(`  大屏 screen   ${address}/screen`)
@@ -203,6 +208,7 @@ async function stop(code: number): Promise<void> {
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void stop(0))
+process.on('disconnect', () => void (stopping || stop(0)))
 start().catch((error: unknown) => {
   progress?.hide()
   console.error(`\n${describeFailure(error)}`)

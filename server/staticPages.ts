@@ -1,6 +1,6 @@
 /**
  * Serves the built front ends: the mobile app at `/`, `/console`, `/screen`, `/verify` for checking passes, `/tv` for station
- * terminals, and `/exhibition`. The CSP allows only same-origin scripts and styles, with a new nonce per response.
+ * terminals, `/exhibition`, and the front page `/portal`. The CSP allows only same-origin scripts and styles, with a new nonce per response.
  */
 import { randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import type { Config, App } from '#platform'
 import { type FooterSource, serveHelp } from './helpPages.ts'
 
 /** The build's folders. The first is served at `/`, the others under their name. */
-export const webApps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition'] as const
+export const webApps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition', 'portal'] as const
 
 /** API and asset paths. An unknown one returns 404 instead of a page. */
 export const nonPagePaths = /^\/(api|assets|health|help|ready|metrics|open311|open-data|feeds)(\/|$)/

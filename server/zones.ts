@@ -2,22 +2,18 @@
  * `npm start -- --zones`: runs the extranet and intranet demos side by side. Each is a normal server process with its own port, data
  * folder, database and keys. When one exits, the other is stopped.
  */
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
 import { zones } from '#contract/portal/identity'
 import { pairDemo } from '#modules/core/exchange'
 import { openPool, readConfig, readSecrets, transact } from '#platform'
 import { ProgressLine, progressPrefix } from '../bin/progressLine.mjs'
 import { useDatabase } from './postgres.ts'
+import { perZoneVariables, spawnZone } from './zoneProcess.ts'
 
 type Zone = (typeof zones)[number]
 const otherOf = { extranet: 'intranet', intranet: 'extranet' } as const
-
-/** Settings that would give both the same database, keys, bucket or address. */
-const perZoneVariables = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST', 'S3_BUCKET']
 
 /** Returns each zone's data folder. */
 export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({
@@ -41,26 +37,20 @@ function printZoneLine(zone: Zone, line: string): void {
   else progress.show(() => zones.flatMap((each) => progressByZone.get(each) ?? []).join('   '))
 }
 
-/** Starts one zone. Resolves when it prints the last line of its startup banner, which begins with Ctrl-C. */
+/** Starts one zone, and resolves when it is ready. @param port the extranet's; the intranet has the next */
 function startZone(zone: Zone, port: number, started: ChildProcess[]): Promise<void> {
   const folders = foldersOfZones(process.env)
   // Each zone reads its own inbox folder, to which the other writes.
   const exchangeFolders = { EXCHANGE_IN: join(folders[zone], 'arriving'), EXCHANGE_OUT: join(folders[otherOf[zone]], 'arriving') }
-  const child = spawn(process.execPath, [...process.execArgv, fileURLToPath(new URL('./main.ts', import.meta.url))], {
-    env: { ...process.env, ...exchangeFolders, ZONE: zone, PORT: String(port), DATA_DIR: folders[zone], DEMO: '1' },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    // A separate process group, so that it gets only one signal, from here. A second signal would end it without stopping its database.
-    detached: process.platform !== 'win32',
-  })
+  const own = {
+    ZONE: zone,
+    PORT: String(zone === 'extranet' ? port : port + 1),
+    DATA_DIR: folders[zone],
+    INTRANET_DEMO_PORT: String(port + 1),
+  }
+  const { child, ready } = spawnZone({ ...process.env, ...exchangeFolders, ...own }, (line) => printZoneLine(zone, line))
   started.push(child)
-  return new Promise((ready) => {
-    for (const input of [child.stdout, child.stderr]) {
-      createInterface({ input }).on('line', (line) => {
-        printZoneLine(zone, line)
-        if (line.startsWith('Ctrl-C')) ready()
-      })
-    }
-  })
+  return ready
 }
 
 async function pairBoth(): Promise<void> {
@@ -83,7 +73,7 @@ async function startBoth(): Promise<void> {
   const { port } = readConfig(process.env)
   const children: ChildProcess[] = []
   const stopRequested = Promise.withResolvers<void>()
-  Promise.all([startZone('extranet', port, children), startZone('intranet', port + 1, children)])
+  Promise.all(zones.map((zone) => startZone(zone, port, children)))
     .then(pairBoth)
     .catch(stopRequested.reject)
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stopRequested.resolve())

@@ -1,6 +1,6 @@
 /**
- * Builds the three apps, the verification page, the station terminal and the exhibition from shared code. The server serves the output as static files, with no external
- * resources.
+ * Builds the three apps, the front page, the verification page, the station terminal and the exhibition from shared code. The server serves
+ * the output as static files, with no external resources.
  */
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
@@ -181,7 +181,7 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
   name(id, context) {
     const importers = new Set([id])
     for (const importer of importers) {
-      if (/[\\/]web[\\/](mobile|screen|verify|tv|exhibition)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
+      if (/[\\/]web[\\/](mobile|screen|verify|tv|exhibition|portal)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
       const module = context.getModuleInfo(importer)
       for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
     }
@@ -220,6 +220,7 @@ export default defineConfig({
             verify: resolvePath('verify/index.html'),
             tv: resolvePath('tv/index.html'),
             exhibition: resolvePath('exhibition/index.html'),
+            portal: resolvePath('portal/index.html'),
             sw: resolvePath('mobile/sw.ts'),
             verifySw: resolvePath('shared/sw.ts'),
           },

@@ -79,6 +79,8 @@ export const Branding = z.object({
   needsSetup: z.boolean(),
   /** The share of the demo data that has been written, 0–99. Absent once it is complete, and outside the demo. */
   demoPercent: z.int().optional(),
+  /** Absent outside the demo. */
+  isDemo: z.literal(true).optional(),
   /** The footer and the notice. Absent before the set-up. */
   site: PublicSite.optional(),
 })

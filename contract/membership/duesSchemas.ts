@@ -168,4 +168,3 @@ export const DuesBook = z.object({
   incoming: z.array(Remittance),
   publications: z.array(DuesPublication),
 })
-

@@ -71,4 +71,3 @@ export const payForTest = operation({
   returns: z.object({ message: z.string(), signature: z.string() }),
   fails: ['NOT_FOUND'],
 })
-

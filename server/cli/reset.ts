@@ -1,7 +1,9 @@
 /** `npm run reset`: deletes the demo and its database; the next start recreates them. `-- --zones` resets the two-zone demo. */
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { dataDirOf } from '#platform'
 import { productionMarker } from './install.ts'
+import { intranetDemoFolder } from '../intranetDemo.ts'
 import { removeDatabase } from '../postgres.ts'
 import { foldersOfZones } from '../zones.ts'
 
@@ -12,6 +14,8 @@ try {
       throw new Error(
         `${dataDir} 里是正式数据，未删除。确需全部清空，请先手工删除 ${marker} / holds real data and was kept; to erase it all, delete ${marker} first`,
       )
+    // Its database files may lie outside the data folder.
+    if (existsSync(join(intranetDemoFolder(dataDir), 'postgres.password'))) await removeDatabase(intranetDemoFolder(dataDir))
     const removed = await removeDatabase(dataDir)
     console.log(
       removed

@@ -31,7 +31,8 @@ test.each([
   const page = await site.open('/', { size })
   const guide = page.getByRole('complementary', { name: '演示引导' })
   const fetchUserName = async () => (await callApi<{ name: string }>(page, 'GET', '/me')).name
-  await page.getByRole('link', { name: '演示导览' }).click()
+  // A wide window gets the front page, which has the tours.
+  if (size === 'phone') await page.getByRole('link', { name: '演示导览' }).click()
   await page.locator('.tour-cards').getByRole('button', { name: title }).click()
   await guide.getByText(`${title}（第 1/`).waitFor()
   await page.getByRole('heading', { level: 1 }).waitFor()

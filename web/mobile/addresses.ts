@@ -7,7 +7,7 @@ const filePattern = /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i
  */
 export function isMobileAppPath(pathname: string): boolean {
   return (
-    !/^\/(console|screen|verify|tv|exhibition|api|assets|feeds|health|help|ready|metrics)(\/|$)/.test(pathname) &&
+    !/^\/(console|screen|verify|tv|exhibition|portal|api|assets|feeds|health|help|ready|metrics)(\/|$)/.test(pathname) &&
     !filePattern.test(pathname)
   )
 }

@@ -5,5 +5,9 @@ import { useSession } from './session.tsx'
 export function DemoBanner() {
   const t = useT()
   const { me } = useSession()
-  return me.demo ? <aside className="demo-banner">{t('shared.demoBanner')}</aside> : null
+  return me.demo ? (
+    <aside className="demo-banner">
+      {t('shared.demoBanner')} <a href="/portal">{t('shared.frontPage')}</a>
+    </aside>
+  ) : null
 }

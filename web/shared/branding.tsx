@@ -5,7 +5,7 @@ import { getBranding, getLogo, getManifest } from '#contract/administration/setu
 import { setBrandColour } from './appearance.ts'
 import { buildApiUrl, callAnonymously } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
-import { setAppName } from './i18n.ts'
+import { followBrowserLanguage, setAppName } from './i18n.ts'
 
 type Branding = ReturnsOf<typeof getBranding>
 
@@ -41,6 +41,8 @@ export async function refreshBranding(): Promise<boolean> {
   if (branding === undefined) return false
   saveLocal('branding', JSON.stringify({ ...branding, demoPercent: undefined }))
   apply(branding)
+  // A real installation stays Chinese, since many office computers have an English browser.
+  if (branding.isDemo) void followBrowserLanguage().catch(() => {})
   return true
 }
 

@@ -45,7 +45,7 @@ export const currentLanguage = (): Language => language
 export async function initTranslations(zh: Translations, english: () => Promise<Translations>): Promise<void> {
   fetchEnglish = english
   registerTexts('zh', zh)
-  await setLanguage(language)
+  await showLanguage(language)
 }
 
 /** Adds translations that are loaded together with their pages. */
@@ -59,12 +59,21 @@ export const localizedTextOf = (key: TranslationKey): Word => ({ zh: texts.zh.ge
 
 /** Switches the language and stores the choice on this device. */
 export async function setLanguage(to: Language): Promise<void> {
+  await showLanguage(to)
+  saveLocal('language', to)
+}
+
+/** Switches to English if the browser prefers no Chinese and the user has not chosen a language. */
+export async function followBrowserLanguage(): Promise<void> {
+  if (loadLocal('language') === null && !navigator.language.startsWith('zh')) await setLanguage('en')
+}
+
+async function showLanguage(to: Language): Promise<void> {
   if (to === 'en' && !hasEnglish) {
     registerTexts('en', await fetchEnglish())
     hasEnglish = true
   }
   language = to
-  saveLocal('language', to)
   document.documentElement.lang = to === 'zh' ? 'zh-CN' : 'en'
   for (const listener of listeners) listener()
 }

@@ -28,7 +28,7 @@ function DemoNotices(): ReactNode {
 }
 
 interface WebAppOptions {
-  name: 'mobile' | 'console' | 'screen'
+  name: 'mobile' | 'console' | 'screen' | 'portal'
   /** The theme for users who have not chosen one. Defaults to the system theme. */
   unchosen?: ThemeChoice
   zh: Translations

@@ -1,4 +1,5 @@
 import {
+  AppstoreOutlined,
   BellOutlined,
   DownOutlined,
   LogoutOutlined,
@@ -57,6 +58,11 @@ export function ConsoleHeader({ menu, onFind, scope }: ConsoleHeaderProps) {
         <kbd>Ctrl K</kbd>
       </button>
       <PostSwitcher />
+      {me.zone !== 'intranet' && (
+        <a href="/portal" className="icon" aria-label={t('shared.frontPage')} title={t('shared.frontPage')}>
+          <AppstoreOutlined aria-hidden />
+        </a>
+      )}
       {me.zone !== 'intranet' && (
         <a href="/" className="head-phone">
           {t('console.toPhone')}

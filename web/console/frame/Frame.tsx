@@ -9,7 +9,7 @@ import { useRefetchOnNotification } from '../../shared/useRefetchOnNotification.
 import { CommandPalette } from '../find/CommandPalette.tsx'
 import { SiteFooter, SiteNotice } from '../../shared/siteInfo.tsx'
 import { pathTo } from '../ui/urls.ts'
-import { findPage, pageAt } from '../ui/navigation.ts'
+import { findPage, pageAt, pathOf } from '../ui/navigation.ts'
 import { ConsoleHeader } from './ConsoleHeader.tsx'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 import { StandaloneLayout } from './StandaloneLayout.tsx'
@@ -96,6 +96,11 @@ function Shell() {
             )}
             {canReadOrganisations && (
               <Route path="/o/:organisationId/*?">{({ organisationId }) => <OrganisationLayout organisationId={organisationId} />}</Route>
+            )}
+            {canReadOrganisations && (
+              <Route path="/party-overview">
+                <Redirect to={pathOf('partyOverview', post.organisationId)} replace />
+              </Route>
             )}
             <Route path="/screen" component={ScreenRedirect} />
             <Route path="/incidents/:incidentId">{({ incidentId }) => <Redirect to={`/incidents?incident=${incidentId}`} replace />}</Route>

@@ -32,7 +32,9 @@ const hasTree = (post: Post): boolean => holds(post.role, 'read:organisation')
 const traitsByPage = new Map<PageId, PostTrait[]>()
 
 async function listTraits(id: PageId): Promise<PostTrait[]> {
-  const traits = traitsByPage.get(id) ?? [...new Set([hasTree, ...(listedTraits[id] ?? []), ...(await listPageFiles(id)).flatMap(readTraits)])]
+  const traits = traitsByPage.get(id) ?? [
+    ...new Set([hasTree, ...(listedTraits[id] ?? []), ...(await listPageFiles(id)).flatMap(readTraits)]),
+  ]
   traitsByPage.set(id, traits)
   return traits
 }

@@ -1,12 +1,13 @@
 /** The home pages. Each has a lead card, the icon grid and the to-do list. Empty blocks are hidden. */
-import { lazy, Suspense, type ReactElement, type ReactNode } from 'react'
+import { lazy, Suspense, type ReactElement, type ReactNode, useEffect } from 'react'
 import { Link } from 'wouter'
 import { listToRing } from '#contract/party-life/duties'
-import { listDemoPeople } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { setLargeText, useLargeText } from '../../shared/appearance.ts'
+import { useBranding } from '../../shared/branding.tsx'
 import { dayOf } from '../../shared/dates.ts'
-import { useT } from '../../shared/i18n.ts'
+import { isKiosk } from '../../shared/device.ts'
+import { setLanguage, useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useRefetchOnNotification } from '../../shared/useRefetchOnNotification.ts'
@@ -35,14 +36,27 @@ const FloatingHomeCard = lazy(async () => ({ default: (await import('../party-li
 
 const noticeLimit = 30
 
+/** A visitor who opens the bare address in a wide window gets the front page. Its own link to the app has a referrer. */
+const opensFrontPage =
+  location.href === `${location.origin}/` &&
+  !document.referrer.startsWith(location.origin) &&
+  !isKiosk &&
+  navigator.onLine &&
+  matchMedia('(min-width: 1024px) and (display-mode: browser)').matches
+
 export function VisitorHome(): ReactElement {
   const t = useT()
   const isLargeText = useLargeText()
-  const isDemo = (useOperation(listDemoPeople, {}).data?.items.length ?? 0) > 0
+  const { isDemo } = useBranding()
+  const otherLanguage = useLanguage() === 'zh' ? 'en' : 'zh'
+  useEffect(() => void (opensFrontPage && location.replace('/portal')), [])
   const actions = (
     <div className="buttons">
       <button type="button" className="text" aria-pressed={isLargeText} onClick={() => setLargeText(!isLargeText)}>
         {t(isLargeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
+      </button>
+      <button type="button" className="text" lang={otherLanguage} onClick={() => void setLanguage(otherLanguage)}>
+        {otherLanguage === 'en' ? 'EN' : '中文'}
       </button>
       <Link href="/sign-in" className="button small">
         {t('homePage.signIn')}

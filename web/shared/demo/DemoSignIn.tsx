@@ -1,8 +1,8 @@
 /** The demo's part of the sign-in page: four guided tours with their first user, and all other users folded away. */
-import type { ReactElement } from 'react'
+import { type ReactElement, useEffect, useEffectEvent } from 'react'
 import { useT } from '../i18n.ts'
-import { useAsyncAction } from '../query.ts'
-import { type DemoPerson, listSteps, openStep, tourIds } from './tours.ts'
+import { TourCards } from './TourCards.tsx'
+import { type DemoPerson, listFirstSteps } from './tours.ts'
 import './translations.ts'
 import './demo.css'
 
@@ -15,26 +15,22 @@ interface DemoSignInProps {
 
 export function DemoSignIn({ people, app, busy, onChoose }: DemoSignInProps): ReactElement {
   const t = useT()
-  const start = useAsyncAction(openStep)
-  const firstSteps = tourIds.flatMap((tour) => listSteps(tour, people)[0] ?? [])
+  // A link from the extranet's demo to the intranet's names its user.
+  const chooseLinkedUser = useEffectEvent(() => {
+    const address = new URL(location.href)
+    const linked = people.find(({ phone }) => phone === address.searchParams.get('demoUser'))
+    if (linked === undefined) return
+    address.searchParams.delete('demoUser')
+    history.replaceState(history.state, '', address)
+    onChoose(linked.phone)
+  })
+  useEffect(() => chooseLinkedUser(), [])
   return (
     <section className="sign-in-demo" aria-label={t('shared.signIn.demo')}>
       <h2>{t('shared.signIn.demo')}</h2>
       <p>{t('shared.signIn.demoNote')}</p>
-      <div className="tour-cards">
-        {firstSteps.map((step) => (
-          <button key={step.tour} type="button" disabled={start.busy} onClick={() => void start.run(step).catch(() => {})}>
-            <b>{t(`demo.tours.${step.tour}.title`)}</b>
-            <small>{t(`demo.tours.${step.tour}.about`)}</small>
-            <span>
-              {step.person.name} <small>{step.person.post}</small>
-            </span>
-            <i>{t('demo.start')}</i>
-          </button>
-        ))}
-      </div>
-      {start.problem && <p role="alert">{start.problem.message}</p>}
-      <details open={firstSteps.length === 0}>
+      <TourCards />
+      <details open={listFirstSteps(people).length === 0}>
         <summary>{t('demo.allPeople', { total: people.length })}</summary>
         <div className="demo-people">
           {[...new Set(people.map(({ tale }) => tale))].map((scenario) => (

@@ -6,6 +6,7 @@ import { saveLocal } from '../device.ts'
 import { dynamicKey, useT } from '../i18n.ts'
 import { useAsyncAction, useOperation } from '../query.ts'
 import { findCurrentStep, listSteps, openStep, type TourStep } from './tours.ts'
+import './guideTranslations.ts'
 import './translations.ts'
 import './demo.css'
 
@@ -27,12 +28,12 @@ export function TourGuide(): ReactElement | null {
     setState('ended')
   }
   return (
-    <aside className="tour-guide" aria-label={t('demo.guide')}>
+    <aside className="tour-guide" aria-label={t('demoGuide.guide')}>
       <details open>
         <summary>
-          {t('demo.progress', { title: t(`demo.tours.${current.tour}.title`), step: current.index + 1, total: steps.length })}
+          {t('demoGuide.progress', { title: t(`demo.tours.${current.tour}.title`), step: current.index + 1, total: steps.length })}
         </summary>
-        <p>{t(dynamicKey(`demo.tours.${current.tour}.steps.${current.index}`))}</p>
+        <p>{t(dynamicKey(`demoGuide.steps.${current.tour}.${current.index}`))}</p>
         <div>
           {steps.map((step) => (
             <button
@@ -47,10 +48,10 @@ export function TourGuide(): ReactElement | null {
             </button>
           ))}
           <button type="button" onClick={end}>
-            {t('demo.end')}
+            {t('demoGuide.end')}
           </button>
         </div>
-        {(problem || state === 'unsent') && <p role="alert">{problem?.message ?? t('demo.unsent')}</p>}
+        {(problem || state === 'unsent') && <p role="alert">{problem?.message ?? t('demoGuide.unsent')}</p>}
       </details>
     </aside>
   )

@@ -1,15 +1,15 @@
 /** The demo's four guided tours. Each step signs in as a demo user and opens a page. */
 import type { ReturnsOf } from '#contract/operation'
-import { type listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
-import { call, clearOfflineData } from '../client.ts'
-import { deviceId, loadLocal, saveLocal } from '../device.ts'
+import type { listDemoPeople } from '#contract/portal/identity'
+import { loadLocal, saveLocal } from '../device.ts'
+import { signInAsDemoUser } from './signIn.ts'
 
 export type DemoPerson = ReturnsOf<typeof listDemoPeople>['items'][number]
 
 /** A user with a generated phone number is found `offset` places after the user with `phone`. */
 type Step = [phone: string, path: string, offset?: number]
 
-/** The texts are `demo.tours.<tour>.steps.<index>`. */
+/** The texts are `demoGuide.steps.<tour>.<index>`. */
 const tours = {
   village: [
     ['19900000001', '/'],
@@ -39,7 +39,7 @@ const tours = {
 } satisfies Record<string, Step[]>
 
 export type TourId = keyof typeof tours
-export const tourIds = Object.keys(tours) as TourId[]
+const tourIds = Object.keys(tours) as TourId[]
 
 export interface TourStep {
   tour: TourId
@@ -56,21 +56,17 @@ export const listSteps = (tour: TourId, people: readonly DemoPerson[]): TourStep
     return person === undefined ? [] : { tour, index, person, path }
   })
 
+export const listFirstSteps = (people: readonly DemoPerson[]): TourStep[] => tourIds.flatMap((tour) => listSteps(tour, people)[0] ?? [])
+
 const storageValue = ({ tour, index }: TourStep): string => `${tour}.${index}`
 
 /** The step that this device opened last. */
 export const findCurrentStep = (people: readonly DemoPerson[]): TourStep | undefined =>
   tourIds.flatMap((tour) => listSteps(tour, people)).find((step) => storageValue(step) === loadLocal('tour'))
 
-/** Signs in as the step's user and loads its page. Deletes the previous user's offline data. @throws Problem if the sign-in fails */
+/** Signs in as the step's user and loads its page. @throws Problem if the sign-in fails */
 export async function openStep(step: TourStep): Promise<void> {
-  const { phone } = step.person
-  const { demoCode = '' } = await call(requestCode, { body: { phone } })
-  await call(signIn, { body: { phone, code: demoCode, deviceId: deviceId(), deviceName: 'Demo' } })
-  await clearOfflineData()
-  // The console has no offline store, so it has not forgotten the phone app's account.
-  saveLocal('account', null)
-  saveLocal('post', null)
+  await signInAsDemoUser(step.person.phone)
   saveLocal('tour', storageValue(step))
   location.assign(step.path)
 }

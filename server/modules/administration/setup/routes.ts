@@ -26,7 +26,7 @@ export const routes = (services: Services): RouteHandler[] => [
     return {
       ...branding,
       site: branding.needsSetup ? undefined : site,
-      demoPercent: services.demo ? await findDemoPercent(ctx) : undefined,
+      ...(services.demo && { isDemo: true as const, demoPercent: await findDemoPercent(ctx) }),
     }
   }),
   handle(contract.getLogo, async (ctx, { answer }) => answer.bytes(await getLogo(ctx), 'image/png')),

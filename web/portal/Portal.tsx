@@ -1,0 +1,94 @@
+import { lazy, type ReactElement, Suspense, useEffect } from 'react'
+import { Logo, useBranding } from '../shared/branding.tsx'
+import { setLanguage, useLanguage, useT } from '../shared/i18n.ts'
+import { SiteFooter, SiteNotice } from '../shared/siteInfo.tsx'
+import { entries, type Entry, type EntryKey, sections } from './entries.ts'
+import { Picture } from './Picture.tsx'
+import './portal.css'
+
+const DemoLink = lazy(async () => ({ default: (await import('../shared/demo/DemoLink.tsx')).DemoLink }))
+const TourCards = lazy(async () => ({ default: (await import('../shared/demo/TourCards.tsx')).TourCards }))
+
+export function Portal(): ReactElement {
+  const t = useT()
+  const language = useLanguage()
+  const { isDemo } = useBranding()
+  const title = `${t('portal.title')} · ${t('shared.name')}`
+  useEffect(() => {
+    document.title = title
+  }, [title])
+  return (
+    <>
+      <header className="portal-head">
+        <nav aria-label={t('portal.title')}>
+          <Logo size={32} />
+          <b>{t('shared.name')}</b>
+          <a href="/help/">{t('portal.help')}</a>
+          <button type="button" lang={language === 'zh' ? 'en' : 'zh-CN'} onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}>
+            {language === 'zh' ? 'English' : '中文'}
+          </button>
+          <a href="/console">{t('portal.signIn')}</a>
+        </nav>
+        <h1>{t('portal.heading')}</h1>
+        <p>{t(isDemo ? 'portal.demoLead' : 'portal.lead')}</p>
+      </header>
+      <main className="portal-main">
+        <Section name="apps" />
+        <SiteNotice />
+        <Section name="modules" />
+        <Section name="centres" />
+        <Section name="residents" />
+        <Section name="networks" />
+        {isDemo && (
+          <section aria-labelledby="tours">
+            <h2 id="tours">{t('portal.tours')}</h2>
+            <Suspense>
+              <TourCards />
+            </Suspense>
+          </section>
+        )}
+      </main>
+      <SiteFooter />
+    </>
+  )
+}
+
+function Section({ name }: { name: keyof typeof sections }): ReactElement {
+  const t = useT()
+  return (
+    <section aria-labelledby={name} data-section={name}>
+      <h2 id={name} className={name === 'apps' ? 'unseen' : undefined}>
+        {t(`portal.sections.${name}`)}
+      </h2>
+      <ul>
+        {sections[name].map((key) => (
+          <li key={key}>
+            <EntryCard name={key} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function EntryCard({ name }: { name: EntryKey }): ReactElement {
+  const t = useT()
+  const { isDemo } = useBranding()
+  const { href, demo }: Entry = entries[name]
+  const content = (
+    <>
+      <Picture name={name} />
+      <span>
+        <b>{t(`portal.entries.${name}.name`)}</b>
+        <small>{t(`portal.entries.${name}.about`)}</small>
+      </span>
+    </>
+  )
+  const link = <a href={href}>{content}</a>
+  if (!isDemo || demo === undefined) return link
+  return (
+    <Suspense fallback={link}>
+      <DemoLink target={demo}>{content}</DemoLink>
+    </Suspense>
+  )
+}

@@ -1,0 +1,42 @@
+/** What the front page leads to. The texts are `portal.entries.<key>`, and the pictures are in Picture.tsx. */
+import { type DemoTarget, intranetTargets } from '../shared/demo/targets.ts'
+
+export interface Entry {
+  href: string
+  /** Where the demo opens instead, and as whom. */
+  demo?: DemoTarget
+}
+
+const [secretary, county, province] = ['19900000001', '19900000032', '19900000033']
+const [clerk, dutyOfficer, dispatcher] = ['19900000052', '19900000063', '19900000072']
+
+const openedBy = (phone: string, href: string): Entry => ({ href, demo: { phone, path: href } })
+
+export const entries = {
+  phone: openedBy(secretary, '/'),
+  console: openedBy(county, '/console'),
+  screen: openedBy(province, '/screen'),
+  party: openedBy(county, '/console/party-overview'),
+  cadres: { href: '/console/cadres', demo: intranetTargets.cadres },
+  servants: { href: '/console/civil-service', demo: intranetTargets.servants },
+  talent: openedBy(county, '/console/talent-overview'),
+  data: openedBy(province, '/console/data'),
+  command: openedBy(dutyOfficer, '/console/command'),
+  media: openedBy(province, '/console/media'),
+  training: openedBy(county, '/console/training'),
+  exhibition: { href: '/exhibition' },
+  governance: openedBy(dispatcher, '/console/reports'),
+  services: openedBy(clerk, '/console/counter'),
+  extranet: openedBy(province, '/console'),
+  intranet: { href: '/console/cadres', demo: { ...intranetTargets.cadres, path: '/console' } },
+} satisfies Record<string, Entry>
+
+export type EntryKey = keyof typeof entries
+
+export const sections = {
+  apps: ['phone', 'console', 'screen'],
+  modules: ['party', 'cadres', 'servants', 'talent'],
+  centres: ['data', 'command', 'media', 'training', 'exhibition'],
+  residents: ['governance', 'services'],
+  networks: ['extranet', 'intranet'],
+} as const satisfies Record<string, readonly EntryKey[]>
