@@ -179,6 +179,12 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
     )
     log('\n演示账号（更多账号见登录页）/ demo users (the sign-in page has more):')
     for (const { phone, name, post } of people) log(`  ${phone}  ${name}  ${post}`)
+    const { findOldDemoDay } = await import('#modules/portal/identity')
+    const createdOn = await transact(app.jobsPool, findOldDemoDay, { reads: true })
+    if (createdOn !== undefined)
+      log(
+        `\n! 演示数据生成于 ${createdOn}，运行 npm run reset 后重新启动可更新 / the demo is from ${createdOn}; npm run reset and a new start renew it`,
+      )
   }
   const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })
   if (hasTop === undefined) log('\n尚未初始化：请打开 npm run setup 给出的链接 / not set up yet: open the link that npm run setup prints')

@@ -13,7 +13,7 @@ import { type FooterSource, serveHelp } from './helpPages.ts'
 export const webApps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition', 'portal'] as const
 
 /** API and asset paths. An unknown one returns 404 instead of a page. */
-export const nonPagePaths = /^\/(api|assets|health|help|ready|metrics|open311|open-data|feeds)(\/|$)/
+export const nonPagePaths = /^\/(api|assets|demo|health|help|ready|metrics|open311|open-data|feeds)(\/|$)/
 
 const contentSecurityPolicy = (nonce: string) =>
   [

@@ -81,6 +81,8 @@ export const Branding = z.object({
   demoPercent: z.int().optional(),
   /** Absent outside the demo. */
   isDemo: z.literal(true).optional(),
+  /** The day on which the demo was written, if that is more than a month ago. */
+  oldDemoCreatedOn: Day.optional(),
   /** The footer and the notice. Absent before the set-up. */
   site: PublicSite.optional(),
 })

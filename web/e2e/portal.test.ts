@@ -1,5 +1,6 @@
 /** The front page for wide screens. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { setClock } from '#platform'
 import texts from '../portal/i18n/portal.zh.json' with { type: 'json' }
 import { callApi } from './phone.ts'
 import { checkPage, createTestSite, type TestSite, waitForLoaded } from './testSite.ts'
@@ -53,4 +54,15 @@ test('the demo follows an English browser until the visitor chooses Chinese', as
   await page.getByRole('heading', { name: '演示导览' }).waitFor()
   expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN')
   await device.close()
+})
+
+test('a demo says that it is old after a month, and how to renew it', async () => {
+  const page = await site.open('/portal', { size: 'console' })
+  await page.getByRole('button', { name: '居民随手拍' }).waitFor()
+  const notice = page.getByText(/演示数据生成于.*npm run reset/)
+  expect(await notice.count()).toBe(0)
+  setClock(new Date(Date.now() + 33 * 86_400_000))
+  await page.reload()
+  await notice.waitFor()
+  await checkPage(page, 'portal-old')
 })

@@ -7,6 +7,7 @@ import { Picture } from './Picture.tsx'
 import './portal.css'
 
 const DemoLink = lazy(async () => ({ default: (await import('../shared/demo/DemoLink.tsx')).DemoLink }))
+const OldDemoNotice = lazy(async () => ({ default: (await import('../shared/demo/OldDemoNotice.tsx')).OldDemoNotice }))
 const TourCards = lazy(async () => ({ default: (await import('../shared/demo/TourCards.tsx')).TourCards }))
 
 export function Portal(): ReactElement {
@@ -35,6 +36,7 @@ export function Portal(): ReactElement {
       <main className="portal-main">
         <Section name="apps" />
         <SiteNotice />
+        <Suspense>{isDemo && <OldDemoNotice />}</Suspense>
         <Section name="modules" />
         <Section name="centres" />
         <Section name="residents" />

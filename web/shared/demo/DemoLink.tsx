@@ -1,6 +1,5 @@
 /** Opens a page as a demo user with one click. For an intranet page it first has the server start that demo. */
 import { type ReactElement, type ReactNode, useState } from 'react'
-import { countPendingCommands } from '../client.ts'
 import { saveLocal } from '../device.ts'
 import { useT } from '../i18n.ts'
 import { useAsyncAction } from '../query.ts'
@@ -16,7 +15,7 @@ interface IntranetStatus {
   port: number
 }
 
-type Refusal = 'unsent' | 'intranetFailed' | 'intranetUnavailable'
+type Refusal = 'intranetFailed' | 'intranetUnavailable'
 
 async function openOnIntranet({ phone, path }: DemoTarget): Promise<Refusal | undefined> {
   const response = await fetch('/demo/intranet', { method: 'POST', headers: { 'x-requested-with': 'fetch' } }).catch(() => undefined)
@@ -35,7 +34,6 @@ async function openOnIntranet({ phone, path }: DemoTarget): Promise<Refusal | un
 
 async function open(target: DemoTarget): Promise<Refusal | undefined> {
   if (target.isIntranet) return openOnIntranet(target)
-  if (countPendingCommands() > 0) return 'unsent'
   await signInAsDemoUser(target.phone)
   saveLocal('tour', null)
   location.assign(target.path)

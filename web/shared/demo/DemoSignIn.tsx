@@ -1,6 +1,7 @@
 /** The demo's part of the sign-in page: four guided tours with their first user, and all other users folded away. */
 import { type ReactElement, useEffect, useEffectEvent } from 'react'
 import { useT } from '../i18n.ts'
+import { OldDemoNotice } from './OldDemoNotice.tsx'
 import { TourCards } from './TourCards.tsx'
 import { type DemoPerson, listFirstSteps } from './tours.ts'
 import './translations.ts'
@@ -29,6 +30,7 @@ export function DemoSignIn({ people, app, busy, onChoose }: DemoSignInProps): Re
     <section className="sign-in-demo" aria-label={t('shared.signIn.demo')}>
       <h2>{t('shared.signIn.demo')}</h2>
       <p>{t('shared.signIn.demoNote')}</p>
+      <OldDemoNotice />
       <TourCards />
       <details open={listFirstSteps(people).length === 0}>
         <summary>{t('demo.allPeople', { total: people.length })}</summary>

@@ -2,7 +2,7 @@ import { readDivisions, shortName } from '#modules/directory/areas'
 import * as contract from '#contract/administration/setup'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { getPublicSite } from '#modules/administration/site'
-import { findDemoPercent } from '#modules/portal/identity'
+import { findDemoPercent, findOldDemoDay } from '#modules/portal/identity'
 import { done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { getBranding, getLogo, manifestOf, resizeLogo, saveBranding } from './branding.ts'
 import { finishSetup, getChecklist } from './checklist.ts'
@@ -26,7 +26,7 @@ export const routes = (services: Services): RouteHandler[] => [
     return {
       ...branding,
       site: branding.needsSetup ? undefined : site,
-      ...(services.demo && { isDemo: true as const, demoPercent: await findDemoPercent(ctx) }),
+      ...(services.demo && { isDemo: true as const, demoPercent: await findDemoPercent(ctx), oldDemoCreatedOn: await findOldDemoDay(ctx) }),
     }
   }),
   handle(contract.getLogo, async (ctx, { answer }) => answer.bytes(await getLogo(ctx), 'image/png')),
