@@ -69,3 +69,6 @@ export const inPeriod = ({ zh, en }: Words): Words => ({
   zh: zh.replaceAll('本月', '期内'),
   en: en.replaceAll(/([Tt])his month’s/g, '$1he period’s').replaceAll('this month', 'in the period'),
 })
+
+/** Takes the month out of a measure's name, such as 本月受理, for a page that names its period elsewhere. */
+export const withoutMonth = ({ zh, en }: Words): Words => ({ zh: zh.replace('本月', ''), en: en.replace(' this month', '') })

@@ -13,6 +13,7 @@ import {
   saveScreenshot,
   type TestSite,
   waitForLoaded,
+  showAllTasks,
 } from './testSite.ts'
 
 let site: TestSite
@@ -133,8 +134,8 @@ test('a subject’s dashboard drills from the province to a village', async () =
 
 test('a secretary fixes a quality finding from the task, and the finding closes', async () => {
   const page = await openConsole('李阿普', '/')
-  const task = page
-    .locator('li, tr')
+  const task = (await showAllTasks(page))
+    .locator('li')
     .filter({ hasText: /核实整改 \d+ 条数据问题/ })
     .last()
   await task.getByRole('link').first().click()

@@ -1,6 +1,6 @@
 /** County administration: local rule overrides and agency contact details. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, showAllTasks, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -26,7 +26,7 @@ test("a county's override to two theme days a month is listed with its document 
   await record.getByText(/已提交，待复核人/).waitFor()
 
   const second = await site.openAs('王海燕', '/console', { size: 'console' })
-  await second.getByRole('region', { name: '待办事项' }).locator('a[href="/console/me/agreements"]').first().click()
+  await (await showAllTasks(second)).locator('a[href="/console/me/agreements"]').first().click()
   await second.getByText(/至少2（原为1）/).waitFor()
   await saveScreenshot(second, 'console-rules-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()

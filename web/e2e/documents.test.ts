@@ -4,7 +4,7 @@ import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
-import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, showAllTasks, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 
@@ -103,7 +103,7 @@ test('an Excel amendment of an item is rejected if unlawful, and otherwise appro
   await page.getByRole('button', { name: /^确认导入/ }).click()
   await page.getByText(/已提交 1 项/).waitFor()
   const other = await site.openAs('和春梅', '/console', { size: 'console' })
-  const task = other.getByRole('region', { name: '待办事项' }).getByRole('listitem').filter({ hasText: '调整事项目录' })
+  const task = (await showAllTasks(other)).getByRole('listitem').filter({ hasText: '调整事项目录' })
   await task.getByRole('link', { name: '去办理' }).first().click()
   await other.getByRole('button', { name: '同意并办理' }).click()
   await other.getByText('暂无待复核事项').waitFor()

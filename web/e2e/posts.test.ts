@@ -8,7 +8,7 @@ import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, showAllTasks, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -37,9 +37,8 @@ async function reauthenticate(page: Page): Promise<void> {
 
 test('a wide-scope post is granted by two people and ended by one after a preview', { timeout: 600_000 }, async () => {
   const page = await site.openAs('孙静', '/console', { size: 'console' })
-  await page.getByRole('region', { name: '待办事项' }).waitFor()
   await waitForLoaded(page)
-  expect(await page.getByRole('region', { name: '待办事项' }).locator('a[href="/console/me/agreements"]').count()).toBe(0)
+  expect(await (await showAllTasks(page)).locator('a[href="/console/me/agreements"]').count()).toBe(0)
   await goToConsolePage(page, '岗位管理')
   await rows(page).first().waitFor()
   await page.getByRole('combobox', { name: '党组织' }).fill('金水河镇党委')
@@ -65,7 +64,7 @@ test('a wide-scope post is granted by two people and ended by one after a previe
 
   // The second approver sees the pending request on the home page.
   const second = await site.openAs('杨志强', '/console', { size: 'console' })
-  await second.getByRole('region', { name: '待办事项' }).locator('a[href="/console/me/agreements"]').click()
+  await (await showAllTasks(second)).locator('a[href="/console/me/agreements"]').click()
   await second.getByText(/拟由普秀英（197\*{4}0001[^）]*）担任/).waitFor()
   await saveScreenshot(second, 'console-posts-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()

@@ -450,7 +450,7 @@ describe('display sizes and language', () => {
   test('the screen can be switched to English', async () => {
     const page = await openScreen('light')
     await page.getByRole('button', { name: 'English' }).click()
-    await page.getByText('Task completion').first().waitFor()
+    await page.getByText('Task progress').first().waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-english-light')
   })

@@ -58,7 +58,7 @@ export async function chooseDemoUser(page: Page, name: string): Promise<void> {
 /** Opens the workbench's groups of tasks beyond the five most urgent. @returns its to-do list */
 export async function showAllTasks(page: Page): Promise<Locator> {
   const tasks = page.getByRole('region', { name: '待办事项' })
-  await tasks.getByRole('listitem').first().waitFor()
+  await tasks.waitFor()
   await waitForLoaded(page)
   const closed = tasks.locator('[aria-expanded=false]')
   while ((await closed.count()) > 0) await closed.first().click()

@@ -3,6 +3,8 @@ import { Window } from 'happy-dom'
 
 if (!('document' in globalThis)) {
   const window = new Window({ url: 'http://localhost/' })
+  // The demo follows the browser's language.
+  Object.defineProperty(window.navigator, 'language', { value: 'zh-CN' })
   const classes = Object.getOwnPropertyNames(window).filter(
     (name) => /^(Node|ShadowRoot|(HTML\w*|SVG)?Element|\w+Observer)$/.test(name) && !(name in globalThis),
   )

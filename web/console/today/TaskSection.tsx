@@ -2,6 +2,7 @@ import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { listProcedures } from '#contract/core/procedures'
 import { listNotifications } from '#contract/portal/notifications'
+import { listMyTasks } from '#contract/portal/tasks'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -22,6 +23,8 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
   // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
   const tasks = usePendingTasks().filter(({ votes }) => !votes)
   const procedures = useOperation(listProcedures, {}, { staleTime: 60_000 })
+  // Rows would move under the pointer if the notifications were shown before the tasks have arrived.
+  const isLoading = useOperation(listMyTasks, {}).isLoading || procedures.isLoading
   const [opened, setOpened] = useState<readonly string[]>([])
   if (quiet && request.data !== undefined && tasks.length === 0) return null
   const { first, groups } = splitTasks(tasks, (task) =>
@@ -36,7 +39,7 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
         {tasks.length > 0 && <span className="quiet">{t('overview.tasks.total', { value: tasks.length })}</span>}
         {late > 0 && <span className="late">{t('overview.tasks.late', { value: late })}</span>}
       </header>
-      <QueryBoundary request={procedures.isLoading ? { ...request, data: undefined } : request}>
+      <QueryBoundary request={isLoading ? { ...request, data: undefined } : request}>
         {() =>
           tasks.length === 0 ? (
             <p className="quiet">{t('console.today.noTurns')}</p>

@@ -14,7 +14,7 @@ export async function remindBranches(county: County): Promise<number> {
   await page.getByRole('link', { name: '督办提醒' }).click()
   await page.getByRole('button', { name: /^选择全部/ }).click()
   const rows = page.locator('.rows tr[data-id]')
-  await page.getByRole('button', { name: `未完成 ${await rows.count()} 项` }).waitFor()
+  await page.getByText(`已选 ${await rows.count()} 条`).waitFor()
   await page.getByRole('button', { name: '发送提醒' }).click()
   await page.getByText(/已提醒 3 个党组织.*跳过 0 项/).waitFor()
   const clicks = await page.evaluate(() => Number(sessionStorage['clicks']))
