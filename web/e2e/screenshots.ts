@@ -16,7 +16,8 @@ const pictures: Record<string, Shot[]> = {
     ['盘文亮', '/study'],
     ['张绍明', '/'],
   ],
-  'images/console.png': [['王海燕', '/console/governance-overview']],
+  'images/portal.png': [['王海燕', '/portal']],
+  'images/console.png': [['杨志强', '/console/party-overview']],
   'images/screen.png': [['王海燕', '/screen']],
   'manual/images/member.png': [
     ['盘文亮', '/'],
@@ -49,7 +50,7 @@ const gapPixels = 12
 
 function viewportOf(path: string): { width: number; height: number } {
   if (path.startsWith('/screen')) return { width: 1920, height: 1080 }
-  return path.startsWith('/console') ? { width: 1440, height: 900 } : { width: 360, height: 780 }
+  return /^\/(console|portal)/.test(path) ? { width: 1440, height: 900 } : { width: 360, height: 780 }
 }
 
 /** Returns a function that waits until the page has been idle for a second. Playwright's `networkidle` never comes with an event stream. */
