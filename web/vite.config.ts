@@ -189,6 +189,13 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
   },
 }
 
+/** Bundles the demo's part of the sign-in page, which the front page shares. As six small files it would cost a phone more. */
+const demoSignIn: Rolldown.CodeSplittingGroup = {
+  name: 'demoSignIn',
+  includeDependenciesRecursively: false,
+  test: /[\\/]shared[\\/]demo[\\/](DemoSignIn|OldDemoNotice|TourCards|signIn|tours|translations|i18n[\\/]demo)\./,
+}
+
 /** Entries with fixed file names, because a browser fetches its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
 
@@ -230,7 +237,7 @@ export default defineConfig({
         hashCharacters: 'hex',
         // Bundle the small contract files together, which saves a phone 17 requests. Parts that 首页 does not need load with their own
         // pages.
-        codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }, consoleStart] },
+        codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }, consoleStart, demoSignIn] },
       },
       // The rules, calendar, pass, search and coordinate modules have no side effects, so each page includes only what it uses.
       treeshake: {

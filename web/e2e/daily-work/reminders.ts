@@ -28,7 +28,7 @@ export async function remindBranches(county: County): Promise<number> {
   await town.getByRole('checkbox', { name: '全选本页' }).check()
   await town.getByRole('button', { name: '发送提醒' }).click()
   await town.getByText('已提醒 0 个党组织').waitFor()
-  await town.getByRole('row', { name: /沙河村党支部 主题党日.*此前已提醒.*周敏/ }).waitFor()
+  await town.getByRole('row', { name: /沙河村党支部 主题党日 2026年8月.*此前已提醒.*周敏/ }).waitFor()
   await checkPage(town, 'remind-result')
   return clicks
 }
@@ -36,7 +36,9 @@ export async function remindBranches(county: County): Promise<number> {
 /** After `remindBranches`, 李建国 has one notification and one task for August's 主题党日, whose button starts it. */
 export async function seeOneReminder(county: County): Promise<void> {
   const { items } = await (await county.as('李建国')).call(listNotifications)
-  expect(items.filter(({ kind, title }) => kind === 'duties.reminder' && title.zh.includes('主题党日'))).toHaveLength(1)
+  const reminders = items.filter(({ kind, title }) => kind === 'duties.reminder' && title.zh.includes('主题党日'))
+  // July's is overdue, and August's is still open.
+  expect(reminders.map(({ body }) => /\d+月/.exec(body.zh)?.[0]).toSorted()).toEqual(['7月', '8月'])
   const phone = await county.open('李建国', '/')
   await phone.getByText('蓝田县委（周敏）提醒办理').first().waitFor()
   await checkPage(phone, 'remind-phone-home')
