@@ -38,7 +38,7 @@ export async function seeOneReminder(county: County): Promise<void> {
   const { items } = await (await county.as('李建国')).call(listNotifications)
   const reminders = items.filter(({ kind, title }) => kind === 'duties.reminder' && title.zh.includes('主题党日'))
   // July's is overdue, and August's is still open.
-  expect(reminders.map(({ body }) => /\d+月/.exec(body.zh)?.[0]).toSorted()).toEqual(['7月', '8月'])
+  expect(reminders.map(({ body }) => /\d+月/.exec(body.zh)?.[0] ?? '').toSorted()).toEqual(['7月', '8月'])
   const phone = await county.open('李建国', '/')
   await phone.getByText('蓝田县委（周敏）提醒办理').first().waitFor()
   await checkPage(phone, 'remind-phone-home')
