@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataDirOf } from '#platform'
 import { productionMarker } from './install.ts'
-import { intranetDemoFolder } from '../intranetDemo.ts'
+import { intranetDemoFolder } from '../secondDemo.ts'
 import { removeDatabase } from '../postgres.ts'
 import { foldersOfZones } from '../zones.ts'
 

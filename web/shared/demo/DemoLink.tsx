@@ -9,7 +9,7 @@ import './guideTranslations.ts'
 
 const pollMilliseconds = 1000
 
-/** As server/intranetDemo.ts answers. */
+/** As server/secondDemo.ts answers. */
 interface IntranetStatus {
   state: 'STARTING' | 'READY' | 'FAILED'
   port: number

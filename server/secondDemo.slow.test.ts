@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Fastify from 'fastify'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { intranetDemoFolder, serveIntranetDemo } from './intranetDemo.ts'
+import { intranetDemoFolder, serveIntranetDemo } from './secondDemo.ts'
 import { removeDatabase } from './postgres.ts'
 
 test('a failed start is reported, the next request starts the demo once, and it stops with the server', { timeout: 400_000 }, async () => {
