@@ -16,7 +16,7 @@ export const reporting = defineFeature({
     },
     reportForms: {
       title: { zh: '智能报表', en: 'Self-filling reports' },
-      keywords: 'zhinengbaobiao znbb 月度简报 数据简报 模板 填报 汇总',
+      keywords: 'zhinengbaobiao znbb 月度简报 模板 填报 汇总',
       area: areas.data,
       order: 10,
       audiences: [...committees, 'government', 'bureau'],
