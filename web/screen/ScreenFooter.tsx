@@ -1,4 +1,5 @@
 import { type ReactNode, useId } from 'react'
+import { placeName } from '../shared/directory/areas/placeName.ts'
 import { setLanguage, useLanguage, useLocalize, useT } from '../shared/i18n.ts'
 import { chooseTheme, useTheme } from '../shared/appearance.ts'
 import { useSession } from '../shared/session.tsx'
@@ -59,7 +60,7 @@ function PostChoice() {
   const label = useId()
   const session = useSession()
   const { me, post } = session
-  const nameOf = (one: NonNullable<typeof post>) => `${one.organisationName} · ${localize(one.roleName)}`
+  const nameOf = (one: NonNullable<typeof post>) => `${placeName(one.organisationName)} · ${localize(one.roleName)}`
   if (post === null || me.posts.length === 1) return <span>{post === null ? me.name : `${me.name} · ${nameOf(post)}`}</span>
   return (
     <span className="switches-post">

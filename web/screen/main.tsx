@@ -13,10 +13,14 @@ void startWebApp({
   // Command centres use the dark theme by default.
   unchosen: 'dark',
   zh: { shared: zhShared, screen: zhScreen },
-  english: async () => ({
-    shared: (await import('../shared/i18n/en/shared.json')).default,
-    screen: (await import('../shared/i18n/en/screen.json')).default,
-  }),
+  async english() {
+    const [shared, own] = await Promise.all([
+      import('../shared/i18n/en/shared.json'),
+      import('../shared/i18n/en/screen.json'),
+      import('../shared/directory/areas/englishPlaceNames.ts'),
+    ])
+    return { shared: shared.default, screen: own.default }
+  },
   page: <Screen />,
 })
 

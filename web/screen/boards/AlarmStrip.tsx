@@ -3,6 +3,7 @@ import { type ReactElement, useEffect, useRef } from 'react'
 import { type Alarm, incidentLevels } from '#contract/command/alarms'
 import type { BoardAlarms } from '#contract/command/boards'
 import { dayOf, formatMonthDay, formatTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import type { BoardControls } from './boardControls.ts'
 
@@ -17,7 +18,7 @@ export function AlarmFacts({ alarm: { areaName, status, since, isOverdue, isDril
     <span className="alarm-facts">
       {isDrill && <em>{t('boards.drill')}</em>}
       {isOverdue && <em data-late>{t('boards.overdue')}</em>}
-      <span>{areaName}</span>
+      <span>{placeName(areaName)}</span>
       <span>{t(status)}</span>
       <span>{day === dayOf(new Date(now)) ? formatTime(since, language) : formatMonthDay(day, language)}</span>
     </span>

@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactElement, useId, useState } from 'react'
 import type { Board, BoardFigure } from '#contract/command/boards'
 import { figureLabels, formatFigure, headingOf, remainderOf, unitOf } from '#contract/data/figures'
 import { formatTime, formatTimestamp } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import { formatBoardFigure } from './formatBoardFigure.ts'
@@ -59,7 +60,7 @@ function FigureDialog({ board, figure, onClose }: { board: Board; figure: BoardF
   const remainder = remainderOf(figure, byRegion, metric)
   const facts = [
     [t('boards.definition'), t(metric.definition)],
-    [t('boards.scope'), board.placeName],
+    [t('boards.scope'), placeName(board.placeName)],
     [t('boards.period'), t(period)],
     [t('boards.updatedAt'), asOf === null ? t('boards.pending') : formatTimestamp(asOf)],
     ...(href === null ? [[t('boards.details'), t(recordsNote ?? 'boards.noRecords')]] : []),

@@ -3,6 +3,7 @@ import { type ReactElement, useEffect, useRef } from 'react'
 import type { Board, BoardAlarms } from '#contract/command/boards'
 import { dashboardPeriods, relativePeriods } from '#contract/data/periods'
 import { formatDateTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { Clock, formatTimeOfDay, useCurrentTime } from '../overview/Clock.tsx'
 import { ScreenLink, useRestoreFocus } from '../steer/ScreenLink.tsx'
@@ -25,7 +26,7 @@ interface BoardHeaderProps {
 }
 
 export function BoardHeader({
-  board: { key, title, period, boards, placeName, trail },
+  board: { key, title, period, boards, placeName: place, trail },
   emergency,
   connection,
   controls,
@@ -36,12 +37,12 @@ export function BoardHeader({
   const name = t(title)
   useRestoreFocus(heading, controls !== undefined)
   useEffect(() => {
-    document.title = `${placeName} · ${name}`
-  }, [placeName, name])
+    document.title = `${placeName(place)} · ${name}`
+  }, [place, name])
   return (
     <header className="board-head">
       <h1 ref={heading} tabIndex={-1}>
-        <span>{placeName}</span> {name}
+        <span>{placeName(place, 'short')}</span> {name}
       </h1>
       <nav aria-label={t('screen.boards.title')}>
         {boards.map((each, n) => {
@@ -65,16 +66,16 @@ export function BoardHeader({
           {trail.map((area, n) => (
             <li key={area.code}>
               {controls && n < trail.length - 1 ? (
-                <ScreenLink to={controls.pathTo({ area: area.code })}>{area.name}</ScreenLink>
+                <ScreenLink to={controls.pathTo({ area: area.code })}>{placeName(area.name, 'short')}</ScreenLink>
               ) : (
-                area.name
+                placeName(area.name, 'short')
               )}
             </li>
           ))}
         </ol>
         {emergency && (
           <p className="emergency-banner" role="alert">
-            {t('boards.emergency', { area: emergency.areaName, until: formatDateTime(emergency.expiresAt, language) })}
+            {t('boards.emergency', { area: placeName(emergency.areaName), until: formatDateTime(emergency.expiresAt, language) })}
           </p>
         )}
         {controls && period && (

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import type { BoardForces } from '#contract/command/boards'
 import { assignmentStates, incidentCategories } from '#contract/command/incidents'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import '../../shared/command/incidents/translations.ts'
@@ -20,7 +21,8 @@ export function ForcePanels({ forces: { onDuty, dispatched } }: { forces: BoardF
         <ScrollRegion className="force-list on-duty" label={t('incidents.board.onDuty')}>
           {onDuty.map(({ areaName, hasShift, officer }, n) => (
             <p key={n}>
-              <span>{areaName}</span> {hasShift ? <b>{officer ?? t('incidents.board.hasShift')}</b> : t('incidents.board.noShift')}
+              <span>{placeName(areaName, 'short')}</span>{' '}
+              {hasShift ? <b>{officer ?? t('incidents.board.hasShift')}</b> : t('incidents.board.noShift')}
             </p>
           ))}
         </ScrollRegion>
@@ -33,9 +35,9 @@ export function ForcePanels({ forces: { onDuty, dispatched } }: { forces: BoardF
           {dispatched.length === 0 && <p>{t('incidents.board.noneDispatched')}</p>}
           {dispatched.map(({ unitName, areaName, category, state }, n) => (
             <p key={n}>
-              <span>{unitName}</span>
+              <span>{placeName(unitName, 'short')}</span>
               <span>
-                {areaName} {t(incidentCategories.words[category])}
+                {placeName(areaName, 'short')} {t(incidentCategories.words[category])}
               </span>
               <b>{t(assignmentStates.words[state])}</b>
             </p>

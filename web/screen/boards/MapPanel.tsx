@@ -4,6 +4,7 @@ import { type Alarm, incidentLevels } from '#contract/command/alarms'
 import type { Board } from '#contract/command/boards'
 import { figureLabels, formatValue, remainderOf, unitOf } from '#contract/data/figures'
 import { AreaMap } from '../../shared/command/layers/AreaMap.tsx'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { AlarmFacts } from './AlarmStrip.tsx'
@@ -44,7 +45,7 @@ export function MapPanel({ board, alarms, focus, controls }: MapPanelProps): Rea
   )
   const remainder = figure ? remainderOf(figure, figure.byRegion, figure.metric) : 0
   const tiles = regions.filter((region) => region.areaCode === null)
-  const title = figure && regions.length > 0 ? t('boards.distribution', { name: t(figure.metric.label) }) : board.placeName
+  const title = figure && regions.length > 0 ? t('boards.distribution', { name: t(figure.metric.label) }) : placeName(board.placeName)
   const actOn = (id: string | null, label: string) =>
     controls &&
     id !== null && (
@@ -63,10 +64,10 @@ export function MapPanel({ board, alarms, focus, controls }: MapPanelProps): Rea
       {areaCode !== undefined && (
         <div className="map-frame">
           <AreaMap<Alarm & { name: string }>
-            label={board.placeName}
+            label={placeName(board.placeName)}
             areaCode={areaCode}
             regions={areas}
-            markers={markers.map((alarm) => ({ ...alarm, name: `${alarm.areaName} ${t(alarm.title)}` }))}
+            markers={markers.map((alarm) => ({ ...alarm, name: `${placeName(alarm.areaName)} ${t(alarm.title)}` }))}
             onRegion={controls?.openArea}
             onMarker={controls && (({ kind, id }) => controls.act({ kind, id }))}
           />
@@ -76,7 +77,7 @@ export function MapPanel({ board, alarms, focus, controls }: MapPanelProps): Rea
         <ul className="unit-tiles">
           {tiles.slice(0, maxTiles).map(({ organisationId: id, name, text }) => (
             <li key={id}>
-              {controls ? <ScreenLink to={`/o/${id}`}>{name}</ScreenLink> : name}
+              {controls ? <ScreenLink to={`/o/${id}`}>{placeName(name)}</ScreenLink> : placeName(name)}
               <b>{text}</b>
               {actOn(id, t('boards.act'))}
             </li>

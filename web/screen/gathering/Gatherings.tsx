@@ -1,6 +1,7 @@
 import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import type { QueryIn } from '#contract/operation'
 import { dayOf } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
@@ -49,7 +50,7 @@ export function Gatherings({ organisationId, query, title, showBranch = false }:
                     {row.title}
                   </ScreenLink>
                   <small>
-                    {showBranch ? row.organisationName : row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}
+                    {showBranch ? placeName(row.organisationName) : row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}
                   </small>
                 </th>
                 <td>

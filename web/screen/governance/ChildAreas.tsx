@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react'
 import { figureLabels } from '#contract/data/figures'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
 import { Empty } from '../../shared/states.tsx'
@@ -42,7 +43,7 @@ export function ChildAreas({ governance, line }: { governance: Governance; line:
           ? t('screen.governance.small')
           : area === null || line === reportsLine || line === incidentsLine
             ? t('screen.opening.order')
-            : t('screen.governance.both', { name: area.name })}
+            : t('screen.governance.both', { name: placeName(area.name) })}
       </p>
     </div>
   )
@@ -81,7 +82,7 @@ function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePos
       data-area={child.area?.code}
     >
       <span className="tile-name">
-        {place === undefined ? (child.area?.name ?? child.shortName) : t(dynamicKey(`screen.place.${place.code}`))}
+        {place === undefined ? placeName(child.area?.name ?? child.shortName, 'short') : t(dynamicKey(`screen.place.${place.code}`))}
       </span>
       <span className="tile-figure">
         <b style={size}>{formatFigure(open)}</b>
@@ -128,7 +129,7 @@ export function ChildAreaTable({ below, figures, rest = 0 }: ChildAreaTableProps
             <tr key={child.organisationId}>
               <th scope="row">
                 <ScreenLink to={`/o/${child.organisationId}`} way={child.organisationId}>
-                  {child.area?.name ?? child.shortName}
+                  {placeName(child.area?.name ?? child.shortName)}
                 </ScreenLink>
               </th>
               {figures.map((figure) => (

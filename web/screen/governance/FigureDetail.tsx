@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { isAgency } from '#contract/roles'
 import { formatDateTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import type { Post } from '../../shared/session.tsx'
 import {
@@ -83,8 +84,8 @@ function FigureDefinition({ governance, figure, post }: Omit<FigureDetailProps, 
     : figure.line === incidentsLine
       ? [t('screen.governance.incidentScope')]
       : area === null
-        ? [t('screen.opening.scopeText', { name: shortName })]
-        : [t('screen.governance.trees', { name: area.name, party, offices }), other > 0 ? t('screen.governance.theirs') : '']
+        ? [t('screen.opening.scopeText', { name: placeName(shortName) })]
+        : [t('screen.governance.trees', { name: placeName(area.name), party, offices }), other > 0 ? t('screen.governance.theirs') : '']
   const source = isReportFigure(figure) ? 'fromReports' : figure.line === incidentsLine ? 'fromIncidents' : 'fromCases'
   const facts = [
     ['definition', t(measureOf(figure).means)],

@@ -1,4 +1,5 @@
 import { figureLabels } from '#contract/data/figures'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { formatCount } from '../../shared/portal/overview/figures.ts'
@@ -36,7 +37,7 @@ export function ChildTable({ below, remainder, now, moved }: ChildTableProps) {
             <tr key={organisationId} className={moved.has(organisationId) ? 'moved' : undefined}>
               <th scope="row">
                 <ScreenLink to={`/o/${organisationId}`} way={organisationId}>
-                  {name}
+                  {placeName(name)}
                 </ScreenLink>
                 {ended && <small> {t('screen.tile.ended')}</small>}
               </th>

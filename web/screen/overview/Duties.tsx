@@ -1,5 +1,6 @@
 import { dutyStates, listDuties } from '#contract/party-life/duties'
 import type { QueryIn } from '#contract/operation'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { useRuleName } from '../../shared/party-life/duties/ruleName.ts'
@@ -45,7 +46,7 @@ export function Duties({ organisationId, query }: DutiesProps) {
                 <>
                   {' · '}
                   <ScreenLink to={`/o/${duty.organisationId}`} way={duty.organisationId}>
-                    {duty.organisationName}
+                    {placeName(duty.organisationName)}
                   </ScreenLink>
                 </>
               )}

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react'
 import { figureLabels } from '#contract/data/figures'
 import { measures as defined } from '#contract/portal/measures'
 import { dayOf, formatDate, formatDateTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { MonthlyChart } from './MonthlyChart.tsx'
 import { Gatherings } from '../gathering/Gatherings.tsx'
@@ -69,7 +70,7 @@ function MetricDefinition({ opening, overview }: Omit<MetricPanelProps, 'onClose
     ['arithmetic', arithmetic === null || value === null ? t('screen.opening.counted') : `${arithmetic} = ${value}`],
     [
       'scope',
-      `${t('screen.opening.scopeText', { name: overview.name })} · ${isToday(opening) ? formatDate(at, language) : overview.month}`,
+      `${t('screen.opening.scopeText', { name: placeName(overview.name) })} · ${isToday(opening) ? formatDate(at, language) : overview.month}`,
     ],
     ['source', t(isMonthly(opening) || isToday(opening) ? 'screen.opening.fromRecords' : 'screen.opening.fromRegister')],
     ['freshness', t('screen.opening.freshnessText', { time: formatDateTime(at, language) })],
@@ -118,7 +119,7 @@ function BreakdownTable({ opening, overview }: Omit<MetricPanelProps, 'onClose'>
             <tr key={organisationId}>
               <th scope="row">
                 <ScreenLink to={`/o/${organisationId}`} way={organisationId}>
-                  {name}
+                  {placeName(name)}
                 </ScreenLink>
               </th>
               {showsCalculation && <td className="quiet">{arithmetic ?? ''}</td>}

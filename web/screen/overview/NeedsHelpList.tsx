@@ -1,5 +1,6 @@
 /** Lists the subordinate organisations whose duties are overdue the longest (哪里要帮一把), each with the duty and a suggested action. */
 import { listToHelp } from '#contract/party-life/duties'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { periodNameWithYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -26,7 +27,7 @@ export function NeedsHelpList({ organisationId }: { organisationId: string }) {
         {items.map(({ organisationId: id, organisationName, items: [first] }) => (
           <li key={id}>
             <ScreenLink to={`/o/${id}`} way={id}>
-              <b>{organisationName}</b>
+              <b>{placeName(organisationName)}</b>
               {first && (
                 <span>
                   {first.period !== '-' && periodNameWithYear(first.period, t)} {dutyName(first, t)}

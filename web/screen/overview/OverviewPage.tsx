@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query'
 import { listDuties } from '#contract/party-life/duties'
 import { listGatherings } from '#contract/party-life/meetings'
 import { getOverview } from '#contract/portal/overview'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
@@ -126,7 +127,11 @@ function ChildOrganisations({ overview, figure, onFigure, moved }: ChildOrganisa
   if (children.length === 0) {
     return (
       <div className="branch" key={organisationId}>
-        <Gatherings organisationId={organisationId} query={{ until: monthEnd(month) }} title={t('screen.list.title', { name })} />
+        <Gatherings
+          organisationId={organisationId}
+          query={{ until: monthEnd(month) }}
+          title={t('screen.list.title', { name: placeName(name) })}
+        />
         <Duties organisationId={organisationId} query={{ from: `${month}-01`, until: monthEnd(month) }} />
       </div>
     )

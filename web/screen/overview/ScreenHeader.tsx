@@ -1,4 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useRestoreFocus, ScreenLink } from '../steer/ScreenLink.tsx'
 import { Clock, formatTimeOfDay, useCurrentTime } from './Clock.tsx'
@@ -34,7 +35,7 @@ export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderP
   const path = leaf === undefined ? trail : [...trail, leaf]
   const current = path.at(-1)
   useRestoreFocus(heading, current !== undefined && freshness !== null)
-  useTitle(current?.name)
+  useTitle(current && placeName(current.name))
   return (
     <header className="head">
       <nav aria-label={t('screen.trail')}>
@@ -42,13 +43,13 @@ export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderP
           {path.slice(0, -1).map(({ id, name }, index) => (
             <li key={id}>
               <ScreenLink to={`/o/${id}`} left={path[index + 1]?.id}>
-                {name}
+                {placeName(name, 'short')}
               </ScreenLink>
             </li>
           ))}
           <li>
             <h1 ref={heading} tabIndex={-1}>
-              {current?.name ?? t('screen.title')}
+              {current ? placeName(current.name) : t('screen.title')}
             </h1>
           </li>
         </ol>

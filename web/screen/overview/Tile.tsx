@@ -1,3 +1,4 @@
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { formatCount, formatPercent, shadeOf, shareOf } from '../../shared/portal/overview/figures.ts'
@@ -16,7 +17,7 @@ interface TileProps {
 export function Tile({ child, place, figure, moved }: TileProps) {
   const t = useT()
   const { measures } = child
-  const name = place === undefined ? child.shortName : t(dynamicKey(`screen.place.${place.code}`))
+  const name = place === undefined ? placeName(child.shortName, 'short') : t(dynamicKey(`screen.place.${place.code}`))
   return (
     <ScreenLink
       to={`/o/${child.organisationId}`}
@@ -24,7 +25,7 @@ export function Tile({ child, place, figure, moved }: TileProps) {
       className={`tile shade-${shadeOf(figure, child) ?? 'none'}${moved ? ' moved' : ''}`}
       style={place && { gridRow: place.row, gridColumn: `${place.column} / span 2` }}
       data-area={child.areaCode}
-      title={child.name}
+      title={placeName(child.name)}
     >
       <span className="tile-name">{name}</span>
       {measures.branches > 0 && (

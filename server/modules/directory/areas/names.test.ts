@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { normalizeTypedPinyin, shortName, toPinyin } from './names.ts'
+import { normalizeTypedPinyin, placeLabel, shortName, toPinyin } from './names.ts'
 
 test.each([
   ['金平苗族瑶族傣族自治县', '金平县'],
@@ -35,4 +35,29 @@ test.each([
   ['Müller', 'Müller'],
 ])('the typed text %s is searched as %s', (typed, searched) => {
   expect(normalizeTypedPinyin(typed)).toBe(searched)
+})
+
+test.each([
+  ['红河哈尼族彝族自治州', 'Honghe Prefecture', 'Honghe'],
+  ['金平县', 'Jinping County', 'Jinping'],
+  ['云县', 'Yunxian County', 'Yunxian'],
+  ['绿春县', 'Lüchun County', 'Lüchun'],
+  ['普洱市', "Pu'er City", "Pu'er"],
+  ['望都县', 'Wangdu County', 'Wangdu'],
+  ['洪洞县', 'Hongtong County', 'Hongtong'],
+  ['内蒙古自治区', 'Inner Mongolia Autonomous Region', 'Inner Mongolia'],
+  ['伊犁哈萨克自治州', 'Yili Prefecture', 'Yili'],
+  ['东乡族自治县', 'Dongxiang County', 'Dongxiang'],
+  ['彝人古镇社区', 'Yirenguzhen Community', 'Yirenguzhen'],
+  ['中共琼海市委', 'Qionghai City Committee', 'Qionghai'],
+  ['金平县金水河镇党委', 'Jinshuihe Town Committee, Jinping', 'Jinshuihe'],
+  ['金水河村第二党支部', 'Jinshuihe Village Branch 2', 'Jinshuihe Branch 2'],
+  ['金平县民政局', 'Jinping County Civil Affairs Bureau', 'Jinping Civil Affairs Bureau'],
+])('%s is %s in English, or %s for short', (name, full, short) => {
+  expect(placeLabel(name)).toEqual({ zh: name, en: full })
+  expect(placeLabel(name, 'short').en).toBe(short)
+})
+
+test.each(['退休教师党支部', 'Acme 党委', '党委', ''])('"%s" names no place, so it stays as it was typed', (name) => {
+  expect(placeLabel(name).en).toBe(name)
 })

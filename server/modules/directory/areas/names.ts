@@ -1,11 +1,9 @@
 /** Short names of areas, and pinyin for the names of areas and people. */
-import { loadPinyin } from '#platform'
+import { type PlaceNameForm, translatePlaceName } from '#contract/directory/placeNames'
+import { ethnicGroupPattern } from '#contract/directory/placeTerms'
+import { loadPinyin, type LocalizedText } from '#platform'
 
-const ethnicGroups = [
-  '蒙古|回|藏|苗|彝|壮|布依|满|侗|瑶|白|哈尼|傣|傈僳|佤|拉祜|水|纳西|景颇|阿昌|普米|怒|德昂|独龙|基诺|布朗',
-  '土家|朝鲜|黎|畲|羌|土|仡佬|仫佬|毛南|撒拉|东乡|保安|裕固|哈萨克|柯尔克孜|塔吉克|锡伯|达斡尔|鄂温克|各',
-].join('|')
-const autonomousAreaPattern = new RegExp(`^(.+?)(?:(?:${ethnicGroups})族)+(?:自治)?(州|县|乡)$`)
+const autonomousAreaPattern = new RegExp(`^(.+?)(?:(?:${ethnicGroupPattern})族)+(?:自治)?(州|县|乡)$`)
 
 /** Name endings of subdistrict offices and village committees, longest first, with the everyday ending that replaces each. */
 const committeeEndings: readonly [ending: RegExp, place: string][] = [
@@ -28,6 +26,12 @@ export function shortName(name: string): string {
   }
   return name
 }
+
+/** Returns the name of an area, an office or a party organisation in both languages: 金平县 is Jinping County, or Jinping for short. */
+export const placeLabel = (name: string, form?: PlaceNameForm): LocalizedText => ({
+  zh: name,
+  en: translatePlaceName(name, loadPinyin().pinyin, form),
+})
 
 /** Returns lower-case pinyin without tones or spaces, and the initials: 金平 → jinping, jp. */
 export const toPinyin = (name: string): PinyinForms => convertToPinyin(name, 'off')

@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactElement, useLayoutEffect, useRef } from '
 import { type IncidentLevel, incidentLevels } from '#contract/command/alarms'
 import { baseKinds } from '#contract/directory/maps'
 import type { Spot } from '#procedures'
+import { placeName } from '../../directory/areas/placeName.ts'
 import { isInViewport, type View, worldToPixel } from '../../directory/maps/view.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import type { Ground, MarkerGroup } from './ground.ts'
@@ -52,6 +53,9 @@ export function RegionLabels({ ground, view, regions, onRegion, onActive }: Regi
   const all: readonly MapRegion[] = hasIsland ? [...regions, { code: ground.areaCode, name: t('layers.ownLevel') }] : regions
   const meanWidth = (view.scale * ground.territories.reduce((sum, { width }) => sum + width, 0)) / ground.territories.length
   const labels = all.map(({ code, name, value, text = value?.toLocaleString(language), isAlarmed }) => {
+    const label = placeName(name, 'short')
+    // In em: a Latin letter is about half as wide as a Chinese character.
+    const labelWidth = label.length * (/^[A-Z]/.test(label) ? 0.55 : 1)
     const territory = ground.territories.find((one) => one.code === code)
     let style: CSSProperties | undefined
     if (territory !== undefined) {
@@ -62,12 +66,12 @@ export function RegionLabels({ ground, view, regions, onRegion, onActive }: Regi
         left,
         top,
         maxWidth: Math.max(width, 60),
-        fontSize: `clamp(12px, ${Math.min(meanWidth / 5.5, width / (name.length + 0.5))}px, 1em)`,
+        fontSize: `clamp(12px, ${Math.min(meanWidth / 5.5, width / (labelWidth + 0.5))}px, 1em)`,
       }
     }
     const content = (
       <>
-        {name} {text !== undefined && <b>{text}</b>}
+        {label} {text !== undefined && <b>{text}</b>}
         {isAlarmed === true && <span className="unseen"> {t('layers.alarmed')}</span>}
       </>
     )

@@ -7,6 +7,7 @@ import type { MetricInfo } from '#contract/data/question'
 import { getIncidentStatistics, type IncidentStatistics } from '#modules/command/incidents'
 import { isWithinArea } from '#modules/command/jurisdictions'
 import { listWarningAlarms } from '#modules/command/warnings'
+import { placeLabel } from '#modules/directory/areas'
 import type { LocalizedText } from '#platform'
 import {
   type ChartWidget,
@@ -158,7 +159,7 @@ export const incidentsBySource = chart(({ bySource }, source) => ({
 export const incidentsByRegion = chart(({ byChild, receivedThisMonth }, source) => {
   const own = byChild.reduce((left, child) => left - child.received, receivedThisMonth)
   const regions = source.place.regions.flatMap(({ areaCode, name }) =>
-    areaCode === null ? [] : [{ key: areaCode, label: { zh: name, en: name } }],
+    areaCode === null ? [] : [{ key: areaCode, label: placeLabel(name, 'short') }],
   )
   const countOf = (key: string) => (key === 'own' ? own : (byChild.find(({ areaCode }) => areaCode === key)?.received ?? 0))
   return {
