@@ -1,5 +1,4 @@
 /** `npm start`: starts the database and the app, seeds the demo and serves the pages. Ctrl-C stops everything. */
-import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Config, type App, type Module, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { ProgressLine } from '../bin/progressLine.mjs'
@@ -8,6 +7,7 @@ import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
 import { serveIntranetDemo } from './secondDemo.ts'
 import { servePages } from './staticPages.ts'
+import { assertPortFree } from './ports.ts'
 import { startPostgres } from './postgres.ts'
 import { formatLogLine } from './readableLog.ts'
 import { startWitness } from './witness.ts'
@@ -20,6 +20,7 @@ let progress: ProgressLine | undefined
 async function start(): Promise<void> {
   const config = readConfig(process.env)
   if (config.clock !== undefined) setClock(config.clock)
+  // Before anything else starts, so that a second instance exits at once.
   if (config.role !== 'worker') await assertPortFree(config.host, config.port)
   if (config.hasReadableLog) progress = new ProgressLine()
   progress?.show(describeStart)
@@ -134,24 +135,6 @@ function startLocalWitness(config: Config): (() => WitnessEndpoint | undefined) 
   const witness = startWitness(config.dataDir)
   cleanups.push(() => witness.stop())
   return () => witness.place()
-}
-
-/** Checks the port before anything else starts, so that a second instance exits at once with a clear error. */
-function assertPortFree(host: string, port: number): Promise<void> {
-  return new Promise((done, fail) => {
-    const probe = createServer()
-    probe.on('error', (error: NodeJS.ErrnoException) => {
-      fail(
-        error.code === 'EADDRINUSE'
-          ? new Error(
-              `端口 ${port} 已被占用：可能本系统已在运行。请先停止它，或换一个端口，例如 PORT=8081 npm start。\n` +
-                `Port ${port} is in use: this system may be running already. Stop it, or choose another port, for example PORT=8081 npm start.`,
-            )
-          : error,
-      )
-    })
-    probe.listen(port, host, () => probe.close(() => done()))
-  })
 }
 
 /** The first user of each main story. The sign-in page lists all demo users. */

@@ -1,25 +1,15 @@
 /** Starts the intranet's demo when a visitor of the extranet's demo asks for it. Only a demo has this route. */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import type { App, Config } from '#platform'
+import { findFreePort } from './ports.ts'
 import { perZoneVariables, spawnZone } from './zoneProcess.ts'
 
 /** Further settings that name a resource of the extranet. */
 const extranetVariables = /^(ROLE|STANDBY_DATABASE_URL|MEMORY_DIR|(RTMP|EXCHANGE|WITNESS|S3|JANUS|TURN|WORKER)_\w+)$/
 
 export const intranetDemoFolder = (dataDir: string): string => join(dataDir, 'intranet-demo')
-
-/** Returns the wanted port if it is free, and otherwise any free one. */
-async function findFreePort(host: string, wanted: number): Promise<number> {
-  const probe = createServer().listen(wanted, host)
-  const isFree = await once(probe, 'listening').then(Boolean, () => false)
-  if (!isFree) return findFreePort(host, 0)
-  const { port } = probe.address() as AddressInfo
-  await once(probe.close(), 'close')
-  return port
-}
 
 interface Run {
   state: 'STARTING' | 'READY' | 'FAILED'
