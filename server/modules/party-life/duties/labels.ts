@@ -14,11 +14,13 @@ export const shortNames: Partial<Record<string, Words>> = {
 }
 
 /** Names the state of an open duty for which 即将到期 is wrong: its period has ended, or it has no deadline. A term has none if it ended before go-live. */
-export function findStateName(
-  { ruleId, state, period, periodEnd }: Pick<CalculatedDuty, 'ruleId' | 'state' | 'period' | 'periodEnd'>,
-  today: string,
-): Words | undefined {
-  if (state !== 'DUE_SOON') return undefined
-  if (periodEnd !== forever) return period !== '-' && periodEnd < today ? toRecordLabel : undefined
+export function findStateName({
+  ruleId,
+  state,
+  periodEnd,
+  isToRecord,
+}: Pick<CalculatedDuty, 'ruleId' | 'state' | 'periodEnd'> & { isToRecord: boolean }): Words | undefined {
+  if (isToRecord) return toRecordLabel
+  if (state !== 'DUE_SOON' || periodEnd !== forever) return undefined
   return ruleId === 'ORG-TERM-REMIND' ? { zh: '已届满', en: 'Term ended' } : { zh: '待办理', en: 'Pending' }
 }

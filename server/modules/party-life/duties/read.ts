@@ -12,6 +12,7 @@ import { isToRecordSql, isToRemindSql, urgencySql } from './urgency.ts'
 type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind' | 'reminder'> & {
   path: string
   urgency: number
+  isToRecord: boolean
   reminder: z.output<typeof Duty>['reminder'] | null
 }
 
@@ -115,18 +116,18 @@ export async function list(ctx: Context, node: Node, query: QueryOf<typeof listD
   ]
   const rows = await ctx.query(sql<Row>`
     select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version,
-      ${reminderSql} as reminder, ${byUrgency ?? sql`0`} as urgency
+      ${reminderSql} as reminder, ${byUrgency ?? sql`0`} as urgency, ${isToRecordSql(today)} as is_to_record
     from duties.duty d where ${sql.join(conditions, sql` and `)}
     order by ${byUrgency ? sql`urgency, period_end, path` : sql`path, period_end desc`}, rule_id limit ${query.limit + 1}`)
   const page = rows.slice(0, query.limit)
   const last = rows.length > query.limit ? page.at(-1) : undefined
   const names = await namesOf(ctx, [...new Set(page.map((row) => row.organisationId))])
   return {
-    items: page.map(({ path: _path, urgency: _urgency, reminder, ...row }) => ({
+    items: page.map(({ path: _path, urgency: _urgency, isToRecord, reminder, ...row }) => ({
       ...row,
       ...(reminder && { reminder }),
       ...describeDutyRule(row.ruleId, row.ruleVersion),
-      stateName: findStateName(row, today),
+      stateName: findStateName({ ...row, isToRecord }),
       organisationName: names.get(row.organisationId) ?? '',
     })),
     next: last === undefined ? null : encodeCursor(last),

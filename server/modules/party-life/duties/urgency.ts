@@ -7,7 +7,7 @@ import { addDays, endOfMonth, forever, gatheringKinds } from '#rules'
 /** The home pages list a duty until this many days after its deadline. */
 export const listedDays = 62
 
-/** The state 待补录, as `findStateName` gives it. */
+/** The state 待补录: the period has ended, but a meeting can still be recorded on time. */
 export const isToRecordSql = (today: string): RawBuilder<boolean> =>
   sql`(d.state = 'DUE_SOON' and d.period <> '-' and d.period_end < ${today})`
 

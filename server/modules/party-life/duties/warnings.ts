@@ -19,6 +19,7 @@ import { type Context, type Node, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, ruleInteger, dayOf, forever, suggestHelp } from '#rules'
 import { findStateName } from './labels.ts'
 import { describeDutyRule } from './read.ts'
+import { isToRecordSql } from './urgency.ts'
 
 interface UnmetDuty {
   county: string
@@ -29,6 +30,7 @@ interface UnmetDuty {
   periodStart: string
   periodEnd: string
   state: 'DUE_SOON' | 'MISSED'
+  isToRecord: boolean
   /** True if other branches under the same secretary also have unmet duties. */
   others: boolean
 }
@@ -72,7 +74,8 @@ async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: st
           from (${lacking}) l left join unnest(${await listChildPathsWithSecretary(ctx, node)}::text[]) led on starts_with(path, led)
           group by coalesce(led, path) order by 2, 1 limit ${organisations}`
   return ctx.query(sql<UnmetDuty>`
-    select county, organisation_id, path, rule_id, period, period_start, period_end, state, others from duties.duty join (${page}) s using (path)
+    select county, organisation_id, path, rule_id, period, period_start, period_end, state, others, ${isToRecordSql(today)} as is_to_record
+    from duties.duty d join (${page}) s using (path)
     where ${missed} order by since, path, organisation_id, ${waitingSinceSql}, rule_id`)
 }
 
@@ -107,7 +110,7 @@ export async function listBranchesNeedingHelp(
     items: page.flatMap(([path, duties]) => {
       const [{ organisationId, others } = { organisationId: '', others: false }] = duties
       const organisationName = names.get(organisationId) ?? ''
-      const items = duties.map(({ ruleId, period, periodStart, periodEnd, state }) => {
+      const items = duties.map(({ ruleId, period, periodStart, periodEnd, state, isToRecord }) => {
         const rule = describeDutyRule(ruleId)
         const within = (day: string) => day >= periodStart && day <= periodEnd
         const own = planned.filter(
@@ -121,7 +124,7 @@ export async function listBranchesNeedingHelp(
           periodStart,
           periodEnd,
           state,
-          stateName: findStateName({ ruleId, state, period, periodEnd }, dayOf(ctx.now)),
+          stateName: findStateName({ ruleId, state, periodEnd, isToRecord }),
           help: suggestHelp(rule.kind, own, lackedQuorum, periodEnd >= dayOf(ctx.now)),
         }
       })

@@ -1,12 +1,13 @@
 /** The filters of the duty list, and the request that they describe. */
 import { formatPeriod } from '#contract/data/figures'
+import { listMonths } from '#contract/data/periods'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import type { QueryOf } from '#contract/operation'
 import { dutyStates, toRecordLabel } from '#contract/party-life/duties'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { countDuties } from '#contract/party-life/supervision'
 import type { Words } from '#contract/vocabulary'
-import { addMonths, gatheringKinds } from '#rules'
+import { firstDutyDay, gatheringKinds } from '#rules'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
@@ -24,8 +25,6 @@ interface DutyFilters {
   periodLabel: string
 }
 
-/** The server keeps this month and the 14 before it (DUTY-PERIODS). */
-const storedMonths = 15
 const monthPattern = /^\d{4}-(0[1-9]|1[0-2])$/
 const quarterOf = (month: string): string => `${month.slice(0, 4)}-Q${Math.ceil(Number(month.slice(5)) / 3)}`
 const isPeriod = (value: string | undefined): value is string =>
@@ -53,7 +52,7 @@ export function useDutyFilters(organisation: Organisation): DutyFilters {
     when === 'all' ? {} : monthPattern.test(when) && when !== address.get('period') ? { endsIn: when, endsUntil } : { period: when }
   const reach = hasUnits && address.get('reach') !== 'own' ? 'below' : 'own'
   const rules = useOperation(countDuties, { params: scope, query: { ...time, reach } }, { keep: true }).data?.items ?? []
-  const months = Array.from({ length: storedMonths }, (_, n) => addMonths(today, -n).slice(0, 7))
+  const months = listMonths({ from: firstDutyDay(today).slice(0, 7), until: today.slice(0, 7) }).toReversed()
   const periods = [...months, ...months.map(quarterOf), ...months.map((month) => month.slice(0, 4))]
   function nameOfPeriod(period: string): string {
     if (period === when && endsUntil !== undefined) return formatPeriod({ from: when, until: endsUntil }, language)

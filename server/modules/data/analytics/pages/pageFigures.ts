@@ -5,7 +5,8 @@ import { incidentSystem } from '#contract/portal/overview'
 import type { Permission } from '#contract/roles'
 import { stationDefinition } from '#modules/directory/agencies'
 import type { LocalizedText } from '#platform'
-import type { Months } from '../months.ts'
+import { firstDutyDay } from '#rules'
+import { lastDayOf, type Months, toMonthNumber } from '../months.ts'
 import * as readers from './readers.ts'
 
 export interface PageFigure {
@@ -32,8 +33,7 @@ export interface PageFigure {
 
 const isOneMonth = ({ from, until }: Months): boolean => from === until
 const isThisMonth = ({ from }: Months, now: number): boolean => from === now
-/** Duties are kept for this month and the 14 before it (DUTY-PERIODS). */
-const hasDuties = ({ from }: Months, now: number): boolean => from >= now - 14
+const hasDuties = ({ from }: Months, now: number): boolean => from >= toMonthNumber(firstDutyDay(lastDayOf(now)))
 
 const duties = { path: '/o/:scope/duties', needs: 'read:duty', canGroup: true } as const
 const monthlyDuties = { ...duties, covers: (months: Months, now: number) => isOneMonth(months) && hasDuties(months, now) }
