@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from 'react'
 import { setLargeText, useLargeText } from '../shared/appearance.ts'
-import { setLanguage, useLanguage, useT } from '../shared/i18n.ts'
+import { useLanguage, useT } from '../shared/i18n.ts'
+import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 
 /** The page's title, with the switches for text size and language. */
 export function Header({ title, children }: { title: string; children?: ReactNode }): ReactElement {
@@ -13,9 +14,7 @@ export function Header({ title, children }: { title: string; children?: ReactNod
         <button type="button" aria-pressed={isLargeText} onClick={() => setLargeText(!isLargeText)}>
           {t('halls.largeText')}
         </button>
-        <button type="button" onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}>
-          {language === 'zh' ? 'English' : '中文'}
-        </button>
+        <LanguageSwitch />
       </nav>
       <h1>{title}</h1>
     </header>

@@ -1,6 +1,7 @@
 import { lazy, type ReactElement, Suspense, useEffect } from 'react'
 import { Logo, useBranding } from '../shared/branding.tsx'
-import { setLanguage, useLanguage, useT } from '../shared/i18n.ts'
+import { useT } from '../shared/i18n.ts'
+import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 import { SiteFooter, SiteNotice } from '../shared/siteInfo.tsx'
 import { entries, type Entry, type EntryKey, sections } from './entries.ts'
 import { Picture } from './Picture.tsx'
@@ -12,7 +13,6 @@ const TourCards = lazy(async () => ({ default: (await import('../shared/demo/Tou
 
 export function Portal(): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const { isDemo } = useBranding()
   const title = `${t('portal.title')} · ${t('shared.name')}`
   useEffect(() => {
@@ -25,9 +25,7 @@ export function Portal(): ReactElement {
           <Logo size={32} />
           <b>{t('shared.name')}</b>
           <a href="/help/">{t('portal.help')}</a>
-          <button type="button" lang={language === 'zh' ? 'en' : 'zh-CN'} onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}>
-            {language === 'zh' ? 'English' : '中文'}
-          </button>
+          <LanguageSwitch />
           <a href="/console">{t('portal.signIn')}</a>
         </nav>
         <h1>{t('portal.heading')}</h1>

@@ -6,7 +6,8 @@ import { Problem } from './client.ts'
 import { parsePhoneNumber } from './digits.ts'
 import { deviceId, isKiosk } from './device.ts'
 import { SiteFooter, SiteNotice } from './siteInfo.tsx'
-import { addTranslations, setLanguage, useLanguage, useT } from './i18n.ts'
+import { addTranslations, useT } from './i18n.ts'
+import { LanguageSwitch } from './LanguageSwitch.tsx'
 import en from './portal/identity/i18n/signIn.en.json'
 import zh from './portal/identity/i18n/signIn.zh.json'
 import { setLargeText, useLargeText } from './appearance.ts'
@@ -53,7 +54,6 @@ export function deviceName(): string {
 
 export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps) {
   const t = useT()
-  const language = useLanguage()
   const largeText = useLargeText()
   const [phone, setPhone] = useState('')
   const [secret, setSecret] = useState('')
@@ -227,14 +227,7 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
                     {t('signIn.byActivation')}
                   </button>
                 )}
-                <button
-                  type="button"
-                  className="text"
-                  lang={language === 'zh' ? 'en' : 'zh-CN'}
-                  onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}
-                >
-                  {language === 'zh' ? 'English' : '中文'}
-                </button>
+                <LanguageSwitch className="text" />
                 {face === 'mobile' && (
                   <button type="button" className="text" aria-pressed={largeText} onClick={() => setLargeText(!largeText)}>
                     {t(largeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}

@@ -2,7 +2,8 @@
 import { type ReactElement, useEffect, useRef } from 'react'
 import { formatDateTime } from '../shared/dates.ts'
 import { formatBytes } from '../shared/formatBytes.ts'
-import { setLanguage, useLanguage, useT } from '../shared/i18n.ts'
+import { useLanguage, useT } from '../shared/i18n.ts'
+import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 import { Cover } from '../shared/illustrations/Cover.tsx'
 import type { Showing } from './schedule.ts'
 import type { Film, Lineup } from './storage.ts'
@@ -44,9 +45,7 @@ export function Home({ state, lineup, films, showings, now, focusId, onPlay }: H
         </span>
         <b role="status">{t(state.isOnline ? 'tv.online' : 'tv.offline')}</b>
         <span>{format(now)}</span>
-        <button type="button" onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}>
-          {language === 'zh' ? 'English' : '中文'}
-        </button>
+        <LanguageSwitch />
       </header>
       <section>
         <h2>{t('tv.schedule')}</h2>

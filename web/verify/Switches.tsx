@@ -1,5 +1,6 @@
 /** Toggles for text size, theme and language. */
-import { currentLanguage, setLanguage, useT } from '../shared/i18n.ts'
+import { useT } from '../shared/i18n.ts'
+import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 import { setLargeText, chooseTheme, useLargeText, useTheme } from '../shared/appearance.ts'
 
 export function Switches() {
@@ -13,14 +14,7 @@ export function Switches() {
       <button type="button" className="text" onClick={() => chooseTheme(theme === 'dark' ? 'light' : 'dark')}>
         {t(theme === 'dark' ? 'verify.switches.light' : 'verify.switches.dark')}
       </button>
-      <button
-        type="button"
-        className="text"
-        aria-label={t('verify.switches.languageLabel')}
-        onClick={() => void setLanguage(currentLanguage() === 'zh' ? 'en' : 'zh')}
-      >
-        {t('verify.switches.language')}
-      </button>
+      <LanguageSwitch className="text" />
     </nav>
   )
 }

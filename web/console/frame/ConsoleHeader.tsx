@@ -14,7 +14,8 @@ import { Link, useLocation } from 'wouter'
 import { zones } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
-import { setLanguage, useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
+import { LanguageSwitch } from '../../shared/LanguageSwitch.tsx'
 import { setLargeText, chooseTheme, useLargeText, useTheme } from '../../shared/appearance.ts'
 import { Logo, useBranding } from '../../shared/branding.tsx'
 import { useOperation } from '../../shared/query.ts'
@@ -31,7 +32,6 @@ interface ConsoleHeaderProps {
 
 export function ConsoleHeader({ menu, onFind, scope }: ConsoleHeaderProps) {
   const t = useT()
-  const language = useLanguage()
   const { displayName } = useBranding()
   const theme = useTheme()
   const largeText = useLargeText()
@@ -92,15 +92,7 @@ export function ConsoleHeader({ menu, onFind, scope }: ConsoleHeaderProps) {
       >
         <FontSizeOutlined aria-hidden />
       </button>
-      <button
-        type="button"
-        className="icon"
-        lang={language === 'zh' ? 'en' : 'zh-CN'}
-        aria-label={t('console.language.other')}
-        onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}
-      >
-        {t('console.language.short')}
-      </button>
+      <LanguageSwitch className="icon" isShort />
       <Link href="/me/looked" className="head-me">
         {me.name}
       </Link>

@@ -7,7 +7,8 @@ import { setLargeText, useLargeText } from '../../shared/appearance.ts'
 import { useBranding } from '../../shared/branding.tsx'
 import { dayOf } from '../../shared/dates.ts'
 import { isKiosk } from '../../shared/device.ts'
-import { setLanguage, useLanguage, useT } from '../../shared/i18n.ts'
+import { useT } from '../../shared/i18n.ts'
+import { LanguageSwitch } from '../../shared/LanguageSwitch.tsx'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useRefetchOnNotification } from '../../shared/useRefetchOnNotification.ts'
@@ -48,16 +49,13 @@ export function VisitorHome(): ReactElement {
   const t = useT()
   const isLargeText = useLargeText()
   const { isDemo } = useBranding()
-  const otherLanguage = useLanguage() === 'zh' ? 'en' : 'zh'
   useEffect(() => void (opensFrontPage && location.replace('/portal')), [])
   const actions = (
     <div className="buttons">
       <button type="button" className="text" aria-pressed={isLargeText} onClick={() => setLargeText(!isLargeText)}>
         {t(isLargeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
       </button>
-      <button type="button" className="text" lang={otherLanguage} onClick={() => void setLanguage(otherLanguage)}>
-        {otherLanguage === 'en' ? 'EN' : '中文'}
-      </button>
+      <LanguageSwitch className="text" isShort />
       <Link href="/sign-in" className="button small">
         {t('homePage.signIn')}
       </Link>

@@ -8,7 +8,8 @@ import { getSetupOptions, initialise, putLogo } from '#contract/administration/s
 import { Logo, refreshBranding } from '../../../shared/branding.tsx'
 import { call, type Problem } from '../../../shared/client.ts'
 import { deviceId, saveLocal } from '../../../shared/device.ts'
-import { setLanguage, useLanguage, useT, localizedTextOf } from '../../../shared/i18n.ts'
+import { useT, localizedTextOf } from '../../../shared/i18n.ts'
+import { LanguageSwitch } from '../../../shared/LanguageSwitch.tsx'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { SessionGate } from '../../../shared/session.tsx'
 import { Failed, Loading } from '../../../shared/states.tsx'
@@ -155,7 +156,6 @@ function FirstSteps({ token, areas, onCreated }: { token: string; areas: readonl
 /** @param token from the link that `npm run setup` prints */
 export function FirstRun({ token }: { token: string }) {
   const t = useT()
-  const other = useLanguage() === 'zh' ? 'en' : 'zh'
   const { data, error, refetch } = useOperation(getSetupOptions, { secret: token }, { staleTime: Infinity })
   const [created, setCreated] = useState<Created>()
   if (created !== undefined)
@@ -170,9 +170,7 @@ export function FirstRun({ token }: { token: string }) {
         <h1>
           <Logo size={40} /> {t(pageTitle('setup'))}
         </h1>
-        <Button lang={other} onClick={() => void setLanguage(other)}>
-          {t('console.language.other')}
-        </Button>
+        <LanguageSwitch className="button outline small" />
       </header>
       {data !== undefined ? (
         <FirstSteps token={token} areas={data.areas} onCreated={setCreated} />
