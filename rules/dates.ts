@@ -55,6 +55,9 @@ export function addMonths(day: string, n: number): string {
   return toIsoDay(toYear, toMonth, Math.min(date, daysInMonth(toYear, toMonth)))
 }
 
+/** Adds `n` months to a month (`YYYY-MM`); `n` may be negative. */
+export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-01`, n).slice(0, 7)
+
 export function endOfMonth(day: string): string {
   const { year, month } = parseDay(day)
   return toIsoDay(year, month, daysInMonth(year, month))

@@ -25,7 +25,7 @@ export {
   earliestTargetDay,
   electionReminderDay,
 } from './deadlines.ts'
-export { addDays, addMonths, addYears, formatDay, dayOf, countDaysInclusive, endOfMonth, isDay } from './dates.ts'
+export { addDays, addMonths, addYears, formatDay, dayOf, countDaysInclusive, endOfMonth, isDay, monthAfter } from './dates.ts'
 export {
   activityOf,
   type DutyContext,
@@ -50,7 +50,6 @@ export {
   formatFinancialNumerals,
   formatFenAsYuan,
   lastPayableMonth,
-  monthAfter,
   monthlyDues,
   type MonthPart,
   formatMonthRange,

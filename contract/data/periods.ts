@@ -1,5 +1,5 @@
 /** The one meaning of a period, for boards, overviews, the data centre and briefings. Months are `YYYY-MM` in Asia/Shanghai. */
-import { addMonths } from '#rules'
+import { monthAfter } from '#rules'
 import { vocabulary, type Words } from '../vocabulary.ts'
 
 /** Periods that move with the calendar. They end with the current month at the latest. */
@@ -24,8 +24,6 @@ interface Months {
   until: string
 }
 
-const shiftMonth = (month: string, count: number): string => addMonths(`${month}-01`, count).slice(0, 7)
-
 /** @param today a day or a month */
 export function monthsOfPeriod(period: RelativePeriod, today: string): Months {
   const inYear = Number(today.slice(5, 7)) - 1
@@ -40,7 +38,7 @@ export function monthsOfPeriod(period: RelativePeriod, today: string): Months {
     LAST_12_MONTHS: [-11, 0],
   }
   const [from, until] = offsets[period]
-  return { from: shiftMonth(today.slice(0, 7), from), until: shiftMonth(today.slice(0, 7), until) }
+  return { from: monthAfter(today.slice(0, 7), from), until: monthAfter(today.slice(0, 7), until) }
 }
 
 /** The period on which a dashboard opens. A year has enough data once its first quarter is over, since some meetings are only quarterly. */
@@ -53,7 +51,7 @@ export const trendPeriodOf = (period: RelativePeriod | Months | undefined): Dash
 /** Lists the months of a range, oldest first. */
 export function listMonths({ from, until }: Months): string[] {
   const months: string[] = []
-  for (let month = from; month <= until; month = shiftMonth(month, 1)) months.push(month)
+  for (let month = from; month <= until; month = monthAfter(month, 1)) months.push(month)
   return months
 }
 

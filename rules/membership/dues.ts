@@ -3,7 +3,7 @@
  * Source: 关于中国共产党党费收缴、使用和管理的规定 (2008).
  */
 import { withCitation } from '../cite.ts'
-import { addMonths } from '../dates.ts'
+import { monthAfter } from '../dates.ts'
 import { ruleInteger, rule, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 interface Category extends LocalizedText {
@@ -74,9 +74,6 @@ export function formatFinancialNumerals(fen: number): string {
   const tenths = jiao > 0 ? `${digit(jiao)}角` : yuan > 0 && cents > 0 ? '零' : ''
   return `${yuan > 0 ? `${yuanText}元` : ''}${tenths}${cents > 0 ? `${digit(cents)}分` : '整'}`
 }
-
-/** Adds `n` months to a month; `n` may be negative. */
-export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-01`, n).slice(0, 7)
 
 const englishMonths = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 

@@ -100,6 +100,9 @@ export const formatMonthDay = (day: string, language: Language): string =>
 /** Returns the legal date of a timestamp: `YYYY-MM-DD` in Asia/Shanghai. */
 export const dayOf = (moment: Date): string => new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(0, 10)
 
+/** Returns the current date in Asia/Shanghai. */
+export const today = (): string => dayOf(new Date())
+
 /** Combines a date and a time in Asia/Shanghai: `2026-12-05`, `19:30` → `2026-12-05T19:30:00+08:00`. */
 export const momentAt = (day: string, time: string): string => `${day}T${time}:00+08:00`
 

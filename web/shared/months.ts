@@ -1,5 +1,7 @@
 /** Arithmetic on days (`YYYY-MM-DD`) and months, for calendars. */
 
+export { monthAfter } from '#rules'
+
 export const dayAfter = (day: string, days: number): string => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
 
 /**
@@ -14,15 +16,6 @@ export function weeksOf(month: string): string[][] {
     weeks.push([0, 1, 2, 3, 4, 5, 6].map((step) => dayAfter(day, step)))
   }
   return weeks
-}
-
-/**
- * Adds months to a month.
- * @param month `YYYY-MM`
- */
-export function monthAfter(month: string, months: number): string {
-  const [year = 0, number = 1] = month.split('-').map(Number)
-  return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
 }
 
 /** Reads a month of 2000 to 2099 from an address. @returns the month of `today` for any other text */

@@ -1,4 +1,4 @@
-import { dayAfter } from '../../shared/months.ts'
+import { addDays } from '#rules'
 import type { PendingTask } from '../../shared/tasks.ts'
 
 /** A notice is new on the day of its arrival and for this many more. */
@@ -13,7 +13,7 @@ export function chooseHomeTodos<Todo extends Pick<PendingTask, 'key' | 'since'>>
   limit: number,
   today: string,
 ): Todo[] {
-  const notices = todos.filter(({ key, since }) => key.startsWith('announcement') && (since ?? '') >= dayAfter(today, -newDays))
+  const notices = todos.filter(({ key, since }) => key.startsWith('announcement') && (since ?? '') >= addDays(today, -newDays))
   const newest = notices.toSorted((a, b) => (b.since ?? '').localeCompare(a.since ?? ''))[0]
   return todos.filter((todo, n) => n < limit || todo === newest)
 }

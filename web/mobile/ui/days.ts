@@ -1,23 +1,20 @@
 /** Formatting and arithmetic for legal dates (`YYYY-MM-DD`, Asia/Shanghai) and months (`YYYY-MM`). */
-import { bracketWeekday, dayOf } from '../../shared/dates.ts'
+import { endOfMonth } from '#rules'
+import { bracketWeekday, dayOf, today } from '../../shared/dates.ts'
 import type { Language } from '../../shared/i18n.ts'
 
 const noon = (day: string) => new Date(`${day}T12:00:00+08:00`)
 const locale = (language: Language) => (language === 'zh' ? 'zh-CN' : 'en-GB')
 
-export const today = (): string => dayOf(new Date())
+export { today }
+
 /** Returns the current year, such as `2026`. */
 export const thisYear = (): string => today().slice(0, 4)
 
 export const addDays = (day: string, days: number): string => dayOf(new Date(noon(day).getTime() + days * 86_400_000))
 
-export function addMonths(month: string, months: number): string {
-  const [year = 0, number = 1] = month.split('-').map(Number)
-  return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
-}
-
 export const firstDayOfMonth = (month: string): string => `${month}-01`
-export const lastDayOfMonth = (month: string): string => addDays(firstDayOfMonth(addMonths(month, 1)), -1)
+export const lastDayOfMonth = (month: string): string => endOfMonth(firstDayOfMonth(month))
 
 /** Formats a date as 12月5日（周六）, adding the year if it is not the current one. */
 export function formatShortDay(day: string, language: Language): string {

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { dayOf } from '../../../shared/dates.ts'
+import { today } from '../../../shared/dates.ts'
 
 const checkMilliseconds = 30_000
 
@@ -9,4 +9,4 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Returns today's date in Asia/Shanghai as `YYYY-MM-DD`, and re-renders after midnight. */
-export const useToday = (): string => useSyncExternalStore(subscribe, () => dayOf(new Date()))
+export const useToday = (): string => useSyncExternalStore(subscribe, today)

@@ -6,13 +6,14 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { attendanceStates, gatheringModes, segmentKinds } from '#contract/party-life/meetings'
 import { getMyMonth } from '#contract/party-life/participations'
+import { monthAfter } from '#rules'
 import { dayOf, formatTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { addMonths, formatMonth, formatShortDay, today } from '../../ui/days.ts'
+import { formatMonth, formatShortDay, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { RuleSheet } from '../../ui/RuleSheet.tsx'
@@ -31,11 +32,11 @@ export function MyMonthPage() {
   return (
     <Page title={t('mobile.floating.month.title')} back="/floating">
       <div className="month">
-        <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(addMonths(month, -1))}>
+        <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(monthAfter(month, -1))}>
           <Icon name="back" />
         </button>
         <h2 aria-live="polite">{formatMonth(month, language)}</h2>
-        <button type="button" className="plain" aria-label={t('mobile.meetings.later')} onClick={() => setMonth(addMonths(month, 1))}>
+        <button type="button" className="plain" aria-label={t('mobile.meetings.later')} onClick={() => setMonth(monthAfter(month, 1))}>
           <Icon name="forward" />
         </button>
       </div>

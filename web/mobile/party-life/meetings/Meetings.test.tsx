@@ -3,12 +3,12 @@ import { fireEvent, screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 import { listGatherings, listMyGatherings, putGathering } from '#contract/party-life/meetings'
 import { demoId } from '#modules/directory/organisations'
-import { isGatheringConfirmed } from '#rules'
+import { isGatheringConfirmed, monthAfter } from '#rules'
 import mobile from '../../../shared/i18n/zh/mobile.json'
 import { press, setUpPages, textsOf, waitForLoaded } from '../../../test/renderPages.tsx'
 import { features } from '../../features.ts'
 import { Mobile } from '../../Mobile.tsx'
-import { addMonths, thisYear, today } from '../../ui/days.ts'
+import { thisYear, today } from '../../ui/days.ts'
 import { registerMenus } from '../../ui/menu.ts'
 
 registerMenus(features)
@@ -55,7 +55,7 @@ test('the meetings of a floating member include those at the host', async () => 
   const { on, title, hostName } = elsewhere[0] ?? expect.unreachable()
   await render('/meetings', '张绍明')
   await waitForLoaded()
-  for (let month = today().slice(0, 7); month > on.slice(0, 7); month = addMonths(month, -1))
+  for (let month = today().slice(0, 7); month > on.slice(0, 7); month = monthAfter(month, -1))
     fireEvent.click(screen.getByRole('button', { name: mobile.meetings.earlier }))
   await expect.poll(() => textsOf('.meeting-card').some((text) => text.includes(title) && text.includes(hostName))).toBe(true)
 })

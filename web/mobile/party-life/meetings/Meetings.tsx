@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
-import { isGatheringFinished } from '#rules'
+import { isGatheringFinished, monthAfter } from '#rules'
 import { dayOf } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -12,7 +12,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { postHasPermission, type MyGathering } from './meeting/gathering.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { addMonths, firstDayOfMonth, lastDayOfMonth, formatMonth, today } from '../../ui/days.ts'
+import { firstDayOfMonth, lastDayOfMonth, formatMonth, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Channels } from '../../ui/feed/Channels.tsx'
@@ -82,11 +82,11 @@ export function Meetings() {
         onChange={(chosen) => navigate(`/meetings?kind=${chosen}`, { replace: true })}
       />
       <div className="month">
-        <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(addMonths(month, -1))}>
+        <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(monthAfter(month, -1))}>
           <Icon name="back" />
         </button>
         <h2 aria-live="polite">{formatMonth(month, language)}</h2>
-        <button type="button" className="plain" aria-label={t('mobile.meetings.later')} onClick={() => setMonth(addMonths(month, 1))}>
+        <button type="button" className="plain" aria-label={t('mobile.meetings.later')} onClick={() => setMonth(monthAfter(month, 1))}>
           <Icon name="forward" />
         </button>
       </div>

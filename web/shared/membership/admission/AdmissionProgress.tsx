@@ -6,12 +6,13 @@ import { takeStep } from '#contract/core/cases'
 import type { Answers, CompiledCondition, Form } from '#procedures'
 import { callForFile } from '../../client.ts'
 import { newId } from '../../device.ts'
+import { today } from '../../dates.ts'
 import { useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { useFileDownload } from '../../download.ts'
 import { NextStep, Stages } from './Stages.tsx'
-import { type Admission, dayShown, type Face, question, shown, today } from './translations.ts'
+import { type Admission, dayShown, type Face, question, shown } from './translations.ts'
 
 interface AdmissionProgressProps {
   admission: Admission

@@ -8,12 +8,13 @@ import { holds } from '#contract/roles'
 import type { Answers, CompiledCondition, Form } from '#procedures'
 import { formOf } from '../../core/cases/caseAnswers.ts'
 import { newId } from '../../device.ts'
+import { today } from '../../dates.ts'
 import { dynamicKey, useT } from '../../i18n.ts'
 import { PurposeNotice } from '../../portal/privacy/notice/PurposeNotice.tsx'
 import { useAction, useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
-import { type Board, type Face, question, today } from './translations.ts'
+import { type Board, type Face, question } from './translations.ts'
 
 interface StartAdmissionProps {
   organisationId: string

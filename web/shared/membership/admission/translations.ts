@@ -4,7 +4,7 @@ import type { getAdmission, listAdmissions } from '#contract/membership/admissio
 import type { ReturnsOf } from '#contract/operation'
 import type { Answers, CompiledCondition, Field, Form } from '#procedures'
 import type { Problem } from '../../client.ts'
-import { dayOf, formatDate } from '../../dates.ts'
+import { formatDate, today } from '../../dates.ts'
 import { addTranslations, currentLanguage, translate, type TranslationKey } from '../../i18n.ts'
 import en from './i18n/admission.en.json'
 import zh from './i18n/admission.zh.json'
@@ -49,8 +49,6 @@ export const question = (
   type,
   ...more,
 })
-
-export const today = (): string => dayOf(new Date())
 
 export const dayShown = (day: string): string => formatDate(day, currentLanguage())
 
