@@ -9,7 +9,7 @@ import { type Duty, isElectionDuty, isReviewDuty, openDutiesByUrgency, suggestDu
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { periodNameWithYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
-import { dutyTones } from '../party-life/duties/columns.tsx'
+import { dutyTones } from '../party-life/duties/dutyTones.ts'
 import { useToday } from '../ui/field/today.ts'
 import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'

@@ -1,4 +1,3 @@
-import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { listProcedures } from '#contract/core/procedures'
 import { listNotifications } from '#contract/portal/notifications'
@@ -54,9 +53,9 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
                 <p className="task-counts">
                   {t('overview.tasks.rest', { value: tasks.length - first.length })}
                   {[...groups].map(([name, own]) => (
-                    <Button key={name} size="small" aria-expanded={opened.includes(name)} onClick={() => toggle(name)}>
+                    <button key={name} type="button" className="chip" aria-expanded={opened.includes(name)} onClick={() => toggle(name)}>
                       {name} <b>{own.length}</b>
-                    </Button>
+                    </button>
                   ))}
                 </p>
               )}

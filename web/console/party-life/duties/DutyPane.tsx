@@ -9,7 +9,8 @@ import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { RuleCitation } from '../../ui/list/RuleExplanation.tsx'
-import { type Duty, dutyTones, formatProgress, useReminderText } from './columns.tsx'
+import { type Duty, formatProgress, useReminderText } from './columns.tsx'
+import { dutyTones } from './dutyTones.ts'
 
 /** Shows one duty: its explanation, the gatherings that count towards it, and its rule and article. */
 export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string }) {

@@ -7,21 +7,12 @@ import { periodNameWithYear } from '../../../shared/period.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { pathTo } from '../../ui/urls.ts'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
+import { dutyTones } from './dutyTones.ts'
 import { type OrganisationToHelp, SecretaryPhone } from './SecretaryPhone.tsx'
 
 export type Duty = z.output<typeof Shape>
-
-export const dutyTones: Record<Duty['state'], Tone> = {
-  NOT_APPLICABLE: 'calm',
-  UPCOMING: 'calm',
-  DUE_SOON: 'wait',
-  MET: 'ok',
-  MET_LATE_ENTRY: 'ok',
-  MISSED: 'late',
-  EXEMPT: 'calm',
-}
 
 export const keyOf = ({ organisationId, ruleId, period }: Duty): string => `${organisationId}~${ruleId}~${period}`
 

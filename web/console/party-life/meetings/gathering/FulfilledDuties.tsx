@@ -1,7 +1,7 @@
 import { dutyStates, listDuties } from '#contract/party-life/duties'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { dutyTones } from '../../duties/columns.tsx'
+import { dutyTones } from '../../duties/dutyTones.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { RuleExplanation } from '../../../ui/list/RuleExplanation.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
