@@ -81,3 +81,6 @@ export function formatDay(day: string, today = day): { zh: string; en: string } 
   const [year, zh, en] = [day.slice(0, 4), shortDay(day), english.format(new Date(day))]
   return today.startsWith(year) ? { zh, en } : { zh: `${year}年${zh}`, en: `${en} ${year}` }
 }
+
+/** Returns the year that offices sum up and assess on a day: the past one until the end of March, and then the running one. */
+export const reportingYear = (day: string): number => Number(day.slice(0, 4)) - (day.slice(5, 7) <= '03' ? 1 : 0)

@@ -25,7 +25,18 @@ export {
   earliestTargetDay,
   electionReminderDay,
 } from './deadlines.ts'
-export { addDays, addMonths, addYears, formatDay, dayOf, countDaysInclusive, endOfMonth, isDay, monthAfter } from './dates.ts'
+export {
+  addDays,
+  addMonths,
+  addYears,
+  formatDay,
+  dayOf,
+  countDaysInclusive,
+  endOfMonth,
+  isDay,
+  monthAfter,
+  reportingYear,
+} from './dates.ts'
 export {
   activityOf,
   type DutyContext,

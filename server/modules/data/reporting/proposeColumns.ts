@@ -5,6 +5,7 @@ import type { UnitDimension } from '#contract/data/question'
 import type { FormColumn } from '#contract/data/reporting'
 import { compact, fileError } from '#modules/administration/imports'
 import { describeMetric, getSubject } from '#modules/data/analytics'
+import { reportingYear } from '#rules'
 import { separateAgeBands } from './ageBands.ts'
 import { levelOf } from './formLayout.ts'
 import { type Heading, headingSeparator, isCategory, isFiller, readHeading, readHeadings } from './headings.ts'
@@ -92,7 +93,7 @@ function withMeasure(text: string, [label = [], ...own]: readonly Measure[][], d
  */
 function listReportYears(headings: readonly Heading[], today: string): number[] {
   const year = Number(today.slice(0, 4))
-  const current = today.slice(5, 7) <= '03' ? [year, year - 1] : [year]
+  const current = [...new Set([year, reportingYear(today)])]
   return current.filter((each) => headings.some(({ time }) => time?.year === each)).flatMap((each) => [each, each - 1])
 }
 

@@ -1,5 +1,5 @@
 /**
- * Demo history: this year's assessments. The highway bureau has held all sessions but 昭通's, which is today. The other demo users'
+ * Demo history: the running assessments. The highway bureau has held all sessions but 昭通's, which is today. The other demo users'
  * organisations have scheduled their sessions for the coming weeks.
  */
 import { putAppraisal } from '#contract/appraisal/appraisals'
@@ -8,13 +8,11 @@ import { featuredCommitteeIds } from '#modules/directory/members'
 import { demoId, directlyBelow, findNodes, getDemoActor } from '#modules/directory/organisations'
 import { listDemoWorkplaces } from '#modules/directory/registers'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
-import { addDays, dayOf } from '#rules'
+import { addDays, dayOf, reportingYear } from '#rules'
 import { type Assessment, getAssessment } from '../read.ts'
 import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
 import { formGuestPanels, formPanels } from './panels.ts'
 import { holdPastSessions, scheduleSessions, scheduleUpcomingSessions } from './sessions.ts'
-
-const currentYear = (ctx: Context): number => Number(dayOf(ctx.now).slice(0, 4))
 
 /** The highway bureau's assessment, which the tour 远程年终考核 shows. */
 export const seedTour = (ctx: Context, services: Services): Promise<void> => seedAssessments(ctx, services, [demoId('highways')])
@@ -26,13 +24,13 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     services,
     committees.flatMap(({ id, parentId }) => [id, parentId ?? id]),
   )
-  await publishBranchSchemes(ctx, services, currentYear(ctx))
+  await publishBranchSchemes(ctx, services, reportingYear(dayOf(ctx.now)))
 }
 
-/** Skips the offices that already have an assessment this year. */
+/** Skips the offices that already have an assessment of the reporting year. */
 async function seedAssessments(ctx: Context, services: Services, officeIds: string[]): Promise<void> {
   const day = (n: number) => addDays(dayOf(ctx.now), n)
-  const year = currentYear(ctx)
+  const year = reportingYear(dayOf(ctx.now))
   const offices = await ctx.query(sql<{ id: string }>`
     select unnest(${officeIds}::uuid[]) as id
     except select organisation_id from assessments.assessment where year = ${year}`)

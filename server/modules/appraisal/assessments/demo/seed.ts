@@ -1,7 +1,7 @@
-/** Demo data: last year the highway bureau assessed its sixteen offices on site. This year's assessment is not drafted yet. */
+/** Demo data: the highway bureau's previous assessment, held on site at its sixteen offices. history.ts adds the running one. */
 import { demoId, directlyBelow, findNode } from '#modules/directory/organisations'
 import { type Context, insert, sql } from '#platform'
-import { dayOf, buildFeedback, draftFeedbackText, yearEnd } from '#rules'
+import { dayOf, buildFeedback, draftFeedbackText, reportingYear, yearEnd } from '#rules'
 import { FactReader } from '../facts.ts'
 import { measureWithScheme } from '../measure.ts'
 import type { Session } from '../read.ts'
@@ -10,7 +10,7 @@ import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
 export async function seed(ctx: Context): Promise<void> {
   const bureau = await findNode(ctx, demoId('highways'))
   if (bureau === undefined) throw new Error('the organisations of the demo come before its assessments')
-  const [{ county, path }, year] = [bureau, Number(dayOf(ctx.now).slice(0, 4)) - 1]
+  const [{ county, path }, year] = [bureau, reportingYear(dayOf(ctx.now)) - 1]
   const [assessmentId, title, at] = [demoId('assessment', String(year)), `${year}年度基层党建考核`, `${year}-11-20T10:00:00+08:00`]
   const organisation = { organisationId: bureau.id, organisationName: bureau.name }
   await ctx.query(

@@ -2,7 +2,7 @@
 import { listRostersInScope } from '#modules/directory/members'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf, superiorPaths } from '#modules/directory/organisations'
 import { type Context, type DemoPart, Scope, type Services, sql } from '#platform'
-import { addDays, dayOf, SeededRandom } from '#rules'
+import { addDays, dayOf, reportingYear, SeededRandom } from '#rules'
 import { generateGatherings, type BranchProfile } from './calendar.ts'
 import type { DemoBranch, DemoGathering } from './gathering.ts'
 import { villageGatherings } from './village.ts'
@@ -37,13 +37,15 @@ export async function seed(ctx: Context, _services: Services, part?: DemoPart): 
 }
 
 /**
- * Returns the profile of a highway office's branch. The bureau assesses these offices, so their records start in January of last year and
+ * Returns the profile of a highway office's branch. The bureau assesses these offices, so their records cover both assessed years and
  * vary in quality.
  */
 function highwayProfileOf({ path }: DemoBranch, highways: string, now: Date): BranchProfile | undefined {
   if (!path.startsWith(highways)) return undefined
   const office = new SeededRandom(path.slice(0, path.indexOf('/', highways.length)))
-  return { months: 11 + Number(dayOf(now).slice(5, 7)), missed: office.of([0, 20, 50, 90, 150, 300]), late: office.of([0, 15, 60]) }
+  const today = dayOf(now)
+  const months = 12 * (Number(today.slice(0, 4)) - reportingYear(today)) + 11 + Number(today.slice(5, 7))
+  return { months, missed: office.of([0, 20, 50, 90, 150, 300]), late: office.of([0, 15, 60]) }
 }
 
 function historyOf(branch: DemoBranch, now: Date, profile: BranchProfile | undefined): DemoGathering[] {

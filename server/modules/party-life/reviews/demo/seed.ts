@@ -35,14 +35,17 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
 }
 
 /** Gives the same reviews to the branches below the demo users' committees, and to two more in each prefecture. */
-export async function seedHistory(ctx: Context, { secrets }: Services): Promise<void> {
+export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const started = await ctx.query(sql<{ id: string }>`select organisation_id as id from reviews.review`)
   for (const { branch, isFeatured } of await listDemoSites(ctx, 2)) {
     if (started.some(({ id }) => id === branch.id)) continue
     const village = await loadVillage(ctx, branch)
-    await seedClosedReview(ctx, village, (text) => secrets.seal(text))
+    await seedClosedReview(ctx, village, (text) => services.secrets.seal(text))
     await seedReviewInPreparation(ctx, village)
     if (isFeatured) await seedTalks(ctx, village)
+    // The assessment of 昭通公路局 has an indicator for them.
+    if (branch.id === demoId('highways', '530602000000'))
+      await seedRectifications(ctx, village, services, { closed: closedRectifications.slice(1), open: [] })
     ctx.happened('reviews.review.closed', branch, branch.id, { data: { year: village.lastYear } })
   }
 }
@@ -184,22 +187,23 @@ const pastStep =
 
 const memberRef = ({ memberId, name }: RosterMember) => ({ memberId, name })
 
-/** Seeds last year's rectification items: two verified, one in progress and one awaiting verification. */
+/** Seeds last year's rectification items. By default two are verified, one is in progress and one awaits verification. */
 async function seedRectifications(
   ctx: Context,
   { branch, members, secretary, recorder, today, lastYear }: Village,
   services: Services,
+  { closed, open } = { closed: [...closedRectifications], open: [...openRectifications] },
 ): Promise<void> {
   const ownerOf = (n: number) => members[(n * 3 + 2) % members.length] ?? recorder
   const items = [
-    ...closedRectifications.map((item, n) => ({
+    ...closed.map((item, n) => ({
       ...item,
       note: null,
       owner: ownerOf(n),
       dueOn: addDays(today, -120 + n * 30),
       doneOn: addDays(today, -130 + n * 30),
     })),
-    ...openRectifications.map((item, n) => ({
+    ...open.map((item, n) => ({
       ...item,
       verified: null,
       owner: ownerOf(n + 2),
@@ -208,7 +212,7 @@ async function seedRectifications(
     })),
   ]
   for (const { problem, measure, owner, dueOn, doneOn, note, done, verified } of items) {
-    const step = pastStep(problem)
+    const step = pastStep(`${branch.id} ${problem}`)
     const item = { year: lastYear, problem, measure, owner: memberRef(owner), dueOn }
     const rows = [
       step('open', 'branch', addDays(doneOn, -30), recorder.name, item),
@@ -217,7 +221,7 @@ async function seedRectifications(
       ...(verified === null ? [] : [step('verify', 'verifier', addDays(dueOn, 2), secretary.name, { verdict: verified })]),
     ]
     await createCaseWithHistory(ctx, services, {
-      id: demoId('rectification', problem),
+      id: demoId('rectification', branch.id, problem),
       organisation: branch,
       procedure: 'rectification',
       rows,
