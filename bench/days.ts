@@ -30,6 +30,7 @@ function nextOccurrence(of: (year: number) => string | undefined, time: string):
   }
 }
 const everyYear = (day: string) => (n: number) => `${n}-${day}`
+const firstSundayOfMarch = (n: number): string => `${n}-03-0${7 - new Date(Date.UTC(n, 2, 7)).getUTCDay()}`
 const isLeap = (n: number) => new Date(Date.UTC(n, 1, 29)).getUTCDate() === 29
 
 const days: [name: string, moment: Date][] = [
@@ -37,6 +38,7 @@ const days: [name: string, moment: Date][] = [
   ["New Year's Eve, last minutes of year, quarter and month", nextOccurrence(everyYear('12-31'), '23:48')],
   ['1 January, first minutes of the year', nextOccurrence(everyYear('01-01'), '00:02')],
   ['early in a quarter, when nothing is due and the year has no records', nextOccurrence(everyYear('01-05'), '10:00')],
+  ['a Sunday night', nextOccurrence(firstSundayOfMarch, '22:30')],
   ['Spring Festival', nextOccurrence(springFestival, '10:00')],
   ['29 February', nextOccurrence((n) => (isLeap(n) ? `${n}-02-29` : undefined), '10:00')],
   ['last minutes of a month', nextOccurrence(everyYear('05-31'), '23:48')],

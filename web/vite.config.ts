@@ -121,6 +121,9 @@ const workers = [
 /** Large libraries for streaming, editing and uploading, none of which works without a network. */
 const onlineOnlyLibraries = /[\\/]node_modules[\\/](hls\.js|@tiptap|prosemirror-[\w-]+|tus-js-client)[\\/]/
 
+/** A real installation never downloads the demo's tours. */
+const tourCode = /[\\/]demo[\\/]tours[\\/]/
+
 /** Injects each service worker's precache list: its page and every script and style that the page can use offline. */
 const precacheList: Plugin = {
   name: 'shell',
@@ -132,7 +135,7 @@ const precacheList: Plugin = {
     const needsNetwork = (fileName: string): boolean => {
       const imported = new Set([fileName])
       for (const each of imported) for (const next of byName.get(each)?.imports ?? []) imported.add(next)
-      return [...imported].some((each) => byName.get(each)?.moduleIds.some((id) => onlineOnlyLibraries.test(id)))
+      return [...imported].some((each) => byName.get(each)?.moduleIds.some((id) => onlineOnlyLibraries.test(id) || tourCode.test(id)))
     }
     // The workers of the console, the terminal and the kiosk use the same code as the verification page's.
     const sharedWorkerCode = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
@@ -193,7 +196,7 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
 const demoSignIn: Rolldown.CodeSplittingGroup = {
   name: 'demoSignIn',
   includeDependenciesRecursively: false,
-  test: /[\\/]shared[\\/]demo[\\/](DemoSignIn|OldDemoNotice|TourCards|signIn|tours|translations|i18n[\\/]demo)\./,
+  test: /[\\/]shared[\\/]demo[\\/](DemoSignIn|OldDemoNotice|TourCards|signIn|tourStarts|translations|i18n[\\/]demo)\./,
 }
 
 /** Entries with fixed file names, because a browser fetches its service worker by name. */

@@ -53,12 +53,10 @@ test('a secretary confirms a meeting while the province loads, and an interrupte
   await expert.getByRole('link', { name: '进入考核会' }).first().waitFor()
   await expert.context().close()
 
-  const visitor = await site.open('/console', { size: 'console' })
-  await visitor.locator('.tour-cards').getByRole('button', { name: '在外务工的流动党员' }).click()
-  await visitor.getByRole('button', { name: '3 陈国安' }).click()
+  const visitor = await site.openAs('陈国安', '/console', { size: 'console' })
   await goToConsolePage(visitor, '流动党员')
   await visitor.getByRole('row', { name: /张绍明/ }).waitFor()
-  await checkPage(visitor, 'demo-loading-tour')
+  await checkPage(visitor, 'demo-loading-list')
   await visitor.context().close()
 
   const screen = await site.openAs('王海燕', '/screen', { size: 'screen', theme: 'dark' })

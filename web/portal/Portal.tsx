@@ -35,10 +35,6 @@ export function Portal(): ReactElement {
         <Section name="apps" />
         <SiteNotice />
         <Suspense>{isDemo && <OldDemoNotice />}</Suspense>
-        <Section name="modules" />
-        <Section name="centres" />
-        <Section name="residents" />
-        <Section name="networks" />
         {isDemo && (
           <section aria-labelledby="tours">
             <h2 id="tours">{t('portal.tours')}</h2>
@@ -47,6 +43,10 @@ export function Portal(): ReactElement {
             </Suspense>
           </section>
         )}
+        <Section name="modules" />
+        <Section name="centres" />
+        <Section name="residents" />
+        <Section name="networks" />
       </main>
       <SiteFooter />
     </>

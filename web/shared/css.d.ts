@@ -1,6 +1,6 @@
 declare module '*.css'
 declare module 'virtual:/tokens.css'
-declare module '*.svg?no-inline' {
+declare module '*?no-inline' {
   const url: string
   export default url
 }

@@ -14,15 +14,16 @@ import { newQueryClient } from './query.ts'
 import { prefetchCurrentUser } from './session.tsx'
 import { AppErrorBoundary } from './AppErrorBoundary.tsx'
 
-const TourGuide = lazy(async () => ({ default: (await import('./demo/TourGuide.tsx')).TourGuide }))
+// The tours are not stored for offline use, and a page must open without them.
+const TourGuide = lazy(async () => ({ default: (await import('./demo/tours/TourGuide.tsx').catch(() => {}))?.TourGuide ?? (() => null) }))
 const DemoProgress = lazy(async () => ({ default: (await import('./demo/DemoProgress.tsx')).DemoProgress }))
 
 function DemoNotices(): ReactNode {
-  const { demoPercent } = useBranding()
+  const { demoPercent, isDemo } = useBranding()
   return (
     <>
       <Suspense>{demoPercent !== undefined && <DemoProgress percent={demoPercent} />}</Suspense>
-      <Suspense>{loadLocal('tour') !== null && <TourGuide />}</Suspense>
+      <Suspense>{isDemo && loadLocal('tour') !== null && <TourGuide />}</Suspense>
     </>
   )
 }

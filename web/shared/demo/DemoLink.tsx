@@ -1,9 +1,8 @@
 /** Opens a page as a demo user with one click. For an intranet page it first has the server start that demo. */
 import { type ReactElement, type ReactNode, useState } from 'react'
-import { saveLocal } from '../device.ts'
 import { useT } from '../i18n.ts'
 import { useAsyncAction } from '../query.ts'
-import { signInAsDemoUser } from './signIn.ts'
+import { openAsDemoUser } from './signIn.ts'
 import type { DemoTarget } from './targets.ts'
 import './guideTranslations.ts'
 
@@ -34,9 +33,7 @@ async function openOnIntranet({ phone, path }: DemoTarget): Promise<Refusal | un
 
 async function open(target: DemoTarget): Promise<Refusal | undefined> {
   if (target.isIntranet) return openOnIntranet(target)
-  await signInAsDemoUser(target.phone)
-  saveLocal('tour', null)
-  location.assign(target.path)
+  await openAsDemoUser(target, null)
   return undefined
 }
 

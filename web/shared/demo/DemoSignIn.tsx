@@ -1,11 +1,15 @@
-/** The demo's part of the sign-in page: four guided tours with their first user, and all other users folded away. */
+/** The demo's part of the sign-in page: the guided tours with their first user, and all other users folded away. */
 import { type ReactElement, useEffect, useEffectEvent } from 'react'
+import type { ReturnsOf } from '#contract/operation'
+import type { listDemoPeople } from '#contract/portal/identity'
 import { useT } from '../i18n.ts'
 import { OldDemoNotice } from './OldDemoNotice.tsx'
 import { TourCards } from './TourCards.tsx'
-import { type DemoPerson, listFirstSteps } from './tours.ts'
+import { tourStarts } from './tourStarts.ts'
 import './translations.ts'
 import './demo.css'
+
+export type DemoPerson = ReturnsOf<typeof listDemoPeople>['items'][number]
 
 interface DemoSignInProps {
   people: readonly DemoPerson[]
@@ -32,7 +36,7 @@ export function DemoSignIn({ people, app, busy, onChoose }: DemoSignInProps): Re
       <p>{t('shared.signIn.demoNote')}</p>
       <OldDemoNotice />
       <TourCards />
-      <details open={listFirstSteps(people).length === 0}>
+      <details open={people.every(({ phone }) => phone !== tourStarts.village.phone)}>
         <summary>{t('demo.allPeople', { total: people.length })}</summary>
         <div className="demo-people">
           {[...new Set(people.map(({ tale }) => tale))].map((scenario) => (

@@ -1,29 +1,35 @@
-/** One card for each guided tour, with its first user. */
+/** One card for each guided tour whose first user exists. The intranet has none. */
 import type { ReactElement } from 'react'
 import { listDemoPeople } from '#contract/portal/identity'
 import { useT } from '../i18n.ts'
 import { useAsyncAction, useOperation } from '../query.ts'
-import { listFirstSteps, openStep } from './tours.ts'
+import { openAsDemoUser } from './signIn.ts'
+import { type TourId, tourStarts } from './tourStarts.ts'
 import './translations.ts'
 import './demo.css'
 
 export function TourCards(): ReactElement {
   const t = useT()
-  const people = useOperation(listDemoPeople, {}).data?.items ?? []
-  const start = useAsyncAction(openStep)
+  const people = useOperation(listDemoPeople, {}).data?.items
+  const start = useAsyncAction((tour: TourId) => openAsDemoUser(tourStarts[tour], `tour=${tour}`))
   return (
     <>
       <div className="tour-cards">
-        {listFirstSteps(people).map((step) => (
-          <button key={step.tour} type="button" disabled={start.busy} onClick={() => void start.run(step).catch(() => {})}>
-            <b>{t(`demo.tours.${step.tour}.title`)}</b>
-            <small>{t(`demo.tours.${step.tour}.about`)}</small>
-            <span>
-              {step.person.name} <small>{step.person.post}</small>
-            </span>
-            <i>{t('demo.start')}</i>
-          </button>
-        ))}
+        {(Object.keys(tourStarts) as TourId[]).map((tour) => {
+          const person = people?.find(({ phone }) => phone === tourStarts[tour].phone)
+          return (
+            person && (
+              <button key={tour} type="button" disabled={start.busy} onClick={() => void start.run(tour).catch(() => {})}>
+                <b>{t(`demo.tours.${tour}.title`)}</b>
+                <small>{t(`demo.tours.${tour}.about`)}</small>
+                <span>
+                  {person.name} <small>{person.post}</small>
+                </span>
+                <i>{t('demo.start')}</i>
+              </button>
+            )
+          )
+        })}
       </div>
       {start.problem && <p role="alert">{start.problem.message}</p>}
     </>

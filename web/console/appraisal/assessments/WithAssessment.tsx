@@ -37,7 +37,7 @@ export function WithAssessment({ children, tools, first }: Props) {
         if (assessment === undefined)
           return <Empty text={t('chosen.none')}>{first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('chosen.draft')}</Link>}</Empty>
         return (
-          <div className="page stack" key={assessment.id}>
+          <div className="page stack" key={assessment.id} data-assessment-state={assessment.state}>
             <div className="toolbar">
               <NativeSelect
                 aria-label={t('chosen.which')}

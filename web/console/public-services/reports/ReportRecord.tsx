@@ -54,7 +54,7 @@ function ReportContent({ params, report }: PartProps) {
     'say.what': `${row.areaName} ${reportCategoryName(row.category)}`,
   })
   return (
-    <div className="stack">
+    <div className="stack" data-report-state={row.state}>
       <p>
         <b>{reportCategoryName(row.category)}</b> · {t(row.stateWords)}
       </p>

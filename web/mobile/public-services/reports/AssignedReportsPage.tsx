@@ -107,7 +107,7 @@ function AssignedReportDetail(params: { organisationId: string; caseId: string }
       <QueryBoundary request={{ ...request, data: row }}>
         {(loaded) => (
           <>
-            <section className="card stands">
+            <section className="card stands" data-report-state={loaded.state}>
               <h2>{t(waits ? 'reports.waits' : loaded.stateWords)}</h2>
               {report?.story.now && <p className={loaded.late ? 'late' : 'note'}>{t(report.story.now)}</p>}
               <p className="prose">{report?.story.what ?? loaded.words}</p>

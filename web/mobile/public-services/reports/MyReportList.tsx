@@ -28,7 +28,10 @@ export function MyReportList({ today = false }: { today?: boolean }) {
       <ul className="rows card">
         {items.map((item) => (
           <li key={item.id}>
-            <Link href={item.kind === 'fix' ? `/reports/${item.id}?of=${item.organisationId}` : `/snap/${item.id}`}>
+            <Link
+              href={item.kind === 'fix' ? `/reports/${item.id}?of=${item.organisationId}` : `/snap/${item.id}`}
+              data-id={item.kind === 'token' ? item.caseId : undefined}
+            >
               {item.kind === 'token' ? (
                 <SentReportRow token={item} />
               ) : (

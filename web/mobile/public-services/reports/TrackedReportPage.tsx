@@ -145,7 +145,7 @@ function ReportStatus({ token, report }: { token: StoredReportToken; report: Rep
   const fetch = (fileId: string) => callForFile(getFollowedFile, { params: { tokenId: token.id, fileId }, secret: token.secret })
   return (
     <>
-      <section className="card stands" aria-live="polite">
+      <section className="card stands" aria-live="polite" data-id={report.id}>
         <h2>{t(stateWords)}</h2>
         <LatestNote story={report} />
         <BeforeAfter story={report} fetch={fetch} />

@@ -76,7 +76,7 @@ function SessionContent({ params, session, refetch, children }: Props & { sessio
   )
   const pad = <ScoringPad {...sectionProps} refetch={refetch} />
   return (
-    <div className="session">
+    <div className="session" data-session-state={state}>
       <header className="session-head">
         <h2>
           {session.unitName} <SessionStateBadge state={state} />

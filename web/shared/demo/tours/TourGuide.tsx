@@ -1,0 +1,78 @@
+/** The card of a running tour: who the visitor is, what to do, and 下一步. */
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { saveLocal } from '../../device.ts'
+import { useT } from '../../i18n.ts'
+import { loadPosition, type Position } from './position.ts'
+import { useTour } from './useTour.ts'
+import '../guideTranslations.ts'
+import '../translations.ts'
+import './tours.css'
+
+export function TourGuide(): ReactNode {
+  const [start, setStart] = useState(loadPosition)
+  useEffect(() => {
+    if (start === undefined) saveLocal('tour', null)
+  }, [start])
+  return start && <TourCard start={start} onEnd={() => setStart(undefined)} />
+}
+
+/** The card's usual corner of a wide window, in CSS pixels. */
+const corner = { width: 380, height: 320 }
+
+/** Checks whether the card would cover the middle of its target. */
+function isInCorner(target: HTMLElement): boolean {
+  const { left, width, top, height } = target.getBoundingClientRect()
+  return left + width / 2 < corner.width && top + height / 2 > innerHeight - corner.height
+}
+
+function showOtherTours(): void {
+  saveLocal('tour', null)
+  location.assign('/portal')
+}
+
+function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): ReactNode {
+  const t = useT()
+  const { step, number, total, person, nextPerson, status, target, dialog, error, next, reopen } = useTour(start)
+  const nextButton = useRef<HTMLButtonElement>(null)
+  // Enter then leads through the whole tour.
+  useEffect(() => {
+    if (target) nextButton.current?.focus({ preventScroll: true })
+  }, [target])
+  const isLast = number === total
+  const hint = status === 'missing' ? 'missing' : step.kind === 'click' ? 'click' : nextPerson && 'switch'
+  const card = (
+    <section className="tour-guide" aria-label={t('demoGuide.guide')} data-status={status} data-moved={target && isInCorner(target)}>
+      <details open>
+        <summary>{t('demoGuide.progress', { title: t(`demo.tours.${start.tour}.title`), step: number, total })}</summary>
+        <div aria-live="polite">
+          <p>
+            <b>{person?.name}</b> {t(step.text)}
+          </p>
+          {hint && <small>{t(`demoGuide.hints.${hint}`, { name: nextPerson?.name })}</small>}
+        </div>
+        {error && <p role="alert">{error}</p>}
+        <footer>
+          <button type="button" onClick={isLast ? showOtherTours : onEnd}>
+            {t(isLast ? 'demoGuide.others' : 'demoGuide.end')}
+          </button>
+          {status === 'missing' && (
+            <button type="button" onClick={reopen}>
+              {t('demoGuide.reopen')}
+            </button>
+          )}
+          <button
+            ref={nextButton}
+            type="button"
+            aria-disabled={status === 'waiting'}
+            onClick={status === 'waiting' ? undefined : isLast ? onEnd : next}
+          >
+            {t(isLast ? 'demoGuide.finish' : status === 'missing' ? 'demoGuide.skip' : 'demoGuide.next')}
+          </button>
+        </footer>
+      </details>
+    </section>
+  )
+  // A modal dialog disables everything outside it.
+  return dialog ? createPortal(card, dialog) : card
+}

@@ -1,0 +1,44 @@
+/** Finds and fills the elements that a tour names. */
+import { translate } from '../../i18n.ts'
+import type { Example, Target } from './steps.ts'
+
+const withoutSpaces = (text: string): string => text.replaceAll(/\s/g, '')
+
+function hasText(element: HTMLElement, text: NonNullable<Target['text']>): boolean {
+  const [start = ''] = translate(text).split('{{')
+  const names = [((element as HTMLInputElement).labels?.[0] ?? element).textContent, element.getAttribute('aria-label') ?? '']
+  return names.some((name) => withoutSpaces(name).startsWith(withoutSpaces(start)))
+}
+
+const listVisible = (css: string): HTMLElement[] =>
+  [...document.querySelectorAll<HTMLElement>(css)].filter((element) => element.getClientRects().length > 0)
+
+/** Returns the topmost modal dialog. Nothing outside it can be used. */
+export const findDialog = (): HTMLElement | undefined => listVisible('dialog[open], [aria-modal=true]').at(-1)
+
+/** Lists the matches of a target that the visitor can reach. */
+export function listTargets({ css, text }: Target, record = ''): HTMLElement[] {
+  const dialog = findDialog()
+  return listVisible(css.replace('{record}', CSS.escape(record))).filter(
+    (element) => (dialog?.contains(element) ?? true) && !element.closest('.tour-guide') && (text === undefined || hasText(element, text)),
+  )
+}
+
+export const findTarget = (target: Target, record?: string): HTMLElement | undefined => listTargets(target, record)[0]
+
+/** Enters an example as typing would. Does nothing if the page has no such field. @throws TypeError if a file cannot be fetched */
+export async function enterExample({ field, value, replaces }: Example): Promise<void> {
+  const input = findTarget(field) as HTMLInputElement | undefined
+  if (input === undefined || (input.value !== '' && !replaces)) return
+  const text = typeof value === 'string' ? value : value()
+  if (input.type === 'file') {
+    const content = await (await fetch(text)).blob()
+    const transfer = new DataTransfer()
+    transfer.items.add(new File([content], 'example', { type: content.type }))
+    input.files = transfer.files
+  } else {
+    // React replaces the element's own setter, and would ignore a value that was set through it.
+    Reflect.set(Object.getPrototypeOf(input) as object, 'value', text, input)
+  }
+  for (const type of ['input', 'change']) input.dispatchEvent(new Event(type, { bubbles: true }))
+}

@@ -1,0 +1,60 @@
+/** A guided tour as data: chapters, each for one demo user, and their steps. */
+import type { Words } from '#contract/vocabulary'
+import type { TranslationKey } from '../../i18n.ts'
+import type { DemoTarget } from '../targets.ts'
+
+/** Names an element of a page. The first visible match counts. */
+export interface Target {
+  /** `{record}` stands for the value that an earlier step remembered. */
+  css: string
+  /** The start of the element's text, or of a field's label. */
+  text?: TranslationKey | Words
+}
+
+/** A value that the tour enters for the visitor. A file field gets the file at the address `value`. */
+export interface Example {
+  field: Target
+  value: string | (() => string)
+  /** Also replaces a value that the page has suggested. */
+  replaces?: true
+}
+
+export interface Step {
+  /** A `click` step ends when its target has been used and the next target appears. A `look` step ends with 下一步. */
+  kind: 'click' | 'look'
+  target: Target
+  text: Words
+  examples?: Example[]
+  /** The page shows the target only in some cases. */
+  isOptional?: true
+  /** Returns the ID or path of the record that later steps open. */
+  remember?: (target: HTMLElement) => string
+}
+
+/** In `path`, `{record}` is as in `Target`. */
+export interface Chapter extends DemoTarget {
+  /** A user with a generated phone number is listed this many places after the user with `phone`. */
+  offset?: number
+  /** The last one is a `look` at the result, so that the work is saved before the next user signs in. */
+  steps: Step[]
+}
+
+type StepOptions = Pick<Step, 'examples' | 'isOptional' | 'remember'>
+
+const defineStep =
+  (kind: Step['kind']) =>
+  (target: Target | string, zh: string, en: string, options: StepOptions = {}): Step => ({
+    kind,
+    target: typeof target === 'string' ? { css: target } : target,
+    text: { zh, en },
+    ...options,
+  })
+
+export const click = defineStep('click')
+export const look = defineStep('look')
+
+/** A button or a link. @param within the selector of an ancestor */
+export const button = (text: TranslationKey | Words, within = ''): Target => ({ css: `${within} :is(button, a)`, text })
+
+/** A form field by its label. */
+export const field = (text: TranslationKey | Words): Target => ({ css: 'input, textarea, select', text })

@@ -1,0 +1,120 @@
+/** Moves through a tour: from step to step on a page, and from one demo user to the next. */
+import { useQueryClient } from '@tanstack/react-query'
+import { useEffect, useEffectEvent, useState } from 'react'
+import { listDemoPeople } from '#contract/portal/identity'
+import { useBranding } from '../../branding.tsx'
+import { call, countPendingCommands } from '../../client.ts'
+import { saveLocal } from '../../device.ts'
+import { translate } from '../../i18n.ts'
+import { useOperation } from '../../query.ts'
+import type { DemoPerson } from '../DemoSignIn.tsx'
+import { openAsDemoUser } from '../signIn.ts'
+import { findTarget } from './page.ts'
+import { formatPosition, type Position, tours } from './position.ts'
+import type { Chapter, Step } from './steps.ts'
+import { type StepState, watchStep } from './watchStep.ts'
+import '../guideTranslations.ts'
+
+interface RunningTour extends StepState {
+  step: Step
+  /** Counts from 1, through all chapters. */
+  number: number
+  total: number
+  person: DemoPerson | undefined
+  /** The user as whom `next` signs in, at the end of a chapter. */
+  nextPerson: DemoPerson | undefined
+  error: string | undefined
+  /** Does the step for the visitor, or passes over it if its target is missing. */
+  next: () => void
+  /** Signs in again, and opens the page of the step. */
+  reopen: () => void
+}
+
+/** How long a change of user waits for the outbox. */
+const sendMilliseconds = 15_000
+
+const findPerson = (people: readonly DemoPerson[], chapter: Chapter | undefined): DemoPerson | undefined =>
+  chapter && people[people.findIndex(({ phone }) => phone === chapter.phone) + (chapter.offset ?? 0)]
+
+const countSteps = (chapters: readonly Chapter[]): number => chapters.flatMap(({ steps }) => steps).length
+
+/** @throws Error if the sign-in fails, or would delete unsent work */
+async function openChapter(position: Position): Promise<void> {
+  const chapter = tours[position.tour][position.chapter] as Chapter
+  const { items } = await call(listDemoPeople, {})
+  // The phone shows a result before the server has it.
+  for (let waited = 0; countPendingCommands() > 0 && waited < sendMilliseconds; waited += 100)
+    await new Promise((resolve) => void setTimeout(resolve, 100))
+  if (countPendingCommands() > 0) throw new Error(translate('demoGuide.unsent'))
+  const path = position.path || chapter.path.replace('{record}', position.record)
+  await openAsDemoUser({ ...chapter, phone: findPerson(items, chapter)?.phone ?? '', path }, formatPosition(position))
+}
+
+export function useTour(start: Position): RunningTour {
+  const people = useOperation(listDemoPeople, {}).data?.items ?? []
+  const [position, setPosition] = useState(start)
+  const [state, setState] = useState<StepState>({ status: 'waiting' })
+  const [isLeaving, setLeaving] = useState(false)
+  const [error, setError] = useState<string>()
+  const chapters = tours[position.tour]
+  const { steps } = chapters[position.chapter] as Chapter
+  const step = steps[position.step] as Step
+
+  function save(change: Partial<Position>): void {
+    setPosition({ ...position, ...change })
+    saveLocal('tour', formatPosition({ ...position, ...change }))
+  }
+  function goTo(index: number): void {
+    setState({ status: 'waiting', dialog: state.dialog })
+    setError(undefined)
+    save({ step: index })
+  }
+  function leave(change: Partial<Position>): void {
+    setLeaving(true)
+    openChapter({ ...position, ...change }).catch((failure: unknown) => {
+      setError((failure as Error).message)
+      setLeaving(false)
+    })
+  }
+  const onArrive = useEffectEvent(goTo)
+  const onChange = useEffectEvent((changed: StepState) => {
+    setState(changed)
+    if (changed.target) save({ path: location.pathname + location.search, record: step.remember?.(changed.target) ?? position.record })
+  })
+  useEffect(() => {
+    if (isLeaving) return undefined
+    return watchStep(steps, position.step, start.record, { onChange: (changed) => onChange(changed), onArrive: (index) => onArrive(index) })
+  }, [steps, position.step, start.record, isLeaving])
+
+  // On a first start, the step's record may be written only now.
+  const queries = useQueryClient()
+  const { demoPercent } = useBranding()
+  useEffect(() => {
+    if (state.status === 'missing' && demoPercent !== undefined) void queries.invalidateQueries()
+  }, [state.status, demoPercent, queries])
+
+  function next(): void {
+    const isReady = state.status === 'ready'
+    if (step.kind === 'click' && isReady) return state.target?.click()
+    const index = steps.findIndex(({ target }, n) => n > position.step && (isReady || findTarget(target, position.record)))
+    if (index >= 0) goTo(index)
+    // Later chapters need the record that this one creates.
+    else if (position.record === '' && steps.some(({ remember }) => remember)) leave({ step: 0, path: '' })
+    else if (position.chapter < chapters.length - 1) leave({ chapter: position.chapter + 1, step: 0, path: '' })
+    else goTo(steps.length - 1)
+  }
+  const person = findPerson(people, chapters[position.chapter])
+  const following = position.step === steps.length - 1 ? findPerson(people, chapters[position.chapter + 1]) : undefined
+  return {
+    ...state,
+    status: isLeaving ? 'waiting' : state.status,
+    step,
+    number: countSteps(chapters.slice(0, position.chapter)) + position.step + 1,
+    total: countSteps(chapters),
+    person,
+    nextPerson: following === person ? undefined : following,
+    error,
+    next,
+    reopen: () => leave({}),
+  }
+}

@@ -1,0 +1,114 @@
+/** Highlights the target of a step, enters its examples, and notices when the visitor has done it. */
+import { enterExample, findDialog, findTarget, listTargets } from './page.ts'
+import type { Step } from './steps.ts'
+
+const pollMilliseconds = 100
+/** A target is missing if it stays away or disabled this long, on a page that is not loading. */
+const missingMilliseconds = 3000
+/** After a click, the guide waits this long for its effect before it offers the step again. */
+const clickMilliseconds = 1500
+const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
+
+export interface StepState {
+  status: 'waiting' | 'ready' | 'missing'
+  target?: HTMLElement | undefined
+  dialog?: HTMLElement | undefined
+  /** The target's distance from the top of the window when it was last scrolled into view, in CSS pixels. */
+  top?: number | undefined
+}
+
+interface StepListeners {
+  onChange: (state: StepState) => void
+  /** Receives the index of the step at which the visitor has arrived. */
+  onArrive: (index: number) => void
+}
+
+/** Finds the step after `index` if its target is on the page, passing over optional ones. */
+function findFollowing(steps: readonly Step[], index: number, record: string): number | undefined {
+  const next = steps[index + 1]
+  if (next === undefined) return undefined
+  if (findTarget(next.target, record)) return index + 1
+  return next.isOptional ? findFollowing(steps, index + 1, record) : undefined
+}
+
+function scrollToTarget(target: HTMLElement): number {
+  target.scrollIntoView({ block: target.offsetHeight > innerHeight / 4 ? 'start' : 'center' })
+  return target.getBoundingClientRect().top
+}
+
+/** Watches the page for one step of a chapter. @returns a function that stops it */
+export function watchStep(steps: readonly Step[], index: number, record: string, { onChange, onArrive }: StepListeners): () => void {
+  const step = steps[index] as Step
+  const examples = [...(step.examples ?? [])]
+  // The visitor may go on to the next control without pressing 下一步 first.
+  const clickIndex = steps.findIndex(({ kind }, n) => n >= index && kind === 'click')
+  let state: StepState = { status: 'waiting' }
+  let [usableAt, clickedAt] = [performance.now(), -Infinity]
+  let [wasSeen, isEntering, hasScrolled] = [false, false, false]
+
+  function noteClick({ target }: Event): void {
+    const control = steps[clickIndex]
+    if (control && listTargets(control.target, record).some((each) => each.contains(target as Node))) clickedAt = performance.now()
+  }
+
+  function findArrival(target: HTMLElement | undefined): number | undefined {
+    // A form can also be sent with Enter, and a page can be reached by another link.
+    const isPassed = target === undefined && step.kind === 'click' && (wasSeen || step.isOptional === true)
+    const following = clickedAt > 0 || isPassed ? findFollowing(steps, clickIndex, record) : undefined
+    if (following !== undefined || state.status !== 'missing' || step.kind !== 'click' || clickedAt > 0) return following
+    // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
+    const earlier = steps.findLastIndex((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record))
+    return earlier < 0 ? undefined : earlier
+  }
+
+  /** Enters one example for each poll, so that the form has stored the one before. */
+  function enterNextExample(): void {
+    const example = examples.shift()
+    if (example === undefined) return
+    isEntering = true
+    // Without the example, the visitor can still fill the field.
+    void enterExample(example)
+      .catch(() => {})
+      .finally(() => (isEntering = false))
+  }
+
+  function statusOf(target: HTMLElement | undefined): StepState['status'] {
+    const now = performance.now()
+    const isUsable = target?.matches(':disabled, .ant-btn-loading') === false
+    const isSending = target !== undefined && clickedAt > 0
+    if (isUsable || isSending || isEntering || document.querySelector('[data-state=loading]')) usableAt = now
+    if (now - usableAt > missingMilliseconds) return 'missing'
+    return isUsable && !isEntering && now - clickedAt > clickMilliseconds ? 'ready' : 'waiting'
+  }
+
+  function poll(): void {
+    const target = findTarget(step.target, record)
+    const arrival = findArrival(target)
+    if (arrival !== undefined) return onArrive(arrival)
+    wasSeen ||= target !== undefined
+    if (target && !isEntering) enterNextExample()
+    const isNew = target !== state.target
+    if (isNew) {
+      state.target?.removeAttribute('data-tour-target')
+      target?.setAttribute('data-tour-target', '')
+    }
+    // Content that loads later can push the target out of view.
+    const isDisplaced = !hasScrolled && target?.getBoundingClientRect().top !== state.top
+    const top = isNew || isDisplaced ? target && scrollToTarget(target) : state.top
+    const [status, dialog] = [statusOf(target), findDialog()]
+    if (!isNew && top === state.top && status === state.status && dialog === state.dialog) return
+    state = { status, target, dialog, top }
+    onChange(state)
+  }
+
+  const timer = setInterval(poll, pollMilliseconds)
+  const listening = new AbortController()
+  const options = { capture: true, passive: true, signal: listening.signal }
+  document.addEventListener('click', noteClick, options)
+  for (const type of scrollEvents) document.addEventListener(type, () => (hasScrolled = true), options)
+  return () => {
+    clearInterval(timer)
+    listening.abort()
+    state.target?.removeAttribute('data-tour-target')
+  }
+}
