@@ -14,6 +14,7 @@ import {
 import { bands } from '#contract/appraisal/assessments'
 import { ReportFacts, AppraisalVotes } from '../../../shared/appraisal/assessments/appraisal/parts.tsx'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
@@ -134,7 +135,7 @@ function AppraisalProgress({ params, held }: Props) {
     cell: (report: Report) => tally(band, report),
   }))
   const columns: Column<Report>[] = [
-    { key: 'unit', title: t('appraisal.unit'), cell: ({ unitName }) => unitName },
+    { key: 'unit', title: t('appraisal.unit'), cell: ({ unitName }) => placeName(unitName) },
     { key: 'name', title: t('appraisal.secretary'), cell: ({ name }) => name },
     state === 'BEFORE'
       ? { key: 'words', title: t('appraisal.words'), cell: ({ words }) => writtenBadge(words) }
@@ -182,7 +183,7 @@ function AppraisalProgress({ params, held }: Props) {
         open
           ? {
               key: `${open.memberId} ${state}`,
-              title: `${open.name} · ${open.unitName}`,
+              title: `${open.name} · ${placeName(open.unitName)}`,
               body: <ReportDetail params={params} held={held} report={open} />,
             }
           : null

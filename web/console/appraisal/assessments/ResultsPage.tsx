@@ -11,6 +11,7 @@ import { bandOf, formatPoints } from '#rules'
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { formatMonthDay } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
@@ -44,7 +45,7 @@ function UnitResults(chosen: SelectedAssessment) {
   const [t, language] = [useT(), useLanguage()]
   const request = useOperation(listResults, { params: chosen.params })
   const columns: Column<Unit>[] = [
-    { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => unitName },
+    { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => placeName(unitName) },
     { key: 'state', title: t('results.state'), cell: stateBadge },
     { key: 'total', title: t('results.totalColumn'), number: true, cell: ({ total }) => (total === null ? '—' : formatPoints(total)) },
     { key: 'band', title: t('results.band'), cell: ({ band }) => (band === null ? '—' : t(bands.words[band])) },
@@ -73,7 +74,7 @@ function UnitResults(chosen: SelectedAssessment) {
       panes={{
         unit(id) {
           const unit = request.data?.items.find(({ sessionId }) => sessionId === id)
-          return unit && { title: unit.unitName, wide: true, body: <UnitResult {...chosen} sessionId={id} /> }
+          return unit && { title: placeName(unit.unitName), wide: true, body: <UnitResult {...chosen} sessionId={id} /> }
         },
       }}
     />

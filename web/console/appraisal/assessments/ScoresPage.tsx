@@ -6,6 +6,7 @@ import { sessionStates } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { goOnWithout, listProgress } from '#contract/appraisal/sessions'
 import { formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { RoomRecord } from '../../../shared/core/rooms/lazy.ts'
@@ -46,7 +47,7 @@ function SessionProgress(chosen: SelectedAssessment) {
           openId={open?.id}
           onOpen={({ id }) => address.set({ session: id })}
           columns={[
-            { key: 'unit', title: t('sessions.office.unit'), cell: ({ unitName }) => unitName },
+            { key: 'unit', title: t('sessions.office.unit'), cell: ({ unitName }) => placeName(unitName) },
             {
               key: 'time',
               hideWhenNarrow: true,
@@ -68,7 +69,7 @@ function SessionProgress(chosen: SelectedAssessment) {
           ]}
         />
       }
-      record={open ? { key: open.id, title: open.unitName, wide: true, body: <SessionDetail {...chosen} row={open} /> } : null}
+      record={open ? { key: open.id, title: placeName(open.unitName), wide: true, body: <SessionDetail {...chosen} row={open} /> } : null}
       onClose={() => address.set({ session: undefined })}
     />
   )

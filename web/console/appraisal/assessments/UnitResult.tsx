@@ -3,6 +3,7 @@ import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import type { Indicator } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { ReturnsOf } from '#contract/operation'
 import { getResult, getResultPaper, listResultRows, putFinding, tellResult } from '#contract/appraisal/results'
 import { formatPoints, draftFeedbackText } from '#rules'
@@ -73,7 +74,8 @@ export function UnitResult({ assessment: { scheme, state, organisationId }, sess
 
 function FindingForm({ params, indicator, result }: { params: Params; indicator: IndicatorDefinition; result: ResultDetail }) {
   const t = useT()
-  const { code, name, kind, weight } = indicator
+  const { code, kind, weight } = indicator
+  const name = t(schemeText(indicator.name))
   const last = result.findings.findLast((each) => each.code === code)
   const [findingId, setFindingId] = useState<string>()
   const draft = useDraft(`finding.${params.sessionId}.${code}`, { value: last?.value ?? 0, holds: !last?.value, reason: '' })
@@ -152,7 +154,7 @@ function FeedbackForm({ params, feedback: { lines, strengths, help }, seen }: { 
           <legend>{t('results.mending')}</legend>
           <Checkbox.Group
             data-wide=""
-            options={short.map(({ code, name }) => ({ value: code, label: name }))}
+            options={short.map(({ code, name }) => ({ value: code, label: t(schemeText(name)) }))}
             value={draft.value.toMend}
             onChange={choose}
           />

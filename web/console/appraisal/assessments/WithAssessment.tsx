@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { z } from 'zod'
 import { type Assessment, assessmentStates, listAssessments } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -43,7 +44,7 @@ export function WithAssessment({ children, tools, first }: Props) {
                 aria-label={t('chosen.which')}
                 value={assessment.id}
                 options={items.map(({ id }) => id)}
-                nameOf={(each) => items.find(({ id }) => id === each)?.title ?? ''}
+                nameOf={(each) => t(schemeText(items.find(({ id }) => id === each)?.title))}
                 onChoose={(chosen) => address.set({ assessment: chosen })}
               />
               <StatusBadge tone={assessment.state === 'CLOSED' ? 'ok' : 'calm'}>{t(assessmentStates.words[assessment.state])}</StatusBadge>

@@ -1,4 +1,5 @@
 /** Notifies participants of their sessions: when the schedule is announced, when their session changes, the day before, and on the day. */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update, forEachInSavepoint } from '#platform'
 import { formatShanghaiTime, dayOf, momentOn, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, officeOf } from '../read.ts'
@@ -79,8 +80,8 @@ export async function announceSessions(ctx: Context, assessment: Assessment): Pr
   const notices = await buildSessionNotifications(ctx, concerned, all, {
     kind: 'assessments.schedule',
     title: isFirst
-      ? { zh: `${title}日程已发布`, en: `${title}: schedule published` }
-      : { zh: `${title}日程已调整`, en: `${title}: schedule changed` },
+      ? { zh: `${title}日程已发布`, en: `${schemeText(title).en}: schedule published` }
+      : { zh: `${title}日程已调整`, en: `${schemeText(title).en}: schedule changed` },
     because: { zh: `${organisationName}已安排您参加考核。`, en: `${organisationName} has scheduled a session for you.` },
     once: `assessments.schedule:${id}:…:${ctx.now.getTime()}`,
   })

@@ -1,4 +1,5 @@
 /** An expert's or a unit's own invitations and appointments: their page, their replies and their calendar feed. */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { holds, type Permission } from '#contract/roles'
@@ -158,7 +159,7 @@ export async function answerAppointment(
       kind: 'assessments.schedule',
       title: { zh: `${unitName}${zh}无法参加考核`, en: `${unitName} cannot attend on ${en}` },
       body: { zh: '请另行安排时间。', en: 'Please reschedule.' },
-      because: { zh: `您负责组织${assessment.title}。`, en: `You are organising ${assessment.title}.` },
+      because: { zh: `您负责组织${assessment.title}。`, en: `You are organising ${schemeText(assessment.title).en}.` },
       href: `/console/schedule?assessment=${assessment.id}`,
       once: `assessments.cannotCome:${id}:${talkStart}`,
     })

@@ -3,6 +3,7 @@
  * organisation.
  */
 import type { z } from 'zod'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { apart } from '#contract/roles'
@@ -179,7 +180,7 @@ export async function inviteToPool(
     ctx.happened('assessments.expert.invited', { id: organisationId, county, path }, assessmentId, { person: memberId })
     await notifyAll(ctx, [accountId], {
       kind: 'assessments.invited',
-      title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` },
+      title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${schemeText(title).en}` },
       body: { zh: '请回复是否参加，并申报回避单位。', en: 'Reply to the invitation and declare any conflicts of interest.' },
       because: { zh: `您收到${organisationName}的邀请。`, en: `${organisationName} has invited you.` },
       href: myAssessmentsPath,

@@ -3,6 +3,7 @@
  * and scores independently like the other experts.
  * The scheduler relies on one invariant: an expert is never in two panels that both have unfinished sessions.
  */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
 import {
@@ -186,7 +187,7 @@ async function notifyCounterpart(
     title,
     body:
       isOwn && messages.length > 0 ? joinMessages(messages) : { zh: `由${ctx.account.name}登记。`, en: `Recorded by ${ctx.account.name}.` },
-    because: { zh: `${assessment.title}的专家组有变动。`, en: `The panels of ${assessment.title} have changed.` },
+    because: { zh: `${assessment.title}的专家组有变动。`, en: `The panels of ${schemeText(assessment.title).en} have changed.` },
     href: isOwn ? `/console/panels?assessment=${assessment.id}` : myAssessmentsPath,
     once: `assessments.recusal:${assessment.id}:${accountId}:${once}`,
   })
@@ -228,7 +229,7 @@ export async function declareConflict(
       node: officeOf(assessment),
       about: {
         zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），其评分不再计入。`,
-        en: `${assessment.title}: ${expert.name} is recused from ${unit.unitName} (${en}). Their scores are excluded.`,
+        en: `${schemeText(assessment.title).en}: ${expert.name} is recused from ${unit.unitName} (${en}). Their scores are excluded.`,
       },
       beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
       asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
@@ -294,7 +295,10 @@ export async function recordExpertReply(
   if (!keepsPost) await services.identity.endPost(ctx, expert.postId)
   ctx.after(() => services.forget(accountId))
   const messages = await fillSeats(ctx, assessment, vacated)
-  const title = { zh: `${expert.name}不参加${assessment.title}`, en: `${expert.name} has withdrawn from ${assessment.title}` }
+  const title = {
+    zh: `${expert.name}不参加${assessment.title}`,
+    en: `${expert.name} has withdrawn from ${schemeText(assessment.title).en}`,
+  }
   await notifyCounterpart(ctx, assessment, expert, title, messages, String(ctx.now.getTime()))
   return messages
 }

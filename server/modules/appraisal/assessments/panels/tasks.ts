@@ -1,4 +1,5 @@
 /** Tasks for the office, experts and units, up to the day of the sessions. */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { holds } from '#contract/roles'
 import type { Context, Post, LocalizedText, Task } from '#platform'
 import { formatShanghaiTime, dayOf } from '#rules'
@@ -15,7 +16,7 @@ async function officeTasks(ctx: Context, assessment: Assessment): Promise<TaskSp
   const [standing, vacancies] = await Promise.all([loadScheduleState(ctx, assessment), listVacancies(ctx, assessment)])
   const { units, pool } = standing
   const [panels, schedule] = [`/console/panels?assessment=${assessment.id}`, `/console/schedule?assessment=${assessment.id}`]
-  const assessmentTitle = { zh: assessment.title, en: assessment.title }
+  const assessmentTitle = schemeText(assessment.title)
   if (pool.length === 0)
     return [['invite', panels, { zh: '邀请考核专家', en: 'Invite experts' }, assessmentTitle, { zh: '去邀请', en: 'Invite' }]]
   if (units.some(({ panel }) => panel === null)) {
@@ -130,7 +131,7 @@ export async function panelTasks(ctx: Context): Promise<Task[]> {
     for (const { id, title, organisationName, invitedAt } of (await listExpertInvitations(ctx, post)).filter(
       (each) => each.answer === 'INVITED',
     )) {
-      const taskTitle = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` }
+      const taskTitle = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${schemeText(title).en}` }
       const note = {
         zh: `${organisationName}。有亲属在被考核单位的，请一并申报。`,
         en: `${organisationName}. Declare any relatives in the assessed units.`,

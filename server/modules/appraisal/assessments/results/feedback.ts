@@ -1,6 +1,7 @@
 /** Releasing a result to its unit (反馈): builds the draft and stores it as a new version. */
 import type { z } from 'zod'
 import { bands } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import type { Feedback, tellResult } from '#contract/appraisal/results'
 import {
@@ -51,8 +52,8 @@ function explainRevision(
   const found = findings.slice(previous.findings).map(({ code, reason, byAppeal }) => {
     const name = lines.find((line) => line.code === code)?.name
     return byAppeal
-      ? { zh: `对“${name}”的申诉成立：${reason}`, en: `The appeal against “${name}” was upheld: ${reason}` }
-      : { zh: `“${name}”已重新认定：${reason}`, en: `The finding on “${name}” was revised: ${reason}` }
+      ? { zh: `对“${name}”的申诉成立：${reason}`, en: `The appeal against “${schemeText(name).en}” was upheld: ${reason}` }
+      : { zh: `“${name}”已重新认定：${reason}`, en: `The finding on “${schemeText(name).en}” was revised: ${reason}` }
   })
   return [...panel, ...found]
 }
@@ -157,8 +158,8 @@ export async function releaseResult(
     kind: 'assessments.told',
     title:
       number === 1
-        ? { zh: `${assessment.title}的结果已反馈`, en: `${assessment.title}: result released` }
-        : { zh: `${assessment.title}的结果已更正`, en: `${assessment.title}: result corrected` },
+        ? { zh: `${assessment.title}的结果已反馈`, en: `${schemeText(assessment.title).en}: result released` }
+        : { zh: `${assessment.title}的结果已更正`, en: `${schemeText(assessment.title).en}: result corrected` },
     body: {
       zh: `如有异议，请于${until.zh}前申诉。`,
       en: `You may appeal by ${until.en}.`,

@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { findPlaces } from '#modules/directory/agencies'
 import { type StepHooks, applyAutomaticStep, createCaseWithHistory, readCaseDetail } from '#modules/core/cases'
 import { factsIn, factWords } from '#contract/appraisal/facts'
@@ -36,8 +37,8 @@ function formatShortfall(line: IndicatorFeedback, { session, assessment }: Sessi
   const share = formatPoints(measured[code] ?? 0)
   const { zh, en } =
     kind === 'RECORDS'
-      ? { zh: `${name}未达标，完成率为${share}%`, en: `“${name}” fell short: completion is ${share}%` }
-      : { zh: `存在“${name}”问题，${sentence.zh}`, en: `The records show “${name}”. ${sentence.en}` }
+      ? { zh: `${name}未达标，完成率为${share}%`, en: `“${schemeText(name).en}” fell short: completion is ${share}%` }
+      : { zh: `存在“${name}”问题，${sentence.zh}`, en: `The records show “${schemeText(name).en}”. ${sentence.en}` }
   const facts = factsIn(assessment.scheme.indicators.find((each) => each.code === code)?.formula).filter((fact) => fact in measured)
   if (facts.length === 0) return { zh, en }
   return {

@@ -1,4 +1,5 @@
 /** Tasks that follow settled scores. Appeals and rectifications are cases, so the cases module lists them on the workbench (工作台). */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { holds } from '#contract/roles'
 import { type Context, type LocalizedText, sql, type Task } from '#platform'
 import { findClosingBlocker } from './closing.ts'
@@ -55,7 +56,7 @@ async function officeTasks(ctx: Context): Promise<Task[]> {
       )
     if ((await findClosingBlocker(ctx, assessment, statuses)) === null) {
       const title = { zh: '各单位结果均已确定，可结束考核', en: 'All results are final: close the assessment' }
-      add('close', title, { zh: assessment.title, en: assessment.title }, { zh: '结束考核', en: 'Close assessment' })
+      add('close', title, schemeText(assessment.title), { zh: '结束考核', en: 'Close assessment' })
     }
   }
   return tasks
@@ -75,8 +76,8 @@ async function unitTasks(ctx: Context): Promise<Task[]> {
       kind: 'assessments.read',
       title:
         number === 1
-          ? { zh: `${assessment.title}：结果已反馈`, en: `${assessment.title}: result released` }
-          : { zh: `${assessment.title}：结果已更正`, en: `${assessment.title}: result corrected` },
+          ? { zh: `${assessment.title}：结果已反馈`, en: `${schemeText(assessment.title).en}: result released` }
+          : { zh: `${assessment.title}：结果已更正`, en: `${schemeText(assessment.title).en}: result corrected` },
       note: { zh: '请逐项核对，如有异议可申诉。', en: 'Review each item. You may appeal.' },
       act: { zh: '查看结果', en: 'View result' },
       href: `/assessed/${session.id}`,

@@ -1,4 +1,5 @@
 /** The consultation period: units comment on a scheme, and the office replies to each comment. Source: ASSESS-COMMENTS. */
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import * as contract from '#contract/appraisal/schemes'
@@ -69,7 +70,7 @@ export async function openConsultation(ctx: Context, assessment: Assessment, edi
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))
   await notifyUnits(ctx, assessment, {
     kind: 'assessments.toComment',
-    title: { zh: `“${title}”方案征求意见`, en: `The “${title}” scheme is open for comments` },
+    title: { zh: `“${title}”方案征求意见`, en: `The “${schemeText(title).en}” scheme is open for comments` },
     body: { zh: `请于${until.zh}前回复意见。`, en: `Please reply by ${until.en}.` },
     once: consultationNotificationKey(edition),
   })
@@ -148,7 +149,7 @@ export async function answerComment(ctx: Context, office: Node, assessmentId: st
     sql`update assessments.comment set answer = ${answer}, answered_by = ${ctx.account.name} where county = ${county} and id = ${commentId}`,
   )
   ctx.happened('assessments.comment.answered', office, before.sessionId)
-  const noticeTitle = { zh: `您对“${title}”方案的意见已答复`, en: `Your comment on “${title}” has a reply` }
+  const noticeTitle = { zh: `您对“${title}”方案的意见已答复`, en: `Your comment on “${schemeText(title).en}” has a reply` }
   const notice = {
     kind: 'assessments.answered',
     title: noticeTitle,
@@ -168,7 +169,7 @@ async function unitTasks(ctx: Context, unit: Node): Promise<TaskDraft[]> {
   return consultations.map(({ id, title, commentsUntil }) => ({
     key: `assessments comment ${id}`,
     kind: 'assessments.comment',
-    title: { zh: `请对“${title}”方案提出意见`, en: `Comment on the “${title}” scheme` },
+    title: { zh: `请对“${title}”方案提出意见`, en: `Comment on the “${schemeText(title).en}” scheme` },
     note: {
       zh: '请查看方案及本单位当前得分，并回复意见。',
       en: 'Review the scheme and your current score, then reply.',
@@ -185,7 +186,7 @@ async function officeTasks(ctx: Context, office: Node): Promise<TaskDraft[]> {
   return (await Promise.all(open.map((each) => loadSchemeProgress(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
     if (next === null || next.step === 'WAIT') return []
     const act = contract.schemeSteps.words[next.step]
-    const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
+    const what = { zh: `${title}：${act.zh}`, en: `${schemeText(title).en}: ${act.en}` }
     const href = `/console/scheme?assessment=${id}` + (next.step === 'ANSWER' ? '&part=comments' : '')
     return [{ key: `assessments scheme ${id}`, kind: 'assessments.scheme', title: what, note: next.says, act, href, due: null }]
   })

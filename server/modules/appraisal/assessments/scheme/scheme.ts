@@ -5,6 +5,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/schemes'
 import { directlyBelow } from '#modules/directory/organisations'
@@ -98,7 +99,7 @@ export async function createDraftAssessment(
     select id, short_name as name, area_code, path from (${directlyBelow([office.id])}) o where kind <> 'GROUP' order by area_code, short_name limit ${maxUnits}`)
   await addUnits(ctx, county, id, below)
   const changeNote = former
-    ? { zh: `沿用“${former.title}”`, en: `Copied from “${former.title}”` }
+    ? { zh: `沿用“${former.title}”`, en: `Copied from “${schemeText(former.title).en}”` }
     : { zh: '从模板创建', en: 'Created from the template' }
   await insertEdition(ctx, await getAssessment(ctx, office, id), 1, [changeNote])
   ctx.happened('assessments.scheme.saved', office, id)
@@ -197,7 +198,7 @@ export async function saveScheme(
   if (differs)
     await notifyUnits(ctx, after, {
       kind: 'assessments.changed',
-      title: { zh: `“${title}”方案已修改`, en: `The scheme of “${title}” was changed` },
+      title: { zh: `“${title}”方案已修改`, en: `The scheme of “${schemeText(title).en}” was changed` },
       body: { zh: changes.map(({ zh }) => zh).join('；'), en: changes.map(({ en }) => en).join('; ') },
       once: `assessments.changed:${edition}`,
     })
@@ -261,7 +262,7 @@ export async function publishEdition(ctx: Context, office: Node, id: string, edi
   await retractCommentRequests(ctx, assessment)
   await notifyUnits(ctx, assessment, {
     kind: 'assessments.published',
-    title: { zh: `“${assessment.title}”方案已发布`, en: `The scheme of “${assessment.title}” is published` },
+    title: { zh: `“${assessment.title}”方案已发布`, en: `The scheme of “${schemeText(assessment.title).en}” is published` },
     body: { zh: '可随时查看指标完成情况，无需准备材料。', en: 'You can view your progress at any time. No materials are required.' },
     once: `assessments.published:${edition}`,
   })

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Indicator as Declared, Scheme as Whole } from '#contract/appraisal/assessments'
 import { factsIn, formulaToChinese } from '#contract/appraisal/facts'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { SchemeFault, Simulation } from '#contract/appraisal/schemes'
 import { fullMarks, formatPoints, type LocalizedText } from '#rules'
 import { findUnnegatedMatch, indicatorTexts } from './burden.ts'
@@ -141,7 +142,10 @@ export function formatSchemeFault({ indicators }: Scheme, { place, says, span }:
           `，公式第${formulaToChinese(indicator.formula?.slice(0, span.from) ?? '').length + 1}个字符`,
           `, character ${span.from + 1} of its formula`,
         ]
-  return { zh: `${indicator.code} ${indicator.name}${zh}：${says.zh}`, en: `${indicator.code} ${indicator.name}${en}: ${says.en}` }
+  return {
+    zh: `${indicator.code} ${indicator.name}${zh}：${says.zh}`,
+    en: `${indicator.code} ${schemeText(indicator.name).en}${en}: ${says.en}`,
+  }
 }
 
 export interface SchemeVersion {

@@ -10,6 +10,7 @@
  * A change to the panel moves the session back to SCORING or CALIBRATING as needed.
  */
 import { randomUUID } from 'node:crypto'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
 import { domainError, type Context, insert, type Node, checkIdempotency, type Services, sql, update, validationError } from '#platform'
@@ -243,7 +244,7 @@ export async function setAgendaItem(
   if (item === code) return
   await updateSession(ctx, seated.session, { item: code })
   if ((await findRoom(ctx, id))?.endedAt !== null) return
-  await postRoomAnnouncement(ctx, services, id, { zh: `当前议题：${name}`, en: `Current topic: ${name}` })
+  await postRoomAnnouncement(ctx, services, id, { zh: `当前议题：${name}`, en: `Current topic: ${schemeText(name).en}` })
   if (item !== null) return
   const unitAccountIds = await listUnitAccounts(ctx, unitId)
   const hasJoined = (await listRoomParticipants(ctx, id)).some(({ accountId, here }) => here && unitAccountIds.includes(accountId ?? ''))

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { expertFields, expertStates, fillSeats, putDraw } from '#contract/appraisal/panels'
 import { newId } from '../../../../shared/device.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { DrawHistory } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
@@ -36,7 +37,7 @@ function PanelsContent(props: PanelsProps) {
   const open = (expert: string | undefined) => address.set({ expert })
   const expert = held.experts.find(({ accountId }) => accountId === address.get('expert'))
   const pool = held.experts.filter(({ state }) => state !== 'LEFT')
-  const nameOf = (unitId: string) => held.units.find((unit) => unit.unitId === unitId)?.name
+  const nameOf = (unitId: string) => placeName(held.units.find((unit) => unit.unitId === unitId)?.name)
   const inviting = { key: 'new', title: t('panels.pool.invite'), body: <InviteExpertsForm {...props} onDone={() => open(undefined)} /> }
   return (
     <SplitView
@@ -159,7 +160,7 @@ function PanelCard({ held, panel, onOpen }: Pick<PanelsProps, 'held'> & { panel:
       <ul>
         {units.map(({ unitId, name, seats: own }) => (
           <li key={unitId}>
-            {name}
+            {placeName(name)}
             {held.replacements
               .filter((each) => each.unitId === unitId)
               .map(({ leftId, drawnId }) => (

@@ -10,6 +10,7 @@ import { announceSchedule, getSchedulePaper, moveSessions, putSchedule, putUnitA
 import { findScheduleClashes, buildScheduleContext, listSessionStarts } from '#rules'
 import { callForFile } from '../../../../shared/client.ts'
 import { dayOf, formatDate, timeOf } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage } from '../../../../shared/i18n.ts'
 import { UnavailableTimes, ExpertHoursChart } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
@@ -66,7 +67,9 @@ function ScheduleContent(props: PanelsProps) {
   return (
     <SplitView
       onClose={() => choose(undefined)}
-      record={chosen ? { key: chosen.unitId, title: chosen.name, body: <UnitDetail {...props} unit={chosen} onMove={move} /> } : null}
+      record={
+        chosen ? { key: chosen.unitId, title: placeName(chosen.name), body: <UnitDetail {...props} unit={chosen} onMove={move} /> } : null
+      }
       list={
         <div className="stack panels-page">
           <ScheduleActions {...props} frame={frame} onFrame={() => setEditingConstraints(true)} />
@@ -186,7 +189,7 @@ function ScheduleGrid({ held, frame, chosen, onChoose, onMove }: GridProps) {
               aria-pressed={unit === chosen}
               onClick={() => onChoose(unit === chosen ? undefined : unit.unitId)}
             >
-              <b>{unit.name}</b>
+              <b>{placeName(unit.name, 'short')}</b>
               <small>
                 {t('panels.panel', { panel: unit.panel })}
                 {unit.state === 'WAITING'

@@ -1,6 +1,7 @@
 /** Form for the indicator that is selected in the scheme editor. */
 import { Button, Input } from 'antd'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { pointsForShare } from '#rules'
 import { pointsToMark } from '../../../../shared/appraisal/assessments/marks.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -63,7 +64,7 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
     <section className="card" aria-label={t('schemes.edit.chosen')}>
       <div className="apart">
         <h2>
-          {code} {name}
+          {code} {t(schemeText(name))}
         </h2>
         <button type="button" className="text" onClick={onRemove}>
           {t(kind === 'GROUP' ? 'schemes.edit.removeGroup' : 'schemes.edit.removeOne')}

@@ -2,6 +2,7 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { fullMarks, formatPoints } from '#rules'
 import { useT } from '../../../../shared/i18n.ts'
 import { Field } from '../../../ui/field/Field.tsx'
@@ -78,7 +79,7 @@ export function SchemeEditor(props: Props) {
   function remove(one: Indicator) {
     const removed = subtreeOf(indicators, one)
     onChange({ ...scheme, indicators: indicators.filter((each) => !removed.includes(each)) })
-    toast(t('schemes.edit.removed', { name: one.name }), () => onChange(scheme))
+    toast(t('schemes.edit.removed', { name: t(schemeText(one.name)) }), () => onChange(scheme))
   }
   return (
     <div className="scheme-editor">
@@ -87,7 +88,8 @@ export function SchemeEditor(props: Props) {
           <WeightTotal indicators={indicators} />
           <ul>
             {indicators.map((each, index) => {
-              const { code, name, kind, weight, parent } = each
+              const { code, kind, weight, parent } = each
+              const name = t(schemeText(each.name))
               const below = kind === 'GROUP' ? weightOf(subtreeOf(indicators, each)) : 0
               return (
                 // oxlint-disable-next-line react/no-array-index-key -- a draft may have a code twice

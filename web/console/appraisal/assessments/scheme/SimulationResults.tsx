@@ -3,9 +3,11 @@
  */
 import { useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { listSimulatedRows } from '#contract/appraisal/schemes'
 import { type Band, formatPoints } from '#rules'
 import { Indicators } from '../../../../shared/appraisal/assessments/assessed/Indicator.tsx'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useT, translate } from '../../../../shared/i18n.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import type { SelectedAssessment } from '../WithAssessment.tsx'
@@ -46,12 +48,14 @@ export function SimulationResults({
         </p>
         {faults.map(({ place, says }) => (
           <p key={`${place} ${says.zh}`} className="late">
-            {assessment.scheme.indicators[place ?? -1]?.name} {t(says)}
+            {t(schemeText(assessment.scheme.indicators[place ?? -1]?.name))} {t(says)}
           </p>
         ))}
         {indicatorsWithoutData.length > 0 && (
           <p className="quiet">
-            {t('schemes.simulation.idle', { names: indicatorsWithoutData.map(({ code, name }) => `${code} ${name}`).join(' · ') })}
+            {t('schemes.simulation.idle', {
+              names: indicatorsWithoutData.map(({ code, name }) => `${code} ${t(schemeText(name))}`).join(' · '),
+            })}
           </p>
         )}
         <DataTable
@@ -67,7 +71,7 @@ export function SimulationResults({
               namesRow: true,
               cell: (row) => (
                 <button type="button" className="link" onClick={() => choose(units.indexOf(row))}>
-                  {row.name}
+                  {placeName(row.name)}
                 </button>
               ),
             },
@@ -93,8 +97,8 @@ export function SimulationResults({
         />
       </section>
       {open !== undefined && (
-        <section className="card" key={open.sessionId} aria-label={open.name}>
-          <h2>{open.name}</h2>
+        <section className="card" key={open.sessionId} aria-label={placeName(open.name)}>
+          <h2>{placeName(open.name)}</h2>
           <p className="quiet">{t(open.reckoning.sentence)}</p>
           <Indicators
             indicators={assessment.scheme.indicators}

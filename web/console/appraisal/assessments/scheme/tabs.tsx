@@ -9,6 +9,7 @@ import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schem
 import { SchemeCommentItem } from '../../../../shared/appraisal/assessments/assessed/Comments.tsx'
 import { call } from '../../../../shared/client.ts'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useAsyncAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
@@ -48,7 +49,7 @@ export function UnitsTab({ detail: { units }, draft, isLocked }: { detail: Schem
             checked={unitIds.includes(id)}
             onChange={({ target }) => draft.change({ unitIds: target.checked ? [...unitIds, id] : unitIds.filter((each) => each !== id) })}
           >
-            {name}
+            {placeName(name)}
           </Checkbox>
         ))}
       </fieldset>

@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import type { SecretaryReport } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { addTranslations, useT } from '../../../i18n.ts'
 import en from '../i18n/appraisal.en.json'
 import zh from '../i18n/appraisal.zh.json'
@@ -20,7 +21,7 @@ export function ReportFacts({ facts, open }: Pick<Report, 'facts'> & { open?: bo
       <dl>
         {facts.map(({ name, sentence }) => (
           <div key={name}>
-            <dt>{name}</dt>
+            <dt>{t(schemeText(name))}</dt>
             <dd>{t(sentence)}</dd>
           </div>
         ))}

@@ -1,5 +1,6 @@
 /** An assessed unit's page in the phone app and the console, available all year. Shows pending tasks first, then the current score. */
 import { assessmentStates, bands, listAssessed } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { ReturnsOf } from '#contract/operation'
 import { getUnitStanding, listUnitRows } from '#contract/appraisal/schemes'
 import { fullMarks, formatPoints } from '#rules'
@@ -80,12 +81,12 @@ export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }
           >
             {data.items.map((each) => (
               <option key={each.sessionId} value={each.sessionId}>
-                {each.title}
+                {t(schemeText(each.title))}
               </option>
             ))}
           </select>
         ) : (
-          <h2>{assessment.title}</h2>
+          <h2>{t(schemeText(assessment.title))}</h2>
         )}
         <p className="quiet">
           {assessment.organisationName} · {t(assessmentStates.words[assessment.state])}

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { bands, type Scheme } from '#contract/appraisal/assessments'
 import { appealStates, type Feedback, type Mending, mendingStates, type Result } from '#contract/appraisal/results'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { formatPoints } from '#rules'
 import { formatDate } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
@@ -117,7 +118,7 @@ export function Appeals({ result: { appeals, versions }, renderCase }: { result:
       <ul className="result-items">
         {appeals.map(({ caseId, code, grounds, state, dueOn, reason }) => (
           <li key={caseId}>
-            <b>{versions[0]?.lines.find((line) => line.code === code)?.name}</b>
+            <b>{t(schemeText(versions[0]?.lines.find((line) => line.code === code)?.name))}</b>
             <span className={`flag ${appealTones[state]}`}>{t(appealStates.words[state])}</span>
             <p className="prose quiet">{grounds}</p>
             {reason !== null && <p className="prose follows">{reason}</p>}
@@ -150,7 +151,7 @@ export function RectificationList({ items, ofLastYear = false, renderCase }: Rec
       <ul className="result-items">
         {items.map(({ code, name, problem, state, stands, caseId }) => (
           <li key={code}>
-            <b>{name}</b>
+            <b>{t(schemeText(name))}</b>
             <span className={state === 'VERIFIED' ? 'flag ok' : 'flag wait'}>{t(mendingStates.words[state])}</span>
             <p className="quiet">{t(problem)}</p>
             {stands !== null && <p className="prose follows">{t(stands)}</p>}

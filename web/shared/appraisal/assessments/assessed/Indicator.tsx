@@ -6,8 +6,10 @@ import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import { bands, type Indicator as Declared, indicatorKinds, type Reckoning } from '#contract/appraisal/assessments'
 import { type Fact, type FactQuery, type FactRows, factsIn, factWords } from '#contract/appraisal/facts'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { Operation } from '#contract/operation'
 import { formatPoints, type MeasuredValues } from '#rules'
+import { placeName } from '../../../directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { formatMark } from '../marks.ts'
 import { usePagedOperation } from '../../../query.ts'
@@ -57,7 +59,7 @@ function FactRowList({ fact, kept, rows: { operation, params, renderRecords } }:
         {data.items.map(({ organisationName, day, what, lacks, gatheringIds = [] }, n) => (
           // oxlint-disable-next-line react/no-array-index-key -- rows have no ids, and are only added at the end
           <li key={n}>
-            <b>{organisationName}</b>
+            <b>{placeName(organisationName)}</b>
             <time dateTime={day}>{day}</time>
             <span>
               {lacks && <span className="flag late">{t('schemes.rows.lacks')}</span>} {localize(what)}
@@ -130,15 +132,15 @@ export function IndicatorLine(props: Props) {
     <details className="indicator" open={open}>
       <summary>
         <span className="quiet">{code}</span>
-        <span>{name}</span>
+        <span>{t(schemeText(name))}</span>
         <IndicatorScore {...props} />
       </summary>
       <div className="inset">
-        {about !== undefined && <p className="prose">{about}</p>}
+        {about !== undefined && <p className="prose">{t(schemeText(about))}</p>}
         {formula !== undefined && <FormulaFigures {...props} />}
         {rubric?.map(({ from, words }) => (
           <p key={from}>
-            <span className="tag">{t('schemes.fromMark', { from: formatMark(from, weight) })}</span> {words}
+            <span className="tag">{t('schemes.fromMark', { from: formatMark(from, weight) })}</span> {t(schemeText(words))}
           </p>
         ))}
         {(isAdjustment || kind === 'VETO') && (
@@ -163,12 +165,13 @@ interface TreeProps extends Pick<Props, 'measured' | 'rows'> {
 
 /** Lists all indicators under their group headings. */
 export function Indicators({ indicators, lines, more, ...same }: TreeProps) {
+  const t = useT()
   return (
     <div className="indicators">
       {indicators.map((each) =>
         each.kind === 'GROUP' ? (
           <h3 key={each.code}>
-            {each.code} {each.name}
+            {each.code} {t(schemeText(each.name))}
           </h3>
         ) : (
           <IndicatorLine key={each.code} indicator={each} line={lines.find(({ code }) => code === each.code)} {...same}>

@@ -7,6 +7,7 @@ import type { z } from 'zod'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { callToSession, type Desk as Shown, deskParts } from '#contract/appraisal/panels'
 import { formatMonthDay, timeOf } from '../../../dates.ts'
+import { placeName } from '../../../directory/areas/placeName.ts'
 import { useLanguage } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { Room } from '../../../core/rooms/lazy.ts'
@@ -59,7 +60,7 @@ export function MonitoringDesk({ params, desk: { day, sessions, hours } }: { par
                   return (
                     <td key={room} data-tone={tone}>
                       {tone && <i aria-hidden="true">{toneIcons[tone]} </i>}
-                      {session?.unitName}
+                      {placeName(session?.unitName)}
                       <span className="unseen"> {session && t(sessionStates.words[session.state])}</span>
                     </td>
                   )
@@ -104,7 +105,7 @@ function SessionWall({ params, rooms, sessions }: { params: Params; rooms: numbe
       {joined && (
         <Suspense>
           <div className="apart">
-            <h2>{joined.unitName}</h2>
+            <h2>{placeName(joined.unitName)}</h2>
             <button type="button" className="desk-call" onClick={() => setJoinedId(undefined)}>
               {t('panels.desk.leave')}
             </button>
@@ -158,11 +159,11 @@ function RoomTile({ params, room, session, onJoin }: RoomTileProps) {
       {session && unit && (
         <>
           <div className="apart">
-            <h2>{session.unitName}</h2>
+            <h2>{placeName(session.unitName)}</h2>
             {session.hasVideo && (
               <button type="button" className="desk-call" onClick={() => onJoin(session.sessionId)}>
                 {t('panels.desk.enter')}
-                <span className="unseen"> {session.unitName}</span>
+                <span className="unseen"> {placeName(session.unitName)}</span>
               </button>
             )}
           </div>

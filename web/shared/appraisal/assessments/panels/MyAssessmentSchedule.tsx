@@ -4,6 +4,7 @@
  */
 import { useState } from 'react'
 import type { z } from 'zod'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { ReturnsOf } from '#contract/operation'
 import {
   answerAppointment,
@@ -63,7 +64,7 @@ function UnitAppointmentCard({ title, organisationName, appointment, confirmed, 
   const canRespond = state === 'WAITING'
   return (
     <section className={confirmed || !canRespond ? 'card ok-edge' : 'card wait-edge'}>
-      <h2>{title}</h2>
+      <h2>{t(schemeText(title))}</h2>
       <p className="diary-time">
         {formatMonthDay(dayOf(new Date(talkStart)), language)} {timeOf(talkStart)}–{timeOf(end)}
       </p>
@@ -102,7 +103,7 @@ function ExpertInvitationCard(invitation: ExpertInvitation) {
   const hasAccepted = expert.state === 'ACCEPTED'
   return (
     <section className={hasAccepted ? 'card ok-edge' : 'card wait-edge'}>
-      <h2>{title}</h2>
+      <h2>{t(schemeText(title))}</h2>
       <p role="status">{t(hasAccepted ? 'panels.diary.accepted' : 'panels.diary.invited', { by: organisationName })}</p>
       {appointments.length > 0 && (
         <ol className="diary-sessions">

@@ -1,6 +1,7 @@
 /** Shows all of a panel's marks side by side after submission, with their reasons and change history. */
 import { type ReactNode, useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { calibrateMark, settleSession } from '#contract/appraisal/sessions'
 import { formatPoints } from '#rules'
 import { timeOf } from '../../../dates.ts'
@@ -27,7 +28,7 @@ export function PanelMarks({ calibration: { lines, changes, reckoning }, indicat
   const nameOf = (id: string) => panel.find(({ accountId }) => accountId === id)?.name
   const panelIndex = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
   const weightOf = (code: string) => indicators.find((each) => each.code === code)?.weight ?? 0
-  const indicatorLabel = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
+  const indicatorLabel = (code: string) => `${code} ${t(schemeText(indicators.find((each) => each.code === code)?.name))}`
   return (
     <section className="card" aria-label={t('sessions.open.title')}>
       <h3>{t('sessions.open.title')}</h3>

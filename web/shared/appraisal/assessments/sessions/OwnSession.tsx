@@ -1,6 +1,7 @@
 /** The unit's view of its session: video, current agenda item, sample and evidence access log. `?join=yes` joins the video immediately. */
 import { Suspense, useState } from 'react'
 import { useSearch } from 'wouter'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import { getOwnSession } from '#contract/appraisal/sessions'
 import { formatDateTime } from '../../../dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../i18n.ts'
@@ -31,7 +32,7 @@ export function OwnSession({ params }: { params: At }) {
         <section className="session session-own" aria-label={t('sessions.own.title')}>
           <h2 className="unseen">{t('sessions.own.title')}</h2>
           <p className="card" role="status">
-            <b>{t(`sessions.own.${statusKey}`, { name: currentIndicator?.name })}</b>
+            <b>{t(`sessions.own.${statusKey}`, { name: t(schemeText(currentIndicator?.name)) })}</b>
           </p>
           {joins ? (
             <Suspense fallback={<Loading />}>

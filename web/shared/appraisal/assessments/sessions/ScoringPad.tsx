@@ -1,5 +1,6 @@
 /** An expert's scoring form. It works offline and is submitted once. */
 import { useState } from 'react'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf, Operation } from '#contract/operation'
 import { giveMarks } from '#contract/appraisal/sessions'
 import { formatPoints, isExtremeMark, pointsForShare } from '#rules'
@@ -56,7 +57,8 @@ export function ScoringPad({ params, session, code: current, refetch }: Props) {
           const mark = (status === 'AWAITED' ? pendingSubmission?.marks : filledMarks)?.[code]
           return (
             <p key={code} className="apart">
-              <span>{`${code} ${name}`}</span> <b>{mark === undefined ? '–' : `${formatMark(mark, weight)} / ${formatPoints(weight)}`}</b>
+              <span>{`${code} ${t(schemeText(name))}`}</span>{' '}
+              <b>{mark === undefined ? '–' : `${formatMark(mark, weight)} / ${formatPoints(weight)}`}</b>
             </p>
           )
         })}
@@ -87,8 +89,13 @@ export function ScoringPad({ params, session, code: current, refetch }: Props) {
         const needsReason = mark !== undefined && isExtremeMark(mark)
         return (
           <div key={code} className="session-line" data-current={code === current ? '' : undefined}>
-            <MarkField label={`${code} ${name}`} weight={weight} mark={mark ?? null} onChange={(to) => write({ marks: { [code]: to } })}>
-              {level && <small>{level.words}</small>}
+            <MarkField
+              label={`${code} ${t(schemeText(name))}`}
+              weight={weight}
+              mark={mark ?? null}
+              onChange={(to) => write({ marks: { [code]: to } })}
+            >
+              {level && <small>{t(schemeText(level.words))}</small>}
             </MarkField>
             {(needsReason || Boolean(reasons[code])) && (
               <label className="session-ask">

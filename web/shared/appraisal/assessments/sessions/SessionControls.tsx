@@ -1,5 +1,6 @@
 /** Session controls: the buttons to start, pause and end it, and the shared agenda. */
 import { useEffect, useRef, useState } from 'react'
+import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import { putSessionItem, putSessionStep } from '#contract/appraisal/sessions'
 import { newId } from '../../../device.ts'
@@ -94,7 +95,7 @@ export function Agenda({ params, session, code: looked, onLook }: AgendaProps) {
         {session.indicators.map(({ code, name, kind }) => (
           <li key={code} data-code={code}>
             {kind === 'GROUP' ? (
-              <small>{name}</small>
+              <small>{t(schemeText(name))}</small>
             ) : (
               <button
                 type="button"
@@ -104,7 +105,7 @@ export function Agenda({ params, session, code: looked, onLook }: AgendaProps) {
                   if (controlsAgenda) run({ params, body: { code } }).catch(() => {})
                 }}
               >
-                <small>{code}</small> <span>{name}</span> {code === session.item && <b>{t('sessions.agenda.now')}</b>}
+                <small>{code}</small> <span>{t(schemeText(name))}</span> {code === session.item && <b>{t('sessions.agenda.now')}</b>}
               </button>
             )}
           </li>

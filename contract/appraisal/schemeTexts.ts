@@ -1,0 +1,51 @@
+/** The English of the default scheme. An office stores and edits its own copy, so a text is translated for as long as it is unchanged. */
+import type { Words } from '../vocabulary.ts'
+
+const english = new Map([
+  ['组织生活', 'Branch meetings'],
+  ['支部党员大会', 'General meetings'],
+  ['按期召开的比例，未到期的不计入。', 'The share held on time. Meetings that are not yet due do not count.'],
+  ['支部委员会会议', 'Committee meetings'],
+  ['未设支委会的支部不作要求。', 'Not required of a branch without a committee.'],
+  ['主题党日', 'Theme days'],
+  ['与其他会议合并开展的予以计入。', 'A theme day that is combined with another meeting counts.'],
+  ['组织生活会和民主评议', 'Organisational life meetings and peer reviews'],
+  ['组织建设', 'Running the organisation'],
+  ['按期换届', 'Elections held on time'],
+  ['经批准延期的不视为超期。', 'An election that was postponed with approval is not late.'],
+  ['党费按月收缴', 'Dues collected monthly'],
+  ['使用纸质党费账册的，本项不适用。', 'Does not apply where the dues book is kept on paper.'],
+  ['查摆问题整改', 'Identified problems corrected'],
+  ['作用发挥', 'Effectiveness'],
+  ['政治建设', 'Political work'],
+  ['听取汇报，抽查会议记录，与党员谈话。', 'Hear the report, check a sample of minutes and talk with members.'],
+  ['学习联系实际，上级部署全面落实', 'Study is applied to the work, and all instructions are carried out'],
+  ['学习经常，部署基本落实', 'Study is regular, and most instructions are carried out'],
+  ['学习照本宣科，落实有缺项', 'Study is only reading aloud, and some instructions are not carried out'],
+  ['学习流于形式，部署未落实', 'Study is a formality, and instructions are not carried out'],
+  ['服务中心工作和群众', 'Serving core tasks and the public'],
+  ['了解全年办实事情况及党员在急难任务中的表现。', 'Ask what practical help was given in the year, and how members handled urgent tasks.'],
+  ['党员带头承担急难任务，群众困难有效解决', 'Members lead in urgent tasks, and residents’ problems are solved'],
+  ['党建与业务结合，取得实际成效', 'Party work supports the daily work, with results'],
+  ['已开展活动，成效不明显', 'Activities took place, with little result'],
+  ['党建和业务两张皮', 'Party work is unrelated to the daily work'],
+  ['书记履责', 'The secretary’s performance'],
+  ['听取书记述职，了解工作情况、存在问题和下一步计划。', 'Hear the secretary’s report on the work, its problems and the next steps.'],
+  ['情况清楚，问题查摆准确，上年问题已整改', 'Knows the situation, identifies the problems and has corrected last year’s'],
+  ['情况清楚，问题有措施', 'Knows the situation and has measures for the problems'],
+  ['问题查摆不准，措施笼统', 'Misjudges the problems, and the measures are vague'],
+  ['情况不清，上年问题未整改', 'Does not know the situation and has not corrected last year’s problems'],
+  ['加减分和否决', 'Bonuses, deductions and vetoes'],
+  ['会议逾期补录', 'Meetings recorded late'],
+  ['每次扣0.2分，补录的会议仍计为已召开。', 'Minus 0.2 points each. The meeting still counts as held.'],
+  ['党课开展', 'Party lectures'],
+  ['平均每个支部两次以上的，每多一次加1分。', 'One point for each lecture above an average of two per branch.'],
+  ['班子成员严重违纪违法', 'Serious misconduct by a leader'],
+  ['以纪检监察机关的处分决定为准。', 'As decided by the discipline inspection authority.'],
+])
+
+/** Returns an assessment's title, or an indicator's name, description or level, in both languages. A typed text stays as it is. */
+export const schemeText = (zh = ''): Words => ({
+  zh,
+  en: english.get(zh) ?? zh.replace(/^(\d{4})年度基层党建考核$/, 'Party work assessment $1'),
+})
