@@ -350,6 +350,8 @@ export const FloatTurn = z.object({
       name: z.string(),
       /** The member's home organisation or place of work, as text. */
       about: z.string(),
+      /** `about` in both languages. */
+      note: Sentence.optional(),
     }),
   ),
 })

@@ -10,9 +10,11 @@ const maxDetails = 2
 
 const findField = ({ forms }: Defined, key: string) => Object.values(forms).find((form) => Object.hasOwn(form, key))?.[key]
 
-/** Returns the label of a selected option, or else the answer itself. */
-export const formatAnswer = (defined: Defined, key: string, answer: string): LocalizedText =>
-  findField(defined, key)?.options?.[answer] ?? { zh: shortenSubject(answer), en: shortenSubject(answer) }
+/** Returns the label of a selected option, or else the answer itself, without a final full stop because the sentence goes on. */
+export function formatAnswer(defined: Defined, key: string, answer: string): LocalizedText {
+  const typed = shortenSubject(answer.trimEnd().replace(/[。．.，,；;]$/, ''))
+  return findField(defined, key)?.options?.[answer] ?? { zh: typed, en: typed }
+}
 
 /** A field whose label is a question, such as 哪天参观？, is shown without it. */
 const hasLabel = ({ field }: { field: { words: LocalizedText } }): boolean => !field.words.zh.includes('？')

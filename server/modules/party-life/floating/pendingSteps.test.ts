@@ -15,6 +15,7 @@ import { answerDispute, disputeParticipation, getMyLedger } from '#contract/part
 import { getLetter, getMyLetter } from '#contract/portal/papers'
 import { putDoorCheck } from '#contract/party-life/passes'
 import { grantPost, listPosts } from '#contract/portal/posts'
+import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { transact } from '#platform'
 import { addDays, setRuleOverrides } from '#rules'
@@ -366,4 +367,12 @@ test('an overdue reminder cites the local rule override that set the deadline', 
   const notice = items.find(({ body }) => body.zh.includes(source))
   expect(notice?.because.zh).toMatch(/^您是联系人/)
   expect(notice?.because.zh).not.toContain('中国共产党党员教育管理工作条例')
+})
+
+test('the note of a task labels the destination in each language', async () => {
+  await registerDeparture(story, story.memberId)
+  const { items } = await story.secretary.call(listMyTasks)
+  const note = items.find(({ kind }) => kind.startsWith('floating.'))?.note
+  expect(note?.zh).toMatch(/^去向：./)
+  expect(note?.en).toBe(note?.zh.replace('去向：', 'Destination: '))
 })

@@ -5,6 +5,7 @@
 import type { z } from 'zod'
 import { type FloatTurn, floatTurns } from '#contract/party-life/floating'
 import { holds, roleNames } from '#contract/roles'
+import { placeLabel } from '#modules/directory/areas'
 import { directlyBelow, findNode, namesOf, listAlternateApprovers } from '#modules/directory/organisations'
 import {
   type Context,
@@ -263,12 +264,10 @@ export async function listPendingFloatingSteps(ctx: Context): Promise<PendingSte
     if (first === undefined) return []
     const { by, title, act } = stepDefinitions[turn]
     // The home branch is shown the destination. The other sides are also shown the name of the home branch.
-    const people = stepRows.map(({ id: registrationId, memberId, name, homeId, place }) => ({
-      registrationId,
-      memberId,
-      name,
-      about: describeMove(by === 'HOME' ? undefined : homes.get(homeId), place, turn),
-    }))
+    const people = stepRows.map(({ id: registrationId, memberId, name, homeId, place }) => {
+      const note = describeMove(by === 'HOME' ? undefined : homes.get(homeId), place, turn)
+      return { registrationId, memberId, name, about: note.zh, note }
+    })
     const names = formatNameList(
       stepRows.map(({ name }) => name),
       first.count,
@@ -277,8 +276,13 @@ export async function listPendingFloatingSteps(ctx: Context): Promise<PendingSte
   })
 }
 
-const describeMove = (home: string | undefined, place: string, turn: PendingStep['turn']): string =>
-  [home && `来自${home}`, place && `${turn === 'ANSWER' ? '活动' : '去向'}：${place}`].filter(Boolean).join('，')
+function describeMove(home: string | undefined, place: string, turn: PendingStep['turn']): LocalizedText {
+  const label = turn === 'ANSWER' ? { zh: '活动', en: 'Meeting' } : { zh: '去向', en: 'Destination' }
+  return {
+    zh: [home && `来自${home}`, place && `${label.zh}：${place}`].filter(Boolean).join('，'),
+    en: [home && `From ${placeLabel(home).en}`, place && `${label.en}: ${place}`].filter(Boolean).join('. '),
+  }
+}
 
 /** Returns the console link for a pending step: the filtered list with the first registration selected. */
 function consoleHref({ turn, side, count: all, people }: PendingStep): string {
@@ -291,13 +295,13 @@ function consoleHref({ turn, side, count: all, people }: PendingStep): string {
 export const listFloatingTasks = async (ctx: Context): Promise<Task[]> =>
   (await listPendingFloatingSteps(ctx)).map((one) => {
     const { turn, title, act, people } = one
-    const about = people.length === 1 ? (people[0]?.about ?? '') : ''
+    const only = people.length === 1 ? people[0] : undefined
     return {
       key: `floating ${ctx.post.node.id} ${turn}`,
       kind: `floating.${turn}`,
       title,
       act,
-      note: { zh: about, en: about },
+      note: only?.note ?? { zh: '', en: '' },
       href: consoleHref(one),
       postId: ctx.post.id,
       since: null,

@@ -45,7 +45,7 @@ export function FloatingTasksPage() {
           {(task.turn === 'ANSWER' ? [] : task.people).map((person) => (
             <article key={person.registrationId} className="card">
               <h3>{person.name}</h3>
-              <p className="quiet">{person.about}</p>
+              <p className="quiet">{person.note ? t(person.note) : person.about}</p>
               <TaskActions turn={task} person={person} organisationId={organisationId} />
             </article>
           ))}
