@@ -99,8 +99,8 @@ export const describeComparison = ({ isStock }: Pick<Answer, 'isStock'>): Words 
       }
 
 /** Returns a value's name, with its superior where units of several superiors are listed. */
-export const nameOf = ({ label, parent }: DimensionValue, language: Language): string =>
-  parent === undefined ? label[language] : `${label[language]}（${parent}）`
+export const nameOf = ({ label, parent, parentLabel }: DimensionValue, language: Language): string =>
+  parent === undefined ? label[language] : `${label[language]}（${parentLabel?.[language] ?? parent}）`
 
 /** Returns the name of a dimension's total. Over time, a stock has no sum; its total is the last value. */
 export const totalLabelOf = ({ isStock }: Answer, { values }: Answer['dimensions'][number]): Words =>

@@ -124,6 +124,8 @@ export const DimensionValue = z.object({
   label: Sentence,
   /** Units: the name of the superior, where units of several superiors are listed. */
   parent: z.string().optional(),
+  /** `parent` in both languages. */
+  parentLabel: Sentence.optional(),
   /** Units: the area that it leads. */
   areaCode: z.string().optional(),
   /** Units: it can be used as `unitId`. */

@@ -48,19 +48,25 @@ export const officeKinds: Terms = {
   便民服务站: 'Service Station',
   残疾人联合会: 'Disabled Persons’ Federation',
   卫生健康委员会: 'Health Commission',
+  委组织部: 'Organisation Department',
+  纪委监委: 'Discipline Inspection Commission',
   纪委监委信访室: 'Discipline Inspection Office',
 }
 
-/** What a bureau (局) or a provincial department (厅) is responsible for. */
+export const departmentRanks: Terms = { 厅: 'Department', 局: 'Bureau', 分局: 'Office' }
+
+/** What a department is responsible for. */
 export const departmentKinds: Terms = {
   政务服务管理: 'Government Services',
   民政: 'Civil Affairs',
   人力资源和社会保障: 'Human Resources and Social Security',
+  人社: 'Human Resources',
   医疗保障: 'Health Insurance',
   卫生健康: 'Health',
   教育: 'Education',
   教育体育: 'Education and Sports',
   住房和城乡建设: 'Housing and Construction',
+  住建: 'Housing and Construction',
   农业农村: 'Agriculture',
   自然资源: 'Natural Resources',
   公安: 'Public Security',

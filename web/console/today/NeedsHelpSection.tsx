@@ -1,6 +1,7 @@
 /** Subordinate organisations that need help, longest waiting first, with the reason and a suggested action. */
 import { Link } from 'wouter'
 import { listToHelp } from '#contract/party-life/duties'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { formatUnmetDuty } from '../../shared/party-life/duties/ruleName.ts'
@@ -31,8 +32,8 @@ export function NeedsHelpSection({ organisationId, maxItems = 6 }: { organisatio
                 {items.map(({ organisationId: id, organisationName, trail, others, secretary, items: [first, ...more] }) => (
                   <li key={id}>
                     <div>
-                      <b>{others ? t('shared.lacking.others', { name: organisationName }) : organisationName}</b>{' '}
-                      {trail !== '' && <small>{trail}</small>}
+                      <b>{others ? t('shared.lacking.others', { name: placeName(organisationName) }) : placeName(organisationName)}</b>{' '}
+                      {trail !== '' && <small>{placeName(trail, 'short')}</small>}
                       {first && (
                         <p>
                           {formatUnmetDuty(first, t)} {localize(first.help)}{' '}

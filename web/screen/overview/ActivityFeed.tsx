@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { z } from 'zod'
 import type { Happening as HappeningShape } from '#contract/portal/overview'
 import { dayOf, formatTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { type Language, useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
@@ -30,7 +31,7 @@ export function ActivityFeed({ happenings, within }: { happenings: ActivityItem[
                 <ScreenLink to={gatheringId === null ? `/o/${organisationId}` : `/o/${organisationId}/g/${gatheringId}`}>
                   <time dateTime={at}>{formatEventTime(at, language)}</time>
                   <span>{localize(text)}</span>
-                  {pathBelow(trail, within) !== '' && <small>{pathBelow(trail, within)}</small>}
+                  {pathBelow(trail, within) !== '' && <small>{placeName(pathBelow(trail, within), 'short')}</small>}
                 </ScreenLink>
               </li>
             ))}

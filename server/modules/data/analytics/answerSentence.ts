@@ -12,6 +12,7 @@ import {
   unitOf,
 } from '#contract/data/figures'
 import { type Answer, comparisons, type Figure, type Question } from '#contract/data/question'
+import { placeLabel } from '#modules/directory/areas'
 import type { LocalizedText } from '#platform'
 
 type Language = keyof LocalizedText
@@ -64,7 +65,11 @@ function listGroups({ selection, display, share: part }: Question, answer: Answe
 /** Returns the total and the first groups. With a threshold, the number of matching groups replaces the total. */
 export function toSentence(question: Question, answer: Answer, language: Language): string {
   const { comma, colon, stop } = marks[language]
-  const about = [answer.trail.at(-1)?.name, describePeriod(answer, language), ...answer.conditions.map((each) => each[language])]
+  const about = [
+    placeLabel(answer.trail.at(-1)?.name ?? '')[language],
+    describePeriod(answer, language),
+    ...answer.conditions.map((each) => each[language]),
+  ]
   const lookUp = createFigureLookup(answer)
   const [dimension] = answer.dimensions
   let lead = formatFigures(answer, lookUp(), language, true)

@@ -1,6 +1,7 @@
 /** Organisations and agencies as units of analysis: their level, names and order. */
 import type { DimensionValue, UnitGrouping } from '#contract/data/question'
 import { leadsOrLedLocalArea } from '#modules/core/cases'
+import { distinctPlaceLabels, placeLabel } from '#modules/directory/areas'
 import { organisationDisplayOrder } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, Scope, sql } from '#platform'
 
@@ -64,12 +65,14 @@ export async function listUnitValues(ctx: Context, selection: UnitSelection): Pr
   // The unit itself stands for its own records, and is listed without them only if nothing is below it.
   const listed = rows.filter(({ id, isListed }) => withFacts.has(id) || (id === focus.id ? rows.length === 1 : isListed))
   const nameCounts = Map.groupBy(listed, ({ name }) => name)
+  const labels = distinctPlaceLabels([...nameCounts.keys()])
   const values = listed.map(({ id, name, path, areaCode, level, parent }): DimensionValue => {
     const isOwn = id === focus.id && dimension === 'unit' && listed.length > 1
+    const label = labels.get(name) ?? placeLabel(name)
     return {
       key: id,
-      label: isOwn ? { zh: `${name}本级`, en: `${name} itself` } : { zh: name, en: name },
-      ...((nameCounts.get(name)?.length ?? 0) > 1 && parent !== null && { parent }),
+      label: isOwn ? { zh: `${name}本级`, en: `${label.en} itself` } : label,
+      ...((nameCounts.get(name)?.length ?? 0) > 1 && parent !== null && { parent, parentLabel: placeLabel(parent, 'short') }),
       ...(level !== null && !isOwn && { areaCode }),
       canOpen: id !== focus.id && new Scope(root.path).contains(path),
     }

@@ -22,6 +22,7 @@ import {
   getSubject,
   toCell,
 } from '#modules/data/analytics'
+import { placeLabel } from '#modules/directory/areas'
 import { sql } from '#platform'
 import type { ColumnPlan } from './columnPlans.ts'
 import { type NamedUnit, placeOf } from './matchRows.ts'
@@ -131,7 +132,7 @@ export async function computeTable(
   const keyById = new Map([...units].map(([key, value]) => [value.key, key]))
   for (const { id, name, values } of replies?.items ?? []) {
     const key = keyById.get(id) ?? id
-    if (!units.has(key)) units.set(key, { key: id, label: { zh: name, en: name } })
+    if (!units.has(key)) units.set(key, { key: id, label: placeLabel(name, 'short') })
     listed.add(key)
     for (const [n, column] of askedColumns.entries()) setCell(key, column, values?.[n] ?? notReplied)
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { normalizeTypedPinyin, placeLabel, shortName, toPinyin } from './names.ts'
+import { distinctPlaceLabels, normalizeTypedPinyin, placeLabel, shortName, toPinyin } from './names.ts'
 
 test.each([
   ['金平苗族瑶族傣族自治县', '金平县'],
@@ -52,10 +52,18 @@ test.each([
   ['中共琼海市委', 'Qionghai City Committee', 'Qionghai'],
   ['金平县金水河镇党委', 'Jinshuihe Town Committee, Jinping', 'Jinshuihe'],
   ['金水河村第二党支部', 'Jinshuihe Village Branch 2', 'Jinshuihe Branch 2'],
+  ['金平县农场', 'Jinping Farm', 'Jinping Farm'],
+  ['红河州 › 金平县', 'Honghe Prefecture › Jinping County', 'Honghe › Jinping'],
+  ['昭通公路局党总支', 'Zhaotong Highway Bureau General Branch', 'Zhaotong Highway Bureau'],
   ['金平县民政局', 'Jinping County Civil Affairs Bureau', 'Jinping Civil Affairs Bureau'],
 ])('%s is %s in English, or %s for short', (name, full, short) => {
   expect(placeLabel(name)).toEqual({ zh: name, en: full })
   expect(placeLabel(name, 'short').en).toBe(short)
+})
+
+test('places that sound alike get different labels in one chart', () => {
+  const labels = distinctPlaceLabels(['临夏市', '临夏县', '康乐县'])
+  expect([...labels.values()].map(({ en }) => en)).toEqual(['Linxia (临夏市)', 'Linxia (临夏县)', 'Kangle'])
 })
 
 test.each(['退休教师党支部', 'Acme 党委', '党委', ''])('"%s" names no place, so it stays as it was typed', (name) => {

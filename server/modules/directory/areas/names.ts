@@ -33,6 +33,13 @@ export const placeLabel = (name: string, form?: PlaceNameForm): LocalizedText =>
   en: translatePlaceName(name, loadPinyin().pinyin, form),
 })
 
+/** Returns the short label of each name in one chart. Names that would read the same in English keep their Chinese in brackets. */
+export function distinctPlaceLabels(names: readonly string[]): Map<string, LocalizedText> {
+  const labels = [...new Set(names)].map((name) => placeLabel(name, 'short'))
+  const byEnglish = Map.groupBy(labels, ({ en }) => en)
+  return new Map(labels.map(({ zh, en }) => [zh, { zh, en: byEnglish.get(en)?.length === 1 ? en : `${en} (${zh})` }]))
+}
+
 /** Returns lower-case pinyin without tones or spaces, and the initials: 金平 → jinping, jp. */
 export const toPinyin = (name: string): PinyinForms => convertToPinyin(name, 'off')
 

@@ -1,4 +1,5 @@
 /** The analysis subject 流动党员, and the quality rules of registrations. */
+import { placeLabel } from '#modules/directory/areas'
 import { goLiveDaySql } from '#modules/directory/organisations'
 import { provinces } from '#contract/codes'
 import { floatReasons } from '#contract/party-life/floating'
@@ -22,7 +23,7 @@ async function listDestinations(ctx: Context): Promise<Record<string, LocalizedT
   const own = await getProvince(ctx)
   // The prefix keeps this order; an object sorts numeric keys.
   return Object.fromEntries([
-    ...prefectures.map(({ code, name }): [string, LocalizedText] => [`to${code}`, { zh: name, en: name }]),
+    ...prefectures.map(({ code, name }): [string, LocalizedText] => [`to${code}`, placeLabel(name, 'short')]),
     ...Object.entries(provinces.words)
       .filter(([code]) => code !== own.code)
       .map(([code, words]): [string, LocalizedText] => [`to${code}`, words]),

@@ -1,5 +1,6 @@
 /** One-sentence messages for the activity feed. They never name a person. */
 import { segmentKinds } from '#contract/party-life/meetings'
+import { placeLabel } from '#modules/directory/areas'
 import type { GatheringSummary } from '#modules/party-life/meetings'
 import type { Event, LocalizedText } from '#platform'
 import { lowerFirstLetter } from '#rules'
@@ -15,6 +16,7 @@ export interface FeedMessageInput {
 }
 
 const localized = (zh: string, en: string): LocalizedText => ({ zh, en })
+const english = (name: string): string => placeLabel(name).en
 
 /** Formats a gathering as `主题党日、党课“学习新党章”`. The Chinese omits kinds that the title already contains. */
 function gatheringTitle(gathering: GatheringSummary | undefined): LocalizedText {
@@ -31,27 +33,36 @@ type Formatter = (input: FeedMessageInput, titled: LocalizedText) => LocalizedTe
 const relatedName = ({ event, names }: FeedMessageInput, key: string) => names.get(String(event.data[key])) ?? ''
 
 const formatters: Record<string, Formatter> = {
-  'meetings.gathering.notified': ({ name }, g) => localized(`${name}发布${g.zh}通知`, `${name} announced ${g.en}`),
-  'meetings.gathering.postponed': ({ name }, g) => localized(`${name}推迟${g.zh}`, `${name} postponed ${g.en}`),
-  'meetings.gathering.cancelled': ({ name }, g) => localized(`${name}取消${g.zh}`, `${name} cancelled ${g.en}`),
-  'meetings.gathering.started': ({ name }, g) => localized(`${name}开始${g.zh}`, `${name} started ${g.en}`),
-  'meetings.gathering.startTakenBack': ({ name }, g) => localized(`${name}撤销开始${g.zh}`, `${name} undid the start of ${g.en}`),
+  'meetings.gathering.notified': ({ name }, g) => localized(`${name}发布${g.zh}通知`, `${english(name)} announced ${g.en}`),
+  'meetings.gathering.postponed': ({ name }, g) => localized(`${name}推迟${g.zh}`, `${english(name)} postponed ${g.en}`),
+  'meetings.gathering.cancelled': ({ name }, g) => localized(`${name}取消${g.zh}`, `${english(name)} cancelled ${g.en}`),
+  'meetings.gathering.started': ({ name }, g) => localized(`${name}开始${g.zh}`, `${english(name)} started ${g.en}`),
+  'meetings.gathering.startTakenBack': ({ name }, g) => localized(`${name}撤销开始${g.zh}`, `${english(name)} undid the start of ${g.en}`),
   'meetings.gathering.confirmed': ({ name, event }, g) =>
     localized(
       `${name}确认${g.zh}，应到 ${Number(event.data.expected)} 人，实到 ${Number(event.data.present)} 人`,
-      `${name} confirmed ${g.en}: ${Number(event.data.present)} of ${Number(event.data.expected)} attended`,
+      `${english(name)} confirmed ${g.en}: ${Number(event.data.present)} of ${Number(event.data.expected)} attended`,
     ),
-  'meetings.gathering.archived': ({ name }, g) => localized(`${name}归档${g.zh}`, `${name} archived ${g.en}`),
-  'members.member.registered': ({ name }) => localized(`${name}登记 1 名党员`, `${name} registered a member`),
-  'organisations.organisation.created': ({ name }) => localized(`${name}成立`, `${name} was founded`),
-  'organisations.organisation.renamed': ({ name }) => localized(`${name}完成更名`, `${name} was renamed`),
+  'meetings.gathering.archived': ({ name }, g) => localized(`${name}归档${g.zh}`, `${english(name)} archived ${g.en}`),
+  'members.member.registered': ({ name }) => localized(`${name}登记 1 名党员`, `${english(name)} registered a member`),
+  'organisations.organisation.created': ({ name }) => localized(`${name}成立`, `${english(name)} was founded`),
+  'organisations.organisation.renamed': ({ name }) => localized(`${name}完成更名`, `${english(name)} was renamed`),
   'organisations.organisation.moved': (input) =>
-    localized(`${input.name}划归${relatedName(input, 'newParentId')}`, `${input.name} now reports to ${relatedName(input, 'newParentId')}`),
+    localized(
+      `${input.name}划归${relatedName(input, 'newParentId')}`,
+      `${english(input.name)} now reports to ${english(relatedName(input, 'newParentId'))}`,
+    ),
   'organisations.organisation.merged': (input) =>
-    localized(`${input.name}并入${relatedName(input, 'into')}`, `${input.name} was merged into ${relatedName(input, 'into')}`),
+    localized(
+      `${input.name}并入${relatedName(input, 'into')}`,
+      `${english(input.name)} was merged into ${english(relatedName(input, 'into'))}`,
+    ),
   'organisations.organisation.split': (input) =>
-    localized(`${input.name}分设${relatedName(input, 'newId')}`, `${relatedName(input, 'newId')} was split from ${input.name}`),
-  'organisations.organisation.dissolved': ({ name }) => localized(`${name}撤销`, `${name} was dissolved`),
+    localized(
+      `${input.name}分设${relatedName(input, 'newId')}`,
+      `${english(relatedName(input, 'newId'))} was split from ${english(input.name)}`,
+    ),
+  'organisations.organisation.dissolved': ({ name }) => localized(`${name}撤销`, `${english(name)} was dissolved`),
 }
 
 /** Checks whether events of this type appear in the feed. */

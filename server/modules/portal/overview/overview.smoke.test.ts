@@ -153,7 +153,7 @@ describe('the activity feed', () => {
       trail: '省委 › 乙县委 › 乙镇党委',
       text: {
         zh: '丙村党支部确认主题党日“学习新党章”，应到 7 人，实到 5 人',
-        en: '丙村党支部 confirmed theme day “学习新党章”: 5 of 7 attended',
+        en: 'Bingcun Village Branch confirmed theme day “学习新党章”: 5 of 7 attended',
       },
     })
     const below = await (

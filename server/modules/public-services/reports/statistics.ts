@@ -1,5 +1,5 @@
 /** Response, resolution and satisfaction rates. Each count is one SQL condition, which is also used to list the counted reports. */
-import { actsAsCounty } from '#modules/directory/areas'
+import { actsAsCounty, placeLabel } from '#modules/directory/areas'
 import { reportCounts } from '#contract/public-services/dispatch'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import { categoryOf } from '#procedures/reports'
@@ -80,7 +80,7 @@ async function calculateStatistics(
       from cell group by grouping sets ((below), (category), ())) g order by g.key`)
   const [areas = [], categories = [], [all] = []] = [1, 2, 3].map((set) =>
     rows.flatMap(({ by, name, ...row }) =>
-      by === set ? [{ ...row, name: by === 2 ? categoryOf(row.key).words : { zh: name ?? '', en: name ?? '' } }] : [],
+      by === set ? [{ ...row, name: by === 2 ? categoryOf(row.key).words : placeLabel(name ?? '') }] : [],
     ),
   )
   const opens = stem.length === 6 && node.kind !== 'LOCAL_COMMITTEE' && canReadReportsAt(ctx, node)

@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type { CaseDetail } from '#modules/core/cases'
 import type { Case } from '#contract/core/cases'
 import type { ReportStory } from '#contract/public-services/reports'
+import { placeLabel } from '#modules/directory/areas'
 import type { LocalizedText } from '#platform'
 import {
   type Answers,
@@ -35,14 +36,14 @@ function formatEntryNote({ defined, life }: CaseDetail, answers: Answers): Local
   const parts = [
     verdict && defined.forms['verdict']?.['verdict']?.options?.[verdict],
     note && untranslated(note),
-    village && untranslated(village),
+    village && placeLabel(village),
     owner && { zh: `请联系：${owner}`, en: `Please contact: ${owner}` },
     day && { zh: `预计${day.zh}前办结`, en: `Due by ${day.en}` },
     unit && {
       zh: `派至${unit.name}，时限${describeTimeLimit(answers).zh}`,
-      en: `Assigned to ${unit.name}, due within ${describeTimeLimit(answers).en}`,
+      en: `Assigned to ${placeLabel(unit.name).en}, due within ${describeTimeLimit(answers).en}`,
     },
-    committee && { zh: `由${committee.name}组织会商`, en: `${committee.name} will convene the units` },
+    committee && { zh: `由${committee.name}组织会商`, en: `${placeLabel(committee.name).en} will convene the units` },
   ].filter((part) => typeof part === 'object')
   return { zh: parts.map(({ zh }) => zh).join('\n'), en: parts.map(({ en }) => en).join('\n') }
 }

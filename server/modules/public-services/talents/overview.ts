@@ -3,6 +3,7 @@ import { educationLevels } from '#contract/codes'
 import type { ReturnsOf } from '#contract/operation'
 import { type getTalentOverview, talentFields, talentLevels } from '#contract/public-services/talents'
 import type { Words } from '#contract/vocabulary'
+import { placeLabel } from '#modules/directory/areas'
 import { isActiveIn } from '#modules/directory/registers'
 import { type Context, type Node, Scope, sql } from '#platform'
 import { dayOf } from '#rules'
@@ -46,7 +47,7 @@ export async function getOverview(ctx: Context, node: Node): Promise<Overview> {
       field: breakdown('field', talentFields.words),
       education: breakdown('education', { ...educationLevels.words, '': notGiven }),
       age: breakdown('age', ageBands),
-      area: countsBy('area').map(({ key, count }) => ({ words: { zh: key, en: key }, count })),
+      area: countsBy('area').map(({ key, count }) => ({ words: placeLabel(key, 'short'), count })),
     },
   }
 }

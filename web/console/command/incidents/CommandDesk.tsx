@@ -9,6 +9,7 @@ import { ActionPanel } from '../../../shared/command/actions/ActionPanel.tsx'
 import { describeSituation, IncidentFlags, liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { AreaMap } from '../../../shared/command/layers/AreaMap.tsx'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
@@ -88,7 +89,7 @@ function DeskContent({ desk: { area, alarms, figures, areas } }: { desk: Desk })
               <li key={incident.id}>
                 <Link href={`/incidents/${incident.id}`}>{incident.title}</Link>
                 <span className="incident-situation">{describeSituation(incident)}</span>
-                <span className="quiet">{incident.areaName}</span>
+                <span className="quiet">{placeName(incident.areaName)}</span>
                 <IncidentFlags incident={incident} />
               </li>
             ))}
@@ -100,7 +101,7 @@ function DeskContent({ desk: { area, alarms, figures, areas } }: { desk: Desk })
               label={t('incidents.desk.map')}
               areaCode={area.code}
               regions={areas.flatMap(({ code, name, open: value }) => (code === area.code ? [] : { code, name, value }))}
-              markers={alarms.map((alarm) => ({ ...alarm, name: `${alarm.areaName} ${t(alarm.title)}` }))}
+              markers={alarms.map((alarm) => ({ ...alarm, name: `${placeName(alarm.areaName)} ${t(alarm.title)}` }))}
               onRegion={openOffice}
               onMarker={({ id }) => setTarget({ kind: 'INCIDENT', id })}
             />
@@ -111,7 +112,7 @@ function DeskContent({ desk: { area, alarms, figures, areas } }: { desk: Desk })
             {areas.map(({ code, name, office }) => (
               <li key={code} className="apart">
                 <Button type="link" size="small" disabled={office === null} onClick={() => openOffice(code)}>
-                  {name}
+                  {placeName(name)}
                 </Button>
                 {office?.onDuty ? <span>{office.onDuty}</span> : <span className="quiet">{t('incidents.desk.noShift')}</span>}
               </li>

@@ -13,6 +13,7 @@ import {
 import { inPeriod } from '#contract/data/periods'
 import { Countdown, describeSituation, LevelFlag, liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
@@ -49,9 +50,9 @@ const columnsOf = (t: typeof translate): Column<Incident>[] => [
       cell: (row: Incident) => <span className="incident-situation">{describeSituation(row)}</span>,
     },
     { key: 'dueAt', title: t('incidents.deadline'), cell: ({ dueAt }: Incident) => <Countdown dueAt={dueAt} /> },
-    { key: 'area', title: t('incidents.place'), cell: (row: Incident) => row.areaName },
+    { key: 'area', title: t('incidents.place'), cell: (row: Incident) => placeName(row.areaName) },
     { key: 'source', title: t('incidents.source'), cell: (row: Incident) => t(incidentSources.words[row.source]) },
-    { key: 'lead', title: t('incidents.leadUnit'), cell: (row: Incident) => row.leadUnitName },
+    { key: 'lead', title: t('incidents.leadUnit'), cell: (row: Incident) => row.leadUnitName && placeName(row.leadUnitName) },
     { key: 'receivedAt', title: t('incidents.receivedAt'), cell: (row: Incident) => formatTimestamp(row.receivedAt) },
   ].map((column) => ({ ...column, hideWhenNarrow: true })),
 ]

@@ -4,6 +4,7 @@ import { instructionBoxes, instructionStates, listInstructions } from '#contract
 import { liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { InstructionList } from '../../../shared/command/incidents/Instructions.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -29,7 +30,7 @@ export function InstructionsPage(): ReactElement {
       empty={t('incidents.instruction.empty')}
       columns={[
         { key: 'text', title: t('incidents.instruction.text'), namesRow: true, cell: (row) => row.text },
-        { key: 'unit', title: t('incidents.instruction.unit'), cell: (row) => row.unitName },
+        { key: 'unit', title: t('incidents.instruction.unit'), cell: (row) => placeName(row.unitName) },
         {
           key: 'state',
           title: t('incidents.state'),

@@ -7,6 +7,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { containsWords } from '#search'
 import { ActionPanel } from '../../../shared/command/actions/ActionPanel.tsx'
 import '../../../shared/directory/maps/map.css'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Loading } from '../../../shared/states.tsx'
@@ -53,7 +54,7 @@ function CommandMap({ map: { trail, children, layers }, q, hide, isBusy }: Comma
   const regions = useMemo(() => (children.length > 0 ? children : trail.slice(-1)), [children, trail])
   const { ground, hasReal, grids } = useGround(area, regions, layers, url.get('base'))
   const open = useOperation(listMapIncidents, { query: { area } }, { refetchInterval: 10_000 }).data?.items ?? []
-  const matching = open.filter(({ title, areaName }) => containsWords([t(title) + areaName], q))
+  const matching = open.filter(({ title, areaName }) => containsWords([t(title) + areaName + placeName(areaName)], q))
   const incidents = isShown('INCIDENT') ? matching : []
 
   function change(changes: Record<string, string | undefined>) {
@@ -83,10 +84,10 @@ function CommandMap({ map: { trail, children, layers }, q, hide, isBusy }: Comma
     key: step.code,
     title:
       step.code === area ? (
-        <b aria-current="location">{step.name}</b>
+        <b aria-current="location">{placeName(step.name)}</b>
       ) : (
         <button type="button" className="link" onClick={() => goTo(step.code)}>
-          {step.name}
+          {placeName(step.name)}
         </button>
       ),
   }))
@@ -137,12 +138,12 @@ function CommandMap({ map: { trail, children, layers }, q, hide, isBusy }: Comma
       ) : (
         <LayerCanvas
           key={`${area} ${ground.isSchematic}`}
-          label={t('commandMap.canvas', { area: name })}
+          label={t('commandMap.canvas', { area: placeName(name) })}
           ground={ground}
           regions={regions}
           layers={shownLayers}
           grids={isShown('GRID') ? grids : undefined}
-          markers={incidents.map((incident) => ({ ...incident, name: `${incident.areaName} ${t(incident.title)}` }))}
+          markers={incidents.map((incident) => ({ ...incident, name: `${placeName(incident.areaName)} ${t(incident.title)}` }))}
           onRegion={goTo}
           onMarkers={(group) =>
             group.length === 1

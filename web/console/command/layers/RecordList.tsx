@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useState } from 'react'
 import { type ActionTarget, type Alarm, incidentLevels } from '#contract/command/alarms'
 import { listMapRecords, type MapLayer, mapLayers, type MapRecord } from '#contract/command/layers'
 import { formatCoordinates } from '#procedures'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
@@ -45,7 +46,7 @@ function RecordItem({ record, isAlone, onTarget }: { record: MapRecord; isAlone:
           {t(name)} {alert && <StatusBadge tone="late">{t(alert)}</StatusBadge>}
           <small>
             <span className="unseen">{t(mapLayers.words[layer])} </span>
-            {spot === null ? t('commandMap.inArea', { areaName }) : areaName}
+            {spot === null ? t('commandMap.inArea', { areaName: placeName(areaName) }) : placeName(areaName)}
           </small>
         </span>
       </button>
@@ -89,7 +90,7 @@ export function RecordList({ query, incidents, onTarget }: RecordListProps): Rea
                     {t(title)} {t(incidentLevels.words[level])}{' '}
                     <StatusBadge tone={isOverdue ? 'late' : 'wait'}>{t(isOverdue ? 'commandMap.overdue' : status)}</StatusBadge>
                     {isDrill && <StatusBadge tone="calm">{t('commandMap.drill')}</StatusBadge>}
-                    <small>{spot === null ? t('commandMap.inArea', { areaName }) : areaName}</small>
+                    <small>{spot === null ? t('commandMap.inArea', { areaName: placeName(areaName) }) : placeName(areaName)}</small>
                   </span>
                 </button>
               </li>

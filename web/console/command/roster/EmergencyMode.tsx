@@ -13,6 +13,7 @@ import {
 import '../../../shared/command/roster/translations.ts'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
@@ -39,10 +40,10 @@ export function EmergencyMode(): ReactElement | null {
             {mode && (
               <b>
                 <AlertOutlined aria-hidden />{' '}
-                {t('dutyRoster.emergency.on', { area: mode.areaName, time: formatDateTime(mode.expiresAt, language) })}
+                {t('dutyRoster.emergency.on', { area: placeName(mode.areaName), time: formatDateTime(mode.expiresAt, language) })}
               </b>
             )}
-            {mode?.reason ?? t('dutyRoster.emergency.off', { area: area?.name })}
+            {mode?.reason ?? t('dutyRoster.emergency.off', { area: placeName(area?.name) })}
           </p>
           {area !== null && request === null && (
             <Button onClick={() => setStep('request')}>

@@ -14,6 +14,7 @@ import {
 import { containsText } from '#search'
 import { ActionPanel } from '../../../shared/command/actions/ActionPanel.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
@@ -76,10 +77,10 @@ function Warnings(): ReactElement {
         columns={[
           levelColumn(),
           { key: 'name', title: t('warnings.name'), cell: ({ ruleName }) => <b>{ruleName}</b>, namesRow: true },
-          { key: 'area', title: t('warnings.area'), cell: ({ areaName }) => areaName },
+          { key: 'area', title: t('warnings.area'), cell: ({ areaName }) => placeName(areaName) },
           { key: 'figure', title: t(state === 'ACTIVE' ? 'warnings.figure' : 'warnings.lastFigure'), cell: ({ summary }) => t(summary) },
           { key: 'threshold', title: t('warnings.threshold'), cell: ({ threshold }) => threshold, number: true, hideWhenNarrow: true },
-          { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => unitName, hideWhenNarrow: true },
+          { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => placeName(unitName), hideWhenNarrow: true },
           { key: 'raisedAt', title: t('warnings.raisedAt'), cell: ({ raisedAt }) => formatTimestamp(raisedAt) },
           ...(state === 'ENDED' ? endColumns : []),
         ]}
@@ -119,7 +120,7 @@ function Rules(): ReactElement {
         },
         { key: 'scope', title: t('warnings.scope'), cell: ({ scope }) => t(warningScopes.words[scope]), hideWhenNarrow: true },
         { ...levelColumn(), hideWhenNarrow: true },
-        { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => unitName, hideWhenNarrow: true },
+        { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => placeName(unitName), hideWhenNarrow: true },
         {
           key: 'state',
           title: t('warnings.state'),

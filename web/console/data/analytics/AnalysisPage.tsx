@@ -10,6 +10,7 @@ import { displays, type Question } from '#contract/data/question'
 import { drillInto } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -107,7 +108,7 @@ function Result({ question: edited, saved, onQuestion }: ResultProps): ReactElem
                   <span key={each.zh}>{t(each)}</span>
                 ))}
               </div>
-              {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: answer.trail[0]?.name })}</p>}
+              {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: placeName(answer.trail[0]?.name) })}</p>}
               <div className="toolbar">
                 <Segmented
                   aria-label={t('analytics.display')}

@@ -7,6 +7,7 @@ import { describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } fro
 import type { Answer, Question } from '#contract/data/question'
 import { callForFile } from '../../../shared/client.ts'
 import { listChartNotes } from '../../../shared/data/analytics/AnswerChart.tsx'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
@@ -34,7 +35,7 @@ export function AnswerActions({ question, answer, title, saved, onSaved }: Answe
     if (format === 'xlsx') return callForFile(exportAnswer, { body: { question, title: title.slice(0, 60) } })
     const chart = toChartData(answer, question.display, language)
     const notes = [
-      answer.trail.at(-1)?.name,
+      placeName(answer.trail.at(-1)?.name),
       describePeriod(answer, language),
       ...answer.conditions.map((each) => t(each)),
       ...listChartNotes(chart),

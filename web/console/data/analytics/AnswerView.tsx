@@ -7,6 +7,7 @@ import type { Answer, Question } from '#contract/data/question'
 import { AnswerChart } from '../../../shared/data/analytics/AnswerChart.tsx'
 import type { CellAddress } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { AnswerBoundary } from './AnswerBoundary.tsx'
 import { FigureDialog } from './FigureDialog.tsx'
@@ -84,10 +85,10 @@ export function ScopeTrail({
     key: id,
     title:
       n === trail.length - 1 ? (
-        <b>{name}</b>
+        <b>{placeName(name)}</b>
       ) : (
         <button type="button" className="link" onClick={() => onOpenUnit(n === 0 ? undefined : id)}>
-          {name}
+          {placeName(name)}
         </button>
       ),
   }))

@@ -7,6 +7,7 @@ import { createFigureLookup, describeComparison, describePeriod, figureLabels, f
 import type { Answer, Question } from '#contract/data/question'
 import { type CellAddress, narrowQuestion } from '../../../shared/data/analytics/questions.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -44,7 +45,7 @@ export function FigureDialog({ question, answer, cell, onClose }: FigureDialogPr
         <DescriptionList
           facts={[
             [t('analytics.definition'), t(metric.definition)],
-            [t('analytics.scope'), answer.trail.at(-1)?.name],
+            [t('analytics.scope'), placeName(answer.trail.at(-1)?.name)],
             [t('analytics.period'), describePeriod(answer, language)],
             ...groups,
             answer.conditions.length > 0 && [t('analytics.filters'), answer.conditions.map((each) => t(each)).join('；')],

@@ -12,6 +12,7 @@ import {
   putAnalysis,
 } from '#contract/data/analytics'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -45,7 +46,7 @@ export function SavedAnalysesPage(): ReactElement {
           key: 'unit',
           title: t('analytics.author'),
           hideWhenNarrow: true,
-          cell: ({ unitName, authorName }) => `${unitName} ${authorName}`,
+          cell: ({ unitName, authorName }) => `${placeName(unitName)} ${authorName}`,
         },
         { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => formatTimestamp(savedAt) },
       ]}
@@ -86,7 +87,7 @@ function AnalysisPane({
       <DescriptionList
         facts={[
           [t('analytics.audience'), t(analysisAudiences.words[audience])],
-          [t('analytics.author'), `${unitName} ${authorName}`],
+          [t('analytics.author'), `${placeName(unitName)} ${authorName}`],
         ]}
       />
       {pinTargets.map((target) => (

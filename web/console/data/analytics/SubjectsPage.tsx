@@ -8,6 +8,7 @@ import type { Question } from '#contract/data/question'
 import { createQuestion } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { TabLinks } from '../../ui/TabLinks.tsx'
@@ -63,7 +64,7 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
       <AnswerBoundary request={request}>
         {(answer) => (
           <>
-            {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: answer.trail[0]?.name })}</p>}
+            {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: placeName(answer.trail[0]?.name) })}</p>}
             <div className="figure-tiles" role="group" aria-label={t('analytics.keyFigures')}>
               {answer.metrics.map((metric, n) => (
                 <FigureTile key={metric.key} question={totals} answer={answer} metric={n} />

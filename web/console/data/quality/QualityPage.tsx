@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import { Link } from 'wouter'
 import { confirmRecord, type QualityFinding, findingStates, getQualitySummary, listFindings, ruleKinds } from '#contract/data/quality'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
@@ -67,7 +68,7 @@ export function QualityPage({ organisation: { id: organisationId } }: { organisa
       columns={[
         { key: 'name', title: t('quality.record'), cell: ({ name }) => <b>{name || '—'}</b> },
         { key: 'rule', title: t('quality.rule'), cell: (row) => textOf(row, 'label') },
-        { key: 'unit', title: t('quality.unit'), cell: ({ organisationName }) => organisationName },
+        { key: 'unit', title: t('quality.unit'), cell: ({ organisationName }) => placeName(organisationName) },
         { key: 'found', title: t('quality.foundOn'), hideWhenNarrow: true, cell: ({ foundOn }) => formatDate(foundOn, language) },
       ]}
       panes={{
@@ -98,7 +99,7 @@ function FindingPane({ finding, remedy, onDone }: { finding: QualityFinding; rem
       <DescriptionList
         facts={[
           [t('quality.record'), name],
-          [t('quality.unit'), organisationName],
+          [t('quality.unit'), placeName(organisationName)],
           [t('quality.state'), t(findingStates.words[state])],
           state === 'OPEN' && [t('quality.remedy'), remedy],
           closedOn !== null && [t('quality.closedOn'), formatDate(closedOn, language)],

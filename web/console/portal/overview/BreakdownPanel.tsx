@@ -2,6 +2,7 @@ import { Table } from 'antd'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { figureLabels } from '#contract/data/figures'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { Panel } from './panels.tsx'
 import { useScope } from './Scope.tsx'
@@ -39,7 +40,10 @@ export function BreakdownPanel<Row extends { organisationId: string; shortName: 
         pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
         summary={() => remainderRow}
         columns={[
-          { title: t('overview.name'), render: (_: unknown, row: Row) => <Link href={pathAt(row.organisationId)}>{row.shortName}</Link> },
+          {
+            title: t('overview.name'),
+            render: (_: unknown, row: Row) => <Link href={pathAt(row.organisationId)}>{placeName(row.shortName)}</Link>,
+          },
           ...columns.map(({ title, unit, cell }) => ({
             title: t('overview.column', { name: title, unit }),
             align: 'right' as const,

@@ -4,6 +4,7 @@ import { figureLabels, hiddenMark } from '#contract/data/figures'
 import { relativePeriods, toListMonths } from '#contract/data/periods'
 import { residentSystem } from '#contract/portal/measures'
 import { countCases, getGovernance } from '#contract/portal/overview'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { countRemainder, formatCount } from '../../../shared/portal/overview/figures.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -79,7 +80,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
       href: figureOf(subject, 'late').href,
     })),
     ...below.map((row) => ({
-      name: row.shortName,
+      name: placeName(row.shortName),
       late: subjects.reduce((sum, subject) => sum + (countOf(row, subject, 'late') ?? 0), 0),
       href: pathAt(row.organisationId),
     })),

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react'
 import { organisationKinds, searchOrganisations } from '#contract/directory/organisations'
 import type { ReturnsOf } from '#contract/operation'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { ImportButton, useMayImport } from '../../administration/imports/ImportButton.tsx'
@@ -50,9 +51,9 @@ export function OrganisationListPage({ organisation }: { organisation: Organisat
   const { view, ...query } = filters.chosen
   const request = usePagedOperation(searchOrganisations, { query: { ...query, under: organisation.id, limit: 100 } })
   const columns: Column<ReturnsOf<typeof searchOrganisations>['items'][number]>[] = [
-    { key: 'name', title: t('overview.list.name'), cell: ({ shortName }) => <b>{shortName}</b> },
+    { key: 'name', title: t('overview.list.name'), cell: ({ shortName }) => <b>{placeName(shortName)}</b> },
     { key: 'kind', title: t('overview.list.kind'), cell: ({ kind }) => t(organisationKinds.words[kind]) },
-    { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => trail },
+    { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => placeName(trail, 'short') },
   ]
   const list = (
     <>

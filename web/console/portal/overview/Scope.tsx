@@ -4,6 +4,7 @@ import { Breadcrumb, Button, Segmented } from 'antd'
 import { Link, useLocation } from 'wouter'
 import { type DashboardPeriod, dashboardPeriods, defaultPeriod, relativePeriods } from '#contract/data/periods'
 import { formatTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
@@ -33,10 +34,10 @@ export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarP
   const language = useLanguage()
   const address = useUrlState()
   const { organisationId, period, pathAt } = useScope()
-  const above = trail.map(({ id, name }) => ({ title: <Link href={pathAt(id)}>{name}</Link> }))
+  const above = trail.map(({ id, name }) => ({ title: <Link href={pathAt(id)}>{placeName(name)}</Link> }))
   return (
     <div className="overview-scope">
-      <Breadcrumb aria-label={t('overview.scope')} items={[...above, { title: <b>{shortName}</b> }]} />
+      <Breadcrumb aria-label={t('overview.scope')} items={[...above, { title: <b>{placeName(shortName)}</b> }]} />
       <span className="quiet">{t('overview.updated', { time: formatTime(asOf.at, language) })}</span>
       <Segmented
         aria-label={t('overview.period')}

@@ -1,5 +1,6 @@
 /** Navigation between places, shared by the ratings and savings views. */
 import { Link } from 'wouter'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 
 export interface ViewProps {
@@ -13,10 +14,10 @@ export function PlaceBreadcrumbs({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & 
     <p>
       {trail.slice(0, -1).map(({ id, name }) => (
         <span key={id}>
-          <Link href={hrefOf(id)}>{name}</Link> ›{' '}
+          <Link href={hrefOf(id)}>{placeName(name)}</Link> ›{' '}
         </span>
       ))}
-      <b>{trail.at(-1)?.name}</b>
+      <b>{placeName(trail.at(-1)?.name)}</b>
     </p>
   )
 }
@@ -25,5 +26,5 @@ export function PlaceBreadcrumbs({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & 
 export const placeColumn = (title: string, hrefOf: ViewProps['hrefOf']): Column<{ id: string; name: string }> => ({
   key: 'name',
   title,
-  cell: ({ id, name }) => <Link href={hrefOf(id)}>{name}</Link>,
+  cell: ({ id, name }) => <Link href={hrefOf(id)}>{placeName(name)}</Link>,
 })

@@ -4,6 +4,7 @@ import { Link } from 'wouter'
 import { formatValue } from '#contract/data/figures'
 import { countReports, reportCounts } from '#contract/public-services/dispatch'
 import type { ReturnsOf } from '#contract/operation'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { reportCategoryName } from '../../../shared/public-services/reports/marks.ts'
@@ -92,7 +93,7 @@ type Repeat = ReturnsOf<typeof countReports>['repeats'][number]
 function useRepeatColumns(month: string): Column<Repeat>[] {
   const t = useT()
   return [
-    { key: 'place', title: t('reports.numbers.repeats'), cell: ({ areaName }) => <b>{areaName}</b> },
+    { key: 'place', title: t('reports.numbers.repeats'), cell: ({ areaName }) => <b>{placeName(areaName)}</b> },
     { key: 'category', title: t('reports.category'), cell: ({ category }) => reportCategoryName(category) },
     { key: 'most', title: t('reports.besides'), cell: ({ most }) => t('reports.repeats', { n: most }) },
     {

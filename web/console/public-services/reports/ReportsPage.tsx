@@ -12,6 +12,7 @@ import { categories, type HandlingUnit, handlingUnits } from '#procedures/report
 import { call, type Problem } from '../../../shared/client.ts'
 import { formatDateTime, formatTimestamp } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useOperation, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
@@ -174,7 +175,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       key: 'place',
       title: t('reports.place'),
       hideWhenNarrow: true,
-      cell: ({ areaName, address }) => <span className="report-words">{`${areaName} ${address}`}</span>,
+      cell: ({ areaName, address }) => <span className="report-words">{`${placeName(areaName)} ${address}`}</span>,
     },
     {
       key: 'state',
@@ -187,7 +188,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       title: t('reports.unit'),
       cell: ({ id, proposed, unitName, mentions, state }) =>
         proposed === null || ticked === undefined ? (
-          (unitName ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—'))
+          ((unitName && placeName(unitName)) ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—'))
         ) : (
           <Checkbox
             checked={ticked.includes(id)}

@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from 'react'
 import { assignmentStates, escalationSteps, type UnitAssignment } from '#contract/command/incidents'
+import { placeName } from '../../directory/areas/placeName.ts'
 import { useT } from '../../i18n.ts'
 import { Countdown } from './IncidentSummary.tsx'
 
@@ -31,7 +32,7 @@ export function Assignments({ title, assignments, renderActions }: AssignmentsPr
           return (
             <li key={id} data-own={isOwn ? '' : undefined}>
               <div className="incident-flags">
-                <b>{unitName}</b>
+                <b>{placeName(unitName)}</b>
                 {isLead && <span className="tag">{t('incidents.lead')}</span>}
                 <span className={`flag ${assignmentTones[state]}`}>{t(assignmentStates.words[state])}</span>
                 {state === 'SENT' && escalation !== 'OFFICER' && (

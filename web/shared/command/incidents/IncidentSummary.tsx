@@ -11,6 +11,7 @@ import {
   timelineKinds,
 } from '#contract/command/incidents'
 import { formatDateTime } from '../../dates.ts'
+import { placeName } from '../../directory/areas/placeName.ts'
 import { translate, useLanguage, useT } from '../../i18n.ts'
 import './translations.ts'
 import './incidents.css'
@@ -101,13 +102,13 @@ export function IncidentSummary({ incident }: { incident: IncidentDetail }): Rea
   const [t, language] = [useT(), useLanguage()]
   const { areaName, address, source, repeats, description, occurredAt, casualties, latestUpdate } = incident
   const facts = [
-    [t('incidents.place'), `${areaName} ${address}`],
+    [t('incidents.place'), `${placeName(areaName)} ${address}`],
     [t('incidents.category'), t(incidentCategories.words[incident.category])],
     [t('incidents.source'), `${t(incidentSources.words[source])}${repeats > 0 ? `（${t('incidents.repeats', { count: repeats })}）` : ''}`],
     [t('incidents.casualties'), t(formatCasualties(casualties)) || t('incidents.notReported')],
     [t('incidents.occurredAt'), occurredAt ? formatDateTime(occurredAt, language) : t('incidents.notReported')],
     [t('incidents.receivedAt'), formatDateTime(incident.receivedAt, language)],
-    [t('incidents.commander'), `${incident.commandAreaName} ${incident.commandPhone}`],
+    [t('incidents.commander'), `${placeName(incident.commandAreaName)} ${incident.commandPhone}`],
     [t('incidents.contact'), incident.contact],
     [t('incidents.number'), incident.number],
   ].filter(([, value]) => value !== '')

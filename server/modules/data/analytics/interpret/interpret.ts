@@ -1,6 +1,7 @@
 /** Interprets typed questions and column headings, with the subjects and units of one viewer. */
 import type { Interpretation } from '#contract/data/analytics'
 import { isAgency } from '#contract/roles'
+import { placeLabel } from '#modules/directory/areas'
 import { type Context, type Node, Scope, sql } from '#platform'
 import { dayOf } from '#rules'
 import { describeDimensions } from '../model.ts'
@@ -73,7 +74,7 @@ function unitTerms(text: string, found: readonly Mention[]): Term[] {
 
 const unitMatch = ({ id, path, name }: Pick<Unit, 'id' | 'path' | 'name'>): Match => ({
   unit: { id, path },
-  meaning: meaningOf('范围', 'Scope', { zh: name, en: name }),
+  meaning: meaningOf('范围', 'Scope', placeLabel(name)),
 })
 
 const levelNouns: Record<string, string[]> = {

@@ -2,6 +2,7 @@
 import { formatPeriod } from '#contract/data/figures'
 import { holds, isAgency } from '#contract/roles'
 import { findPlaces } from '#modules/directory/agencies'
+import { placeLabel } from '#modules/directory/areas'
 import { type Context, DomainError, type LocalizedText, type Node, Scope, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { askBack, type FigureReply, maxUnread } from '../figureReply.ts'
@@ -118,7 +119,9 @@ export async function answerPageQuestion(
     }
     const when = reading.period ? formatPeriod(reading.period, language) : { zh: '截至目前', en: 'until today' }[language]
     const sentences = [
-      { zh: `${unit.name}，${when}，${title}：${reading.zh}`, en: `${unit.name}, ${when}. ${title}: ${reading.en}` }[language],
+      { zh: `${unit.name}，${when}，${title}：${reading.zh}`, en: `${placeLabel(unit.name).en}, ${when}. ${title}: ${reading.en}` }[
+        language
+      ],
     ]
     for (const group of groups) {
       const own = await figure.read({ ctx, perform, unit: group, period })
