@@ -248,6 +248,8 @@ export const DemoPerson = z.object({
   /** Title of the demo scenario that the person belongs to. Its people are listed in the order in which they act. */
   tale: z.string(),
   story: z.string(),
+  /** The same three texts in both languages. */
+  labels: z.object({ post: Sentence, tale: Sentence, story: Sentence }),
   face: z.enum(['mobile', 'console', 'screen']),
 })
 

@@ -335,11 +335,7 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.listDemoPeople, async (ctx) => ({
       zone: services.zone,
       ...(await smsState(ctx, services)),
-      items: services.demo
-        ? await ctx.query(
-            sql<z.output<typeof contract.DemoPerson>>`select phone, name, post, tale, story, face from identity.demo_person order by place`,
-          )
-        : [],
+      items: services.demo ? await (await import('./demo/people.ts')).listDemoPeople(ctx) : [],
     })),
     handle(contract.listWhoLooked, async (ctx, { node }) => {
       const { subjectId, personId, posts } = ctx.account
