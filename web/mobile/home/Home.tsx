@@ -65,7 +65,7 @@ export function VisitorHome(): ReactElement {
     <HomeLayout title={t('shared.name')} aside={actions}>
       {isDemo && (
         <Link href="/sign-in?tours" className="card tour-invitation">
-          <TileIcon name="flag" />
+          <TileIcon icon="flag" />
           <b>
             {t('homePage.tour')}
             <small>{t('homePage.tourHint')}</small>

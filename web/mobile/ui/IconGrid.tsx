@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react'
 import { PlaceLink } from './PlaceLink.tsx'
-import { TileIcon, type TileIconName, type Tone } from './TileIcon.tsx'
+import { type IconPaths, TileIcon, type TileIconName, type Tone } from './TileIcon.tsx'
 import './iconGrid.css'
 
 export interface IconGridItem {
   href: string
   name: string
-  icon: TileIconName
+  icon: TileIconName | IconPaths
   tone?: Tone | undefined
 }
 
@@ -18,7 +18,7 @@ export function IconGrid({ label, items }: { label?: string; items: readonly Ico
       {items.map(({ href, name, icon, tone }) => (
         <li key={href + name}>
           <PlaceLink href={href}>
-            <TileIcon name={icon} tone={tone} />
+            <TileIcon icon={icon} tone={tone} />
             <span data-long={(name.length > 5 && name.length <= 8) || undefined}>{name}</span>
           </PlaceLink>
         </li>

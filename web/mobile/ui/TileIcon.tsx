@@ -45,11 +45,14 @@ const icons = {
 
 export type TileIconName = keyof typeof icons
 
+/** An icon that a page brings itself, so that it is not in the app's first download. */
+export type IconPaths = readonly [shape: string, lines: string]
+
 /** `party` is the brand colour and `service` is blue. */
 export type Tone = 'party' | 'service'
 
-export function TileIcon({ name, tone = 'party' }: { name: TileIconName; tone?: Tone | undefined }): ReactElement {
-  const [shape, lines] = icons[name]
+export function TileIcon({ icon, tone = 'party' }: { icon: TileIconName | IconPaths; tone?: Tone | undefined }): ReactElement {
+  const [shape, lines] = typeof icon === 'string' ? icons[icon] : icon
   return (
     <svg className="tile-icon" data-tone={tone} viewBox="0 0 24 24" aria-hidden="true">
       <path d={shape} />

@@ -7,7 +7,9 @@ import { Channels } from '../../ui/feed/Channels.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
 import { Section } from '../../ui/Section.tsx'
+import { TileIcon } from '../../ui/TileIcon.tsx'
 import { FoundItems } from './FoundItems.tsx'
+import { categoryIcons } from './serviceIcons.ts'
 import { serviceThemes } from './themes.ts'
 
 export function Items(): ReactElement {
@@ -43,6 +45,7 @@ export function Items(): ReactElement {
               <div className="categories">
                 {members.map((each) => (
                   <Link key={each} href={`/items?category=${each}`} onClick={() => window.scrollTo(0, 0)}>
+                    <TileIcon icon={categoryIcons[each]} tone="service" />
                     {t(categories.words[each])}
                   </Link>
                 ))}

@@ -10,7 +10,7 @@ import { useOptionalSession } from '../../../shared/session.tsx'
 import { menuEntries } from '../../ui/menu.ts'
 import { useItemRow } from './FoundItems.tsx'
 import { draftName } from './Apply.tsx'
-import { serviceThemes } from './themes.ts'
+import { findServiceIcon } from './serviceIcons.ts'
 import './translations.ts'
 
 /** The services and functions that the phone knows without a search request, so they are also found offline. */
@@ -45,7 +45,7 @@ export function useServiceRows() {
   const items = (common.data?.items ?? []).map((item) => ({
     ...item,
     ...itemRow(item),
-    icon: serviceThemes.find(({ members }) => members.some((each) => each === item.category))?.icon ?? ('guide' as const),
+    icon: findServiceIcon(item) ?? ('guide' as const),
     words: item.name,
   }))
   const functions = menuEntries(session).map((entry) => ({
