@@ -2,8 +2,10 @@
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
-import { closeHall, exhibitKinds, getHall, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
+import { closeHall, exhibitKinds, getHall, getHallFile, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
 import { packReviewStates } from '#contract/party-life/study'
+import { buildApiUrl, currentPostId } from '../../../shared/client.ts'
+import { deviceId } from '../../../shared/device.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -28,6 +30,7 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
       request={request}
       empty={t('curation.empty')}
       idOf={(row) => row.id}
+      coverOf={(row) => ({ title: row.title, pictureUrl: coverUrlOf(row) })}
       columns={[
         { key: 'title', title: t('curation.title'), cell: (row) => <b>{row.title}</b> },
         { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
@@ -45,6 +48,12 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
       }}
     />
   )
+}
+
+function coverUrlOf({ id: hallId, coverId: fileId }: HallRow): string | null {
+  // A picture's request has no headers, so the address names the device and the post that may see the draft.
+  const query = { draft: 'true', size: 'medium', device: deviceId(), post: currentPostId() } as const
+  return fileId && buildApiUrl(getHallFile, { params: { hallId, fileId }, query })
 }
 
 function HallStatus({ hall: { isOpen, hasDraft, review } }: { hall: HallRow }): ReactElement {

@@ -12,7 +12,7 @@ import { ListPage } from '../../ui/list/ListPage.tsx'
 import { AssetPane } from './AssetPane.tsx'
 import { type AssetSummary, useAssets } from './assets.ts'
 import { AssetStatus } from './AssetStatus.tsx'
-import { AssetTitle } from './AssetTitle.tsx'
+import { AssetIcon } from './AssetTitle.tsx'
 import { UploadBar } from './UploadBar.tsx'
 
 export function LibraryPage(): ReactElement {
@@ -31,7 +31,7 @@ export function LibraryPage(): ReactElement {
   })
   const request = useAssets(organisationId, filters.chosen)
   const columns: Column<AssetSummary>[] = [
-    { key: 'title', title: t('mediaLibrary.title'), cell: (asset) => <AssetTitle asset={asset} /> },
+    { key: 'title', title: t('mediaLibrary.title'), cell: ({ title }) => <b>{title}</b> },
     { key: 'state', title: t('mediaLibrary.state'), cell: (asset) => <AssetStatus asset={asset} /> },
     {
       key: 'duration',
@@ -64,6 +64,7 @@ export function LibraryPage(): ReactElement {
       request={request}
       empty={t(filters.narrowed ? 'mediaLibrary.noMatch' : 'mediaLibrary.empty')}
       columns={columns}
+      coverOf={({ title, kind, posterUrl }) => ({ title, pictureUrl: posterUrl, icon: <AssetIcon kind={kind} /> })}
       idOf={({ id }) => id}
       panes={{
         asset: (assetId, open) => ({

@@ -26,6 +26,7 @@ export function Packs({ organisation }: { organisation: Organisation }) {
       request={request}
       empty={t('console.study.empty')}
       columns={columns}
+      coverOf={({ title }) => ({ title })}
       idOf={(row) => row.id}
       adds={{ words: t('console.study.new') }}
       panes={{

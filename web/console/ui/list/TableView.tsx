@@ -1,7 +1,8 @@
-/** Renders `DataTable` with antd. Arrow keys move, Space ticks a row, Enter opens it, and the open row is highlighted. */
+/** Renders `DataTable` with antd, or as cards. Arrow keys move, Space ticks a row, Enter opens it, and the open row is highlighted. */
 import { Button, Checkbox, Table, type TableColumnType } from 'antd'
 import { type ComponentProps, type KeyboardEvent, type MouseEvent, type ReactElement, useLayoutEffect, useRef } from 'react'
 import { useT } from '../../../shared/i18n.ts'
+import { CoverCards } from './CoverCards.tsx'
 import { useUnmatchedRows } from './tableText.ts'
 import type { Column, DataTableProps, TableSelection } from './tableProps.ts'
 
@@ -48,6 +49,17 @@ function toSelectionColumn<Row>(
   }
 }
 
+/** Returns the index to which each arrow key leads from a card. Up and down stay in its column. */
+function getCardTargets(card: Element, index: number): Record<string, number> {
+  const perLine = getComputedStyle(card.parentElement ?? card).gridTemplateColumns.split(' ').length
+  return {
+    ArrowLeft: index - 1,
+    ArrowRight: index + 1,
+    ArrowUp: index < perLine ? index : index - perLine,
+    ArrowDown: index + perLine,
+  }
+}
+
 export function TableView<Row>({
   label,
   columns,
@@ -58,6 +70,7 @@ export function TableView<Row>({
   more,
   search = '',
   selection,
+  coverOf,
   embedded,
 }: DataTableProps<Row>): ReactElement {
   const t = useT()
@@ -85,9 +98,11 @@ export function TableView<Row>({
   }
 
   function onKey(event: KeyboardEvent, row: Row): void {
-    if (event.target !== event.currentTarget) return
+    // Alt with an arrow key is the browser's Back or Forward.
+    if (event.target !== event.currentTarget || event.altKey) return
     const n = shown.indexOf(row)
-    const to = { ArrowDown: n + 1, ArrowUp: n - 1, Home: 0, End: shown.length - 1, PageDown: n + 15, PageUp: n - 15 }[event.key]
+    const arrows = coverOf ? getCardTargets(event.currentTarget, n) : { ArrowDown: n + 1, ArrowUp: n - 1 }
+    const to = { ...arrows, Home: 0, End: shown.length - 1, PageDown: n + 15, PageUp: n - 15 }[event.key]
     if (to !== undefined) focus(to)
     else if (event.key === 'Enter' && onOpen) onOpen(row)
     else if (event.key === ' ' && selection) selection.set([row], !selection.has(row))
@@ -116,21 +131,25 @@ export function TableView<Row>({
 
   const counts = { count: rows.length, found: shown.length }
   return (
-    <div ref={root} className={embedded ? 'data-table' : 'data-table rows'}>
-      {/* CSS makes the header sticky: antd's `sticky` and `scroll` would split the table and add a measuring row. */}
-      <Table<Row>
-        aria-label={label}
-        size="small"
-        components={embedded ? undefined : gridComponents}
-        columns={[...(selection ? [toSelectionColumn(selection, shown, t)] : []), ...columns.map(toTableColumn)]}
-        dataSource={rows}
-        rowKey={(row) => idOf(row)}
-        onRow={getRowProps}
-        rowHoverable={false}
-        pagination={false}
-        // Otherwise antd shows a row's `children` property as nested rows.
-        expandable={{ childrenColumnName: 'nestedRows' }}
-      />
+    <div ref={root} className={coverOf ? 'cover-cards' : embedded ? 'data-table' : 'data-table rows'}>
+      {coverOf ? (
+        <CoverCards label={label} columns={columns} rows={rows} idOf={idOf} coverOf={coverOf} getRowProps={getRowProps} />
+      ) : (
+        // CSS makes the header sticky: antd's `sticky` and `scroll` would split the table and add a measuring row.
+        <Table<Row>
+          aria-label={label}
+          size="small"
+          components={embedded ? undefined : gridComponents}
+          columns={[...(selection ? [toSelectionColumn(selection, shown, t)] : []), ...columns.map(toTableColumn)]}
+          dataSource={rows}
+          rowKey={(row) => idOf(row)}
+          onRow={getRowProps}
+          rowHoverable={false}
+          pagination={false}
+          // Otherwise antd shows a row's `children` property as nested rows.
+          expandable={{ childrenColumnName: 'nestedRows' }}
+        />
+      )}
       {more && <p className="on-paper">{t('console.printedPart', counts)}</p>}
       {search !== '' && <p className="on-paper">{t('lists.found', counts)}</p>}
       {!embedded && (

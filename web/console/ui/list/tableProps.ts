@@ -21,6 +21,14 @@ export interface TableSelection<Row> {
   nameOf: (row: Row) => string
 }
 
+export interface RowCover {
+  /** Chooses the illustration that replaces a missing picture. */
+  title: string
+  pictureUrl?: string | null
+  /** Shown instead of the illustration, where that could be mistaken for the content. */
+  icon?: ReactNode
+}
+
 export interface DataTableProps<Row> {
   label: string
   columns: readonly Column<Row>[]
@@ -36,6 +44,8 @@ export interface DataTableProps<Row> {
   search?: string | undefined
   /** Adds a checkbox to each row; see `useSelection`. */
   selection?: TableSelection<Row> | undefined
+  /** Shows the rows as cards with these covers. The first column is a card's title. Cards have no `selection`. */
+  coverOf?: (row: Row) => RowCover
   /** A short table inside a card: its text wraps and its rows take no focus. */
   embedded?: boolean
 }
