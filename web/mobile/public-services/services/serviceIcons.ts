@@ -7,12 +7,6 @@ const circle = 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z'
 const house = 'M4 10l8-7 8 7v11H4z'
 const shield = 'M12 3l8 3v6c0 4-3 7.5-8 9-5-1.5-8-5-8-9V6z'
 
-const lifeEventIcons: Partial<Record<string, IconPaths>> = {
-  'life.birth': [circle, 'M12 3c-3 3 0 5 2 3m-5.5 5.5v.5m7-.5v.5m-6 3.5q2.5 2 5 0'],
-  'life.retirement': ['M4 3h3l2 9h9v3H6.5z', 'M3 18q9 6 18 0M9 15l-1 5m8-5 1 5M8 8h8v4'],
-  'life.death': ['M12 4c5 5 4 10 0 13-4-3-5-8 0-13z', 'M8.5 10 2 8c0 6 4 9 10 9s10-3 10-9l-6.5 2M6 21h12'],
-}
-
 export const categoryIcons: Record<(typeof categories)[number], IconPaths> = {
   BIRTH: ['M8 9h8v12H8z', 'M7 9h10M9 9V7l2-1V4a1 1 0 0 1 2 0v2l2 1v2m-7 4h3m-3 4h3'],
   CHILDCARE: [
@@ -99,8 +93,17 @@ export const categoryIcons: Record<(typeof categories)[number], IconPaths> = {
   ],
 }
 
-/** Returns a life event's own icon, or that of an item's category. */
+/** Life events, and the popular procedures that have no category. */
+const iconsByCode: Partial<Record<string, IconPaths>> = {
+  'life.birth': [circle, 'M12 3c-3 3 0 5 2 3m-5.5 5.5v.5m7-.5v.5m-6 3.5q2.5 2 5 0'],
+  'life.retirement': ['M4 3h3l2 9h9v3H6.5z', 'M3 18q9 6 18 0M9 15l-1 5m8-5 1 5M8 8h8v4'],
+  'life.death': ['M12 4c5 5 4 10 0 13-4-3-5-8 0-13z', 'M8.5 10 2 8c0 6 4 9 10 9s10-3 10-9l-6.5 2M6 21h12'],
+  'disability-subsidy': categoryIcons.DISABILITY,
+  'senior-card': [card, 'M9 15c-6-3-2-7 0-4.5 2-2.5 6 1.5 0 4.5zm6-5h3m-3 4h3'],
+}
+
+/** Returns the icon of an item's category, or the own icon of a life event or procedure. */
 export function findServiceIcon({ code, category }: { code: string; category: string | null }): IconPaths | undefined {
   const byCategory: Partial<Record<string, IconPaths>> = categoryIcons
-  return category === null ? lifeEventIcons[code] : byCategory[category]
+  return category === null ? iconsByCode[code] : byCategory[category]
 }

@@ -30,7 +30,7 @@ export function useServiceRows() {
       .filter((each) => (own ? isForMe(each) : !isForMe(each) && canStart(each)))
       .map(({ code, words, about, spelt, voluntary = false }) => ({
         voluntary,
-        icon: 'heart' as const,
+        icon: findServiceIcon({ code, category: null }) ?? ('heart' as const),
         href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
         name: localize(words),
         note:
