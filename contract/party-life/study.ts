@@ -164,6 +164,11 @@ export const getPartFile = operation({
 /** The size of a pack's audience in the subtree. Individual readers are never tracked. */
 export const Reach = z.object({ branches: z.int(), members: z.int() })
 
+export const PublishedPackRow = PackRow.extend({
+  /** The first picture or document page of the latest content. `getPartFile` takes it as `partId`. */
+  coverId: Id.nullable(),
+})
+
 export const listPublished = operation({
   id: 'study.listPublished',
   method: 'GET',
@@ -172,7 +177,7 @@ export const listPublished = operation({
   access: { may: 'write:study', within: 'organisationId', expect: publishers },
   params: idParams('organisationId'),
   query: PageQuery,
-  returns: page(PackRow).extend({ reach: Reach }),
+  returns: page(PublishedPackRow).extend({ reach: Reach }),
 })
 
 /** Members get the content after three reviews. Until then they keep the earlier content, if there is any. */

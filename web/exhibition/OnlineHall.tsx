@@ -1,8 +1,8 @@
 import { type ReactElement, useEffect } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { getHall, getHallFile } from '#contract/education/exhibition'
-import { buildApiUrl, currentPostId } from '../shared/client.ts'
-import { deviceId } from '../shared/device.ts'
+import { buildMediaUrl } from '../shared/buildMediaUrl.ts'
+import { buildApiUrl } from '../shared/client.ts'
 import { useT } from '../shared/i18n.ts'
 import { useOperation } from '../shared/query.ts'
 import { Empty, Failed, Loading } from '../shared/states.tsx'
@@ -35,9 +35,8 @@ export function OnlineHall({ hallId, exhibitId }: { hallId: string; exhibitId: s
         </main>
       </>
     )
-  // A picture's request has no headers, so a preview names the device and the post in the address.
-  const caller = isDraft ? { ...query, device: deviceId(), post: currentPostId() } : {}
-  const urlOf: FileUrlOf = (fileId, size) => buildApiUrl(getHallFile, { params: { hallId, fileId }, query: { ...caller, size } })
+  const buildUrl = isDraft ? buildMediaUrl : buildApiUrl
+  const urlOf: FileUrlOf = (fileId, size) => buildUrl(getHallFile, { params: { hallId, fileId }, query: { ...query, size } })
   return (
     <HallView
       hall={hall}

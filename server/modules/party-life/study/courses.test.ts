@@ -121,6 +121,32 @@ test('a PDF becomes a picture and a text per page, and a damaged one is refused'
   expect(await town.refusal(courses.putCourseDocument, upload(Buffer.from('text')))).toMatchObject({ code: 'FILE_TYPE_REFUSED' })
 })
 
+test('the editors’ cover is the first picture of the latest content, and never another attachment', async () => {
+  const [fileId, name] = [randomUUID(), '名单.xlsx']
+  await town.call(putFile, { params: { fileId }, query: { name, allow: 'office' }, body: createZipWithParts('xl/workbook.xml') })
+  const document: RichDocument = { type: 'doc', content: [{ type: 'attachment', attrs: { fileId, name } }] }
+  const { id: packId, version } = await publish({ parts: [{ ...article(), document }] })
+  const findCover = async () =>
+    (await town.call(study.listPublished, { params: { organisationId } })).items.find(({ id }) => id === packId)?.coverId
+  expect(await findCover()).toBeNull()
+
+  const pdf = new PdfKit().text('Title page').addPage()
+  pdf.end()
+  const slides = await town.call(courses.putCourseDocument, {
+    params: { organisationId, fileId: randomUUID() },
+    query: { name: '课件.pdf' },
+    body: await buffer(pdf),
+  })
+  const parts = [article(), { id: randomUUID(), kind: 'BOOKLET' as const, title: '课件', fileId: slides.fileId }]
+  const changed = await town.call(study.putPack, {
+    params: { organisationId, packId },
+    body: { title: '课程', minutes: 45, parts, version },
+  })
+  const partId = changed.parts[1]?.attachments[0]?.id ?? ''
+  expect(await findCover()).toBe(partId)
+  expect((await town.ask(study.getPartFile, { params: { packId, partId } })).status).toBe(200)
+})
+
 test('a learner downloads the Excel file of a chapter under its name', async () => {
   const [fileId, name, body] = [randomUUID(), '报名表.xlsx', createZipWithParts('xl/workbook.xml')]
   await town.call(putFile, { params: { fileId }, query: { name, allow: 'office' }, body })

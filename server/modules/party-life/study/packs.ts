@@ -1,6 +1,6 @@
 /** Study packs. A committee submits a pack, and all organisations below it can read it once it has passed its reviews. */
 import type { z } from 'zod'
-import type { BodyOf, QueryOf } from '#contract/operation'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { editorialRoles, holds } from '#contract/roles'
 import type { listPacks, listPublished as listPublishedPacks, Pack, Part, putPack } from '#contract/party-life/study'
 import { cancelReview, submitForReview, withStaffingNotice } from '#modules/core/cases'
@@ -173,8 +173,19 @@ export async function findOfferedPackIds(ctx: Context, node: Node, ids: readonly
   return new Set(rows.map(({ id }) => id))
 }
 
-export const listPublished = (ctx: Context, node: Node, query: QueryOf<typeof listPublishedPacks>) =>
-  listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, forEditors, query)
+/** Lists an organisation's own packs with their latest content, for its editors. */
+export async function listPublished(
+  ctx: Context,
+  node: Node,
+  query: QueryOf<typeof listPublishedPacks>,
+): Promise<Omit<ReturnsOf<typeof listPublishedPacks>, 'reach'>> {
+  const { items, next } = await listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, forEditors, query)
+  const covers = await ctx.query(sql<{ id: string; coverId: string | null }>`
+    select id, jsonb_path_query_first(coalesce(pending -> 'parts', parts), '$[*].attachments[*] ? (@.mediaType starts with "image/")') ->> 'id' as cover_id
+    from study.pack where county = ${node.county} and id = any(${items.map(({ id }) => id)}::uuid[])`)
+  const coverIds = new Map(covers.map(({ id, coverId }) => [id, coverId]))
+  return { items: items.map((pack) => ({ ...pack, coverId: coverIds.get(pack.id) ?? null })), next }
+}
 
 const lockPack = (ctx: Context, node: Node, id: string) =>
   ctx.find(sql<StoredPack & { contentHash: Buffer }>`

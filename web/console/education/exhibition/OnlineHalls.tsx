@@ -4,8 +4,7 @@ import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
 import { closeHall, exhibitKinds, getHall, getHallFile, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
 import { packReviewStates } from '#contract/party-life/study'
-import { buildApiUrl, currentPostId } from '../../../shared/client.ts'
-import { deviceId } from '../../../shared/device.ts'
+import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -30,7 +29,10 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
       request={request}
       empty={t('curation.empty')}
       idOf={(row) => row.id}
-      coverOf={(row) => ({ title: row.title, pictureUrl: coverUrlOf(row) })}
+      coverOf={({ id: hallId, title, coverId: fileId }) => ({
+        title,
+        pictureUrl: fileId && buildMediaUrl(getHallFile, { params: { hallId, fileId }, query: { draft: 'true', size: 'medium' } }),
+      })}
       columns={[
         { key: 'title', title: t('curation.title'), cell: (row) => <b>{row.title}</b> },
         { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
@@ -48,12 +50,6 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
       }}
     />
   )
-}
-
-function coverUrlOf({ id: hallId, coverId: fileId }: HallRow): string | null {
-  // A picture's request has no headers, so the address names the device and the post that may see the draft.
-  const query = { draft: 'true', size: 'medium', device: deviceId(), post: currentPostId() } as const
-  return fileId && buildApiUrl(getHallFile, { params: { hallId, fileId }, query })
 }
 
 function HallStatus({ hall: { isOpen, hasDraft, review } }: { hall: HallRow }): ReactElement {

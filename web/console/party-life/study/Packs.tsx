@@ -1,6 +1,7 @@
 /** Lists the study packs that this organisation has submitted, with the size of their audience. */
 import type { z } from 'zod'
-import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
+import { getPartFile, listPublished, partKinds, type PublishedPackRow } from '#contract/party-life/study'
+import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
@@ -12,7 +13,7 @@ import { ListPage } from '../../ui/list/ListPage.tsx'
 import { PackRecord } from './PackRecord.tsx'
 import { PackStatus } from './PackStatus.tsx'
 
-type PackRow = z.output<typeof PackRowShape>
+type PackRow = z.output<typeof PublishedPackRow>
 
 export function Packs({ organisation }: { organisation: Organisation }) {
   const t = useT()
@@ -26,7 +27,10 @@ export function Packs({ organisation }: { organisation: Organisation }) {
       request={request}
       empty={t('console.study.empty')}
       columns={columns}
-      coverOf={({ title }) => ({ title })}
+      coverOf={({ id: packId, title, coverId: partId }) => ({
+        title,
+        pictureUrl: partId && buildMediaUrl(getPartFile, { params: { packId, partId } }),
+      })}
       idOf={(row) => row.id}
       adds={{ words: t('console.study.new') }}
       panes={{

@@ -25,9 +25,10 @@ async function openCards(path: string): Promise<HTMLElement[]> {
 test.each([
   ['film', '/media', /\/api\//],
   ['hall', hallsPath, /\/api\/halls\/.*draft=true/],
-  ['course', pathTo(province, 'study'), /\.svg/],
-])('each %s has a card with a cover', async (_kind, path, address) => {
-  for (const card of await openCards(path)) expect(coverOf(card).src).toMatch(address)
+  ['course', pathTo(province, 'study'), /\/api\/study\/packs\//],
+])('a %s’s card shows its own picture', async (_kind, path, address) => {
+  const [card] = await openCards(path)
+  expect(coverOf(card).src).toMatch(address)
 })
 
 test('an illustration replaces a picture that does not load', async () => {

@@ -88,6 +88,12 @@ export function TableView<Row>({
   }
   useLayoutEffect(moveTabStop)
 
+  // The detail pane narrows the list, which moves the cards to other lines.
+  const openCardId = coverOf && openId
+  useLayoutEffect(() => {
+    if (openCardId !== undefined) root.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [openCardId])
+
   function focus(index: number): void {
     const row = shown[Math.min(Math.max(index, 0), shown.length - 1)]
     if (row === undefined) return
