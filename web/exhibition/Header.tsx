@@ -1,12 +1,12 @@
 import type { ReactElement, ReactNode } from 'react'
 import { setLargeText, useLargeText } from '../shared/appearance.ts'
-import { useLanguage, useT } from '../shared/i18n.ts'
+import { useT } from '../shared/i18n.ts'
 import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 
 /** The page's title, with the switches for text size and language. */
 export function Header({ title, children }: { title: string; children?: ReactNode }): ReactElement {
   const t = useT()
-  const [isLargeText, language] = [useLargeText(), useLanguage()]
+  const isLargeText = useLargeText()
   return (
     <header className="hall-header">
       <nav aria-label={t('halls.menu')}>
