@@ -29,7 +29,7 @@ export { countyPathLength, pathUnder, superiorPaths, superiorPathsOf } from './p
 export { appointDemoActor, type DemoActor, demoStaffName, getDemoActor } from './demo/actor.ts'
 export { openDemoCase } from './demo/openCase.ts'
 export { listDemoParts } from './demo/parts.ts'
-export { demoId } from './demo/data.ts'
+export { demoCounty, demoId } from './demo/data.ts'
 export { type Kind, findParentKindProblem } from './kinds.ts'
 export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, formatBreadcrumbBetween, ancestorsOf } from './nodes.ts'
 export {

@@ -2,7 +2,7 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { missingApproverHook, type Module } from '#platform'
+import { lazySeed, missingApproverHook, type Module } from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
 import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
@@ -87,6 +87,7 @@ export const identity: Module = {
   ],
   jobs: (services) => [smsJob(services), disuseJob(services)],
   seed,
+  seedPart: lazySeed(async () => (await import('./demo/countyOfficers.ts')).seedPart),
   seedHistory,
 }
 

@@ -32,8 +32,10 @@ export interface DemoAreas {
   villages: DemoArea[]
 }
 
+/** 金平县, where the county's demo users work. All its townships use the platform. */
+export const demoCounty = '532530'
 /** 金平县、昭阳区、西山区、楚雄市: the counties in which every village is seeded. */
-export const countiesInFull: readonly string[] = ['532530', '530602', '530112', '532301']
+export const countiesInFull: readonly string[] = [demoCounty, '530602', '530112', '532301']
 /** The number of villages per township that get a branch in a partly seeded county. */
 const villagesPerTownship = 2
 const kunming = '530100000000'

@@ -22,11 +22,12 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   await renameBranches(ctx, services)
 }
 
+/** Prefers a branch without accounts, so that the demo users' branches keep their names. */
 async function renameBranches(ctx: Context, services: Services): Promise<void> {
   const rows = await ctx.query(sql<{ id: string; name: string; shortName: string }>`
     select distinct on (left(area_code, 4)) id, name, short_name from organisations.organisation
-    where kind = 'BRANCH' and sector = 'RURAL' and dissolved_on is null and id not in (select node_id from platform.post)
-    order by left(area_code, 4), id desc`)
+    where kind = 'BRANCH' and sector = 'RURAL' and dissolved_on is null
+    order by left(area_code, 4), id in (select node_id from platform.post), id desc`)
   for (const [n, { id, name, shortName }] of rows.entries()) {
     const [branch] = await findNodes(ctx, [id])
     if (branch === undefined) continue
