@@ -6,9 +6,10 @@ import { addDemoUsers, parseDemoUsers } from '#modules/portal/identity'
 import { type Context, type Job, type Services, sql } from '#platform'
 import { addDays, countDaysInclusive, dayOf } from '#rules'
 import { overlaps } from '../gaps.ts'
-import { planRotation, type Rotation } from '../rotation.ts'
+import { planRotation } from '../rotation.ts'
 import { loadShifts, spanOf } from '../shifts.ts'
 import { toAnswers } from '../write.ts'
+import { addSecondOfficers, type DemoRoster, listOfficeRosters } from './offices.ts'
 
 const users = `
 应急值班与联动单位
@@ -25,8 +26,6 @@ const users = `
 19900000121 | 张国平 | 金平县交通运输局 · 负责人 | 带班，备班人员也未签收时接收指派。 | AGENCY_HEAD agency 532530000000 TRANSPORT
 `
 
-type DemoRoster = [unitId: string, pattern: Rotation['pattern'], officers: string[], leaders: string[], phone: string]
-
 const drillRosters: DemoRoster[] = [
   [agencyId('532530000000', 'EMERGENCY'), 'DAY_NIGHT', ['杨晓东', '刀文慧', '何俊峰'], ['马成林'], '0873-0000119'],
   [agencyId('532500000000', 'EMERGENCY'), 'FULL', ['李永华', '白雪峰'], ['普正国'], '0873-0000100'],
@@ -37,7 +36,7 @@ const drillRosters: DemoRoster[] = [
   [agencyId('532530102000'), 'DAY', ['罗小琴', '李建明'], ['赵国华'], '0870-0000110'],
 ]
 
-async function listOtherRosters(ctx: Context): Promise<DemoRoster[]> {
+async function listEmergencyRosters(ctx: Context): Promise<DemoRoster[]> {
   const offices = await ctx.query(
     sql<{ id: string }>`select agency_id as id from agencies.charge where matter = 'EMERGENCY' order by area_code`,
   )
@@ -64,7 +63,10 @@ async function fillRosters(ctx: Context, services: Services, rosters: readonly D
       const planned = planRotation({ from, to, pattern, dayStart: '08:00', nightStart: '20:00', phone, ...people })
       const free = planned.filter((shift) => !taken.some((span) => overlaps(span, spanOf(shift))))
       taken.push(...free.map(spanOf))
-      return free.map((shift) => ({ id: randomUUID(), place, answers: toAnswers(shift), until: lastDayOfShift(shift) }))
+      return free.map((shift) => {
+        const deputy = shift.deputy?.name === shift.leader?.name ? null : shift.deputy
+        return { id: randomUUID(), place, answers: toAnswers({ ...shift, deputy }), until: lastDayOfShift(shift) }
+      })
     })
   })
   await addDemoEntries(ctx, services, 'shifts', entries)
@@ -75,8 +77,18 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await fillRosters(ctx, services, drillRosters, 31)
 }
 
-export const seedHistory = async (ctx: Context, services: Services): Promise<void> =>
-  fillRosters(ctx, services, await listOtherRosters(ctx), 14)
+async function fillOtherRosters(ctx: Context, services: Services): Promise<void> {
+  const emergencyRosters = await listEmergencyRosters(ctx)
+  const plannedIds = new Set([...drillRosters, ...emergencyRosters].map(([unitId]) => unitId))
+  const officeRosters = (await listOfficeRosters(ctx)).filter(([unitId]) => !plannedIds.has(unitId))
+  await fillRosters(ctx, services, emergencyRosters, 14)
+  await fillRosters(ctx, services, officeRosters, 31)
+}
+
+export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  await addSecondOfficers(ctx, services)
+  await fillOtherRosters(ctx, services)
+}
 
 /** Keeps the rosters ahead of the clock in a demo that runs for weeks. */
 export const extendDemoRosters = (services: Services): Job => ({
@@ -84,6 +96,6 @@ export const extendDemoRosters = (services: Services): Job => ({
   cron: '10 16 * * *',
   async work(ctx) {
     await fillRosters(ctx, services, drillRosters, 31)
-    await seedHistory(ctx, services)
+    await fillOtherRosters(ctx, services)
   },
 })

@@ -1,12 +1,11 @@
-/** Fills every register at the demo users' workplaces. Entries are numbered from 100, after those of `seed.ts`. */
+/** Fills every register except the shifts at the demo users' workplaces. Entries are numbered from 100, after those of `seed.ts`. */
 import { demoId } from '#modules/directory/organisations'
-import { type Context, type Node, type Services, sql } from '#platform'
+import type { Context, Node, Services } from '#platform'
 import type { Answers } from '#procedures'
-import { addDays, dayOf, formatDay } from '#rules'
 import { addDemoEntries } from './seed.ts'
 import { demoPersonName, listDemoWorkplaces } from './workplaces.ts'
 
-type Entries = (place: Node, n: number) => (Answers & { until?: string })[]
+type Entries = (place: Node, n: number) => Answers[]
 
 const rooms: Entries = ({ name }, n) => [
   {
@@ -54,26 +53,6 @@ const exhibits: Entries = ({ name }) => [
   { name: `${name}组织沿革图`, place: '组织建设展区', text: '以时间为序，展示党组织成立以来的机构沿革和党员队伍发展情况。' },
 ]
 
-/** Two weeks of day shifts for a unit's officers. Emergency offices and units with dated shifts get their roster from the command centre. */
-async function dayShifts(ctx: Context): Promise<Entries> {
-  const today = dayOf(ctx.now)
-  const staff = await ctx.query(sql<{ nodeId: string; name: string }>`
-    select p.node_id, a.name from platform.post p join platform.account a on a.id = p.account_id
-    where p.role in ('ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'BRANCH_SECRETARY', 'RECORDER', 'AGENCY_HEAD', 'CASE_OFFICER')
-      and p.node_id not in (select organisation_id from registers.entry where register = 'shifts' and answers ? 'day'
-        union all select agency_id from agencies.charge where matter = 'EMERGENCY') order by a.name`)
-  return ({ id }, n) => {
-    const names = staff.filter(({ nodeId }) => nodeId === id).map(({ name }) => name)
-    return Array.from({ length: names.length === 0 ? 0 : 14 }, (_, i) => ({
-      name: `${formatDay(addDays(today, i)).zh}白班`,
-      who: names[i % names.length],
-      leader: names.length > 1 ? names[(i + 1) % names.length] : demoPersonName(500 + n * 2 + (i % 2)),
-      phone: `0870-0000${300 + n}`,
-      until: addDays(today, i + 1),
-    }))
-  }
-}
-
 export async function seedHistory(ctx: Context, services: Pick<Services, 'forget'>): Promise<void> {
   const { committees, branches, agencies, prefectures } = await listDemoWorkplaces(ctx)
   const [offices, party] = [
@@ -83,7 +62,6 @@ export async function seedHistory(ctx: Context, services: Pick<Services, 'forget
   const plan: [register: string, places: Node[], entries: Entries][] = [
     ['rooms', [...offices, ...prefectures], rooms],
     ['equipment', offices, equipment],
-    ['shifts', offices, await dayShifts(ctx)],
     ['resources', offices, resources],
     ['stock', agencies, stock],
     ['teachers', [...party, ...branches], teachers],
@@ -93,11 +71,11 @@ export async function seedHistory(ctx: Context, services: Pick<Services, 'forget
   ]
   for (const [code, places, entries] of plan) {
     const rows = places.flatMap((place, n) =>
-      entries(place, n).map(({ until = null, ...answers }, i) => ({
+      entries(place, n).map((answers, i) => ({
         id: demoId('entry', code, place.id, `${100 + i}`),
         place,
         answers,
-        until,
+        until: null,
       })),
     )
     await addDemoEntries(ctx, services, code, rows)

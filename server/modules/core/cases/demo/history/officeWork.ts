@@ -18,7 +18,7 @@ const dutyNotes = [
 
 export function dutyScripts(at: Node, n: number, today: string): CaseScript[] {
   const day = addDays(today, 10)
-  const shift = demoRegisterChoice('shifts', at.id, 110, `${formatDay(day).zh}白班`)
+  const shift = demoRegisterChoice('shifts', at.id, 110, `${formatDay(day).zh}值班`)
   const wish = `当日${cycle(['参加培训', '外出调研', '参加会议'], n)}，申请与${demoPersonName(n * 5)}调班`
   return [
     { procedure: 'handover', at, on: addDays(today, -1 - (n % 3)), answers: { happened: cycle(dutyNotes, n) }, steps: [['takeOver', 0]] },
