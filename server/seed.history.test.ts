@@ -1,13 +1,18 @@
 /** Checks the demo with its history, because much of it is inserted in bulk. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type App, type RawBuilder, sql, type Task, transact } from '#platform'
 import { listImports } from '#contract/administration/imports'
 import { getSeatedSession } from '#contract/appraisal/sessions'
+import { getRoster } from '#contract/command/roster'
 import { searchAreas } from '#contract/directory/areas'
 import { getMyDues } from '#contract/membership/dues'
+import { getDuesSummary } from '#contract/membership/duesSummary'
+import { listDuties } from '#contract/party-life/duties'
+import { putReminders } from '#contract/party-life/supervision'
 import { listMyTasks } from '#contract/portal/tasks'
-import { demoId } from '#modules/directory/organisations'
-import { addMonths, dayOf } from '#rules'
+import { agencyId } from '#modules/directory/agencies'
+import { demoCounty, demoId } from '#modules/directory/organisations'
+import { addDays, addMonths, dayOf } from '#rules'
 import { openYigongli } from './open.ts'
 import { copyDemo, type DemoCopy } from './test/harness/demoCopy.ts'
 import { Person } from './test/harness/person.ts'
@@ -108,4 +113,65 @@ test('the history lets the first three experts on the sign-in page score 昭通 
   const params = { organisationId: demoId('highways'), sessionId: task?.key.split(':')[1] ?? '' }
   await holdSession(experts, params)
   expect(await experts[0]?.call(getSeatedSession, { params })).toMatchObject({ state: 'SETTLED' })
+})
+
+describe('the county of the demo', () => {
+  const params = { organisationId: demoId('committee', '532530000000') }
+  const signInOrganiser = () => signIn('19900000032', 'ORG_DEPARTMENT')
+
+  test('all but four branches keep a dues book, and 98% of the dues are paid', async () => {
+    const { items, total } = await (await signInOrganiser()).call(getDuesSummary, { params, query: {} })
+    expect(items.reduce((sum, { branches, ledgers }) => sum + branches - ledgers, 0)).toBe(4)
+    expect((total?.amounts?.received ?? NaN) / (total?.amounts?.due ?? NaN)).toBeGreaterThan(0.98)
+    expect(
+      await queryRows(sql`select organisation_id from dues.book where county = ${demoCounty} and day is not null and clerks = '{}'`),
+    ).toEqual([])
+  })
+
+  test('one branch collected no dues last month', async () => {
+    const late = await queryRows(sql`
+      select organisation_name from dues.entry where county = ${demoCounty} and kind = 'DUES'
+      group by organisation_id, 1 having max(on_day) < date_trunc('month', platform.today()) - interval '1 month'`)
+    expect(late).toEqual([{ organisationName: '大寨村第一党支部' }])
+  })
+
+  test('the most urgent reminder and 95% of the next ones reach an officer', async () => {
+    const organiser = await signInOrganiser()
+    const open = await organiser.call(listDuties, { params, query: { reach: 'below', toRemind: 'true', order: 'urgency', limit: 100 } })
+    const duties = open.items.map(({ organisationId, ruleId, period }) => ({ organisationId, ruleId, period }))
+    const { items } = await organiser.call(putReminders, { params: { ...params, batchId: crypto.randomUUID() }, body: { duties } })
+    expect(items[0]?.outcome).toBe('SENT')
+    expect(items.filter(({ outcome }) => outcome === 'SENT' || outcome === 'ALREADY_REMINDED').length / items.length).toBeGreaterThan(0.95)
+  })
+
+  test('only the general branches of 金水河镇 have no officer', async () => {
+    const unstaffed = await queryRows(sql`
+      select distinct kind, parent_id from organisations.organisation
+      where county = ${demoCounty} and id not in (select node_id from platform.post where role <> 'MEMBER')`)
+    expect(unstaffed).toEqual([{ kind: 'GENERAL_BRANCH', parentId: demoId('committee', '532530102000') }])
+  })
+
+  test.each([
+    ['19900000032', 'ORG_DEPARTMENT', params.organisationId],
+    ['19900000031', 'COMMITTEE_ADMIN', demoId('committee', '532530102000')],
+    ['19900000035', 'AGENCY_HEAD', agencyId('532530000000')],
+    ['19900000061', 'CASE_OFFICER', agencyId('532530102000')],
+    ['19900000063', 'CASE_OFFICER', agencyId('532530000000', 'EMERGENCY')],
+  ])('the roster of %s (%s) has no gap for four weeks, and only people with an account', async (phone, role, organisationId) => {
+    const officer = await signIn(phone, role)
+    const lastDay = addDays(dayOf(new Date()), 28)
+    for (const day of [dayOf(new Date()), lastDay]) {
+      const { gaps, shifts } = await officer.call(getRoster, { params: { organisationId }, query: { month: day.slice(0, 7) } })
+      expect(gaps.filter(({ from }) => dayOf(new Date(from)) <= lastDay)).toEqual([])
+      expect(shifts.flatMap(({ officers, leader }) => [...officers, leader]).filter((person) => !person?.accountId)).toEqual([])
+    }
+  })
+
+  test('fewer than one floating member in five has a missed deadline', async () => {
+    const [row] = await queryRows(sql<{ share: number }>`
+      select avg(exists (select from jsonb_each_text(clocks) where value::date < platform.today())::int)::float as share
+      from floating.registration where county = ${demoCounty}`)
+    expect(row?.share).toBeGreaterThan(0)
+    expect(row?.share).toBeLessThan(0.2)
+  })
 })

@@ -1,20 +1,25 @@
-/** Demo history: twelve months of dues in some branches of every prefecture. The users on the sign-in page still owe the current month. */
+/** Demo history: twelve months of dues in the demo's county and some branches of every prefecture. The demo users still owe this month. */
 import { type DemoSite, listDemoSites } from '#modules/directory/members'
-import { demoId, getDemoActor } from '#modules/directory/organisations'
-import { type Context, insert, type Services, sql } from '#platform'
+import { demoCounty, demoId, findNodes, getDemoActor } from '#modules/directory/organisations'
+import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { addMonths, dayOf, monthlyDues, SeededRandom } from '#rules'
 import type { AssessmentSecret } from '../accounts.ts'
 import { publishDues } from '../publish.ts'
 import { type DemoLedger, getDemoLedger, remitUpwards } from './remittances.ts'
 
 const collectionDay = 5
+/** 大寨村第一党支部 has collected nothing this month or in the two before. */
+const lateBranchId = demoId('branch', '532530208203', '1')
+/** 箐脚村党支部 gets its rates from an import, and has yet to appoint a clerk. */
+const importedBranchId = demoId('village', '532530208206')
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const today = dayOf(ctx.now)
   const year = Number(today.slice(0, 4))
   const started = await ctx.query(sql<{ id: string }>`select organisation_id as id from dues.book`)
-  const sites = (await listLedgerSites(ctx)).filter(({ branch }) => started.every(({ id }) => id !== branch.id))
-  const ledgers = await Promise.all(sites.map(({ branch }) => getDemoLedger(ctx, branch)))
+  const sites = await listDemoSites(ctx, 6)
+  const branches = (await listLedgerBranches(ctx, sites)).filter((branch) => started.every(({ id }) => id !== branch.id))
+  const ledgers = await Promise.all(branches.map((branch) => getDemoLedger(ctx, branch)))
   await ctx.query(
     insert(
       'dues.book',
@@ -25,21 +30,22 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   await collectMonths(ctx, ledgers)
   const committees = await remitUpwards(ctx, ledgers)
   await ctx.query(sql`analyze dues.entry`)
-  const featured = ledgers.filter((_, n) => sites[n]?.isFeatured)
+  const featured = ledgers.filter(({ node }) => sites.some(({ branch, isFeatured }) => isFeatured && branch.id === node.id))
   for (const { node, accountId: id, byName: name } of [...featured, ...committees.filter(({ clerks }) => clerks.length > 0)]) {
     const clerk = await getDemoActor(ctx, services, node, 'RECORDER', { id, name, subjectId: null })
     await clerk.run(today > `${year}-01-15` ? `${year}-01-15` : ctx.now, (past) => publishDues(past, node, year - 1))
   }
 }
 
-/** Four branches in each prefecture, and two in each township of 金平县, so that the county's summary has no empty row. */
-async function listLedgerSites(ctx: Context): Promise<DemoSite[]> {
-  const sites = await listDemoSites(ctx, 300)
-  const townships = Map.groupBy(
-    sites.filter(({ branch }) => branch.county === '532530'),
-    ({ committee }) => committee.id,
-  )
-  return sites.filter((site) => site.sample <= 4 || townships.get(site.committee.id)?.slice(0, 2).includes(site) === true)
+/** Four branches in each prefecture, and those of the demo's county with at least three full members. */
+async function listLedgerBranches(ctx: Context, sites: readonly DemoSite[]): Promise<Node[]> {
+  const sampledIds = sites.filter(({ sample }) => sample <= 4).map(({ branch }) => branch.id)
+  // The history of transfers takes members out of each sixth sample, whose ledger would show payments from after they left.
+  const paperIds = [importedBranchId, ...sites.filter(({ sample }) => sample === 6).map(({ branch }) => branch.id)]
+  const { ids } = await ctx.get(sql<{ ids: string[] }>`
+    select array(select o.id::text from members.tally t join organisations.organisation o on o.id = t.organisation_id
+      where t.county = ${demoCounty} and t.full_members >= 3 and o.dissolved_on is null and o.id <> all(${paperIds}::uuid[])) as ids`)
+  return findNodes(ctx, [...new Set([...sampledIds, ...ids])])
 }
 
 /** Picks a dues category and base, in 分. */
@@ -75,7 +81,7 @@ async function assessMembers(ctx: Context, { secrets }: Services, ledgers: reado
   await ctx.query(insert('dues.assessment', rows))
 }
 
-/** Records the monthly payments. About one member in eight has not paid this month yet. */
+/** Records the monthly payments. About one member in sixteen has not paid this month yet. */
 async function collectMonths(ctx: Context, ledgers: readonly DemoLedger[]): Promise<void> {
   const books = ledgers.map(({ node: { id, name }, accountId: account, byName: clerk }) => ({ id, name, account, clerk }))
   await ctx.query(sql`analyze dues.assessment`)
@@ -89,6 +95,7 @@ async function collectMonths(ctx: Context, ledgers: readonly DemoLedger[]): Prom
     cross join generate_series(a.on_day, platform.today(), interval '1 month') as first
     cross join lateral (select greatest(least(first::date + ${collectionDay - 1}::int, platform.today()), m.joined_on) as day) d
     where d.day < coalesce(m.lost_contact_since, 'infinity')
-      and (first < date_trunc('month', platform.today()) or (m.id::text >= '2' and m.name not in (select name from identity.demo_person)))
+      and (b.id <> ${lateBranchId} or first < date_trunc('month', platform.today()) - interval '2 months')
+      and (first < date_trunc('month', platform.today()) or (m.id::text >= '1' and m.name not in (select name from identity.demo_person)))
     order by d.day`)
 }

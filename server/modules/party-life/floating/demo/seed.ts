@@ -6,7 +6,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { listAwayMembers } from '#modules/directory/members'
 import { listConfirmedSegments } from '#modules/party-life/meetings'
-import { demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { demoCounty, demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type DemoPart, insert, type Node, type Services, sql } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
 import { createIssuerKey } from '../keys.ts'
@@ -147,10 +147,12 @@ function buildAbsenceRows(person: Person, { host, branch, held, issuer, contact 
   const targetState = isFeatured ? 'PARTICIPATING' : stateOf(memberId, areaCode)
   const isHosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(targetState)
   const isOnTheWay = targetState === 'PASS_ISSUED' || targetState === 'MOVED'
+  // The demo's county meets the deadlines for reporting in, contact and transfer for nine members in ten.
+  const isOnTime = county === demoCounty && seededInt(10, memberId, 'on time') > 0
   const issuedOn =
     targetState === 'REGISTERED_OUT'
       ? null
-      : latest(addDays(outOn, 5), isOnTheWay ? addDays(today, -seededInt(45, memberId, 'issued')) : addMonths(today, -11))
+      : latest(addDays(outOn, 5), isOnTheWay ? addDays(today, -seededInt(isOnTime ? 14 : 45, memberId, 'issued')) : addMonths(today, -11))
   const reportedOn = isHosted && issuedOn !== null ? addDays(issuedOn, 9 + seededInt(20, memberId, 'in')) : null
   const isAssigned = isHosted && targetState !== 'REPORTED_IN'
   const id = demoId('registration', memberId)
@@ -186,12 +188,12 @@ function buildAbsenceRows(person: Person, { host, branch, held, issuer, contact 
     outOn,
     expectedBackOn: null,
     areaCode,
-    fixed: seededInt(3, memberId, 'fixed') > 0,
+    fixed: seededInt(3, memberId, 'fixed') > 0 && (!isOnTime || outOn > addMonths(today, -6)),
     issuedOn,
     validUntil: issuedOn && passValidUntil(issuedOn, county),
     movedOn: targetState === 'MOVED' ? issuedOn : null,
     reportedOn,
-    lastContactOn: latest(outOn, addDays(today, -seededInt(230, memberId, 'contact'))),
+    lastContactOn: latest(outOn, addDays(today, -seededInt(isOnTime ? 150 : 230, memberId, 'contact'))),
     lastReportOn: null,
     lastTookPartOn,
     lostSince: null,
