@@ -18,12 +18,12 @@ export function TourGuide(): ReactNode {
 }
 
 /** The card's usual corner of a wide window, in CSS pixels. */
-const corner = { width: 380, height: 320 }
+const corner = { width: 380, height: 360 }
 
-/** Checks whether the card would cover the middle of its target. */
+/** Checks whether the card would cover the start of its target. */
 function isInCorner(target: HTMLElement): boolean {
-  const { left, width, top, height } = target.getBoundingClientRect()
-  return left + width / 2 < corner.width && top + height / 2 > innerHeight - corner.height
+  const { left, width, top } = target.getBoundingClientRect()
+  return left + width / 2 < corner.width && top > innerHeight - corner.height
 }
 
 function showOtherTours(): void {
