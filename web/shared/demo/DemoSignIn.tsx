@@ -39,16 +39,16 @@ export function DemoSignIn({ people, app, busy, onChoose }: DemoSignInProps): Re
       <details open={people.every(({ phone }) => phone !== tourStarts.village.phone)}>
         <summary>{t('demo.allPeople', { total: people.length })}</summary>
         <div className="demo-people">
-          {[...new Set(people.map(({ tale }) => tale))].map((scenario) => (
+          {[...new Set(people.map(({ labels }) => t(labels.tale)))].map((scenario) => (
             <section key={scenario} aria-label={scenario}>
               <h3>{scenario}</h3>
               {people
-                .filter(({ tale }) => tale === scenario)
+                .filter(({ labels }) => t(labels.tale) === scenario)
                 .map((person) => (
                   <button key={person.phone} type="button" disabled={busy} data-phone={person.phone} onClick={() => onChoose(person.phone)}>
-                    <b>{person.name}</b> <small>{person.post}</small>{' '}
+                    <b>{person.name}</b> <small>{t(person.labels.post)}</small>{' '}
                     {person.face !== app && <small>({t(`shared.face.${person.face}`)})</small>}
-                    <small>{person.story}</small>
+                    <small>{t(person.labels.story)}</small>
                   </button>
                 ))}
             </section>

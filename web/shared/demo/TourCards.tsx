@@ -23,7 +23,7 @@ export function TourCards(): ReactElement {
                 <b>{t(`demo.tours.${tour}.title`)}</b>
                 <small>{t(`demo.tours.${tour}.about`)}</small>
                 <span>
-                  {person.name} <small>{person.post}</small>
+                  {person.name} <small>{t(person.labels.post)}</small>
                 </span>
                 <i>{t('demo.start')}</i>
               </button>

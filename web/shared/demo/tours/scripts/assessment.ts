@@ -6,7 +6,7 @@ const { phone } = tourStarts.assessment
 const unitSecretary = { phone, offset: 1 }
 const chair = { phone, offset: 2, role: 'EXPERT', path: '/console/sessions?session={record}' } as const
 const expert = { phone, role: 'EXPERT', path: '/sessions/{record}' } as const
-const unitName = { zh: '昭通', en: '昭通' }
+const unitName = { zh: '昭通', en: 'Zhaotong' }
 
 /** @param points for the indicators 3.1 to 3.3 of the standard scheme */
 const scoreSteps = (zh: string, en: string, points: number[]): Step[] => [
