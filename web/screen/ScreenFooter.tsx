@@ -60,7 +60,7 @@ function PostChoice() {
   const label = useId()
   const session = useSession()
   const { me, post } = session
-  const nameOf = (one: NonNullable<typeof post>) => `${placeName(one.organisationName)} · ${localize(one.roleName)}`
+  const nameOf = (one: NonNullable<typeof post>) => `${placeName(one.organisationName, 'short')} · ${localize(one.roleName)}`
   if (post === null || me.posts.length === 1) return <span>{post === null ? me.name : `${me.name} · ${nameOf(post)}`}</span>
   return (
     <span className="switches-post">
