@@ -825,6 +825,8 @@ declare module './platform/db/rows.ts' {
       version: number
       withdrawn: boolean
       mentions: boolean
+      beforeFileIds: string[]
+      afterFileIds: string[]
     }
     'reports.reporter': {
       county: string

@@ -6,6 +6,7 @@ import { operation } from '../operation.ts'
 import { AreaCode, Id, Moment, Sentence } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Alarm } from './alarms.ts'
+import { BoardCentre } from './boardCentres.ts'
 import { assignmentStates, incidentCategories } from './incidentTerms.ts'
 import { commandAccess, NamedArea } from './jurisdictions.ts'
 
@@ -80,6 +81,8 @@ export const Board = z.object({
   /** The first one shades the map. */
   figures: z.array(BoardFigure),
   charts: z.array(BoardChart),
+  /** Absent on the boards whose centre is the map. */
+  centre: BoardCentre.optional(),
   /** Only on the command board. */
   forces: BoardForces.optional(),
   asOf: Moment,

@@ -35,6 +35,18 @@ test('organisations are sorted by area, never by value', async () => {
   expect(textsOf('th button, th[aria-sort]'), 'nothing sorts by value').toEqual([])
 })
 
+test('a board’s centre turns its pages, drills down and switches to the map', async () => {
+  await render('/screen/boards/education', '王海燕')
+  const nextPage = await screen.findByRole('button', { name: /下一页/ })
+  const firstTitles = textsOf('.cover-panel strong')
+  fireEvent.click(nextPage)
+  await expect.poll(() => textsOf('.cover-panel strong')).not.toEqual(firstTitles)
+  fireEvent.click(screen.getByRole('button', { name: '红河州' }))
+  await screen.findByRole('button', { name: '金平县' })
+  fireEvent.click(screen.getByRole('button', { name: '下级分布' }))
+  await screen.findByRole('region', { name: '党课分布' })
+})
+
 test('值班调度 opens as many incidents as it counts', async () => {
   await render('/screen/governance', '段永平')
   const figure = await screen.findByLabelText(/^值班调度 在办事件/)

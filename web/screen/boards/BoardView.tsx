@@ -7,6 +7,7 @@ import { AlarmStrip } from './AlarmStrip.tsx'
 import type { BoardControls } from './boardControls.ts'
 import { BoardFigures } from './BoardFigures.tsx'
 import { BoardHeader, type Connection } from './BoardHeader.tsx'
+import { CentrePanel } from './centres/CentrePanel.tsx'
 import { ChartPanel } from './ChartPanel.tsx'
 import { ForcePanels } from './ForcePanels.tsx'
 import { MapPanel } from './MapPanel.tsx'
@@ -38,6 +39,10 @@ export function BoardView({ board: received, alarms, connection, focusId, contro
   const items = alarms?.items ?? []
   // A board has room for four panels. The two of the forces replace the first charts.
   const charts = board.charts.slice(board.forces ? 2 : 0).map((chart, n) => <ChartPanel key={n} chart={chart} />)
+  const focus = items.find(({ id }) => id === focusId)
+  const map = <MapPanel board={board} alarms={items} focus={focus} controls={controls} />
+  // An alarm in focus needs the map.
+  const centre = focus ? undefined : board.centre
   return (
     <div className="board dashboard" data-board={board.key}>
       <BoardHeader board={board} emergency={alarms?.emergency ?? null} connection={connection} controls={controls} />
@@ -47,9 +52,9 @@ export function BoardView({ board: received, alarms, connection, focusId, contro
             {charts.length > 0 ? charts : <Empty text={t('charts.noPins')} />}
           </div>
         ) : (
-          <div className="board-body">
+          <div className="board-body" data-centre={centre?.kind}>
             <BoardFigures key={board.key} board={board} />
-            <MapPanel board={board} alarms={items} focus={items.find(({ id }) => id === focusId)} controls={controls} />
+            {centre ? <CentrePanel key={`centre ${board.key}`} board={board} centre={centre} map={map} controls={controls} /> : map}
             {board.forces && <ForcePanels forces={board.forces} />}
             {charts}
           </div>

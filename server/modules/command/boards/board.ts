@@ -116,13 +116,14 @@ async function buildBoard(ctx: Context, answers: AnswerCache, { viewer, role, bo
     })),
     figures: readings.map((reading) => toFigure(reading, place, asOf)),
     charts,
+    centre: key === 'analyses' ? undefined : await definitions[key].centre?.(source),
     ...(key === 'command' && { forces: await readForces(source) }),
     asOf,
   }
 }
 
-export const hasPendingParts = ({ figures, charts }: Board): boolean =>
-  figures.some(({ asOf }) => asOf === null) || charts.some(({ isPending }) => isPending)
+export const hasPendingParts = ({ figures, charts, centre }: Board): boolean =>
+  figures.some(({ asOf }) => asOf === null) || charts.some(({ isPending }) => isPending) || (centre?.kind === 'party' && centre.isPending)
 
 /**
  * Reads a board. A part whose analytics answer takes longer than a moment is marked as pending; a later call has it.

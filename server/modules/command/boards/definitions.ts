@@ -1,17 +1,24 @@
 /** What each board shows. A viewer gets the first eight figures and the first four charts that they may see. */
+import type { BoardCentre } from '#contract/command/boardCentres'
 import type { BoardKey } from '#contract/command/boards'
+import { readAssessmentCentre } from './centres/assessment.ts'
+import { readEducationCentre } from './centres/education.ts'
+import { readGovernanceCentre } from './centres/governance.ts'
+import { readPartyCentre } from './centres/party.ts'
 import { assessmentCharts, assessmentFigures } from './widgets/assessment.ts'
 import * as governance from './widgets/governance.ts'
 import * as incidents from './widgets/incidents.ts'
 import * as party from './widgets/party.ts'
 import { questionChart, questionFigures } from './widgets/questions.ts'
 import * as services from './widgets/services.ts'
-import { type ChartWidget, type FigureWidget, partyPage } from './widgets/widget.ts'
+import { type ChartWidget, type FigureWidget, partyPage, type Source } from './widgets/widget.ts'
 
 interface BoardDefinition {
   needs: 'party' | 'area'
   figures: readonly FigureWidget[]
   charts: readonly ChartWidget[]
+  /** By default the centre is the map. */
+  centre?: (source: Source) => Promise<BoardCentre>
 }
 
 const memberAges = questionChart({ zh: '党员年龄结构', en: 'Members by age' }, 'BAR', 'members', 'members', 'age')
@@ -38,6 +45,7 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
   },
   party: {
     needs: 'party',
+    centre: readPartyCentre,
     figures: [
       party.members,
       party.branches,
@@ -72,6 +80,7 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
   },
   governance: {
     needs: 'area',
+    centre: readGovernanceCentre,
     figures: [
       governance.reportsReceived,
       governance.reportsOpen,
@@ -108,6 +117,7 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
   },
   education: {
     needs: 'party',
+    centre: readEducationCentre,
     figures: [
       party.lectures,
       ...questionFigures('education', ['attendances', 'learners', 'hours', 'hoursPerLearner'], (source) =>
@@ -123,5 +133,5 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
       questionChart({ zh: '各领域学时', en: 'Hours by sector' }, 'BAR', 'education', 'hours', 'sector'),
     ],
   },
-  assessment: { needs: 'party', figures: assessmentFigures, charts: assessmentCharts },
+  assessment: { needs: 'party', centre: readAssessmentCentre, figures: assessmentFigures, charts: assessmentCharts },
 }

@@ -11,6 +11,7 @@ import { submissionTasks } from './submissions.ts'
 import { tables } from './tables.ts'
 
 export { pictureId as demoPictureId } from './demo/demoArticle.ts'
+export { listPublicCovers } from './publicCovers.ts'
 export { searchNews } from './search.ts'
 export { seedArticle } from './seeding.ts'
 export { openArticleFile as openReducibleFile } from './files.ts'

@@ -15,7 +15,7 @@ import { educationSubject } from './subject.ts'
 
 export { searchCourses } from './search.ts'
 export { calculateBranchLedgers, homeOf, myLedger, yearOf } from './ledger.ts'
-export { findOfferedPackIds } from './packs.ts'
+export { findOfferedPackIds, isOffered, publishedHereOrAbove } from './packs.ts'
 /** @public */
 export { getPackTitles } from './packs.ts'
 export { type HoursUndo, type ImportedHours, listImportedHours, putImportedHours, revertImportedHours } from './imported.ts'

@@ -23,7 +23,7 @@ export { selectOpenReports } from './mapLayer.ts'
 export { withMergedText } from './merge.ts'
 export { isOfMonth } from './statistics.ts'
 export { findArea, isCentre } from './places.ts'
-export { findDelisted, isShownIn, type PublicReport, readPublic } from './public.ts'
+export { findDelisted, isShownIn, listPublicFixes, type PublicReport, readPublic } from './public.ts'
 export { dueAt, getReportRow, reportStateLabel } from './row.ts'
 export { buildReportTimeline } from './timeline.ts'
 export { hashOfSecret, type Keys, type Reporter, withRecordAccess, type Token, maskReporter } from './tokens.ts'
@@ -43,6 +43,9 @@ export const reports: Module = {
   ],
   jobs: (services) => [notifyReportersJob(services), endWhistlesJob(services), purgeReporterDataJob, purgeUnusedFilesJob],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
-  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
+  seedHistory: async (ctx, services) => {
+    await (await import('./demo/history.ts')).seedHistory(ctx, services)
+    await (await import('./demo/publishedFixes.ts')).seedPublishedFixes(ctx, services)
+  },
 }
 export * from './deprecated.ts'

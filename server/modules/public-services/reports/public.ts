@@ -6,10 +6,11 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
 import { type Context, isId, pageBy, type RawBuilder, sql, invalidCursor } from '#platform'
 import { metresBetween } from '#procedures'
+import { dayOf } from '#rules'
 import { findGrid } from '#modules/directory/registers'
 import { getRoutingRules } from './routingRules.ts'
 import { findArea, isCommunity, townshipOf } from './places.ts'
-import { areaName, isInArea, excludedStates, residentStateLabel, unfixedStates, unitName } from './row.ts'
+import { areaName, isInArea, excludedStates, fixedStates, residentStateLabel, unfixedStates, unitName } from './row.ts'
 
 export type PublicReport = z.output<typeof contract.PublicReport>
 
@@ -46,6 +47,32 @@ export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit
   const rows = await ctx.query(sql<PublicReport & { solved: boolean | null }>`
     select ${publicColumns}, r.solved from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
   return rows.map(({ solved, ...row }) => ({ ...row, stateWords: residentStateLabel({ ...row, solved }) }))
+}
+
+type PublicFix = Pick<PublicReport, 'id' | 'category' | 'summary' | 'areaName' | 'unitName' | 'madeOn'> & {
+  beforePhotoId: string
+  afterPhotoId: string
+}
+
+const firstPublished = (fileIds: RawBuilder<unknown>) => sql`(select one from unnest(${fileIds}) one where one = any(r.photo_ids) limit 1)`
+
+/**
+ * Lists the past year's fixed reports that have a published photo from before and from after the fix, newest first. A fix that the
+ * reporter disputes is left out.
+ * @param area of any level
+ */
+export async function listPublicFixes(ctx: Context, area: string, limit: number): Promise<PublicFix[]> {
+  // A large area is read by date, and a small one by place (ADR 0017).
+  await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
+  const isAboveCounty = area.endsWith('00000000')
+  return ctx.query(sql<PublicFix>`
+    select id, category, summary, area_name, unit_name, made_on, before_photo_id, after_photo_id from (
+      select ${publicColumns}, ${firstPublished(sql`r.before_file_ids`)} as before_photo_id, ${firstPublished(sql`r.after_file_ids`)} as after_photo_id
+      from reports.report r
+      where ${isPublic} and ${isAboveCounty ? isInArea(sql`r.shown_area`, area) : isShownIn(area)}
+        and r.photo_ids && r.after_file_ids and r.photo_ids && r.before_file_ids
+        and r.state = any(${fixedStates}::text[]) and r.solved is not false and r.made_at >= ${dayOf(ctx.now)}::date - interval '1 year'
+      order by r.made_at desc, r.id desc limit ${limit}) newest`)
 }
 
 type DelistedReport = Pick<PublicReport, 'number' | 'state' | 'madeOn'> & { mergedInto: string | null }

@@ -2,7 +2,7 @@
 import { placeName } from '#modules/directory/agencies'
 import type { CaseDetail } from '#modules/core/cases'
 import { type Context, type RawBuilder, type LocalizedText, type Projection, sql } from '#platform'
-import { getEarliestDueDate, getEarliestDueTime, type Spot, getCaseState, getAwaitedSides } from '#procedures'
+import { getAttachedFiles, getEarliestDueDate, getEarliestDueTime, type Spot, getCaseState, getAwaitedSides } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
 export interface StoredReport {
@@ -79,6 +79,14 @@ export const agencyClosureProjection: Projection = {
   async reset() {},
 }
 
+/** Derives which files show the problem and which its latest fix. The case's answers are encrypted, so a query cannot tell. */
+export function deriveFileColumns({ rows }: CaseDetail): { beforeFileIds: string[]; afterFileIds: string[] } {
+  const [beforeFileIds = [], afterFileIds = []] = [rows[0], rows.findLast(({ step }) => step === 'fix')].map((row) =>
+    getAttachedFiles(row?.answers ?? {}).map(({ fileId }) => fileId),
+  )
+  return { beforeFileIds, afterFileIds }
+}
+
 /** Derives the status columns of the row from the case's entries. */
 export function deriveStatusColumns(detail: CaseDetail) {
   const { defined, life, rows, offices, closedOn } = detail
@@ -104,5 +112,6 @@ export function deriveStatusColumns(detail: CaseDetail) {
     reopened: entriesOf('reopen', 'dispute').length > 0,
     solved: lastFeedback && lastFeedback.step === 'confirm',
     verdict: life.answers['verdict'] ?? null,
+    ...deriveFileColumns(detail),
   }
 }

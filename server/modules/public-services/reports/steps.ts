@@ -171,7 +171,11 @@ export const reportHooks: StepHooks = {
   },
   async erased(ctx, { county, id }) {
     await ctx.query(
-      update('reports.report', { county, id }, { summary: '', photoIds: [], words: '', address: '', spot: null, photoHash: null }),
+      update(
+        'reports.report',
+        { county, id },
+        { summary: '', photoIds: [], beforeFileIds: [], afterFileIds: [], words: '', address: '', spot: null, photoHash: null },
+      ),
     )
   },
 }

@@ -28,7 +28,17 @@ import { withMergedText } from './merge.ts'
 import { countConditions, isOfMonth } from './statistics.ts'
 import { canReadReportsAt, isVisibleTo } from './places.ts'
 import { isSimilarReport, isAtSamePlace } from './repeats.ts'
-import { areaName, fixedStates, hasNumber, getReportRow, reportStateLabel, selectReports, unfixedStates, unitName } from './row.ts'
+import {
+  areaName,
+  fixedStates,
+  hasNumber,
+  deriveFileColumns,
+  getReportRow,
+  reportStateLabel,
+  selectReports,
+  unfixedStates,
+  unitName,
+} from './row.ts'
 import { buildReportTimeline } from './timeline.ts'
 import type { Keys } from './tokens.ts'
 
@@ -224,7 +234,11 @@ export async function publishSummary(
   const photos = await ctx.query(sql<{ fileId: string }>`
     select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)
   await ctx.query(
-    update('reports.report', { county, id }, { summary: redactForPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId) }),
+    update(
+      'reports.report',
+      { county, id },
+      { summary: redactForPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId), ...deriveFileColumns(whole) },
+    ),
   )
   ctx.happened('reports.report.published', node, id)
 }

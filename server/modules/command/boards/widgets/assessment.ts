@@ -1,19 +1,22 @@
-/** The progress of the latest year-end assessment of the units in the viewer's subtree. Scores and bands never reach a board. */
+/** The progress of one year's assessments of the units in the viewer's subtree. Scores and bands never reach a board. */
 import { sessionStates } from '#contract/appraisal/assessments'
 import type { DimensionValue, MetricInfo, Question } from '#contract/data/question'
-import { isWithinArea } from '#modules/command/jurisdictions'
+import { isWithinArea, withinArea } from '#modules/command/jurisdictions'
 import { type LocalizedText, Scope, sql } from '#platform'
-import { dayOf } from '#rules'
+import { dayOf, momentOn } from '#rules'
 import type { Unit } from '../place.ts'
-import { type ChartWidget, defineMetric, type FigureWidget, may, once, toChart, units } from './widget.ts'
+import { type ChartWidget, defineMetric, type FigureWidget, may, once, type Source, toChart, units } from './widget.ts'
 
 interface Session {
+  county: string
+  id: string
   year: number
   areaCode: string
   path: string
   state: string
   /** The day of the sitting, once it is announced. */
   day: string | null
+  startsAt: string | null
   panel: number | null
   isReleased: boolean
   /** The viewer's office runs its assessment. */
@@ -25,14 +28,31 @@ const isIn =
   (session: Session) =>
     areaCode === null ? party !== undefined && session.path.startsWith(party.path) : isWithinArea(session.areaCode, areaCode)
 
-const readSessions = once(async ({ ctx, viewer, place }) => {
+/** SQL: the sessions `s` of published assessments `a` in the viewer's subtree. It ends in a `where` clause. */
+const fromSessions = ({ viewer }: Source) => sql`
+  from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
+    join organisations.organisation o on o.id = s.unit_id
+  where ${new Scope(viewer.path).covers(sql`s.path`)} and a.state in ('PUBLISHED', 'BEGUN', 'CLOSED') and (s.state <> 'WAITING' or o.dissolved_on is null)`
+
+/** Finds the assessed year of the place's first session from today on. Last year is often assessed after this year's schemes appear. */
+async function findScheduledYear(source: Source): Promise<number | undefined> {
+  const { ctx, place } = source
+  const next = await ctx.find(sql<{ year: number }>`
+    select a.year ${fromSessions(source)} and a.state <> 'CLOSED' and s.starts_at >= ${new Date(momentOn(dayOf(ctx.now), '00:00'))}
+      and ${place.areaCode === null ? sql`true` : withinArea(sql`s.area_code`, place.areaCode)}
+    order by s.starts_at, a.year limit 1`)
+  return next?.year
+}
+
+/** Reads the place's sessions of the scheduled year, or else of the latest. Released clients send no period, and always get the latest. */
+export const readSessions = once(async (source) => {
+  const { ctx, viewer, place, period } = source
+  const scheduledYear = period && (await findScheduledYear(source))
   const sessions = await ctx.query(sql<Session>`
-    select a.year, s.area_code, s.path, s.state, s.panel, to_char(s.starts_at at time zone 'Asia/Shanghai', 'YYYY-MM-DD') as day,
+    select s.county, s.id, s.starts_at, a.year, s.area_code, s.path, s.state, s.panel, to_char(s.starts_at at time zone 'Asia/Shanghai', 'YYYY-MM-DD') as day,
       exists (select from assessments.result r where r.county = s.county and r.session_id = s.id) as is_released,
       a.organisation_id = ${viewer.id} as is_own
-    from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
-      join organisations.organisation o on o.id = s.unit_id
-    where ${new Scope(viewer.path).covers(sql`s.path`)} and a.state in ('PUBLISHED', 'BEGUN', 'CLOSED') and (s.state <> 'WAITING' or o.dissolved_on is null)
+    ${fromSessions(source)} and ${scheduledYear === undefined ? sql`true` : sql`a.year = ${scheduledYear}`}
     order by a.year desc fetch first row with ties`)
   const year = sessions[0]?.year ?? Number(dayOf(ctx.now).slice(0, 4))
   // The console lists the units of the viewer's own assessment, and no others.
@@ -45,8 +65,8 @@ const assessed = count(
   'assessed',
   { zh: '被考核单位', en: 'Units assessed' },
   {
-    zh: '本级及下级党组织中，列入最近一个年度已发布考核方案的单位。',
-    en: 'Units here and below that are in a published scheme of the latest year.',
+    zh: '本级及下级党组织中，列入该年度已发布考核方案的单位。',
+    en: 'Units here and below that are in a published scheme of that year.',
   },
 )
 const settled = count(
