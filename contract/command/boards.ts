@@ -27,6 +27,8 @@ export const BoardFigure = Figure.pick({ value: true, isHidden: true, isRounded:
   metric: MetricInfo,
   /** Such as 本月 or 累计. */
   period: Sentence,
+  /** The period has ended, so pages show no time beside it. */
+  isPeriodOver: z.literal(true).optional(),
   /** The period has no record of this subject. Pages say so instead of showing 0. */
   isEmpty: z.literal(true).optional(),
   /** All earlier changes are included. Null while the figure is being prepared. */

@@ -147,6 +147,15 @@ export const incidentFigures = vocabulary({
 })
 export type IncidentFigure = (typeof incidentFigures)[number]
 
+/** The names of the figures in a list that has its own period. */
+export const incidentFigureNames = {
+  ...incidentFigures.words,
+  receivedThisMonth: { zh: '期内接报', en: 'Received in the period' },
+  closedThisMonth: { zh: '期内办结', en: 'Closed in the period' },
+  minutesToAcknowledge: { zh: '期内接报且已签收', en: 'Received in the period and acknowledged' },
+  minutesToClose: { zh: '期内接报且已办结', en: 'Received in the period and closed' },
+}
+
 export const incidentDefinition = {
   zh: '与事件管理和“调度指挥”看板一致，不含演练和已合并的重复事件。',
   en: 'As in the incident list and on the command board, without drills and merged duplicates.',

@@ -1,6 +1,6 @@
 /** The one meaning of a period, for boards, overviews, the data centre and briefings. Months are `YYYY-MM` in Asia/Shanghai. */
 import { monthAfter } from '#rules'
-import { vocabulary, type Words } from '../vocabulary.ts'
+import { vocabulary } from '../vocabulary.ts'
 
 /** Periods that move with the calendar. They end with the current month at the latest. */
 export const relativePeriods = vocabulary({
@@ -61,12 +61,3 @@ export const isRunningMonth = (month: string, today: string): boolean => today.s
 /** Returns what to append to the address of a list of cases, reports or incidents, which by default counts this month. */
 export const toListMonths = ({ from, until }: Months, today: string): string =>
   (isRunningMonth(until, today) ? '' : `&month=${until}`) + (from === until ? '' : `&fromMonth=${from}`)
-
-/** Rewords the name or definition of a measure, which speaks of this month, for any period. */
-export const inPeriod = ({ zh, en }: Words): Words => ({
-  zh: zh.replaceAll('本月', '期内'),
-  en: en.replaceAll(/([Tt])his month’s/g, '$1he period’s').replaceAll('this month', 'in the period'),
-})
-
-/** Takes the month out of a measure's name, such as 本月受理, for a page that names its period elsewhere. */
-export const withoutMonth = ({ zh, en }: Words): Words => ({ zh: zh.replace('本月', ''), en: en.replace(' this month', '') })

@@ -73,8 +73,8 @@ const ofKinds = (): Record<`held.${Kind}`, Measure> =>
         words: segmentKinds.words[kind],
         unit: gatheringUnit,
         means: {
-          zh: '本月召开且经确认有效的场次。合并召开的，按类型分别计数。',
-          en: 'Valid, confirmed meetings held this month. A combined meeting counts once per type.',
+          zh: '期内召开且经确认有效的场次。合并召开的，按类型分别计数。',
+          en: 'Valid, confirmed meetings held in the period. A combined meeting counts once per type.',
         },
         lists: gatherings(({ month }) => ({ heldIn: month, kind, state: 'ON_RECORD' })),
       },
@@ -128,8 +128,8 @@ export const measures = declare({
     words: { zh: '组织生活', en: 'Meetings' },
     unit: gatheringUnit,
     means: {
-      zh: '本月召开且已确认的会议和活动。合并召开的计为一场。',
-      en: 'Confirmed meetings held this month. A combined meeting counts once.',
+      zh: '期内召开且已确认的会议和活动。合并召开的计为一场。',
+      en: 'Confirmed meetings held in the period. A combined meeting counts once.',
     },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' })),
   },
@@ -137,7 +137,7 @@ export const measures = declare({
     span: 'month',
     words: { zh: '应到', en: 'Expected' },
     unit: personUnit,
-    means: { zh: '本月已确认会议和活动的应到人次。', en: 'Expected attendance at this month’s confirmed meetings.' },
+    means: { zh: '期内已确认会议和活动的应到人次。', en: 'Expected attendance at the period’s confirmed meetings.' },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' }), 'expected'),
   },
   present: {
@@ -145,8 +145,8 @@ export const measures = declare({
     words: { zh: '实到', en: 'Present' },
     unit: personUnit,
     means: {
-      zh: '本月已确认会议和活动的实到人次，含现场和线上参会。',
-      en: 'Attendance at this month’s confirmed meetings, on site and online.',
+      zh: '期内已确认会议和活动的实到人次，含现场和线上参会。',
+      en: 'Attendance at the period’s confirmed meetings, on site and online.',
     },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' }), 'present'),
   },
@@ -155,8 +155,8 @@ export const measures = declare({
     words: { zh: '已完成', en: 'Completed' },
     unit: dutyUnit,
     means: {
-      zh: '本月到期且已完成的应办事项，含补录，不含长期事项。',
-      en: 'Completed tasks due this month, including late entries and excluding ongoing tasks.',
+      zh: '期内到期且已完成的应办事项，含补录，不含长期事项。',
+      en: 'Completed tasks due in the period, including late entries and excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'DONE', reach: 'below' })),
   },
@@ -165,8 +165,8 @@ export const measures = declare({
     words: { zh: '待办', en: 'Pending' },
     unit: dutyUnit,
     means: {
-      zh: '本月到期、尚未完成且未逾期的应办事项，不含长期事项。',
-      en: 'Pending tasks due this month and not yet overdue, excluding ongoing tasks.',
+      zh: '期内到期、尚未完成且未逾期的应办事项，不含长期事项。',
+      en: 'Pending tasks due in the period and not yet overdue, excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'OPEN', reach: 'below' })),
   },
@@ -175,8 +175,8 @@ export const measures = declare({
     words: { zh: '逾期', en: 'Overdue' },
     unit: dutyUnit,
     means: {
-      zh: '本月到期且未按期完成的应办事项，不含长期事项。',
-      en: 'Overdue tasks due this month, excluding ongoing tasks.',
+      zh: '期内到期且未按期完成的应办事项，不含长期事项。',
+      en: 'Overdue tasks due in the period, excluding ongoing tasks.',
     },
     lists: duties(({ month }) => ({ endsIn: month, state: 'MISSED', reach: 'below' })),
   },
@@ -203,60 +203,63 @@ export const measures = declare({
 export type MeasureName = keyof typeof measures
 export const measureNames = namesOf(measures)
 
-/** A measure whose name is also the `view` parameter of its drill-down list. */
-type ViewMeasure = Pick<Measure, 'words' | 'means'>
+/** A measure whose key is also the `view` of its drill-down list. `name` has no period; `words` is for pages that offer none. */
+type ViewMeasure = Pick<Measure, 'words' | 'means'> & { name: Words }
+
+const stockNames = (name: Words) => ({ name, words: name })
+const eventNames = (name: Words) => ({ name, words: { zh: `本月${name.zh}`, en: `${name.en} this month` } })
 
 /** Measures for every procedure. `listCases` lists the cases behind them. */
 export const caseMeasures = {
   open: {
-    words: { zh: '在办', en: 'In progress' },
+    ...stockNames({ zh: '在办', en: 'In progress' }),
     means: {
       zh: '尚未办结的办件，不含已发布、待到期的办件。',
       en: 'Cases awaiting action, excluding published items awaiting expiry.',
     },
   },
   late: {
-    words: { zh: '超期', en: 'Overdue' },
+    ...stockNames({ zh: '超期', en: 'Overdue' }),
     means: {
       zh: '超过办理期限的在办件，不含暂停计时的办件。',
       en: 'Open cases past their deadline, excluding paused cases.',
     },
   },
   opened: {
-    words: { zh: '本月受理', en: 'Opened this month' },
-    means: { zh: '本月受理的办件，含已办结办件。', en: 'Cases opened this month, including those now closed.' },
+    ...eventNames({ zh: '受理', en: 'Opened' }),
+    means: { zh: '期内受理的办件，含已办结办件。', en: 'Cases opened in the period, including those now closed.' },
   },
   closed: {
-    words: { zh: '本月办结', en: 'Closed this month' },
-    means: { zh: '本月办结的办件，含不予办理和已撤回办件。', en: 'Cases closed this month, including rejected and withdrawn cases.' },
+    ...eventNames({ zh: '办结', en: 'Closed' }),
+    means: { zh: '期内办结的办件，含不予办理和已撤回办件。', en: 'Cases closed in the period, including rejected and withdrawn cases.' },
   },
 } satisfies Record<string, ViewMeasure>
 
 /** Measures of residents' reports. `listReports` lists the reports behind them. */
 export const reportMeasures = {
   open: {
-    words: { zh: '在办', en: 'In progress' },
+    ...stockNames({ zh: '在办', en: 'In progress' }),
     means: {
       zh: '尚未结案的随手拍事件，含待反映人确认的事件。',
       en: 'Open issue reports, including those awaiting the reporter’s confirmation.',
     },
   },
   late: {
-    words: { zh: '超时', en: 'Overdue' },
+    ...stockNames({ zh: '超时', en: 'Overdue' }),
     means: { zh: '承办单位超时未办理的随手拍事件。', en: 'Issue reports overdue at the responsible office.' },
   },
   received: {
-    words: { zh: '本月接收', en: 'Received this month' },
+    ...eventNames({ zh: '接收', en: 'Received' }),
     means: {
-      zh: '本月接收的随手拍事件，含重复、已撤回和不予受理的事件。',
-      en: 'Issue reports received this month, including duplicate, withdrawn and rejected reports.',
+      zh: '期内接收的随手拍事件，含重复、已撤回和不予受理的事件。',
+      en: 'Issue reports received in the period, including duplicate, withdrawn and rejected reports.',
     },
   },
   repeated: {
-    words: { zh: '本月重复反映', en: 'Recurring this month' },
+    ...eventNames({ zh: '重复反映', en: 'Recurring' }),
     means: {
-      zh: '本月接收的随手拍中，同一地点近期已处置过的同类事件。',
-      en: 'This month’s reports of an issue recently resolved at the same location.',
+      zh: '期内接收的随手拍中，同一地点近期已处置过的同类事件。',
+      en: 'The period’s reports of an issue recently resolved at the same location.',
     },
   },
 } satisfies Record<string, ViewMeasure>

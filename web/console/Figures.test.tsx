@@ -28,6 +28,14 @@ test.each([
   await expect.poll(() => textsOf('.note').join()).toContain(reason)
 })
 
+test.each([
+  ['services-overview', 'services/532530000000'],
+  [`o/${demoId('committee', '532530102000')}/overview`, 'party/532530102000'],
+])('/%s opens its board in the chosen period', async (page, board) => {
+  await render(`/console/${page}?period=LAST_YEAR`, '杨志强')
+  await expect.poll(() => hrefOf('打开大屏')).toContain(`/screen/boards/${board}?period=LAST_YEAR`)
+})
+
 test('the case list counts one named group of procedures, never the sum of all', async () => {
   await render('/console/cases', '杨志强')
   await expect.poll(() => hrefOf('本月受理')).toContain('system=')

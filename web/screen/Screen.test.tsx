@@ -1,10 +1,13 @@
 /** Variations of the big screen's story that need no layout or colours. */
 import { fireEvent, screen } from '@testing-library/dom'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../shared/i18n/zh/screen.json'
 import { pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Screen } from './Screen.tsx'
+
+// The simulated DOM cannot draw.
+vi.mock('../shared/data/analytics/AnswerChart.tsx', () => ({ AnswerChart: () => null }))
 
 const { render } = setUpPages(<Screen />, { screen: texts })
 const renderProvince = () => render(`/screen/o/${demoId('committee', '530000000000')}`, '王海燕')
@@ -45,6 +48,12 @@ test('a board’s centre turns its pages, drills down and switches to the map', 
   await screen.findByRole('button', { name: '金平县' })
   fireEvent.click(screen.getByRole('button', { name: '下级分布' }))
   await screen.findByRole('region', { name: '党课分布' })
+})
+
+test('a finished period has no time, and a current total has one', async () => {
+  await render('/screen/boards/party?period=LAST_YEAR', '王海燕')
+  await expect.poll(() => textsOf('[data-figure=meetings] > small')).toEqual(['上年'])
+  expect(textsOf('[data-figure=members] > small')[0]).toContain('当前 · 截至')
 })
 
 test('值班调度 opens as many incidents as it counts', async () => {

@@ -25,10 +25,15 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
     const width = (digits.length - separators) * digitWidth + separators * separatorWidth
     return (room - unit.length * unitSize * (language === 'zh' ? 1 : letterWidth)) / width
   })
+  function describePeriod({ period, isPeriodOver, isEmpty, asOf }: BoardFigure): string {
+    if (asOf === null) return t('boards.pending')
+    if (isEmpty) return t('boards.noRecordsIn', { period: t(period) })
+    return isPeriodOver ? t(period) : t('boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })
+  }
   return (
     <>
       <ul className="key-figures" style={{ '--figure': `${Math.min(maxSize, ...sizes).toFixed(2)}rem` } as CSSProperties}>
-        {shown.map(({ figure: { metric, period, isEmpty, asOf }, digits, unit }) => (
+        {shown.map(({ figure, figure: { metric }, digits, unit }) => (
           <li key={metric.key}>
             <button type="button" data-figure={metric.key} aria-haspopup="dialog" onClick={() => setOpenKey(metric.key)}>
               <span>{t(metric.label)}</span>
@@ -36,11 +41,7 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
                 <b>{digits}</b>
                 <small>{unit}</small>
               </span>
-              <small>
-                {asOf === null
-                  ? t('boards.pending')
-                  : t(isEmpty ? 'boards.noRecordsIn' : 'boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })}
-              </small>
+              <small>{describePeriod(figure)}</small>
             </button>
           </li>
         ))}

@@ -13,7 +13,7 @@ import { definitions } from './definitions.ts'
 import { readForces } from './forces.ts'
 import { getPlace, type Place } from './place.ts'
 import { readPinnedCharts } from './widgets/questions.ts'
-import type { Reading, Source } from './widgets/widget.ts'
+import { periods, type Reading, type Source } from './widgets/widget.ts'
 
 const [maxFigures, maxCharts] = [8, 4]
 /** How long a board waits for analytics answers that it has never had. Later ones are marked as pending. */
@@ -70,6 +70,7 @@ function toFigure({ metric, period, isEmpty, asOf, href, recordsNote, ...reading
     ...reading.figureAt(place),
     metric,
     period,
+    ...(period === periods.LAST_YEAR && { isPeriodOver: true }),
     ...(isEmpty === true && { isEmpty }),
     asOf: asOf === undefined ? now : asOf,
     byRegion,

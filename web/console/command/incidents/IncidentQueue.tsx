@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { incidentLevels } from '#contract/command/alarms'
 import {
   type Incident,
+  incidentFigureNames,
   incidentFigures,
   incidentSources,
   incidentStates,
@@ -10,7 +11,6 @@ import {
   listIncidents,
   type IncidentFigure,
 } from '#contract/command/incidents'
-import { inPeriod } from '#contract/data/periods'
 import { Countdown, describeSituation, LevelFlag, liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
@@ -61,10 +61,7 @@ export function IncidentQueue(): ReactElement {
   const t = useT()
   const address = useUrlState()
   const hasPeriod = (address.get('month') ?? address.get('fromMonth')) !== undefined
-  function nameOf(figure: string): string {
-    const words = incidentFigures.words[figure as IncidentFigure]
-    return t(hasPeriod ? inPeriod(words) : words)
-  }
+  const nameOf = (figure: string) => t((hasPeriod ? incidentFigureNames : incidentFigures.words)[figure as IncidentFigure])
   const filters = useFilters({
     view: { type: 'one of', label: t('incidents.view'), options: incidentViews, usual: 'OPEN', spread: true },
     q: { type: 'text', label: t('incidents.search') },

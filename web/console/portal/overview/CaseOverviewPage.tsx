@@ -102,7 +102,10 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
   )
   return (
     <>
-      <ScopeBar shown={{ ...governance, shortName: governance.area?.name ?? governance.shortName }} board="/screen/governance" />
+      <ScopeBar
+        shown={{ ...governance, shortName: governance.area?.name ?? governance.shortName }}
+        board={system === residentSystem ? 'services' : 'governance'}
+      />
       {subjects.map((subject) => (
         <Fragment key={subject}>
           <KeyFigures figures={viewsOf(subject).map((view) => figureOf(subject, view))} />

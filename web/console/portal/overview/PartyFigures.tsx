@@ -9,7 +9,7 @@ import {
   TeamOutlined,
 } from '@ant-design/icons'
 import { formatPeriod } from '#contract/data/figures'
-import { type DashboardPeriod, inPeriod, relativePeriods } from '#contract/data/periods'
+import { type DashboardPeriod, relativePeriods } from '#contract/data/periods'
 import { measures as defined } from '#contract/portal/measures'
 import type { Share } from '#contract/portal/rates'
 import { endOfMonth } from '#rules'
@@ -63,7 +63,7 @@ export function PartyFigures({ overview, period }: { overview: Overview; period:
   const members = pathTo(organisationId, 'members')
   const count = (name: keyof typeof defined, unit: 'branches' | 'members' | 'gatherings') => ({
     title: t(defined[name].words),
-    means: t(inPeriod(defined[name].means)),
+    means: t(defined[name].means),
     value: measures[name],
     unit: t(`overview.unit.${unit}`),
   })

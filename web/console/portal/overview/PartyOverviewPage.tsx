@@ -23,7 +23,7 @@ export function PartyOverviewPage() {
       <QueryBoundary request={request}>
         {(overview) => (
           <>
-            <ScopeBar shown={overview} board="/screen" />
+            <ScopeBar shown={overview} board="party" />
             <PartyFigures overview={overview} period={period} />
             <PartyTrends overview={overview} />
             <div className="overview-columns">

@@ -3,9 +3,11 @@ import { FundProjectionScreenOutlined } from '@ant-design/icons'
 import { Breadcrumb, Button, Segmented } from 'antd'
 import { Link, useLocation } from 'wouter'
 import { type DashboardPeriod, dashboardPeriods, defaultPeriod, relativePeriods } from '#contract/data/periods'
+import { getGovernance } from '#contract/portal/overview'
 import { formatTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { useUrlState } from '../../ui/urls.ts'
@@ -25,8 +27,17 @@ export function useScope(): { organisationId: string; period: DashboardPeriod; p
 
 interface ScopeBarProps {
   shown: { shortName: string; trail: readonly { id: string; name: string }[]; asOf: { at: string } }
-  /** The address of the matching board on the big screen. */
-  board: string
+  board: 'party' | 'governance' | 'services'
+}
+
+/** Returns the address of the place's board in the chosen period. A place without a board has only its monthly page. */
+function useBoardPath(board: ScopeBarProps['board']): string {
+  const { organisationId, period } = useScope()
+  const isOwnPartyBoard = useSession().post?.organisationId === organisationId && board === 'party'
+  const area = useOperation(getGovernance, { params: { organisationId }, query: { period } }, { enabled: !isOwnPartyBoard }).data?.area
+  if (isOwnPartyBoard) return `/screen/boards/party?period=${period}`
+  if (area) return `/screen/boards/${board}/${area.code}?period=${period}`
+  return `/screen${board === 'party' ? '' : '/governance'}/o/${organisationId}`
 }
 
 export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarProps) {
@@ -34,6 +45,7 @@ export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarP
   const language = useLanguage()
   const address = useUrlState()
   const { organisationId, period, pathAt } = useScope()
+  const boardPath = useBoardPath(board)
   const above = trail.map(({ id, name }) => ({ title: <Link href={pathAt(id)}>{placeName(name)}</Link> }))
   return (
     <div className="overview-scope">
@@ -45,7 +57,7 @@ export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarP
         options={dashboardPeriods.map((value) => ({ value, label: t(relativePeriods.words[value]) }))}
         onChange={(chosen) => address.set({ period: chosen })}
       />
-      <Button href={`${board}/o/${organisationId}`} target="_blank" icon={<FundProjectionScreenOutlined aria-hidden />}>
+      <Button href={boardPath} target="_blank" icon={<FundProjectionScreenOutlined aria-hidden />}>
         {t('overview.screen')}
       </Button>
     </div>

@@ -1,6 +1,6 @@
 /** Reads case and report counts in one way, so that the governance and services pages can share their parts. */
 import { CheckCircleOutlined, ClockCircleOutlined, InboxOutlined, RetweetOutlined, WarningOutlined } from '@ant-design/icons'
-import { type DashboardPeriod, inPeriod, relativePeriods, withoutMonth } from '#contract/data/periods'
+import { type DashboardPeriod, relativePeriods } from '#contract/data/periods'
 import type { ReturnsOf } from '#contract/operation'
 import { caseMeasures, reportMeasures, type residentSystem } from '#contract/portal/measures'
 import type { getGovernance } from '#contract/portal/overview'
@@ -30,9 +30,10 @@ export const viewsOf = (subject: string): View[] =>
 
 /** Returns the name and definition of a count. They name no month if the period is another. */
 export function measureOf(subject: string, view: View, period: DashboardPeriod = 'THIS_MONTH'): { words: Words; means: Words } {
-  const { words, means } = (subject === 'reports' ? { ...caseMeasures, ...reportMeasures } : { ...reportMeasures, ...caseMeasures })[view]
-  if (period === 'THIS_MONTH') return { words, means }
-  return { words: withoutMonth(words), means: inPeriod(means) }
+  const { name, words, means } = (subject === 'reports' ? { ...caseMeasures, ...reportMeasures } : { ...reportMeasures, ...caseMeasures })[
+    view
+  ]
+  return { words: period === 'THIS_MONTH' ? words : name, means }
 }
 
 /** The other views count a period's events. */

@@ -1,5 +1,5 @@
 /** Residents' reports (随手拍) and community partnership. Small report counts below county level are hidden, as in the overview. */
-import { inPeriod, toListMonths } from '#contract/data/periods'
+import { toListMonths } from '#contract/data/periods'
 import type { Figure } from '#contract/data/question'
 import { caseMeasures, type ReportMeasure, reportMeasures } from '#contract/portal/measures'
 import { readReportCounts, sumMeasures, visibleReportCounts } from '#modules/portal/overview'
@@ -33,7 +33,7 @@ const listsReports = once(
 )
 
 const reportMetric = (measure: ReportMeasure, label: LocalizedText) =>
-  defineMetric(`${measure}Reports`, label, units.cases, inPeriod(reportMeasures[measure].means))
+  defineMetric(`${measure}Reports`, label, units.cases, reportMeasures[measure].means)
 
 const reportFigure = (measure: ReportMeasure, own: 'NOW' | 'THIS_MONTH', label: LocalizedText): FigureWidget => ({
   needs: 'area',
@@ -80,8 +80,8 @@ export const reportsTrend: ChartWidget = {
 
 const community = (measure: 'open' | 'opened' | 'closed', label: LocalizedText): Counter => ({
   metric: defineMetric(`${measure}Community`, label, units.cases, {
-    zh: `吹哨报到、共建项目和议事事项中，${inPeriod(caseMeasures[measure].means).zh}`,
-    en: `Joint calls, partnership projects and consultations: ${inPeriod(caseMeasures[measure].means).en}`,
+    zh: `吹哨报到、共建项目和议事事项中，${caseMeasures[measure].means.zh}`,
+    en: `Joint calls, partnership projects and consultations: ${caseMeasures[measure].means.en}`,
   }),
   tree: 'both',
   measures: caseMeasuresOf('community', measure),

@@ -1,7 +1,7 @@
 /** Public services: stations, items, residents' cases and the money that they saved. */
 import { mapLayers } from '#contract/command/layers'
 import { firstMonth } from '#contract/data/figures'
-import { inPeriod, toListMonths } from '#contract/data/periods'
+import { toListMonths } from '#contract/data/periods'
 import { type CaseMeasure, caseMeasures, residentSystem, systems } from '#contract/portal/measures'
 import { isDepartment } from '#modules/core/cases'
 import { withinArea } from '#modules/command/jurisdictions'
@@ -18,12 +18,7 @@ import { defineMetric, type FigureWidget, may, periods, type RecordsLink, units 
 export const caseMeasuresOf = (system: string, measure: CaseMeasure): string[] =>
   systems.flatMap(({ code, kinds }) => (code === system ? kinds.map((kind) => `cases.${kind}.${measure}`) : []))
 
-const cases = (
-  measure: CaseMeasure,
-  label: LocalizedText,
-  definition = inPeriod(caseMeasures[measure].means),
-  key: string = measure,
-): Counter => ({
+const cases = (measure: CaseMeasure, label: LocalizedText, definition = caseMeasures[measure].means, key: string = measure): Counter => ({
   metric: defineMetric(`${key}Cases`, label, units.cases, definition),
   tree: 'office',
   measures: caseMeasuresOf(residentSystem, measure),
