@@ -44,7 +44,7 @@ export function ScopeBar({ shown: { shortName, trail, asOf }, board }: ScopeBarP
   const t = useT()
   const language = useLanguage()
   const address = useUrlState()
-  const { organisationId, period, pathAt } = useScope()
+  const { period, pathAt } = useScope()
   const boardPath = useBoardPath(board)
   const above = trail.map(({ id, name }) => ({ title: <Link href={pathAt(id)}>{placeName(name)}</Link> }))
   return (

@@ -20,7 +20,7 @@ export function ActivityPhotos({ photos }: Pick<CentreOf<'party'>, 'photos'>): R
               <img src={buildApiUrl(getArticleFile, { params: { articleId, fileId }, query: { size: 'medium' } })} alt="" />
               <strong>{title}</strong>
               <p>
-                <span>{placeName(organisationName)}</span> {formatMonthDay(dayOf(new Date(publishedAt)), language)}
+                <span>{placeName(organisationName, 'short')}</span> {formatMonthDay(dayOf(new Date(publishedAt)), language)}
               </p>
             </li>
           ))}

@@ -13,7 +13,7 @@ export function Courses({ centre: { courses, topics } }: { centre: CentreOf<'edu
     ? courses.map(({ id, title, organisationName, minutes }) => ({
         id,
         title,
-        source: placeName(organisationName),
+        source: placeName(organisationName, 'short'),
         size: minutes > 0 ? t('boards.courses.minutes', { count: minutes }) : '',
       }))
     : topics.map(({ name, courseCount }) => ({
