@@ -206,8 +206,8 @@ export const measureNames = namesOf(measures)
 /** A measure whose key is also the `view` of its drill-down list. `name` has no period; `words` is for pages that offer none. */
 type ViewMeasure = Pick<Measure, 'words' | 'means'> & { name: Words }
 
+/** A current total has the same name in every period. */
 const stockNames = (name: Words) => ({ name, words: name })
-const eventNames = (name: Words) => ({ name, words: { zh: `本月${name.zh}`, en: `${name.en} this month` } })
 
 /** Measures for every procedure. `listCases` lists the cases behind them. */
 export const caseMeasures = {
@@ -226,11 +226,13 @@ export const caseMeasures = {
     },
   },
   opened: {
-    ...eventNames({ zh: '受理', en: 'Opened' }),
+    name: { zh: '受理', en: 'Opened' },
+    words: { zh: '本月受理', en: 'Opened this month' },
     means: { zh: '期内受理的办件，含已办结办件。', en: 'Cases opened in the period, including those now closed.' },
   },
   closed: {
-    ...eventNames({ zh: '办结', en: 'Closed' }),
+    name: { zh: '办结', en: 'Closed' },
+    words: { zh: '本月办结', en: 'Closed this month' },
     means: { zh: '期内办结的办件，含不予办理和已撤回办件。', en: 'Cases closed in the period, including rejected and withdrawn cases.' },
   },
 } satisfies Record<string, ViewMeasure>
@@ -249,14 +251,16 @@ export const reportMeasures = {
     means: { zh: '承办单位超时未办理的随手拍事件。', en: 'Issue reports overdue at the responsible office.' },
   },
   received: {
-    ...eventNames({ zh: '接收', en: 'Received' }),
+    name: { zh: '接收', en: 'Received' },
+    words: { zh: '本月接收', en: 'Received this month' },
     means: {
       zh: '期内接收的随手拍事件，含重复、已撤回和不予受理的事件。',
       en: 'Issue reports received in the period, including duplicate, withdrawn and rejected reports.',
     },
   },
   repeated: {
-    ...eventNames({ zh: '重复反映', en: 'Recurring' }),
+    name: { zh: '重复反映', en: 'Recurring' },
+    words: { zh: '本月重复反映', en: 'Recurring this month' },
     means: {
       zh: '期内接收的随手拍中，同一地点近期已处置过的同类事件。',
       en: 'The period’s reports of an issue recently resolved at the same location.',
