@@ -14,6 +14,7 @@ import { Link, useLocation } from 'wouter'
 import { zones } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { LanguageSwitch } from '../../shared/LanguageSwitch.tsx'
 import { setLargeText, chooseTheme, useLargeText, useTheme } from '../../shared/appearance.ts'
@@ -116,7 +117,7 @@ function ScopeButton({ id, open, onOpen }: NonNullable<ConsoleHeaderProps['scope
   const t = useT()
   const { post } = useSession()
   const organisation = useOperation(getOrganisation, { params: { organisationId: id }, query: {} }).data
-  const name = organisation?.shortName ?? t('shared.name')
+  const name = organisation ? placeName(organisation.shortName, 'short') : t('shared.name')
   if (organisation?.children === 0 && id === post?.organisationId) return <span className="head-scope">{name}</span>
   return (
     <button type="button" className="head-scope" aria-expanded={open} aria-label={t('console.tree.choose', { name })} onClick={onOpen}>
@@ -135,7 +136,7 @@ function PostSwitcher() {
   if (me.posts.length === 1) {
     return (
       <span className="head-post">
-        <b>{localize(post.roleName)}</b> {post.organisationName}
+        <b>{localize(post.roleName)}</b> {placeName(post.organisationName, 'short')}
       </span>
     )
   }
@@ -151,7 +152,7 @@ function PostSwitcher() {
     >
       {me.posts.map((each) => (
         <option key={each.id} value={each.id}>
-          {localize(each.roleName)} · {each.organisationName}
+          {localize(each.roleName)} · {placeName(each.organisationName, 'short')}
         </option>
       ))}
     </select>

@@ -4,6 +4,7 @@ import { lazy, Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
 import { getOrganisation } from '#contract/directory/organisations'
 import { formatDate } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { LocalRules } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -39,7 +40,10 @@ export function OrganisationLayout({ organisationId }: { organisationId: string 
           <header className="selected-head">
             <div className="selected-title">
               <h1>{t(title)}</h1>
-              <Breadcrumbs trail={organisation.trail.filter(({ id }) => id !== organisation.id)} current={organisation.shortName} />
+              <Breadcrumbs
+                trail={organisation.trail.filter(({ id }) => id !== organisation.id)}
+                current={placeName(organisation.shortName)}
+              />
               {organisation.dissolvedOn !== null && (
                 <StatusBadge tone="late">
                   {t('console.organisation.ended', { day: formatDate(organisation.dissolvedOn, language) })}
@@ -79,7 +83,7 @@ function Breadcrumbs({ trail, current }: { trail: { id: string; name: string }[]
   // Organisations above the post's own are out of scope, so they are not links.
   const ownIndex = trail.findIndex(({ id }) => id === post?.organisationId)
   const ancestors = trail.map(({ id, name }, n) => ({
-    title: ownIndex === -1 || n < ownIndex ? name : <Link href={pathTo(id)}>{name}</Link>,
+    title: ownIndex === -1 || n < ownIndex ? placeName(name, 'short') : <Link href={pathTo(id)}>{placeName(name, 'short')}</Link>,
   }))
   return <Breadcrumb aria-label={t('console.trail')} items={[...ancestors, { title: current }]} />
 }

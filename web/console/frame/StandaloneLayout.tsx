@@ -1,5 +1,6 @@
 /** Lazily loaded pages that do not depend on the selected organisation: tasks, an office's work, posts, audit and the user's account. */
 import { type ComponentType, Suspense } from 'react'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Loading } from '../../shared/states.tsx'
@@ -19,7 +20,7 @@ export function StandaloneLayout({ page }: { page: PageId }) {
       <header className="selected-head">
         <div className="selected-title">
           <h1>{t(title)}</h1>
-          <span className="quiet">{isAccountPage || post === null ? me.name : post.organisationName}</span>
+          <span className="quiet">{isAccountPage || post === null ? me.name : placeName(post.organisationName)}</span>
         </div>
         <Tabs organisationId={post?.organisationId ?? ''} />
       </header>

@@ -3,6 +3,7 @@
  */
 import { Link } from 'wouter'
 import { formatDate } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useToday } from '../ui/field/today.ts'
@@ -38,7 +39,7 @@ export function TodayPage() {
       <div className="today-head">
         <p className="quiet">
           {formatDate(today, language)}
-          {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
+          {post !== null && ` · ${placeName(post.organisationName)} · ${localize(post.roleName)}`}
         </p>
         {showsPartyLife && may('read:overview') && (
           <Link href={pathTo(post.organisationId, 'duties') + (may('remind:duty') ? '?remind=yes' : '')} className="button outline">

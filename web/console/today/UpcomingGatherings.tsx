@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import { gatheringStates, listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
 import { formatDateTime } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useToday } from '../ui/field/today.ts'
@@ -35,7 +36,7 @@ export function UpcomingGatherings({ organisationId }: { organisationId: string 
                   <time dateTime={row.plannedStart}>{formatDateTime(row.plannedStart, language)}</time>
                   <div>
                     <Link href={pathToGathering(organisationId, row)}>{row.title}</Link>
-                    <p>{[row.organisationName, row.place].filter((part) => part !== '').join(' · ')}</p>
+                    <p>{[placeName(row.organisationName), row.place].filter((part) => part !== '').join(' · ')}</p>
                   </div>
                   <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
                 </li>

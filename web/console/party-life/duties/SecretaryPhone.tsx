@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import type { listToHelp } from '#contract/party-life/duties'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useRevealPhone } from '../../../shared/directory/members/useRevealPhone.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -19,7 +20,7 @@ export function SecretaryPhone({
   const { phone, look, busy, problem } = useRevealPhone(organisationId, memberId, t('console.duties.ringPurpose'))
   return (
     <span>
-      {t('shared.lacking.secretary', { organisation: organisationName, name })}{' '}
+      {t('shared.lacking.secretary', { organisation: placeName(organisationName), name })}{' '}
       {phone === undefined && may('reveal:member') && (
         <button type="button" className="link" disabled={busy} aria-label={t('console.duties.ringOf', { name })} onClick={look}>
           {t('console.duties.ring')}

@@ -2,6 +2,7 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { type Duty as Shape, dutyStates } from '#contract/party-life/duties'
 import { formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
@@ -32,7 +33,11 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
   const localize = useLocalize()
   const formatReminder = useReminderText()
   const columns: (Column<Duty> | false)[] = [
-    showsOrganisation && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
+    showsOrganisation && {
+      key: 'organisation',
+      title: t('console.duties.organisation'),
+      cell: (row) => <b>{placeName(row.organisationName)}</b>,
+    },
     { key: 'rule', title: t('console.duties.rule'), cell: (row) => dutyName(row, t) },
     {
       key: 'period',
@@ -76,12 +81,12 @@ export function useHelpColumns(): Column<HelpRow>[] {
         first && (
           <>
             <Link href={`${pathTo(organisation.organisationId, 'duties')}?until=${today}&state=UNMET`}>
-              {organisation.organisationName}
+              {placeName(organisation.organisationName)}
             </Link>
             {organisation.trail !== '' && (
               <>
                 <br />
-                <small>{organisation.trail}</small>
+                <small>{placeName(organisation.trail, 'short')}</small>
               </>
             )}
           </>

@@ -12,6 +12,7 @@ import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -64,7 +65,7 @@ function ReportContent({ params, report }: PartProps) {
       <LatestNote story={story} />
       <DescriptionList
         facts={[
-          [t('reports.place'), `${row.areaName} ${story.address}`],
+          [t('reports.place'), `${placeName(row.areaName)} ${story.address}`],
           grid !== null && [t('reports.grid'), grid],
           [
             t('reports.source'),

@@ -65,7 +65,8 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
             ref={nextButton}
             type="button"
             aria-disabled={status === 'waiting'}
-            onClick={status === 'waiting' ? undefined : isLast ? onEnd : next}
+            // The second click of a double click would pass a step unseen.
+            onClick={({ detail }) => status !== 'waiting' && detail !== 2 && (isLast ? onEnd : next)()}
           >
             {t(isLast ? 'demoGuide.finish' : status === 'missing' ? 'demoGuide.skip' : 'demoGuide.next')}
           </button>

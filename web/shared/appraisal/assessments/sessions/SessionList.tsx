@@ -2,6 +2,7 @@
 import { Link } from 'wouter'
 import { listMySessions } from '#contract/appraisal/sessions'
 import { dayOf, formatDate, timeOf } from '../../../dates.ts'
+import { placeName } from '../../../directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useOperation } from '../../../query.ts'
 import { Empty, Failed, Loading } from '../../../states.tsx'
@@ -26,7 +27,7 @@ export function SessionList({ organisationId, hrefOf }: { organisationId: string
               <Link href={hrefOf(id)}>
                 {startsAt !== null && <time dateTime={startsAt}>{timeOf(startsAt)}</time>}
                 <span>
-                  <b>{unitName}</b>
+                  <b>{placeName(unitName)}</b>
                   <small>
                     {[
                       room !== null && t('sessions.list.where', { room, minutes }),

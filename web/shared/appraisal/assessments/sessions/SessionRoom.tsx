@@ -5,6 +5,7 @@
 import { type ReactNode, Suspense, useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
 import { LastYearRectifications } from '../assessed/LastYearRectifications.tsx'
+import { placeName } from '../../../directory/areas/placeName.ts'
 import { useT } from '../../../i18n.ts'
 import { useSync } from '../../../offline/useSync.ts'
 import { Room } from '../../../core/rooms/lazy.ts'
@@ -79,7 +80,7 @@ function SessionContent({ params, session, refetch, children }: Props & { sessio
     <div className="session" data-session-state={state}>
       <header className="session-head">
         <h2>
-          {session.unitName} <SessionStateBadge state={state} />
+          {placeName(session.unitName)} <SessionStateBadge state={state} />
         </h2>
         <SessionClock session={session} />
         {only === undefined && <SessionControls params={params} session={session} />}
