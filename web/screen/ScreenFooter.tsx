@@ -1,6 +1,7 @@
 import { type ReactNode, useId } from 'react'
 import { placeName } from '../shared/directory/areas/placeName.ts'
-import { setLanguage, useLanguage, useLocalize, useT } from '../shared/i18n.ts'
+import { useLocalize, useT } from '../shared/i18n.ts'
+import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 import { chooseTheme, useTheme } from '../shared/appearance.ts'
 import { useSession } from '../shared/session.tsx'
 import { useScreenNavigate } from './steer/ScreenLink.tsx'
@@ -21,7 +22,6 @@ export function ScreenFooter({ hint = true, children }: { hint?: boolean; childr
 
 function FooterControls({ children }: { children: ReactNode }) {
   const t = useT()
-  const language = useLanguage()
   const theme = useTheme()
   const session = useSession()
   const other = theme === 'dark' ? 'light' : 'dark'
@@ -37,14 +37,7 @@ function FooterControls({ children }: { children: ReactNode }) {
       <button type="button" onClick={() => chooseTheme(other)}>
         {t(`screen.switches.${other}`)}
       </button>
-      <button
-        type="button"
-        lang={language === 'zh' ? 'en' : 'zh-CN'}
-        aria-label={t('screen.switches.languageLabel')}
-        onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}
-      >
-        {t('screen.switches.language')}
-      </button>
+      <LanguageSwitch />
       <button type="button" onClick={() => session.signOut()}>
         {t('screen.switches.signOut')}
       </button>

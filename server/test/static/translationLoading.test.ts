@@ -10,7 +10,7 @@ const read = (path: string) => readFileSync(join(projectRoot, path), 'utf8')
 const files = filesBelow(projectRoot, 'web').filter((path) => !/\/(e2e|test)\/|\.test\./.test(path))
 const imports = Map.groupBy(importsOf(projectRoot, files), ({ from, kind }) => `${kind} ${from}`)
 const targets = (kind: 'static' | 'dynamic', file: string) => imports.get(`${kind} ${file}`)?.flatMap(({ to }) => to ?? []) ?? []
-/** A tour shows none of the keys that it names. It looks for their texts on the page that has loaded them. */
+/** A tour names controls by their keys, and looks for each text only on the page that has loaded it. */
 const isTourScript = (file: string) => file.startsWith('web/shared/demo/tours/scripts/')
 /** The whole keys in each file, and the prefixes of keys that are completed at run time. */
 const usages = files

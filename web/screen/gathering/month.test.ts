@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { monthAfter, monthEnd, monthName, thisMonth } from './month.ts'
+import { monthAfter } from '#rules'
+import { monthEnd, monthName, thisMonth } from './month.ts'
 
 test('returns the last day of a month, including in leap years', () => {
   expect([monthEnd('2026-02'), monthEnd('2028-02'), monthEnd('2026-12')]).toEqual(['2026-02-28', '2028-02-29', '2026-12-31'])

@@ -1,5 +1,6 @@
+import { monthAfter } from '#rules'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { monthAfter, monthName, thisMonth } from '../gathering/month.ts'
+import { monthName, thisMonth } from '../gathering/month.ts'
 
 interface MonthChoiceProps {
   month: string

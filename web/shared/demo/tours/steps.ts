@@ -2,6 +2,7 @@
 import type { Words } from '#contract/vocabulary'
 import type { TranslationKey } from '../../i18n.ts'
 import type { DemoTarget } from '../targets.ts'
+import './translations.ts'
 
 /** Names an element of a page. The first visible match counts. */
 export interface Target {
@@ -23,7 +24,7 @@ export interface Step {
   /** A `click` step ends when its target has been used and the next target appears. A `look` step ends with 下一步. */
   kind: 'click' | 'look'
   target: Target
-  text: Words
+  text: TranslationKey
   examples?: Example[]
   /** The page shows the target only in some cases. */
   isOptional?: true
@@ -43,10 +44,10 @@ type StepOptions = Pick<Step, 'examples' | 'isOptional' | 'remember'>
 
 const defineStep =
   (kind: Step['kind']) =>
-  (target: Target | string, zh: string, en: string, options: StepOptions = {}): Step => ({
+  (target: Target | string, text: TranslationKey, options: StepOptions = {}): Step => ({
     kind,
     target: typeof target === 'string' ? { css: target } : target,
-    text: { zh, en },
+    text,
     ...options,
   })
 

@@ -57,7 +57,9 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     const following = clickedAt > 0 || isPassed ? findFollowing(steps, clickIndex, record) : undefined
     if (following !== undefined || state.status !== 'missing' || step.kind !== 'click' || clickedAt > 0) return following
     // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
-    const earlier = steps.findLastIndex((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record))
+    const earlier = steps
+      .map((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record) !== undefined)
+      .lastIndexOf(true)
     return earlier < 0 ? undefined : earlier
   }
 

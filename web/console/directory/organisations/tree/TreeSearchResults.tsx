@@ -1,4 +1,5 @@
 import { searchOrganisations } from '#contract/directory/organisations'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
@@ -18,7 +19,7 @@ export function TreeSearchResults({ q, onChoose }: { q: string; onChoose: (organ
             {items.map((row) => (
               <li key={row.id}>
                 <button type="button" onClick={() => onChoose(row.id)}>
-                  <b>{row.shortName}</b>
+                  <b>{placeName(row.shortName)}</b>
                   <small>{row.trail}</small>
                 </button>
               </li>

@@ -3,6 +3,7 @@ import { Tree, type TreeDataNode } from 'antd'
 import { type AriaAttributes, type ComponentType, type Key, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
 import type { z } from 'zod'
 import { getOrganisation, listChildOrganisations, type OrganisationRow } from '#contract/directory/organisations'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { queryOptionsFor, useOperation } from '../../../../shared/query.ts'
 import { Failed } from '../../../../shared/states.tsx'
@@ -45,7 +46,8 @@ export function TreeView({ root, selectedId, onChoose, label, Columns }: TreeVie
   const failed = levels.find(({ data, error }) => data === undefined && error !== null)
 
   const toNode = (organisation: TreeOrganisation, level: number): TreeDataNode & AriaAttributes => {
-    const { id, shortName: name, children, below } = organisation
+    const { id, children, below } = organisation
+    const name = placeName(organisation.shortName)
     return {
       key: id,
       isLeaf: children === 0,
