@@ -56,7 +56,7 @@ async function restructure(officers: { admin: Person; approver: Person }): Promi
   const branches = await query(sql<{ id: string; parentId: string }>`
     select id, parent_id from organisations.organisation o where county = '532530' and kind = 'BRANCH' and sector = 'RURAL' and children = 0
       and exists (select from meetings.gathering g where g.organisation_id = o.id)
-      and not exists (select from platform.post p where p.node_id = o.id) and not exists (select from floating.registration r where r.organisation_id = o.id)
+      and not exists (select from reviews.review v where v.organisation_id = o.id) and not exists (select from floating.registration r where r.organisation_id = o.id)
     order by path`)
   const [moved] = branches
   const elsewhere = branches.find(({ parentId }) => parentId !== moved?.parentId)

@@ -53,7 +53,11 @@ async function applyEvents(ctx: Context, events: Event[]): Promise<void> {
     const own = events.filter((event) => isOfType(event, subject.listens))
     if (own.length === 0) continue
     const changed = (await subject.changedNodes?.(ctx, own)) ?? own.map(({ nodeId }) => ({ nodeId }))
-    await markNodes(ctx, toDataset(subject), changed, at)
+    // A merger is an event of the organisation that ends, but records such as its dues move to the successor.
+    const successors = own.flatMap(({ type, data }) =>
+      type === 'organisations.organisation.merged' ? { nodeId: String(data['into']) } : [],
+    )
+    await markNodes(ctx, toDataset(subject), [...changed, ...successors], at)
     // Stations are created without events, so each gets its place when it has facts.
     if (subject.ofAgencies) await markNodes(ctx, places, changed, at)
   }
