@@ -75,7 +75,13 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
       for (const fact of ['generalMet', 'committeeMet', 'themeMet']) expect(JSON.stringify(measured)).toMatch(new RegExp(`"${fact}":[1-9]`))
   })
 
-  test('a visitor who reloads or leaves the page continues at the same step', async () => {
+  test('a repeated assessment shows its results without the finished steps', async () => {
+    const shown: number[] = []
+    await followTour(await startTour(/年终考核|assessment/, false), 'keyboard', async (step) => void shown.push(step))
+    expect(shown).toEqual([1, 3, 8, 11, 14, 16, 19, 20])
+  })
+
+  test('a visitor who reloads, leaves the page or uses a second tab continues at the same step', async () => {
     const page = await startTour(/边境村|border village/i, true)
     const first = await waitForStep(page)
     await targetOf(page).click()
@@ -87,5 +93,17 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
       .getByText(/^(返回本步|Return)$/)
       .click()
     expect(await waitForStep(page)).toBe(second)
+    const otherTab = await page.context().newPage()
+    await otherTab.goto(`${site.url}/portal`)
+    await otherTab.locator('[data-section=modules] button').first().click()
+    await otherTab.waitForURL(/console/)
+    await otherTab.close()
+    await guideOf(page)
+      .getByText(/^(返回本步|Return)$/)
+      .click()
+    expect(await waitForStep(page)).toBe(second)
+    await targetOf(page).click()
+    await waitForStep(page, second)
+    expect(await targetOf(page).locator('[type=date]').isEditable(), 'later steps need a meeting today').toBe(false)
   })
 })

@@ -11,6 +11,11 @@ const DemoLink = lazy(async () => ({ default: (await import('../shared/demo/Demo
 const OldDemoNotice = lazy(async () => ({ default: (await import('../shared/demo/OldDemoNotice.tsx')).OldDemoNotice }))
 const TourCards = lazy(async () => ({ default: (await import('../shared/demo/TourCards.tsx')).TourCards }))
 
+/** The browser has looked for the address's anchor before the page was rendered. */
+function scrollIfLinked(heading: HTMLElement | null): void {
+  if (location.hash === `#${heading?.id}`) heading?.scrollIntoView()
+}
+
 export function Portal(): ReactElement {
   const t = useT()
   const { isDemo } = useBranding()
@@ -37,7 +42,9 @@ export function Portal(): ReactElement {
         <Suspense>{isDemo && <OldDemoNotice />}</Suspense>
         {isDemo && (
           <section aria-labelledby="tours">
-            <h2 id="tours">{t('portal.tours')}</h2>
+            <h2 id="tours" ref={scrollIfLinked}>
+              {t('portal.tours')}
+            </h2>
             <Suspense>
               <TourCards />
             </Suspense>

@@ -17,7 +17,9 @@ export async function waitForStep(page: Page, previous?: string): Promise<string
     await heading.waitFor()
     await page.waitForFunction(isTargetInView)
   } catch (error) {
-    throw new Error(`the tour stopped at ${page.url()}\n${(await page.locator('.tour-guide, [role=alert]').allInnerTexts()).join('\n')}`, { cause: error })
+    throw new Error(`the tour stopped at ${page.url()}\n${(await page.locator('.tour-guide, [role=alert]').allInnerTexts()).join('\n')}`, {
+      cause: error,
+    })
   }
   return heading.innerText()
 }

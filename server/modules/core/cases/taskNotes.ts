@@ -47,8 +47,11 @@ export function describeCase(
   // Equal answers, such as a start and an end date, are given once.
   const distinct = answers.filter(({ value }, n) => answers.findIndex((other) => other.value.zh === value.zh) === n)
   const first = name ? undefined : distinct.find(({ field }) => field.type === 'text' || field.type === 'entry')
-  // A bare 是 or 否 says nothing.
-  const details = distinct.filter((each) => each !== first && (hasLabel(each) || each.value.zh.length > 1)).slice(0, maxDetails)
+  // A bare 是 or 否 says nothing, and two typed texts without labels would run together.
+  const [, ...runOn] = distinct.filter((each) => each !== first && !hasLabel(each) && each.field.type === 'text')
+  const details = distinct
+    .filter((each) => each !== first && !runOn.includes(each) && (hasLabel(each) || each.value.zh.length > 1))
+    .slice(0, maxDetails)
   function write(language: keyof LocalizedText, [colon, comma, open, close]: readonly string[]): string {
     const subject = name ?? first?.value[language]
     const labelled = details.map((each) => (hasLabel(each) ? each.field.words[language] + colon : '') + each.value[language]).join(comma)

@@ -28,35 +28,38 @@ function isInCorner(target: HTMLElement): boolean {
 
 function showOtherTours(): void {
   saveLocal('tour', null)
-  location.assign('/portal')
+  location.assign('/portal#tours')
 }
 
 function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): ReactNode {
   const t = useT()
-  const { step, number, total, person, nextPerson, status, target, dialog, error, next, reopen } = useTour(start)
+  const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, next, reopen } = useTour(start)
   const nextButton = useRef<HTMLButtonElement>(null)
   // Enter then leads through the whole tour.
   useEffect(() => {
     if (target) nextButton.current?.focus({ preventScroll: true })
   }, [target])
   const isLast = number === total
-  const hint = status === 'missing' ? 'missing' : step.kind === 'click' ? 'click' : nextPerson && 'switch'
+  const problem = isSignedOut ? 'signedOut' : status === 'missing' && (isLast ? 'noResult' : 'missing')
+  const hint = step.kind === 'click' ? 'click' : nextPerson && 'switch'
+  const action = isLast ? 'finish' : isSignedOut ? 'reopen' : problem ? 'skip' : 'next'
+  const isDisabled = status === 'waiting' && !isLast
   const card = (
     <section className="tour-guide" aria-label={t('demoGuide.guide')} data-status={status} data-moved={target && isInCorner(target)}>
       <details open>
         <summary>{t('demoGuide.progress', { title: t(`demo.tours.${start.tour}.title`), step: number, total })}</summary>
         <div aria-live="polite">
           <p>
-            <b>{person?.name}</b> {t(step.text)}
+            <b>{person?.name}</b> {t(problem ? `demoGuide.hints.${problem}` : step.text)}
           </p>
-          {hint && <small>{t(`demoGuide.hints.${hint}`, { name: nextPerson?.name })}</small>}
+          {hint && !problem && <small>{t(`demoGuide.hints.${hint}`, { name: nextPerson?.name })}</small>}
         </div>
         {error && <p role="alert">{error}</p>}
         <footer>
           <button type="button" onClick={isLast ? showOtherTours : onEnd}>
             {t(isLast ? 'demoGuide.others' : 'demoGuide.end')}
           </button>
-          {status === 'missing' && (
+          {(status === 'missing' || status === 'left') && !isSignedOut && (
             <button type="button" onClick={reopen}>
               {t('demoGuide.reopen')}
             </button>
@@ -64,11 +67,11 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
           <button
             ref={nextButton}
             type="button"
-            aria-disabled={status === 'waiting'}
+            aria-disabled={isDisabled}
             // The second click of a double click would pass a step unseen.
-            onClick={({ detail }) => status !== 'waiting' && detail !== 2 && (isLast ? onEnd : next)()}
+            onClick={({ detail }) => !isDisabled && detail !== 2 && (isLast ? onEnd : next)()}
           >
-            {t(isLast ? 'demoGuide.finish' : status === 'missing' ? 'demoGuide.skip' : 'demoGuide.next')}
+            {t(`demoGuide.${action}`)}
           </button>
         </footer>
       </details>

@@ -27,9 +27,10 @@ export function listTargets({ css, text }: Target, record = ''): HTMLElement[] {
 export const findTarget = (target: Target, record?: string): HTMLElement | undefined => listTargets(target, record)[0]
 
 /** Enters an example as typing would. Does nothing if the page has no such field. @throws TypeError if a file cannot be fetched */
-export async function enterExample({ field, value, replaces }: Example): Promise<void> {
+export async function enterExample({ field, value = '', replaces, isFixed }: Example): Promise<void> {
   const input = findTarget(field) as HTMLInputElement | undefined
-  if (input === undefined || (input.value !== '' && !replaces)) return
+  if (input === undefined || (input.value !== '' && !replaces && !isFixed)) return
+  if (input.type === 'button') return input.click()
   const text = typeof value === 'string' ? value : value()
   if (input.type === 'file') {
     const content = await (await fetch(text)).blob()
@@ -41,4 +42,5 @@ export async function enterExample({ field, value, replaces }: Example): Promise
     Reflect.set(Object.getPrototypeOf(input) as object, 'value', text, input)
   }
   for (const type of ['input', 'change']) input.dispatchEvent(new Event(type, { bubbles: true }))
+  if (isFixed) input.setAttribute(input.tagName === 'SELECT' ? 'disabled' : 'readonly', '')
 }

@@ -12,12 +12,14 @@ export interface Target {
   text?: TranslationKey | Words
 }
 
-/** A value that the tour enters for the visitor. A file field gets the file at the address `value`. */
+/** A value that the tour enters for the visitor. A file field gets the file at the address `value`, and a button is pressed. */
 export interface Example {
   field: Target
-  value: string | (() => string)
+  value?: string | (() => string)
   /** Also replaces a value that the page has suggested. */
   replaces?: true
+  /** Later steps depend on the value, so it replaces any other and the visitor cannot change it. */
+  isFixed?: true
 }
 
 export interface Step {

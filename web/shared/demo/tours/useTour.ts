@@ -10,7 +10,7 @@ import { useOperation } from '../../query.ts'
 import type { DemoPerson } from '../DemoSignIn.tsx'
 import { openAsDemoUser } from '../signIn.ts'
 import { findTarget } from './page.ts'
-import { formatPosition, type Position, tours } from './position.ts'
+import { formatPosition, loadPosition, type Position, tours } from './position.ts'
 import type { Chapter, Step } from './steps.ts'
 import { type StepState, watchStep } from './watchStep.ts'
 import '../guideTranslations.ts'
@@ -24,6 +24,8 @@ interface RunningTour extends StepState {
   /** The user as whom `next` signs in, at the end of a chapter. */
   nextPerson: DemoPerson | undefined
   error: string | undefined
+  /** Another tab has signed in as another user. */
+  isSignedOut: boolean
   /** Does the step for the visitor, or passes over it if its target is missing. */
   next: () => void
   /** Signs in again, and opens the page of the step. */
@@ -41,6 +43,7 @@ const countSteps = (chapters: readonly Chapter[]): number => chapters.flatMap(({
 /** @throws Error if the sign-in fails, or would delete unsent work */
 async function openChapter(position: Position): Promise<void> {
   const chapter = tours[position.tour][position.chapter] as Chapter
+  if (!navigator.onLine) throw new Error(translate('demoGuide.offline'))
   const { items } = await call(listDemoPeople, {})
   // The phone shows a result before the server has it.
   for (let waited = 0; countPendingCommands() > 0 && waited < sendMilliseconds; waited += 100)
@@ -55,6 +58,7 @@ export function useTour(start: Position): RunningTour {
   const [position, setPosition] = useState(start)
   const [state, setState] = useState<StepState>({ status: 'waiting' })
   const [isLeaving, setLeaving] = useState(false)
+  const [isSignedOut, setSignedOut] = useState(false)
   const [error, setError] = useState<string>()
   const chapters = tours[position.tour]
   const { steps } = chapters[position.chapter] as Chapter
@@ -82,9 +86,18 @@ export function useTour(start: Position): RunningTour {
     if (changed.target) save({ path: location.pathname + location.search, record: step.remember?.(changed.target) ?? position.record })
   })
   useEffect(() => {
-    if (isLeaving) return undefined
+    if (isLeaving || isSignedOut) return undefined
     return watchStep(steps, position.step, start.record, { onChange: (changed) => onChange(changed), onArrive: (index) => onArrive(index) })
-  }, [steps, position.step, start.record, isLeaving])
+  }, [steps, position.step, start.record, isLeaving, isSignedOut])
+
+  useEffect(() => {
+    function compareChapter(): void {
+      const stored = loadPosition()
+      if (stored?.tour !== start.tour || stored.chapter !== start.chapter) setSignedOut(true)
+    }
+    addEventListener('storage', compareChapter)
+    return () => removeEventListener('storage', compareChapter)
+  }, [start])
 
   // On a first start, the step's record may be written only now.
   const queries = useQueryClient()
@@ -94,8 +107,10 @@ export function useTour(start: Position): RunningTour {
   }, [state.status, demoPercent, queries])
 
   function next(): void {
+    if (isSignedOut) return leave({})
     const isReady = state.status === 'ready'
     if (step.kind === 'click' && isReady) return state.target?.click()
+    if (state.status === 'left' && position.step < steps.length - 1) return leave({ step: position.step + 1 })
     const index = steps.findIndex(({ target }, n) => n > position.step && (isReady || findTarget(target, position.record)))
     if (index >= 0) goTo(index)
     // Later chapters need the record that this one creates.
@@ -107,13 +122,14 @@ export function useTour(start: Position): RunningTour {
   const following = position.step === steps.length - 1 ? findPerson(people, chapters[position.chapter + 1]) : undefined
   return {
     ...state,
-    status: isLeaving ? 'waiting' : state.status,
+    status: isLeaving ? 'waiting' : isSignedOut ? 'left' : state.status,
     step,
     number: countSteps(chapters.slice(0, position.chapter)) + position.step + 1,
     total: countSteps(chapters),
     person,
     nextPerson: following === person ? undefined : following,
     error,
+    isSignedOut,
     next,
     reopen: () => leave({}),
   }

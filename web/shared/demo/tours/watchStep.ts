@@ -10,7 +10,8 @@ const clickMilliseconds = 1500
 const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
 
 export interface StepState {
-  status: 'waiting' | 'ready' | 'missing'
+  /** `left`: the visitor has seen the target of a `look` step, and gone on to another page. */
+  status: 'waiting' | 'ready' | 'left' | 'missing'
   target?: HTMLElement | undefined
   dialog?: HTMLElement | undefined
   /** The target's distance from the top of the window when it was last scrolled into view, in CSS pixels. */
@@ -79,7 +80,7 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     const isUsable = target?.matches(':disabled, .ant-btn-loading') === false
     const isSending = target !== undefined && clickedAt > 0
     if (isUsable || isSending || isEntering || document.querySelector('[data-state=loading]')) usableAt = now
-    if (now - usableAt > missingMilliseconds) return 'missing'
+    if (now - usableAt > missingMilliseconds) return wasSeen && step.kind === 'look' ? 'left' : 'missing'
     return isUsable && !isEntering && now - clickedAt > clickMilliseconds ? 'ready' : 'waiting'
   }
 

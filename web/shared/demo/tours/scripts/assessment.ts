@@ -8,15 +8,18 @@ const unitSecretary = { phone, offset: 1 }
 const chair = { phone, offset: 2, role: 'EXPERT', path: '/console/sessions?session={record}' } as const
 const expert = { phone, role: 'EXPERT', path: '/sessions/{record}' } as const
 
-/** @param points for the indicators 3.1 to 3.3 of the standard scheme */
+/** A session is held only once, so a later visitor passes over what is done. */
+const clickIfOpen: typeof click = (target, text, options) => click(target, text, { ...options, isOptional: true })
+
+/** @param points for the indicators 3.1 to 3.3 of the standard scheme. They are fixed, because an outlier would need further steps. */
 const scoreSteps = (text: TranslationKey, points: number[]): Step[] => [
-  click(button('sessions.pad.give'), text, {
-    examples: points.map((value, n) => ({ field: field({ zh: `3.${n + 1}`, en: `3.${n + 1}` }), value: String(value) })),
+  clickIfOpen(button('sessions.pad.give', '.session-main'), text, {
+    examples: points.map((value, n) => ({ field: field({ zh: `3.${n + 1}`, en: `3.${n + 1}` }), value: String(value), isFixed: true })),
   }),
-  click(button('sessions.pad.giveSure'), 'tours.assessment.submitAgain'),
+  clickIfOpen(button('sessions.pad.giveSure'), 'tours.assessment.submitAgain'),
 ]
 
-const waitStep = look({ css: '[role=status]', text: 'sessions.pad.given' }, 'tours.assessment.submitted')
+const waitStep = look('.session-main :is(.ok[role=status], .session-marks)', 'tours.assessment.submitted')
 
 export const assessment: Chapter[] = [
   {
@@ -30,11 +33,10 @@ export const assessment: Chapter[] = [
   {
     ...chair,
     steps: [
-      click(button('sessions.steer.begin'), 'tours.assessment.begin'),
+      clickIfOpen(button('sessions.steer.begin'), 'tours.assessment.begin'),
       look('.session:not([data-session-state=WAITING]) .session-evidence', 'tours.assessment.evidence'),
-      click(button('sessions.steer.end'), 'tours.assessment.end'),
-      click(button('sessions.steer.endSure'), 'tours.assessment.endAgain'),
-      look('.session-main > form', 'tours.assessment.pad'),
+      clickIfOpen(button('sessions.steer.end'), 'tours.assessment.end'),
+      clickIfOpen(button('sessions.steer.endSure'), 'tours.assessment.endAgain'),
       ...scoreSteps('tours.assessment.chair', [12.5, 12, 10.5]),
       waitStep,
     ],
@@ -48,7 +50,7 @@ export const assessment: Chapter[] = [
   {
     ...chair,
     steps: [
-      click(button('sessions.open.settle'), 'tours.assessment.settle'),
+      clickIfOpen(button('sessions.open.settle'), 'tours.assessment.settle'),
       look('.session[data-session-state=SETTLED] h2', 'tours.assessment.settled'),
     ],
   },
@@ -56,8 +58,8 @@ export const assessment: Chapter[] = [
     phone,
     path: '/console/results?unit={record}',
     steps: [
-      click(button('results.tell', '.member-form .sticky'), 'tours.assessment.release'),
-      click(button('results.tell', '.ask'), 'tours.assessment.releaseAgain'),
+      clickIfOpen(button('results.tell', '.member-form .sticky'), 'tours.assessment.release'),
+      clickIfOpen(button('results.tell', '.ask'), 'tours.assessment.releaseAgain'),
       look(button('results.letter'), 'tours.assessment.letter'),
     ],
   },

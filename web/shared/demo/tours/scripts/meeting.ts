@@ -1,9 +1,16 @@
 /** The steps of a meeting, from its plan to its confirmation, for the tours of the village and the floating member. */
 import type { gatheringStates } from '#contract/party-life/meetings'
-import { timeOf } from '../../../dates.ts'
+import { dayOf, timeOf, today } from '../../../dates.ts'
 import { button, click, field, look, type Step, type Target } from '../steps.ts'
 
-const timeIn = (minutes: number) => (): string => timeOf(new Date(Date.now() + minutes * 60_000).toISOString())
+const timeNow = (): string => timeOf(new Date().toISOString())
+
+/** The record says that the meeting began half an hour ago, but on this day. */
+function startTime(): string {
+  const start = new Date(Date.now() - 30 * 60_000)
+  return dayOf(start) === today() ? timeOf(start.toISOString()) : '00:00'
+}
+const endTime = (): string => (timeNow() === '00:00' ? '00:01' : timeNow())
 
 export const stateLabel = (state: (typeof gatheringStates)[number]): Target => ({ css: `.meeting-state .state-${state.toLowerCase()}` })
 
@@ -12,7 +19,8 @@ export const announceSteps = (title: string): Step[] => [
   look('#plan > section.card', 'tours.meeting.form', {
     examples: [
       { field: field('shared.plan.name'), value: title, replaces: true },
-      { field: field('shared.plan.from'), value: timeIn(0), replaces: true },
+      { field: field('shared.plan.day'), value: today, isFixed: true },
+      { field: field('shared.plan.from'), value: timeNow, isFixed: true },
     ],
   }),
   click(button('mobile.plan.saveAndTell'), 'tours.meeting.notify'),
@@ -25,7 +33,9 @@ export const recordSteps = (minutes: string): Step[] => [
   click(button('mobile.roll.rest'), 'tours.meeting.attendance'),
   click(button('mobile.record.save'), 'tours.meeting.save', {
     examples: [
-      { field: field('shared.record.until'), value: timeIn(30) },
+      { field: field('shared.plan.day'), value: today, replaces: true },
+      { field: field('shared.record.from'), value: startTime, replaces: true },
+      { field: field('shared.record.until'), value: endTime, replaces: true },
       { field: field('mobile.meeting.minutes'), value: minutes },
     ],
   }),

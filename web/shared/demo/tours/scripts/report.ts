@@ -19,11 +19,12 @@ export const report: Chapter[] = [
           { field: firstPhoto, value: beforePhoto },
           { field: field('reports.what'), value: content.problem },
           { field: field('reports.where.address'), value: content.address },
+          // The phone remembers the last report's place.
+          { field: button('mobile.floating.area.other') },
         ],
       }),
-      click(button('mobile.floating.area.other'), 'tours.report.otherArea', { isOptional: true }),
       look(areaField, 'tours.report.search', {
-        examples: [{ field: areaField, value: content.community, replaces: true }],
+        examples: [{ field: areaField, value: content.community, isFixed: true }],
       }),
       click('.floating-finds button', 'tours.report.area'),
       click(button('reports.send', '.foot'), 'tours.report.send'),
@@ -36,7 +37,9 @@ export const report: Chapter[] = [
     path: '/console/reports?report={record}',
     steps: [
       click(button('tours.labels.assign', '[data-report-state=NEW] > .buttons'), 'tours.report.assign'),
-      click(button('tours.labels.assign', 'form'), 'tours.report.unit'),
+      click(button('tours.labels.assign', 'form'), 'tours.report.unit', {
+        examples: [{ field: field('tours.labels.assignTo'), value: 'URBAN', isFixed: true }],
+      }),
       look('[data-report-state=ASSIGNED] > p', 'tours.report.assigned'),
     ],
   },
