@@ -16,7 +16,7 @@ export function formatAnswer(defined: Defined, key: string, answer: string): Loc
   return findField(defined, key)?.options?.[answer] ?? { zh: typed, en: typed }
 }
 
-/** A field whose label is a question, such as 哪天参观？, is shown without it. */
+/** A field whose label is a question, such as 哪天参观？, and that has no short name, is shown without it. */
 const hasLabel = ({ field }: { field: { words: LocalizedText } }): boolean => !field.words.zh.includes('？')
 
 /** Describes several cases that share a task. It names no person, because the reader may be excluded from one of the cases. */
@@ -42,16 +42,14 @@ export function describeCase(
     const [text, field] = [isChosen(answer) ? answer.name : answer, findField(defined, key)]
     const repeatsDueDate = key === dueBy && within === undefined && text === until
     if (typeof text !== 'string' || field === undefined || repeatsDueDate || [name, late, ''].includes(text)) return []
-    return [{ field, value: isDay(text) ? formatDay(text, today) : formatAnswer(defined, key, text) }]
+    const words = hasLabel({ field }) ? field.words : (field.short ?? field.words)
+    return [{ field: { ...field, words }, value: isDay(text) ? formatDay(text, today) : formatAnswer(defined, key, text) }]
   })
   // Equal answers, such as a start and an end date, are given once.
   const distinct = answers.filter(({ value }, n) => answers.findIndex((other) => other.value.zh === value.zh) === n)
   const first = name ? undefined : distinct.find(({ field }) => field.type === 'text' || field.type === 'entry')
-  // A bare 是 or 否 says nothing, and two typed texts without labels would run together.
-  const [, ...runOn] = distinct.filter((each) => each !== first && !hasLabel(each) && each.field.type === 'text')
-  const details = distinct
-    .filter((each) => each !== first && !runOn.includes(each) && (hasLabel(each) || each.value.zh.length > 1))
-    .slice(0, maxDetails)
+  // A bare 是 or 否 says nothing.
+  const details = distinct.filter((each) => each !== first && (hasLabel(each) || each.value.zh.length > 1)).slice(0, maxDetails)
   function write(language: keyof LocalizedText, [colon, comma, open, close]: readonly string[]): string {
     const subject = name ?? first?.value[language]
     const labelled = details.map((each) => (hasLabel(each) ? each.field.words[language] + colon : '') + each.value[language]).join(comma)
