@@ -3,9 +3,10 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { listDemoPeople } from '#contract/portal/identity'
 import { useBranding } from '../../branding.tsx'
-import { call, countPendingCommands } from '../../client.ts'
+import { call } from '../../client.ts'
 import { saveLocal } from '../../device.ts'
 import { translate } from '../../i18n.ts'
+import { getSyncState } from '../../offline/syncState.ts'
 import { useOperation } from '../../query.ts'
 import type { DemoPerson } from '../DemoSignIn.tsx'
 import { openAsDemoUser } from '../signIn.ts'
@@ -35,6 +36,9 @@ interface RunningTour extends StepState {
 /** How long a change of user waits for the outbox. */
 const sendMilliseconds = 15_000
 
+/** Drafts do not count, since a form that the visitor has left would stop the tour for good. */
+const hasUnsentWork = (): boolean => getSyncState().waiting.length > 0
+
 const findPerson = (people: readonly DemoPerson[], chapter: Chapter | undefined): DemoPerson | undefined =>
   chapter && people[people.findIndex(({ phone }) => phone === chapter.phone) + (chapter.offset ?? 0)]
 
@@ -46,9 +50,9 @@ async function openChapter(position: Position): Promise<void> {
   if (!navigator.onLine) throw new Error(translate('demoGuide.offline'))
   const { items } = await call(listDemoPeople, {})
   // The phone shows a result before the server has it.
-  for (let waited = 0; countPendingCommands() > 0 && waited < sendMilliseconds; waited += 100)
+  for (let waited = 0; hasUnsentWork() && waited < sendMilliseconds; waited += 100)
     await new Promise((resolve) => void setTimeout(resolve, 100))
-  if (countPendingCommands() > 0) throw new Error(translate('demoGuide.unsent'))
+  if (hasUnsentWork()) throw new Error(translate('demoGuide.unsent'))
   const path = position.path || chapter.path.replace('{record}', position.record)
   await openAsDemoUser({ ...chapter, phone: findPerson(items, chapter)?.phone ?? '', path }, formatPosition(position))
 }

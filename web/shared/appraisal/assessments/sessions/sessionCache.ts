@@ -11,6 +11,8 @@ import { useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
 import { type At, followMilliseconds, type Seated } from './translations.ts'
 
+const padDraftName = (sessionId: string): string => `pad ${sessionId}`
+
 /**
  * Polls the session and falls back to the cached copy when offline. Other experts' notes and marks are never cached. The copy is cleared
  * when the expert loses the seat.
@@ -33,7 +35,12 @@ export function useExpertSession(params: At) {
     }
     syncCache().catch(() => {})
   }, [accountId, name, toCache])
-  const { reached } = useSync()
+  const { reached, open } = useSync()
+  // The last expert's submission reveals the marks and removes the pad at once, before it can clear its own draft.
+  const isRevealed = Boolean(data?.calibration)
+  useEffect(() => {
+    if (open && isRevealed) saveDraft(accountId, padDraftName(params.sessionId), null)
+  }, [open, isRevealed, accountId, params.sessionId])
   return { ...request, data: isGone ? undefined : (data ?? (failureCount > 0 || !reached ? cached : undefined)) }
 }
 
@@ -64,7 +71,7 @@ const isEmpty = ({ marks, reasons }: PadChanges) => Object.keys({ ...marks, ...r
 export function useScoringDraft(params: At, { own }: Seated, isOpen: boolean, refetch: () => Promise<unknown>) {
   const { accountId } = useSession().me
   const { organisationId, sessionId } = params
-  const name = `pad ${sessionId}`
+  const name = padDraftName(sessionId)
   const [written, setUnsent] = useState(() => (loadDraft(accountId, name) as PadChanges | null) ?? noChanges)
   const unsent = isOpen ? written : noChanges
   const sending = useRef<Promise<unknown>>(Promise.resolve())
