@@ -33,6 +33,17 @@ test('a wide window gets the front page, whose cards open each system as a fitti
   }
 })
 
+test('a card that is clicked as soon as it appears signs in, also on a slow line', async () => {
+  const device = await site.browser.newContext({ locale: 'zh-CN', serviceWorkers: 'block' })
+  await device.route(/branding|DemoLink/, (route) => void setTimeout(() => void route.continue().catch(() => {}), 500))
+  const page = await device.newPage()
+  await page.goto(`${site.url}/portal`, { waitUntil: 'commit' })
+  await page.locator('[data-section=modules] li > :first-child').first().click()
+  await page.getByRole('heading', { level: 1, name: /党建概览|登录/ }).waitFor()
+  expect(await page.locator('.sign-in').count()).toBe(0)
+  await device.close()
+})
+
 test('a phone, and a link to a page of the app in a wide window, open the app', async () => {
   for (const [path, size] of [
     ['/', 'phone'],

@@ -91,10 +91,15 @@ function EntryCard({ name }: { name: EntryKey }): ReactElement {
       </span>
     </>
   )
-  const link = <a href={href}>{content}</a>
-  if (!isDemo || demo === undefined) return link
+  if (!isDemo || demo === undefined) return <a href={href}>{content}</a>
   return (
-    <Suspense fallback={link}>
+    <Suspense
+      fallback={
+        <button type="button" disabled>
+          {content}
+        </button>
+      }
+    >
       <DemoLink target={demo}>{content}</DemoLink>
     </Suspense>
   )
