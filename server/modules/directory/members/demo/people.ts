@@ -83,7 +83,9 @@ function randomProfile(branch: DemoBranch, n: number, size: number, random: Seed
   const year = Number(today.slice(0, 4))
   const age = leads ? 30 + random.below(28) : 22 + random.below(work === 'highway' ? 40 : 58)
   const bornOn = `${year - age - 1}-${twoDigits(1 + random.below(12))}-${twoDigits(1 + random.below(28))}`
-  const joinedAt = Math.min(age - 1, 19 + random.below(18))
+  const waitedYears = random.below(18)
+  // Wraps around for the young, who would otherwise all have joined in one year.
+  const joinedAt = 19 + (19 + waitedYears < age ? waitedYears : waitedYears % (age - 20))
   const profile: DemoProfile = {
     name: randomName(ethnicity, gender, random),
     gender,
