@@ -67,3 +67,7 @@ test('a pie has no slice 其他 for a difference that comes only from rounding',
   const about = (value: number) => ({ value, isRounded: true }) as const
   expect(drawPie({ 男: about(60), 女: about(30) }, about(100))).toEqual({ 男: '≈60', 女: '≈30' })
 })
+
+test('a pie whose named parts are all hidden has no slice 其他', () => {
+  expect(drawPie({ 路灯: hidden, 井盖: hidden, 垃圾: { value: 0 }, 其他: { value: 6 } }, { value: 12 })).toEqual({ 路灯: '*', 井盖: '*' })
+})

@@ -104,8 +104,10 @@ function toPie(answer: Answer, metric: MetricInfo, shown: readonly DimensionValu
   const named = shown.filter((each) => each.label.zh !== figureLabels.other.zh && !figureOf(each).isHidden)
   // Rounded parts never add up exactly, so their difference alone is no slice.
   const hasRest = total.value !== null && !(total.isRounded && named.length === first?.values.length)
-  const rest = hasRest ? Math.round(((total.value ?? 0) - sumOf(named)) * 100) / 100 : 0
-  const slices = rest > 0 ? named : shown
+  // If every named part is hidden, 其他 would fill the ring and read as a category.
+  const isAllHidden = sumOf(named) === 0 && first?.values.some((each) => figureOf(each).isHidden)
+  const rest = hasRest && !isAllHidden ? Math.round(((total.value ?? 0) - sumOf(named)) * 100) / 100 : 0
+  const slices = isAllHidden ? shown.filter((each) => figureOf(each).isHidden) : rest > 0 ? named : shown
   const other = rest > 0 ? [{ value: rest, ...(total.isRounded && { isRounded: total.isRounded }) }] : []
   return {
     kind: 'PIE',

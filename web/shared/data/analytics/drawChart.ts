@@ -83,7 +83,7 @@ function axisOptions(
       ...textStyle,
       ...(isTime
         ? { formatter: (name: string, n: number) => (n === 0 ? name : withoutYear(name)), hideOverlap: true, showMaxLabel: true }
-        : { width: 9 * fontSize, overflow: 'truncate' }),
+        : { width: (isSideways && language === 'en' ? 11 : 9) * fontSize, overflow: 'truncate' }),
       ...(!isTime && names.length <= 30 && { interval: 0 }),
       ...(isCrowded && !isSideways && { rotate: 40 }),
     },
@@ -121,6 +121,8 @@ function axisOptions(
       ...textStyle,
       show: hasLabels,
       position: isSideways ? 'right' : 'top',
+      // The labels of a pair of bars move apart, so that 15 and 15 do not read as 1515.
+      offset: [isSideways || series.length !== 2 ? 0 : (n - 0.5) * 0.4 * fontSize, 0],
       formatter: ({ dataIndex }: { dataIndex: number }) => each.texts[dataIndex],
     },
     labelLayout: { hideOverlap: true },

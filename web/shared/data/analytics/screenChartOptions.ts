@@ -16,12 +16,13 @@ export function ringOptions(
 ): object {
   const { fontSize } = textStyle
   const radius = Math.min(0.46 * height, 0.19 * width)
-  const nameWidth = Math.min(12 * fontSize, width - 2 * radius - 7.5 * fontSize)
+  const figureWidth = Math.min(4.5, 0.5 + 0.7 * Math.max(0, ...slices.map(({ text = '' }) => text.length))) * fontSize
+  const nameWidth = Math.min(12 * fontSize, width - 2 * radius - figureWidth - 3 * fontSize)
   const fit = (name: string) => {
     const most = Math.floor(nameWidth / fontSize / (/^[ -~]*$/.test(name) ? 0.55 : 1))
     return name.length > most ? `${name.slice(0, most - 1)}…` : name
   }
-  const left = (width - 2 * radius - nameWidth - 7 * fontSize) / 2
+  const left = (width - 2 * radius - nameWidth - figureWidth - 2.5 * fontSize) / 2
   return {
     legend: {
       orient: 'vertical',
@@ -37,7 +38,7 @@ export function ringOptions(
         ...textStyle,
         rich: {
           name: { ...textStyle, width: nameWidth },
-          figure: { ...textStyle, width: 4.5 * fontSize, align: 'right', color: figureColour, fontWeight: 700 },
+          figure: { ...textStyle, width: figureWidth, align: 'right', color: figureColour, fontWeight: 700 },
         },
       },
       formatter: (name: string) => `{name|${fit(name)}}{figure|${slices.find((slice) => slice.name === name)?.text}}`,
