@@ -99,7 +99,7 @@ function FigureDialog({ board, figure, onClose }: { board: Board; figure: BoardF
           <dl>
             {board.regions.map(({ name, areaCode, organisationId }, n) => (
               <div key={areaCode ?? organisationId}>
-                <dt>{name}</dt>
+                <dt>{placeName(name, 'short')}</dt>
                 <dd>{formatFigure(byRegion[n] ?? { value: null }, metric, language)}</dd>
               </div>
             ))}

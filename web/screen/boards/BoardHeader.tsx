@@ -1,5 +1,5 @@
 /** The banner of a board, between the names of the other boards. Below it: the place, emergency mode and the time. */
-import { type ReactElement, useEffect, useRef } from 'react'
+import { type CSSProperties, type ReactElement, useEffect, useRef } from 'react'
 import type { Board, BoardAlarms } from '#contract/command/boards'
 import { dashboardPeriods, relativePeriods } from '#contract/data/periods'
 import { formatDateTime } from '../../shared/dates.ts'
@@ -35,14 +35,15 @@ export function BoardHeader({
   const language = useLanguage()
   const heading = useRef<HTMLHeadingElement>(null)
   const name = t(title)
+  const shortPlace = placeName(place, 'short')
   useRestoreFocus(heading, controls !== undefined)
   useEffect(() => {
     document.title = `${placeName(place)} · ${name}`
   }, [place, name])
   return (
     <header className="board-head">
-      <h1 ref={heading} tabIndex={-1}>
-        <span>{placeName(place, 'short')}</span> {name}
+      <h1 ref={heading} tabIndex={-1} style={{ '--letters': shortPlace.length + name.length } as CSSProperties}>
+        <span>{shortPlace}</span> {name}
       </h1>
       <nav aria-label={t('screen.boards.title')}>
         {boards.map((each, n) => {

@@ -9,7 +9,8 @@ import { BeforeAndAfter } from './BeforeAndAfter.tsx'
 import { Courses } from './Courses.tsx'
 import { Flows } from './Flows.tsx'
 import { Sessions } from './Sessions.tsx'
-import { listStationCounts, Stations } from './Stations.tsx'
+import { listStationCounts } from './stationCounts.ts'
+import { Stations } from './Stations.tsx'
 import './centres.css'
 
 interface CentrePanelProps {

@@ -17,13 +17,14 @@ export function Sessions({ centre: { total, sessions, others }, day, now }: { ce
   const language = useLanguage()
   const today = dayOf(new Date(now))
   const title = t(`boards.sessions.${day === today ? 'today' : day > today ? 'next' : 'latest'}`)
+  const fitting = others.slice(0, Math.max(0, pageSize - sessions.length))
   const notes = [
     day !== today && t('boards.sessions.noneToday'),
     total > sessions.length && t('charts.omitted', { count: total - sessions.length }),
+    [...sessions, ...fitting].some(({ unitName }) => unitName === null) && t('boards.sessions.namesHidden'),
   ]
-  const fitting = others.slice(0, Math.max(0, pageSize - sessions.length))
   return (
-    <PagedPanel className="session-panel" title={title} note={notes.filter(Boolean).join(' ')} items={sessions} pageSize={pageSize}>
+    <PagedPanel className="session-panel" title={title} note={notes.filter(Boolean).join(' · ')} items={sessions} pageSize={pageSize}>
       {(shown) => (
         <>
           <p className="session-day">

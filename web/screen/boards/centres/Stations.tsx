@@ -1,21 +1,10 @@
 /** The distance-learning stations of each region, and how many of them are online. */
 import type { ReactElement } from 'react'
-import type { Board } from '#contract/command/boards'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import type { BoardControls } from '../boardControls.ts'
 import { PagedPanel } from './PagedPanel.tsx'
-
-type StationCount = Board['regions'][number] & { total: number; online: number }
-
-/** Lists the regions that have a terminal. The counts are those of the board's figures. */
-export function listStationCounts({ regions, figures }: Board): StationCount[] {
-  const partsOf = (key: string) => figures.find(({ metric }) => metric.key === key)?.byRegion ?? []
-  return regions.flatMap((region, n) => {
-    const [total, online] = [partsOf('terminals')[n]?.value, partsOf('terminalsOnline')[n]?.value]
-    return total && typeof online === 'number' ? { ...region, total, online } : []
-  })
-}
+import type { StationCount } from './stationCounts.ts'
 
 export function Stations({ counts, controls }: { counts: readonly StationCount[]; controls: BoardControls | undefined }): ReactElement {
   const t = useT()
@@ -24,13 +13,13 @@ export function Stations({ counts, controls }: { counts: readonly StationCount[]
       {(shown) => (
         <ul>
           {shown.map(({ name, areaCode, organisationId, total, online }) => (
-            <li key={areaCode ?? organisationId}>
+            <li key={areaCode ?? organisationId ?? 'own'}>
               {controls && areaCode !== null ? (
                 <button type="button" onClick={() => controls.openArea(areaCode)}>
                   {placeName(name, 'short')}
                 </button>
               ) : (
-                <span>{placeName(name, 'short')}</span>
+                <span>{name === undefined ? t('boards.stations.ownLevel') : placeName(name, 'short')}</span>
               )}
               <span>
                 <b>{online}</b>/{total}
