@@ -14,6 +14,7 @@ import { insert, setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { refreshFacts } from '../../../test/drivers/analytics.ts'
 import { insertTestAssessment } from '../../../test/drivers/assessment.ts'
+import { holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
@@ -141,6 +142,23 @@ describe('boards', () => {
     expect((await assessed(people.province))?.recordsNote?.zh).toContain('2个单位中有1个由本级考核')
   })
 
+  test('progress is by panel for one organiser, and by level for several', async () => {
+    const progress = async (person: Person) => (await read(person, { board: 'assessment' })).charts[3]?.answer
+    expect((await progress(people.sector))?.dimensions[0]?.key).toBe('panel')
+    expect((await progress(people.province))?.rows.map(({ keys, figures }) => [keys[0], figures[0]?.value])).toEqual([
+      ['PROVINCE', 1],
+      ['OTHER', 1],
+    ])
+  })
+
+  test('the share of reports closed is hidden wherever the number of open reports is', async () => {
+    const closed = async (area: string) => figureOf(await read(people.county, { board: 'governance', area }), 'closedRate')
+    expect(await closed(township)).toMatchObject({ value: null, isHidden: true })
+    const inCity = await closed(city)
+    expect(inCity?.isHidden).toBeUndefined()
+    expect(inCity?.byRegion).toContainEqual({ value: null, isHidden: true })
+  })
+
   test('a small report count is hidden below the county, and only the county’s centre gets the list', async () => {
     const received = async (person: Person, area: string) => figureOf(await read(person, { board: 'governance', area }), 'receivedReports')
     expect(await received(people.dispatcher, city)).toMatchObject({ value: 1, href: expect.stringContaining('/console/reports') })
@@ -160,6 +178,16 @@ describe('boards', () => {
       await expect.poll(async () => (await ages())?.answer?.rows.at(-1)?.figures).toEqual([{ value: null, isHidden: true }])
     },
   )
+
+  test('a kind of meeting has no data in a period without meetings, and is 0 once another kind is held', async () => {
+    const required = async () => figureOf(await read(people.sector), 'requiredMeetings')
+    expect((await required())?.isEmpty).toBe(true)
+    const branch = '公路局党支部'
+    await holdThemeDay(await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch), testApp.node(branch))
+    await testApp.catchUp()
+    const figure = await required()
+    expect([figure?.value, figure?.isEmpty]).toEqual([0, undefined])
+  })
 
   test('pinned charts form an eighth board', async () => {
     const params = { analysisId: randomUUID() }

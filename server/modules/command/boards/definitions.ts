@@ -86,15 +86,10 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
       governance.reportsOpen,
       governance.reportsLate,
       governance.reportsRepeated,
-      ...questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']),
+      ...governance.reportRates,
       governance.communityOpen,
     ],
-    charts: [
-      governance.reportsTrend,
-      reportCategories,
-      governance.communityTrend,
-      questionChart({ zh: '随手拍结案率', en: 'Share of reports closed' }, 'LINE', 'reports', 'closedRate', 'month'),
-    ],
+    charts: [governance.reportsTrend, reportCategories, governance.communityTrend, governance.closingTrend],
   },
   services: {
     needs: 'area',

@@ -7,6 +7,13 @@ import { dayOf, momentOn } from '#rules'
 import type { Unit } from '../place.ts'
 import { type ChartWidget, defineMetric, type FigureWidget, may, once, type Source, toChart, units } from './widget.ts'
 
+const organiserLevels = [
+  { key: 'PROVINCE', label: { zh: '省级', en: 'Province' } },
+  { key: 'PREFECTURE', label: { zh: '州市级', en: 'Prefecture' } },
+  { key: 'COUNTY', label: { zh: '县级', en: 'County' } },
+  { key: 'OTHER', label: { zh: '其他党委', en: 'Other' } },
+] as const
+
 interface Session {
   county: string
   id: string
@@ -18,9 +25,13 @@ interface Session {
   day: string | null
   startsAt: string | null
   panel: number | null
+  organiserId: string
+  organiserLevel: (typeof organiserLevels)[number]['key']
   isReleased: boolean
   /** The viewer's office runs its assessment. */
   isOwn: boolean
+  /** The assessed unit is the viewer's own, so its panel is a superior's. */
+  isOfViewer: boolean
 }
 
 const isIn =
@@ -51,7 +62,9 @@ export const readSessions = once(async (source) => {
   const sessions = await ctx.query(sql<Session>`
     select s.county, s.id, s.starts_at, a.year, s.area_code, s.path, s.state, s.panel, to_char(s.starts_at at time zone 'Asia/Shanghai', 'YYYY-MM-DD') as day,
       exists (select from assessments.result r where r.county = s.county and r.session_id = s.id) as is_released,
-      a.organisation_id = ${viewer.id} as is_own
+      a.organisation_id = ${viewer.id} as is_own, s.unit_id = ${viewer.id} as is_of_viewer, a.organisation_id as organiser_id,
+      (select case when g.kind <> 'LOCAL_COMMITTEE' then 'OTHER' when g.county like '%0000' then 'PROVINCE' when g.county like '%00' then 'PREFECTURE' else 'COUNTY' end
+        from organisations.organisation g where g.id = a.organisation_id) as organiser_level
     ${fromSessions(source)} and ${scheduledYear === undefined ? sql`true` : sql`a.year = ${scheduledYear}`}
     order by a.year desc fetch first row with ties`)
   const year = sessions[0]?.year ?? Number(dayOf(ctx.now).slice(0, 4))
@@ -63,7 +76,7 @@ export const readSessions = once(async (source) => {
 const count = (key: string, label: LocalizedText, definition: LocalizedText) => defineMetric(key, label, units.places, definition)
 const assessed = count(
   'assessed',
-  { zh: '被考核单位', en: 'Units assessed' },
+  { zh: '被考核单位', en: 'Units covered' },
   {
     zh: '本级及下级党组织中，列入该年度已发布考核方案的单位。',
     en: 'Units here and below that are in a published scheme of that year.',
@@ -132,7 +145,7 @@ export const assessmentFigures = [
       'progress',
       { zh: '考核进度', en: 'Progress' },
       units.percent,
-      { zh: '评分已确认的单位数除以被考核单位数。', en: 'Units with confirmed scores divided by units assessed.' },
+      { zh: '评分已确认的单位数除以被考核单位数。', en: 'Units with confirmed scores divided by units covered.' },
       'percent',
     ),
     isSettled,
@@ -167,6 +180,32 @@ const groupBy =
       .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
       .map(([key, own]) => ({ key, label: labelOf(key), sessions: own }))
 
+const progressByPanel = chart(
+  { zh: '各考核组进度', en: 'Progress by panel' },
+  'BAR',
+  'panel',
+  groupBy(
+    ({ panel, isOfViewer }) => (isOfViewer ? null : panel),
+    (panel) => ({ zh: `第${panel}组`, en: `Panel ${panel}` }),
+  ),
+)
+
+const progressByLevel = chart({ zh: '各级组织的考核进度', en: 'Progress by organiser' }, 'BAR', 'level', (sessions) =>
+  organiserLevels
+    .map((level) => ({ ...level, sessions: sessions.filter(({ organiserLevel }) => organiserLevel === level.key) }))
+    .filter((level) => level.sessions.length > 0),
+)
+
+/** Each organiser numbers its own panels, so the sessions of several organisers are grouped by level instead. */
+const progressChart: ChartWidget = {
+  needs: 'party',
+  async read(source) {
+    const below = (await readSessions(source)).sessions.filter(({ isOfViewer }) => !isOfViewer)
+    const organisers = new Set(below.map(({ organiserId }) => organiserId))
+    return (organisers.size > 1 ? progressByLevel : progressByPanel).read(source)
+  },
+}
+
 export const assessmentCharts = [
   chart({ zh: '考核状态', en: 'Sessions by state' }, 'PIE', 'state', (sessions) =>
     sessionStates.map((key) => ({ key, label: sessionStates.words[key], sessions: sessions.filter(({ state }) => state === key) })),
@@ -189,13 +228,5 @@ export const assessmentCharts = [
       sessions: sessions.filter((each) => !each.isReleased && !isSettled(each)),
     },
   ]),
-  chart(
-    { zh: '各考核组进度', en: 'Progress by panel' },
-    'BAR',
-    'panel',
-    groupBy(
-      ({ panel }) => panel,
-      (panel) => ({ zh: `第${panel}组`, en: `Panel ${panel}` }),
-    ),
-  ),
+  progressChart,
 ]

@@ -5,6 +5,7 @@ import { caseMeasures, type ReportMeasure, reportMeasures } from '#contract/port
 import { readReportCounts, sumMeasures, visibleReportCounts } from '#modules/portal/overview'
 import { isCentre, reportFiguresOf } from '#modules/public-services/reports'
 import type { LocalizedText } from '#platform'
+import { questionChart, questionFigures } from './questions.ts'
 import { type Counter, rollupFigure, rollupTrend } from './rollups.ts'
 import { caseMeasuresOf } from './services.ts'
 import {
@@ -75,6 +76,42 @@ export const reportsTrend: ChartWidget = {
       series: [{ metric: reportMetric('received', receivedLabel), figureOf }],
       asOf: source.rollupsAsOf,
     })
+  },
+}
+
+const closingLabel = { zh: '结案进度', en: 'Closed so far' }
+
+/** The share closed and the reports received give the number of open reports, so the share is hidden wherever that number is. */
+const withHiddenOpenReports = (closedRate: FigureWidget): FigureWidget => ({
+  needs: 'area',
+  async read(source) {
+    const [reading, open] = [await closedRate.read(source), await reportsOpen.read(source)]
+    return {
+      ...reading,
+      metric: { ...reading.metric, label: closingLabel },
+      figureAt: (unit) => (open.figureAt(unit)?.isHidden ? toFigure(null) : reading.figureAt(unit)),
+    }
+  },
+})
+
+export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']).map((widget, n) =>
+  n === 0 ? withHiddenOpenReports(widget) : widget,
+)
+
+const closedByMonth = questionChart({ zh: '随手拍结案进度', en: 'Share of reports closed' }, 'LINE', 'reports', 'closedRate', 'month')
+
+const hideIfIncomplete = (share: Figure): Figure => (share.value !== null && share.value < 1 ? toFigure(null) : share)
+
+/** While the number of open reports is hidden, so is the share of each month that has some. */
+export const closingTrend: ChartWidget = {
+  needs: 'area',
+  async read(source) {
+    const [chart, open] = [await closedByMonth.read(source), await reportsOpen.read(source)]
+    if (chart.answer === null) return chart
+    const isHidden = open.figureAt(source.place)?.isHidden
+    const rows = chart.answer.rows.map((row) => (isHidden ? { ...row, figures: row.figures.map(hideIfIncomplete) } : row))
+    const metrics = chart.answer.metrics.map((metric) => ({ ...metric, label: closingLabel }))
+    return { ...chart, answer: { ...chart.answer, metrics, rows } }
   },
 }
 

@@ -20,28 +20,25 @@ import {
   units,
 } from './widget.ts'
 
-/** A counter whose metric is defined in the big-data centre's library. */
-const libraryCounter = (subject: string, key: string, zh: string, en: string, ...names: string[]): Counter => ({
+const trendMeasures = [...requiredKinds, 'THEME_DAY'].map((kind) => `held.${kind}`)
+
+/** A counter of meetings whose metric is defined in the big-data centre's library. */
+const meetingCounter = (key: string, zh: string, en: string, ...names: string[]): Counter => ({
   get metric() {
-    return libraryMetric(subject, key, { zh, en })
+    return libraryMetric('meetings', key, { zh, en })
   },
   tree: 'party',
   measures: names,
+  related: trendMeasures,
 })
 
-const required = libraryCounter(
-  'meetings',
-  'requiredMeetings',
-  '三会一课',
-  'Branch meetings',
-  ...requiredKinds.map((kind) => `held.${kind}`),
-)
-const themeDay = libraryCounter('meetings', 'themeDays', '主题党日', 'Theme days', 'held.THEME_DAY')
+const required = meetingCounter('requiredMeetings', '三会一课', 'Branch meetings', ...requiredKinds.map((kind) => `held.${kind}`))
+const themeDay = meetingCounter('themeDays', '主题党日', 'Theme days', 'held.THEME_DAY')
 const lecture: Counter = {
   metric: defineMetric(
     'lectures',
     { zh: '党课', en: 'Party lectures' },
-    { zh: '次', en: 'held' },
+    { zh: '次', en: '' },
     { zh: '期内召开且经确认有效的党课。', en: 'Valid, confirmed party lectures held in the period.' },
   ),
   tree: 'party',
@@ -78,11 +75,7 @@ export const branches = rollupFigure(
 export const requiredMeetings = rollupFigure(required, 'THIS_YEAR', meetingsPage('REQUIRED'))
 export const themeDays = rollupFigure(themeDay, 'THIS_YEAR', meetingsPage('THEME_DAY'))
 export const lectures = rollupFigure(lecture, 'THIS_YEAR', meetingsPage('PARTY_LECTURE'))
-export const meetings = rollupFigure(
-  libraryCounter('meetings', 'meetings', '组织生活', 'Meetings', 'gatherings'),
-  'THIS_MONTH',
-  meetingsPage(),
-)
+export const meetings = rollupFigure(meetingCounter('meetings', '组织生活', 'Meetings', 'gatherings'), 'THIS_MONTH', meetingsPage())
 export const attendanceRate = rollupFigure(
   {
     get metric() {

@@ -23,6 +23,8 @@ export interface Counter {
   tree: 'party' | 'office' | 'both'
   /** Measure names, or SQL `like` patterns. */
   measures: readonly string[]
+  /** The measures that share a trend with these. If the period has any of them, a count of zero is shown as 0, as the trend draws it. */
+  related?: readonly string[]
   /** By default their sum. */
   calculate?: (counts: Counts) => number | null
 }
@@ -45,6 +47,9 @@ function total(
   return { value: values.length === 0 ? null : values.reduce((sum, n) => sum + n) }
 }
 
+const isAllZero = (counts: ReadonlyMap<string, Counts>) =>
+  [...counts.values()].every((each) => Object.values(each).every((count) => count === 0))
+
 export const rollupFigure = (counter: Counter, own: WidgetPeriod, href?: RecordsLink): FigureWidget => ({
   needs: needsOf(counter),
   async read(source) {
@@ -56,7 +61,8 @@ export const rollupFigure = (counter: Counter, own: WidgetPeriod, href?: Records
       const parts = nodesOf(counter, place, unit).map(({ id }) => counts.get(id))
       return parts.length === 0 ? undefined : total(counter, parts)
     }
-    const isEmpty = hasEvents && [...counts.values()].every((each) => Object.values(each).every((count) => count === 0))
+    const isEmpty =
+      hasEvents && isAllZero(counts) && (counter.related === undefined || isAllZero(await sumMeasures(ctx, nodes, counter.related, months)))
     return { metric: counter.metric, period: label, isEmpty, asOf: rollupsAsOf, figureAt, href: href?.(source, months) }
   },
 })

@@ -32,8 +32,9 @@ const casesPage =
       ? `/console/cases?system=${residentSystem}&view=${view}&at=${source.place.office.id}${toListMonths(months, source.month)}`
       : undefined
 
-const opened = cases('opened', { zh: '受理件数', en: 'Cases opened' })
-const closed = cases('closed', { zh: '办结件数', en: 'Cases closed' })
+const related = [...caseMeasuresOf(residentSystem, 'opened'), ...caseMeasuresOf(residentSystem, 'closed')]
+const opened: Counter = { ...cases('opened', { zh: '受理件数', en: 'Cases opened' }), related }
+const closed: Counter = { ...cases('closed', { zh: '办结件数', en: 'Cases closed' }), related }
 const completed = cases(
   'closed',
   { zh: '累计办结', en: 'Cases completed' },

@@ -65,8 +65,9 @@ export function periodOf({ period, month }: Source, own: WidgetPeriod): { label:
 /** The twelve months of the board's trends. */
 export const trendMonthsOf = ({ period, month }: Source): MonthRange => monthsOfPeriod(trendPeriodOf(period), month)
 
+/** English has no measure words: the label of a count names what it counts. */
 export const units = {
-  cases: { zh: '件', en: 'cases' },
+  cases: { zh: '件', en: '' },
   places: { zh: '个', en: '' },
   percent: { zh: '%', en: '%' },
 } as const
