@@ -1,12 +1,15 @@
 /** A figure opens the rows that it counts, or says why this user may not see them. */
-import { expect, test, vi } from 'vitest'
+import { createRoot } from 'react-dom/client'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { listCases } from '#contract/core/cases'
+import { getOverview } from '#contract/portal/overview'
 import { getTalentOverview } from '#contract/public-services/talents'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../shared/i18n/zh/console.json'
 import { setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Console } from './Console.tsx'
 import { features } from './features.ts'
+import { PartyFigures } from './portal/overview/PartyFigures.tsx'
 import { registerFeatures } from './ui/navigation.ts'
 
 // The simulated DOM cannot draw.
@@ -34,6 +37,24 @@ test.each([
 ])('/%s opens its board in the chosen period', async (page, board) => {
   await render(`/console/${page}?period=LAST_YEAR`, '杨志强')
   await expect.poll(() => hrefOf('打开大屏')).toContain(`/screen/boards/${board}?period=LAST_YEAR`)
+})
+
+test.each([
+  ['THIS_MONTH', true],
+  ['THIS_YEAR', false],
+] as const)('when the period is one month long, %s compares with last month: %s', async (period, compares) => {
+  const person = await signInApi('杨志强', 'ORG_DEPARTMENT')
+  const overview = await person.call(getOverview, {
+    params: { organisationId: demoId('committee', '532530000000') },
+    query: { period: 'THIS_MONTH' },
+  })
+  const sameDay = { day: '2026-12-03', gatherings: 35, expected: 0, present: 0, dutiesMet: 0, duties: 0, rates: overview.rates }
+  const container = document.createElement('div')
+  const root = createRoot(container)
+  onTestFinished(() => root.unmount())
+  root.render(<PartyFigures overview={{ ...overview, sameDay }} period={period} />)
+  await expect.poll(() => container.textContent).toContain('参会率')
+  expect(container.textContent.includes('上月同期')).toBe(compares)
 })
 
 test('the case list counts one named group of procedures, never the sum of all', async () => {

@@ -68,7 +68,8 @@ export function PartyFigures({ overview, period }: { overview: Overview; period:
     unit: t(`overview.unit.${unit}`),
   })
   const periodNote = t(period === 'THIS_MONTH' ? 'overview.party.toDate' : relativePeriods.words[period])
-  const before = (value: string) => (sameDay === null ? periodNote : t('overview.party.before', { value }))
+  // In January this year is one month long, so the API returns `sameDay` for it too.
+  const before = (value: string) => (period !== 'THIS_MONTH' || sameDay === null ? periodNote : t('overview.party.before', { value }))
   return (
     <KeyFigures
       figures={[
