@@ -1,10 +1,11 @@
 /** 收缴汇总: dues receivable, received and unpaid, by subordinate or by month. */
-import { AccountBookOutlined, CheckCircleOutlined, FlagOutlined, WarningOutlined } from '@ant-design/icons'
+import { AccountBookOutlined, CheckCircleOutlined, FlagOutlined, HourglassOutlined, WarningOutlined } from '@ant-design/icons'
 import type { ReactElement, ReactNode } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { getDuesSummary, maxSummaryMembers } from '#contract/membership/duesSummary'
 import type { ReturnsOf } from '#contract/operation'
 import { formatFenAsYuan, formatMonthRange, monthAfter } from '#rules'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -16,12 +17,24 @@ import { useFilters } from '../../ui/list/filters.tsx'
 import { ListToolbar } from '../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { pathTo } from '../../ui/urls.ts'
-
-const formatAmount = (fen: number, isRounded = false): string => (isRounded ? `≈${fen / 100}` : formatFenAsYuan(fen))
+import { splitUnpaid } from './splitUnpaid.ts'
 import './summary.css'
 
+const formatAmount = (fen: number, isRounded = false): string => (isRounded ? `≈${fen / 100}` : formatFenAsYuan(fen))
+
 type Summary = ReturnsOf<typeof getDuesSummary>
-type Row = Omit<Summary['items'][number], 'months'>
+/** `total` and `months` cover only the row's period. */
+type Row = Summary['items'][number]
+type AmountName = 'due' | 'received' | 'unpaid' | 'overdue' | 'pending' | 'credit'
+
+const findAmount = ({ total, months }: Row, name: AmountName, thisMonth: string): number | undefined =>
+  name === 'overdue' || name === 'pending' ? splitUnpaid(months, thisMonth)?.[name] : total?.amounts?.[name]
+
+/** A period that includes the running month shows it apart from the ended months. */
+function listUnpaidParts({ months }: Row, thisMonth: string): ('unpaid' | 'overdue' | 'pending')[] {
+  if (!months.some(({ month }) => month === thisMonth)) return ['unpaid']
+  return months.some(({ month }) => month < thisMonth) ? ['overdue', 'pending'] : ['pending']
+}
 
 const totalId = 'total'
 /** Counted back from next year, which holds prepaid months. */
@@ -75,24 +88,25 @@ export function DuesSummary({ organisation, actions }: { organisation: Organisat
   const { items = [], months = [], total = null } = query.data ?? {}
   const hasUnits = items.some(({ id }) => id !== organisation.id)
   const byUnit = hasUnits && (by === 'unit' || total === null)
-  const inPeriod = (figures: Pick<Summary, 'total' | 'months'>) => figures.months.find((each) => each.month === month) ?? figures.total
+  const inPeriod = (figures: Pick<Summary, 'total' | 'months'>) => {
+    const chosen = figures.months.find((each) => each.month === month)
+    return chosen ? { total: chosen, months: [chosen] } : figures
+  }
   const sum: Row = {
     id: totalId,
     name: t('duesSummary.total'),
     branches: items.reduce((all, { branches }) => all + branches, 0),
     ledgers: items.reduce((all, { ledgers }) => all + ledgers, 0),
-    total: inPeriod({ total, months }),
+    ...inPeriod({ total, months }),
   }
   const rows: Row[] = byUnit
-    ? items.map((unit) => ({ ...unit, total: inPeriod(unit) }))
-    : months
-        .filter((each) => month === undefined || each.month === month)
-        .map((each) => ({ ...sum, id: each.month, name: t(formatMonthRange(each.month)), total: each }))
+    ? items.map((unit) => ({ ...unit, ...inPeriod(unit) }))
+    : sum.months.map((each) => ({ ...sum, id: each.month, name: t(formatMonthRange(each.month)), total: each, months: [each] }))
   const period = t(formatMonthRange(month ?? monthAfter(until, -11), month ?? until))
   const list = {
     label: `${organisation.shortName} ${t('duesSummary.file')} ${period}${total?.isRounded ? t('duesSummary.roundedMark') : ''}`,
     request: { ...query, data: query.data && { items: items.length === 0 ? [] : [...rows, sum] } },
-    columns: useColumns(byUnit),
+    columns: useColumns(byUnit, sum),
     idOf: ({ id }: Row) => id,
     search: q,
   }
@@ -131,21 +145,30 @@ export function DuesSummary({ organisation, actions }: { organisation: Organisat
   )
 }
 
-function Totals({ row: { total, branches, ledgers }, period }: { row: Row; period: string }): ReactElement {
+function Totals({ row, period }: { row: Row; period: string }): ReactElement {
   const t = useT()
-  const amount = (name: 'due' | 'received' | 'unpaid') => ({
-    title: t(`duesSummary.${name}`),
-    value: total?.amounts ? formatAmount(total.amounts[name], total.isRounded) : null,
-    unit: t('duesSummary.yuan'),
-    note: period,
-    href: undefined,
-  })
+  const thisMonth = useToday().slice(0, 7)
+  const { total, months, branches, ledgers } = row
+  const running = months.find(({ month }) => month === thisMonth)
+  const amount = (name: AmountName, note = period) => {
+    const fen = findAmount(row, name, thisMonth)
+    const value = fen === undefined ? null : formatAmount(fen, total?.isRounded)
+    return { title: t(`duesSummary.${name}`), value, unit: t('duesSummary.yuan'), note, href: undefined }
+  }
+  const unpaidNotes = {
+    unpaid: t('duesSummary.owingNote', { value: total?.owing ?? 0 }),
+    overdue: t('duesSummary.overdueNote'),
+    pending: t('duesSummary.pendingNote', { value: running?.owing }),
+  }
   return (
     <KeyFigures
       figures={[
         { ...amount('due'), icon: AccountBookOutlined },
         { ...amount('received'), icon: CheckCircleOutlined },
-        { ...amount('unpaid'), icon: WarningOutlined, note: t('duesSummary.owingNote', { value: total?.owing ?? 0 }) },
+        ...listUnpaidParts(row, thisMonth).map((name) => ({
+          ...amount(name, unpaidNotes[name]),
+          icon: name === 'pending' ? HourglassOutlined : WarningOutlined,
+        })),
         {
           title: t('duesSummary.ledgers'),
           icon: FlagOutlined,
@@ -159,32 +182,48 @@ function Totals({ row: { total, branches, ledgers }, period }: { row: Row; perio
   )
 }
 
-function useColumns(byUnit: boolean): Column<Row>[] {
+const owingCell = ({ total, ledgers }: Row): ReactNode => (ledgers > 0 && total ? total.owing : '—')
+
+/** An exported file has the same columns in every period, with all unpaid dues in one. */
+function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
   const t = useT()
+  const thisMonth = useToday().slice(0, 7)
   const counts = (['branches', 'ledgers'] as const).map((key): Column<Row> => ({
     key,
     title: t(`duesSummary.${key}`),
     number: true,
     cell: (row) => row[key],
   }))
-  const amounts = (['due', 'received', 'unpaid', 'credit'] as const).map((key): Column<Row> => ({
+  const titleOf = (key: AmountName) => t('overview.column', { name: t(`duesSummary.${key}`), unit: t('duesSummary.yuan') })
+  const amount = (key: AmountName): Column<Row> => ({
     key,
-    title: t('overview.column', { name: t(`duesSummary.${key}`), unit: t('duesSummary.yuan') }),
+    title: titleOf(key),
     number: true,
-    cell: ({ total, ledgers }) => {
+    cell: (row) => {
+      const { total, ledgers } = row
       if (total === null || (ledgers === 0 && total.amounts?.received === 0)) return '—'
-      if (total.amounts === null) return t('duesSummary.withheld')
-      return (
-        <span className={key === 'unpaid' && total.owing > 0 ? 'late' : undefined}>
-          {formatAmount(total.amounts[key], total.isRounded)}
-        </span>
-      )
+      const fen = findAmount(row, key, thisMonth)
+      if (fen === undefined) return t('duesSummary.withheld')
+      const isLate = (key === 'unpaid' || key === 'overdue') && fen > 0
+      return <span className={isLate ? 'late' : undefined}>{formatAmount(fen, total.isRounded)}</span>
     },
-  }))
+  })
+  const nameTitle = t(byUnit ? 'overview.list.name' : 'duesSummary.month')
   return [
-    { key: 'name', title: t(byUnit ? 'overview.list.name' : 'duesSummary.month'), cell: ({ name }) => name },
-    ...amounts,
-    { key: 'owing', title: t('duesSummary.owing'), number: true, cell: ({ total, ledgers }) => (ledgers > 0 && total ? total.owing : '—') },
+    {
+      key: 'name',
+      title: nameTitle,
+      cell: ({ id, name }) => (id === thisMonth ? t('duesSummary.running', { month: name }) : placeName(name)),
+      exportAs: { [nameTitle]: ({ name }) => name },
+    },
+    amount('due'),
+    amount('received'),
+    ...listUnpaidParts(sum, thisMonth).map((key, n) => ({
+      ...amount(key),
+      exportAs: n === 0 ? { [titleOf('unpaid')]: amount('unpaid').cell } : {},
+    })),
+    amount('credit'),
+    { key: 'owing', title: t('duesSummary.notPaid'), number: true, cell: owingCell, exportAs: { [t('duesSummary.owing')]: owingCell } },
     ...(byUnit ? counts : []),
   ]
 }
