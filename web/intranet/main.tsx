@@ -19,9 +19,13 @@ registerFeatures(features, isAvailable)
 void startWebApp({
   name: 'console',
   zh: { shared: zhShared, console: zhConsole },
-  english: async () => ({
-    shared: (await import('../shared/i18n/en/shared.json')).default,
-    console: (await import('../shared/i18n/en/console.json')).default,
-  }),
+  async english() {
+    const [shared, own] = await Promise.all([
+      import('../shared/i18n/en/shared.json'),
+      import('../shared/i18n/en/console.json'),
+      import('../shared/directory/areas/englishPlaceNames.ts'),
+    ])
+    return { shared: shared.default, console: own.default }
+  },
   page: <Console around={WatermarkProvider} />,
 })

@@ -18,6 +18,7 @@ import { StatusBadge, type Tone } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { formatDate } from '../../shared/dates.ts'
+import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useFileDownload } from '../../shared/download.ts'
@@ -96,7 +97,7 @@ function useColumns(): Column<Servant>[] {
   const { units } = useOffice()
   return [
     { key: 'name', title: t('servants.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => units.nameOf(unitId), hideWhenNarrow: true },
+    { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => placeName(units.nameOf(unitId)), hideWhenNarrow: true },
     { key: 'office', title: t('servants.office'), cell: ({ offices }) => offices.join('，') || '—', hideWhenNarrow: true },
     { key: 'grade', title: t('servants.grade'), cell: ({ grade }) => (grade ? t(grade) : '—') },
     { key: 'standing', title: t('servants.standing'), cell: (servant) => <PromotionStatusBadge servant={servant} /> },

@@ -6,6 +6,7 @@ import { activationStates, issueActivationCodes, listActivationPeople, listActiv
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
 import { formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type Language, type translate, type TranslationKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
@@ -55,7 +56,7 @@ const columnsOf = (t: typeof translate, { language, chosen, setChosen, action, i
     ),
   },
   { key: 'phone', title: t('activation.phone'), cell: (row) => row.phoneMasked },
-  { key: 'unit', title: t('activation.unit'), cell: (row) => row.placeName },
+  { key: 'unit', title: t('activation.unit'), cell: (row) => placeName(row.placeName) },
   { key: 'posts', title: t('activation.posts'), cell: ({ roles }) => roles.map((role) => t(roleNames.words[role])).join(' / ') },
   {
     key: 'state',

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { announcementStates, listReceivedAnnouncements, listSentAnnouncements } from '#contract/administration/announcements'
 import { statusOf } from '../../../shared/administration/announcements/received.ts'
 import { formatDateTime, formatMonthDay } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -79,7 +80,7 @@ function ReceivedList(): ReactElement {
       columns={[
         { key: 'title', title: t('announcements.title'), namesRow: true, cell: (row) => row.title },
         { key: 'issuer', title: t('announcements.issuer'), cell: (row) => row.issuerName },
-        { key: 'recipient', title: t('announcements.recipient'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'recipient', title: t('announcements.recipient'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'sendAt', title: t('announcements.sendAt'), cell: (row) => formatDateTime(row.receivedAt, language) },
         { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => (dueOn === null ? '—' : formatMonthDay(dueOn, language)) },
         {

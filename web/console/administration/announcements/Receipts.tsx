@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react'
 import { listAnnouncementReceipts, receiptStates, remindAnnouncementRecipients } from '#contract/administration/announcements'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDateTime, formatMonthDay } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -31,8 +32,8 @@ export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalRe
   const request = usePagedOperation(listAnnouncementReceipts, { params, query }, isDelivering ? { refetchInterval: 3000 } : {})
   const remind = useAction(remindAnnouncementRecipients)
   const columns: Column<Receipt>[] = [
-    { key: 'name', title: t('announcements.receipts.organisation'), namesRow: true, cell: (row) => row.name },
-    { key: 'parent', title: t('announcements.receipts.parent'), cell: (row) => row.parentName },
+    { key: 'name', title: t('announcements.receipts.organisation'), namesRow: true, cell: (row) => placeName(row.name) },
+    { key: 'parent', title: t('announcements.receipts.parent'), cell: (row) => placeName(row.parentName) },
     {
       key: 'state',
       title: t('announcements.state'),

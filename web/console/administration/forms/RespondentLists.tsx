@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { listMyForms, listMyReplies } from '#contract/administration/forms'
 import { fillableKey, getFillState } from '../../../shared/administration/forms/forms.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -29,8 +30,8 @@ export function FillableForms(): ReactElement {
           title: t('formDesigner.state'),
           cell: (form) => <StatusBadge tone={tones[getFillState(form)]}>{t(`officeForms.states.${getFillState(form)}`)}</StatusBadge>,
         },
-        { key: 'owner', title: t('formDesigner.owner'), hideWhenNarrow: true, cell: ({ ownerName }) => ownerName },
-        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+        { key: 'owner', title: t('formDesigner.owner'), hideWhenNarrow: true, cell: ({ ownerName }) => placeName(ownerName) },
+        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
         { key: 'due', title: t('formDesigner.closesOn'), cell: ({ dueOn, closesOn }) => dueOn ?? closesOn ?? '—' },
       ]}
       panes={{
@@ -58,7 +59,7 @@ export function SentReplies(): ReactElement {
         ...periodColumns(request.data?.items),
         { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
         { key: 'sender', title: t('formDesigner.sender'), hideWhenNarrow: true, cell: ({ senderName }) => senderName },
-        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+        { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
         { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
       ]}
       panes={{ reply: (id) => ({ title: t('officeForms.reply'), wide: true, body: <ReplyPane replyId={id} /> }) }}

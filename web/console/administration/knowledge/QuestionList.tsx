@@ -14,6 +14,7 @@ import { emptyReply, questionFields, replyFields, toReplyBody } from '../../../s
 import { QuestionView } from '../../../shared/administration/knowledge/QuestionView.tsx'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -50,7 +51,7 @@ export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: R
       columns={[
         { key: 'text', title: t('knowledge.title.ANSWER'), namesRow: true, cell: (row) => row.text },
         { key: 'asker', title: t('knowledge.asker'), hideWhenNarrow: true, cell: (row) => row.askerName },
-        { key: 'office', title: t('knowledge.office'), hideWhenNarrow: true, cell: (row) => row.officeName },
+        { key: 'office', title: t('knowledge.office'), hideWhenNarrow: true, cell: (row) => placeName(row.officeName) },
         { key: 'askedAt', title: t('knowledge.askedAt'), hideWhenNarrow: true, cell: (row) => formatDateTime(row.askedAt, language) },
         {
           key: 'state',

@@ -13,6 +13,7 @@ import {
   wallAddress,
 } from '../../../shared/command/boards/wallForms.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
@@ -46,7 +47,7 @@ export function WallList(): ReactElement {
           ),
         },
         { key: 'board', title: t('walls.board'), cell: describeBoard },
-        { key: 'area', title: t('walls.area'), cell: ({ placeName }) => placeName },
+        { key: 'area', title: t('walls.area'), cell: (row) => placeName(row.placeName) },
         { key: 'seenAt', title: t('walls.seenAt'), cell: ({ seenAt }) => formatTimestamp(seenAt), hideWhenNarrow: true },
       ]}
       idOf={({ id }) => id}

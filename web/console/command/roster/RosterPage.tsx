@@ -9,6 +9,7 @@ import { isAgency } from '#contract/roles'
 import { isDay } from '#rules'
 import { formatOfficers } from '../../../shared/command/roster/shifts.ts'
 import { saveToDownloads } from '../../../shared/download.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useLanguage, useT } from '../../../shared/i18n.ts'
 import { monthAfter, parseMonth, weeksOf } from '../../../shared/months.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -55,8 +56,11 @@ export function RosterPage(): ReactElement {
   const request = useOperation(getRoster, { params: { organisationId: unitId }, query: { month } }, { refetchInterval: 60_000 })
   const roster = request.data
   const monthName = new Intl.DateTimeFormat(language, { year: 'numeric', month: 'long', timeZone: 'UTC' }).format(new Date(`${month}-01`))
-  const caption = t('dutyRoster.caption', { unit: roster?.unitName, month: monthName })
-  const units = optionsFrom([[ownId, post?.organisationName ?? ''], ...(roster?.units ?? []).map(({ id, name }) => [id, name] as const)])
+  const caption = t('dutyRoster.caption', { unit: placeName(roster?.unitName), month: monthName })
+  const units = optionsFrom([
+    [ownId, placeName(post?.organisationName)],
+    ...(roster?.units ?? []).map(({ id, name }) => [id, placeName(name)] as const),
+  ])
   const show = (changes: Record<string, string | undefined>) => address.set({ ...noPane, ...changes })
   const close = () => show({})
 

@@ -8,6 +8,7 @@ import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
 import { formatCaseAnswers, formOf } from '../../../shared/core/cases/caseAnswers.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -46,7 +47,7 @@ function useColumns(): Column<Row>[] {
   return [
     { key: 'name', title: t('console.cases.about'), cell: ({ name }) => <b>{name}</b> },
     { key: 'what', title: t('console.cases.what'), cell: ({ words }) => localize(words) },
-    { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => organisationName },
+    { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => placeName(organisationName) },
     { key: 'on', title: t('console.cases.since'), cell: ({ on }) => formatDate(on, language) },
   ]
 }

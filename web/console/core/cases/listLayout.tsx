@@ -4,6 +4,7 @@ import { getCaseListLayout } from '#contract/core/caseListLayout'
 import type { ReturnsOf } from '#contract/operation'
 import type { CompiledCondition, Form } from '#procedures'
 import { formatDate, formatDeadline } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -28,7 +29,7 @@ export function useLayoutColumns(code: string, { fields, dayField }: Layout, row
   const office: Column<Row> = {
     key: '.office',
     title: t(code === 'enrolment' ? 'listFilters.organiser' : 'frame.office'),
-    cell: (row) => row.receivedByName ?? '—',
+    cell: (row) => placeName(row.receivedByName ?? '—'),
     hideWhenNarrow: true,
   }
   if (code === 'transfer') columns.splice(1, 0, { ...office, title: t('listFilters.origin') })

@@ -5,6 +5,7 @@ import { figureLabels, formatPeriod } from '#contract/data/figures'
 import { type FigureRequest, fillForm, getReplies } from '#contract/data/reporting'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -49,7 +50,7 @@ export function RequestProgress({ request, isOpenAtFirst }: { request: FigureReq
                 rows={[{ id: 'total', name: t(figureLabels.total), values: totals }, ...items]}
                 idOf={({ id }) => id}
                 columns={[
-                  { key: 'unit', title: t('reporting.request.unit'), cell: ({ name }) => name },
+                  { key: 'unit', title: t('reporting.request.unit'), cell: ({ name }) => placeName(name) },
                   ...asked.map((heading, n) => ({
                     key: String(n),
                     title: heading,

@@ -4,6 +4,7 @@ import { Button, Modal } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { applyMemberEdits, bulkEditFields, maxMembersPerEdit } from '#contract/directory/memberEdits'
 import { onSignedOut, type Problem } from '../../../shared/client.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -97,7 +98,7 @@ function EditRows({
   const outcomeOf = (row: EditPlan['rows'][number]): string => t(row.skipped ?? `memberEdits.row.${stage}`)
   const columns: Column<EditPlan['rows'][number]>[] = [
     { key: 'name', title: t('console.member.name'), namesRow: true, cell: ({ member }) => member.name },
-    { key: 'branch', title: t('console.member.branch'), cell: ({ member }) => member.organisationName },
+    { key: 'branch', title: t('console.member.branch'), cell: ({ member }) => placeName(member.organisationName) },
     { key: 'from', title: t('memberEdits.from'), cell: (row) => nameOf(row.from) },
     { key: 'to', title: t('memberEdits.to'), cell: (row) => (row.skipped ? '—' : nameOf(row.to)) },
     {

@@ -1,6 +1,7 @@
 import type { z } from 'zod'
 import { contacts, genders, type MemberRow, memberships, mobilities, stages } from '#contract/directory/members'
 import { formatMonthOnly } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
@@ -92,7 +93,12 @@ export function useMemberColumns({ children }: { children: number }): Column<Mem
       cell: (row) => row.phoneMasked || '—',
       hideWhenNarrow: true,
     },
-    children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, hideWhenNarrow: true },
+    children > 0 && {
+      key: 'branch',
+      title: t('console.member.branch'),
+      cell: (row) => placeName(row.organisationName),
+      hideWhenNarrow: true,
+    },
   ]
   return columns.filter((column) => column !== false)
 }

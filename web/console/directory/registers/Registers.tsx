@@ -7,6 +7,7 @@ import { listEntries, listRegisters } from '#contract/directory/registers'
 import { formatCaseAnswer } from '../../../shared/core/cases/caseAnswers.ts'
 import { call, callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -181,6 +182,6 @@ function useColumns(register: Register | undefined): Column<Entry>[] {
     }),
     ...(register?.isPlace === true
       ? []
-      : [{ key: 'whose', title: t('console.registers.whose'), cell: ({ organisationName }: Entry) => organisationName }]),
+      : [{ key: 'whose', title: t('console.registers.whose'), cell: ({ organisationName }: Entry) => placeName(organisationName) }]),
   ]
 }

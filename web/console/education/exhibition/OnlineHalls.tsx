@@ -5,6 +5,7 @@ import { Link } from 'wouter'
 import { closeHall, exhibitKinds, getHall, getHallFile, type Hall, type HallRow, listHalls } from '#contract/education/exhibition'
 import { packReviewStates } from '#contract/party-life/study'
 import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -35,7 +36,7 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
       })}
       columns={[
         { key: 'title', title: t('curation.title'), cell: (row) => <b>{row.title}</b> },
-        { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'exhibits', title: t('curation.exhibits'), number: true, cell: (row) => row.exhibitCount },
         { key: 'state', title: t('curation.state'), cell: (row) => <HallStatus hall={row} /> },
       ]}

@@ -4,6 +4,7 @@ import { listMembers } from '#contract/directory/members'
 import { enrolMembers } from '#contract/education/classes'
 import { listNeeds, type NeedKind, needKinds } from '#contract/education/planning'
 import { call } from '../../../shared/client.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
@@ -88,7 +89,7 @@ function Candidates({
         columns={[
           column,
           { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
-          { key: 'unit', title: t('classes.unit'), cell: (row) => row.organisationName },
+          { key: 'unit', title: t('classes.unit'), cell: (row) => placeName(row.organisationName) },
         ]}
       />
     </>

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { activeStates, admittedStates, type Learner } from '#contract/education/classes'
 import { checkInLeadMinutes, getTimetable, type LessonAttendance, lessonAttendances, putRollCall } from '#contract/education/timetable'
 import { checkInUrl, findCurrentLesson, formatPeriod } from '../../../shared/education/training/lessons.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -56,7 +57,7 @@ export function AttendanceTab({ params, detail, heading }: ClassTabProps): React
       idOf={(row) => row.memberId}
       columns={[
         { key: 'name', title: t('classes.name'), namesRow: true, cell: (row) => <b>{row.name}</b> },
-        { key: 'unit', title: t('classes.unit'), cell: (row) => row.organisationName },
+        { key: 'unit', title: t('classes.unit'), cell: (row) => placeName(row.organisationName) },
         {
           key: 'state',
           title: t('classes.state'),

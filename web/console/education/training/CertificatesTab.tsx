@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
 import { activeStates, graduateLearners, listResults } from '#contract/education/classes'
 import { call } from '../../../shared/client.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
@@ -28,7 +29,7 @@ export function CertificatesTab({ params, heading }: ClassTabProps): ReactElemen
       idOf={(row) => row.memberId}
       columns={[
         { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
-        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
           key: 'attendance',
           title: t('classes.results.attendance'),

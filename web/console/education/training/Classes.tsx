@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { Link, useLocation } from 'wouter'
 import { listClasses, type TrainingClass } from '#contract/education/classes'
 import { formatClassDays } from '../../../shared/education/training/lessons.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MonthCalendar } from '../../../shared/MonthCalendar.tsx'
 import { parseMonth } from '../../../shared/months.ts'
@@ -66,7 +67,7 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
         { key: 'title', title: t('classes.title'), cell: (row) => <b>{row.title}</b> },
         { key: 'days', title: t('classes.days'), cell: (row) => formatClassDays(row, language) },
         { key: 'room', title: t('listFilters.room'), hideWhenNarrow: true, cell: (row) => row.roomName },
-        { key: 'owner', title: t('classes.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'owner', title: t('classes.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'hours', title: t('classes.hours'), number: true, hideWhenNarrow: true, cell: (row) => row.hours },
         { key: 'admitted', title: t('classes.admitted'), number: true, cell: (row) => `${row.admittedCount} / ${row.places}` },
         { key: 'waiting', title: t('classes.waiting'), number: true, hideWhenNarrow: true, cell: (row) => row.waitingCount },

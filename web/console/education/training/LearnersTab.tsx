@@ -11,6 +11,7 @@ import {
   substituteLearner,
 } from '#contract/education/classes'
 import { call } from '../../../shared/client.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -46,7 +47,7 @@ export function LearnersTab({ params, detail, heading }: ClassTabProps): ReactEl
       columns={[
         ...(isOrganiser ? [selection.column] : []),
         { key: 'name', title: t('classes.name'), namesRow: true, cell: (row) => <b>{row.name}</b> },
-        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
           key: 'state',
           title: t('classes.state'),

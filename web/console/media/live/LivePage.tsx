@@ -3,6 +3,7 @@ import { Alert } from 'antd'
 import type { ReactElement } from 'react'
 import { useLocation } from 'wouter'
 import { broadcastAudiences, broadcastStates, listBroadcasts } from '#contract/media/live'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatPlannedTime } from '../../../shared/media/live/broadcast.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
@@ -45,7 +46,7 @@ function Broadcasts(): ReactElement {
         { key: 'state', title: t('live.state'), cell: ({ state }) => <StateBadge state={state} /> },
         { key: 'time', title: t('live.time'), cell: (row) => formatPlannedTime(row, language) },
         { key: 'speaker', title: t('live.speaker'), hideWhenNarrow: true, cell: ({ speaker }) => speaker },
-        { key: 'organiser', title: t('live.organiser'), hideWhenNarrow: true, cell: ({ organisationName }) => organisationName },
+        { key: 'organiser', title: t('live.organiser'), hideWhenNarrow: true, cell: ({ organisationName }) => placeName(organisationName) },
         { key: 'audience', title: t('live.audience'), hideWhenNarrow: true, cell: ({ audience }) => t(broadcastAudiences.words[audience]) },
       ]}
       panes={{

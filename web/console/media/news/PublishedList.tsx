@@ -6,6 +6,7 @@ import { builtInChannels } from '#contract/media/news'
 import { deletePlacement, listOwnChannels, listPlacements, type Placement, putPlacement, putSubmission } from '#contract/media/newsEditing'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
@@ -48,7 +49,7 @@ export function PublishedList({ organisationId }: { organisationId: string }) {
           ),
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name) },
-        { key: 'from', title: t('newsroom.publisher'), cell: ({ organisationName }) => organisationName, hideWhenNarrow: true },
+        { key: 'from', title: t('newsroom.publisher'), cell: ({ organisationName }) => placeName(organisationName), hideWhenNarrow: true },
         { key: 'published', title: t('newsroom.publishedAt'), cell: ({ publishedAt }) => formatDateTime(publishedAt, language) },
       ]}
       panes={{

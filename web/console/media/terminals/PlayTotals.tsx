@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import { listPlayTotals, playGroupings } from '#contract/media/terminals'
 import type { ReturnsOf } from '#contract/operation'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -24,7 +25,9 @@ export function PlayTotals({ organisation }: { organisation: { id: string } }): 
   const request = usePagedOperation(listPlayTotals, { params, query: filters.chosen })
   const isByFilm = filters.chosen.by === 'FILM'
   const columns: Column<Total>[] = [
-    ...(isByFilm ? [] : [{ key: 'organisation', title: t('terminals.organisation'), cell: (row: Total) => row.organisationName ?? '' }]),
+    ...(isByFilm
+      ? []
+      : [{ key: 'organisation', title: t('terminals.organisation'), cell: (row: Total) => placeName(row.organisationName ?? '') }]),
     { key: 'name', title: t(isByFilm ? 'terminals.schedule.film' : 'terminals.name'), cell: (row) => row.name, namesRow: true },
     { key: 'plays', title: t('terminals.plays.count'), cell: (row) => String(row.plays), number: true },
     { key: 'minutes', title: t('terminals.plays.minutes'), cell: (row) => String(row.minutes), number: true },

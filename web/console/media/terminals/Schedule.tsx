@@ -4,6 +4,7 @@ import { type ReactElement, useState } from 'react'
 import { deleteSlot, listSchedulableFilms, listSlots, putSlot, slotStates } from '#contract/media/terminals'
 import type { ReturnsOf } from '#contract/operation'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { currentLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -37,7 +38,7 @@ export function Schedule({ organisation }: { organisation: { id: string } }): Re
       number: true,
       hideWhenNarrow: true,
     },
-    { key: 'by', title: t('terminals.schedule.by'), cell: (slot) => slot.organisationName, hideWhenNarrow: true },
+    { key: 'by', title: t('terminals.schedule.by'), cell: (slot) => placeName(slot.organisationName), hideWhenNarrow: true },
     {
       key: 'state',
       title: t('terminals.state'),

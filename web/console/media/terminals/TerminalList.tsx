@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import { countTerminals, listTerminals, terminalFaults, terminalStates } from '#contract/media/terminals'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -25,7 +26,7 @@ const looks = {
 const refresh = { refetchInterval: 60_000 }
 
 const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[] => [
-  { key: 'organisation', title: t('terminals.organisation'), cell: (row) => row.organisationName, namesRow: true },
+  { key: 'organisation', title: t('terminals.organisation'), cell: (row) => placeName(row.organisationName), namesRow: true },
   { key: 'name', title: t('terminals.name'), cell: (row) => row.name },
   {
     key: 'state',

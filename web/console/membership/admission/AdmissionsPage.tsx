@@ -6,6 +6,7 @@ import { getAdmission, listAdmissions } from '#contract/membership/admission'
 import { AdmissionApplicationForm, QuotaAndBooks, StartFromRoster } from '../../../shared/membership/admission/StartAdmission.tsx'
 import { AdmissionProgress } from '../../../shared/membership/admission/AdmissionProgress.tsx'
 import { daysOf, type Face, lacking, nameAmong, type Row, stepInWords } from '../../../shared/membership/admission/translations.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
@@ -76,7 +77,7 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
   return [
     { key: 'name', title: t('admission.name'), cell: (row) => <b>{nameAmong(row, items)}</b> },
     ...(showsBranch
-      ? [{ key: 'branch', title: t('admission.branch'), hideWhenNarrow: true, cell: (row: Row) => row.organisationName }]
+      ? [{ key: 'branch', title: t('admission.branch'), hideWhenNarrow: true, cell: (row: Row) => placeName(row.organisationName) }]
       : []),
     { key: 'stands', title: t('admission.stands'), hideWhenNarrow: !ended, cell: ({ stateWords }) => t(stateWords) },
     { key: 'next', title: t('admission.next'), cell: ({ next }) => (next === null ? '—' : stepInWords(next)) },

@@ -3,6 +3,7 @@ import { listChildOrganisations, organisationKinds } from '#contract/directory/o
 import { electingKinds, listTerms, termStatuses, termViews } from '#contract/membership/elections'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatCount } from '../../../shared/portal/overview/figures.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -82,8 +83,8 @@ function useColumns(): Column<Row>[] {
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'name', title: t('overview.list.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => trail || '—', hideWhenNarrow: true },
+    { key: 'name', title: t('overview.list.name'), cell: ({ name }) => <b>{placeName(name)}</b> },
+    { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => placeName(trail, 'short') || '—', hideWhenNarrow: true },
     {
       key: 'status',
       title: t('terms.status'),

@@ -10,6 +10,7 @@ import {
 } from '#contract/membership/national'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -71,7 +72,7 @@ function useColumns(organisationId: string): Column<Difference>[] {
   return [
     { key: 'name', title: t('statistics.national.person'), cell: (row) => row.name },
     { key: 'number', title: t(nationalItems.words.identityNumber), hideWhenNarrow: true, cell: (row) => row.identityMasked },
-    { key: 'branch', title: t('statistics.branch'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+    { key: 'branch', title: t('statistics.branch'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
     {
       key: 'kind',
       title: t('statistics.national.kind'),

@@ -13,6 +13,7 @@ import {
 import { dayOf, nationalDefault, statisticsLockDeadline } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
@@ -189,7 +190,7 @@ function CountedNames({ params, cell }: { params: Params; cell: string }) {
           cell: (row) => (cell === 'within' ? `${row.name} ${row.gain > 0 ? '+1' : '−1'}` : row.name),
         },
         ...(rows.some(({ memberId }) => memberId !== null)
-          ? [{ key: 'branch', title: t('statistics.branch'), cell: (row: (typeof rows)[number]) => row.organisationName }]
+          ? [{ key: 'branch', title: t('statistics.branch'), cell: (row: (typeof rows)[number]) => placeName(row.organisationName) }]
           : []),
         ...(rows.some(({ on }) => on !== null)
           ? [{ key: 'on', title: t('statistics.on'), cell: ({ on }: (typeof rows)[number]) => on && formatDate(on, language) }]

@@ -6,6 +6,7 @@ import { getTransferFile, importTransferFile, listTransfers, transferFiles } fro
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -100,8 +101,8 @@ function useColumns(): Column<Row>[] {
   const day = (value: string | null) => (value === null ? '—' : formatDate(value, language))
   return [
     { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'from', title: t('listFilters.origin'), cell: ({ from }) => from },
-    { key: 'to', title: t('listFilters.destination'), cell: ({ to }) => to },
+    { key: 'from', title: t('listFilters.origin'), cell: ({ from }) => placeName(from) },
+    { key: 'to', title: t('listFilters.destination'), cell: ({ to }) => placeName(to) },
     {
       key: 'stands',
       title: t('transfers.stands'),

@@ -25,7 +25,14 @@ export const formatProgress = ({ period, done, required }: Duty, t: ReturnType<t
 export function useReminderText(): (reminder: Duty['reminder']) => string {
   const t = useT()
   const language = useLanguage()
-  return (reminder) => (reminder ? t('console.duties.remindedBy', { ...reminder, time: formatDateTime(reminder.at, language) }) : '—')
+  return (reminder) =>
+    reminder
+      ? t('console.duties.remindedBy', {
+          name: reminder.name,
+          organisationName: placeName(reminder.organisationName, 'short'),
+          time: formatDateTime(reminder.at, language),
+        })
+      : '—'
 }
 
 export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {

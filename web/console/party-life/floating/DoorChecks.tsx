@@ -5,6 +5,7 @@ import { Button } from 'antd'
 import type { z } from 'zod'
 import { type DoorCheck as Shape, listDoorChecks } from '#contract/party-life/passes'
 import { formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useUrlState } from '../../ui/urls.ts'
@@ -73,7 +74,7 @@ function useDoorColumns(): Column<DoorCheck>[] {
     },
     { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <AdmittedBadge admitted={row.admitted} /> },
     { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => localize(row.sentence) },
-    { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => row.branch || '—', hideWhenNarrow: true },
+    { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => placeName(row.branch || '—'), hideWhenNarrow: true },
     { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', hideWhenNarrow: true },
     { key: 'by', title: t('console.floating.door.by'), cell: (row) => row.byName, hideWhenNarrow: true },
   ]

@@ -12,6 +12,7 @@ import {
   participationStates,
 } from '#contract/party-life/participations'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -111,8 +112,8 @@ export function useParticipationColumns(): Column<Participation>[] {
     { key: 'title', title: t('console.floating.took.what'), cell: (row) => <ParticipationTitle participation={row} /> },
     { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceBadge attendance={row.attendance} /> },
     { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeBadge dispute={row.dispute} /> },
-    { key: 'host', title: t('console.floating.host'), cell: (row) => row.hostName, hideWhenNarrow: true },
-    { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName, hideWhenNarrow: true },
+    { key: 'host', title: t('console.floating.host'), cell: (row) => placeName(row.hostName), hideWhenNarrow: true },
+    { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => placeName(row.homeName), hideWhenNarrow: true },
   ]
 }
 

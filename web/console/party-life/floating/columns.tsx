@@ -1,5 +1,6 @@
 /** Columns of the outbound and inbound lists. Important columns come first and stay visible on narrow screens. */
 import { passStates } from '#contract/party-life/floating'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -12,7 +13,7 @@ export function useRegistrationColumns(side: Side, showsHomeBranch: boolean): Co
   const area = useAreaLabel()
   const placeOf = ({ destinationName, destination: { areaCode, unit } }: RegistrationListRow) =>
     [area(areaCode, destinationName), unit].filter(Boolean).join(' · ')
-  const home: Column<RegistrationListRow> = { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName }
+  const home: Column<RegistrationListRow> = { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => placeName(row.homeName) }
   const columns: (Column<RegistrationListRow> | false)[] = [
     { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
     {
@@ -35,13 +36,13 @@ export function useRegistrationColumns(side: Side, showsHomeBranch: boolean): Co
     side === 'OUT' && {
       key: 'host',
       title: t('console.floating.host'),
-      cell: (row) => row.branchName || row.hostName || '—',
+      cell: (row) => placeName(row.branchName || row.hostName || '—'),
       hideWhenNarrow: true,
     },
     side === 'IN' && {
       key: 'branch',
       title: t('console.floating.inBranch'),
-      cell: (row) => row.branchName || <StatusBadge tone="wait">{t('console.floating.toAssign')}</StatusBadge>,
+      cell: (row) => placeName(row.branchName) || <StatusBadge tone="wait">{t('console.floating.toAssign')}</StatusBadge>,
       hideWhenNarrow: true,
     },
     {

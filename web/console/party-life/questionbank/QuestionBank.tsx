@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import { type BankQuestion, listBankQuestions, listQuestionVersions, questionUsages } from '#contract/party-life/questionbank'
 import { questionTypes } from '#contract/party-life/quiz'
 import { formatDateTime } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatKey, QuestionList } from '../../../shared/party-life/questionbank/QuestionView.tsx'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -50,7 +51,7 @@ export function QuestionBank({ organisation: { id: organisationId } }: { organis
         { key: 'key', title: t('bank.key'), hideWhenNarrow: true, cell: (row) => shorten(formatKey(row), 10) },
         { key: 'usage', title: t('bank.usage'), hideWhenNarrow: true, cell: (row) => t(questionUsages.words[row.usage]) },
         { key: 'topic', title: t('bank.topic'), hideWhenNarrow: true, cell: (row) => row.topic },
-        { key: 'owner', title: t('bank.owner'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'owner', title: t('bank.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
       ]}
       renderActions={(open) =>
         questionUsages.map((usage) => (

@@ -1,6 +1,7 @@
 /** Leads a committee down to a branch, where democratic reviews take place. */
 import { useLocation } from 'wouter'
 import { listChildOrganisations, organisationKinds } from '#contract/directory/organisations'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
@@ -18,7 +19,7 @@ export function BranchChooser({ organisationId }: { organisationId: string }) {
         request={request}
         empty={t('frame.branches.none')}
         columns={[
-          { key: 'name', title: t('frame.branches.name'), cell: ({ shortName }) => <b>{shortName}</b> },
+          { key: 'name', title: t('frame.branches.name'), cell: ({ shortName }) => <b>{placeName(shortName)}</b> },
           { key: 'kind', title: t('frame.branches.kind'), cell: ({ kind }) => t(organisationKinds.words[kind]) },
         ]}
         idOf={({ id }) => id}

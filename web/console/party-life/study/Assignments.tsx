@@ -5,6 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { type Assignment, assignmentAudiences, listAssignments, listCompletions, putAssignment } from '#contract/party-life/courses'
 import { containsText } from '#search'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -35,7 +36,7 @@ export function Assignments({ organisation: { id: organisationId } }: { organisa
         { key: 'title', title: t('console.assignments.title'), cell: (row) => <b>{row.title}</b> },
         { key: 'audience', title: t('console.assignments.audience'), cell: (row) => t(assignmentAudiences.words[row.audience]) },
         { key: 'courses', title: t('console.assignments.courses'), number: true, cell: (row) => row.courses.length },
-        { key: 'by', title: t('console.assignments.by'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'by', title: t('console.assignments.by'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
           key: 'due',
           title: t('console.assignments.dueOn'),
@@ -151,7 +152,7 @@ function Completions({
   const totals = request.data?.pages[0]
   const columns: Column<ReturnsOf<typeof listCompletions>['items'][number]>[] = [
     { key: 'name', title: t('console.study.person'), cell: (row) => <b>{row.name}</b> },
-    { key: 'branch', title: t('console.assignments.branch'), cell: (row) => row.organisationName },
+    { key: 'branch', title: t('console.assignments.branch'), cell: (row) => placeName(row.organisationName) },
     ...assignment.courses.map(({ packId, title }) => ({
       key: packId,
       title,

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { answerPrivacyRequest, listPrivacyRequests, privacyRequestKinds, privacyRequestStates } from '#contract/portal/privacy'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { OutcomeView, useRequestFacts } from '../../../shared/portal/privacy/RequestView.tsx'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
@@ -38,7 +39,7 @@ export function PrivacyRequestsPage(): ReactElement {
       columns={[
         { key: 'applicant', title: t('privacy.applicant'), namesRow: true, cell: (row) => row.applicantName },
         { key: 'kind', title: t('privacy.kind'), cell: (row) => t(privacyRequestKinds.words[row.kind]) },
-        { key: 'office', title: t('privacy.office'), hideWhenNarrow: true, cell: (row) => row.officeName },
+        { key: 'office', title: t('privacy.office'), hideWhenNarrow: true, cell: (row) => placeName(row.officeName) },
         { key: 'dueOn', title: t('privacy.dueOn'), hideWhenNarrow: true, cell: (row) => formatDate(row.dueOn, language) },
         {
           key: 'state',

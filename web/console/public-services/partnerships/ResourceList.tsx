@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { listResources } from '#contract/public-services/partnerships'
 import { newId } from '../../../shared/device.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { optionLabel } from '../../../shared/questions.ts'
@@ -36,7 +37,7 @@ export function ResourceList({ organisationId, register }: { organisationId: str
       title: t('partnerships.time'),
       cell: ({ times }: Row) => times.map((time) => optionLabel(slots, time)).join(t('shared.confirmers.and')),
     },
-    { key: 'unit', title: t('partnerships.provider'), cell: ({ unitName }: Row) => unitName },
+    { key: 'unit', title: t('partnerships.provider'), cell: ({ unitName }: Row) => placeName(unitName) },
   ]
   return (
     <ListPage

@@ -1,6 +1,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import type { listPartnerships } from '#contract/public-services/partnerships'
 import { formatDate } from '../../../shared/dates.ts'
+import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
@@ -43,7 +44,7 @@ export function usePartnershipColumns(list: CaseList): Column<Row>[] {
       </StatusBadge>
     ),
   }
-  const community = text('community', (row) => row.communityName)
+  const community = text('community', (row) => placeName(row.communityName))
   return {
     needs: [
       title,
@@ -56,14 +57,14 @@ export function usePartnershipColumns(list: CaseList): Column<Row>[] {
     projects: [
       title,
       community,
-      text('unit', (row) => row.unitName),
+      text('unit', (row) => placeName(row.unitName ?? '')),
       day('due', (row) => (row.stage === 'ACTIVE' ? row.due : null)),
       text('result', (row) => row.result),
       { ...text('spent', ({ spent }) => (spent === null ? null : (spent / 100).toFixed(2))), number: true },
       state,
     ],
     agreements: [
-      text('partner', (row) => row.unitName),
+      text('partner', (row) => placeName(row.unitName ?? '')),
       community,
       title,
       text('contact', (row) => row.contact),

@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { toCsv } from '#contract/csv'
 import { containsWords } from '#search'
 import { withIsoDates } from '../../../shared/dates.ts'
+import { withOriginalPlaceNames } from '../../../shared/directory/areas/placeName.ts'
 import { saveToDownloads } from '../../../shared/download.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -56,7 +57,7 @@ export function ExportListButton<Row>({
     for await (const rows of readAllRows(request, signal)) {
       if (texts.size >= maxRows) return t('lists.tooMany', { max: maxRows })
       const toCells = (which: typeof exported) => rows.map((row) => which.map(({ cell }) => cell(row)))
-      const cells = await readCells(withIsoDates(() => toCells(exported)))
+      const cells = await readCells(withIsoDates(() => withOriginalPlaceNames(() => toCells(exported))))
       const shown = search === '' ? [] : await readCells(toCells([...columns]))
       for (const [n, row] of rows.entries()) texts.set(idOf(row), containsWords(shown[n] ?? [], search) ? cells[n] : undefined)
       setProgress(texts.size)

@@ -13,3 +13,14 @@ export function setPlaceTranslator(translator: Translator): void {
 
 /** 金平县 → Jinping County. The calling component must use `useT` or `useLanguage`, so that it follows a change of language. */
 export const placeName = (name = '', form?: PlaceNameForm): string => (currentLanguage() === 'en' ? toEnglish(name, form) : name)
+
+/** Runs `render` without translation. Exported files keep the registered names, because different names can have the same pinyin. */
+export function withOriginalPlaceNames<Result>(render: () => Result): Result {
+  const translator = toEnglish
+  toEnglish = (name) => name
+  try {
+    return render()
+  } finally {
+    toEnglish = translator
+  }
+}

@@ -7,6 +7,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { compileDesign, type FormDesign } from '#procedures'
 import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administration/forms/ReplyView.tsx'
 import { formatTimestamp } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../../shared/query.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
@@ -45,7 +46,7 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
   const designOf = (number: number | null): FormDesign => form.versions.find(({ version }) => version === number)?.design ?? form.design
   const compiled = new Map(form.versions.map(({ version, design }) => [version, compileDesign(design)]))
   const senderColumns: Column<ReplyRow>[] = [
-    { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => organisationName ?? '—' },
+    { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
     ...(period === undefined ? periodColumns(request.data?.items) : []),
     { key: 'sender', title: t('formDesigner.sender'), cell: ({ senderName }) => senderName },
     { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },

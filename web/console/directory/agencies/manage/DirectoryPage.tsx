@@ -3,6 +3,7 @@ import { Alert, Button } from 'antd'
 import { getServedArea, getServiceReadiness, listDirectory } from '#contract/directory/directory'
 import type { ReturnsOf } from '#contract/operation'
 import { agencyKinds } from '#contract/roles'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -129,7 +130,7 @@ function useColumns(): Column<Row>[] {
   return [
     { key: 'name', title: t('directory.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'kind', title: t('directory.kind'), cell: ({ kind }) => t(`directory.kinds.${kind}`), hideWhenNarrow: true },
-    { key: 'area', title: t('directory.area'), cell: ({ areaName }) => areaName, hideWhenNarrow: true },
+    { key: 'area', title: t('directory.area'), cell: ({ areaName }) => placeName(areaName), hideWhenNarrow: true },
     { key: 'phone', title: t('directory.phone'), cell: ({ phone }) => phone || '—', hideWhenNarrow: true },
     {
       key: 'staff',

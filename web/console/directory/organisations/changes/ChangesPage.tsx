@@ -2,6 +2,7 @@ import { Link, useLocation } from 'wouter'
 import { agreementStates, listAgreements } from '#contract/portal/agreements'
 import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { pathTo } from '../../../ui/urls.ts'
@@ -82,7 +83,7 @@ function useChangeColumns(): Column<ChangeRow>[] {
   return [
     { key: 'no', title: t('console.change.documentNo'), cell: (row) => <b>{row.documentNo}</b> },
     { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
-    { key: 'organisation', title: t('console.change.organisation'), cell: (row) => row.organisationName },
+    { key: 'organisation', title: t('console.change.organisation'), cell: (row) => placeName(row.organisationName) },
     { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, hideWhenNarrow: true },
     { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => row.effectiveOn },
     { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, hideWhenNarrow: true },

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { admittedStates, type Learner } from '#contract/education/classes'
 import { type AttemptRow, getExam } from '#contract/education/exams'
 import { formatPeriod } from '../../../../shared/education/training/lessons.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
@@ -46,7 +47,7 @@ export function ExamTab({ params, detail, heading }: ClassTabProps): ReactElemen
       idOf={(row) => row.memberId}
       columns={[
         { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
-        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => row.organisationName },
+        { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'attempts', title: t('classes.exam.attempts'), number: true, hideWhenNarrow: true, cell: (row) => attemptsOf(row).length },
         { key: 'mark', title: t('classes.exam.mark'), number: true, cell: (row) => bestMark(row) ?? '—' },
         { key: 'state', title: t('classes.state'), cell: (row) => <Outcome attempts={attemptsOf(row)} /> },

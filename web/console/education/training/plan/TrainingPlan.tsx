@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import { computeNeeds, getTrainingYear, listNeeds, type NeedKind, needKinds, needRules, type PlanItem } from '#contract/education/planning'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -131,7 +132,7 @@ function Needs({ params, year: { computedAt, progress, units } }: { params: Year
               rows={units}
               idOf={(row) => row.organisationId}
               columns={[
-                { key: 'unit', title: t('classes.plan.unit'), namesRow: true, cell: (row) => row.organisationName },
+                { key: 'unit', title: t('classes.plan.unit'), namesRow: true, cell: (row) => placeName(row.organisationName) },
                 ...needKinds.map((kind) => ({
                   key: kind,
                   title: t(needKinds.words[kind]),
@@ -162,7 +163,7 @@ function NeedList({ params, kind }: { params: YearParams; kind: NeedKind }): Rea
         idOf={(row) => row.id}
         columns={[
           { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
-          { key: 'unit', title: t('classes.unit'), cell: (row) => row.organisationName },
+          { key: 'unit', title: t('classes.unit'), cell: (row) => placeName(row.organisationName) },
           { key: 'hours', title: t('classes.plan.missingHours'), number: true, cell: (row) => row.missingHours },
           { key: 'due', title: t('classes.plan.dueOn'), cell: (row) => formatDate(row.dueOn, language) },
         ]}

@@ -1,5 +1,6 @@
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
@@ -24,7 +25,7 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
     showsOrganisation && {
       key: 'organisation',
       title: t('console.gathering.organisation'),
-      cell: (row) => row.organisationName,
+      cell: (row) => placeName(row.organisationName),
       hideWhenNarrow: true,
     },
     { key: 'place', title: t('console.gathering.place'), cell: (row) => row.place || '—', hideWhenNarrow: true },

@@ -6,6 +6,7 @@ import { auditKindNames, type AuditRecord, exportEntries, listEntries } from '#c
 import { type Role, roleNames, roles } from '#contract/roles'
 import { callForFile } from '../../../../shared/client.ts'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { useFileDownload } from '../../../../shared/download.ts'
@@ -88,7 +89,7 @@ function useEntryColumns(): Column<Entry>[] {
     {
       key: 'post',
       title: t('console.looked.post'),
-      cell: (row) => (row.roleName === null ? '—' : `${localize(row.roleName)} · ${row.organisationName}`),
+      cell: (row) => (row.roleName === null ? '—' : `${localize(row.roleName)} · ${placeName(row.organisationName ?? '')}`),
     },
     { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—', hideWhenNarrow: true },
     { key: 'rows', title: t('console.audit.rows'), cell: (row) => row.rows, number: true, hideWhenNarrow: true },

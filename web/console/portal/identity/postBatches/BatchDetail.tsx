@@ -4,6 +4,7 @@ import { useState } from 'react'
 import type { z } from 'zod'
 import { listPostProposals, postBatchStates, type PostProposal, postProposalStates } from '#contract/portal/postBatches'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useUrlState } from '../../../ui/urls.ts'
@@ -29,7 +30,7 @@ function useProposalColumns(): Column<Proposal>[] {
   return [
     { key: 'name', title: t('postBatches.name'), cell: (row) => <b>{row.name}</b> },
     { key: 'phone', title: t('postBatches.phone'), cell: (row) => row.phoneMasked },
-    { key: 'organisation', title: t('postBatches.organisation'), cell: (row) => row.organisationName },
+    { key: 'organisation', title: t('postBatches.organisation'), cell: (row) => placeName(row.organisationName) },
     { key: 'role', title: t('postBatches.role'), cell: (row) => localize(row.roleName) },
     {
       key: 'state',

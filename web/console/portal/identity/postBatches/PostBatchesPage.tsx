@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -27,7 +28,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
   const language = useLanguage()
   return [
     { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
-    { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => batch.organisationName },
+    { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => placeName(batch.organisationName) },
     {
       key: 'count',
       title: t('postBatches.count'),

@@ -1,4 +1,5 @@
 import { formatDate } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import type { PostAssignment } from './EndPost.tsx'
@@ -9,7 +10,7 @@ export function usePostColumns(first: 'person' | 'place'): Column<PostAssignment
   const localize = useLocalize()
   const language = useLanguage()
   const person: Column<PostAssignment> = { key: 'name', title: t('console.posts.name'), cell: (row) => <b>{row.personName}</b> }
-  const place: Column<PostAssignment> = { key: 'place', title: t('console.posts.place'), cell: (row) => row.organisationName }
+  const place: Column<PostAssignment> = { key: 'place', title: t('console.posts.place'), cell: (row) => placeName(row.organisationName) }
   return [
     ...(first === 'person' ? [person] : []),
     {

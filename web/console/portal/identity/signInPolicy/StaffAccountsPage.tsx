@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import { listStaffAccounts, suspensionCauses } from '#contract/portal/signInPolicy'
 import { roles } from '#contract/roles'
 import { formatDate } from '../../../../shared/dates.ts'
+import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import type { Column } from '../../../ui/list/DataTable.tsx'
@@ -34,7 +35,7 @@ export function StaffAccountsPage(): ReactElement {
       key: 'posts',
       title: t('signInPolicy.posts'),
       hideWhenNarrow: true,
-      cell: ({ posts }) => posts.map(({ role, organisationName }) => `${organisationName} ${t(roles[role])}`).join(' / '),
+      cell: ({ posts }) => posts.map(({ role, organisationName }) => `${placeName(organisationName)} ${t(roles[role])}`).join(' / '),
     },
     {
       key: 'factor',
