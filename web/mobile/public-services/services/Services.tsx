@@ -13,6 +13,7 @@ import { FoundItems } from './FoundItems.tsx'
 import { serviceThemes } from './themes.ts'
 import { useServiceRows } from './useServiceRows.ts'
 import { MyCases } from './MyCases.tsx'
+import './items.css'
 
 const popularCount = 8
 const initialLimit = 4
@@ -35,9 +36,11 @@ export function Services(): ReactElement {
       {query === '' ? (
         <>
           {request.data?.items.length !== 0 && (
-            <Section title={t('items.common')}>
-              <QueryBoundary request={request}>{() => <IconGrid items={offered.slice(0, popularCount)} />}</QueryBoundary>
-            </Section>
+            <div className="popular-services">
+              <Section title={t('items.common')}>
+                <QueryBoundary request={request}>{() => <IconGrid items={offered.slice(0, popularCount)} />}</QueryBoundary>
+              </Section>
+            </div>
           )}
           {session !== null && <MyCases />}
           <Section title={t('items.byTheme')} more="/items">
