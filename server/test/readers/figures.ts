@@ -31,9 +31,9 @@ export interface Reading {
   value: number | null
 }
 
-/** Names may differ in their measure word, as in 党员 and 党员数. The only other difference is that boards word 结案率 as progress. */
+/** Names may differ in their measure word, as in 党员 and 党员数, and in nothing else. */
 const identify = (period: string, name: string) =>
-  `${period} ${name.replace('结案进度', '结案率').replaceAll(/本月|随手拍(?=(本月)?重复)|(办件|件数|次数|场次|人次|数)$/g, '')}`
+  `${period} ${name.replaceAll(/本月|随手拍(?=(本月)?重复)|(办件|件数|次数|场次|人次|数)$/g, '')}`
 
 const toReadings = (source: Reading['source'], values: Record<string, number | null>): Reading[] =>
   Object.entries(values).map(([figure, value]) => ({ figure, source, value }))

@@ -79,8 +79,6 @@ export const reportsTrend: ChartWidget = {
   },
 }
 
-const closingLabel = { zh: '结案进度', en: 'Closed so far' }
-
 /** The share closed and the reports received give the number of open reports, so the share is hidden wherever that number is. */
 const withHiddenOpenReports = (closedRate: FigureWidget): FigureWidget => ({
   needs: 'area',
@@ -88,7 +86,6 @@ const withHiddenOpenReports = (closedRate: FigureWidget): FigureWidget => ({
     const [reading, open] = [await closedRate.read(source), await reportsOpen.read(source)]
     return {
       ...reading,
-      metric: { ...reading.metric, label: closingLabel },
       figureAt: (unit) => (open.figureAt(unit)?.isHidden ? toFigure(null) : reading.figureAt(unit)),
     }
   },
@@ -98,7 +95,7 @@ export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate
   n === 0 ? withHiddenOpenReports(widget) : widget,
 )
 
-const closedByMonth = questionChart({ zh: '随手拍结案进度', en: 'Share of reports closed' }, 'LINE', 'reports', 'closedRate', 'month')
+const closedByMonth = questionChart({ zh: '随手拍结案率', en: 'Share of reports closed' }, 'LINE', 'reports', 'closedRate', 'month')
 
 const hideIfIncomplete = (share: Figure): Figure => (share.value !== null && share.value < 1 ? toFigure(null) : share)
 
@@ -110,8 +107,7 @@ export const closingTrend: ChartWidget = {
     if (chart.answer === null) return chart
     const isHidden = open.figureAt(source.place)?.isHidden
     const rows = chart.answer.rows.map((row) => (isHidden ? { ...row, figures: row.figures.map(hideIfIncomplete) } : row))
-    const metrics = chart.answer.metrics.map((metric) => ({ ...metric, label: closingLabel }))
-    return { ...chart, answer: { ...chart.answer, metrics, rows } }
+    return { ...chart, answer: { ...chart.answer, rows } }
   },
 }
 
