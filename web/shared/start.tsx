@@ -18,12 +18,15 @@ import { AppErrorBoundary } from './AppErrorBoundary.tsx'
 const TourGuide = lazy(async () => ({ default: (await import('./demo/tours/TourGuide.tsx').catch(() => {}))?.TourGuide ?? (() => null) }))
 const DemoProgress = lazy(async () => ({ default: (await import('./demo/DemoProgress.tsx')).DemoProgress }))
 
+/** Read once, because another tab can end the tour, and the guide must then say so. */
+const hasTour = loadLocal('tour') !== null
+
 function DemoNotices(): ReactNode {
   const { demoPercent, isDemo } = useBranding()
   return (
     <>
       <Suspense>{demoPercent !== undefined && <DemoProgress percent={demoPercent} />}</Suspense>
-      <Suspense>{isDemo && loadLocal('tour') !== null && <TourGuide />}</Suspense>
+      <Suspense>{isDemo && hasTour && <TourGuide />}</Suspense>
     </>
   )
 }
