@@ -1,13 +1,10 @@
 /** Variations of the big screen's story that need no layout or colours. */
 import { fireEvent, screen } from '@testing-library/dom'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../shared/i18n/zh/screen.json'
 import { pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Screen } from './Screen.tsx'
-
-// The simulated DOM cannot draw.
-vi.mock('../shared/data/analytics/AnswerChart.tsx', () => ({ AnswerChart: () => null }))
 
 const { render } = setUpPages(<Screen />, { screen: texts })
 const renderProvince = () => render(`/screen/o/${demoId('committee', '530000000000')}`, '王海燕')

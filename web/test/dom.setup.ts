@@ -1,5 +1,6 @@
 /** Gives component tests a DOM. Node keeps its own `fetch`, `URL`, streams and timers, because the server runs in the same process. */
 import { Window } from 'happy-dom'
+import { vi } from 'vitest'
 
 if (!('document' in globalThis)) {
   const window = new Window({ url: 'http://localhost/' })
@@ -22,3 +23,6 @@ if (!('document' in globalThis)) {
   for (const name of [...classes, ...objects, ...functions])
     Object.defineProperty(globalThis, name, { value: Reflect.get(window, name), configurable: true, writable: true })
 }
+
+// The simulated DOM cannot draw. Test files share their imports, so a mock in one of them could come too late.
+vi.mock('../shared/data/analytics/drawChart.ts', () => ({ drawChart: () => () => {} }))
