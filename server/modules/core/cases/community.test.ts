@@ -282,7 +282,9 @@ test('public topics are listed only for their own community or township', async 
 test('今天 includes the year in a date outside the current year', async () => {
   const year = Number(inDays(0).slice(0, 4)) + 1
   const id = await community.open('project', { what: '写春联', kind: 'CARE', day: `${year}-01-01`, time: 'WEEKEND' })
-  expect(await tasksOf(community)).toMatchObject([{ note: { zh: `写春联（${year}年1月1日）`, en: `写春联 (1 Jan ${year})` } }])
+  expect(await tasksOf(community)).toMatchObject([
+    { note: { zh: `写春联（需求日期：${year}年1月1日）`, en: `写春联 (Date needed: 1 Jan ${year})` } },
+  ])
   await community.take(id, 'drop', { reason: '还早' })
 })
 

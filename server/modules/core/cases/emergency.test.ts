@@ -176,7 +176,11 @@ test('a serious emergency reaches the county head, and a clerk can neither dismi
   const [first] = (await head.person.call(listMyTasks)).items
   expect(first?.grave).toBeDefined()
   expect(await tasksFor(head, id)).toMatchObject([
-    { title: { zh: '指挥调度：待县领导阅批' }, grave: { zh: '特别重大（Ⅰ级）' }, note: { zh: '半个寨子被埋（老寨到新寨的路上）' } },
+    {
+      title: { zh: '指挥调度：待县领导阅批' },
+      grave: { zh: '特别重大（Ⅰ级）' },
+      note: { zh: '半个寨子被埋（事发地点：老寨到新寨的路上）' },
+    },
   ])
   const query = { procedure: 'event' }
   const { items } = await head.person.call(contract.listCases, { params: { organisationId: head.organisationId }, query })

@@ -37,7 +37,10 @@ test('a member requests the room, the branch approves, and a PDF is issued', asy
   const body = { procedure: 'room-loan', version: 1, answers: { purpose: '春节写春联', usedOn: dayOf(new Date()) } }
   expect(await member.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: branch } }] })
   const [task] = (await recorder.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')
-  expect(task).toMatchObject({ title: { zh: '借用活动室：待答复' }, note: { zh: expect.stringMatching(/春节写春联（\d+月\d+日）$/) } })
+  expect(task).toMatchObject({
+    title: { zh: '借用活动室：待答复' },
+    note: { zh: expect.stringMatching(/春节写春联（使用日期：\d+月\d+日）$/) },
+  })
   const organisationId = testApp.node(branch).id
   const { items } = await recorder.call(contract.listCases, { params: { organisationId } })
   expect(items).toMatchObject([{ id: caseId, said: { purpose: '春节写春联' } }])

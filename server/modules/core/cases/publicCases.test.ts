@@ -63,7 +63,10 @@ test('a disclosure becomes public only after a second person approves it', async
   expect(await titles(testApp.stranger)).toEqual([])
   expect((await testApp.stranger.refusal(getShown, { params: { caseId } })).status).toBe(404)
   expect((await secretary.call(listMyTasks)).items).toMatchObject([
-    { title: { zh: '党务、村（居）务、财务公开：待审核' }, note: { zh: '三季度集体收支（财务）', en: '三季度集体收支 (Finances)' } },
+    {
+      title: { zh: '党务、村（居）务、财务公开：待审核' },
+      note: { zh: '三季度集体收支（类别：财务）', en: '三季度集体收支 (Category: Finances)' },
+    },
   ])
   await secretary.call(contract.takeStep, stepRequest('sendBack', 1, { fault: '少写了一笔' }))
   await recorder.call(contract.takeStep, stepRequest('correct', 2, answers))

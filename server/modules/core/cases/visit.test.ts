@@ -70,7 +70,7 @@ test('a school accepts a proposed date, visits and leaves feedback', async () =>
   const [task] = await caseTasks(guide)
   expect(task).toMatchObject({
     title: { zh: '展厅预约：待答复' },
-    note: { zh: expect.stringMatching(/^三年级一班（(\d+年)?\d+月\d+日，上午）$/) },
+    note: { zh: expect.stringMatching(/^三年级一班（参观日期：(\d+年)?\d+月\d+日，时段：上午）$/) },
   })
   await takeHallStep(guide, caseId, 'propose', { day: addDays(today, 4), half: 'AFTERNOON', guide: '罗美花', meet, reason: '那天检修' })
   expect((await caseTasks(teacher)).map(({ title }) => title.zh)).toEqual(['展厅预约：同意改期'])
