@@ -5,7 +5,7 @@ import { DeviceName } from '../portal/identity.ts'
 import { Done, Id, idParams, line, Moment, Sentence, text } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
 import { topAdministrators } from './installation.ts'
-import { AsciiToken, chatChannels } from './sms.ts'
+import { AsciiToken, chatChannels } from './providerTerms.ts'
 
 /** The largest file behind a download link. */
 export const downloadLinkMegabytes = { account: 20, visitor: 2 } as const

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { Phone } from '../portal/identity.ts'
 import { topAdministrators } from './installation.ts'
 import { operation } from '../operation.ts'
+import { AsciiToken, chatChannels } from './providerTerms.ts'
 import { type RegisteredTemplate, smsTemplates, smsTexts } from './smsTemplates.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
 import { Done, Id, idParams, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
@@ -17,12 +18,7 @@ export const smsProviders = vocabulary({
   GATEWAY: { zh: '自建短信网关', en: 'Own gateway' },
 })
 
-/** Chat apps that deliver notifications, in the order in which they are tried. */
-export const chatChannels = vocabulary({
-  WECOM: { zh: '企业微信', en: 'WeCom' },
-  DINGTALK: { zh: '钉钉', en: 'DingTalk' },
-  WECHAT: { zh: '微信', en: 'WeChat' },
-})
+export { AsciiToken, chatChannels }
 
 /** Everything that appears in the delivery log. */
 export const messageProviders = vocabulary({ ...smsProviders.words, ...chatChannels.words })
@@ -42,11 +38,6 @@ export const smsDeliveries = vocabulary({
 })
 
 export const registeredTemplates = Object.keys(smsTexts) as [RegisteredTemplate, ...RegisteredTemplate[]]
-
-export const AsciiToken = z
-  .string()
-  .trim()
-  .regex(/^[!-~]{0,128}$/, '只能填写字母、数字和英文符号，最多 128 位 / letters, digits and ASCII symbols only, at most 128')
 
 const settings = {
   provider: z.enum(smsProviders),
