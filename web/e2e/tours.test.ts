@@ -106,4 +106,25 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
     await waitForStep(page, second)
     expect(await targetOf(page).locator('[type=date]').isEditable(), 'later steps need a meeting today').toBe(false)
   })
+
+  test('the browser’s Back does not put another meeting in place of the announced one, and signing out ends the tour', async () => {
+    const page = await startTour(/边境村|border village/i, true)
+    let heading = await waitForStep(page)
+    for (let step = 1; step < 5; step += 1) {
+      await page.keyboard.press('Enter')
+      heading = await waitForStep(page, heading)
+    }
+    const meetingUrl = page.url()
+    await page.goBack()
+    await guideOf(page)
+      .getByText(/^(返回本步|Return)$/)
+      .click()
+    expect(await waitForStep(page)).toBe(heading)
+    expect(page.url()).toBe(meetingUrl)
+
+    await navigateInApp(page, '/me')
+    await page.getByRole('button', { name: /^(退出登录|Sign out)$/ }).click()
+    await guideOf(page).waitFor({ state: 'detached' })
+    expect(await page.evaluate(() => localStorage.getItem('yigongli.tour'))).toBeNull()
+  })
 })

@@ -212,6 +212,8 @@ async function trySignOut(signOut: () => Promise<unknown>): Promise<boolean> {
     return false
   }
   saveLocal('post', null)
+  // Ends a guided tour of the demo.
+  dispatchEvent(new Event('signout'))
   return true
 }
 

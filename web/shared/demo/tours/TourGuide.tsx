@@ -14,6 +14,11 @@ export function TourGuide(): ReactNode {
   useEffect(() => {
     if (start === undefined) saveLocal('tour', null)
   }, [start])
+  useEffect(() => {
+    const end = (): void => setStart(undefined)
+    addEventListener('signout', end)
+    return () => removeEventListener('signout', end)
+  }, [])
   return start && <TourCard start={start} onEnd={() => setStart(undefined)} />
 }
 

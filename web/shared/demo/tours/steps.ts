@@ -30,7 +30,7 @@ export interface Step {
   examples?: Example[]
   /** The page shows the target only in some cases. */
   isOptional?: true
-  /** Returns the ID or path of the record that later steps open. */
+  /** Returns the ID or path of the record that later steps open. A tour keeps the first one. */
   remember?: (target: HTMLElement) => string
 }
 

@@ -87,7 +87,8 @@ export function useTour(start: Position): RunningTour {
   const onArrive = useEffectEvent(goTo)
   const onChange = useEffectEvent((changed: StepState) => {
     setState(changed)
-    if (changed.target) save({ path: location.pathname + location.search, record: step.remember?.(changed.target) ?? position.record })
+    if (changed.target)
+      save({ path: location.pathname + location.search, record: position.record || (step.remember?.(changed.target) ?? '') })
   })
   useEffect(() => {
     if (isLeaving || isSignedOut) return undefined

@@ -7,6 +7,8 @@ const pollMilliseconds = 100
 const missingMilliseconds = 3000
 /** After a click, the guide waits this long for its effect before it offers the step again. */
 const clickMilliseconds = 1500
+/** A click that has removed its control can need the server this long to show the next one. */
+const resultMilliseconds = 20_000
 const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
 
 export interface StepState {
@@ -45,7 +47,9 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
   const clickIndex = steps.findIndex(({ kind }, n) => n >= index && kind === 'click')
   let state: StepState = { status: 'waiting' }
   let [usableAt, clickedAt] = [performance.now(), -Infinity]
-  let [wasSeen, isEntering, hasScrolled] = [false, false, false]
+  let [isEntering, hasScrolled] = [false, false]
+  /** The path of the page that has shown the target. */
+  let seenAt: string | undefined
 
   function noteClick({ target }: Event): void {
     const control = steps[clickIndex]
@@ -54,7 +58,7 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
 
   function findArrival(target: HTMLElement | undefined): number | undefined {
     // A form can also be sent with Enter, and a page can be reached by another link.
-    const isPassed = target === undefined && step.kind === 'click' && (wasSeen || step.isOptional === true)
+    const isPassed = target === undefined && step.kind === 'click' && (seenAt !== undefined || step.isOptional === true)
     const following = clickedAt > 0 || isPassed ? findFollowing(steps, clickIndex, record) : undefined
     if (following !== undefined || state.status !== 'missing' || step.kind !== 'click' || clickedAt > 0) return following
     // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
@@ -78,17 +82,19 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
   function statusOf(target: HTMLElement | undefined): StepState['status'] {
     const now = performance.now()
     const isUsable = target?.matches(':disabled, .ant-btn-loading') === false
-    const isSending = target !== undefined && clickedAt > 0
+    const isSending = clickedAt > 0 && (target !== undefined || (step.kind === 'click' && now - clickedAt < resultMilliseconds))
     if (isUsable || isSending || isEntering || document.querySelector('[data-state=loading]')) usableAt = now
-    if (now - usableAt > missingMilliseconds) return wasSeen && step.kind === 'look' ? 'left' : 'missing'
+    if (now - usableAt > missingMilliseconds) return seenAt !== undefined && step.kind === 'look' ? 'left' : 'missing'
     return isUsable && !isEntering && now - clickedAt > clickMilliseconds ? 'ready' : 'waiting'
   }
 
   function poll(): void {
-    const target = findTarget(step.target, record)
+    // Another page can have a similar element, which is about another record.
+    const hasLeft = step.kind === 'look' && (seenAt ?? location.pathname) !== location.pathname
+    const target = hasLeft ? undefined : findTarget(step.target, record)
+    if (target) seenAt = location.pathname
     const arrival = findArrival(target)
     if (arrival !== undefined) return onArrive(arrival)
-    wasSeen ||= target !== undefined
     if (target && !isEntering) enterNextExample()
     const isNew = target !== state.target
     if (isNew) {

@@ -53,7 +53,7 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
   const myAttendance = gathering.roster.find(({ memberId }) => memberId === me.member?.memberId)
   return (
     <Page title={gathering.title} back="/meetings" foot={<GatheringActions gathering={gathering} my={myAttendance} />}>
-      <p className="meeting-state">
+      <p className="meeting-state" data-meeting={gatheringId}>
         <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
         {gathering.imported === true && <span className="tag">{t('shared.imported')}</span>}
         {gathering.segments.map(({ id, kind }) => (

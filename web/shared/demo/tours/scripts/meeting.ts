@@ -12,7 +12,8 @@ function startTime(): string {
 }
 const endTime = (): string => (timeNow() === '00:00' ? '00:01' : timeNow())
 
-export const stateLabel = (state: (typeof gatheringStates)[number]): Target => ({ css: `.meeting-state .state-${state.toLowerCase()}` })
+/** The state on a meeting's own page. Lists show the same label. */
+export const stateLabel = (state: (typeof gatheringStates)[number]): Target => ({ css: `[data-meeting] .state-${state.toLowerCase()}` })
 
 /** From the plan's form to the announced meeting, whose path is remembered. */
 export const announceSteps = (title: string): Step[] => [
