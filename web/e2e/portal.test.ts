@@ -55,6 +55,26 @@ test('a phone, and a link to a page of the app in a wide window, open the app', 
   }
 })
 
+test('a laptop at 150 % gets the front page, and a tablet of that width the app', async () => {
+  for (const [hasTouch, app] of [
+    [false, 'portal'],
+    [true, 'mobile'],
+  ] as const) {
+    const device = await site.browser.newContext({ viewport: { width: 911, height: 512 }, hasTouch, serviceWorkers: 'block' })
+    const page = await device.newPage()
+    await page.goto(site.url)
+    await page.locator(`html.${app} main h2`).first().waitFor()
+    expect(new URL(page.url()).pathname).toBe(hasTouch ? '/' : '/portal')
+    await device.close()
+  }
+})
+
+test('a link from the other demo signs in its user, in the visitor’s language', async () => {
+  const page = await site.open('/console?demoUser=19900000032&language=en', { size: 'console' })
+  await page.getByRole('heading', { level: 1, name: 'Workbench' }).waitFor()
+  expect(new URL(page.url()).search).toBe('')
+})
+
 test('the demo follows an English browser until the visitor chooses Chinese', async () => {
   const device = await site.browser.newContext({ locale: 'en-GB', serviceWorkers: 'block' })
   const page = await device.newPage()

@@ -43,7 +43,9 @@ const opensFrontPage =
   !document.referrer.startsWith(location.origin) &&
   !isKiosk &&
   navigator.onLine &&
-  matchMedia('(min-width: 1024px) and (display-mode: browser)').matches
+  matchMedia('(display-mode: browser)').matches &&
+  // A zoomed laptop is as narrow as a tablet, but has a mouse.
+  matchMedia('(min-width: 1024px), (min-width: 800px) and (pointer: fine)').matches
 
 export function VisitorHome(): ReactElement {
   const t = useT()

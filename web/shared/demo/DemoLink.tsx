@@ -1,6 +1,6 @@
 /** Opens a page as a demo user with one click. For an intranet page it first has the server start that demo. */
 import { type ReactElement, type ReactNode, useState } from 'react'
-import { useT } from '../i18n.ts'
+import { currentLanguage, useT } from '../i18n.ts'
 import { useAsyncAction } from '../query.ts'
 import { openAsDemoUser } from './signIn.ts'
 import type { DemoTarget } from './targets.ts'
@@ -27,7 +27,7 @@ async function openOnIntranet({ phone, path }: DemoTarget): Promise<Refusal | un
   }
   // Browsers scope cookies by host and not by port, so the other name of this machine keeps both sessions.
   const host = { localhost: '127.0.0.1', '127.0.0.1': 'localhost' }[location.hostname] ?? location.hostname
-  location.assign(`http://${host}:${port}${path}?demoUser=${phone}`)
+  location.assign(`http://${host}:${port}${path}?demoUser=${phone}&language=${currentLanguage()}`)
   return undefined
 }
 

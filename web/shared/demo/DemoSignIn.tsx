@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useEffectEvent } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import type { listDemoPeople } from '#contract/portal/identity'
-import { useT } from '../i18n.ts'
+import { setLanguage, useT } from '../i18n.ts'
 import { OldDemoNotice } from './OldDemoNotice.tsx'
 import { TourCards } from './TourCards.tsx'
 import { tourStarts } from './tourStarts.ts'
@@ -20,12 +20,14 @@ interface DemoSignInProps {
 
 export function DemoSignIn({ people, app, busy, onChoose }: DemoSignInProps): ReactElement {
   const t = useT()
-  // A link from the extranet's demo to the intranet's names its user.
+  // A link from the extranet's demo to the intranet's names its user and language.
   const chooseLinkedUser = useEffectEvent(() => {
     const address = new URL(location.href)
     const linked = people.find(({ phone }) => phone === address.searchParams.get('demoUser'))
     if (linked === undefined) return
-    address.searchParams.delete('demoUser')
+    const language = address.searchParams.get('language')
+    if (language === 'zh' || language === 'en') void setLanguage(language).catch(() => {})
+    for (const name of ['demoUser', 'language']) address.searchParams.delete(name)
     history.replaceState(history.state, '', address)
     onChoose(linked.phone)
   })
