@@ -1,12 +1,13 @@
 /** The opening of the monthly briefing: a summary, the year so far, what changed and what needs attention. */
 import { changeOf, describePeriod, nameOf } from '#contract/data/figures'
-import { type Answer, type Comparison, comparisons } from '#contract/data/question'
+import { type Answer, comparisons } from '#contract/data/question'
 import type { LocalizedText, Subject } from '#platform'
 import type { Block } from '../wordDocument.ts'
 import {
   describeTotal,
   describeWithChange,
   describeWithEarlier,
+  earlierPeriodOf,
   joinSentences,
   type Language,
   listTotals,
@@ -56,12 +57,13 @@ function summarise(
 }
 
 /** Lists each figure's change on a year earlier, which has no seasonal effect, or else on the month before. */
-const listChanges = ({ subject, totals }: SubjectFigures): { total: Total; comparison: Comparison; change: number }[] =>
+const listChanges = ({ subject, totals }: SubjectFigures): { total: Total; text: LocalizedText; change: number }[] =>
   listTotals(subject.key, totals).flatMap((total) =>
     comparisons
       .flatMap((comparison) => {
         const change = changeOf(total.figure, comparison, total.metric)
-        return change === null ? [] : [{ total, comparison, change: Number(change.toFixed(3)) }]
+        const text = describeWithChange(total, comparison, earlierPeriodOf(comparison, totals.isStock))
+        return change === null ? [] : [{ total, text, change: Number(change.toFixed(3)) }]
       })
       .slice(0, 1),
   )
@@ -91,8 +93,8 @@ function compareWholeMonths({ subject, totals, trend }: SubjectFigures): Change[
 function describeChanges(figures: readonly SubjectFigures[]): LocalizedText[] {
   const changes = figures.map((each): Change[] => [
     ...compareWholeMonths(each),
-    ...listChanges(each).map(({ total, comparison, change }) => ({
-      text: describeWithChange(total, comparison),
+    ...listChanges(each).map(({ total, text, change }) => ({
+      text,
       size: Math.abs(change),
       threshold: thresholds[total.metric.format === 'percent' ? 'rate' : 'amount'],
     })),
@@ -158,11 +160,7 @@ function listWarnings(
     },
   ]
   const falls = figures.flatMap(listChanges).filter(({ total, change }) => watchedRates.has(total.key) && change <= -thresholds.warning)
-  return [
-    ...figures.flatMap(describeIdleUnits),
-    ...backlog.filter(({ count }) => count > 0),
-    ...falls.map(({ total, comparison }) => describeWithChange(total, comparison)),
-  ]
+  return [...figures.flatMap(describeIdleUnits), ...backlog.filter(({ count }) => count > 0), ...falls.map(({ text }) => text)]
 }
 
 /** Writes the four opening parts. They state facts and give no causes. */

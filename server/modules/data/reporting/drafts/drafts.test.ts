@@ -82,7 +82,7 @@ describe('the briefing', () => {
     expect(text).toContain('2026年4月，开展组织生活1场，新发展党员1名。年度累计2026年1至4月，开展组织生活3场，新发展党员1名。')
     expect(text).toContain('与上年末持平；党员13名，比上年末增长8.3%')
     expect(text).toContain('主要变化党员13名，比上年同期增长8.3%')
-    expect(text).toMatch(/需要关注.*乙村党支部.*没有已确认的组织生活记录。.*1名流动党员没有.*参会率70.0%，比上月下降30.0个百分点。一、/)
+    expect(text).toMatch(/需要关注.*乙村党支部.*没有已确认的组织生活记录。.*1名流动党员没有.*参会率70.0%，比上月同期下降30.0个百分点。一、/)
     expect(text).toContain('（同比持平，环比持平）')
     expect(new Set(charts.map((chart) => chart.includes('<c:min val="0"/>')))).toEqual(new Set([true]))
   })

@@ -93,6 +93,10 @@ const earlierPeriods: Record<Comparison, LocalizedText> = {
   previous: { zh: '上月', en: 'the month before' },
 }
 
+/** Names the earlier period. Events are compared with as many days of the month before, and a stock with its end. */
+export const earlierPeriodOf = (comparison: Comparison, isStock: boolean): LocalizedText =>
+  comparison === 'previous' && !isStock ? { zh: '上月同期', en: 'a month earlier' } : earlierPeriods[comparison]
+
 /** Words a figure with its change, or alone if there is nothing to compare with. @param base the name of the earlier period */
 export function describeWithChange(total: Total, comparison: Comparison, base = earlierPeriods[comparison]): LocalizedText {
   const { zh, en } = describeTotal(total)
@@ -115,11 +119,11 @@ export function describeFigure(figure: Figure, metric: MetricInfo, isStock: bool
     figure.value === null || label.endsWith(unitOf(metric, language))
       ? formatNumber(figure, metric, language)
       : formatAmount(figure, metric, language)
-  const bases = isStock ? earlierPeriods : { ...earlierPeriods, previous: { zh: '上月同期', en: 'a month earlier' } }
   const changes = comparisons.flatMap((comparison) => {
     const change = changeOf(figure, comparison, metric)
     if (change === null) return []
-    if (change === -1) return [describeEarlier({ ...figure, value: figure[comparison] ?? 0 }, metric, bases[comparison])[language]]
+    const base = earlierPeriodOf(comparison, isStock)
+    if (change === -1) return [describeEarlier({ ...figure, value: figure[comparison] ?? 0 }, metric, base)[language]]
     return [`${comparisons.words[comparison][language]} ${formatChange(change, metric, language)}`]
   })
   if (language === 'zh') return `${label}${amount}${changes.length === 0 ? '' : `（${changes.join('，').replaceAll(' ', '')}）`}`
