@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type App, type RawBuilder, sql, type Task, transact } from '#platform'
 import { listImports } from '#contract/administration/imports'
 import { getSeatedSession } from '#contract/appraisal/sessions'
+import { getBoard } from '#contract/command/boards'
 import { getRoster } from '#contract/command/roster'
 import { searchAreas } from '#contract/directory/areas'
 import { getMyDues } from '#contract/membership/dues'
@@ -165,6 +166,12 @@ describe('the county of the demo', () => {
       expect(gaps.filter(({ from }) => dayOf(new Date(from)) <= lastDay)).toEqual([])
       expect(shifts.flatMap(({ officers, leader }) => [...officers, leader]).filter((person) => !person?.accountId)).toEqual([])
     }
+  })
+
+  test('the command board has an officer on duty in every township', async () => {
+    const { forces } = await (await signInOrganiser()).call(getBoard, { query: { board: 'command' } })
+    expect(forces?.onDuty).toHaveLength(15)
+    expect(forces?.onDuty.filter(({ hasShift }) => !hasShift)).toEqual([])
   })
 
   test('fewer than one floating member in five has a missed deadline', async () => {

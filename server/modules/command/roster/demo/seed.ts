@@ -1,6 +1,7 @@
 /** Demo rosters. The units of the flood drill have officers with accounts around the clock; the other emergency offices have only names. */
 import { randomUUID } from 'node:crypto'
 import { agencyId, findPlaces } from '#modules/directory/agencies'
+import { demoCounty } from '#modules/directory/organisations'
 import { addDemoEntries, demoPersonName, lastDayOfShift } from '#modules/directory/registers'
 import { addDemoUsers, parseDemoUsers } from '#modules/portal/identity'
 import { type Context, type Job, type Services, sql } from '#platform'
@@ -36,10 +37,11 @@ const drillRosters: DemoRoster[] = [
   [agencyId('532530102000'), 'DAY', ['罗小琴', '李建明'], ['赵国华'], '0870-0000110'],
 ]
 
+/** Includes the townships of the demo's county, whose centres are their duty offices. */
 async function listEmergencyRosters(ctx: Context): Promise<DemoRoster[]> {
-  const offices = await ctx.query(
-    sql<{ id: string }>`select agency_id as id from agencies.charge where matter = 'EMERGENCY' order by area_code`,
-  )
+  const offices = await ctx.query(sql<{ id: string }>`
+    select c.agency_id as id from agencies.charge c join areas.area a on a.code = c.area_code
+    where c.matter = 'EMERGENCY' or (c.matter = 'ANY' and a.parent_code = ${demoCounty.padEnd(12, '0')}) order by c.matter = 'ANY', c.area_code`)
   const names = (first: number, count: number) => Array.from({ length: count }, (_, n) => demoPersonName(first + n))
   return offices.flatMap(({ id }, n): DemoRoster[] => {
     const officers = [...(id === agencyId('530000000000', 'EMERGENCY') ? ['张云峰'] : []), ...names(n * 7, 4)]
