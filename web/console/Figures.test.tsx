@@ -57,6 +57,18 @@ test.each([
   expect(container.textContent.includes('上月同期')).toBe(compares)
 })
 
+test('the dues of a year before the books began are no data, and not 0', async () => {
+  await render(`/console/o/${demoId('committee', '532530102000')}/dues?year=2022`, '杨志强')
+  await expect.poll(() => textsOf('.key-figures [data-empty]').length).toBe(3)
+  await expect.poll(() => textsOf('.dues-summary tr[data-id]').length).toBeGreaterThan(1)
+  expect(textsOf('.dues-summary').join()).not.toContain('0.00')
+})
+
+test('the list of warnings names the state of each duty', async () => {
+  await render(`/console/o/${demoId('committee', '532530102000')}/duties?view=help`, '杨志强')
+  await expect.poll(() => textsOf('tr[data-id] > :nth-child(4)')).toEqual(expect.arrayContaining(['逾期', '即将到期']))
+})
+
 test('the case list counts one named group of procedures, never the sum of all', async () => {
   await render('/console/cases', '杨志强')
   await expect.poll(() => hrefOf('本月受理')).toContain('system=')

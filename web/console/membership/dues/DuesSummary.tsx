@@ -30,6 +30,10 @@ type AmountName = 'due' | 'received' | 'unpaid' | 'overdue' | 'pending' | 'credi
 const findAmount = ({ total, months }: Row, name: AmountName, thisMonth: string): number | undefined =>
   name === 'overdue' || name === 'pending' ? splitUnpaid(months, thisMonth)?.[name] : total?.amounts?.[name]
 
+/** Nothing was due or paid, as in a year before the books began. */
+const hasNoDues = ({ total }: Row): boolean =>
+  total?.amounts?.due === 0 && total.amounts.received === 0 && total.owing === 0 && !total.isRounded
+
 /** A period that includes the running month shows it apart from the ended months. */
 function listUnpaidParts({ months }: Row, thisMonth: string): ('unpaid' | 'overdue' | 'pending')[] {
   if (!months.some(({ month }) => month === thisMonth)) return ['unpaid']
@@ -153,7 +157,8 @@ function Totals({ row, period }: { row: Row; period: string }): ReactElement {
   const amount = (name: AmountName, note = period) => {
     const fen = findAmount(row, name, thisMonth)
     const value = fen === undefined ? null : formatAmount(fen, total?.isRounded)
-    return { title: t(`duesSummary.${name}`), value, unit: t('duesSummary.yuan'), note, href: undefined }
+    const isEmpty = hasNoDues(row)
+    return { title: t(`duesSummary.${name}`), value, isEmpty, unit: t('duesSummary.yuan'), note: isEmpty ? period : note, href: undefined }
   }
   const unpaidNotes = {
     unpaid: t('duesSummary.owingNote', { value: total?.owing ?? 0 }),
@@ -182,7 +187,7 @@ function Totals({ row, period }: { row: Row; period: string }): ReactElement {
   )
 }
 
-const owingCell = ({ total, ledgers }: Row): ReactNode => (ledgers > 0 && total ? total.owing : '—')
+const owingCell = (row: Row): ReactNode => (row.ledgers > 0 && row.total && !hasNoDues(row) ? row.total.owing : '—')
 
 /** An exported file has the same columns in every period, with all unpaid dues in one. */
 function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
@@ -201,7 +206,7 @@ function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
     number: true,
     cell: (row) => {
       const { total, ledgers } = row
-      if (total === null || (ledgers === 0 && total.amounts?.received === 0)) return '—'
+      if (total === null || hasNoDues(row) || (ledgers === 0 && total.amounts?.received === 0)) return '—'
       const fen = findAmount(row, key, thisMonth)
       if (fen === undefined) return t('duesSummary.withheld')
       const isLate = (key === 'unpaid' || key === 'overdue') && fen > 0

@@ -35,6 +35,12 @@ export function useReminderText(): (reminder: Duty['reminder']) => string {
       : '—'
 }
 
+const stateColumn = (t: ReturnType<typeof useT>): Column<Pick<Duty, 'state' | 'stateName'>> => ({
+  key: 'state',
+  title: t('console.duties.state'),
+  cell: ({ state, stateName }) => <StatusBadge tone={dutyTones[state]}>{t(stateName ?? dutyStates.words[state])}</StatusBadge>,
+})
+
 export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
   const t = useT()
   const localize = useLocalize()
@@ -51,11 +57,7 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
       title: t('console.duties.period'),
       cell: (row) => (row.period === '-' ? t('console.duties.standing') : periodNameWithYear(row.period, t)),
     },
-    {
-      key: 'state',
-      title: t('console.duties.state'),
-      cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(row.stateName ?? dutyStates.words[row.state])}</StatusBadge>,
-    },
+    stateColumn(t),
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
     !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => formatProgress(row, t) },
     { key: 'reminder', title: t('console.duties.reminder'), cell: (row) => formatReminder(row.reminder) },
@@ -109,6 +111,7 @@ export function useHelpColumns(): Column<HelpRow>[] {
       title: t('console.duties.period'),
       cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
     },
+    stateColumn(t),
     { key: 'help', title: t('console.duties.help'), cell: ({ help }) => localize(help) },
     {
       key: 'ring',
