@@ -102,10 +102,10 @@ function Totals({ participations, year }: { participations: readonly Participati
   return (
     <section className="card totals" aria-label={t('mobile.attendance.totals', { year })}>
       <p>
-        {t(participationStates.words.PRESENT)} <b>{count('PRESENT')}</b> {t('mobile.attendance.times')}
+        {t(participationStates.words.PRESENT)} <b>{count('PRESENT')}</b> {t('mobile.attendance.times', { count: count('PRESENT') })}
       </p>
       <p>
-        {t(participationStates.words.LEAVE)} <b>{count('LEAVE')}</b> {t('mobile.attendance.times')}
+        {t(participationStates.words.LEAVE)} <b>{count('LEAVE')}</b> {t('mobile.attendance.times', { count: count('LEAVE') })}
       </p>
       <p className="quiet">{t('mobile.floating.year.absent', { count: count('ABSENT') })}</p>
     </section>

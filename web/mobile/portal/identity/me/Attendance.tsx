@@ -45,10 +45,10 @@ export function Attendance() {
           {years.length > 1 && <YearChoice year={year} years={years} onChange={setYear} />}
           <section className="card totals" aria-label={t('mobile.attendance.totals', { year })}>
             <p>
-              {t('mobile.roll.expected')} <b>{counted.length}</b> {t('mobile.attendance.times')}
+              {t('mobile.roll.expected')} <b>{counted.length}</b> {t('mobile.attendance.times', { count: counted.length })}
             </p>
             <p>
-              {t('mobile.roll.present')} <b>{countPresent(counted)}</b> {t('mobile.attendance.times')}
+              {t('mobile.roll.present')} <b>{countPresent(counted)}</b> {t('mobile.attendance.times', { count: countPresent(counted) })}
             </p>
             <p className="quiet">
               {t('mobile.attendance.rest', {
