@@ -38,7 +38,7 @@ function showOtherTours(): void {
 
 function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): ReactNode {
   const t = useT()
-  const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, next, reopen } = useTour(start)
+  const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, mustReturn, next, reopen } = useTour(start)
   const nextButton = useRef<HTMLButtonElement>(null)
   // Enter then leads through the whole tour.
   useEffect(() => {
@@ -46,8 +46,8 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
   }, [target])
   const isLast = number === total
   const problem = isSignedOut ? 'signedOut' : status === 'missing' && (isLast ? 'noResult' : 'missing')
-  const hint = step.kind === 'click' ? 'click' : nextPerson && 'switch'
-  const action = isLast ? 'finish' : isSignedOut ? 'reopen' : problem ? 'skip' : 'next'
+  const hint = step.kind === 'click' ? !mustReturn && 'click' : nextPerson && 'switch'
+  const action = isLast ? 'finish' : mustReturn ? 'reopen' : problem ? 'skip' : 'next'
   const isDisabled = status === 'waiting' && !isLast
   const card = (
     <section className="tour-guide" aria-label={t('demoGuide.guide')} data-status={status} data-moved={target && isInCorner(target)}>
@@ -64,7 +64,7 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
           <button type="button" onClick={isLast ? showOtherTours : onEnd}>
             {t(isLast ? 'demoGuide.others' : 'demoGuide.end')}
           </button>
-          {(status === 'missing' || status === 'left') && !isSignedOut && (
+          {(status === 'missing' || status === 'left') && !mustReturn && (
             <button type="button" onClick={reopen}>
               {t('demoGuide.reopen')}
             </button>

@@ -27,6 +27,8 @@ interface RunningTour extends StepState {
   error: string | undefined
   /** Another tab has signed in as another user. */
   isSignedOut: boolean
+  /** `next` then returns to the step, because later steps need its result. */
+  mustReturn: boolean
   /** Does the step for the visitor, or passes over it if its target is missing. */
   next: () => void
   /** Signs in again, and opens the page of the step. */
@@ -111,8 +113,9 @@ export function useTour(start: Position): RunningTour {
     if (state.status === 'missing' && demoPercent !== undefined) void queries.invalidateQueries()
   }, [state.status, demoPercent, queries])
 
+  const mustReturn = isSignedOut || (state.status === 'left' && step.kind === 'click')
   function next(): void {
-    if (isSignedOut) return leave({})
+    if (mustReturn) return leave({})
     const isReady = state.status === 'ready'
     if (step.kind === 'click' && isReady) return state.target?.click()
     if (state.status === 'left' && position.step < steps.length - 1) return leave({ step: position.step + 1 })
@@ -135,6 +138,7 @@ export function useTour(start: Position): RunningTour {
     nextPerson: following === person ? undefined : following,
     error,
     isSignedOut,
+    mustReturn,
     next,
     reopen: () => leave({}),
   }

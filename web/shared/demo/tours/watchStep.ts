@@ -12,7 +12,7 @@ const resultMilliseconds = 20_000
 const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
 
 export interface StepState {
-  /** `left`: the visitor has seen the target of a `look` step, and gone on to another page. */
+  /** `left`: the visitor has seen the target, and gone on to another page without using it. */
   status: 'waiting' | 'ready' | 'left' | 'missing'
   target?: HTMLElement | undefined
   dialog?: HTMLElement | undefined
@@ -60,7 +60,8 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     // A form can also be sent with Enter, and a page can be reached by another link.
     const isPassed = target === undefined && step.kind === 'click' && (seenAt !== undefined || step.isOptional === true)
     const following = clickedAt > 0 || isPassed ? findFollowing(steps, clickIndex, record) : undefined
-    if (following !== undefined || state.status !== 'missing' || step.kind !== 'click' || clickedAt > 0) return following
+    const isLost = state.status === 'missing' || state.status === 'left'
+    if (following !== undefined || !isLost || step.kind !== 'click' || clickedAt > 0) return following
     // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
     const earlier = steps
       .map((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record) !== undefined)
@@ -84,14 +85,15 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     const isUsable = target?.matches(':disabled, .ant-btn-loading') === false
     const isSending = clickedAt > 0 && (target !== undefined || (step.kind === 'click' && now - clickedAt < resultMilliseconds))
     if (isUsable || isSending || isEntering || document.querySelector('[data-state=loading]')) usableAt = now
-    if (now - usableAt > missingMilliseconds) return seenAt !== undefined && step.kind === 'look' ? 'left' : 'missing'
+    const hasLeft = seenAt !== undefined && (step.kind === 'look' || (seenAt !== location.pathname && clickedAt < 0))
+    if (now - usableAt > missingMilliseconds) return hasLeft ? 'left' : 'missing'
     return isUsable && !isEntering && now - clickedAt > clickMilliseconds ? 'ready' : 'waiting'
   }
 
   function poll(): void {
     // Another page can have a similar element, which is about another record.
-    const hasLeft = step.kind === 'look' && (seenAt ?? location.pathname) !== location.pathname
-    const target = hasLeft ? undefined : findTarget(step.target, record)
+    const isOtherPage = step.kind === 'look' && (seenAt ?? location.pathname) !== location.pathname
+    const target = isOtherPage ? undefined : findTarget(step.target, record)
     if (target) seenAt = location.pathname
     const arrival = findArrival(target)
     if (arrival !== undefined) return onArrive(arrival)
