@@ -18,12 +18,13 @@ import { findTaskKind, splitTasks } from './taskGroups.ts'
 export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null {
   const t = useT()
   const { post } = useSession()
-  const request = useOperation(listNotifications, actionableNotificationsQuery)
   // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
   const tasks = usePendingTasks().filter(({ votes }) => !votes)
   const procedures = useOperation(listProcedures, {}, { staleTime: 60_000 })
-  // Rows would move under the pointer if the notifications were shown before the tasks have arrived.
-  const isLoading = useOperation(listMyTasks, {}).isLoading || procedures.isLoading
+  const notifications = useOperation(listNotifications, actionableNotificationsQuery)
+  const ownTasks = useOperation(listMyTasks, {})
+  // The list waits for all its parts. Otherwise rows would move under the pointer, and a failed part would read as no tasks.
+  const request = [ownTasks, notifications, procedures].find(({ data }) => data === undefined) ?? ownTasks
   const [opened, setOpened] = useState<readonly string[]>([])
   if (quiet && request.data !== undefined && tasks.length === 0) return null
   const { first, groups } = splitTasks(tasks, (task) =>
@@ -38,7 +39,7 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
         {tasks.length > 0 && <span className="quiet">{t('overview.tasks.total', { value: tasks.length })}</span>}
         {late > 0 && <span className="late">{t('overview.tasks.late', { value: late })}</span>}
       </header>
-      <QueryBoundary request={isLoading ? { ...request, data: undefined } : request}>
+      <QueryBoundary<unknown> request={request}>
         {() =>
           tasks.length === 0 ? (
             <p className="quiet">{t('console.today.noTurns')}</p>

@@ -18,8 +18,8 @@ export function TasksPage(): ReactElement {
   const session = useSession()
   const { gatherings, pending: pendingAgenda } = useAgenda()
   const tasks = useOperation(listMyTasks, {})
-  // A list that failed to load must not read as empty.
-  const pending = pendingAgenda ?? (tasks.isLoadingError ? tasks : undefined)
+  // A list that is loading or has failed must not read as empty.
+  const pending = pendingAgenda ?? (tasks.data === undefined ? tasks : undefined)
   const todos = useTodos()
   return (
     <Page title={t('mobile.home.urgent')}>
