@@ -1,19 +1,13 @@
 /** Highlights the target of a step, enters its examples, and notices when the visitor has done it. */
 import { enterExample, findDialog, findTarget, listTargets } from './page.ts'
+import { type PageState, StepProgress, type StepStatus } from './stepProgress.ts'
 import type { Step } from './steps.ts'
 
 const pollMilliseconds = 100
-/** A target is missing if it stays away or disabled this long, on a page that is not loading. */
-const missingMilliseconds = 3000
-/** After a click, the guide waits this long for its effect before it offers the step again. */
-const clickMilliseconds = 1500
-/** A click that has removed its control can need the server this long to show the next one. */
-const resultMilliseconds = 20_000
 const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
 
 export interface StepState {
-  /** `left`: the visitor has seen the target, and gone on to another page without using it. */
-  status: 'waiting' | 'ready' | 'left' | 'missing'
+  status: StepStatus
   target?: HTMLElement | undefined
   dialog?: HTMLElement | undefined
   /** The target's distance from the top of the window when it was last scrolled into view, in CSS pixels. */
@@ -39,6 +33,11 @@ function scrollToTarget(target: HTMLElement): number {
   return target.getBoundingClientRect().top
 }
 
+function describeTarget(target: HTMLElement | undefined): PageState['target'] {
+  if (target === undefined) return 'absent'
+  return target.matches(':disabled, .ant-btn-loading') ? 'disabled' : 'usable'
+}
+
 /** Watches the page for one step of a chapter. @returns a function that stops it */
 export function watchStep(steps: readonly Step[], index: number, record: string, { onChange, onArrive }: StepListeners): () => void {
   const step = steps[index] as Step
@@ -46,22 +45,21 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
   // The visitor may go on to the next control without pressing 下一步 first.
   const clickIndex = steps.findIndex(({ kind }, n) => n >= index && kind === 'click')
   let state: StepState = { status: 'waiting' }
-  let [usableAt, clickedAt] = [performance.now(), -Infinity]
+  const progress = new StepProgress(step.kind, performance.now())
   let [isEntering, hasScrolled] = [false, false]
-  /** The path of the page that has shown the target. */
-  let seenAt: string | undefined
 
   function noteClick({ target }: Event): void {
     const control = steps[clickIndex]
-    if (control && listTargets(control.target, record).some((each) => each.contains(target as Node))) clickedAt = performance.now()
+    if (control && listTargets(control.target, record).some((each) => each.contains(target as Node))) progress.noteClick(performance.now())
   }
 
   function findArrival(target: HTMLElement | undefined): number | undefined {
+    const phase = progress.phaseOn(location.pathname)
     // A form can also be sent with Enter, and a page can be reached by another link.
-    const isPassed = target === undefined && step.kind === 'click' && (seenAt !== undefined || step.isOptional === true)
-    const following = clickedAt > 0 || isPassed ? findFollowing(steps, clickIndex, record) : undefined
+    const isPassed = target === undefined && step.kind === 'click' && (phase !== 'unseen' || step.isOptional === true)
+    const following = progress.hasClicked || isPassed ? findFollowing(steps, clickIndex, record) : undefined
     const isLost = state.status === 'missing' || state.status === 'left'
-    if (following !== undefined || !isLost || step.kind !== 'click' || clickedAt > 0) return following
+    if (following !== undefined || !isLost || step.kind !== 'click' || phase === 'clicked') return following
     // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
     const earlier = steps
       .map((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record) !== undefined)
@@ -80,21 +78,9 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
       .finally(() => (isEntering = false))
   }
 
-  function statusOf(target: HTMLElement | undefined): StepState['status'] {
-    const now = performance.now()
-    const isUsable = target?.matches(':disabled, .ant-btn-loading') === false
-    const isSending = clickedAt > 0 && (target !== undefined || (step.kind === 'click' && now - clickedAt < resultMilliseconds))
-    if (isUsable || isSending || isEntering || document.querySelector('[data-state=loading]')) usableAt = now
-    const hasLeft = seenAt !== undefined && (step.kind === 'look' || (seenAt !== location.pathname && clickedAt < 0))
-    if (now - usableAt > missingMilliseconds) return hasLeft ? 'left' : 'missing'
-    return isUsable && !isEntering && now - clickedAt > clickMilliseconds ? 'ready' : 'waiting'
-  }
-
   function poll(): void {
     // Another page can have a similar element, which is about another record.
-    const isOtherPage = step.kind === 'look' && (seenAt ?? location.pathname) !== location.pathname
-    const target = isOtherPage ? undefined : findTarget(step.target, record)
-    if (target) seenAt = location.pathname
+    const target = step.kind === 'look' && progress.phaseOn(location.pathname) === 'away' ? undefined : findTarget(step.target, record)
     const arrival = findArrival(target)
     if (arrival !== undefined) return onArrive(arrival)
     if (target && !isEntering) enterNextExample()
@@ -106,7 +92,9 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     // Content that loads later can push the target out of view.
     const isDisplaced = !hasScrolled && target?.getBoundingClientRect().top !== state.top
     const top = isNew || isDisplaced ? target && scrollToTarget(target) : state.top
-    const [status, dialog] = [statusOf(target), findDialog()]
+    const isLoading = document.querySelector('[data-state=loading]') !== null
+    const status = progress.update({ path: location.pathname, target: describeTarget(target), isLoading, isEntering }, performance.now())
+    const dialog = findDialog()
     if (!isNew && top === state.top && status === state.status && dialog === state.dialog) return
     state = { status, target, dialog, top }
     onChange(state)

@@ -1,0 +1,63 @@
+/** What the visitor has done in one step of a tour, and the status that follows from it. Times are in milliseconds. */
+import type { Step } from './steps.ts'
+
+/** A target is missing if it stays away or disabled this long, on a page that is not loading. */
+const missingMilliseconds = 3000
+/** After a click, the guide waits this long for its effect before it offers the step again. */
+const clickMilliseconds = 1500
+/** A click that has removed its control can need the server this long to show the next one. */
+const resultMilliseconds = 20_000
+
+/** `left`: the visitor has seen the target, and gone on without using it. */
+export type StepStatus = 'waiting' | 'ready' | 'left' | 'missing'
+
+export interface PageState {
+  path: string
+  target: 'usable' | 'disabled' | 'absent'
+  isLoading: boolean
+  /** The guide is entering an example. */
+  isEntering: boolean
+}
+
+export class StepProgress {
+  readonly #kind: Step['kind']
+  /** The path of the page that has shown the target. */
+  #seenOn: string | undefined
+  #clickedAt = -Infinity
+  /** When the target was last usable, or there was a reason to wait for it. */
+  #activeAt: number
+
+  constructor(kind: Step['kind'], now: number) {
+    this.#kind = kind
+    this.#activeAt = now
+  }
+
+  /** `away`: on another page than the target's, without the click that the step asks for. */
+  phaseOn(path: string): 'unseen' | 'seen' | 'away' | 'clicked' {
+    if (this.#kind === 'click' && this.hasClicked) return 'clicked'
+    if (this.#seenOn === undefined) return 'unseen'
+    return this.#seenOn === path ? 'seen' : 'away'
+  }
+
+  /** In a `look` step, the click is on the control of a later step. */
+  get hasClicked(): boolean {
+    return this.#clickedAt > -Infinity
+  }
+
+  noteClick(now: number): void {
+    this.#clickedAt = now
+  }
+
+  /** Records the state of the page, and returns the step's status. */
+  update({ path, target, isLoading, isEntering }: PageState, now: number): StepStatus {
+    if (target !== 'absent') this.#seenOn = path
+    const phase = this.phaseOn(path)
+    const sinceClick = now - this.#clickedAt
+    const isSending = target === 'absent' ? phase === 'clicked' && sinceClick < resultMilliseconds : this.hasClicked
+    if (target === 'usable' || isSending || isEntering || isLoading) this.#activeAt = now
+    // What a `look` step shows can also be closed on its own page.
+    if (now - this.#activeAt > missingMilliseconds)
+      return phase === 'away' || (phase === 'seen' && this.#kind === 'look') ? 'left' : 'missing'
+    return target === 'usable' && !isEntering && sinceClick > clickMilliseconds ? 'ready' : 'waiting'
+  }
+}
