@@ -7,7 +7,6 @@ import {
   describeTotal,
   describeWithChange,
   describeWithEarlier,
-  earlierPeriodOf,
   joinSentences,
   type Language,
   listTotals,
@@ -58,15 +57,13 @@ function summarise(
 
 /** Lists each figure's change on a year earlier, which has no seasonal effect, or else on the month before. */
 const listChanges = ({ subject, totals }: SubjectFigures): { total: Total; text: LocalizedText; change: number }[] =>
-  listTotals(subject.key, totals).flatMap((total) =>
-    comparisons
-      .flatMap((comparison) => {
-        const change = changeOf(total.figure, comparison, total.metric)
-        const text = describeWithChange(total, comparison, earlierPeriodOf(comparison, totals.isStock))
-        return change === null ? [] : [{ total, text, change: Number(change.toFixed(3)) }]
-      })
-      .slice(0, 1),
-  )
+  listTotals(subject.key, totals).flatMap((total) => {
+    for (const comparison of comparisons) {
+      const change = changeOf(total.figure, comparison, total.metric)
+      if (change !== null) return [{ total, text: describeWithChange(total, comparison), change: Number(change.toFixed(3)) }]
+    }
+    return []
+  })
 
 /** Months that get no 环比, because the month before has fewer days. */
 const monthsAfterShorter = new Set(['03', '05', '07', '10', '12'])

@@ -20,6 +20,14 @@ test.each<[MetricInfo['format'], number, number | null, string]>([
   expect(describeWithChange({ key: 'a', metric, value, figure: { value, lastYear } }, 'lastYear').zh).toBe(text)
 })
 
+test.each([
+  [false, '指标12名，比上月同期增长20.0%'],
+  [true, '指标12名，比上月增长20.0%'],
+])('a change on the month before, of a stock: %s, reads %s', (isStock, text) => {
+  const metric = { key: 'a', label, definition: label, unit: { zh: '名', en: '' }, format: 'count', isAdditive: false }
+  expect(describeWithChange({ key: 'a', metric, value: 12, figure: { value: 12, previous: 10 }, isStock }, 'previous').zh).toBe(text)
+})
+
 test.each<[string, string, MetricInfo['format'], number, number | null, string]>([
   ['学时', '学时', 'decimal', 0, null, '学时0.0'],
   ['参学人次', '人次', 'count', 12, 10, '参学人次12（同比+20.0%）'],

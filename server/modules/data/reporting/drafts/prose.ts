@@ -12,6 +12,8 @@ export interface Total {
   metric: MetricInfo
   figure: Figure
   value: number
+  /** Counted on a day, like members, and not over a period. */
+  isStock: boolean
 }
 
 /** The Chinese words before a figure, where the metric's label does not read as prose. */
@@ -51,10 +53,12 @@ const phrases: Partial<Record<string, string>> = {
 }
 
 /** Lists the visible figures of an answer without dimensions. */
-export const listTotals = (subject: string, { metrics, rows }: Answer): Total[] =>
+export const listTotals = (subject: string, { metrics, rows, isStock }: Answer): Total[] =>
   metrics.flatMap((metric, n) => {
     const figure = rows[0]?.figures[n]
-    return figure === undefined || figure.value === null ? [] : [{ key: `${subject}.${metric.key}`, metric, figure, value: figure.value }]
+    return figure === undefined || figure.value === null
+      ? []
+      : [{ key: `${subject}.${metric.key}`, metric, figure, value: figure.value, isStock }]
   })
 
 /** Formats a figure without its unit. Chinese documents have no thousands separators. */
@@ -94,11 +98,11 @@ const earlierPeriods: Record<Comparison, LocalizedText> = {
 }
 
 /** Names the earlier period. Events are compared with as many days of the month before, and a stock with its end. */
-export const earlierPeriodOf = (comparison: Comparison, isStock: boolean): LocalizedText =>
+const earlierPeriodOf = (comparison: Comparison, isStock: boolean): LocalizedText =>
   comparison === 'previous' && !isStock ? { zh: '上月同期', en: 'a month earlier' } : earlierPeriods[comparison]
 
 /** Words a figure with its change, or alone if there is nothing to compare with. @param base the name of the earlier period */
-export function describeWithChange(total: Total, comparison: Comparison, base = earlierPeriods[comparison]): LocalizedText {
+export function describeWithChange(total: Total, comparison: Comparison, base = earlierPeriodOf(comparison, total.isStock)): LocalizedText {
   const { zh, en } = describeTotal(total)
   const change = changeOf(total.figure, comparison, total.metric)
   if (change === null) return { zh, en }
