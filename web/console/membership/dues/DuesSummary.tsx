@@ -30,9 +30,11 @@ type AmountName = 'due' | 'received' | 'unpaid' | 'overdue' | 'pending' | 'credi
 const findAmount = ({ total, months }: Row, name: AmountName, thisMonth: string): number | undefined =>
   name === 'overdue' || name === 'pending' ? splitUnpaid(months, thisMonth)?.[name] : total?.amounts?.[name]
 
-/** Nothing was due or paid, as in a year before the books began. */
-const hasNoDues = ({ total }: Row): boolean =>
-  total?.amounts?.due === 0 && total.amounts.received === 0 && total.owing === 0 && !total.isRounded
+/** The row has no figures: nothing was paid, and nothing was due or the books are on paper. */
+function hasNoDues({ total, ledgers }: Row): boolean {
+  if (total === null) return true
+  return total.amounts?.received === 0 && (ledgers === 0 || (total.amounts.due === 0 && total.owing === 0 && !total.isRounded))
+}
 
 /** A period that includes the running month shows it apart from the ended months. */
 function listUnpaidParts({ months }: Row, thisMonth: string): ('unpaid' | 'overdue' | 'pending')[] {
@@ -187,7 +189,7 @@ function Totals({ row, period }: { row: Row; period: string }): ReactElement {
   )
 }
 
-const owingCell = (row: Row): ReactNode => (row.ledgers > 0 && row.total && !hasNoDues(row) ? row.total.owing : '—')
+const owingCell = (row: Row): ReactNode => (row.ledgers === 0 || hasNoDues(row) ? '—' : row.total?.owing)
 
 /** An exported file has the same columns in every period, with all unpaid dues in one. */
 function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
@@ -205,12 +207,11 @@ function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
     title: titleOf(key),
     number: true,
     cell: (row) => {
-      const { total, ledgers } = row
-      if (total === null || hasNoDues(row) || (ledgers === 0 && total.amounts?.received === 0)) return '—'
+      if (hasNoDues(row)) return '—'
       const fen = findAmount(row, key, thisMonth)
       if (fen === undefined) return t('duesSummary.withheld')
       const isLate = (key === 'unpaid' || key === 'overdue') && fen > 0
-      return <span className={isLate ? 'late' : undefined}>{formatAmount(fen, total.isRounded)}</span>
+      return <span className={isLate ? 'late' : undefined}>{formatAmount(fen, row.total?.isRounded)}</span>
     },
   })
   const nameTitle = t(byUnit ? 'overview.list.name' : 'duesSummary.month')

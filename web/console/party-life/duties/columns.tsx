@@ -35,6 +35,12 @@ export function useReminderText(): (reminder: Duty['reminder']) => string {
       : '—'
 }
 
+const periodColumn = (t: ReturnType<typeof useT>): Column<Pick<Duty, 'period'>> => ({
+  key: 'period',
+  title: t('console.duties.period'),
+  cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
+})
+
 const stateColumn = (t: ReturnType<typeof useT>): Column<Pick<Duty, 'state' | 'stateName'>> => ({
   key: 'state',
   title: t('console.duties.state'),
@@ -52,11 +58,7 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
       cell: (row) => <b>{placeName(row.organisationName)}</b>,
     },
     { key: 'rule', title: t('console.duties.rule'), cell: (row) => dutyName(row, t) },
-    {
-      key: 'period',
-      title: t('console.duties.period'),
-      cell: (row) => (row.period === '-' ? t('console.duties.standing') : periodNameWithYear(row.period, t)),
-    },
+    periodColumn(t),
     stateColumn(t),
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
     !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => formatProgress(row, t) },
@@ -106,11 +108,7 @@ export function useHelpColumns(): Column<HelpRow>[] {
       title: t('console.duties.rule'),
       cell: (row) => dutyName(row, t),
     },
-    {
-      key: 'period',
-      title: t('console.duties.period'),
-      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
-    },
+    periodColumn(t),
     stateColumn(t),
     { key: 'help', title: t('console.duties.help'), cell: ({ help }) => localize(help) },
     {

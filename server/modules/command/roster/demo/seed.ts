@@ -1,5 +1,6 @@
 /** Demo rosters. The units of the flood drill have officers with accounts around the clock; the other emergency offices have only names. */
 import { randomUUID } from 'node:crypto'
+import { dutyOfficeOf } from '#modules/command/jurisdictions'
 import { agencyId, findPlaces } from '#modules/directory/agencies'
 import { demoCounty } from '#modules/directory/organisations'
 import { addDemoEntries, demoPersonName, lastDayOfShift } from '#modules/directory/registers'
@@ -37,11 +38,12 @@ const drillRosters: DemoRoster[] = [
   [agencyId('532530102000'), 'DAY', ['罗小琴', '李建明'], ['赵国华'], '0870-0000110'],
 ]
 
-/** Includes the townships of the demo's county, whose centres are their duty offices. */
+/** Lists the duty offices down to the counties, and those of the demo county's townships. */
 async function listEmergencyRosters(ctx: Context): Promise<DemoRoster[]> {
   const offices = await ctx.query(sql<{ id: string }>`
-    select c.agency_id as id from agencies.charge c join areas.area a on a.code = c.area_code
-    where c.matter = 'EMERGENCY' or (c.matter = 'ANY' and a.parent_code = ${demoCounty.padEnd(12, '0')}) order by c.matter = 'ANY', c.area_code`)
+    select id from areas.area a, lateral ${dutyOfficeOf(sql`a.code`)} office(id)
+    where a.level in ('PROVINCE', 'PREFECTURE', 'COUNTY') or a.parent_code = ${demoCounty.padEnd(12, '0')}
+    order by a.level = 'TOWNSHIP', a.code`)
   const names = (first: number, count: number) => Array.from({ length: count }, (_, n) => demoPersonName(first + n))
   return offices.flatMap(({ id }, n): DemoRoster[] => {
     const officers = [...(id === agencyId('530000000000', 'EMERGENCY') ? ['张云峰'] : []), ...names(n * 7, 4)]
