@@ -172,6 +172,8 @@ export const Answer = z.object({
   rows: z.array(z.object({ keys: z.array(z.string().nullable()), figures: z.array(Figure) })),
   /** No record matches. */
   isEmpty: z.boolean(),
+  /** The question's own period has no record, though a compared one may have. */
+  isPeriodEmpty: z.literal(true).optional(),
   /** All changes made before this moment are included. */
   asOf: Moment,
 })

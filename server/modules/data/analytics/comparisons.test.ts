@@ -83,6 +83,13 @@ test('a finished month is compared with as many days of the month before, or not
   expect(figuresByName(series, 'previous')).toEqual({ '2026年3月': null, '2026年4月': 1, '2026年5月': null, 合计: null })
 })
 
+test('a period without records is marked also when the compared one has some', async () => {
+  expect(await compare('甲县委')).not.toHaveProperty('isPeriodEmpty')
+  setClock(new Date('2026-06-15T10:00+08:00'))
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  expect(await compare('甲县委')).toMatchObject({ isEmpty: false, isPeriodEmpty: true, rows: [{ figures: [{ previous: 1 }] }] })
+})
+
 test('on 31 December the 92 days of the fourth quarter are compared with the 92 of the third', async () => {
   setClock(new Date('2026-12-31T10:00+08:00'))
   province = await testApp.signIn('ORG_DEPARTMENT', '省委')

@@ -34,6 +34,7 @@ export function AnswerView({ question, answer, onOpenUnit, withTable = false }: 
     <>
       {!isTable && <AnswerChart answer={answer} display={question.display} onOpenUnit={onOpenUnit} />}
       {(isTable || withTable) && <PivotTable answer={answer} onOpenFigure={setCell} onOpenUnit={onOpenUnit} />}
+      {answer.isPeriodEmpty && <p className="answer-note">{t(figureLabels.emptyPeriodNote)}</p>}
       {hasHiddenFigures(answer) && <p className="answer-note">{t(figureLabels.hiddenNote)}</p>}
       {hasRoundedFigures(answer) && <p className="answer-note">{t(figureLabels.roundedNote)}</p>}
       {question.selection && (

@@ -20,7 +20,7 @@ export function FigureTile({ question, answer, metric: index, children }: Figure
   const language = useLanguage()
   const [isOpen, setOpen] = useState(false)
   const [metric, total] = [answer.metrics[index], answer.rows.at(-1)]
-  const figure = answer.isEmpty ? { value: null } : total?.figures[index]
+  const figure = answer.isEmpty || answer.isPeriodEmpty ? { value: null } : total?.figures[index]
   if (metric === undefined || total === undefined || figure === undefined) return null
   return (
     <Card size="small" className="figure-tile">

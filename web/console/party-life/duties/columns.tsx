@@ -110,7 +110,7 @@ export function useHelpColumns(): Column<HelpRow>[] {
     },
     periodColumn(t),
     stateColumn(t),
-    { key: 'help', title: t('console.duties.help'), cell: ({ help }) => localize(help) },
+    { key: 'help', title: t('console.duties.help'), cell: ({ help }) => <span className="duty-reason">{localize(help)}</span> },
     {
       key: 'ring',
       title: t('console.duties.ring'),

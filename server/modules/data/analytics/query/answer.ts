@@ -259,6 +259,7 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
     metrics: plan.metricKeys.map((key) => describeMetric(plan.subject, key)),
     rows: buildRows(prepared, grid, aggregates),
     isEmpty: aggregates.periods.every((rows) => rows.length === 0),
+    ...(aggregates.periods[0]?.length === 0 && { isPeriodEmpty: true }),
     asOf,
   }
   return question.selection === undefined ? answer : applySelection(answer, question.selection)

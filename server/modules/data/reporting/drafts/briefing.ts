@@ -39,9 +39,9 @@ const hiddenMonthsNote = {
 
 function describeFigures(answer: Answer, language: Language): string {
   const isChinese = language === 'zh'
-  const parts = answer.metrics.map((metric, n) =>
-    describeFigure(answer.rows[0]?.figures[n] ?? { value: null }, metric, answer.isStock, language),
-  )
+  const parts = answer.isPeriodEmpty
+    ? [figureLabels.noData[language].toLowerCase()]
+    : answer.metrics.map((metric, n) => describeFigure(answer.rows[0]?.figures[n] ?? { value: null }, metric, answer.isStock, language))
   return isChinese ? `${describePeriod(answer, 'zh')}，${parts.join('；')}。` : `${describePeriod(answer, 'en')}: ${parts.join('; ')}.`
 }
 

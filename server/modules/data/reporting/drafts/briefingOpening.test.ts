@@ -5,7 +5,7 @@ const metrics = [{ key: 'meetings', label: { zh: '场次', en: 'Meetings' }, uni
 const noComparison = '暂无可比的往期数据。'
 
 test.each<[string, string, (number | null)[], boolean, string]>([
-  ['follows a shorter one', '2026-12', [30, 36, 52], false, '开展组织生活52场，上月全月为36场。'],
+  ['follows a shorter one', '2026-12', [30, 36, 52], false, '2026年12月，开展组织生活52场，上月全月为36场。'],
   ['changed little', '2026-12', [30, 51, 52], false, '可比的主要指标没有明显变化。'],
   ['is running', '2026-12', [30, 36, 52], true, noComparison],
   ['follows the first with records', '2026-12', [0, 36, 52], false, noComparison],

@@ -1,5 +1,5 @@
 /** The opening of the monthly briefing: a summary, the year so far, what changed and what needs attention. */
-import { changeOf, describePeriod, nameOf } from '#contract/data/figures'
+import { changeOf, describePeriod, formatPeriod, nameOf } from '#contract/data/figures'
 import { type Answer, comparisons } from '#contract/data/question'
 import type { LocalizedText, Subject } from '#platform'
 import type { Block } from '../wordDocument.ts'
@@ -96,14 +96,19 @@ function describeChanges(figures: readonly SubjectFigures[]): LocalizedText[] {
       threshold: thresholds[total.metric.format === 'percent' ? 'rate' : 'amount'],
     })),
   ])
-  if (changes.flat().length === 0) return [{ zh: '暂无可比的往期数据。', en: 'There are no earlier figures to compare with.' }]
+  const period = figures[0]?.totals.period
+  if (period === undefined || changes.flat().length === 0)
+    return [{ zh: '暂无可比的往期数据。', en: 'There are no earlier figures to compare with.' }]
   const largest = changes.flatMap((ofSubject) =>
     ofSubject
       .filter(({ size, threshold }) => size >= threshold)
       .toSorted((a, b) => b.size - a.size)
       .slice(0, 1),
   )
-  return toSentence(largest.map(({ text }) => text))
+  return toSentence(
+    largest.map(({ text }) => text),
+    { zh: `${formatPeriod(period, 'zh')}，`, en: `${formatPeriod(period, 'en')}:` },
+  )
 }
 
 /** Names the units without a meeting, once the month is over and if the platform is in use for meetings. */

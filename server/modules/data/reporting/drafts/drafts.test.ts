@@ -81,7 +81,7 @@ describe('the briefing', () => {
     const { text, charts } = await read('2026-04')
     expect(text).toContain('2026年4月，开展组织生活1场，新发展党员1名。年度累计2026年1至4月，开展组织生活3场，新发展党员1名。')
     expect(text).toContain('与上年末持平；党员13名，比上年末增长8.3%')
-    expect(text).toContain('主要变化党员13名，比上年同期增长8.3%')
+    expect(text).toContain('主要变化2026年4月，党员13名，比上年同期增长8.3%')
     expect(text).toMatch(/需要关注.*乙村党支部.*没有已确认的组织生活记录。.*1名流动党员没有.*参会率70.0%，比上月同期下降30.0个百分点。一、/)
     expect(text).toContain('（同比持平，环比持平）')
     expect(new Set(charts.map((chart) => chart.includes('<c:min val="0"/>')))).toEqual(new Set([true]))
@@ -118,8 +118,11 @@ describe('the briefing', () => {
     expect(text.match(/图中标 \* 的月份/g)).toHaveLength(1)
   })
 
-  test('gives the earlier figure for a fall to zero', async () => {
-    expect((await read('2026-05')).text).toContain('组织生活场次0场（上月同期为1场）')
+  test('says that a month has no records, and gives the earlier figure', async () => {
+    const { text } = await read('2026-05')
+    expect(text).toContain('组织生活场次暂无数据，上月同期为1场')
+    expect(text).toMatch(/、[^，。]*2026年5月（本月未结束），暂无数据。/)
+    expect(text).not.toMatch(/组织生活(场次)?0场/)
   })
 
   test('names no unit as idle while the month is running', async () => {

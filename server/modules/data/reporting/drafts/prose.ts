@@ -14,6 +14,8 @@ export interface Total {
   value: number
   /** Counted on a day, like members, and not over a period. */
   isStock: boolean
+  /** The period has no records of the subject, so `value` is not a count of them. */
+  isEmpty: boolean
 }
 
 /** The Chinese words before a figure, where the metric's label does not read as prose. */
@@ -53,12 +55,12 @@ const phrases: Partial<Record<string, string>> = {
 }
 
 /** Lists the visible figures of an answer without dimensions. */
-export const listTotals = (subject: string, { metrics, rows, isStock }: Answer): Total[] =>
+export const listTotals = (subject: string, { metrics, rows, isStock, isPeriodEmpty }: Answer): Total[] =>
   metrics.flatMap((metric, n) => {
     const figure = rows[0]?.figures[n]
     return figure === undefined || figure.value === null
       ? []
-      : [{ key: `${subject}.${metric.key}`, metric, figure, value: figure.value, isStock }]
+      : [{ key: `${subject}.${metric.key}`, metric, figure, value: figure.value, isStock, isEmpty: isPeriodEmpty === true }]
   })
 
 /** Formats a figure without its unit. Chinese documents have no thousands separators. */
@@ -76,10 +78,14 @@ const formatAmount = (figure: Figure, metric: MetricInfo, language: Language): s
   [formatNumber({ value: figure.value }, metric, language), unitOf(metric, language)].join(language === 'zh' ? '' : ' ').trim()
 
 /** Words a figure, such as 收缴党费120.00元. */
-export const describeTotal = ({ key, metric, figure }: Total): LocalizedText => ({
-  zh: `${phrases[key] ?? metric.label.zh}${formatAmount(figure, metric, 'zh')}`,
-  en: `${metric.label.en.toLowerCase()} ${formatAmount(figure, metric, 'en')}`,
-})
+export function describeTotal({ key, metric, figure, isEmpty }: Total): LocalizedText {
+  const english = metric.label.en.toLowerCase()
+  if (isEmpty) return { zh: `${metric.label.zh}暂无数据`, en: `no data on ${english}` }
+  return {
+    zh: `${phrases[key] ?? metric.label.zh}${formatAmount(figure, metric, 'zh')}`,
+    en: `${english} ${formatAmount(figure, metric, 'en')}`,
+  }
+}
 
 const describeEarlier = (figure: Figure, metric: MetricInfo, base: LocalizedText): LocalizedText => ({
   zh: `${base.zh}为${formatAmount(figure, metric, 'zh')}`,
