@@ -58,7 +58,7 @@ test.each([
 })
 
 test('the dues of a year before the books began are no data, and not 0', async () => {
-  await render(`/console/o/${demoId('committee', '532530102000')}/dues?year=2022`, '杨志强')
+  await render(`/console/o/${demoId('committee', '532530102000')}/dues?year=${new Date().getFullYear() - 4}`, '杨志强')
   await expect.poll(() => textsOf('.key-figures [data-empty]').length).toBe(3)
   await expect.poll(() => textsOf('.dues-summary tr[data-id]').length).toBeGreaterThan(1)
   expect(textsOf('.dues-summary').join()).not.toContain('0.00')
