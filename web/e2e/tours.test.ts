@@ -106,6 +106,31 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
     expect(await targetOf(page).locator('[type=date]').isEditable(), 'later steps need a meeting today').toBe(false)
   })
 
+  test('Back at any step of a meeting neither loses its form, nor answers for another meeting, nor stalls', async () => {
+    const page = await startTour(/边境村|border village/i, true)
+    const returnButton = guideOf(page).getByText(/^(返回本步|Return)$/)
+    const pending = new Set([3, 6, 10])
+    const result = await followTour(page, 'keyboard', async (step) => {
+      if (!pending.delete(step)) return
+      const url = page.url()
+      await (step === 6 ? page.goto(`${site.url}/`) : page.goBack())
+      if (step === 10) {
+        await guideOf(page).getByText(/8\/14/).waitFor()
+        await waitForStep(page)
+        await targetOf(page).click()
+      } else {
+        await returnButton.waitFor()
+        expect(await targetOf(page).count()).toBe(0)
+        expect(await guideOf(page).innerText()).not.toMatch(/跳过|下一步|skip|next/i)
+        await returnButton.click()
+      }
+      await guideOf(page).getByText(`${step}/14`).waitFor()
+      await waitForStep(page)
+      expect(page.url()).toBe(url)
+    })
+    expect(await result.innerText()).toMatch(/党员大会已开展|general meeting/i)
+  })
+
   test('the browser’s Back does not put another meeting in place of the announced one, and signing out ends the tour', async () => {
     const page = await startTour(/边境村|border village/i, true)
     let heading = await waitForStep(page)

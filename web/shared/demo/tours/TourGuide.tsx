@@ -46,6 +46,8 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
   }, [target])
   const isLast = number === total
   const problem = isSignedOut ? 'signedOut' : status === 'missing' && (isLast ? 'noResult' : 'missing')
+  // The last text claims a result, so it waits until that is shown.
+  const text = isLast && status === 'waiting' && !target ? 'shared.loading' : step.text
   const hint = step.kind === 'click' ? !mustReturn && 'click' : nextPerson && 'switch'
   const action = isLast ? 'finish' : mustReturn ? 'reopen' : problem ? 'skip' : 'next'
   const isDisabled = status === 'waiting' && !isLast
@@ -55,7 +57,7 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
         <summary>{t('demoGuide.progress', { title: t(`demo.tours.${start.tour}.title`), step: number, total })}</summary>
         <div aria-live="polite">
           <p>
-            <b>{person?.name}</b> {t(problem ? `demoGuide.hints.${problem}` : step.text)}
+            <b>{person?.name}</b> {t(problem ? `demoGuide.hints.${problem}` : text)}
           </p>
           {hint && !problem && <small>{t(`demoGuide.hints.${hint}`, { name: nextPerson?.name })}</small>}
         </div>

@@ -29,6 +29,7 @@ export const findTarget = (target: Target, record?: string): HTMLElement | undef
 /** Enters an example as typing would. Does nothing if the page has no such field. @throws TypeError if a file cannot be fetched */
 export async function enterExample({ field, value = '', replaces, isFixed }: Example): Promise<void> {
   const input = findTarget(field) as HTMLInputElement | undefined
+  if (input?.type === 'checkbox') return input.checked ? undefined : input.click()
   if (input === undefined || (input.value !== '' && !replaces && !isFixed)) return
   if (input.type === 'button') return input.click()
   const text = typeof value === 'string' ? value : value()

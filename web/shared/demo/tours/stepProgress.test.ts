@@ -31,3 +31,7 @@ test.each([
   )
   expect(statuses.at(-1)).toBe(expected)
 })
+
+test('a step is also left by loading another page', () => {
+  expect(new StepProgress('click', 0, shown.path).update(elsewhere, 4000)).toBe('left')
+})

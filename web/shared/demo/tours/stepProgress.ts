@@ -27,7 +27,9 @@ export class StepProgress {
   /** When the target was last usable, or there was a reason to wait for it. */
   #activeAt: number
 
-  constructor(kind: Step['kind'], now: number) {
+  /** @param seenOn the path at which the target was shown before this page was loaded */
+  constructor(kind: Step['kind'], now: number, seenOn?: string) {
+    this.#seenOn = seenOn
     this.#kind = kind
     this.#activeAt = now
   }

@@ -12,7 +12,7 @@ export interface Target {
   text?: TranslationKey | Words
 }
 
-/** A value that the tour enters for the visitor. A file field gets the file at the address `value`, and a button is pressed. */
+/** A value that the tour enters for the visitor. A file field gets the file at the address `value`, a button is pressed, and a checkbox is ticked. */
 export interface Example {
   field: Target
   value?: string | (() => string)
@@ -30,6 +30,8 @@ export interface Step {
   examples?: Example[]
   /** The page shows the target only in some cases. */
   isOptional?: true
+  /** A `click` that only changes a form. */
+  isUnsaved?: true
   /** Returns the ID or path of the record that later steps open. A tour keeps the first one. */
   remember?: (target: HTMLElement) => string
 }
@@ -42,7 +44,7 @@ export interface Chapter extends DemoTarget {
   steps: Step[]
 }
 
-type StepOptions = Pick<Step, 'examples' | 'isOptional' | 'remember'>
+type StepOptions = Pick<Step, 'examples' | 'isOptional' | 'isUnsaved' | 'remember'>
 
 const defineStep =
   (kind: Step['kind']) =>
@@ -55,6 +57,13 @@ const defineStep =
 
 export const click = defineStep('click')
 export const look = defineStep('look')
+
+/** Checks whether a step only fills a form, which a later step saves. */
+export const fillsForm = ({ kind, examples, isUnsaved }: Step): boolean => (kind === 'look' ? examples !== undefined : isUnsaved === true)
+
+/** Returns the step at which a newly opened page resumes: `index`, or the first of the steps that fill its form. */
+export const findResumeStep = (steps: readonly Step[], index: number): number =>
+  steps.slice(0, index).findLastIndex((step) => !fillsForm(step)) + 1
 
 /** A button or a link. @param within the selector of an ancestor */
 export const button = (text: TranslationKey | Words, within = ''): Target => ({ css: `${within} :is(button, a)`, text })

@@ -12,7 +12,7 @@ import type { DemoPerson } from '../DemoSignIn.tsx'
 import { openAsDemoUser } from '../signIn.ts'
 import { findTarget } from './page.ts'
 import { formatPosition, loadPosition, type Position, tours } from './position.ts'
-import type { Chapter, Step } from './steps.ts'
+import { type Chapter, fillsForm, findResumeStep, type Step } from './steps.ts'
 import { type StepState, watchStep } from './watchStep.ts'
 import '../guideTranslations.ts'
 
@@ -56,7 +56,10 @@ async function openChapter(position: Position): Promise<void> {
     await new Promise((resolve) => void setTimeout(resolve, 100))
   if (hasUnsentWork()) throw new Error(translate('demoGuide.unsent'))
   const path = position.path || chapter.path.replace('{record}', position.record)
-  await openAsDemoUser({ ...chapter, phone: findPerson(items, chapter)?.phone ?? '', path }, formatPosition(position))
+  await openAsDemoUser(
+    { ...chapter, phone: findPerson(items, chapter)?.phone ?? '', path },
+    formatPosition({ ...position, step: findResumeStep(chapter.steps, position.step) }),
+  )
 }
 
 export function useTour(start: Position): RunningTour {
@@ -66,6 +69,7 @@ export function useTour(start: Position): RunningTour {
   const [isLeaving, setLeaving] = useState(false)
   const [isSignedOut, setSignedOut] = useState(false)
   const [error, setError] = useState<string>()
+  const [shownOn] = useState(() => new Map(start.path === '' ? [] : [[start.step, start.path.replace(/\?.*/, '')]]))
   const chapters = tours[position.tour]
   const { steps } = chapters[position.chapter] as Chapter
   const step = steps[position.step] as Step
@@ -77,6 +81,7 @@ export function useTour(start: Position): RunningTour {
   function goTo(index: number): void {
     setState({ status: 'waiting', dialog: state.dialog })
     setError(undefined)
+    shownOn.delete(index)
     save({ step: index })
   }
   function leave(change: Partial<Position>): void {
@@ -94,8 +99,11 @@ export function useTour(start: Position): RunningTour {
   })
   useEffect(() => {
     if (isLeaving || isSignedOut) return undefined
-    return watchStep(steps, position.step, start.record, { onChange: (changed) => onChange(changed), onArrive: (index) => onArrive(index) })
-  }, [steps, position.step, start.record, isLeaving, isSignedOut])
+    return watchStep({ steps, record: start.record, shownOn }, position.step, {
+      onChange: (changed) => onChange(changed),
+      onArrive: (index) => onArrive(index),
+    })
+  }, [steps, position.step, start.record, shownOn, isLeaving, isSignedOut])
 
   useEffect(() => {
     function compareChapter(): void {
@@ -113,7 +121,7 @@ export function useTour(start: Position): RunningTour {
     if (state.status === 'missing' && demoPercent !== undefined) void queries.invalidateQueries()
   }, [state.status, demoPercent, queries])
 
-  const mustReturn = isSignedOut || (state.status === 'left' && step.kind === 'click')
+  const mustReturn = isSignedOut || (state.status === 'left' && (step.kind === 'click' || fillsForm(step)))
   function next(): void {
     if (mustReturn) return leave({})
     const isReady = state.status === 'ready'

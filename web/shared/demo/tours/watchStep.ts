@@ -1,7 +1,7 @@
 /** Highlights the target of a step, enters its examples, and notices when the visitor has done it. */
 import { enterExample, findDialog, findTarget, listTargets } from './page.ts'
 import { type PageState, StepProgress, type StepStatus } from './stepProgress.ts'
-import type { Step } from './steps.ts'
+import { fillsForm, type Step } from './steps.ts'
 
 const pollMilliseconds = 100
 const scrollEvents = ['wheel', 'pointerdown', 'keydown'] as const
@@ -20,12 +20,31 @@ interface StepListeners {
   onArrive: (index: number) => void
 }
 
-/** Finds the step after `index` if its target is on the page, passing over optional ones. */
-function findFollowing(steps: readonly Step[], index: number, record: string): number | undefined {
-  const next = steps[index + 1]
+export interface RunningChapter {
+  steps: readonly Step[]
+  record: string
+  /** By step, the path of the page that has shown its target. `watchStep` adds to it. */
+  shownOn: Map<number, string>
+}
+
+/** Finds the step after `index` if its target is on the page. It passes over optional steps, and those done before the visitor went back. */
+function findFollowing(chapter: RunningChapter, index: number): number | undefined {
+  const next = chapter.steps[index + 1]
   if (next === undefined) return undefined
-  if (findTarget(next.target, record)) return index + 1
-  return next.isOptional ? findFollowing(steps, index + 1, record) : undefined
+  if (findTarget(next.target, chapter.record)) return index + 1
+  return next.isOptional || index + 1 < Math.max(...chapter.shownOn.keys()) ? findFollowing(chapter, index + 1) : undefined
+}
+
+/** Finds the last step before `index` that can be repeated here: after a closed dialog, Back or a reload. */
+function findRepeatable({ steps, record, shownOn }: RunningChapter, index: number): number | undefined {
+  const earlier = steps.slice(0, index).findLastIndex(
+    // A step from before a reload can only be repeated on the current step's page.
+    (step, n) =>
+      (step.kind === 'click' || fillsForm(step)) &&
+      (shownOn.get(n) ?? shownOn.get(index)) === location.pathname &&
+      findTarget(step.target, record),
+  )
+  return earlier < 0 ? undefined : earlier
 }
 
 function scrollToTarget(target: HTMLElement): number {
@@ -39,13 +58,14 @@ function describeTarget(target: HTMLElement | undefined): PageState['target'] {
 }
 
 /** Watches the page for one step of a chapter. @returns a function that stops it */
-export function watchStep(steps: readonly Step[], index: number, record: string, { onChange, onArrive }: StepListeners): () => void {
+export function watchStep(chapter: RunningChapter, index: number, { onChange, onArrive }: StepListeners): () => void {
+  const { steps, record, shownOn } = chapter
   const step = steps[index] as Step
   const examples = [...(step.examples ?? [])]
   // The visitor may go on to the next control without pressing 下一步 first.
   const clickIndex = steps.findIndex(({ kind }, n) => n >= index && kind === 'click')
   let state: StepState = { status: 'waiting' }
-  const progress = new StepProgress(step.kind, performance.now())
+  const progress = new StepProgress(step.kind, performance.now(), shownOn.get(index))
   let [isEntering, hasScrolled] = [false, false]
 
   function noteClick({ target }: Event): void {
@@ -57,14 +77,10 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
     const phase = progress.phaseOn(location.pathname)
     // A form can also be sent with Enter, and a page can be reached by another link.
     const isPassed = target === undefined && step.kind === 'click' && (phase !== 'unseen' || step.isOptional === true)
-    const following = progress.hasClicked || isPassed ? findFollowing(steps, clickIndex, record) : undefined
+    const following = progress.hasClicked || isPassed ? findFollowing(chapter, clickIndex) : undefined
     const isLost = state.status === 'missing' || state.status === 'left'
     if (following !== undefined || !isLost || step.kind !== 'click' || phase === 'clicked') return following
-    // The visitor has closed a dialog, gone back or reloaded, and must repeat an earlier click.
-    const earlier = steps
-      .map((each, n) => n < index && each.kind === 'click' && findTarget(each.target, record) !== undefined)
-      .lastIndexOf(true)
-    return earlier < 0 ? undefined : earlier
+    return findRepeatable(chapter, index)
   }
 
   /** Enters one example for each poll, so that the form has stored the one before. */
@@ -80,7 +96,8 @@ export function watchStep(steps: readonly Step[], index: number, record: string,
 
   function poll(): void {
     // Another page can have a similar element, which is about another record.
-    const target = step.kind === 'look' && progress.phaseOn(location.pathname) === 'away' ? undefined : findTarget(step.target, record)
+    const target = progress.phaseOn(location.pathname) === 'away' ? undefined : findTarget(step.target, record)
+    if (target) shownOn.set(index, location.pathname)
     const arrival = findArrival(target)
     if (arrival !== undefined) return onArrive(arrival)
     if (target && !isEntering) enterNextExample()

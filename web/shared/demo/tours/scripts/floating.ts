@@ -19,7 +19,7 @@ export const floating: Chapter[] = [
   {
     phone: hostSecretary,
     path: '/meetings/plan?kind=THEME_DAY',
-    steps: [look('.kinds', 'tours.floating.plan'), ...announceSteps(content.themeDayTitle)],
+    steps: [look('.kinds', 'tours.floating.plan'), ...announceSteps('THEME_DAY', content.themeDayTitle)],
   },
   { phone: hostRecorder, path: '{record}', steps: recordSteps(content.themeDayMinutes) },
   { phone: hostSecretary, path: '{record}', steps: [...confirmSteps, look(stateLabel('CONFIRMED'), 'tours.floating.confirmed')] },

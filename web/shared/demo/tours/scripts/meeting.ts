@@ -1,5 +1,5 @@
 /** The steps of a meeting, from its plan to its confirmation, for the tours of the village and the floating member. */
-import type { gatheringStates } from '#contract/party-life/meetings'
+import { type gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { dayOf, timeOf, today } from '../../../dates.ts'
 import { button, click, field, look, type Step, type Target } from '../steps.ts'
 
@@ -16,9 +16,10 @@ const endTime = (): string => (timeNow() === '00:00' ? '00:01' : timeNow())
 export const stateLabel = (state: (typeof gatheringStates)[number]): Target => ({ css: `[data-meeting] .state-${state.toLowerCase()}` })
 
 /** From the plan's form to the announced meeting, whose path is remembered. */
-export const announceSteps = (title: string): Step[] => [
+export const announceSteps = (kind: (typeof segmentKinds)[number], title: string): Step[] => [
   look('#plan > section.card', 'tours.meeting.form', {
     examples: [
+      { field: field(segmentKinds.words[kind]) },
       { field: field('shared.plan.name'), value: title, replaces: true },
       { field: field('shared.plan.day'), value: today, isFixed: true },
       { field: field('shared.plan.from'), value: timeNow, isFixed: true },

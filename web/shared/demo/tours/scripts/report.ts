@@ -26,7 +26,7 @@ export const report: Chapter[] = [
       look(areaField, 'tours.report.search', {
         examples: [{ field: areaField, value: content.community, isFixed: true }],
       }),
-      click('.floating-finds button', 'tours.report.area'),
+      click('.floating-finds button', 'tours.report.area', { isUnsaved: true }),
       click(button('reports.send', '.foot'), 'tours.report.send'),
       click(button('reports.different'), 'tours.report.different', { isOptional: true }),
       look('.stands[data-id]', 'tours.report.sent', { remember: (status) => status.dataset['id'] ?? '' }),

@@ -13,7 +13,7 @@ export const village: Chapter[] = [
     steps: [
       click('a[href="/meetings/plan"]', 'tours.village.plan'),
       click({ css: '.kinds label', text: segmentKinds.words.GENERAL_MEETING }, 'tours.village.kind'),
-      ...announceSteps(content.meetingTitle),
+      ...announceSteps('GENERAL_MEETING', content.meetingTitle),
     ],
   },
   {
