@@ -12,7 +12,7 @@ export interface PendingTask {
   key: string
   title: string
   note: string
-  /** What a single case is about. Its title names only the procedure and state. */
+  /** What a case is about, or which of several is due. Its title names only the procedure and state. */
   subject?: string | undefined
   act: string
   /** The path of the page for the task, or null if the task is done on paper. */
@@ -95,7 +95,7 @@ export function usePendingTasks(fromRecords: readonly string[] = [], away?: stri
               note: localize(note).replace(/[。.]$/, ''),
               day: formatDeadline(due, time, language),
             }),
-      subject: href?.startsWith('/cases/') ? localize(note) : undefined,
+      subject: kind.startsWith('cases.') || href?.startsWith('/cases/') ? localize(note) : undefined,
       act: localize(act),
       href: isOfficer && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),

@@ -10,8 +10,14 @@ const todos = [
 ]
 
 test.each([
+  ['2027-01-03', ['exam', 'article', 'announcement:newest', 'announcement:earlier']],
   ['2027-01-05', ['exam', 'article', 'announcement:newest']],
   ['2027-01-06', ['exam', 'article']],
 ])('on %s the home page shows %j', (today, keys) => {
   expect(chooseHomeTodos(todos, 2, today).map(({ key }) => key)).toEqual(keys)
+})
+
+test('a notice among the most urgent to-dos does not take the place of another of the same day', () => {
+  const notices = ['announcement:dated', 'announcement:undated'].map((key) => ({ key, since: '2027-01-04' }))
+  expect(chooseHomeTodos([notices[0], { key: 'exam' }, notices[1]], 1, '2027-01-04')).toEqual(notices)
 })

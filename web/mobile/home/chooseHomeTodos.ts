@@ -5,7 +5,7 @@ import type { PendingTask } from '../../shared/tasks.ts'
 const newDays = 2
 
 /**
- * Takes the first to-dos for the home page. A notice has a late deadline or none, so the newest one is added as a further line while it is new.
+ * Takes the first to-dos for the home page. A notice has a late deadline or none, so up to `limit` new ones are added as further lines.
  * @param todos most urgent first
  */
 export function chooseHomeTodos<Todo extends Pick<PendingTask, 'key' | 'since'>>(
@@ -13,7 +13,7 @@ export function chooseHomeTodos<Todo extends Pick<PendingTask, 'key' | 'since'>>
   limit: number,
   today: string,
 ): Todo[] {
-  const notices = todos.filter(({ key, since }) => key.startsWith('announcement') && (since ?? '') >= addDays(today, -newDays))
-  const newest = notices.toSorted((a, b) => (b.since ?? '').localeCompare(a.since ?? ''))[0]
-  return todos.filter((todo, n) => n < limit || todo === newest)
+  const notices = todos.slice(limit).filter(({ key, since }) => key.startsWith('announcement') && (since ?? '') >= addDays(today, -newDays))
+  const newest = notices.toSorted((a, b) => (b.since ?? '').localeCompare(a.since ?? '')).slice(0, limit)
+  return [...todos.slice(0, limit), ...newest]
 }
