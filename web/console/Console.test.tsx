@@ -23,6 +23,21 @@ const findElement = async (selector: string, text: string | RegExp = '') => {
   return find() ?? expect.unreachable()
 }
 
+describe('a card of the front page', () => {
+  test.each([
+    ['杨志强', 'services', '/console/services-overview'],
+    ['杨志强', 'party', `/console/o/${demoId('committee', '532530000000')}/overview`],
+  ])('leads %s to the first page of %s', async (user, area, path) => {
+    await render(`/console/areas/${area}`, user)
+    await expect.poll(() => location.pathname).toBe(path)
+  })
+
+  test('says why a government post has no party pages', async () => {
+    await render('/console/areas/party', '马成林')
+    await findElement('main', '当前岗位无权查看')
+  })
+})
+
 describe('Ctrl-K', () => {
   async function search(query: string) {
     await findElement('.rail')

@@ -12,21 +12,24 @@ const [clerk, dutyOfficer, dispatcher] = ['19900000052', '19900000063', '1990000
 
 const openedBy = (phone: string, href: string): Entry => ({ href, demo: { phone, path: href } })
 
+/** Outside the demo the visitor's post is not known, so the console chooses the page. */
+const workArea = (area: string, phone: string, path: string): Entry => ({ href: `/console/areas/${area}`, demo: { phone, path } })
+
 export const entries = {
   phone: openedBy(secretary, '/'),
   console: openedBy(county, '/console'),
   screen: openedBy(province, '/screen'),
-  party: openedBy(county, '/console/party-overview'),
+  party: workArea('party', county, '/console/party-overview'),
   cadres: { href: '/console/cadres', demo: intranetTargets.cadres },
   servants: { href: '/console/civil-service', demo: intranetTargets.servants },
-  talent: openedBy(county, '/console/talent-overview'),
-  data: openedBy(province, '/console/data'),
-  command: openedBy(dutyOfficer, '/console/command'),
-  media: openedBy(province, '/console/media'),
-  training: openedBy(county, '/console/training'),
+  talent: workArea('talent', county, '/console/talent-overview'),
+  data: workArea('data', province, '/console/data'),
+  command: workArea('command', dutyOfficer, '/console/command'),
+  media: workArea('media', province, '/console/media'),
+  training: workArea('training', county, '/console/training'),
   exhibition: { href: '/exhibition' },
-  governance: openedBy(dispatcher, '/console/reports'),
-  services: openedBy(clerk, '/console/counter'),
+  governance: workArea('governance', dispatcher, '/console/reports'),
+  services: workArea('services', clerk, '/console/counter'),
   extranet: openedBy(province, '/console'),
   intranet: { href: '/console/cadres', demo: { ...intranetTargets.cadres, path: '/console' } },
 } satisfies Record<string, Entry>

@@ -10,6 +10,7 @@ import { CommandPalette } from '../find/CommandPalette.tsx'
 import { SiteFooter, SiteNotice } from '../../shared/siteInfo.tsx'
 import { pathTo } from '../ui/urls.ts'
 import { findPage, pageAt, pathOf } from '../ui/navigation.ts'
+import { AreaRedirect } from './AreaRedirect.tsx'
 import { ConsoleHeader } from './ConsoleHeader.tsx'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 import { StandaloneLayout } from './StandaloneLayout.tsx'
@@ -102,6 +103,7 @@ function Shell() {
                 <Redirect to={pathOf('partyOverview', post.organisationId)} replace />
               </Route>
             )}
+            <Route path="/areas/:name">{({ name }) => <AreaRedirect name={name} scope={scope} />}</Route>
             <Route path="/screen" component={ScreenRedirect} />
             <Route path="/incidents/:incidentId">{({ incidentId }) => <Redirect to={`/incidents?incident=${incidentId}`} replace />}</Route>
             <Route path="/rooms/:roomId">
