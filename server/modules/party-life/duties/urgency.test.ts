@@ -6,6 +6,7 @@ import { listDuties, listToHelp } from '#contract/party-life/duties'
 import { putGathering } from '#contract/party-life/meetings'
 import { countDuties } from '#contract/party-life/supervision'
 import { getOverview } from '#contract/portal/overview'
+import { setGoLiveDay } from '#modules/directory/organisations'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { backdatePosts, holdThemeDay } from '../../../test/drivers/gathering.ts'
@@ -83,4 +84,14 @@ test('completion covers the ended months as their list does, and January has onl
     completion: null,
     progress: { part: 0, whole: await countOf({ endsIn: '2027-01', state: 'ASKED' }) },
   })
+})
+
+test('the months before go-live have no completion, because only their completed duties apply', async () => {
+  await testApp.inside((ctx) => setGoLiveDay(ctx, testApp.node('省委'), '2027-01-01'))
+  await testApp.inside(recomputeAll)
+  await testApp.catchUp()
+  const overview = await town.call(getOverview, { params, query: { period: 'LAST_YEAR' } })
+  expect(overview).toMatchObject({ completionPeriod: null, measures: { dutiesMet: 1, dutiesMissed: 0 } })
+  expect(overview.rates.attendance).not.toBeNull()
+  expect([overview, ...overview.children, ...overview.series].filter(({ rates }) => rates.completion !== null)).toEqual([])
 })

@@ -5,7 +5,7 @@ import type { MonthRange } from '#contract/data/question'
 import type { Measures, Overview } from '#contract/portal/overview'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
 import { calculateRates, type Rates } from '#contract/portal/rates'
-import { getOrganisation, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { findGoLiveDay, getOrganisation, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
 import { addDays, addMonths, dayOf, firstDutyDay } from '#rules'
 import { isBranch } from '#rules/branches'
@@ -40,14 +40,29 @@ function lastMonthTotals(counts: ReadonlyMap<string, MeasureCounts>, id: string,
   return { day: days.at(-1) ?? today, ...totals, duties, rates }
 }
 
-function ratesIn(counts: ReadonlyMap<string, MeasureCounts>, id: string, months: readonly string[], today: string): Rates {
-  const { ended = [], running = [] } = Object.groupBy(months, (month) => (month < today.slice(0, 7) ? 'ended' : 'running'))
-  return calculateRates({ ended: sumPeriods(counts, id, ended), running: sumPeriods(counts, id, running) })
+/** @param completed the months that have a completion rate */
+function ratesIn(counts: ReadonlyMap<string, MeasureCounts>, id: string, months: readonly string[], completed: MonthRange): Rates {
+  const sumOf = (matches: (month: string) => boolean) => sumPeriods(counts, id, months.filter(matches))
+  return {
+    ...calculateRates({ ended: sumOf((month) => month <= completed.until), running: sumOf((month) => month > completed.until) }),
+    completion: calculateRates({ ended: sumOf((month) => month >= completed.from && month <= completed.until) }).completion,
+  }
 }
 
-function findCompletionPeriod(period: MonthRange, today: string): MonthRange | null {
-  const [firstKept, lastEnded] = [firstDutyDay(today).slice(0, 7), monthsOfPeriod('LAST_MONTH', today).until]
-  const [from, until] = [period.from > firstKept ? period.from : firstKept, period.until < lastEnded ? period.until : lastEnded]
+/**
+ * Returns the ended months whose duties are still kept, from go-live on; `from` can be after `until`. Before go-live only the duties with
+ * an imported meeting apply, so that the rate would always be 100%.
+ */
+function findCompletedMonths(today: string, goLiveOn: string | null): MonthRange {
+  const firstKept = firstDutyDay(today)
+  return {
+    from: (goLiveOn !== null && goLiveOn > firstKept ? goLiveOn : firstKept).slice(0, 7),
+    until: monthsOfPeriod('LAST_MONTH', today).until,
+  }
+}
+
+function intersect(a: MonthRange, b: MonthRange): MonthRange | null {
+  const [from, until] = [a.from > b.from ? a.from : b.from, a.until < b.until ? a.until : b.until]
   return from > until ? null : { from, until }
 }
 
@@ -62,12 +77,14 @@ export async function buildOverview(ctx: Context, node: Node, period: MonthRange
   const today = dayOf(ctx.now)
   const [months, trendMonths] = [listMonths(period), twelveMonthsTo(period.until)]
   const isThisMonth = isRunningMonth(period.from, today)
-  const [organisation, superiors, children, own] = await Promise.all([
+  const [organisation, superiors, children, own, goLiveOn] = await Promise.all([
     getOrganisation(ctx, node.id),
     superiorsOf(ctx, [node.path]),
     listChildrenInMonths(ctx, node.id, months),
     countsOf(ctx, [node], ['now', today, ...trendMonths, ...(isThisMonth ? lastMonthToDate(today) : [])]),
+    findGoLiveDay(ctx, node),
   ])
+  const completed = findCompletedMonths(today, goLiveOn)
   const ancestors = ancestorsOf(node.path, superiors)
   const [below, hidden] = await Promise.all([
     countsOf(ctx, children, [today, 'now', ...months]),
@@ -83,10 +100,10 @@ export async function buildOverview(ctx: Context, node: Node, period: MonthRange
     areaCode: organisation.areaCode,
     month: period.until,
     period,
-    completionPeriod: findCompletionPeriod(period, today),
+    completionPeriod: intersect(period, completed),
     trail: ancestors.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
     measures: measuresOf(sumPeriods(own, node.id, [today, 'now', ...months]), hidden.has(node.id) && !isOwn),
-    rates: ratesIn(own, node.id, months, today),
+    rates: ratesIn(own, node.id, months, completed),
     // Omit dissolved children that have no counts in this period.
     children: children
       .filter((child) => !child.ended || child.months.some((month) => below.has(`${child.id} ${month}`)))
@@ -103,11 +120,11 @@ export async function buildOverview(ctx: Context, node: Node, period: MonthRange
           sumPeriods(below, child.id, child.stays ? [today, 'now', ...child.months] : child.months),
           !child.stays || hidden.has(child.id),
         ),
-        rates: ratesIn(below, child.id, child.months, today),
+        rates: ratesIn(below, child.id, child.months, completed),
       })),
     series: trendMonths.map((each) => {
       const { gatherings, expected, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
-      return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed, rates: ratesIn(own, node.id, [each], today) }
+      return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed, rates: ratesIn(own, node.id, [each], completed) }
     }),
     sameDay: isThisMonth ? lastMonthTotals(own, node.id, today) : null,
   }
