@@ -39,7 +39,7 @@ export const Overview = z.object({
   /** The last month of `period`. */
   month: Month,
   period: MonthRange,
-  /** The months behind `rates.completion`: those of `period` that have ended and whose duties are still kept. Null if there are none. */
+  /** The months behind `rates.completion`: those of `period` that have ended, from go-live on, and whose duties are still kept. Null if there are none. */
   completionPeriod: MonthRange.nullable(),
   trail: z.array(z.object({ id: Id, name: z.string() })),
   measures: Measures,
@@ -160,6 +160,8 @@ export const Governance = AreaFigures.extend({
   opensReports: z.boolean(),
   /** Sorted by area, never ranked by figures. */
   below: z.array(AreaFigures.extend({ systems: FiguresBySystem })),
+  /** Areas of the next level that have a count, or a hidden one, but no row in `below`, because no subordinate party organisation leads them. */
+  otherAreas: z.array(z.object({ area: AreaFigures.shape.area.unwrap(), reports: ReportFigures.nullable(), systems: FiguresBySystem })),
   asOf: Overview.shape.asOf,
 })
 

@@ -1,10 +1,11 @@
 /** A figure opens the rows that it counts, or says why this user may not see them. */
 import { createRoot } from 'react-dom/client'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { listCases } from '#contract/core/cases'
 import { getOverview } from '#contract/portal/overview'
 import { getTalentOverview } from '#contract/public-services/talents'
 import { demoId } from '#modules/directory/organisations'
+import { setClock } from '#platform'
 import texts from '../shared/i18n/zh/console.json'
 import { setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Console } from './Console.tsx'
@@ -101,4 +102,20 @@ test('the workbench names the part of the area that it counts, and says why repo
   await render('/console', '杨志强')
   await expect.poll(() => textsOf('.today-figures h3')).toContain('培训（党组织受理）')
   expect(textsOf('.today-figures + p').join()).toContain('全县明细仅限县级受理中心')
+})
+
+// Last, because it advances the clock past the demo's records.
+describe('in a month without records', () => {
+  beforeAll(() => setClock(new Date(`${new Date().getFullYear() + 1}-06-15T10:00+08:00`)))
+
+  test.each([
+    [`o/${demoId('committee', '532530000000')}/overview`, '组织生活（场）'],
+    ['services-overview', '受理（件）'],
+  ])('the table of %s has no zeros under its empty key figure', async (page, column) => {
+    await render(`/console/${page}?period=THIS_MONTH`, '杨志强')
+    await expect.poll(() => textsOf('main').join()).toContain('下级情况')
+    expect(textsOf('.key-figures [data-empty]')).not.toEqual([])
+    const index = textsOf('.overview-panel thead th').findIndex((title) => title.includes(column))
+    expect([...new Set(textsOf(`.overview-panel tr[data-row-key] > :nth-child(${index + 1})`))]).toEqual(['—'])
+  })
 })

@@ -139,7 +139,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 480_000 },
   const bigScreen = await site.openAs(province, `/screen/o/${demoId('committee', '530000000000')}`, { size: 'screen', theme: 'dark' })
   await bigScreen.getByTestId('counter-gatherings').waitFor()
   await bigScreen.locator('.just li').first().waitFor()
-  const before = Number((await bigScreen.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
+  const before = Number((await bigScreen.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(/\D/g, ''))
   const moved = waitForFigureChange(bigScreen, 'counter-gatherings')
   await phone.goto(`${site.url}${address}`)
   await phone.getByRole('button', { name: '确认', exact: true }).click()

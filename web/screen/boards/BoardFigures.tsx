@@ -25,9 +25,9 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
     const width = (digits.length - separators) * digitWidth + separators * separatorWidth
     return (room - unit.length * unitSize * (language === 'zh' ? 1 : letterWidth)) / width
   })
-  function describePeriod({ period, isPeriodOver, isEmpty, asOf }: BoardFigure): string {
+  function describePeriod({ period, isPeriodOver, value, isHidden, asOf }: BoardFigure): string {
     if (asOf === null) return t('boards.pending')
-    if (isEmpty) return t('boards.noRecordsIn', { period: t(period) })
+    if (value === null && !isHidden) return t('boards.noRecordsIn', { period: t(period) })
     return isPeriodOver ? t(period) : t('boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })
   }
   return (

@@ -1,5 +1,8 @@
+import { toTrendChart } from '#contract/data/chartData'
+import { figureLabels } from '#contract/data/figures'
 import type { Share } from '#contract/portal/rates'
 import { Sparkline } from '../../shared/chart/Sparkline.tsx'
+import { today } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { monthName, thisMonth } from '../gathering/month.ts'
 import { formatCount, formatPercent, seriesOf, shareOf } from '../../shared/portal/overview/figures.ts'
@@ -46,7 +49,7 @@ function countersOf({ measures, rates }: Overview) {
   const share = (rate: Share) => (rate === null ? noValue : formatPercent(rate.value))
   return [
     { figure: 'duties', value: share(shareOf('duties', rates)), unit: 'share' },
-    { figure: 'gatherings', value: formatCount(measures.gatherings), unit: 'count' },
+    { figure: 'gatherings', value: measures.gatherings === 0 ? noValue : formatCount(measures.gatherings), unit: 'count' },
     { figure: 'attendance', value: share(rates.attendance), unit: 'share' },
   ] as const
 }
@@ -68,6 +71,7 @@ function LastMonthValue({ figure, overview: { sameDay } }: { figure: Figure; ove
 function CounterNote({ figure, overview: { measures, month } }: { figure: Figure; overview: Overview }) {
   const t = useT()
   const { dutiesMet, dutiesDue, dutiesMissed, present, expected } = measures
+  if (figure !== 'duties' && measures.gatherings === 0) return <span className="counter-note">{t(figureLabels.noData)}</span>
   const note =
     figure === 'duties'
       ? t(month < thisMonth() ? 'screen.counter.endedDuties' : 'screen.counter.duties', {
@@ -96,8 +100,9 @@ function DutyBar({ measures: { dutiesMet, dutiesDue, dutiesMissed } }: { measure
 function CounterSparkline({ figure, overview }: { figure: Figure; overview: Overview }) {
   const t = useT()
   const { series } = overview
-  const values = seriesOf(figure, overview)
   const isRate = figure !== 'gatherings'
+  const trend = { months: series.map(({ month }) => month), series: [{ name: '', values: seriesOf(figure, overview) }] }
+  const values = toTrendChart({ ...trend, kind: isRate ? 'rate' : 'count' }, today(), useLanguage()).series[0]?.values ?? []
   const [first, last] = [series[0], series.at(-1)]
   if (first === undefined || last === undefined) return null
   const formatValue = (value: number | null | undefined) =>

@@ -28,6 +28,9 @@ interface ScreenHeaderProps {
   children?: ReactNode
 }
 
+/** A longer platform name leaves the banner no room for the slogan. */
+const maxShortName = 4
+
 /** Page header with breadcrumbs, clock and data age. */
 export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderProps) {
   const t = useT()
@@ -55,7 +58,7 @@ export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderP
         </ol>
       </nav>
       <p className="head-banner">
-        {t('shared.name')} · {t('screen.title')}
+        {t('shared.name').length > maxShortName ? t('shared.name') : `${t('shared.name')} · ${t('screen.title')}`}
       </p>
       {children}
       <ClockAndDataAge freshness={freshness} />

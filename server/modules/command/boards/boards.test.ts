@@ -130,8 +130,9 @@ describe('boards', () => {
 
   test('the assessment board counts the units of the subtree only', async () => {
     await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node('公路局党委'), testApp.node('公路局党支部'), []))
-    const assessed = async (person: Person) => figureOf(await read(person, { board: 'assessment' }), 'assessed')?.value
-    expect([await assessed(people.sector), await assessed(people.county)]).toEqual([1, 0])
+    const assessed = async (person: Person) => figureOf(await read(person, { board: 'assessment' }), 'assessed')
+    const [own, other] = [await assessed(people.sector), await assessed(people.county)]
+    expect([own?.value, own?.isEmpty, other?.value, other?.isEmpty]).toEqual([1, undefined, 0, true])
   })
 
   test('the assessment board links to the console only if that lists the counted units', async () => {

@@ -68,9 +68,11 @@ interface BoardNode extends AreaHead {
   area: Area | undefined
 }
 
+const toAreaNode = (area: Area): BoardNode & { area: Area } => ({ ...area.office, shortName: area.name, area })
+
 /** Lists the node's children in its own tree (party or agency), each with the area that it leads. */
 async function listChildNodes(ctx: Context, node: Node, areas: readonly Area[]): Promise<BoardNode[]> {
-  if (isAgency(node)) return areas.map((area) => ({ ...area.office, shortName: area.name, area }))
+  if (isAgency(node)) return areas.map(toAreaNode)
   const children = await listCurrentChildren(ctx, [node.id])
   return children.map(({ id, county, shortName }) => ({ id, county, shortName, area: areas.find((area) => isHeadOf(area, id)) }))
 }
@@ -95,12 +97,10 @@ export async function getGovernanceBoard(ctx: Context, node: Node, period: Month
   ])
   const around = ledArea?.around ?? []
   const here: BoardNode = { id: node.id, county: node.county, shortName: node.name, area: ledArea?.area }
-  const below = await listChildNodes(
-    ctx,
-    node,
-    around.filter(({ parentCode }) => parentCode === ledArea?.area.code),
-  )
-  const numbersOf = await readNumbers(ctx, node, [here, ...below].flatMap(headsOf), period)
+  const childAreas = around.filter(({ parentCode }) => parentCode === ledArea?.area.code)
+  const below = await listChildNodes(ctx, node, childAreas)
+  const otherAreas = childAreas.filter((area) => !below.some((child) => child.area === area)).map(toAreaNode)
+  const numbersOf = await readNumbers(ctx, node, [here, ...below, ...otherAreas].flatMap(headsOf), period)
   const reportsOf = ledArea && (await readReportCounts(ctx, ledArea, period))
   const systemsOf = (place: BoardNode) =>
     withIncidents(
@@ -122,6 +122,13 @@ export async function getGovernanceBoard(ctx: Context, node: Node, period: Month
     own: bySystem(sumCaseFigures([numbersOf(node)])),
     opensReports,
     below: below.map((place) => ({ ...serialize(place), systems: bySystem(systemsOf(place)) })),
+    otherAreas: otherAreas
+      .map((place) => ({
+        area: { code: place.area.code, name: place.area.name },
+        reports: serialize(place).reports,
+        systems: bySystem(systemsOf(place)),
+      }))
+      .filter(({ reports, systems }) => Object.values(reports ?? {}).some((count) => count !== 0) || Object.keys(systems).length > 0),
     asOf: freshness(ctx, lag),
   }
 }

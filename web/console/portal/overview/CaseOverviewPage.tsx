@@ -70,7 +70,10 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
   const { organisationId, period, pathAt } = useScope()
   const { here, figureOf, isListed } = useCaseFigures(governance)
   const subjects = wanted.filter((subject) => subject !== 'reports' || here.reports !== null)
-  const below = governance.below.map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName }))
+  const below = [
+    ...governance.below.map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName })),
+    ...governance.otherAreas.map((row) => ({ ...row, organisationId: null, shortName: row.area.name })),
+  ]
   const system = wanted.find((subject) => subject !== 'reports') ?? residentSystem
   const kinds = governance.systems.find(({ code }) => code === system)?.kinds ?? []
   const warnings = [
@@ -82,7 +85,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
     ...below.map((row) => ({
       name: placeName(row.shortName),
       late: subjects.reduce((sum, subject) => sum + (countOf(row, subject, 'late') ?? 0), 0),
-      href: pathAt(row.organisationId),
+      href: row.organisationId === null ? undefined : pathAt(row.organisationId),
     })),
   ]
   const hasHidden = below.some(
@@ -93,6 +96,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
       title: `${t(`overview.subject.${subject}`)}\n${t(measureOf(subject, view, period).words)}`,
       unit: t('overview.unit.cases'),
       cell: (row: (typeof below)[number]) => countOf(row, subject, view)?.toLocaleString('zh-CN') ?? (row.area === null ? '—' : hiddenMark),
+      isEmpty: figureOf(subject, view).isEmpty,
       // A unit that leads no area has no reports.
       remainder: countRemainder(
         countOf(here, subject, view),

@@ -73,6 +73,7 @@ function PartyBreakdown({ overview: { children: rows, measures: totals, rates: t
           title: t(defined.gatherings.words),
           unit: t('overview.unit.gatherings'),
           ...count('gatherings'),
+          isEmpty: totals.gatherings === 0,
         },
         { title: t('overview.party.attendance'), unit: '%', cell: ({ rates }) => rateCell(rates.attendance) },
         ...(totalRates.completion === null ? [] : endedColumns),

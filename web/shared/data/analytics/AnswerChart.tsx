@@ -26,9 +26,12 @@ export function AnswerChart({ answer, display, onOpenUnit }: AnswerChartProps): 
   const data = toChartData(answer, display, language)
   const notes = listChartNotes(data)
   const hasValues = !answer.isEmpty && data.series.some(({ values }) => values.some((value) => value !== null))
-  const hiddenNote = data.kind === 'PIE' ? 'charts.partsHidden' : figureLabels.hiddenNote
   if (!hasValues)
-    return <p className="answer-none">{t(answer.rows.some(({ figures }) => figures[0]?.isHidden) ? hiddenNote : figureLabels.noData)}</p>
+    return (
+      <p className="answer-none">
+        {t(answer.rows.some(({ figures }) => figures[0]?.isHidden) ? 'charts.partsHidden' : figureLabels.noData)}
+      </p>
+    )
   return (
     <>
       <Chart data={data} onOpenUnit={onOpenUnit} />

@@ -8,7 +8,7 @@ import { withoutYear } from '#contract/data/figures'
 import type { Language } from '../../i18n.ts'
 import { type Colours, light } from '../../tokens.ts'
 import { fade, ringOptions } from './screenChartOptions.ts'
-import { toBars, toLinePoints } from './seriesOptions.ts'
+import { scaleOfShares, toBars, toLinePoints } from './seriesOptions.ts'
 import { type Box, tileMapElements } from './tileMapOptions.ts'
 
 use([
@@ -58,7 +58,7 @@ function axisOptions(
   const valueAxis = (isShare: boolean, n: number) => ({
     type: 'value',
     splitNumber: 4,
-    ...(isShare && Math.max(...series.filter(isRate).flatMap(({ values }) => values.map(Number))) === 1 && { max: 1 }),
+    ...(isShare && scaleOfShares(series.filter(isRate).flatMap(({ values }) => values))),
     ...(series.every(({ format }) => format === 'count') && { minInterval: 1 }),
     splitLine: { show: n === 0, lineStyle: { color: colours.line, type: 'dashed' } },
     axisLabel: {

@@ -18,3 +18,9 @@ export function toLinePoints({ values }: Series, isLastRunning = false): { line:
     running: values.map((value, n) => (isRunning(n) ? value : null)),
   }
 }
+
+/** Returns an axis from 0 to 100% in even steps. ECharts scales it if the shares are small or exceed the whole. */
+export function scaleOfShares(values: readonly (number | null)[]): { max?: number; interval?: number } {
+  const most = Math.max(0, ...values.map(Number))
+  return most === 0 || (most > 0.5 && most <= 1) ? { max: 1, interval: 0.25 } : {}
+}

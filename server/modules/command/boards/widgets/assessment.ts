@@ -102,6 +102,7 @@ const figure = (metric: MetricInfo, matches: (session: Session) => boolean): Fig
     return {
       metric,
       period: { zh: `${year}年度`, en: String(year) },
+      isEmpty: sessions.length === 0,
       figureAt(unit) {
         const own = sessions.filter(isIn(unit))
         const value = own.filter(matches).length
