@@ -34,7 +34,7 @@ describe('a card of the front page', () => {
 
   test('says why a government post has no party pages', async () => {
     await render('/console/areas/party', '马成林')
-    await findElement('main', '当前岗位无权查看')
+    await expect.poll(() => textsOf('main').join()).toContain('当前岗位无权查看')
   })
 })
 

@@ -20,11 +20,11 @@ const section = '[aria-labelledby=turns]'
 test('tasks that arrive late or fail to load do not read as no tasks', async () => {
   await render('/console', '王海燕')
   const send = fetch
-  const [notified, refusal] = [Promise.withResolvers(), Promise.withResolvers()]
-  vi.stubGlobal('fetch', async (path, init) => {
-    if (String(path).startsWith(placeOf(listMyTasks))) return refusal.promise
+  const [notified, refusal] = [Promise.withResolvers<void>(), Promise.withResolvers<Response>()]
+  vi.stubGlobal('fetch', async (path: string, init: RequestInit) => {
+    if (path.startsWith(placeOf(listMyTasks))) return refusal.promise
     const response = await send(path, init)
-    if (String(path).startsWith(placeOf(listNotifications)) && String(path).includes('asking')) notified.resolve()
+    if (path.startsWith(placeOf(listNotifications)) && path.includes('asking')) notified.resolve()
     return response
   })
   await notified.promise

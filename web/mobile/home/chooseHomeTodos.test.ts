@@ -18,6 +18,7 @@ test.each([
 })
 
 test('a notice among the most urgent to-dos does not take the place of another of the same day', () => {
-  const notices = ['announcement:dated', 'announcement:undated'].map((key) => ({ key, since: '2027-01-04' }))
-  expect(chooseHomeTodos([notices[0], { key: 'exam' }, notices[1]], 1, '2027-01-04')).toEqual(notices)
+  const dated = { key: 'announcement:dated', since: '2027-01-04' }
+  const undated = { ...dated, key: 'announcement:undated' }
+  expect(chooseHomeTodos([dated, { key: 'exam' }, undated], 1, '2027-01-04')).toEqual([dated, undated])
 })

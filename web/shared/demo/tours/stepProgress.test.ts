@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { StepProgress } from './stepProgress.ts'
+import { type PageState, StepProgress } from './stepProgress.ts'
 
-const shown = { path: '/a', target: 'usable', isLoading: false, isEntering: false }
-const gone = { ...shown, target: 'absent' }
+const shown: PageState = { path: '/a', target: 'usable', isLoading: false, isEntering: false }
+const gone: PageState = { ...shown, target: 'absent' }
 const elsewhere = { ...gone, path: '/b' }
 
 // Each event is one second after the one before. The page stays as the last one for `seconds` more.
-test.each([
+test.each<[string, 'click' | 'look', (PageState | 'click')[], number, string]>([
   ['a shown target is ready', 'click', [shown], 60, 'ready'],
   ['an example is entered first', 'click', [{ ...shown, isEntering: true }], 60, 'waiting'],
   ['a target may come late', 'click', [gone], 1, 'waiting'],

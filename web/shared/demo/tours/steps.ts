@@ -62,8 +62,7 @@ export const look = defineStep('look')
 export const fillsForm = ({ kind, examples, isUnsaved }: Step): boolean => (kind === 'look' ? examples !== undefined : isUnsaved === true)
 
 /** Returns the step at which a newly opened page resumes: `index`, or the first of the steps that fill its form. */
-export const findResumeStep = (steps: readonly Step[], index: number): number =>
-  steps.slice(0, index).findLastIndex((step) => !fillsForm(step)) + 1
+export const findResumeStep = (steps: readonly Step[], index: number): number => steps.slice(0, index).map(fillsForm).lastIndexOf(false) + 1
 
 /** A button or a link. @param within the selector of an ancestor */
 export const button = (text: TranslationKey | Words, within = ''): Target => ({ css: `${within} :is(button, a)`, text })

@@ -37,13 +37,12 @@ function findFollowing(chapter: RunningChapter, index: number): number | undefin
 
 /** Finds the last step before `index` that can be repeated here: after a closed dialog, Back or a reload. */
 function findRepeatable({ steps, record, shownOn }: RunningChapter, index: number): number | undefined {
-  const earlier = steps.slice(0, index).findLastIndex(
-    // A step from before a reload can only be repeated on the current step's page.
-    (step, n) =>
-      (step.kind === 'click' || fillsForm(step)) &&
-      (shownOn.get(n) ?? shownOn.get(index)) === location.pathname &&
-      findTarget(step.target, record),
-  )
+  // A step from before a reload can only be repeated on the current step's page.
+  const isHere = (n: number) => (shownOn.get(n) ?? shownOn.get(index)) === location.pathname
+  const earlier = steps
+    .slice(0, index)
+    .map((step, n) => (step.kind === 'click' || fillsForm(step)) && isHere(n) && findTarget(step.target, record) !== undefined)
+    .lastIndexOf(true)
   return earlier < 0 ? undefined : earlier
 }
 

@@ -17,15 +17,19 @@ test.each<[MetricInfo['format'], number, number | null, string]>([
   ['percent', 0.8, 0.8, '指标80.0%，与上年同期持平'],
 ])('a %s of %s after %s reads %s', (format, value, lastYear, text) => {
   const metric = { key: 'a', label, definition: label, unit: { zh: '名', en: '' }, format, isAdditive: false }
-  expect(describeWithChange({ key: 'a', metric, value, figure: { value, lastYear } }, 'lastYear').zh).toBe(text)
+  expect(describeWithChange({ key: 'a', metric, value, figure: { value, lastYear }, isStock: false, isEmpty: false }, 'lastYear').zh).toBe(
+    text,
+  )
 })
 
 test.each([
   [false, '指标12名，比上月同期增长20.0%'],
   [true, '指标12名，比上月增长20.0%'],
 ])('a change on the month before, of a stock: %s, reads %s', (isStock, text) => {
-  const metric = { key: 'a', label, definition: label, unit: { zh: '名', en: '' }, format: 'count', isAdditive: false }
-  expect(describeWithChange({ key: 'a', metric, value: 12, figure: { value: 12, previous: 10 }, isStock }, 'previous').zh).toBe(text)
+  const metric = { key: 'a', label, definition: label, unit: { zh: '名', en: '' }, format: 'count' as const, isAdditive: false }
+  expect(
+    describeWithChange({ key: 'a', metric, value: 12, figure: { value: 12, previous: 10 }, isStock, isEmpty: false }, 'previous').zh,
+  ).toBe(text)
 })
 
 test.each<[string, string, MetricInfo['format'], number, number | null, string]>([
