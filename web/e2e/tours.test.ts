@@ -106,14 +106,36 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
     expect(await targetOf(page).locator('[type=date]').isEditable(), 'later steps need a meeting today').toBe(false)
   })
 
+  test('a reload does not skip the choice of a place, and a second run does not join an abandoned report', async () => {
+    const ids: (string | null)[] = []
+    for (const reloads of [true, false]) {
+      const page = await startTour(/随手拍|reports an issue/, true)
+      let heading = await waitForStep(page)
+      for (let mustReload = reloads; !heading.includes('6/16'); heading = await waitForStep(page, heading)) {
+        if (mustReload && heading.includes('3/16')) {
+          mustReload = false
+          await page.reload()
+          expect(await waitForStep(page)).toMatch(/[23]\/16/)
+          heading = await waitForStep(page)
+        }
+        await page.keyboard.press('Enter')
+      }
+      ids.push(await targetOf(page).getAttribute('data-id'))
+      expect(await page.locator('main').innerText()).not.toMatch(/已关注同一问题|same issue/i)
+      await page.context().close()
+    }
+    expect(new Set(ids).size).toBe(2)
+  })
+
   test('Back at any step of a meeting neither loses its form, nor answers for another meeting, nor stalls', async () => {
     const page = await startTour(/边境村|border village/i, true)
     const returnButton = guideOf(page).getByText(/^(返回本步|Return)$/)
-    const pending = new Set([3, 6, 10])
+    const pending = new Set([3, 6, 10, 13])
     const result = await followTour(page, 'keyboard', async (step) => {
       if (!pending.delete(step)) return
       const url = page.url()
-      await (step === 6 ? page.goto(`${site.url}/`) : page.goBack())
+      if (step === 13) await page.getByRole('button', { name: /^(退回|Return to|Send back)/ }).click()
+      else await (step === 6 ? page.goto(`${site.url}/`) : page.goBack())
       if (step === 10) {
         await guideOf(page).getByText(/8\/14/).waitFor()
         await waitForStep(page)
@@ -121,8 +143,13 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
       } else {
         await returnButton.waitFor()
         expect(await targetOf(page).count()).toBe(0)
-        expect(await guideOf(page).innerText()).not.toMatch(/跳过|下一步|skip|next/i)
+        expect(await guideOf(page).innerText()).not.toMatch(step === 13 ? /下一步|next/i : /跳过|下一步|skip|next/i)
         await returnButton.click()
+      }
+      if (step === 13) {
+        await guideOf(page).getByText('12/14').waitFor()
+        await waitForStep(page)
+        await targetOf(page).click()
       }
       await guideOf(page).getByText(`${step}/14`).waitFor()
       await waitForStep(page)

@@ -4,10 +4,12 @@ import type { Example, Target } from './steps.ts'
 
 const withoutSpaces = (text: string): string => text.replaceAll(/\s/g, '')
 
-function hasText(element: HTMLElement, text: NonNullable<Target['text']>): boolean {
-  const [start = ''] = translate(text).split('{{')
+function hasText(element: HTMLElement, { text, isExact }: Target): boolean {
+  if (text === undefined) return true
+  const [start = '', rest] = withoutSpaces(translate(text)).split('{{')
   const names = [((element as HTMLInputElement).labels?.[0] ?? element).textContent, element.getAttribute('aria-label') ?? '']
-  return names.some((name) => withoutSpaces(name).startsWith(withoutSpaces(start)))
+  const endsThere = (name: string) => !isExact || rest !== undefined || !/\p{L}/u.test(name.slice(start.length))
+  return names.map(withoutSpaces).some((name) => name.startsWith(start) && endsThere(name))
 }
 
 const listVisible = (css: string): HTMLElement[] =>
@@ -17,10 +19,10 @@ const listVisible = (css: string): HTMLElement[] =>
 export const findDialog = (): HTMLElement | undefined => listVisible('dialog[open], [aria-modal=true]').at(-1)
 
 /** Lists the matches of a target that the visitor can reach. */
-export function listTargets({ css, text }: Target, record = ''): HTMLElement[] {
+export function listTargets(target: Target, record = ''): HTMLElement[] {
   const dialog = findDialog()
-  return listVisible(css.replace('{record}', CSS.escape(record))).filter(
-    (element) => (dialog?.contains(element) ?? true) && !element.closest('.tour-guide') && (text === undefined || hasText(element, text)),
+  return listVisible(target.css.replace('{record}', CSS.escape(record))).filter(
+    (element) => (dialog?.contains(element) ?? true) && !element.closest('.tour-guide') && hasText(element, target),
   )
 }
 

@@ -10,6 +10,8 @@ export interface Target {
   css: string
   /** The start of the element's text, or of a field's label. */
   text?: TranslationKey | Words
+  /** No further word follows `text`, unless it has a placeholder. 确认 then matches 确认…, but not 确认退回. */
+  isExact?: true
 }
 
 /** A value that the tour enters for the visitor. A file field gets the file at the address `value`, a button is pressed, and a checkbox is ticked. */
@@ -65,7 +67,7 @@ export const fillsForm = ({ kind, examples, isUnsaved }: Step): boolean => (kind
 export const findResumeStep = (steps: readonly Step[], index: number): number => steps.slice(0, index).map(fillsForm).lastIndexOf(false) + 1
 
 /** A button or a link. @param within the selector of an ancestor */
-export const button = (text: TranslationKey | Words, within = ''): Target => ({ css: `${within} :is(button, a)`, text })
+export const button = (text: TranslationKey | Words, within = ''): Target => ({ css: `${within} :is(button, a)`, text, isExact: true })
 
 /** A form field by its label. */
 export const field = (text: TranslationKey | Words): Target => ({ css: 'input, textarea, select', text })

@@ -1,4 +1,5 @@
 /** A resident reports dumped rubbish, the city clears it, and she confirms that. */
+import { formatTimestamp } from '../../../dates.ts'
 import { tourStarts } from '../../tourStarts.ts'
 import { button, type Chapter, click, field, look } from '../steps.ts'
 import content from './content.json'
@@ -10,6 +11,9 @@ const [dispatcher, worker] = ['19900000072', '19900000074']
 const firstPhoto = { css: '.shots li:first-child .from-album input' }
 const areaField = field('reports.where.area')
 
+/** Differs in each run, because a report with the photo and text of an open one would join that. */
+const describeProblem = (): string => content.problem.replace('{time}', formatTimestamp(Date.now()).slice(-8))
+
 export const report: Chapter[] = [
   {
     ...tourStarts.report,
@@ -17,7 +21,7 @@ export const report: Chapter[] = [
       look('.shots', 'tours.report.photo', {
         examples: [
           { field: firstPhoto, value: beforePhoto },
-          { field: field('reports.what'), value: content.problem },
+          { field: field('reports.what'), value: describeProblem },
           { field: field('reports.where.address'), value: content.address },
           // The phone remembers the last report's place.
           { field: button('mobile.floating.area.other') },
