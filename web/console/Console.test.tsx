@@ -26,6 +26,8 @@ const findElement = async (selector: string, text: string | RegExp = '') => {
 describe('a card of the front page', () => {
   test.each([
     ['杨志强', 'services', '/console/services-overview'],
+    ['杨志强', 'cadres', '/console/cadres'],
+    ['杨志强', 'servants', '/console/civil-service'],
     ['杨志强', 'party', `/console/o/${demoId('committee', '532530000000')}/overview`],
   ])('leads %s to the first page of %s', async (user, area, path) => {
     await render(`/console/areas/${area}`, user)

@@ -20,8 +20,8 @@ export const entries = {
   console: openedBy(county, '/console'),
   screen: openedBy(province, '/screen'),
   party: workArea('party', county, '/console/party-overview'),
-  cadres: { href: '/console/cadres', demo: intranetTargets.cadres },
-  servants: { href: '/console/civil-service', demo: intranetTargets.servants },
+  cadres: { href: '/console/areas/cadres', demo: intranetTargets.cadres },
+  servants: { href: '/console/areas/servants', demo: intranetTargets.servants },
   talent: workArea('talent', county, '/console/talent-overview'),
   data: workArea('data', province, '/console/data'),
   command: workArea('command', dutyOfficer, '/console/command'),
@@ -31,7 +31,7 @@ export const entries = {
   governance: workArea('governance', dispatcher, '/console/reports'),
   services: workArea('services', clerk, '/console/counter'),
   extranet: openedBy(province, '/console'),
-  intranet: { href: '/console/cadres', demo: { ...intranetTargets.cadres, path: '/console' } },
+  intranet: { href: '/console/areas/cadres', demo: { ...intranetTargets.cadres, path: '/console' } },
 } satisfies Record<string, Entry>
 
 export type EntryKey = keyof typeof entries
