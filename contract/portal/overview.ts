@@ -160,7 +160,7 @@ export const Governance = AreaFigures.extend({
   opensReports: z.boolean(),
   /** Sorted by area, never ranked by figures. */
   below: z.array(AreaFigures.extend({ systems: FiguresBySystem })),
-  /** Areas of the next level that have a count, or a hidden one, but no row in `below`, because no subordinate party organisation leads them. */
+  /** Areas of the next level that have no row in `below`, because no subordinate party organisation leads them. */
   otherAreas: z.array(z.object({ area: AreaFigures.shape.area.unwrap(), reports: ReportFigures.nullable(), systems: FiguresBySystem })),
   asOf: Overview.shape.asOf,
 })

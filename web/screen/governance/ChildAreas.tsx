@@ -3,6 +3,7 @@ import { figureLabels } from '#contract/data/figures'
 import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
+import { listChildAreas } from '../../shared/portal/overview/figures.ts'
 import { Empty } from '../../shared/states.tsx'
 import { maxTiles, TileMap } from '../overview/TileMap.tsx'
 import { ScrollRegion } from '../ScrollRegion.tsx'
@@ -20,14 +21,17 @@ import {
   digitCountStyle,
   toneOf,
   getFigureValue,
+  getShownValue,
 } from './lines.ts'
 import { useLineName } from './useLineName.ts'
+
+const keyOf = ({ organisationId, shortName }: AreaFigures): string => organisationId ?? shortName
 
 /** Shows the selected line's figures for each child area, in area order. Uses tiles if they fit, otherwise a table. */
 export function ChildAreas({ governance, line }: { governance: Governance; line: string }) {
   const t = useT()
   const nameOf = useLineName(governance)
-  const { area, below } = governance
+  const [{ area }, below] = [governance, listChildAreas(governance)]
   if (below.length === 0) return <Empty text={t('screen.governance.lowest')} />
   const isHiding =
     line === reportsLine && below.some((child) => getLineFigures(line).some((figure) => getFigureValue(child, figure) === null))
@@ -59,7 +63,7 @@ export function ChildAreas({ governance, line }: { governance: Governance; line:
     <TileMap
       below={below}
       areaOf={(child) => child.area?.code}
-      renderTile={(child, place) => <Tile key={child.organisationId} child={child} place={place} line={line} size={size} />}
+      renderTile={(child, place) => <Tile key={keyOf(child)} child={child} place={place} line={line} size={size} />}
     >
       {about}
     </TileMap>
@@ -73,14 +77,13 @@ function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePos
   const late = getFigureValue(child, { line, measure: 'late' }) ?? 0
   const secondaryFigure: Figure = line === reportsLine ? { line: reportsLine, measure: 'received' } : { line, measure: 'opened' }
   const secondaryValue = getFigureValue(child, secondaryFigure) ?? 0
-  return (
-    <ScreenLink
-      to={`/o/${child.organisationId}`}
-      way={child.organisationId}
-      className={`tile shade-${open || secondaryValue > 0 ? 2 : 0}`}
-      style={place && { gridRow: place.row, gridColumn: `${place.column} / span 2` }}
-      data-area={child.area?.code}
-    >
+  const attributes = {
+    className: `tile shade-${open || secondaryValue > 0 ? 2 : 0}`,
+    style: place && { gridRow: place.row, gridColumn: `${place.column} / span 2` },
+    'data-area': child.area?.code,
+  }
+  const content = (
+    <>
       <span className="tile-name">
         {place === undefined ? placeName(child.area?.name ?? child.shortName, 'short') : t(dynamicKey(`screen.place.${place.code}`))}
       </span>
@@ -91,6 +94,12 @@ function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePos
         {late > 0 && `${t(measureOf({ line, measure: 'late' }).words)} ${formatFigure(late)}`}
       </span>
       <span className="tile-note">{secondaryValue > 0 && `${t('screen.governance.month')} ${formatFigure(secondaryValue)}`}</span>
+    </>
+  )
+  if (child.organisationId === null) return <div {...attributes}>{content}</div>
+  return (
+    <ScreenLink to={`/o/${child.organisationId}`} way={child.organisationId} {...attributes}>
+      {content}
     </ScreenLink>
   )
 }
@@ -126,15 +135,19 @@ export function ChildAreaTable({ below, figures, rest = 0 }: ChildAreaTableProps
             </tr>
           )}
           {below.map((child) => (
-            <tr key={child.organisationId}>
+            <tr key={keyOf(child)}>
               <th scope="row">
-                <ScreenLink to={`/o/${child.organisationId}`} way={child.organisationId}>
-                  {placeName(child.area?.name ?? child.shortName)}
-                </ScreenLink>
+                {child.organisationId === null ? (
+                  placeName(child.shortName)
+                ) : (
+                  <ScreenLink to={`/o/${child.organisationId}`} way={child.organisationId}>
+                    {placeName(child.area?.name ?? child.shortName)}
+                  </ScreenLink>
+                )}
               </th>
               {figures.map((figure) => (
                 <td key={figure.measure} data-tone={toneOf(figure, getFigureValue(child, figure))}>
-                  {formatFigure(getFigureValue(child, figure))}
+                  {formatFigure(getShownValue(child, figure))}
                 </td>
               ))}
             </tr>

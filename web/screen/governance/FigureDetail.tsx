@@ -14,7 +14,9 @@ import {
   measureOf,
   countAtThisLevel,
   getFigureValue,
+  getShownValue,
 } from './lines.ts'
+import { listChildAreas } from '../../shared/portal/overview/figures.ts'
 import { ChildAreaTable } from './ChildAreas.tsx'
 import { CaseRecords, IncidentRecords, ReportRecords } from './Records.tsx'
 import { useLineName } from './useLineName.ts'
@@ -32,7 +34,8 @@ export function FigureDetail({ governance, figure, post, onClose }: FigureDetail
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
   const name = `${useLineName(governance)(figure.line)} · ${t(measureOf(figure).words)}`
-  const { organisationId, area, below, opensReports } = governance
+  const { organisationId, area, opensReports } = governance
+  const below = listChildAreas(governance)
   const value = getFigureValue(toAreaFigures(governance), figure) ?? null
   const own = countInOwnTree(governance, figure)
   // The count is the key, so that the list reloads when the count changes.
@@ -49,7 +52,7 @@ export function FigureDetail({ governance, figure, post, onClose }: FigureDetail
     <section className="opening" aria-label={name}>
       <header>
         <h2 ref={heading} tabIndex={-1}>
-          {name} <b>{formatFigure(value)}</b>
+          {name} <b>{formatFigure(getShownValue(toAreaFigures(governance), figure))}</b>
         </h2>
         <button type="button" onClick={onClose}>
           {t('screen.opening.close')}

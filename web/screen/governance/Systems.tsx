@@ -12,7 +12,7 @@ import {
   reportsLine,
   digitCountStyle,
   toneOf,
-  getFigureValue,
+  getShownValue,
 } from './lines.ts'
 import { useLineName } from './useLineName.ts'
 
@@ -31,7 +31,7 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
   const nameOf = useLineName(governance)
   const currentArea = toAreaFigures(governance)
   const allLines = [reportsLine, ...governance.systems.map(({ code }) => code)]
-  const size = digitCountStyle(allLines.flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)))
+  const size = digitCountStyle(allLines.flatMap(getLineFigures).map((figure) => getShownValue(currentArea, figure)))
   const row = (line: string) => (
     <tr key={line} className={line === residentCasesLine || line === reportsLine ? 'systems-sum' : undefined}>
       <th scope="row">
@@ -40,7 +40,7 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
         </button>
       </th>
       {getLineFigures(line).map((figure) => {
-        const value = getFigureValue(currentArea, figure)
+        const value = getShownValue(currentArea, figure)
         return (
           <td key={figure.measure}>
             <button

@@ -13,10 +13,10 @@ import {
 import type { ReturnsOf } from '#contract/operation'
 import { type getGovernance, incidentSystem } from '#contract/portal/overview'
 import type { Words } from '#contract/vocabulary'
-import { countRemainder, formatCount } from '../../shared/portal/overview/figures.ts'
+import { countRemainder, formatCount, listChildAreas } from '../../shared/portal/overview/figures.ts'
 
 export type Governance = ReturnsOf<typeof getGovernance>
-export type AreaFigures = Governance['below'][number]
+export type AreaFigures = ReturnType<typeof listChildAreas>[number]
 
 /** IDs of the two headline rows. System codes never contain `*`. */
 export const reportsLine = '*reports'
@@ -48,11 +48,20 @@ export function getFigureValue({ systems, reports }: Pick<AreaFigures, 'systems'
   return systems[figure.line]?.[figure.measure] ?? 0
 }
 
+/** Like `getFigureValue`, but a count of the month is undefined if its line has no records in the month. */
+export function getShownValue(area: Pick<AreaFigures, 'systems' | 'reports'>, figure: Figure): number | null | undefined {
+  const monthly = getLineFigures(figure.line).filter(({ measure }) => measure !== 'open' && measure !== 'late')
+  const isEmpty = monthly.some(({ measure }) => measure === figure.measure) && monthly.every((each) => getFigureValue(area, each) === 0)
+  return isEmpty ? undefined : getFigureValue(area, figure)
+}
+
 /** Returns the part of a figure that was received at this level and not in a child area. 0 if a part is hidden. */
 export const countAtThisLevel = (governance: Governance, figure: Figure): number =>
   countRemainder(
     getFigureValue(toAreaFigures(governance), figure) ?? null,
-    governance.below.map((child) => getFigureValue(child, figure)).filter((value) => value !== undefined),
+    listChildAreas(governance)
+      .map((child) => getFigureValue(child, figure))
+      .filter((value) => value !== undefined),
   ) ?? 0
 
 export const getLineFigures = (line: string): Figure[] =>

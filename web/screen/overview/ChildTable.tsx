@@ -2,7 +2,7 @@ import { figureLabels } from '#contract/data/figures'
 import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { formatCount } from '../../shared/portal/overview/figures.ts'
+import { formatCount, formatGatherings } from '../../shared/portal/overview/figures.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { Counted, Overview } from '../../shared/portal/overview/figures.ts'
 import { contributionOf, labelOf } from './metrics.ts'
@@ -64,7 +64,7 @@ function MeasureCells({ counted, now }: { counted: Counted; now: boolean }) {
   return (
     <>
       {now && <td>{formatCount(measures.members)}</td>}
-      <td>{formatCount(measures.gatherings)}</td>
+      <td>{formatGatherings(measures.gatherings)}</td>
       <td>{contributionOf('attendance', counted).value ?? '—'}</td>
       <td>
         {contributionOf('duties', counted).value ?? '—'}

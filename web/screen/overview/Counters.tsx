@@ -5,7 +5,7 @@ import { Sparkline } from '../../shared/chart/Sparkline.tsx'
 import { today } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { monthName, thisMonth } from '../gathering/month.ts'
-import { formatCount, formatPercent, seriesOf, shareOf } from '../../shared/portal/overview/figures.ts'
+import { formatCount, formatGatherings, formatPercent, seriesOf, shareOf } from '../../shared/portal/overview/figures.ts'
 import type { Figure, Overview } from '../../shared/portal/overview/figures.ts'
 import { labelOf, type Metric } from './metrics.ts'
 
@@ -36,7 +36,7 @@ export function Counters({ overview, open, onOpen }: CountersProps) {
             <CounterNote figure={figure} overview={overview} />
           </button>
           <CounterSparkline figure={figure} overview={overview} />
-          {figure === 'duties' && <DutyBar measures={overview.measures} />}
+          {figure === 'duties' && value !== noValue && <DutyBar measures={overview.measures} />}
         </div>
       ))}
     </section>
@@ -49,7 +49,7 @@ function countersOf({ measures, rates }: Overview) {
   const share = (rate: Share) => (rate === null ? noValue : formatPercent(rate.value))
   return [
     { figure: 'duties', value: share(shareOf('duties', rates)), unit: 'share' },
-    { figure: 'gatherings', value: measures.gatherings === 0 ? noValue : formatCount(measures.gatherings), unit: 'count' },
+    { figure: 'gatherings', value: formatGatherings(measures.gatherings), unit: 'count' },
     { figure: 'attendance', value: share(rates.attendance), unit: 'share' },
   ] as const
 }
@@ -60,7 +60,7 @@ function LastMonthValue({ figure, overview: { sameDay } }: { figure: Figure; ove
   if (sameDay === null) return null
   const share = figure === 'gatherings' ? undefined : shareOf(figure, sameDay.rates)
   const value =
-    share === undefined
+    share === undefined && sameDay.gatherings > 0
       ? `${formatCount(sameDay.gatherings)} ${t('screen.unit.gatherings')}`
       : share
         ? `${formatPercent(share.value)} %`

@@ -1,7 +1,7 @@
 import { placeName } from '../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useT } from '../../shared/i18n.ts'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
-import { formatCount, formatPercent, shadeOf, shareOf } from '../../shared/portal/overview/figures.ts'
+import { formatCount, formatGatherings, formatPercent, shadeOf, shareOf } from '../../shared/portal/overview/figures.ts'
 import type { Counted, Figure, Measures, Overview } from '../../shared/portal/overview/figures.ts'
 import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
 
@@ -43,13 +43,14 @@ export function Tile({ child, place, figure, moved }: TileProps) {
 
 function formatNote(figure: Figure, measures: Measures, t: ReturnType<typeof useT>): string {
   if (measures.branches === 0) return t('screen.tile.none')
+  if (figure !== 'gatherings' && measures.gatherings === 0) return t('screen.tile.noGatherings')
   if (figure === 'attendance') return t('screen.tile.present', { count: formatCount(measures.present) })
   if (figure === 'gatherings') return t('screen.tile.branches', { count: formatCount(measures.branches) })
   return t('screen.tile.gatherings', { count: formatCount(measures.gatherings) })
 }
 
 function formatHeadline(figure: Figure, { measures, rates }: Counted): string {
-  if (figure === 'gatherings') return formatCount(measures.gatherings)
+  if (figure === 'gatherings') return formatGatherings(measures.gatherings)
   const share = shareOf(figure, rates)
   return share === null ? '—' : formatPercent(share.value)
 }

@@ -21,6 +21,7 @@ export function contributionOf(metric: Metric, { measures, rates }: Counted): Co
     case 'floating':
       return { value: measures.floating === null ? null : formatCount(measures.floating), arithmetic: null }
     case 'gatherings':
+      return { value: measures.gatherings === 0 ? null : formatCount(measures.gatherings), arithmetic: null }
     case 'branches':
     case 'members':
       return { value: formatCount(measures[metric]), arithmetic: null }

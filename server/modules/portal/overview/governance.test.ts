@@ -152,7 +152,7 @@ test('drills down by area code, and a committee that leads no area counts only i
 test('a committee also sees the townships that have no party organisation yet, as the government does', async () => {
   const { otherAreas } = await getBoard(desks.department, testApp.node('市委').id)
   const government = await getBoard(desks.mayor)
-  const shown = government.below.filter(({ area, reports }) => area?.code !== township && reports?.received !== 0)
+  const shown = government.below.filter(({ area }) => area?.code !== township)
   expect(shown.map(({ area }) => area?.code)).toEqual(expect.arrayContaining([otherTownship, thirdTownship]))
   expect(otherAreas).toEqual(shown.map(({ area, reports, systems: its }) => ({ area, reports, systems: its })))
   expect(government.otherAreas).toEqual([])

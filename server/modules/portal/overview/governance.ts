@@ -122,13 +122,11 @@ export async function getGovernanceBoard(ctx: Context, node: Node, period: Month
     own: bySystem(sumCaseFigures([numbersOf(node)])),
     opensReports,
     below: below.map((place) => ({ ...serialize(place), systems: bySystem(systemsOf(place)) })),
-    otherAreas: otherAreas
-      .map((place) => ({
-        area: { code: place.area.code, name: place.area.name },
-        reports: serialize(place).reports,
-        systems: bySystem(systemsOf(place)),
-      }))
-      .filter(({ reports, systems }) => Object.values(reports ?? {}).some((count) => count !== 0) || Object.keys(systems).length > 0),
+    otherAreas: otherAreas.map((place) => ({
+      area: { code: place.area.code, name: place.area.name },
+      reports: serialize(place).reports,
+      systems: bySystem(systemsOf(place)),
+    })),
     asOf: freshness(ctx, lag),
   }
 }

@@ -28,7 +28,12 @@ function lastMonthToDate(today: string): string[] {
 }
 
 /** Returns last month's totals up to the same day. Null if it has no such day, or if the records only began in it. */
-function lastMonthTotals(counts: ReadonlyMap<string, MeasureCounts>, id: string, today: string): z.output<typeof Overview>['sameDay'] {
+function lastMonthTotals(
+  counts: ReadonlyMap<string, MeasureCounts>,
+  id: string,
+  today: string,
+  completed: MonthRange,
+): z.output<typeof Overview>['sameDay'] {
   const days = lastMonthToDate(today)
   const earlierMonths = twelveMonthsTo(today.slice(0, 7)).slice(0, -2)
   if (days.length < Number(today.slice(8)) || !earlierMonths.some((each) => counts.get(`${id} ${each}`)?.['gatherings'])) return null
@@ -37,6 +42,7 @@ function lastMonthTotals(counts: ReadonlyMap<string, MeasureCounts>, id: string,
   const duties = (month['dutiesMet'] ?? 0) + (month['dutiesDue'] ?? 0) + (month['dutiesMissed'] ?? 0)
   const totals = { gatherings: sum('gatherings'), expected: sum('expected'), present: sum('present'), dutiesMet: sum('dutiesMet') }
   const rates = calculateRates({ running: { ...totals, dutiesDue: duties - totals.dutiesMet } })
+  if (completed.from > completed.until) rates.progress = null
   return { day: days.at(-1) ?? today, ...totals, duties, rates }
 }
 
@@ -126,6 +132,6 @@ export async function buildOverview(ctx: Context, node: Node, period: MonthRange
       const { gatherings, expected, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
       return { month: each, gatherings, expected, present, dutiesMet, dutiesMissed, rates: ratesIn(own, node.id, [each], completed) }
     }),
-    sameDay: isThisMonth ? lastMonthTotals(own, node.id, today) : null,
+    sameDay: isThisMonth ? lastMonthTotals(own, node.id, today, completed) : null,
   }
 }

@@ -6,7 +6,7 @@ import { residentSystem } from '#contract/portal/measures'
 import { countCases, getGovernance } from '#contract/portal/overview'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { countRemainder, formatCount } from '../../../shared/portal/overview/figures.ts'
+import { countRemainder, formatCount, listChildAreas } from '../../../shared/portal/overview/figures.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
@@ -70,10 +70,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
   const { organisationId, period, pathAt } = useScope()
   const { here, figureOf, isListed } = useCaseFigures(governance)
   const subjects = wanted.filter((subject) => subject !== 'reports' || here.reports !== null)
-  const below = [
-    ...governance.below.map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName })),
-    ...governance.otherAreas.map((row) => ({ ...row, organisationId: null, shortName: row.area.name })),
-  ]
+  const below = listChildAreas(governance).map((row) => ({ ...row, shortName: row.area?.name ?? row.shortName }))
   const system = wanted.find((subject) => subject !== 'reports') ?? residentSystem
   const kinds = governance.systems.find(({ code }) => code === system)?.kinds ?? []
   const warnings = [

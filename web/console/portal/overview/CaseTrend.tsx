@@ -16,6 +16,7 @@ export function CaseTrend({ organisationId, subject, period }: { organisationId:
       {({ series }) => (
         <TrendPanel
           title={t('overview.trend', { subject: t(`overview.subject.${subject}`) })}
+          emptyText={subject === 'reports' && series.some(({ reports }) => reports === null) ? t('overview.hidden') : undefined}
           kind="count"
           months={series.map(({ month }) => month)}
           series={

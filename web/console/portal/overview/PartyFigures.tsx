@@ -96,7 +96,7 @@ export function PartyFigures({ overview, period }: { overview: Overview; period:
           ...(period === 'THIS_MONTH' && { title: t('overview.party.gatherings') }),
           icon: CalendarOutlined,
           isEmpty: measures.gatherings === 0,
-          note: before(`${formatCount(sameDay?.gatherings ?? 0)} ${t('overview.unit.gatherings')}`),
+          note: before(sameDay?.gatherings ? `${formatCount(sameDay.gatherings)} ${t('overview.unit.gatherings')}` : '—'),
           href: gatherings,
         },
         {

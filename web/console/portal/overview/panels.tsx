@@ -14,16 +14,17 @@ export function Panel({ title, note, children }: { title: string; note?: string;
   )
 }
 
-function NoData() {
+function NoData({ text }: { text?: string | undefined }) {
   const t = useT()
-  return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('overview.empty')} />
+  return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={text ?? t('overview.empty')} />
 }
 
-export function TrendPanel({ title, ...trend }: Trend & { title: string }) {
+/** @param emptyText replaces 暂无数据 */
+export function TrendPanel({ title, emptyText, ...trend }: Trend & { title: string; emptyText?: string | undefined }) {
   const [from = '', until = from] = [trend.months[0], trend.months.at(-1)]
   return (
     <Panel title={title} note={formatPeriod({ from, until }, useLanguage())}>
-      <TrendChart {...trend} empty={<NoData />} />
+      <TrendChart {...trend} empty={<NoData text={emptyText} />} />
     </Panel>
   )
 }

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import { remainderOf } from '#contract/data/figures'
 import { calculateRates, type Rates, type Share } from '#contract/portal/rates'
-import type { Measures as MeasuresShape, Overview as OverviewShape } from '#contract/portal/overview'
+import type { Governance, Measures as MeasuresShape, Overview as OverviewShape } from '#contract/portal/overview'
 
 export { formatPercent } from '#contract/data/figures'
 
@@ -50,6 +50,17 @@ const integerFormat = new Intl.NumberFormat('zh-CN', { maximumFractionDigits: 0 
 export function formatCount(value: number): string {
   return integerFormat.format(value)
 }
+
+/** Formats a number of gatherings. A period without any has no data. */
+export const formatGatherings = (count: number): string => (count === 0 ? '—' : formatCount(count))
+
+type ChildArea = Omit<z.output<typeof Governance>['below'][number], 'organisationId'> & { organisationId: string | null }
+
+/** Lists the next level of a case overview. An area without a party organisation has no page, and so no `organisationId`. */
+export const listChildAreas = ({ below, otherAreas }: z.output<typeof Governance>): ChildArea[] => [
+  ...below,
+  ...otherAreas.map((each) => ({ ...each, organisationId: null, shortName: each.area.name })),
+]
 
 /** Returns what an organisation counts in one month beyond its children, such as a committee's own meetings. Null stays hidden. */
 export function remainderOfMonth({ measures, children, rates }: Pick<Overview, 'measures' | 'children' | 'rates'>): Counted {
