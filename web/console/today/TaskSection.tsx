@@ -24,7 +24,7 @@ export function TaskSection({ quiet }: { quiet: boolean }): ReactElement | null 
   const notifications = useOperation(listNotifications, actionableNotificationsQuery)
   const ownTasks = useOperation(listMyTasks, {})
   // The list waits for all its parts. Otherwise rows would move under the pointer, and a failed part would read as no tasks.
-  const request = [ownTasks, notifications, procedures].find(({ data }) => data === undefined) ?? ownTasks
+  const request = [ownTasks, notifications].find(({ data }) => data === undefined) ?? (procedures.isLoading ? procedures : ownTasks)
   const [opened, setOpened] = useState<readonly string[]>([])
   if (quiet && request.data !== undefined && tasks.length === 0) return null
   const { first, groups } = splitTasks(tasks, (task) =>

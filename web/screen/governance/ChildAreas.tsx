@@ -31,7 +31,8 @@ const keyOf = ({ organisationId, shortName }: AreaFigures): string => organisati
 export function ChildAreas({ governance, line }: { governance: Governance; line: string }) {
   const t = useT()
   const nameOf = useLineName(governance)
-  const [{ area }, below] = [governance, listChildAreas(governance)]
+  const { area } = governance
+  const below = listChildAreas(governance)
   if (below.length === 0) return <Empty text={t('screen.governance.lowest')} />
   const isHiding =
     line === reportsLine && below.some((child) => getLineFigures(line).some((figure) => getFigureValue(child, figure) === null))

@@ -42,6 +42,7 @@ function lastMonthTotals(
   const duties = (month['dutiesMet'] ?? 0) + (month['dutiesDue'] ?? 0) + (month['dutiesMissed'] ?? 0)
   const totals = { gatherings: sum('gatherings'), expected: sum('expected'), present: sum('present'), dutiesMet: sum('dutiesMet') }
   const rates = calculateRates({ running: { ...totals, dutiesDue: duties - totals.dutiesMet } })
+  // Last month was before go-live.
   if (completed.from > completed.until) rates.progress = null
   return { day: days.at(-1) ?? today, ...totals, duties, rates }
 }
