@@ -432,6 +432,19 @@ describe('display sizes and language', () => {
     },
   )
 
+  test("a counter's trend line stays below its name, on a wall and at phone width", async () => {
+    const page = await openScreen()
+    const counter = page.locator('.counter-gatherings')
+    for (const width of [1920, 320]) {
+      await page.setViewportSize({ width, height: 1080 })
+      const gap = async () => {
+        const [name, line] = [await counter.locator('.counter-name').boundingBox(), await counter.locator('.sparkline').boundingBox()]
+        return name && line && line.y - name.y - name.height
+      }
+      await expect.poll(gap, { message: `${width} px`, timeout: 10_000 }).toBeGreaterThanOrEqual(0)
+    }
+  })
+
   test('all parts stay visible at 200% zoom and at phone width', async () => {
     const page = await openScreen()
     for (const width of [960, 320]) {
