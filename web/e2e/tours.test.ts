@@ -143,7 +143,7 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
       } else {
         await returnButton.waitFor()
         expect(await targetOf(page).count()).toBe(0)
-        expect(await guideOf(page).innerText()).not.toMatch(step === 13 ? /下一步|next/i : /跳过|下一步|skip|next/i)
+        expect(await guideOf(page).innerText()).not.toMatch(/跳过|下一步|skip|next/i)
         await returnButton.click()
       }
       if (step === 13) {
@@ -156,6 +156,9 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
       expect(page.url()).toBe(url)
     })
     expect(await result.innerText()).toMatch(/党员大会已开展|general meeting/i)
+    await navigateInApp(page, '/me')
+    await returnButton.waitFor()
+    expect(await guideOf(page).innerText(), 'a result is claimed only beside it').toMatch(/没有结果|does not show the result/)
   })
 
   test('the browser’s Back does not put another meeting in place of the announced one, and signing out ends the tour', async () => {

@@ -45,9 +45,10 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
     if (target) nextButton.current?.focus({ preventScroll: true })
   }, [target])
   const isLast = number === total
-  const problem = isSignedOut ? 'signedOut' : status === 'missing' && (isLast ? 'noResult' : 'missing')
-  // The last text claims a result, so it waits until that is shown.
-  const text = isLast && status === 'waiting' && !target ? 'shared.loading' : step.text
+  // The last text claims a result, so it is shown only beside that result.
+  const lacksResult = isLast && !target
+  const problem = isSignedOut ? 'signedOut' : lacksResult ? status !== 'waiting' && 'noResult' : status === 'missing' && 'missing'
+  const text = lacksResult ? 'shared.loading' : step.text
   const hint = step.kind === 'click' ? !mustReturn && 'click' : nextPerson && 'switch'
   const action = isLast ? 'finish' : mustReturn ? 'reopen' : problem ? 'skip' : 'next'
   const isDisabled = status === 'waiting' && !isLast

@@ -13,7 +13,7 @@ test.each<[string, 'click' | 'look', (PageState | 'click')[], number, string]>([
   ['a target that never comes is missing', 'click', [gone], 4, 'missing'],
   ['a loading page is waited for', 'click', [{ ...gone, isLoading: true }], 60, 'waiting'],
   ['a control that stays disabled is missing', 'click', [{ ...shown, target: 'disabled' }], 4, 'missing'],
-  ['a control that vanishes from its page is missing', 'click', [shown, gone], 4, 'missing'],
+  ['covering a control with a dialog leaves a click undone', 'click', [shown, gone], 4, 'left'],
   ['going to another page leaves a click undone', 'click', [shown, elsewhere], 4, 'left'],
   ['coming back offers the step again', 'click', [shown, elsewhere, elsewhere, elsewhere, elsewhere, shown], 0, 'ready'],
   ['a click is not offered again at once', 'click', [shown, 'click', shown], 0, 'waiting'],
@@ -30,6 +30,10 @@ test.each<[string, 'click' | 'look', (PageState | 'click')[], number, string]>([
     event === 'click' ? progress.noteClick(n * 1000) : progress.update(event, n * 1000),
   )
   expect(statuses.at(-1)).toBe(expected)
+})
+
+test('a control that a reload does not bring back is missing', () => {
+  expect(new StepProgress('click', 0, shown.path).update(gone, 4000)).toBe('missing')
 })
 
 test('a step is also left by loading another page', () => {

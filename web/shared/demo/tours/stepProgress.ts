@@ -23,6 +23,7 @@ export class StepProgress {
   readonly #kind: Step['kind']
   /** The path of the page that has shown the target. */
   #seenOn: string | undefined
+  #wasShown = false
   #clickedAt = -Infinity
   /** When the target was last usable, or there was a reason to wait for it. */
   #activeAt: number
@@ -41,6 +42,11 @@ export class StepProgress {
     return this.#seenOn === path ? 'seen' : 'away'
   }
 
+  /** The target has been shown since the page was loaded. */
+  get wasShown(): boolean {
+    return this.#wasShown
+  }
+
   /** In a `look` step, the click is on the control of a later step. */
   get hasClicked(): boolean {
     return this.#clickedAt > -Infinity
@@ -52,14 +58,14 @@ export class StepProgress {
 
   /** Records the state of the page, and returns the step's status. */
   update({ path, target, isLoading, isEntering }: PageState, now: number): StepStatus {
-    if (target !== 'absent') this.#seenOn = path
+    if (target !== 'absent') [this.#seenOn, this.#wasShown] = [path, true]
     const phase = this.phaseOn(path)
     const sinceClick = now - this.#clickedAt
     const isSending = target === 'absent' ? phase === 'clicked' && sinceClick < resultMilliseconds : this.hasClicked
     if (target === 'usable' || isSending || isEntering || isLoading) this.#activeAt = now
-    // What a `look` step shows can also be closed on its own page.
-    if (now - this.#activeAt > missingMilliseconds)
-      return phase === 'away' || (phase === 'seen' && this.#kind === 'look') ? 'left' : 'missing'
+    // A target can also be closed or covered on its own page. A control that a reload does not bring back can be skipped.
+    const isClosed = phase === 'seen' && (this.#kind === 'look' || (target === 'absent' && this.#wasShown))
+    if (now - this.#activeAt > missingMilliseconds) return phase === 'away' || isClosed ? 'left' : 'missing'
     return target === 'usable' && !isEntering && sinceClick > clickMilliseconds ? 'ready' : 'waiting'
   }
 }

@@ -65,7 +65,7 @@ export function watchStep(chapter: RunningChapter, index: number, { onChange, on
   const clickIndex = steps.findIndex(({ kind }, n) => n >= index && kind === 'click')
   let state: StepState = { status: 'waiting' }
   const progress = new StepProgress(step.kind, performance.now(), shownOn.get(index))
-  let [isEntering, hasScrolled, wasShown] = [false, false, false]
+  let [isEntering, hasScrolled] = [false, false]
 
   function noteClick({ target }: Event): void {
     const control = steps[clickIndex]
@@ -75,7 +75,7 @@ export function watchStep(chapter: RunningChapter, index: number, { onChange, on
   function findArrival(target: HTMLElement | undefined): number | undefined {
     const phase = progress.phaseOn(location.pathname)
     // A form can also be sent with Enter, and a page can be reached by another link.
-    const isPassed = target === undefined && step.kind === 'click' && (wasShown || phase === 'away' || step.isOptional === true)
+    const isPassed = target === undefined && step.kind === 'click' && (progress.wasShown || phase === 'away' || step.isOptional === true)
     const following = progress.hasClicked || isPassed ? findFollowing(chapter, clickIndex) : undefined
     const isLost = state.status === 'missing' || state.status === 'left'
     if (following !== undefined || !isLost || step.kind !== 'click' || phase === 'clicked') return following
@@ -97,7 +97,6 @@ export function watchStep(chapter: RunningChapter, index: number, { onChange, on
     // Another page can have a similar element, which is about another record.
     const target = progress.phaseOn(location.pathname) === 'away' ? undefined : findTarget(step.target, record)
     if (target) shownOn.set(index, location.pathname)
-    wasShown ||= target !== undefined
     const arrival = findArrival(target)
     if (arrival !== undefined) return onArrive(arrival)
     if (target && !isEntering) enterNextExample()
