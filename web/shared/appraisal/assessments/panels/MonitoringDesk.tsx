@@ -6,7 +6,7 @@ import { Suspense, useState } from 'react'
 import type { z } from 'zod'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { callToSession, type Desk as Shown, deskParts } from '#contract/appraisal/panels'
-import { formatMonthDay, timeOf } from '../../../dates.ts'
+import { dayOf, formatMonthDay, timeOf } from '../../../dates.ts'
 import { placeName } from '../../../directory/areas/placeName.ts'
 import { useLanguage } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
@@ -134,6 +134,7 @@ interface RoomTileProps {
 
 function RoomTile({ params, room, session, onJoin }: RoomTileProps) {
   const t = useT()
+  const language = useLanguage()
   const [unit, ...experts] = session?.people ?? []
   const tone = session && toneOf(session)
   return (
@@ -153,7 +154,7 @@ function RoomTile({ params, room, session, onJoin }: RoomTileProps) {
             <Room roomId={session.sessionId} small />
           </Suspense>
         ) : (
-          <p>{session ? timeOf(session.start) : t('panels.desk.done')}</p>
+          <p>{session ? `${formatMonthDay(dayOf(new Date(session.start)), language)} ${timeOf(session.start)}` : t('panels.desk.done')}</p>
         )}
       </div>
       {session && unit && (
