@@ -23,18 +23,20 @@ export const boardKeys = vocabulary({
 })
 export type BoardKey = (typeof boardKeys)[number]
 
+/** The period has no record of this subject. Pages say so instead of showing 0. */
+const isEmpty = z.literal(true).optional()
+
 export const BoardFigure = Figure.pick({ value: true, isHidden: true, isRounded: true }).extend({
   metric: MetricInfo,
   /** Such as 本月 or 累计. */
   period: Sentence,
   /** The period has ended, so pages show no time beside it. */
   isPeriodOver: z.literal(true).optional(),
-  /** The period has no record of this subject. Pages say so instead of showing 0. */
-  isEmpty: z.literal(true).optional(),
+  isEmpty,
   /** All earlier changes are included. Null while the figure is being prepared. */
   asOf: Moment.nullable(),
   /** The figure of each of the board's regions. Empty if it cannot be split. */
-  byRegion: z.array(Figure),
+  byRegion: z.array(Figure.extend({ isEmpty })),
   /** The page with the counted records. Null if the caller may not read them. */
   href: z.string().nullable(),
   /** Why there is no `href`, if the caller may read a part of the records. */

@@ -27,15 +27,15 @@ interface BoardViewProps {
 }
 
 /** A figure of a period without records has no value, anywhere on the board. */
-const withoutValue = (figure: BoardFigure): BoardFigure => ({
+const withoutEmptyValues = (figure: BoardFigure): BoardFigure => ({
   ...figure,
-  value: null,
-  byRegion: figure.byRegion.map(() => ({ value: null })),
+  value: figure.isEmpty ? null : figure.value,
+  byRegion: figure.byRegion.map((part) => (figure.isEmpty || part.isEmpty ? { value: null } : part)),
 })
 
 export function BoardView({ board: received, alarms, connection, focusId, controls, footer }: BoardViewProps): ReactElement {
   const t = useT()
-  const board = { ...received, figures: received.figures.map((figure) => (figure.isEmpty ? withoutValue(figure) : figure)) }
+  const board = { ...received, figures: received.figures.map(withoutEmptyValues) }
   const items = alarms?.items ?? []
   // A board has room for four panels. The two of the forces replace the first charts.
   const charts = board.charts.slice(board.forces ? 2 : 0).map((chart, n) => <ChartPanel key={n} chart={chart} />)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { systems } from '#contract/portal/measures'
-import { getFigureValue, getShownValue, residentCasesLine } from './lines.ts'
+import { formatFigure, getFigureValue, getShownValue, residentCasesLine } from './lines.ts'
 
 test.each([
   ['senior-card', 1],
@@ -20,4 +20,8 @@ test.each([
   const area = { systems: { [residentCasesLine]: { open: 0, late: 0, opened, closed: 0 } }, reports: null }
   const measures = ['open', 'opened', 'closed'] as const
   expect(measures.map((measure) => getShownValue(area, { line: residentCasesLine, measure }))).toEqual(expected)
+})
+
+test('a hidden figure has the mark of the boards, and differs from one without data', () => {
+  expect([null, undefined, 0].map(formatFigure)).toEqual(['*', '—', '0'])
 })

@@ -10,6 +10,7 @@ import {
   reportMeasures,
   residentSystem,
 } from '#contract/portal/measures'
+import { hiddenMark } from '#contract/data/figures'
 import type { ReturnsOf } from '#contract/operation'
 import { type getGovernance, incidentSystem } from '#contract/portal/overview'
 import type { Words } from '#contract/vocabulary'
@@ -67,7 +68,9 @@ export const countAtThisLevel = (governance: Governance, figure: Figure): number
 export const getLineFigures = (line: string): Figure[] =>
   line === reportsLine ? reportMeasureNames.map((measure) => ({ line, measure })) : caseMeasureNames.map((measure) => ({ line, measure }))
 
-export const formatFigure = (value: number | null | undefined): string => (typeof value === 'number' ? formatCount(value) : '—')
+/** Formats a result of `getShownValue`. */
+export const formatFigure = (value: number | null | undefined): string =>
+  value === null ? hiddenMark : value === undefined ? '—' : formatCount(value)
 
 /** Sets `--digits` to the length of the longest number, so that CSS can give them all the same font size. */
 export const digitCountStyle = (values: readonly (number | null | undefined)[]) =>

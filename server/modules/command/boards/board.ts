@@ -62,8 +62,11 @@ export const noBoardError = (): Error =>
     'Your post does not have this board. Party boards are for party organisations, and the others need a jurisdiction. Choose another board or post.',
   )
 
-function toFigure({ metric, period, isEmpty, asOf, href, recordsNote, ...reading }: Reading, place: Place, now: string): BoardFigure {
-  const parts = place.regions.map((region) => reading.figureAt(region))
+function toFigure({ metric, period, isEmptyAt, asOf, href, recordsNote, ...reading }: Reading, place: Place, now: string): BoardFigure {
+  const parts = place.regions.map((region) => {
+    const part = reading.figureAt(region)
+    return part?.value === 0 && isEmptyAt?.(region) ? { ...part, isEmpty: true as const } : part
+  })
   const byRegion = parts.some((part) => part !== undefined) ? parts.map((part) => part ?? { value: null }) : []
   return {
     value: null,
@@ -71,7 +74,7 @@ function toFigure({ metric, period, isEmpty, asOf, href, recordsNote, ...reading
     metric,
     period,
     ...(period === periods.LAST_YEAR && { isPeriodOver: true }),
-    ...(isEmpty === true && { isEmpty }),
+    ...(isEmptyAt?.(place) && { isEmpty: true }),
     asOf: asOf === undefined ? now : asOf,
     byRegion,
     href: href ?? null,

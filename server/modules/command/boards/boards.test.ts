@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
-import { type Board, boardKeys, getBoard, listBoardAlarms } from '#contract/command/boards'
+import { type Board, type BoardKey, boardKeys, getBoard, listBoardAlarms } from '#contract/command/boards'
 import { listIncidents, putIncident } from '#contract/command/incidents'
 import { getLayers } from '#contract/command/layers'
 import { listWarnings, putWarningRule } from '#contract/command/warnings'
@@ -19,6 +19,7 @@ import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { followWallStream, type WallStream } from '../../../test/drivers/wallStream.ts'
+import { hasPendingParts } from './board.ts'
 
 const [provinceCode, prefecture] = ['530000000000', '532300000000']
 let testApp: TestApp
@@ -188,6 +189,28 @@ describe('boards', () => {
     await testApp.catchUp()
     const figure = await required()
     expect([figure?.value, figure?.isEmpty]).toEqual([0, undefined])
+  })
+
+  test('a region without records is empty on its parent’s board exactly when it is on its own', { timeout: 240_000 }, async () => {
+    const readSettled = async (query: { board: BoardKey; area?: string }) => {
+      const readMonth = () => read(people.province, { ...query, period: 'THIS_MONTH' })
+      if (hasPendingParts(await readMonth())) await refreshFacts(testApp.app)
+      await expect.poll(async () => hasPendingParts(await readMonth())).toBe(false)
+      return readMonth()
+    }
+    const states = new Set<true | undefined>()
+    for (const board of ['party', 'command', 'governance', 'services', 'education'] as const) {
+      const parent = await readSettled({ board, area: prefecture })
+      for (const [n, { areaCode }] of parent.regions.entries()) {
+        if (areaCode === null) continue
+        const own = await readSettled({ board, area: areaCode })
+        for (const { metric, byRegion } of parent.figures.filter((figure) => figure.byRegion[n]?.value === 0)) {
+          expect(byRegion[n]?.isEmpty, `${metric.key} in ${areaCode}`).toBe(figureOf(own, metric.key)?.isEmpty)
+          states.add(byRegion[n]?.isEmpty)
+        }
+      }
+    }
+    expect(states).toEqual(new Set([true, undefined]))
   })
 
   test('pinned charts form an eighth board', async () => {

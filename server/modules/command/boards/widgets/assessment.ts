@@ -102,7 +102,7 @@ const figure = (metric: MetricInfo, matches: (session: Session) => boolean): Fig
     return {
       metric,
       period: { zh: `${year}年度`, en: String(year) },
-      isEmpty: sessions.length === 0,
+      isEmptyAt: (unit) => !sessions.some(isIn(unit)),
       figureAt(unit) {
         const own = sessions.filter(isIn(unit))
         const value = own.filter(matches).length

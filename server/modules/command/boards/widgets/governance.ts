@@ -44,7 +44,7 @@ const reportFigure = (measure: ReportMeasure, own: 'NOW' | 'THIS_MONTH', label: 
     return {
       metric: reportMetric(measure, label),
       period: period.label,
-      isEmpty: period.hasEvents && countsIn?.(area).received === 0,
+      isEmptyAt: ({ areaCode }) => period.hasEvents && countsIn?.(areaCode ?? '').received === 0,
       asOf: source.rollupsAsOf,
       figureAt: ({ areaCode }) => (areaCode === null ? undefined : toFigure(countsIn?.(areaCode)[measure])),
       href: (await listsReports(source)) ? href : undefined,

@@ -9,6 +9,7 @@ import { isWithinArea } from '#modules/command/jurisdictions'
 import { listWarningAlarms } from '#modules/command/warnings'
 import { placeLabel } from '#modules/directory/areas'
 import type { LocalizedText } from '#platform'
+import type { Unit } from '../place.ts'
 import {
   type ChartWidget,
   defineMetric,
@@ -52,14 +53,19 @@ const figure = (metric: MetricInfo, own: 'NOW' | 'THIS_MONTH', name: IncidentFig
     const statistics = await readStatistics(source)
     const { label, months, hasEvents } = periodOf(source, own)
     const href = `/console${incidentFigurePath(name, source.place.areaCode ?? '')}${toListMonths(months, source.month)}`
+    const childOf = (unit: Unit) => statistics.byChild.find(({ areaCode }) => areaCode === unit.areaCode)
     return {
       metric,
       period: label,
-      isEmpty: hasEvents && statistics.receivedThisMonth + statistics.closedThisMonth === 0,
+      isEmptyAt(unit) {
+        const counts =
+          unit === source.place ? { received: statistics.receivedThisMonth, closed: statistics.closedThisMonth } : childOf(unit)
+        return hasEvents && !counts?.received && !counts?.closed
+      },
       figureAt(unit) {
         if (unit === source.place) return { value: statistics[name] }
         if (part === undefined || unit.areaCode === null) return undefined
-        return { value: statistics.byChild.find(({ areaCode }) => areaCode === unit.areaCode)?.[part] ?? 0 }
+        return { value: childOf(unit)?.[part] ?? 0 }
       },
       href: may(source, 'use:command') ? href : undefined,
     }

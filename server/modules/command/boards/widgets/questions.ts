@@ -2,7 +2,7 @@
 import type { BoardChart } from '#contract/command/boards'
 import { createFigureLookup } from '#contract/data/figures'
 import { trendPeriodOf } from '#contract/data/periods'
-import { Question } from '#contract/data/question'
+import { type Figure, type MetricInfo, Question } from '#contract/data/question'
 import { findRecordList, getSubject, listScreenPins } from '#modules/data/analytics'
 import type { LocalizedText } from '#platform'
 import type { Unit } from '../place.ts'
@@ -21,6 +21,12 @@ const inBoardPeriod = ({ period }: Source, question: Question): Question =>
 
 /** Subjects are registered after this file is loaded, so a widget's needs are read late. */
 const needsOf = (subject: string) => (getSubject(subject).ofAgencies ? 'area' : 'party')
+
+/** A share of 0 has records, and so may a hidden or rounded figure. */
+const hasNoRecords = (figures: readonly Figure[], metrics: readonly MetricInfo[]): boolean =>
+  figures.every(
+    ({ value, isHidden, isRounded }, n) => !isHidden && !isRounded && (value === null || (value === 0 && metrics[n]?.format !== 'percent')),
+  )
 
 /** Returns the list with exactly the records of a question, if there is one and the viewer may read it. */
 async function findExactList({ ctx, viewer, role, place }: Source, question: Question): Promise<string | undefined> {
@@ -45,12 +51,14 @@ export function questionFigures(subject: string, metrics: readonly string[], hre
       const { label, months, hasEvents } = periodOf(source, getSubject(subject).isStock ? 'NOW' : 'THIS_YEAR')
       const answer = ask(source, question)
       const lookUp = answer && createFigureLookup(answer)
+      const figuresAt = (unit: Unit) => lookUp?.(unit === source.place ? null : (nodeOf(subject, unit)?.id ?? 'none')) ?? []
       return {
         metric: libraryMetric(subject, key),
         period: label,
-        isEmpty: hasEvents && answer?.isEmpty,
+        isEmptyAt: (unit) =>
+          hasEvents && (unit === source.place ? answer?.isEmpty === true : hasNoRecords(figuresAt(unit), answer?.metrics ?? [])),
         ...(answer !== null && { asOf: answer?.asOf ?? null }),
-        figureAt: (unit) => lookUp?.(unit === source.place ? null : (nodeOf(subject, unit)?.id ?? 'none'))[n],
+        figureAt: (unit) => figuresAt(unit)[n],
         href: (await findExactList(source, { ...question, metrics: [key] })) ?? subjectPage(source, subject) ?? href?.(source, months),
       }
     },

@@ -47,8 +47,7 @@ function total(
   return { value: values.length === 0 ? null : values.reduce((sum, n) => sum + n) }
 }
 
-const isAllZero = (counts: ReadonlyMap<string, Counts>) =>
-  [...counts.values()].every((each) => Object.values(each).every((count) => count === 0))
+const isAllZero = (counts: Counts = {}) => Object.values(counts).every((count) => count === 0)
 
 export const rollupFigure = (counter: Counter, own: WidgetPeriod, href?: RecordsLink): FigureWidget => ({
   needs: needsOf(counter),
@@ -61,9 +60,12 @@ export const rollupFigure = (counter: Counter, own: WidgetPeriod, href?: Records
       const parts = nodesOf(counter, place, unit).map(({ id }) => counts.get(id))
       return parts.length === 0 ? undefined : total(counter, parts)
     }
-    const isEmpty =
-      hasEvents && isAllZero(counts) && (counter.related === undefined || isAllZero(await sumMeasures(ctx, nodes, counter.related, months)))
-    return { metric: counter.metric, period: label, isEmpty, asOf: rollupsAsOf, figureAt, href: href?.(source, months) }
+    const zeroNodes = hasEvents ? nodes.filter(({ id }) => isAllZero(counts.get(id))) : []
+    const related = counter.related && zeroNodes.length > 0 ? await sumMeasures(ctx, zeroNodes, counter.related, months) : undefined
+    const isEmptyAt = (unit: Unit) =>
+      hasEvents &&
+      (unit === place ? nodes : nodesOf(counter, place, unit)).every(({ id }) => isAllZero(counts.get(id)) && isAllZero(related?.get(id)))
+    return { metric: counter.metric, period: label, isEmptyAt, asOf: rollupsAsOf, figureAt, href: href?.(source, months) }
   },
 })
 

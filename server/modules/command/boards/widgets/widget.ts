@@ -34,8 +34,8 @@ export interface Widget<Result> {
 export interface Reading {
   metric: MetricInfo
   period: LocalizedText
-  /** The period has no record of this subject. */
-  isEmpty?: boolean | undefined
+  /** Checks whether the period has no record of this subject in the place, or in one of its regions. */
+  isEmptyAt?: (unit: Unit) => boolean
   /** By default the time of reading. Null while the figure is being prepared. */
   asOf?: string | null
   /** Undefined where the figure does not apply. */
