@@ -159,6 +159,12 @@ describe.each(hasOwnClock ? ['zh', 'en'] : ['zh'])('in %s', (language) => {
     await navigateInApp(page, '/me')
     await returnButton.waitFor()
     expect(await guideOf(page).innerText(), 'a result is claimed only beside it').toMatch(/没有结果|does not show the result/)
+    await guideOf(page)
+      .getByText(/^(重新开始|Start again)$/)
+      .click()
+    await guideOf(page)
+      .getByText(/\b1\/14/)
+      .waitFor()
   })
 
   test('the browser’s Back does not put another meeting in place of the announced one, and signing out ends the tour', async () => {

@@ -38,7 +38,8 @@ function showOtherTours(): void {
 
 function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): ReactNode {
   const t = useT()
-  const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, mustReturn, next, reopen } = useTour(start)
+  const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, mustReturn, next, reopen, restart } =
+    useTour(start)
   const nextButton = useRef<HTMLButtonElement>(null)
   // Enter then leads through the whole tour.
   useEffect(() => {
@@ -51,6 +52,7 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
   const text = lacksResult ? 'shared.loading' : step.text
   const hint = step.kind === 'click' ? !mustReturn && 'click' : nextPerson && 'switch'
   const action = isLast ? 'finish' : mustReturn ? 'reopen' : problem ? 'skip' : 'next'
+  const exit = problem === 'noResult' ? 'restart' : isLast ? 'others' : 'end'
   const isDisabled = status === 'waiting' && !isLast
   const card = (
     <section className="tour-guide" aria-label={t('demoGuide.guide')} data-status={status} data-moved={target && isInCorner(target)}>
@@ -64,8 +66,8 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
         </div>
         {error && <p role="alert">{error}</p>}
         <footer>
-          <button type="button" onClick={isLast ? showOtherTours : onEnd}>
-            {t(isLast ? 'demoGuide.others' : 'demoGuide.end')}
+          <button type="button" onClick={{ restart, others: showOtherTours, end: onEnd }[exit]}>
+            {t(`demoGuide.${exit}`)}
           </button>
           {(status === 'missing' || status === 'left') && !mustReturn && (
             <button type="button" onClick={reopen}>

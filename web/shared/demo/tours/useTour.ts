@@ -33,6 +33,8 @@ interface RunningTour extends StepState {
   next: () => void
   /** Signs in again, and opens the page of the step. */
   reopen: () => void
+  /** Opens the first step, with a new record. */
+  restart: () => void
 }
 
 /** How long a change of user waits for the outbox. */
@@ -149,5 +151,6 @@ export function useTour(start: Position): RunningTour {
     mustReturn,
     next,
     reopen: () => leave({}),
+    restart: () => leave({ chapter: 0, step: 0, record: '', path: '' }),
   }
 }
