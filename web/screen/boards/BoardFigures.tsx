@@ -27,7 +27,8 @@ export function BoardFigures({ board }: { board: Board }): ReactElement {
   })
   function describePeriod({ period, isPeriodOver, value, isHidden, asOf }: BoardFigure): string {
     if (asOf === null) return t('boards.pending')
-    if (value === null) return t(isHidden ? 'boards.hiddenIn' : 'boards.noRecordsIn', { period: t(period) })
+    if (isHidden) return t('charts.partsHidden')
+    if (value === null) return t('boards.noRecordsIn', { period: t(period) })
     return isPeriodOver ? t(period) : t('boards.periodUntil', { period: t(period), time: formatTime(asOf, language) })
   }
   return (

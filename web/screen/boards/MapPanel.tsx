@@ -89,6 +89,7 @@ export function MapPanel({ board, alarms, focus, controls }: MapPanelProps): Rea
           {t(figureLabels.remainder)} <b>{formatValue(remainder, figure.metric.format)}</b> {unitOf(figure.metric, language)}
         </p>
       )}
+      {figure?.byRegion.some(({ isHidden }) => isHidden) && <p className="answer-note">{t('boards.someHidden')}</p>}
       {tiles.length > maxTiles && <p className="answer-note">{t('charts.omitted', { count: tiles.length - maxTiles })}</p>}
       {areaCode === undefined && tiles.length === 0 && <p className="answer-none">{t('screen.map.empty')}</p>}
       {focus && (

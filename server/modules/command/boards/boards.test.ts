@@ -11,7 +11,9 @@ import { requestPairingCode } from '#contract/media/terminals'
 import type { BodyIn, QueryIn } from '#contract/operation'
 import { agencyId } from '#modules/directory/agencies'
 import { insert, setClock, sql } from '#platform'
+import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { type AdmissionActors, applyForAdmission } from '../../../test/drivers/admission.ts'
 import { refreshFacts } from '../../../test/drivers/analytics.ts'
 import { insertTestAssessment } from '../../../test/drivers/assessment.ts'
 import { holdThemeDay } from '../../../test/drivers/gathering.ts'
@@ -192,6 +194,10 @@ describe('boards', () => {
   })
 
   test('a region without records is empty on its parent’s board exactly when it is on its own', { timeout: 240_000 }, async () => {
+    // An application is a record of the subject, but not of the board's figure of admissions.
+    const [branch, secretary] = [testApp.node('社区党支部'), await testApp.signIn('BRANCH_SECRETARY', '社区党支部')]
+    await applyForAdmission({ branch, secretary } as AdmissionActors, '普小花', dayOf(new Date()))
+    await refreshFacts(testApp.app)
     const readSettled = async (query: { board: BoardKey; area?: string }) => {
       const readMonth = () => read(people.province, { ...query, period: 'THIS_MONTH' })
       if (hasPendingParts(await readMonth())) await refreshFacts(testApp.app)

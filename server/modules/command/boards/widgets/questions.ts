@@ -55,8 +55,7 @@ export function questionFigures(subject: string, metrics: readonly string[], hre
       return {
         metric: libraryMetric(subject, key),
         period: label,
-        isEmptyAt: (unit) =>
-          hasEvents && (unit === source.place ? answer?.isEmpty === true : hasNoRecords(figuresAt(unit), answer?.metrics ?? [])),
+        isEmptyAt: (unit) => hasEvents && !!answer && hasNoRecords(figuresAt(unit), answer.metrics),
         ...(answer !== null && { asOf: answer?.asOf ?? null }),
         figureAt: (unit) => figuresAt(unit)[n],
         href: (await findExactList(source, { ...question, metrics: [key] })) ?? subjectPage(source, subject) ?? href?.(source, months),
