@@ -71,3 +71,16 @@ test('a pie has no slice 其他 for a difference that comes only from rounding',
 test('a pie whose named parts are all hidden has no slice 其他', () => {
   expect(drawPie({ 路灯: hidden, 井盖: hidden, 垃圾: { value: 0 }, 其他: { value: 6 } }, { value: 12 })).toEqual({ 路灯: '*', 井盖: '*' })
 })
+
+test.each([
+  [0, ['培训', '慰问']],
+  [5, ['培训', '慰问', 'NONE']],
+])('the category of records without a value is drawn only if it has a figure: %d', (value, names) => {
+  const figures = Object.entries({ 培训: 300, 慰问: 0, NONE: value })
+  const dimensions = [{ key: 'use', label: words('使用方向'), values: figures.map(([key]) => ({ key, label: words(key) })) }]
+  const rows = figures.map(([key, each]) => ({ keys: [key], figures: [{ value: each }] }))
+  expect(toChartData({ ...answer, dimensions, rows }, 'BAR', 'zh')).toMatchObject({
+    categories: names.map((name) => ({ name })),
+    omitted: 0,
+  })
+})

@@ -133,12 +133,14 @@ export function toChartData(answer: Answer, display: Question['display'], langua
     )
     return { kind, categories: alike.map(({ name }) => ({ name })), series: [series], omitted: metrics.length - alike.length, summed: [] }
   }
-  const largest = <T extends { key: string }>(values: readonly T[], count: number, figuresOf: (key: string) => Figure[]) =>
-    values.length <= count
-      ? values
-      : values.toSorted((a, b) => (figuresOf(b.key)[0]?.value ?? 0) - (figuresOf(a.key)[0]?.value ?? 0)).slice(0, count)
+  const largest = <T extends { key: string }>(all: readonly T[], count: number, figuresOf: (key: string) => Figure[]) =>
+    all.length <= count
+      ? all
+      : all.toSorted((a, b) => (figuresOf(b.key)[0]?.value ?? 0) - (figuresOf(a.key)[0]?.value ?? 0)).slice(0, count)
   const isOrdered = isUnitDimension(first.key) || isTimeDimension(first.key) || ['age', 'standing', 'era', 'joined'].includes(first.key)
-  const shown = isOrdered ? first.values : largest(first.values, maxCategories[kind], lookUp)
+  // `NONE` holds the records to which a dimension does not apply, such as payments in a chart of spending by use.
+  const values = first.values.filter(({ key }) => key !== 'NONE' || lookUp(key).some(({ value }) => value !== 0))
+  const shown = isOrdered ? values : largest(values, maxCategories[kind], lookUp)
   if (kind === 'PIE') return toPie(answer, metric, shown, language)
   const isSingle = kind === 'MAP'
   const groups =
@@ -174,7 +176,7 @@ export function toChartData(answer: Answer, display: Question['display'], langua
               language,
             ),
           ),
-    omitted: first.values.length - shown.length + (groups.length === 0 ? 0 : (second?.values.length ?? 0) - groups.length),
+    omitted: values.length - shown.length + (groups.length === 0 ? 0 : (second?.values.length ?? 0) - groups.length),
     summed: dimensions.slice(groups.length === 0 ? 1 : 2).map(({ label }) => label[language]),
   }
   // A selection may have dropped or reordered the periods.
