@@ -63,6 +63,16 @@ export const batchStaffing: StaffedWorkflow = {
   recheck: (ctx, _services, { id }) => syncBatchVacancy(ctx, id),
 }
 
+/** Names a batch by its first person and its size, so that two batches of one place can be told apart. */
+async function describeBatch(ctx: Context, batchId: string): Promise<LocalizedText> {
+  const { name, count } = await ctx.get(sql<{ name: string | null; count: number }>`
+    select (array_agg(name order by position))[1] as name, count(*)::int as count
+    from identity.post_proposal where batch_id = ${batchId} and state = 'PENDING'`)
+  return count === 1
+    ? { zh: `${name}的岗位`, en: `A role for ${name}` }
+    : { zh: `${name ?? ''}等${count}个岗位`, en: `${count} roles, for ${name ?? ''} and others` }
+}
+
 export const approvalTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'agree:post')) return []
@@ -74,11 +84,12 @@ export const approvalTasks: TaskSource = async (ctx) => {
   for (const batch of batches) {
     const node = await getBatchNode(ctx, batch)
     if (!(await listApprovers(ctx, node, batch.proposerId)).some(({ accountId }) => accountId === ctx.account.id)) continue
+    const { zh, en } = await describeBatch(ctx, batch.id)
     tasks.push({
       key: approvalNoticeKey(batch.id),
       kind: 'identity.approvePosts',
       title: { zh: `审批${node.name}的批量授岗`, en: `Review the role batch for ${node.name}` },
-      note: { zh: `提交人：${batch.proposerName}`, en: `Proposed by ${batch.proposerName}` },
+      note: { zh: `${zh}，提交人：${batch.proposerName}`, en: `${en}. Proposed by ${batch.proposerName}` },
       act: { zh: '去审批', en: 'Review' },
       href: batchHref(batch.id),
       postId: post.id,

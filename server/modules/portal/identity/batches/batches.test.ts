@@ -48,14 +48,17 @@ const approve = (person: Person, postBatchId: string, excludedIds: string[] = []
 const statesOf = async (batchId: string) => (await security.call(listPostProposals, { query: { batchId } })).items.map(({ state }) => state)
 const holdersAt = async (name: string) =>
   (await security.call(listPosts, { params: { organisationId: testApp.node(name).id } })).items.map(({ personName }) => personName)
-const taskKinds = (person: Person) => actAs(person, async (ctx) => (await testApp.app.services.tasks(ctx)).map(({ kind }) => kind))
+const approvalNotes = (person: Person) =>
+  actAs(person, async (ctx) =>
+    (await testApp.app.services.tasks(ctx)).filter(({ kind }) => kind === 'identity.approvePosts').map(({ note }) => note.zh),
+  )
 
 test('a committee administrator’s batch is approved once by the county, without the rows left out or the approver’s own', async () => {
   const rows = [post('刀建国', '13900000001', 'BRANCH_SECRETARY'), post('白玉', '13900000002'), post('王组', '13800000002')]
   const { id, ids, next } = await propose(township, rows)
   expect(next?.message.zh).toMatch(/已提交3个岗位，经(王组或赵安|赵安或王组)审批/)
   expect(await holdersAt('甲村党支部')).toEqual([])
-  expect(await taskKinds(department)).toContain('identity.approvePosts')
+  expect(await approvalNotes(department)).toEqual([expect.stringMatching(/^刀建国等3个岗位，提交人：/)])
   const { items } = await department.call(listPostProposals, { query: { batchId: id } })
   expect(items.map(({ phoneMasked, isOwn }) => [phoneMasked, isOwn])).toEqual([
     ['139****0001', false],
@@ -66,7 +69,7 @@ test('a committee administrator’s batch is approved once by the county, withou
   expect(await approve(department, id, ids.slice(1, 2))).toMatchObject({ state: 'APPROVED', deciderName: '王组', mayDecide: false })
   expect(await statesOf(id)).toEqual(['GRANTED', 'EXCLUDED', 'FAILED'])
   expect(await holdersAt('甲村党支部')).toEqual(['刀建国'])
-  expect(await taskKinds(department)).not.toContain('identity.approvePosts')
+  expect(await approvalNotes(department)).toEqual([])
   await approve(department, id)
   expect(await statesOf(id)).toEqual(['GRANTED', 'EXCLUDED', 'FAILED'])
   const again = await security.refusal(decidePostBatch, { params: { postBatchId: id }, body: { approved: false, reason: '有误' } })
