@@ -6,7 +6,7 @@ import { type CalculatedDuty, forever } from '#rules'
 /** Short names by rule id. A rule's own name is a whole sentence. */
 export const shortNames: Partial<Record<string, Words>> = {
   'ORG-TERM-REMIND': { zh: '按期换届', en: 'End-of-term election' },
-  'ORG-NO-COMMITTEE': { zh: '配备支部书记', en: 'Appointing a secretary' },
+  'ORG-NO-COMMITTEE': { zh: '配备或登记书记', en: 'Appointing or recording a secretary' },
   'ORG-COMMITTEE-MIN': { zh: '设立支委会', en: 'Forming a branch committee' },
   'ORG-BRANCH-MIN': { zh: '调整支部设置', en: 'Regrouping the branch' },
   'ORG-BRANCH-MAX': { zh: '调整支部规模', en: 'Resizing the branch' },
