@@ -49,7 +49,7 @@ const plain = (text: string) => text.replaceAll('{', '(').replaceAll('}', ')')
 
 function axisOptions(
   { kind, categories, series, isLastRunning }: ChartData,
-  { top, width }: Box,
+  { top, width, height }: Box,
   style: ChartStyle,
   textStyle: object,
 ): object {
@@ -73,7 +73,9 @@ function axisOptions(
   // Long names are read more easily beside their bars than slanted below them.
   const isCrowded =
     !isTime && Math.max(...names.map(({ length }) => length)) * fontSize * (language === 'zh' ? 1.1 : 0.6) * names.length > width * 0.85
-  const isSideways = kind === 'BAR' && isCrowded && names.length * series.length <= 13 && axes.length === 1
+  // The legend and the value axis take about four lines.
+  const fitsSideways = names.length * series.length <= 13 && (names.length + 4) * fontSize <= height
+  const isSideways = kind === 'BAR' && isCrowded && fitsSideways && axes.length === 1
   const categoryAxis = {
     type: 'category',
     data: names,

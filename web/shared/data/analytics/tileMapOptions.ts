@@ -1,6 +1,7 @@
 /** A schematic map of hexagons for ECharts. No boundaries are shipped, because a public map needs approval (审图号). */
 import type { ChartData } from '#contract/data/chartData'
 import { findTilePosition } from '../../directory/maps/tileLayout.ts'
+import type { Language } from '../../i18n.ts'
 import type { Colours } from '../../tokens.ts'
 
 export interface Box {
@@ -34,14 +35,23 @@ function layOut({ categories }: ChartData, { width, height }: Box): Position[] {
   })
 }
 
+/** The number of digits and separators that fit a tile. */
+const maxFigureLength = 6
+
+/** Writes a long figure as 4.7万, because a number that is cut off reads as a smaller one. */
+function shortenFigure(text: string, value: number | null, language: Language): string {
+  if (value === null || text.length <= maxFigureLength) return text
+  return text.replace(/\d[\d,.]*$/, Math.abs(value).toLocaleString(language, { notation: 'compact', maximumFractionDigits: 1 }))
+}
+
 /** Returns the graphic elements of the map. A darker tile has a larger value, which is also written on it. */
 export function tileMapElements(
   data: ChartData,
   box: Box,
-  style: { colours: Colours; fontSize: number; fontFamily: string },
+  style: { colours: Colours; language: Language; fontSize: number; fontFamily: string },
   onOpen?: (unitId: string) => void,
 ): object[] {
-  const { colours, fontSize, fontFamily } = style
+  const { colours, language, fontSize, fontFamily } = style
   const positions = layOut(data, box)
   const [columns, rows] = [
     Math.max(...positions.map(({ x }) => x)) + 1,
@@ -58,6 +68,7 @@ export function tileMapElements(
   return data.categories.map(({ name, unitId }, index) => {
     const { x = 0, row = 0 } = positions[index] ?? {}
     const value = values[index] ?? null
+    const figure = shortenFigure(texts[index] ?? '', value, language)
     const opacity = value === null ? 0.03 : 0.1 + (0.38 * (value - least)) / (most - least || 1)
     const textSize = Math.min(fontSize * 1.1, size / 5.6)
     const text = { x: 0, fill: colours.ink, fontFamily, align: 'center', width: size * 0.9, overflow: 'truncate', ellipsis: '…' }
@@ -85,7 +96,7 @@ export function tileMapElements(
               {
                 type: 'text',
                 silent: true,
-                style: { ...text, text: texts[index], y: textSize * 0.2, fontSize: textSize * 1.1, fontWeight: 600 },
+                style: { ...text, text: figure, y: textSize * 0.2, fontSize: textSize * 1.1, fontWeight: 600 },
               },
             ]),
       ],
