@@ -8,7 +8,7 @@ import { type MyTask, useMyTasks } from './useMyTasks.ts'
 import { useAgenda } from './useAgenda.ts'
 
 interface Todo extends MyTask {
-  /** Replaces the note where there is room for only one line. */
+  /** Replaces the note on the home page, which has room for only two lines. */
   summary?: string
   duty?: Duty
 }
