@@ -50,7 +50,7 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
   const lacksResult = isLast && !target
   const problem = isSignedOut ? 'signedOut' : lacksResult ? status !== 'waiting' && 'noResult' : status === 'missing' && 'missing'
   const text = lacksResult ? 'shared.loading' : step.text
-  const hint = step.kind === 'click' ? !mustReturn && 'click' : nextPerson && 'switch'
+  const hint = step.kind === 'click' ? !mustReturn && (target ? 'click' : 'wait') : nextPerson && 'switch'
   const action = isLast ? 'finish' : mustReturn ? 'reopen' : problem ? 'skip' : 'next'
   const exit = problem === 'noResult' ? 'restart' : isLast ? 'others' : 'end'
   const isDisabled = status === 'waiting' && !isLast
