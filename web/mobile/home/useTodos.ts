@@ -33,7 +33,7 @@ export function useTodos(): Todo[] {
           {
             key: row.id,
             title: row.title,
-            note: formatDateTime(row.plannedStart, language),
+            note: t('homePage.meetingTime', { time: formatDateTime(row.plannedStart, language) }),
             act: t(`mobile.act.${act.name}`),
             href: act.href,
             votes: false,
