@@ -43,6 +43,12 @@ export const formatValue = (value: number, format: MetricInfo['format']): string
 export const formatFigure = ({ value, isHidden, isRounded }: Figure, { format }: MetricInfo, language: Language): string =>
   isHidden ? hiddenMark : value === null ? figureLabels.noData[language] : (isRounded ? '≈' : '') + formatValue(value, format)
 
+/** Checks whether a row's figures count no record. A share of 0 has records, and so may a hidden or rounded figure. */
+export const hasNoRecords = (figures: readonly Figure[], metrics: readonly MetricInfo[]): boolean =>
+  figures.every(
+    ({ value, isHidden, isRounded }, n) => !isHidden && !isRounded && (value === null || (value === 0 && metrics[n]?.format !== 'percent')),
+  )
+
 /** Returns the unit to show after a value; empty for a share. */
 export const unitOf = ({ unit, format }: MetricInfo, language: Language): string => (format === 'percent' ? '' : unit[language])
 

@@ -1,8 +1,8 @@
 /** Figures and charts from the big-data centre. They are a few minutes old, and small groups of people are hidden. */
 import type { BoardChart } from '#contract/command/boards'
-import { createFigureLookup } from '#contract/data/figures'
+import { createFigureLookup, hasNoRecords } from '#contract/data/figures'
 import { trendPeriodOf } from '#contract/data/periods'
-import { type Figure, type MetricInfo, Question } from '#contract/data/question'
+import { Question } from '#contract/data/question'
 import { findRecordList, getSubject, listScreenPins } from '#modules/data/analytics'
 import type { LocalizedText } from '#platform'
 import type { Unit } from '../place.ts'
@@ -21,12 +21,6 @@ const inBoardPeriod = ({ period }: Source, question: Question): Question =>
 
 /** Subjects are registered after this file is loaded, so a widget's needs are read late. */
 const needsOf = (subject: string) => (getSubject(subject).ofAgencies ? 'area' : 'party')
-
-/** A share of 0 has records, and so may a hidden or rounded figure. */
-const hasNoRecords = (figures: readonly Figure[], metrics: readonly MetricInfo[]): boolean =>
-  figures.every(
-    ({ value, isHidden, isRounded }, n) => !isHidden && !isRounded && (value === null || (value === 0 && metrics[n]?.format !== 'percent')),
-  )
 
 /** Returns the list with exactly the records of a question, if there is one and the viewer may read it. */
 async function findExactList({ ctx, viewer, role, place }: Source, question: Question): Promise<string | undefined> {
