@@ -9,7 +9,7 @@ import { putPack } from '#contract/party-life/study'
 import { demoId } from '#modules/directory/organisations'
 import { addDays, dayOf } from '#rules'
 import texts from '../shared/i18n/zh/console.json'
-import { fill, press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
+import { click, fill, press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Console } from './Console.tsx'
 import { features } from './features.ts'
 import { registerFeatures } from './ui/navigation.ts'
@@ -63,7 +63,7 @@ describe('Ctrl-K', () => {
     await render('/console', '周丽萍')
     const open = async (query: string, found: string | RegExp) => {
       await search(query)
-      fireEvent.click(await findElement('.find-goals [role=option]', found))
+      await click(await findElement('.find-goals [role=option]', found))
       await expect.poll(() => textsOf('.find')).toEqual([])
     }
     await open('panwenliang', '盘文亮')
@@ -175,7 +175,7 @@ describe('导出 of a list', () => {
         : send(url.replace('limit=100', 'limit=2'), init),
     )
     await findElement('.rows-more', '加载更多')
-    fireEvent.click(await findElement('.list-toolbar button', /^导出$/))
+    await click(await findElement('.list-toolbar button', /^导出$/))
     return files
   }
   async function readRows(files: File[]) {
@@ -217,7 +217,7 @@ describe('导出 of a list', () => {
     const hang = (signal: AbortSignal) =>
       new Promise<Response>((_resolve, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
     const files = await startExport((await findTownship()).women, hang)
-    fireEvent.click(await findElement('.list-toolbar button', '取消导出（已读取 2 条）'))
+    await click(await findElement('.list-toolbar button', '取消导出（已读取 2 条）'))
     await screen.findByText('已取消导出')
     expect(files).toEqual([])
   })
@@ -238,6 +238,6 @@ test('a link that names a procedure lists only its cases', async () => {
   await render('/console/cases?kind=platform-feedback&view=all', '李阿普')
   await findElement('p.quiet', '暂无办件')
   expect(textsOf('tbody tr')).toEqual([])
-  fireEvent.click(await screen.findByRole('link', { name: texts.cases.allKinds }))
+  await click(await screen.findByRole('link', { name: texts.cases.allKinds }))
   await findElement('tr', cases.numberInParts(number))
 })

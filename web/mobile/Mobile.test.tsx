@@ -12,7 +12,7 @@ import { call } from '../shared/client.ts'
 import { toFieldDefinition } from '../shared/form/procedureField.ts'
 import { refreshInstallation } from '../shared/installation.ts'
 import mobile from '../shared/i18n/zh/mobile.json'
-import { fill, press, setUpPages, textsOf, waitForLoaded } from '../test/renderPages.tsx'
+import { click, fill, press, setUpPages, textsOf, waitForLoaded } from '../test/renderPages.tsx'
 import { features } from './features.ts'
 import { Mobile } from './Mobile.tsx'
 import { registerMenus } from './ui/menu.ts'
@@ -29,7 +29,7 @@ describe('sign-in', () => {
     await render('/services/platform-feedback')
     await refreshBranding()
     expect((await screen.findByRole('link', { name: '0871-00000000' })).getAttribute('href')).toBe('tel:0871-00000000')
-    fireEvent.click(screen.getByRole('link', { name: '填写投诉建议' }))
+    await click(screen.getByRole('link', { name: '填写投诉建议' }))
     await screen.findByLabelText('手机号')
   })
 
@@ -81,7 +81,7 @@ describe('branch duties', () => {
   test('are hidden from a secretary who switches to the member post', async () => {
     await render('/tasks', secretary)
     await expect.poll(() => textsOf('.duty-card')).not.toEqual([])
-    fireEvent.click(within(screen.getByRole('navigation', { name: '主导航' })).getByRole('link', { name: /首页/ }))
+    await click(within(screen.getByRole('navigation', { name: '主导航' })).getByRole('link', { name: /首页/ }))
     await expect.poll(() => textsOf('.branch-progress')).not.toEqual([])
     const { value } = screen.getByRole<HTMLOptionElement>('option', { name: '党员 · 隔界村党支部' })
     fireEvent.change(screen.getByRole('combobox'), { target: { value } })

@@ -1,5 +1,5 @@
 /** Built-in content has no Chinese characters in English. */
-import { fireEvent, screen } from '@testing-library/dom'
+import { screen } from '@testing-library/dom'
 import { expect, onTestFinished, test } from 'vitest'
 import { getBoard } from '#contract/command/boards'
 import { incidentCategories } from '#contract/command/incidents'
@@ -9,7 +9,7 @@ import { categories as reportCategories } from '#procedures/reports'
 import { categories as serviceCategories } from '#procedures/services'
 import { setLanguage } from '../shared/i18n.ts'
 import texts from '../shared/i18n/zh/screen.json'
-import { setUpPages, textsOf } from '../test/renderPages.tsx'
+import { click, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Screen } from './Screen.tsx'
 import '../shared/directory/areas/englishPlaceNames.ts'
 
@@ -35,7 +35,7 @@ test('the demo users and the built-in categories have English labels', async () 
 
 test('a table of places follows a change of language', async () => {
   await render(`/screen/o/${demoId('committee', '530000000000')}`, '王海燕')
-  fireEvent.click(await screen.findByTestId('fact-members'))
+  await click(await screen.findByTestId('fact-members'))
   const names = () => textsOf('.opening-rows tbody th').join()
   await expect.poll(names).toContain('红河州委')
   onTestFinished(() => setLanguage('zh'))

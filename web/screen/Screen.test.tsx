@@ -1,9 +1,9 @@
 /** Variations of the big screen's story that need no layout or colours. */
-import { fireEvent, screen } from '@testing-library/dom'
+import { screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../shared/i18n/zh/screen.json'
-import { pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
+import { click, press, pressKey, setUpPages, textsOf } from '../test/renderPages.tsx'
 import { Screen } from './Screen.tsx'
 
 const { render } = setUpPages(<Screen />, { screen: texts })
@@ -13,7 +13,7 @@ test('every figure opens a panel with its definition, calculation, scope, source
   await renderProvince()
   const counters = ['duties', 'gatherings', 'attendance']
   for (const figure of [...counters, 'branches', 'members', 'floating', 'todayGatherings', 'todaySignIns']) {
-    fireEvent.click(await screen.findByTestId(`${counters.includes(figure) ? 'counter' : 'fact'}-${figure}`))
+    await click(await screen.findByTestId(`${counters.includes(figure) ? 'counter' : 'fact'}-${figure}`))
     const panel = `[data-opening="${figure}"]`
     await expect.poll(() => textsOf(`${panel} .rows`), { message: figure }).not.toEqual([])
     for (const term of ['指标说明', '计算方式', '统计范围', '数据来源', '更新时间'])
@@ -28,7 +28,7 @@ test('every figure opens a panel with its definition, calculation, scope, source
 
 test('organisations are sorted by area, never by value', async () => {
   await renderProvince()
-  fireEvent.click(await screen.findByTestId('fact-members'))
+  await click(await screen.findByTestId('fact-members'))
   await expect.poll(() => textsOf('.opening-rows tbody tr').length).toBeGreaterThan(15)
   const names = textsOf('.opening-rows tbody th').flatMap((name) => /昆明|曲靖|玉溪|昭通|红河|迪庆/.exec(name)?.[0] ?? [])
   expect(names).toEqual(['昆明', '曲靖', '玉溪', '昭通', '红河', '迪庆'])
@@ -39,11 +39,11 @@ test('a board’s centre turns its pages, drills down and switches to the map', 
   await render('/screen/boards/education', '王海燕')
   const nextPage = await screen.findByRole('button', { name: /下一页/ })
   const firstTitles = textsOf('.cover-panel strong')
-  fireEvent.click(nextPage)
+  await click(nextPage)
   await expect.poll(() => textsOf('.cover-panel strong')).not.toEqual(firstTitles)
-  fireEvent.click(screen.getByRole('button', { name: '红河州' }))
+  await press('红河州')
   await screen.findByRole('button', { name: '金平县' })
-  fireEvent.click(screen.getByRole('button', { name: '下级分布' }))
+  await press('下级分布')
   await screen.findByRole('region', { name: '党课分布' })
 })
 
@@ -56,7 +56,7 @@ test('a finished period has no time, and a current total has one', async () => {
 test('值班调度 opens as many incidents as it counts', async () => {
   await render('/screen/governance', '段永平')
   const figure = await screen.findByLabelText(/^值班调度 在办事件/)
-  fireEvent.click(figure)
+  await click(figure)
   expect(Number(figure.textContent)).toBeGreaterThan(0)
   await expect.poll(() => textsOf('.records tbody tr').length).toBe(Number(figure.textContent))
 })

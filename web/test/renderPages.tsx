@@ -1,6 +1,6 @@
 /** Component tests: pages are rendered without a browser or a build, and call the real API on a copy of the demo. */
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query'
-import { configure, fireEvent, screen } from '@testing-library/dom'
+import { configure, fireEvent, screen, waitFor } from '@testing-library/dom'
 import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { afterAll, beforeAll, expect, onTestFinished, vi } from 'vitest'
@@ -98,7 +98,15 @@ export const waitForLoaded = (): Promise<void> =>
 export const fill = async (label: string | RegExp, value: string): Promise<unknown> =>
   fireEvent.change(await screen.findByLabelText(label), { target: { value } })
 
-export const press = async (name: string): Promise<unknown> => fireEvent.click(await screen.findByRole('button', { name }))
+/** Clicks as soon as the control accepts it. A page that shows a saved change may still be busy, and a click would then be lost. */
+export async function click(element: Element): Promise<void> {
+  await waitFor(() => {
+    if (element.closest(':disabled, .ant-btn-loading') !== null) throw new Error(`“${element.textContent}” is disabled`)
+  })
+  fireEvent.click(element)
+}
+
+export const press = async (name: string | RegExp): Promise<void> => click(await screen.findByRole('button', { name }))
 
 /** Presses a key in the focused element. */
 export const pressKey = (key: string, modifiers: { ctrlKey?: boolean } = {}): boolean =>

@@ -1,7 +1,7 @@
-import { fireEvent, screen } from '@testing-library/dom'
+import { screen } from '@testing-library/dom'
 import { expect, test, vi } from 'vitest'
 import mobile from '../../shared/i18n/zh/mobile.json'
-import { setUpPages, textsOf, waitForLoaded } from '../../test/renderPages.tsx'
+import { click, setUpPages, textsOf, waitForLoaded } from '../../test/renderPages.tsx'
 import { features } from '../features.ts'
 import { Mobile } from '../Mobile.tsx'
 import { registerMenus } from '../ui/menu.ts'
@@ -11,7 +11,7 @@ const { render, refetch } = setUpPages(<Mobile />, { mobile })
 
 test('a visitor whose text message has no link finds 短信查询 on the services page', async () => {
   await render('/services')
-  fireEvent.click(await screen.findByRole('link', { name: '短信查询' }))
+  await click(await screen.findByRole('link', { name: '短信查询' }))
   await screen.findByLabelText('收到短信的手机号')
   expect(location.pathname).toBe('/c')
 })

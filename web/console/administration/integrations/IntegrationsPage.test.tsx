@@ -21,7 +21,7 @@ test('an administrator uploads a verification file, is told about a renamed copy
   await screen.findByRole('link', { name: 'WW_verify_a1B2c3.txt' })
   expect(await (await fetch('/WW_verify_a1B2c3.txt')).text()).toBe('a1B2c3')
   await press('删除 WW_verify_a1B2c3.txt')
-  fireEvent.click(await screen.findByRole('button', { name: /^确\s?定$/ }))
+  await press(/^确\s?定$/)
   await screen.findByText('暂无校验文件')
 })
 

@@ -4,7 +4,7 @@ import { listMerchants } from '#contract/administration/payments'
 import { me } from '#contract/portal/identity'
 import { call } from '../../../shared/client.ts'
 import texts from '../../../shared/i18n/zh/console.json'
-import { fill, press, setUpPages } from '../../../test/renderPages.tsx'
+import { click, fill, press, setUpPages } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
 import { features } from '../../features.ts'
 import { registerFeatures } from '../../ui/navigation.ts'
@@ -16,12 +16,12 @@ test('a merchant with another AppID has a warning until its AppSecret is saved, 
   await render('/console/payments', '王海燕')
   await fill('关联的 AppID', 'wxcounty')
   // The demo's merchant has H5 payment, so the first save turns it off.
-  fireEvent.click(screen.getByLabelText('H5 支付（手机浏览器）'))
+  await click(screen.getByLabelText('H5 支付（手机浏览器）'))
   await press('保存设置')
   await screen.findByText(/无法在微信内直接支付/)
   await screen.findByText(/设置已保存/)
   await fill('AppSecret（选填）', 'secret')
-  fireEvent.click(screen.getByLabelText('H5 支付（手机浏览器）'))
+  await click(screen.getByLabelText('H5 支付（手机浏览器）'))
   // Without layout, the button's loading icon stays in its name.
   fireEvent.submit(screen.getByText('保存设置').closest('form') as HTMLFormElement)
   await expect.poll(() => screen.queryByText(/无法在微信内直接支付/)).toBeNull()

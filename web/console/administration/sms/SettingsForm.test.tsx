@@ -1,9 +1,9 @@
-import { fireEvent, screen } from '@testing-library/dom'
+import { screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 import { getSmsSettings, putSmsSettings } from '#contract/administration/sms'
 import { me } from '#contract/portal/identity'
 import texts from '../../../shared/i18n/zh/console.json'
-import { press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
+import { click, press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
 import { features } from '../../features.ts'
 import { registerFeatures } from '../../ui/navigation.ts'
@@ -20,9 +20,9 @@ test('choosing texts without links shows the new templates, asks to register the
     body: { ...account, provider: 'ALIYUN', templateIds: { CODE: 'SMS_1', CASE_CLOSED: 'SMS_2' } },
   })
   await render('/console/sms', '王海燕')
-  fireEvent.click(await screen.findByText('短信模板'))
+  await click(await screen.findByText('短信模板'))
   await screen.findByText(/已办结。可访问http/)
-  fireEvent.click(screen.getByLabelText('短信不含网址'))
+  await click(screen.getByLabelText('短信不含网址'))
   await screen.findByText(/已办结。可在平台“服务”页的“短信查询”中，凭查询码\$\{key\}/)
   expect(textsOf('.ant-form-item-extra').join()).not.toContain('http')
   expect(textsOf('.ant-alert').join()).toContain('重新报备')

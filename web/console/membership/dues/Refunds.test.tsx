@@ -6,7 +6,7 @@ import { demoId } from '#modules/directory/organisations'
 import { formatFenAsYuan } from '#rules'
 import { appointDuesClerks, assessDues } from '../../../../server/test/drivers/dues.ts'
 import texts from '../../../shared/i18n/zh/console.json'
-import { fill, setUpPages } from '../../../test/renderPages.tsx'
+import { click, fill, setUpPages } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
 import { features } from '../../features.ts'
 import { registerFeatures } from '../../ui/navigation.ts'
@@ -44,7 +44,7 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   const { transactionId, fen } = await payDues()
   await render(`/console${pathTo(demoId('committee', '532530102000'), 'dues')}?part=reconcile`, '周丽萍')
   vi.stubGlobal('FormData', FormValues)
-  fireEvent.click(await screen.findByText('申请退款'))
+  await click(await screen.findByText('申请退款'))
   await fill('微信支付单号', transactionId)
   await fill('交纳金额（元）', formatFenAsYuan(fen + 1))
   await fill('退款原因', '重复交纳')
@@ -52,7 +52,7 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   await screen.findByText(/只能全额退款/)
   await fill('交纳金额（元）', formatFenAsYuan(fen))
   submit()
-  fireEvent.click(await screen.findByText('返回修改'))
+  await click(await screen.findByText('返回修改'))
   expect(await screen.findByDisplayValue(transactionId)).toBe(document.activeElement)
   submit()
   await screen.findByText(/退给 盘文亮（.*隔界村/)
@@ -60,7 +60,7 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   expect((await screen.findByText('周丽萍申请：重复交纳')).parentElement?.textContent).toMatch(new RegExp(`^退款中.*${transactionId}`))
 
   await expect.poll(() => screen.queryByText('确认退款')).toBeNull()
-  fireEvent.click(screen.getByText('申请退款'))
+  await click(screen.getByText('申请退款'))
   await fill('微信支付单号', transactionId)
   await fill('交纳金额（元）', formatFenAsYuan(fen))
   await fill('退款原因', '再次申请')

@@ -5,7 +5,7 @@ import { listGatherings, listMyGatherings, putGathering } from '#contract/party-
 import { demoId } from '#modules/directory/organisations'
 import { isGatheringConfirmed, monthAfter } from '#rules'
 import mobile from '../../../shared/i18n/zh/mobile.json'
-import { press, setUpPages, textsOf, waitForLoaded } from '../../../test/renderPages.tsx'
+import { click, press, setUpPages, textsOf, waitForLoaded } from '../../../test/renderPages.tsx'
 import { features } from '../../features.ts'
 import { Mobile } from '../../Mobile.tsx'
 import { thisYear, today } from '../../ui/days.ts'
@@ -45,7 +45,7 @@ test('a new plan follows the chosen kind, except in the fields that the user edi
   await render('/meetings/plan?kind=GENERAL_MEETING', '李阿普')
   await screen.findByDisplayValue('支委会报告本季度工作')
   fireEvent.change(screen.getByLabelText('地点'), { target: { value: '茶厂' } })
-  for (const name of ['支部党员大会', '支委会']) fireEvent.click(screen.getByRole('checkbox', { name }))
+  for (const name of ['支部党员大会', '支委会']) await click(screen.getByRole('checkbox', { name }))
   await screen.findByDisplayValue('研究本月重点工作')
   expect(screen.getByLabelText<HTMLInputElement>('地点').value).toBe('茶厂')
 })
@@ -55,8 +55,7 @@ test('the meetings of a floating member include those at the host', async () => 
   const { on, title, hostName } = elsewhere[0] ?? expect.unreachable()
   await render('/meetings', '张绍明')
   await waitForLoaded()
-  for (let month = today().slice(0, 7); month > on.slice(0, 7); month = monthAfter(month, -1))
-    fireEvent.click(screen.getByRole('button', { name: mobile.meetings.earlier }))
+  for (let month = today().slice(0, 7); month > on.slice(0, 7); month = monthAfter(month, -1)) await press(mobile.meetings.earlier)
   await expect.poll(() => textsOf('.meeting-card').some((text) => text.includes(title) && text.includes(hostName))).toBe(true)
 })
 
