@@ -9,6 +9,7 @@ import {
   officeKinds,
   partyKinds,
   placeSpellings,
+  prefectureNamesakes,
 } from './placeTerms.ts'
 
 /** `full` is Jinping County or Jinping County Committee. `short`, for maps and charts, is Jinping for both. */
@@ -47,7 +48,7 @@ function translateArea(name: string, read: typeof pinyin, form: PlaceNameForm): 
   if (/..[县市]$/.test(stem) && /场|.区/.test(kind) && kind !== '社区') return `${romanise(stem.slice(0, -1), read)} ${areaKinds[kind]}`
   // A name of one character is said with its ending: 云县 is Yunxian County.
   const word = romanise(stem.length === 1 ? name : stem, read)
-  return form === 'short' ? word : `${word} ${areaKinds[kind]}`
+  return form === 'short' && !prefectureNamesakes.has(name) ? word : `${word} ${areaKinds[kind]}`
 }
 
 /**

@@ -95,6 +95,9 @@ export const partyKinds: Terms = {
 /** Characters that place names usually read differently from ordinary text. */
 export const characterReadings: Terms = { 都: 'du', 什: 'shi', 长: 'chang', 乐: 'le', 勒: 'le', 曾: 'zeng', 陂: 'bei', 地: 'di', 的: 'di' }
 
+/** Yunnan's counties and cities that share their prefecture's name. Their short form keeps its kind, so that the two differ. */
+export const prefectureNamesakes: ReadonlySet<string> = new Set(['楚雄市', '红河县', '文山市', '大理市'])
+
 /** Provinces, prefectures and counties with a reading of their own, or with an established spelling that is not pinyin. */
 export const placeSpellings: Terms = {
   陕西: 'Shaanxi',

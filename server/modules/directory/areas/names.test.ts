@@ -40,6 +40,7 @@ test.each([
 test.each([
   ['红河哈尼族彝族自治州', 'Honghe Prefecture', 'Honghe'],
   ['金平县', 'Jinping County', 'Jinping'],
+  ['红河县', 'Honghe County', 'Honghe County'],
   ['云县', 'Yunxian County', 'Yunxian'],
   ['绿春县', 'Lüchun County', 'Lüchun'],
   ['普洱市', "Pu'er City", "Pu'er"],
