@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { segmentKinds } from '#contract/party-life/meetingLabels'
 import { useT } from '../../shared/i18n.ts'
 import { type Duty, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { gatheringHref, type GatheringRow } from '../party-life/meetings/meeting/gathering.ts'
@@ -10,7 +9,7 @@ import { Section } from '../ui/Section.tsx'
 import { useAgenda } from './useAgenda.ts'
 
 const kinds = ['GENERAL_MEETING', 'COMMITTEE_MEETING', 'GROUP_MEETING', 'PARTY_LECTURE', 'THEME_DAY'] as const
-const icons = { done: 'check', planned: 'clock', open: 'plus' } as const
+const icons = { done: 'check', planned: 'clock', held: 'clock', open: 'plus' } as const
 
 function getProgress(duty: Duty, gatherings: readonly GatheringRow[]): { state: keyof typeof icons; href: string } {
   if (duty.state === 'MET' || duty.state === 'MET_LATE_ENTRY') {
@@ -19,7 +18,7 @@ function getProgress(duty: Duty, gatherings: readonly GatheringRow[]): { state: 
   }
   const suggestion = suggestDutyAction(duty, gatherings, today())
   return suggestion?.how === 'CONFIRM' || suggestion?.how === 'UNDER_WAY'
-    ? { state: 'planned', href: gatheringHref(suggestion.gathering.row) }
+    ? { state: suggestion.how === 'CONFIRM' ? 'held' : 'planned', href: gatheringHref(suggestion.gathering.row) }
     : { state: 'open', href: `/meetings/plan?kind=${duty.kind}` }
 }
 
@@ -42,7 +41,7 @@ export function BranchProgress(): ReactNode {
         {cells.map(({ kind, state, href }) => (
           <li key={kind}>
             <Link href={href} data-progress={state}>
-              {t(kind === 'GENERAL_MEETING' ? 'homePage.generalMeeting' : segmentKinds.words[kind])}
+              {t(`homePage.kinds.${kind}`)}
               <b>
                 <Icon name={icons[state]} />
                 {t(`homePage.progress.${state}`)}

@@ -41,6 +41,13 @@ test.each([
   expect(textsOf('.icon-grid li').filter((name) => hidden.includes(name))).toEqual([])
 })
 
+test('the home page says that yesterday’s committee meeting awaits confirmation', async () => {
+  await render('/', '李阿普')
+  // On the first of a month, that meeting belongs to the month before.
+  const state = today().endsWith('-01') ? '待安排' : '待确认'
+  await expect.poll(() => textsOf('.branch-progress li')).toContain(`支委会${state}`)
+})
+
 test('a new plan follows the chosen kind, except in the fields that the user edited', async () => {
   await render('/meetings/plan?kind=GENERAL_MEETING', '李阿普')
   await screen.findByDisplayValue('支委会报告本季度工作')
