@@ -183,6 +183,23 @@ describe('boards', () => {
     },
   )
 
+  test('a township’s board looks the same with one report as with none', { timeout: 240_000 }, async () => {
+    await refreshFacts(testApp.app)
+    const reportsIn = async (area: string) => {
+      const readYear = () => read(people.county, { board: 'governance', area, period: 'THIS_YEAR' })
+      await expect.poll(async () => hasPendingParts(await readYear())).toBe(false)
+      const { figures, charts } = await readYear()
+      return {
+        figures: figures.map(({ metric, value, isHidden, isEmpty }) => ({ key: metric.key, value, isHidden, isEmpty })),
+        charts: charts.map(({ answer }) => [answer?.rows.slice(-2), answer?.dimensions, answer?.isEmpty, answer?.isPeriodEmpty]),
+      }
+    }
+    const { regions } = await read(people.county, { board: 'governance', area: city })
+    const withoutReports = await reportsIn(regions.find(({ areaCode }) => areaCode !== township)?.areaCode ?? '')
+    expect(withoutReports.figures).toContainEqual({ key: 'solvedRate', value: null, isHidden: true })
+    expect(withoutReports).toEqual(await reportsIn(township))
+  })
+
   test('a kind of meeting has no data in a period without meetings, and is 0 once another kind is held', async () => {
     const required = async () => figureOf(await read(people.sector), 'requiredMeetings')
     expect((await required())?.isEmpty).toBe(true)
@@ -194,7 +211,7 @@ describe('boards', () => {
   })
 
   test('a region without records is empty on its parent’s board exactly when it is on its own', { timeout: 240_000 }, async () => {
-    // An application is a record of the subject, but not of the board's figure of admissions.
+    // An application is a record of the subject, so the board's figure of admissions is 0.
     const [branch, secretary] = [testApp.node('社区党支部'), await testApp.signIn('BRANCH_SECRETARY', '社区党支部')]
     await applyForAdmission({ branch, secretary } as AdmissionActors, '普小花', dayOf(new Date()))
     await refreshFacts(testApp.app)

@@ -22,7 +22,6 @@ interface BoardDefinition {
 }
 
 const memberAges = questionChart({ zh: '党员年龄结构', en: 'Members by age' }, 'BAR', 'members', 'members', 'age')
-const reportCategories = questionChart({ zh: '随手拍问题类别', en: 'Reports by category' }, 'PIE', 'reports', 'received', 'category')
 
 export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition> = {
   overview: {
@@ -41,7 +40,14 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
       incidents.incidentsOpen,
       incidents.warningsActive,
     ],
-    charts: [party.meetingsTrend, memberAges, services.casesTrend, reportCategories, governance.reportsTrend, incidents.incidentsTrend],
+    charts: [
+      party.meetingsTrend,
+      memberAges,
+      services.casesTrend,
+      governance.reportCategories,
+      governance.reportsTrend,
+      incidents.incidentsTrend,
+    ],
   },
   party: {
     needs: 'party',
@@ -89,7 +95,7 @@ export const definitions: Record<Exclude<BoardKey, 'analyses'>, BoardDefinition>
       ...governance.reportRates,
       governance.communityOpen,
     ],
-    charts: [governance.reportsTrend, reportCategories, governance.communityTrend, governance.closingTrend],
+    charts: [governance.reportsTrend, governance.reportCategories, governance.communityTrend, governance.closingTrend],
   },
   services: {
     needs: 'area',

@@ -1,10 +1,11 @@
 /** Residents' reports (随手拍) and community partnership. Small report counts below county level are hidden, as in the overview. */
 import { toListMonths } from '#contract/data/periods'
-import type { Figure } from '#contract/data/question'
+import type { Answer, Figure } from '#contract/data/question'
 import { caseMeasures, type ReportMeasure, reportMeasures } from '#contract/portal/measures'
 import { readReportCounts, sumMeasures, visibleReportCounts } from '#modules/portal/overview'
 import { isCentre, reportFiguresOf } from '#modules/public-services/reports'
 import type { LocalizedText } from '#platform'
+import type { Unit } from '../place.ts'
 import { questionChart, questionFigures } from './questions.ts'
 import { type Counter, rollupFigure, rollupTrend } from './rollups.ts'
 import { caseMeasuresOf } from './services.ts'
@@ -16,15 +17,28 @@ import {
   may,
   once,
   periodOf,
+  type Source,
   toChart,
   trendMonthsOf,
   units,
 } from './widget.ts'
 
-const readReports = once(async (source) => {
-  const { neighbourhood } = source.place
-  return neighbourhood && readReportCounts(source.ctx, neighbourhood, periodOf(source, 'THIS_MONTH').months)
-})
+const reportsOf = (own: 'THIS_MONTH' | 'THIS_YEAR') =>
+  once(async (source) => {
+    const { neighbourhood } = source.place
+    return neighbourhood && readReportCounts(source.ctx, neighbourhood, periodOf(source, own).months)
+  })
+const readReports = reportsOf('THIS_MONTH')
+const readReportsOfYear = reportsOf('THIS_YEAR')
+
+/**
+ * Returns a check for areas whose number of reports is hidden, in the period of the figures that come from the big-data centre. The centre
+ * hides one to four reports but shows that there are none, so in these areas a board shows its missing values as hidden.
+ */
+async function findHiddenAreas(source: Source): Promise<(unit: Unit) => boolean> {
+  const countsIn = await (source.period === undefined ? readReportsOfYear : readReports)(source)
+  return ({ areaCode }) => areaCode !== null && countsIn?.(areaCode).received === null
+}
 
 const toFigure = (count: number | null = null): Figure => (count === null ? { value: null, isHidden: true } : { value: count })
 
@@ -60,7 +74,7 @@ export const reportsRepeated = reportFigure('repeated', 'THIS_MONTH', { zh: '重
 
 export const reportsTrend: ChartWidget = {
   needs: 'area',
-  async read(source) {
+  read: once(async (source) => {
     const { neighbourhood } = source.place
     const offices = neighbourhood?.around.map(({ office }) => office) ?? []
     const counts = await sumMeasures(source.ctx, offices, ['reports.received'], { ...trendMonthsOf(source), byMonth: true })
@@ -76,38 +90,59 @@ export const reportsTrend: ChartWidget = {
       series: [{ metric: reportMetric('received', receivedLabel), figureOf }],
       asOf: source.rollupsAsOf,
     })
+  }),
+}
+
+export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']).map((rate, n): FigureWidget => ({
+  needs: 'area',
+  async read(source) {
+    const [reading, open, isHidden] = [await rate.read(source), await reportsOpen.read(source), await findHiddenAreas(source)]
+    function figureAt(unit: Unit): Figure | undefined {
+      const share = reading.figureAt(unit)
+      // The share closed and the reports received give the number of open reports.
+      const revealsOpen = n === 0 && open.figureAt(unit)?.isHidden
+      return revealsOpen || (share?.value === null && isHidden(unit)) ? toFigure(null) : share
+    }
+    return { ...reading, figureAt, isEmptyAt: (unit) => !isHidden(unit) && reading.isEmptyAt?.(unit) === true }
+  },
+}))
+
+/** An answer with hidden figures must not say whether it has records. */
+const withHiddenRows = ({ isPeriodEmpty: _isPeriodEmpty, ...answer }: Answer, rows: Answer['rows']): Answer => ({
+  ...answer,
+  rows,
+  isEmpty: false,
+})
+
+const receivedByCategory = questionChart({ zh: '随手拍问题类别', en: 'Reports by category' }, 'PIE', 'reports', 'received', 'category')
+
+export const reportCategories: ChartWidget = {
+  needs: 'area',
+  async read(source) {
+    const [chart, isHidden] = [await receivedByCategory.read(source), await findHiddenAreas(source)]
+    if (chart.answer === null || chart.answer.rows.at(-1)?.figures[0]?.value || !isHidden(source.place)) return chart
+    const dimensions = chart.answer.dimensions.map((dimension) => ({ ...dimension, values: [] }))
+    return { ...chart, answer: withHiddenRows({ ...chart.answer, dimensions }, [{ keys: [null], figures: [toFigure(null)] }]) }
   },
 }
 
-/** The share closed and the reports received give the number of open reports, so the share is hidden wherever that number is. */
-const withHiddenOpenReports = (closedRate: FigureWidget): FigureWidget => ({
-  needs: 'area',
-  async read(source) {
-    const [reading, open] = [await closedRate.read(source), await reportsOpen.read(source)]
-    return {
-      ...reading,
-      figureAt: (unit) => (open.figureAt(unit)?.isHidden ? toFigure(null) : reading.figureAt(unit)),
-    }
-  },
-})
-
-export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']).map((widget, n) =>
-  n === 0 ? withHiddenOpenReports(widget) : widget,
-)
-
 const closedByMonth = questionChart({ zh: '随手拍结案率', en: 'Share of reports closed' }, 'LINE', 'reports', 'closedRate', 'month')
 
-const hideIfIncomplete = (share: Figure): Figure => (share.value !== null && share.value < 1 ? toFigure(null) : share)
-
-/** While the number of open reports is hidden, so is the share of each month that has some. */
+/** A month's share is hidden if it would reveal a hidden number: that the month had no reports, or how many are open. */
 export const closingTrend: ChartWidget = {
   needs: 'area',
   async read(source) {
-    const [chart, open] = [await closedByMonth.read(source), await reportsOpen.read(source)]
+    const [chart, received, open] = [await closedByMonth.read(source), await reportsTrend.read(source), await reportsOpen.read(source)]
     if (chart.answer === null) return chart
-    const isHidden = open.figureAt(source.place)?.isHidden
-    const rows = chart.answer.rows.map((row) => (isHidden ? { ...row, figures: row.figures.map(hideIfIncomplete) } : row))
-    return { ...chart, answer: { ...chart.answer, rows } }
+    const hiddenMonths = received.answer?.rows.flatMap(({ keys, figures }) => (figures[0]?.isHidden ? keys : [])) ?? []
+    const isOpenHidden = open.figureAt(source.place)?.isHidden
+    const reveals = (month: string | null | undefined, { value }: Figure) =>
+      value === null ? hiddenMonths.some((each) => each === (month ?? each)) : isOpenHidden && value < 1
+    const rows = chart.answer.rows.map(({ keys, figures }) => ({
+      keys,
+      figures: figures.map((share) => (reveals(keys[0], share) ? toFigure(null) : share)),
+    }))
+    return { ...chart, answer: hiddenMonths.length > 0 ? withHiddenRows(chart.answer, rows) : { ...chart.answer, rows } }
   },
 }
 
