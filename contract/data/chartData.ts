@@ -1,6 +1,7 @@
 /** Reduces an answer to the points that a chart draws: on pages, in pictures and in briefings. */
 import type { Words } from '../vocabulary.ts'
 import {
+  blankEmptyUnits,
   createFigureLookup,
   figureLabels,
   formatFigure,
@@ -121,7 +122,12 @@ function toPie(answer: Answer, metric: MetricInfo, shown: readonly DimensionValu
 /** The first dimension gives the categories. The series are the second dimension's values, or else the metrics and last year's figures. */
 export function toChartData(answer: Answer, display: Question['display'], language: Language): ChartData {
   const { dimensions, metrics } = answer
-  const [[first, second], [metric], kind, lookUp] = [dimensions, metrics, chartKindOf(answer, display), createFigureLookup(answer)]
+  const [[first, second], [metric], kind, lookUp] = [
+    dimensions,
+    metrics,
+    chartKindOf(answer, display),
+    createFigureLookup(blankEmptyUnits(answer)),
+  ]
   if (metric === undefined) return { kind, categories: [], series: [], omitted: 0, summed: [] }
   if (first === undefined) {
     const alike = metrics.flatMap((each, n) => (each.format === metric.format ? [{ name: each.label[language], figure: lookUp()[n] }] : []))

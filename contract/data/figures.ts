@@ -43,11 +43,11 @@ export const formatValue = (value: number, format: MetricInfo['format']): string
 export const formatFigure = ({ value, isHidden, isRounded }: Figure, { format }: MetricInfo, language: Language): string =>
   isHidden ? hiddenMark : value === null ? figureLabels.noData[language] : (isRounded ? '≈' : '') + formatValue(value, format)
 
-/** Checks whether a row's figures count no record. A share of 0 has records, and so may a hidden or rounded figure. */
-export const hasNoRecords = (figures: readonly Figure[], metrics: readonly MetricInfo[]): boolean =>
-  figures.every(
-    ({ value, isHidden, isRounded }, n) => !isHidden && !isRounded && (value === null || (value === 0 && metrics[n]?.format !== 'percent')),
-  )
+/** Removes the values of each unit without records in the period, so that tables and charts show it as having no data instead of 0. */
+export const blankEmptyUnits = (answer: Answer): Answer => ({
+  ...answer,
+  rows: answer.rows.map((row) => (row.isEmpty ? { ...row, figures: row.figures.map((figure) => ({ ...figure, value: null })) } : row)),
+})
 
 /** Returns the unit to show after a value; empty for a share. */
 export const unitOf = ({ unit, format }: MetricInfo, language: Language): string => (format === 'percent' ? '' : unit[language])

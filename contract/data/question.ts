@@ -169,7 +169,14 @@ export const Answer = z.object({
   dimensions: z.array(z.object({ key: z.string(), label: Sentence, values: z.array(DimensionValue) })),
   metrics: z.array(MetricInfo),
   /** Every combination of the dimensions' values, the last dimension changing fastest. A null key is the total, and comes last. */
-  rows: z.array(z.object({ keys: z.array(z.string().nullable()), figures: z.array(Figure) })),
+  rows: z.array(
+    z.object({
+      keys: z.array(z.string().nullable()),
+      figures: z.array(Figure),
+      /** The period has no record of this unit. Set only where events are counted by unit alone, without a selection. */
+      isEmpty: z.literal(true).optional(),
+    }),
+  ),
   /** No record matches. */
   isEmpty: z.boolean(),
   /** The question's own period has no record, though a compared one may have. */

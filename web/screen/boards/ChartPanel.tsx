@@ -3,7 +3,6 @@ import type { BoardChart } from '#contract/command/boards'
 import { describePeriod, figureLabels, formatPeriod, hasHiddenFigures, unitOf } from '#contract/data/figures'
 import { AnswerChart } from '../../shared/data/analytics/AnswerChart.tsx'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { blankEmptyUnits } from './blankEmptyUnits.ts'
 
 export function ChartPanel({ chart: { title, display, answer, isPending } }: { chart: BoardChart }): ReactElement {
   const t = useT()
@@ -23,7 +22,7 @@ export function ChartPanel({ chart: { title, display, answer, isPending } }: { c
         )}
       </header>
       {answer ? (
-        <AnswerChart answer={blankEmptyUnits(answer)} display={display} />
+        <AnswerChart answer={answer} display={display} />
       ) : (
         <p className="answer-none" aria-busy={isPending}>
           {isPending ? t('boards.pending') : t(figureLabels.noData)}

@@ -1,6 +1,7 @@
 /** Says an answer in a sentence, with its place, period and conditions. */
 import {
   changeOf,
+  blankEmptyUnits,
   createFigureLookup,
   describePeriod,
   figureLabels,
@@ -48,7 +49,7 @@ function formatFigures({ metrics, compare }: Answer, figures: readonly Figure[],
 /** Lists the first dimension's values with their figures. */
 function listGroups({ selection, display, share: part }: Question, answer: Answer, language: Language): string {
   const { comma, semicolon } = marks[language]
-  const lookUp = createFigureLookup(answer)
+  const lookUp = createFigureLookup(blankEmptyUnits(answer))
   const [values, total] = [answer.dimensions[0]?.values ?? [], lookUp()[0]?.value]
   const metrics = part === undefined ? answer.metrics : answer.metrics.slice(0, 1)
   const groups = values.slice(0, maxListed).map((value) => {

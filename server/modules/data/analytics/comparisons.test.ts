@@ -83,6 +83,20 @@ test('a finished month is compared with as many days of the month before, or not
   expect(figuresByName(series, 'previous')).toEqual({ '2026年3月': null, '2026年4月': 1, '2026年5月': null, 合计: null })
 })
 
+test('a unit without records is marked, unless it was selected for its 0', async () => {
+  const listMarked = async (more: Partial<QuestionInput>) => {
+    const { rows, dimensions } = await compare('省委', { dimensions: ['unit'], period: { from: '2026-03', until: '2026-03' }, ...more })
+    return dimensions[0]?.values
+      .filter(({ key }) => rows.some(({ keys, isEmpty }) => isEmpty && keys[0] === key))
+      .map(({ label }) => label.zh)
+  }
+  expect(await listMarked({})).toEqual(['乙县委'])
+  // 甲县委 has records, though none of a lecture.
+  expect(await listMarked({ metrics: ['lectures'] })).toEqual(['乙县委'])
+  expect(await listMarked({ selection: { threshold: { operator: 'EQ', value: 0 } } })).toEqual([])
+  expect(await listMarked({ subject: 'members', metrics: ['members'] })).toEqual([])
+})
+
 test('a period without records is marked also when the compared one has some', async () => {
   expect(await compare('甲县委')).not.toHaveProperty('isPeriodEmpty')
   setClock(new Date('2026-06-15T10:00+08:00'))

@@ -2,7 +2,7 @@
 import { Breadcrumb, Card, Empty } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
-import { describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } from '#contract/data/figures'
+import { blankEmptyUnits, describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { AnswerChart } from '../../../shared/data/analytics/AnswerChart.tsx'
 import type { CellAddress } from '../../../shared/data/analytics/questions.ts'
@@ -22,9 +22,10 @@ interface AnswerViewProps {
   withTable?: boolean
 }
 
-export function AnswerView({ question, answer, onOpenUnit, withTable = false }: AnswerViewProps): ReactElement {
+export function AnswerView({ question, answer: counted, onOpenUnit, withTable = false }: AnswerViewProps): ReactElement {
   const t = useT()
   const [cell, setCell] = useState<CellAddress>()
+  const answer = blankEmptyUnits(counted)
   const isTable = question.display === 'TABLE'
   if (answer.isEmpty)
     return (

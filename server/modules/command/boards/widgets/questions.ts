@@ -1,6 +1,5 @@
 /** Figures and charts from the big-data centre. They are a few minutes old, and small groups of people are hidden. */
 import type { BoardChart } from '#contract/command/boards'
-import { createFigureLookup, hasNoRecords } from '#contract/data/figures'
 import { trendPeriodOf } from '#contract/data/periods'
 import { Question } from '#contract/data/question'
 import { findRecordList, getSubject, listScreenPins } from '#modules/data/analytics'
@@ -42,16 +41,16 @@ export function questionFigures(subject: string, metrics: readonly string[], hre
     },
     async read(source) {
       const question = inBoardPeriod(source, usual)
-      const { label, months, hasEvents } = periodOf(source, getSubject(subject).isStock ? 'NOW' : 'THIS_YEAR')
+      const { label, months } = periodOf(source, getSubject(subject).isStock ? 'NOW' : 'THIS_YEAR')
       const answer = ask(source, question)
-      const lookUp = answer && createFigureLookup(answer)
-      const figuresAt = (unit: Unit) => lookUp?.(unit === source.place ? null : (nodeOf(subject, unit)?.id ?? 'none')) ?? []
+      const rows = new Map(answer?.rows.map((row) => [row.keys[0], row]))
+      const rowAt = (unit: Unit) => rows.get(unit === source.place ? null : (nodeOf(subject, unit)?.id ?? 'none'))
       return {
         metric: libraryMetric(subject, key),
         period: label,
-        isEmptyAt: (unit) => hasEvents && !!answer && hasNoRecords(figuresAt(unit), answer.metrics),
+        isEmptyAt: (unit) => rowAt(unit)?.isEmpty === true,
         ...(answer !== null && { asOf: answer?.asOf ?? null }),
-        figureAt: (unit) => figuresAt(unit)[n],
+        figureAt: (unit) => rowAt(unit)?.figures[n],
         href: (await findExactList(source, { ...question, metrics: [key] })) ?? subjectPage(source, subject) ?? href?.(source, months),
       }
     },

@@ -126,11 +126,16 @@ interface ChartContent {
   asOf?: string
 }
 
+const countsNothing = (figures: readonly Figure[]) => figures.every(({ value, isHidden }) => !value && !isHidden)
+
 /** Gives counts the shape of an analytics answer, so that one component draws all charts. */
 export function toChart({ ctx, viewer, place, month }: Source, content: ChartContent): BoardChart {
   const { title, display, by, categories, series, asOf = ctx.now.toISOString() } = content
   const period = by === 'month' ? { from: categories[0]?.key ?? month, until: categories.at(-1)?.key ?? month } : content.period
-  const rows = categories.map(({ key }) => ({ keys: [key], figures: series.map((each) => each.figureOf(key)) }))
+  const rows = categories.map(({ key }) => {
+    const figures = series.map((each) => each.figureOf(key))
+    return { keys: [key], figures, ...(by === 'unit' && period && countsNothing(figures) && { isEmpty: true as const }) }
+  })
   const answer: Answer = {
     title,
     trail: [{ id: (place.office ?? viewer).id, name: place.name }],
@@ -143,7 +148,7 @@ export function toChart({ ctx, viewer, place, month }: Source, content: ChartCon
     dimensions: [{ key: by, label: title, values: [...categories] }],
     metrics: series.map(({ metric }) => metric),
     rows,
-    isEmpty: rows.every(({ figures }) => figures.every(({ value, isHidden }) => !value && !isHidden)),
+    isEmpty: rows.every(({ figures }) => countsNothing(figures)),
     asOf,
   }
   return { title, display, answer, isPending: false }

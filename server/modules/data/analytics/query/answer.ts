@@ -1,7 +1,7 @@
 /** Answers a question: resolves it in PostgreSQL, aggregates in DuckDB, then names the results. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Answer, type DimensionValue, type Figure, type Question, questionLimits } from '#contract/data/question'
+import { type Answer, type DimensionValue, type Figure, isUnitDimension, type Question, questionLimits } from '#contract/data/question'
 import {
   type Context,
   domainError,
@@ -197,6 +197,8 @@ function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggreg
   const { plan, compared } = prepared
   const [read, ...earlier] = periods.map((rows) => createFigureReader({ ...prepared, grid }, rows))
   const checks = compared.map((period) => createComparabilityCheck(plan, coverage, period))
+  const countsEventsByUnit = !plan.subject.isStock && plan.dimensions.length === 1 && isUnitDimension(plan.dimensions[0]?.key)
+  const withRecords = new Set(periods[0]?.map((row) => grid.indexOf(keysOf(row, plan))))
   return Array.from({ length: grid.size }, (_, index) => {
     const keys = grid.keysAt(index)
     const isComparable = checks.map((check) => check(keys))
@@ -206,7 +208,7 @@ function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggreg
         figure[comparison] = isComparable[n] ? (earlier[n]?.(key, index).value ?? null) : null
       return figure
     })
-    return { keys, figures }
+    return { keys, figures, ...(countsEventsByUnit && !withRecords.has(index) && { isEmpty: true as const }) }
   })
 }
 

@@ -41,7 +41,10 @@ export function applySelection(answer: Answer, selection: Selection): Answer {
     ...answer,
     conditions: [...answer.conditions, ...describeSelection(selection, metric), ...(hidden.length > 0 ? [hiddenNote] : [])],
     dimensions: [{ ...dimension, values }, ...others],
-    rows: [...values.map(({ key }) => key), null].flatMap((key) => rowsByKey.get(key) ?? []),
+    // A unit without records was selected for its 0, so that is shown.
+    rows: [...values.map(({ key }) => key), null]
+      .flatMap((key) => rowsByKey.get(key) ?? [])
+      .map(({ keys, figures }) => ({ keys, figures })),
     isEmpty: values.length === 0,
   }
 }
