@@ -1,7 +1,7 @@
 /** Reduces an answer to the points that a chart draws: on pages, in pictures and in briefings. */
 import type { Words } from '../vocabulary.ts'
 import {
-  blankEmptyUnits,
+  blankEmptyRows,
   createFigureLookup,
   figureLabels,
   formatFigure,
@@ -126,7 +126,7 @@ export function toChartData(answer: Answer, display: Question['display'], langua
     dimensions,
     metrics,
     chartKindOf(answer, display),
-    createFigureLookup(blankEmptyUnits(answer)),
+    createFigureLookup(blankEmptyRows(answer)),
   ]
   if (metric === undefined) return { kind, categories: [], series: [], omitted: 0, summed: [] }
   if (first === undefined) {

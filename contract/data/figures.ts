@@ -12,6 +12,7 @@ export const figureLabels = {
   allTime: { zh: '以下为累计数据。', en: 'These figures cover all time.' },
   periodEnd: { zh: '期末', en: 'End of period' },
   emptyPeriodNote: { zh: '所选时间暂无数据，仅对比期有记录。', en: 'The chosen period has no data; only the compared one has records.' },
+  countedAsZero: { zh: '暂无数据，按 0 计', en: 'No data, counted as 0' },
   hiddenNote: {
     zh: '* 涉及人数少于 5 人，或可据此推算出此类数据，不予显示。',
     en: '* Hidden: it describes fewer than five people, or such a figure could be derived from it.',
@@ -43,8 +44,8 @@ export const formatValue = (value: number, format: MetricInfo['format']): string
 export const formatFigure = ({ value, isHidden, isRounded }: Figure, { format }: MetricInfo, language: Language): string =>
   isHidden ? hiddenMark : value === null ? figureLabels.noData[language] : (isRounded ? '≈' : '') + formatValue(value, format)
 
-/** Removes the values of each unit without records in the period, so that tables and charts show it as having no data instead of 0. */
-export const blankEmptyUnits = (answer: Answer): Answer => ({
+/** Removes the values of the rows without records in the period, so that they read as having no data instead of 0. */
+export const blankEmptyRows = (answer: Answer): Answer => ({
   ...answer,
   rows: answer.rows.map((row) => (row.isEmpty ? { ...row, figures: row.figures.map((figure) => ({ ...figure, value: null })) } : row)),
 })

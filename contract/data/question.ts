@@ -173,7 +173,7 @@ export const Answer = z.object({
     z.object({
       keys: z.array(z.string().nullable()),
       figures: z.array(Figure),
-      /** The period has no record of this unit. Set only where events are counted by unit alone, without a selection. */
+      /** The period has no record at all, or none of this unit if that is the only dimension. Never set for a stock or a selection. */
       isEmpty: z.literal(true).optional(),
     }),
   ),

@@ -1,7 +1,7 @@
 /** Says an answer in a sentence, with its place, period and conditions. */
 import {
   changeOf,
-  blankEmptyUnits,
+  blankEmptyRows,
   createFigureLookup,
   describePeriod,
   figureLabels,
@@ -49,7 +49,7 @@ function formatFigures({ metrics, compare }: Answer, figures: readonly Figure[],
 /** Lists the first dimension's values with their figures. */
 function listGroups({ selection, display, share: part }: Question, answer: Answer, language: Language): string {
   const { comma, semicolon } = marks[language]
-  const lookUp = createFigureLookup(blankEmptyUnits(answer))
+  const lookUp = createFigureLookup(answer)
   const [values, total] = [answer.dimensions[0]?.values ?? [], lookUp()[0]?.value]
   const metrics = part === undefined ? answer.metrics : answer.metrics.slice(0, 1)
   const groups = values.slice(0, maxListed).map((value) => {
@@ -64,7 +64,8 @@ function listGroups({ selection, display, share: part }: Question, answer: Answe
 }
 
 /** Returns the total and the first groups. With a threshold, the number of matching groups replaces the total. */
-export function toSentence(question: Question, answer: Answer, language: Language): string {
+export function toSentence(question: Question, counted: Answer, language: Language): string {
+  const answer = blankEmptyRows(counted)
   const { comma, colon, stop } = marks[language]
   const about = [
     placeLabel(answer.trail.at(-1)?.name ?? '')[language],

@@ -1,11 +1,15 @@
 /** 同比, 环比 and the overview's 上月同期 compare equal periods with complete records, or show nothing. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { Question } from '#contract/data/question'
 import { getOverview } from '#contract/portal/overview'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { ask, figuresByName, type QuestionInput } from '../../../test/drivers/analytics.ts'
 import { backdatePosts, holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
+import { readSheetCells } from '../../../test/drivers/statistics.ts'
+import { toSentence } from './answerSentence.ts'
+import { writeWorkbook } from './exports.ts'
 
 let testApp: TestApp
 let province: Person
@@ -102,6 +106,16 @@ test('a period without records is marked also when the compared one has some', a
   setClock(new Date('2026-06-15T10:00+08:00'))
   province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   expect(await compare('甲县委')).toMatchObject({ isEmpty: false, isPeriodEmpty: true, rows: [{ figures: [{ previous: 1 }] }] })
+})
+
+test('a sentence and a workbook say that a period has no data', async () => {
+  setClock(new Date('2026-06-15T10:00+08:00'))
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const answer = await compare('甲县委', { compare: ['previous'] })
+  expect(toSentence(Question.parse({ subject: 'meetings', metrics: ['meetings'] }), answer, 'zh')).toMatch(
+    /暂无数据，环比暂无数据，对比期为1。$/,
+  )
+  expect((await readSheetCells(await writeWorkbook(answer, '会议', 'zh')))[1]).toEqual(['0', '1', '-1', '暂无数据，按 0 计'])
 })
 
 test('on 31 December the 92 days of the fourth quarter are compared with the 92 of the third', async () => {

@@ -95,9 +95,16 @@ export function addNotesSheet(book: exceljs.Workbook, name: string, lines: reado
   for (const line of lines) sheet.addRow([line])
 }
 
+/** Marks the rows without records. Their counts stay 0, because formulas and programs read them. */
+const remarkColumn = (language: Language): Column => ({
+  heading: { zh: '备注', en: 'Remark' }[language],
+  format: '@',
+  cell: ({ isEmpty }) => (isEmpty ? figureLabels.countedAsZero[language] : ''),
+})
+
 /** Names are written as text cells, so that none can become a formula. */
 export function writeWorkbook(answer: Answer, title: string, language: Language): Promise<Buffer> {
-  const columns = columnsOf(answer, language)
+  const columns = [...columnsOf(answer, language), ...(answer.rows.some(({ isEmpty }) => isEmpty) ? [remarkColumn(language)] : [])]
   const [names, figures] = [{ width: 26, horizontal: 'left' } as const, { width: 20, horizontal: 'right' } as const]
   const notes = [title, ...describeAnswer(answer, language)].map((line) => [line])
   return writeXlsx([

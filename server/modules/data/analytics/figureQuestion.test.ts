@@ -273,7 +273,8 @@ test.each([
   expect((await reply(text))?.choices?.map(({ q }) => q)).toEqual(expected)
   for (const q of expected) await reply(q)
   await refreshFacts(testApp.app)
-  for (const q of expected) expect((await reply(q))?.text).toMatch(/\d[名件]/)
+  // Last year has no records.
+  for (const q of expected) expect((await reply(q))?.text).toMatch(q.startsWith('去年') ? /转出党员数暂无数据/ : /\d[名件]/)
 })
 
 test.each([

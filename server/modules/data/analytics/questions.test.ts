@@ -322,9 +322,9 @@ test('a name that begins with = stays text in Excel, and no data is not 0 %', as
     period: { from: '2026-03', until: '2026-03' },
   })
   expect(await readSheetCells(await withFacts(testApp.app, () => county.ask(exportAnswer, { body: { question } })))).toEqual([
-    ['村（社区）', '主题党日次数（次）', '参会率'],
+    ['村（社区）', '主题党日次数（次）', '参会率', '备注'],
     ['甲村党支部', '1', '0.75'],
-    ['=1+1村党支部', '0', '暂无数据'],
+    ['=1+1村党支部', '0', '暂无数据', '暂无数据，按 0 计'],
     ['合计', '1', '0.75'],
   ])
 })

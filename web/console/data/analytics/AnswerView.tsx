@@ -2,7 +2,7 @@
 import { Breadcrumb, Card, Empty } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
-import { blankEmptyUnits, describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } from '#contract/data/figures'
+import { blankEmptyRows, describePeriod, figureLabels, hasHiddenFigures, hasRoundedFigures } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { AnswerChart } from '../../../shared/data/analytics/AnswerChart.tsx'
 import type { CellAddress } from '../../../shared/data/analytics/questions.ts'
@@ -25,7 +25,7 @@ interface AnswerViewProps {
 export function AnswerView({ question, answer: counted, onOpenUnit, withTable = false }: AnswerViewProps): ReactElement {
   const t = useT()
   const [cell, setCell] = useState<CellAddress>()
-  const answer = blankEmptyUnits(counted)
+  const answer = blankEmptyRows(counted)
   const isTable = question.display === 'TABLE'
   if (answer.isEmpty)
     return (
@@ -35,7 +35,9 @@ export function AnswerView({ question, answer: counted, onOpenUnit, withTable = 
     <>
       {!isTable && <AnswerChart answer={answer} display={question.display} onOpenUnit={onOpenUnit} />}
       {(isTable || withTable) && <PivotTable answer={answer} onOpenFigure={setCell} onOpenUnit={onOpenUnit} />}
-      {answer.isPeriodEmpty && <p className="answer-note">{t(figureLabels.emptyPeriodNote)}</p>}
+      {answer.isPeriodEmpty && (
+        <p className="answer-note">{t(question.selection ? figureLabels.countedAsZero : figureLabels.emptyPeriodNote)}</p>
+      )}
       {hasHiddenFigures(answer) && <p className="answer-note">{t(figureLabels.hiddenNote)}</p>}
       {hasRoundedFigures(answer) && <p className="answer-note">{t(figureLabels.roundedNote)}</p>}
       {question.selection && (

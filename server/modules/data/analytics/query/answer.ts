@@ -197,8 +197,9 @@ function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggreg
   const { plan, compared } = prepared
   const [read, ...earlier] = periods.map((rows) => createFigureReader({ ...prepared, grid }, rows))
   const checks = compared.map((period) => createComparabilityCheck(plan, coverage, period))
-  const countsEventsByUnit = !plan.subject.isStock && plan.dimensions.length === 1 && isUnitDimension(plan.dimensions[0]?.key)
   const withRecords = new Set(periods[0]?.map((row) => grid.indexOf(keysOf(row, plan))))
+  const isByUnit = plan.dimensions.length === 1 && isUnitDimension(plan.dimensions[0]?.key)
+  const isEmpty = (index: number) => !plan.subject.isStock && (isByUnit ? !withRecords.has(index) : withRecords.size === 0)
   return Array.from({ length: grid.size }, (_, index) => {
     const keys = grid.keysAt(index)
     const isComparable = checks.map((check) => check(keys))
@@ -208,7 +209,7 @@ function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggreg
         figure[comparison] = isComparable[n] ? (earlier[n]?.(key, index).value ?? null) : null
       return figure
     })
-    return { keys, figures, ...(countsEventsByUnit && !withRecords.has(index) && { isEmpty: true as const }) }
+    return { keys, figures, ...(isEmpty(index) && { isEmpty: true as const }) }
   })
 }
 

@@ -1,7 +1,7 @@
 /** The briefing (数据简报) of a month or a longer period, as .docx. Its charts are Word's own, so they can be edited. */
 import { toChartData } from '#contract/data/chartData'
 import {
-  blankEmptyUnits,
+  blankEmptyRows,
   describeComparison,
   describePeriod,
   figureLabels,
@@ -95,7 +95,7 @@ function writeSection({ subject, totals, trend, byUnit }: SubjectFigures, langua
     values: series[0]?.values ?? [],
   }
   const chartNotes = hasHiddenFigures(trend) ? [{ note: hiddenMonthsNote[language] }] : []
-  const table = byUnit.isEmpty ? [] : toTable(blankEmptyUnits(byUnit), language)
+  const table = byUnit.isEmpty ? [] : toTable(blankEmptyRows(byUnit), language)
   const notes: Block[] =
     hasHiddenFigures(totals) || (table.length > 0 && hasHiddenFigures(byUnit)) ? [{ note: figureLabels.hiddenNote[language] }] : []
   if ([totals, trend, byUnit].some(hasRoundedFigures)) notes.push({ note: figureLabels.roundedNote[language] })
