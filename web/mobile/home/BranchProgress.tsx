@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
+import { segmentKinds } from '#contract/party-life/meetingLabels'
 import { useT } from '../../shared/i18n.ts'
 import { type Duty, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { gatheringHref, type GatheringRow } from '../party-life/meetings/meeting/gathering.ts'
@@ -41,7 +42,7 @@ export function BranchProgress(): ReactNode {
         {cells.map(({ kind, state, href }) => (
           <li key={kind}>
             <Link href={href} data-progress={state}>
-              {t(`homePage.kinds.${kind}`)}
+              {t(kind === 'GENERAL_MEETING' ? 'homePage.generalMeeting' : segmentKinds.words[kind])}
               <b>
                 <Icon name={icons[state]} />
                 {t(`homePage.progress.${state}`)}

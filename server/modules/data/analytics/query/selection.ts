@@ -41,10 +41,7 @@ export function applySelection(answer: Answer, selection: Selection): Answer {
     ...answer,
     conditions: [...answer.conditions, ...describeSelection(selection, metric), ...(hidden.length > 0 ? [hiddenNote] : [])],
     dimensions: [{ ...dimension, values }, ...others],
-    // A unit without records is selected for its 0, so its row loses `isEmpty`.
-    rows: [...values.map(({ key }) => key), null]
-      .flatMap((key) => rowsByKey.get(key) ?? [])
-      .map(({ keys, figures }) => ({ keys, figures })),
+    rows: [...values.map(({ key }) => key), null].flatMap((key) => rowsByKey.get(key) ?? []),
     isEmpty: values.length === 0,
   }
 }
