@@ -12,7 +12,6 @@ export const figureLabels = {
   allTime: { zh: '以下为累计数据。', en: 'These figures cover all time.' },
   periodEnd: { zh: '期末', en: 'End of period' },
   emptyPeriodNote: { zh: '所选时间暂无数据，仅对比期有记录。', en: 'The chosen period has no data; only the compared one has records.' },
-  countedAsZero: { zh: '暂无数据，按 0 计', en: 'No data, counted as 0' },
   hiddenNote: {
     zh: '* 涉及人数少于 5 人，或可据此推算出此类数据，不予显示。',
     en: '* Hidden: it describes fewer than five people, or such a figure could be derived from it.',

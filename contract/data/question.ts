@@ -173,7 +173,7 @@ export const Answer = z.object({
     z.object({
       keys: z.array(z.string().nullable()),
       figures: z.array(Figure),
-      /** The period has no record at all, or none of this unit if that is the only dimension. Never set for a stock or a selection. */
+      /** This unit or time has no record, so its 0 reads as no data. Never set for a stock, or for a finished month after the first record. */
       isEmpty: z.literal(true).optional(),
     }),
   ),

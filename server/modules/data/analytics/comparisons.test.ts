@@ -87,7 +87,7 @@ test('a finished month is compared with as many days of the month before, or not
   expect(figuresByName(series, 'previous')).toEqual({ '2026年3月': null, '2026年4月': 1, '2026年5月': null, 合计: null })
 })
 
-test('a unit without records is marked, unless it was selected for its 0', async () => {
+test('a unit without records is marked, also in a selection', async () => {
   const listMarked = async (more: Partial<QuestionInput>) => {
     const { rows, dimensions } = await compare('省委', { dimensions: ['unit'], period: { from: '2026-03', until: '2026-03' }, ...more })
     return dimensions[0]?.values
@@ -97,7 +97,7 @@ test('a unit without records is marked, unless it was selected for its 0', async
   expect(await listMarked({})).toEqual(['乙县委'])
   // 甲县委 has records, though none of a lecture.
   expect(await listMarked({ metrics: ['lectures'] })).toEqual(['乙县委'])
-  expect(await listMarked({ selection: { threshold: { operator: 'EQ', value: 0 } } })).toEqual([])
+  expect(await listMarked({ selection: { threshold: { operator: 'EQ', value: 0 } } })).toEqual(['乙县委'])
   expect(await listMarked({ subject: 'members', metrics: ['members'] })).toEqual([])
 })
 
@@ -106,6 +106,18 @@ test('a period without records is marked also when the compared one has some', a
   setClock(new Date('2026-06-15T10:00+08:00'))
   province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   expect(await compare('甲县委')).toMatchObject({ isEmpty: false, isPeriodEmpty: true, rows: [{ figures: [{ previous: 1 }] }] })
+})
+
+test('a month is marked before the first record and while it runs without one, but not between records', async () => {
+  setClock(new Date('2026-06-15T10:00+08:00'))
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const period = { from: '2025-03', until: '2026-06' }
+  const { rows } = await compare('甲县委', { dimensions: ['month'], period })
+  expect(rows.filter(({ isEmpty }) => isEmpty).map(({ keys }) => keys[0])).toEqual(['2025-03', '2026-06'])
+  const byUnit = await compare('省委', { dimensions: ['month', 'unit'], period })
+  const markedIn = (unit: string) => byUnit.rows.filter(({ keys, isEmpty }) => isEmpty && keys[1] === testApp.node(unit).id).length
+  // 乙县委 has records in April and May 2026.
+  expect([markedIn('甲县委'), markedIn('乙县委')]).toEqual([2, 14])
 })
 
 test('a sentence and a workbook say that a period has no data', async () => {

@@ -99,7 +99,7 @@ export function addNotesSheet(book: exceljs.Workbook, name: string, lines: reado
 const remarkColumn = (language: Language): Column => ({
   heading: { zh: '备注', en: 'Remark' }[language],
   format: '@',
-  cell: ({ isEmpty }) => (isEmpty ? figureLabels.countedAsZero[language] : ''),
+  cell: ({ isEmpty }) => (isEmpty ? { zh: '暂无数据，按 0 计', en: 'No data, counted as 0' }[language] : ''),
 })
 
 /** Names are written as text cells, so that none can become a formula. */

@@ -35,9 +35,7 @@ export function AnswerView({ question, answer: counted, onOpenUnit, withTable = 
     <>
       {!isTable && <AnswerChart answer={answer} display={question.display} onOpenUnit={onOpenUnit} />}
       {(isTable || withTable) && <PivotTable answer={answer} onOpenFigure={setCell} onOpenUnit={onOpenUnit} />}
-      {answer.isPeriodEmpty && (
-        <p className="answer-note">{t(question.selection ? figureLabels.countedAsZero : figureLabels.emptyPeriodNote)}</p>
-      )}
+      {answer.isPeriodEmpty && !question.selection && <p className="answer-note">{t(figureLabels.emptyPeriodNote)}</p>}
       {hasHiddenFigures(answer) && <p className="answer-note">{t(figureLabels.hiddenNote)}</p>}
       {hasRoundedFigures(answer) && <p className="answer-note">{t(figureLabels.roundedNote)}</p>}
       {question.selection && (

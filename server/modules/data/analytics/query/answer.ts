@@ -1,7 +1,7 @@
 /** Answers a question: resolves it in PostgreSQL, aggregates in DuckDB, then names the results. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Answer, type DimensionValue, type Figure, isUnitDimension, type Question, questionLimits } from '#contract/data/question'
+import { type Answer, type DimensionValue, type Figure, type Question, questionLimits } from '#contract/data/question'
 import {
   type Context,
   domainError,
@@ -23,6 +23,7 @@ import { listUnitValues } from '../units.ts'
 import { type AggregateRow, aggregateSql, type ChosenUnits, createScopeSql, selectCountiesSql } from './buildSql.ts'
 import { type ComparedPeriod, type CoverageRow, coverageSql, createComparabilityCheck, planComparison } from './comparisons.ts'
 import { withEarners } from './earners.ts'
+import { createEmptyCheck } from './emptyCells.ts'
 import { createFigureReader, keysOf } from './figures.ts'
 import { Grid } from './grid.ts'
 import { withNoise } from './noise.ts'
@@ -193,13 +194,12 @@ function describeUnits(zh: string, en: string, units: ChosenUnits['only']): Loca
   return names.length === 0 ? [] : [{ zh: `${zh}：${names.join('、')}`, en: `${en}: ${names.join(', ')}` }]
 }
 
-function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggregates): Answer['rows'] {
+function buildRows(prepared: Prepared, grid: Grid, { periods, coverage }: Aggregates, isPartial: boolean): Answer['rows'] {
   const { plan, compared } = prepared
   const [read, ...earlier] = periods.map((rows) => createFigureReader({ ...prepared, grid }, rows))
   const checks = compared.map((period) => createComparabilityCheck(plan, coverage, period))
   const withRecords = new Set(periods[0]?.map((row) => grid.indexOf(keysOf(row, plan))))
-  const isByUnit = plan.dimensions.length === 1 && isUnitDimension(plan.dimensions[0]?.key)
-  const isEmpty = (index: number) => !plan.subject.isStock && (isByUnit ? !withRecords.has(index) : withRecords.size === 0)
+  const isEmpty = createEmptyCheck(plan, grid, withRecords, isPartial)
   return Array.from({ length: grid.size }, (_, index) => {
     const keys = grid.keysAt(index)
     const isComparable = checks.map((check) => check(keys))
@@ -249,18 +249,19 @@ export async function answerQuestion(asker: Asker, question: Question, attemptsL
   const { values, today } = await within(async (ctx) => ({ values: await listValues(ctx, prepared, aggregates), today: dayOf(ctx.now) }))
   const grid = new Grid(values.map((list) => list.map(({ key }) => key)))
   if (grid.size * plan.metricKeys.length > questionLimits.cells) throw tooManyCells()
+  const isPartial = plan.months.until === toMonthNumber(today)
   const answer: Answer = {
     title: titleOf(plan),
     trail: scope.trail.map(({ id, name }) => ({ id, name })),
     isScopeReplaced: scope.isReplaced,
     period: toMonthRange(plan.months),
     isStock: plan.subject.isStock === true,
-    isPartial: plan.months.until === toMonthNumber(today),
+    isPartial,
     conditions: [...describeUnits('仅含', 'Only', chosen.only), ...describeUnits('不含', 'Without', chosen.except), ...plan.conditions],
     compare: compared.map(({ comparison }) => comparison),
     dimensions: plan.dimensions.map(({ key, label }, n) => ({ key, label, values: values[n] ?? [] })),
     metrics: plan.metricKeys.map((key) => describeMetric(plan.subject, key)),
-    rows: buildRows(prepared, grid, aggregates),
+    rows: buildRows(prepared, grid, aggregates, isPartial),
     isEmpty: aggregates.periods.every((rows) => rows.length === 0),
     ...(aggregates.periods[0]?.length === 0 && { isPeriodEmpty: true }),
     asOf,
