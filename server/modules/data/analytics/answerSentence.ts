@@ -38,7 +38,9 @@ function formatFigures({ metrics, compare }: Answer, figures: readonly Figure[],
       const [change, base = null] = [changeOf(figure, each, metric), figure[each]]
       const name = comparisons.words[each][language] + space
       const earlier =
-        base === null || change === 0 ? '' : `${comma}${{ zh: '对比期为', en: 'from ' }[language]}${formatValue(base, metric.format)}`
+        base === null || change === 0 || (base === 0 && figure.value === null)
+          ? ''
+          : `${comma}${{ zh: '对比期为', en: 'from ' }[language]}${formatValue(base, metric.format)}`
       return name + formatChange(change, metric, language) + earlier
     })
     return [words.join(space).trim(), ...changes]

@@ -127,6 +127,8 @@ test('a sentence and a workbook say that a period has no data', async () => {
   expect(toSentence(Question.parse({ subject: 'meetings', metrics: ['meetings'] }), answer, 'zh')).toMatch(
     /暂无数据，环比暂无数据，对比期为1。$/,
   )
+  const lectures = await compare('甲县委', { metrics: ['lectures'], compare: ['previous'] })
+  expect(toSentence(Question.parse({ subject: 'meetings', metrics: ['lectures'] }), lectures, 'zh')).toMatch(/暂无数据，环比暂无数据。$/)
   expect((await readSheetCells(await writeWorkbook(answer, '会议', 'zh')))[1]).toEqual(['0', '1', '-1', '暂无数据，按 0 计'])
 })
 
