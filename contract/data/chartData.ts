@@ -122,12 +122,8 @@ function toPie(answer: Answer, metric: MetricInfo, shown: readonly DimensionValu
 /** The first dimension gives the categories. The series are the second dimension's values, or else the metrics and last year's figures. */
 export function toChartData(answer: Answer, display: Question['display'], language: Language): ChartData {
   const { dimensions, metrics } = answer
-  const [[first, second], [metric], kind, lookUp] = [
-    dimensions,
-    metrics,
-    chartKindOf(answer, display),
-    createFigureLookup(blankEmptyRows(answer)),
-  ]
+  const [[first, second], [metric], kind] = [dimensions, metrics, chartKindOf(answer, display)]
+  const lookUp = createFigureLookup(blankEmptyRows(answer))
   if (metric === undefined) return { kind, categories: [], series: [], omitted: 0, summed: [] }
   if (first === undefined) {
     const alike = metrics.flatMap((each, n) => (each.format === metric.format ? [{ name: each.label[language], figure: lookUp()[n] }] : []))

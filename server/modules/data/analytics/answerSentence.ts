@@ -1,7 +1,7 @@
 /** Says an answer in a sentence, with its place, period and conditions. */
 import {
-  changeOf,
   blankEmptyRows,
+  changeOf,
   createFigureLookup,
   describePeriod,
   figureLabels,

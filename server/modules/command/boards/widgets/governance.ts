@@ -93,14 +93,14 @@ export const reportsTrend: ChartWidget = {
   }),
 }
 
-export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']).map((rate, n): FigureWidget => ({
+export const reportRates = questionFigures('reports', ['closedRate', 'solvedRate', 'satisfiedRate']).map((rate): FigureWidget => ({
   needs: 'area',
   async read(source) {
     const [reading, open, isHidden] = [await rate.read(source), await reportsOpen.read(source), await findHiddenAreas(source)]
     function figureAt(unit: Unit): Figure | undefined {
       const share = reading.figureAt(unit)
       // The share closed and the reports received give the number of open reports.
-      const revealsOpen = n === 0 && open.figureAt(unit)?.isHidden
+      const revealsOpen = reading.metric.key === 'closedRate' && open.figureAt(unit)?.isHidden
       return revealsOpen || (share?.value === null && isHidden(unit)) ? toFigure(null) : share
     }
     return { ...reading, figureAt, isEmptyAt: (unit) => !isHidden(unit) && reading.isEmptyAt?.(unit) === true }
@@ -136,12 +136,12 @@ export const closingTrend: ChartWidget = {
     if (chart.answer === null) return chart
     const hiddenMonths = received.answer?.rows.flatMap(({ keys, figures }) => (figures[0]?.isHidden ? keys : [])) ?? []
     const isOpenHidden = open.figureAt(source.place)?.isHidden
-    const reveals = (month: string | null | undefined, { value }: Figure) =>
-      value === null ? hiddenMonths.some((each) => each === (month ?? each)) : isOpenHidden && value < 1
-    const rows = chart.answer.rows.map(({ keys, figures }) => ({
-      keys,
-      figures: figures.map((share) => (reveals(keys[0], share) ? toFigure(null) : share)),
-    }))
+    const rows = chart.answer.rows.map(({ keys, figures }) => {
+      const [month = null] = keys
+      const isReceivedHidden = month === null ? hiddenMonths.length > 0 : hiddenMonths.includes(month)
+      const reveals = ({ value }: Figure) => (value === null ? isReceivedHidden : isOpenHidden && value < 1)
+      return { keys, figures: figures.map((share) => (reveals(share) ? toFigure(null) : share)) }
+    })
     return { ...chart, answer: hiddenMonths.length > 0 ? withHiddenRows(chart.answer, rows) : { ...chart.answer, rows } }
   },
 }
