@@ -36,6 +36,14 @@ test('a unit without records is a gap, and one whose records count 0 is 0', () =
   expect(toChartData({ ...answer, dimensions, rows }, 'MAP', 'zh').series[0]?.values).toEqual([null, 0])
 })
 
+test('a running month whose records count 0 has its point', () => {
+  const rows = [
+    { keys: ['4月'], figures: [{ value: 0 }], isEmpty: true as const },
+    { keys: ['5月'], figures: [{ value: 0 }] },
+  ]
+  expect(toChartData({ ...answer, rows }, 'LINE', 'zh').series[0]?.values).toEqual([null, 0])
+})
+
 test('months before the first record and an empty running month are gaps, and an empty month between records is 0', () => {
   const months = ['2026-09', '2026-10', '2026-11', '2026-12', '2027-01']
   const chart = toTrendChart({ kind: 'count', months, series: [{ name: '会议', values: [0, 4, 0, 6, 0] }] }, '2027-01-03', 'zh')

@@ -8,12 +8,11 @@ import {
   formatMonth,
   formatValue,
   headingOf,
-  hiddenMark,
   markRunning,
   nameOf,
   yearEarlier,
 } from './figures.ts'
-import { isRunningMonth } from './periods.ts'
+import { isRunningMonth, markEmptyPeriods } from './periods.ts'
 import {
   type Answer,
   type DimensionValue,
@@ -68,25 +67,13 @@ function toSeries(name: string, metric: MetricInfo, figures: readonly (Figure | 
   }
 }
 
-/**
- * Prepares a chart over time. Periods before the first record, and a running period that has none yet, are gaps and not 0.
- * @param isLastRunning the last period is not over
- */
-function toTimeChart({ categories, series, ...chart }: ChartData, isLastRunning: boolean, language: Language): ChartData {
-  const hasRecords = categories.map((_, n) =>
-    series.some(({ format, values, texts }) => texts[n] === hiddenMark || (format === 'percent' ? values[n] !== null : Boolean(values[n]))),
-  )
+/** Marks the last category of a chart over time as a period that is not over. */
+function withRunningPeriod({ categories, ...chart }: ChartData, isLastRunning: boolean, language: Language): ChartData {
   const isRunning = (n: number) => isLastRunning && n === categories.length - 1
-  const isGap = (n: number) => !hasRecords[n] && (isRunning(n) || !hasRecords.slice(0, n).includes(true))
   return {
     ...chart,
     isLastRunning,
     categories: categories.map((each, n) => (isRunning(n) ? { ...each, name: markRunning(each.name, language) } : each)),
-    series: series.map((each) => ({
-      ...each,
-      values: each.values.map((value, n) => (isGap(n) ? null : value)),
-      texts: each.texts.map((text, n) => (isGap(n) && each.values[n] === 0 ? figureLabels.noData[language] : text)),
-    })),
   }
 }
 
@@ -183,7 +170,7 @@ export function toChartData(answer: Answer, display: Question['display'], langua
   }
   // A selection may have dropped or reordered the periods.
   const endsWithPeriod = (shown.at(-1)?.period?.until ?? answer.period.until) === answer.period.until
-  return isTimeDimension(first.key) ? toTimeChart(chart, answer.isPartial && !answer.isStock && endsWithPeriod, language) : chart
+  return isTimeDimension(first.key) ? withRunningPeriod(chart, answer.isPartial && !answer.isStock && endsWithPeriod, language) : chart
 }
 
 /** Monthly figures that do not come as an answer, such as those of the overviews. */
@@ -198,13 +185,22 @@ export interface Trend {
 
 export function toTrendChart({ kind, months, series }: Trend, today: string, language: Language): ChartData {
   const format = kind === 'rate' ? 'percent' : 'count'
-  const textOf = (value: number | null) => (value === null ? '—' : formatValue(value, format))
+  const isLastRunning = isRunningMonth(months.at(-1) ?? '-', today)
+  const hasRecords = months.map((_, n) => series.some(({ values }) => (kind === 'rate' ? values[n] !== null : Boolean(values[n]))))
+  const isEmpty = markEmptyPeriods(hasRecords, isLastRunning)
+  const textOf = (value: number | null, n: number) =>
+    value === null ? '—' : isEmpty[n] ? figureLabels.noData[language] : formatValue(value, format)
   const chart: ChartData = {
     kind: kind === 'rate' ? 'LINE' : 'BAR',
     categories: months.map((month) => ({ name: formatMonth(month, language) })),
-    series: series.map(({ name, values }) => ({ name, format, values, texts: values.map(textOf) })),
+    series: series.map(({ name, values }) => ({
+      name,
+      format,
+      values: values.map((value, n) => (isEmpty[n] ? null : value)),
+      texts: values.map(textOf),
+    })),
     omitted: 0,
     summed: [],
   }
-  return toTimeChart(chart, isRunningMonth(months.at(-1) ?? '-', today), language)
+  return withRunningPeriod(chart, isLastRunning, language)
 }

@@ -61,3 +61,13 @@ export const isRunningMonth = (month: string, today: string): boolean => today.s
 /** Returns what to append to the address of a list of cases, reports or incidents, which by default counts this month. */
 export const toListMonths = ({ from, until }: Months, today: string): string =>
   (isRunningMonth(until, today) ? '' : `&month=${until}`) + (from === until ? '' : `&fromMonth=${from}`)
+
+/**
+ * Marks the periods of a time series that read as "no data" instead of 0: those before the first record, and a running period without one.
+ * @param hasRecords one entry for each period, oldest first
+ * @param isLastRunning the last period is not over
+ */
+export function markEmptyPeriods(hasRecords: readonly boolean[], isLastRunning: boolean): boolean[] {
+  const first = hasRecords.indexOf(true)
+  return hasRecords.map((has, n) => !has && (first < 0 || n < first || (isLastRunning && n === hasRecords.length - 1)))
+}

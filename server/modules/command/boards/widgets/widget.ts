@@ -1,7 +1,7 @@
 /** The types of a board's figures and charts, and what they share. */
 import type { BoardChart } from '#contract/command/boards'
 import { firstMonth, formatMonth } from '#contract/data/figures'
-import { type DashboardPeriod, listMonths, monthsOfPeriod, relativePeriods, trendPeriodOf } from '#contract/data/periods'
+import { type DashboardPeriod, listMonths, markEmptyPeriods, monthsOfPeriod, relativePeriods, trendPeriodOf } from '#contract/data/periods'
 import { type Answer, type DimensionValue, type Figure, type MetricInfo, type MonthRange, type Question } from '#contract/data/question'
 import { holds, type Permission, type Role } from '#contract/roles'
 import { describeMetric, getSubject } from '#modules/data/analytics'
@@ -128,14 +128,20 @@ interface ChartContent {
 
 const countsNothing = (figures: readonly Figure[]) => figures.every(({ value, isHidden }) => !value && !isHidden)
 
+/** A share of 0 has records behind it; without any it would be null. */
+const isKnownShare = ({ format }: MetricInfo, figure: Figure | undefined) => format === 'percent' && typeof figure?.value === 'number'
+
 /** Gives counts the shape of an analytics answer, so that one component draws all charts. */
 export function toChart({ ctx, viewer, place, month }: Source, content: ChartContent): BoardChart {
   const { title, display, by, categories, series, asOf = ctx.now.toISOString() } = content
   const period = by === 'month' ? { from: categories[0]?.key ?? month, until: categories.at(-1)?.key ?? month } : content.period
-  const rows = categories.map(({ key }) => {
-    const figures = series.map((each) => each.figureOf(key))
-    return { keys: [key], figures, ...(by === 'unit' && period && countsNothing(figures) && { isEmpty: true as const }) }
-  })
+  const figures = categories.map(({ key }) => series.map((each) => each.figureOf(key)))
+  const hasRecords = figures.map((row) => !countsNothing(row) || series.some(({ metric }, n) => isKnownShare(metric, row[n])))
+  const isEmpty =
+    by === 'month'
+      ? markEmptyPeriods(hasRecords, period?.until === month)
+      : hasRecords.map((has) => by === 'unit' && period !== undefined && !has)
+  const rows = categories.map(({ key }, n) => ({ keys: [key], figures: figures[n] ?? [], ...(isEmpty[n] && { isEmpty: true as const }) }))
   const answer: Answer = {
     title,
     trail: [{ id: (place.office ?? viewer).id, name: place.name }],
@@ -148,7 +154,7 @@ export function toChart({ ctx, viewer, place, month }: Source, content: ChartCon
     dimensions: [{ key: by, label: title, values: [...categories] }],
     metrics: series.map(({ metric }) => metric),
     rows,
-    isEmpty: rows.every(({ figures }) => countsNothing(figures)),
+    isEmpty: figures.every(countsNothing),
     asOf,
   }
   return { title, display, answer, isPending: false }
