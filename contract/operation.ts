@@ -98,6 +98,8 @@ export interface Operation<
   stream?: true
   /** The path is at the server's root instead of below `/api`. For third-party clients such as calendars. */
   root?: true
+  /** A POST that changes no record, such as a search or a preview. Like a GET, it reads from one snapshot. */
+  onlyReads?: true
   /** Clients may queue the call offline and send it later as an offline command (contract/portal/sync.ts). */
   offline?: true
   /** Clients call it without cookie, device id or post, so that no intermediary can identify the caller. */

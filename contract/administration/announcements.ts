@@ -126,6 +126,7 @@ const senders = {
 export const countAnnouncementAudience = operation({
   id: 'announcements.countAudience',
   method: 'POST',
+  onlyReads: true,
   path: '/announcement-audiences/count',
   summary: { zh: '统计通知的接收范围', en: 'Count the recipients before sending' },
   access: senders,

@@ -282,6 +282,7 @@ const RefundedPayment = z.strictObject({
 export const previewRefund = operation({
   id: 'payments.previewRefund',
   method: 'POST',
+  onlyReads: true,
   path: `${ledgerPath}/refund-previews`,
   summary: { zh: '退款前核对交易', en: 'Check a payment before refunding it' },
   access: ledgerAccess,

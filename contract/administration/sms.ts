@@ -152,6 +152,7 @@ export const sendTestSms = operation({
 export const searchSmsLog = operation({
   id: 'sms.searchLog',
   method: 'POST',
+  onlyReads: true,
   path: '/organisations/:organisationId/sms/log',
   summary: { zh: '查询短信发送记录', en: 'Search the SMS delivery log' },
   access: topAdministrators,

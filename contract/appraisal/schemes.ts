@@ -122,6 +122,7 @@ export const putScheme = operation({
 export const checkScheme = operation({
   id: 'assessments.checkScheme',
   method: 'POST',
+  onlyReads: true,
   ...scheme,
   path: `${scheme.path}/check`,
   summary: { zh: '校验考核方案（不保存）', en: 'Validate a scheme without saving it' },

@@ -110,6 +110,7 @@ export const listWarningRules = operation({
 export const previewWarningRule = operation({
   id: 'warnings.previewRule',
   method: 'POST',
+  onlyReads: true,
   path: '/command/warning-rules/preview',
   summary: { zh: '试算预警规则', en: 'List the warnings that a rule would raise now' },
   access: commandAccess,

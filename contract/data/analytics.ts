@@ -55,6 +55,7 @@ export const getModel = operation({
 export const answerQuestion = operation({
   id: 'analytics.answerQuestion',
   method: 'POST',
+  onlyReads: true,
   path: '/analytics/answers',
   summary: { zh: '按指标、维度和条件查询数据', en: 'Answer a question in the caller’s scope' },
   access: analystAccess,
@@ -91,6 +92,7 @@ export type Interpretation = z.output<typeof Interpretation>
 export const interpretText = operation({
   id: 'analytics.interpretText',
   method: 'POST',
+  onlyReads: true,
   path: '/analytics/interpretations',
   summary: { zh: '把一句话识别为查询条件', en: 'Turn a sentence into a question, by matching known names' },
   access: analystAccess,
@@ -101,6 +103,7 @@ export const interpretText = operation({
 export const locateRecords = operation({
   id: 'analytics.locateRecords',
   method: 'POST',
+  onlyReads: true,
   path: '/analytics/record-links',
   summary: { zh: '查询某项数据对应的明细列表', en: 'Get the list page with the records behind a figure' },
   access: analystAccess,

@@ -206,6 +206,7 @@ export type FormPreview = z.output<typeof FormPreview>
 export const previewForm = operation({
   id: 'reporting.previewForm',
   method: 'POST',
+  onlyReads: true,
   path: `${formPath}/previews`,
   summary: { zh: '预览填表结果和待核对事项', en: 'Preview a filled form, with everything that is doubtful or empty' },
   access,

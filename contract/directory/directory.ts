@@ -81,6 +81,7 @@ const areaEditors = {
 export const previewAreaChange = operation({
   id: 'agencies.previewAreaChange',
   method: 'POST',
+  onlyReads: true,
   path: '/organisations/:organisationId/area-change-previews',
   summary: { zh: '预览区划撤并或改设的影响', en: 'Preview the effects of retiring or converting an area' },
   access: areaEditors,

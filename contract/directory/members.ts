@@ -310,6 +310,7 @@ export const revealPhone = operation({
 export const findMember = operation({
   id: 'members.findMember',
   method: 'POST',
+  onlyReads: true,
   path: '/members/find',
   summary: { zh: '按完整身份证号或手机号精确查找', en: 'Find a member by exact identity or phone number' },
   access: {

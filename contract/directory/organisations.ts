@@ -277,6 +277,7 @@ const editorRoles = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own',
 export const previewChange = operation({
   id: 'organisations.previewChange',
   method: 'POST',
+  onlyReads: true,
   path: '/organisations/:organisationId/change-previews',
   summary: { zh: '预览组织调整的影响', en: 'Preview the effects of an organisation change' },
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: editorRoles },

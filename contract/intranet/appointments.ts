@@ -62,6 +62,7 @@ export const abolishPosition = operation({
 export const simulateMoves = operation({
   id: 'appointments.simulateMoves',
   method: 'POST',
+  onlyReads: true,
   path: `${office}/simulation`,
   summary: { zh: '模拟干部调整，校验职数、回避和任期（不保存）', en: 'Simulate moves against position limits, avoidance rules and terms' },
   access: keeping,
@@ -96,6 +97,7 @@ const Team = z.object({
 export const analyzeLeadership = operation({
   id: 'appointments.analyzeLeadership',
   method: 'POST',
+  onlyReads: true,
   path: `${office}/leadership-analysis`,
   summary: { zh: '分析领导班子在模拟调整前后的结构（不保存）', en: 'Analyse a leading body before and after simulated moves' },
   access: keeping,

@@ -120,6 +120,7 @@ export const handOverPost = operation({
 export const findPostsOf = operation({
   id: 'identity.findPostsOf',
   method: 'POST',
+  onlyReads: true,
   path: '/posts/of',
   summary: { zh: '按手机号查询人员的岗位', en: "Find a person's posts by phone number" },
   access: { may: 'grant:post', within: 'post', expect: { SECURITY_ADMIN: ['own', 'child'] } },

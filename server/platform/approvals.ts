@@ -16,6 +16,8 @@ import { defineSingleHook } from './hooks/hook.ts'
 import { hashOf } from './runtime/hash.ts'
 import type { Services } from './module.ts'
 import type { OperationInput } from './operations/perform.ts'
+import { advisoryLock } from './db/advisoryLock.ts'
+import { ErrorWithWrite } from './db/errorWithWrite.ts'
 
 /** Pending requests and unused approvals expire after this many days. */
 const expiryDays = 7
@@ -49,6 +51,10 @@ export interface ApprovalRequest {
   fetched?: true
   /** A later request with the same values replaces this one. Default: the path parameters. */
   matter?: readonly unknown[]
+  /** Replaces the usual message to the requester, which repeats `about`. */
+  message?: LocalizedText
+  /** Stores what the approved operation needs besides `asked`. All other writes of the request are rolled back. */
+  storeWith?: (ctx: Context) => Promise<unknown>
 }
 
 /** What is sealed with a request. The requester's network address is for the audit row of the approved operation. */
@@ -61,19 +67,16 @@ const withFullStop = (sentence: string, stop: string): string => (/[。！？.!?
 export const missingApproverHook =
   defineSingleHook<(ctx: Context, key: { county: string; id: string }) => Promise<LocalizedText | undefined>>('platform.missingApprover')
 
-async function approvalNeededError(ctx: Context, id: string, { about, needs, node }: ApprovalRequest): Promise<DomainError> {
+async function describePending(ctx: Context, id: string, { about, needs, node, message }: ApprovalRequest): Promise<LocalizedText> {
+  if (message !== undefined) return message
   const notice = await ctx.hooks.find(missingApproverHook)?.(ctx, { county: node.county, id })
   const approverRoles = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
   const zh = new Intl.ListFormat('zh', { type: 'disjunction' }).format(approverRoles.map((role) => role.zh))
   const en = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(approverRoles.map((role) => role.en.toLowerCase()))
-  return new DomainError('AGREEMENT_NEEDED', {
-    status: 409,
-    keepsWrites: true,
-    sentence: {
-      zh: `已提交，待复核人（${zh}）同意后办理：${withFullStop(about.zh, '。')}${notice?.zh ?? '复核结果将另行通知。'}`,
-      en: `Submitted for approval (${en}): ${withFullStop(about.en, '.')} ${notice?.en ?? 'You will be notified of the result.'}`,
-    },
-  })
+  return {
+    zh: `已提交，待复核人（${zh}）同意后办理：${withFullStop(about.zh, '。')}${notice?.zh ?? '复核结果将另行通知。'}`,
+    en: `Submitted for approval (${en}): ${withFullStop(about.en, '.')} ${notice?.en ?? 'You will be notified of the result.'}`,
+  }
 }
 
 /** Error: the request would now do something other than what was approved. */
@@ -84,29 +87,26 @@ const staleApprovalError = () =>
     'The data has changed since this request was made. Reject it and ask for a new request.',
   )
 
-/**
- * Returns only if a second person has approved exactly this request. Call it before any write. The caller's earlier request with the same
- * `matter` is withdrawn, because the approver could not tell which of the two is meant.
- * @throws DomainError PROOF_NEEDED, SAME_PERSON, and AGREEMENT_NEEDED after the request was stored
- */
-export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, request: ApprovalRequest): Promise<void> {
-  const {
-    operation,
-    needs,
-    node,
-    about,
-    beside = { zh: '', en: '' },
-    asked,
-    concerns = [],
-    fetched = false,
-    matter = Object.values(asked.params ?? {}),
-  } = request
-  requireRecentAuth(ctx.account)
-  // Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data.
-  const hash = hashOf([operation.id, asked, fetched ? null : about])
-  const existing = await ctx.find(sql<{ id: string; state: string; decidedBy: string | null }>`
-    select id, state, decided_by from platform.agreement where county = ${node.county} and account_id = ${ctx.account.id} and hash = ${hash}
+/** Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data. */
+const hashOfRequest = ({ operation, asked, fetched, about }: ApprovalRequest): Buffer =>
+  hashOf([operation.id, asked, fetched === true ? null : about])
+
+/** Finds and locks the caller's equal request, if it is pending or approved. */
+const findOpenRequest = (ctx: Context, request: ApprovalRequest) =>
+  ctx.find(sql<{ id: string; state: string; decidedBy: string | null }>`
+    select id, state, decided_by from platform.agreement
+    where county = ${request.node.county} and account_id = ${ctx.account.id} and hash = ${hashOfRequest(request)}
       and state in ('ASKED', 'AGREED') and good_until > ${ctx.now} order by made_at desc limit 1 for update`)
+
+/**
+ * Returns only if a second person has approved exactly this request. Otherwise its error rolls back the transaction, and the request alone
+ * is stored. The caller's earlier request with the same `matter` is withdrawn, because the approver could not tell which of the two is meant.
+ * @throws DomainError PROOF_NEEDED, SAME_PERSON, TOO_MANY_ATTEMPTS, AGREEMENT_NEEDED
+ */
+export async function requireApproval(ctx: Context, keys: Pick<Services, 'secrets'>, request: ApprovalRequest): Promise<void> {
+  const { node, concerns = [], fetched = false } = request
+  requireRecentAuth(ctx.account)
+  const existing = await findOpenRequest(ctx, request)
   if (existing?.state === 'AGREED') {
     // The person concerned may have got their account after the request.
     const isConcerned = sql`select from platform.account a where a.id = ${existing.decidedBy} and ${isContributorSql({ accounts: concerns })}`
@@ -115,14 +115,29 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${existing.id}`)
     return
   }
-  if (existing !== undefined) throw await approvalNeededError(ctx, existing.id, request)
+  const id = existing?.id ?? randomUUID()
+  // The message is worked out from the stored request, so it is also stored before the rollback.
+  if (existing === undefined) await insertRequest(ctx, keys, id, request)
+  async function store(next: Context): Promise<void> {
+    // The rollback has released the locks that kept a second copy of this request waiting.
+    await advisoryLock(next, `approvals of ${next.account.id}`)
+    await request.storeWith?.(next)
+    if (existing === undefined && (await findOpenRequest(next, request)) === undefined) await insertRequest(next, keys, id, request)
+  }
+  const sentence = await describePending(ctx, id, request)
+  throw new ErrorWithWrite('AGREEMENT_NEEDED', { status: 409, sentence }, (next) => next.as(ctx.caller, store, ctx.now))
+}
+
+/** @throws DomainError TOO_MANY_ATTEMPTS */
+async function insertRequest(ctx: Context, { secrets }: Pick<Services, 'secrets'>, id: string, request: ApprovalRequest): Promise<void> {
+  const { operation, needs, node, about, beside = { zh: '', en: '' }, asked, concerns = [], fetched = false } = request
+  const hash = hashOfRequest(request)
   // Download requests do not replace each other: a user may want both last year's and this year's file.
-  const matterHash = fetched ? hash : hashOf([operation.id, matter])
+  const matterHash = fetched ? hash : hashOf([operation.id, request.matter ?? Object.values(asked.params ?? {})])
   await withdrawMatching(ctx, sql`matter = ${matterHash}`)
   const { open } = await ctx.get(sql<{ open: number }>`
     select count(*)::int as open from platform.agreement where account_id = ${ctx.account.id} and state = 'ASKED' and good_until > ${ctx.now}`)
   if (open >= maxPending) throw tooManyPendingError()
-  const id = randomUUID()
   const stored: StoredInput = fetched ? asked : { ...asked, address: ctx.caller.address }
   const description = { zh: about.zh + beside.zh, en: `${about.en} ${beside.en}`.trim() }
   await ctx.query(sql`
@@ -132,7 +147,6 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
       ${secrets.seal(JSON.stringify(stored))}, ${hash}, ${matterHash}, ${ctx.account.id}, ${ctx.post.id}, ${ctx.account.name}, ${concerns}::uuid[], ${fetched},
       ${new Date(ctx.now.getTime() + expiryDays * 86_400_000)})`)
   emitApprovalEvent(ctx, { ...request, id }, 'asked')
-  throw await approvalNeededError(ctx, id, request)
 }
 
 export interface Approval {

@@ -88,7 +88,6 @@ export {
   findAccountsBySubject,
   endPosts,
   endPostsAt,
-  isCurrentPostSql,
   listPostHolders,
   createSessionToken,
   movePosts,
@@ -200,4 +199,4 @@ export * from './deprecated.ts'
 export { assertSessionPooling, UnsupportedPoolerError } from './db/poolerCheck.ts'
 export { loginUrl } from './db/roles.ts'
 export { StandbyReader } from './db/standby.ts'
-export { lastSignInAtSql, lastUsedOnSql } from './auth/accountUse.ts'
+export { isAccountInUseSql, isCurrentPostSql, isUsablePostSql, lastSignInAtSql, lastUsedOnSql } from './auth/accountUse.ts'

@@ -1,5 +1,22 @@
-/** When an account was last used. Session rows alone cannot tell: the purge deletes them, and keeps their latest dates on the account. */
-import { sql } from '../db/database.ts'
+/** Whether an account is in use, and when it last was. The purge deletes sessions, and keeps their latest dates on the account. */
+import { isOffice, roleNames } from '#contract/roles'
+import { type RawBuilder, sql } from '../db/database.ts'
+
+const personalRoles = sql.join(roleNames.filter((role) => !isOffice(role)).map((role) => sql.lit(role)))
+
+/**
+ * SQL: can account `a` be used? Disuse suspends only its staff posts; closure and an administrator's suspension stop all use.
+ * @param role the role in which it would act; default: as a private person
+ */
+export const isAccountInUseSql = (role?: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`(a.closed_at is null
+  and (a.suspended_at is null or (a.suspension_cause = 'DISUSE' ${role === undefined ? sql`` : sql`and ${role} in (${personalRoles})`})))`
+
+/** SQL: is post `p` valid today? The sub-selects compute the day once, instead of for each row. */
+export const isCurrentPostSql = sql`p.from_day <= (select platform.today()) and (p.until_day is null or p.until_day >= (select platform.today()))`
+
+/** SQL: can the holder of post `p` act in it today? Use it to route work and to count staff. A suspended holder still has a current post. */
+export const isUsablePostSql = sql<boolean>`${isCurrentPostSql}
+  and (select ${isAccountInUseSql(sql`p.role`)} from platform.account a where a.id = p.account_id)`
 
 /** SQL: the last day (Asia/Shanghai) on which account `a` was used; null if never. */
 export const lastUsedOnSql = sql<string | null>`greatest(a.purged_use_on,

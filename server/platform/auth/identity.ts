@@ -1,14 +1,15 @@
 /** Accounts, posts (role assignments) and device-bound sessions. The identity module presents them in domain terms. */
 import { hash as digest, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto'
-import { isOffice, type Role } from '#contract/roles'
+import type { Role } from '#contract/roles'
 import type { Account, Post, StaffSessionState } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
-import { sql } from '../db/database.ts'
+import { sql, type RawBuilder } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { Hierarchy } from '../db/hierarchy.ts'
 import { insert } from '../db/rows.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { applySignInPolicyOffline, isStaffPostSql, staffSessionStateSql } from './staff/sessionState.ts'
+import { isAccountInUseSql, isCurrentPostSql, isUsablePostSql } from './accountUse.ts'
 
 export const sessionDays = 180
 
@@ -52,10 +53,7 @@ const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from
 /** SQL: ends a post immediately. The last day is inclusive, so it is set to yesterday. */
 const endPostSql = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
 /** SQL: session `s` and its account `a` are still valid. */
-const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null
-  and a.suspension_cause is distinct from 'ADMINISTRATOR'`
-/** SQL: is post `p` valid today? The sub-selects compute the day once, instead of for each row. */
-export const isCurrentPostSql = sql`p.from_day <= (select platform.today()) and (p.until_day is null or p.until_day >= (select platform.today()))`
+const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and ${isAccountInUseSql()}`
 
 /**
  * Creates a session token. It carries the account id and a MAC, so forged tokens are rejected without a query, and write access to
@@ -176,17 +174,18 @@ export class Identity {
   }
 
   /** Today's posts without the suspended ones. For work done in an account's name without a session. */
-  async usablePosts(ctx: Context, accountId: string): Promise<Post[]> {
-    const suspension = await ctx.find(sql<{ cause: string }>`
-      select suspension_cause as cause from platform.account where id = ${accountId} and suspended_at is not null`)
-    const posts = await this.posts(ctx, accountId)
-    return suspension === undefined ? posts : posts.filter(({ role }) => suspension.cause === 'DISUSE' && !isOffice(role))
+  usablePosts(ctx: Context, accountId: string): Promise<Post[]> {
+    return this.#listPosts(ctx, accountId, isUsablePostSql)
   }
 
   /** The posts an account holds today. */
-  async posts(ctx: Context, accountId: string): Promise<Post[]> {
+  posts(ctx: Context, accountId: string): Promise<Post[]> {
+    return this.#listPosts(ctx, accountId, isCurrentPostSql)
+  }
+
+  async #listPosts(ctx: Context, accountId: string, condition: RawBuilder<unknown>): Promise<Post[]> {
     const rows = await ctx.query(sql<PostRow>`
-      select p.account_id, ${postColumns} from platform.post p where p.account_id = ${accountId} and ${isCurrentPostSql}
+      select p.account_id, ${postColumns} from platform.post p where p.account_id = ${accountId} and ${condition}
       order by p.granted_at, p.id`)
     return (await this.#placed(ctx, rows)).get(accountId) ?? []
   }
@@ -347,11 +346,19 @@ export async function findAccountsBySubject(ctx: Context, subjectIds: readonly s
   return new Map(rows.map((row) => [row.subjectId, row.id]))
 }
 
-/** Accounts that hold one of these roles at this node today. */
-export async function listPostHolders(ctx: Context, nodeId: string, roles: readonly Role[]): Promise<string[]> {
+/**
+ * Accounts that can act in one of these roles at this node today.
+ * @param options.includeSuspended also the suspended holders, for conflicts of interest and the two-person rule
+ */
+export async function listPostHolders(
+  ctx: Context,
+  nodeId: string,
+  roles: readonly Role[],
+  { includeSuspended = false }: { includeSuspended?: boolean } = {},
+): Promise<string[]> {
   const rows = await ctx.query(sql<{ accountId: string }>`
-    select distinct account_id from platform.post where node_id = ${nodeId} and role = any(${roles}::text[])
-      and from_day <= platform.today() and (until_day is null or until_day >= platform.today())`)
+    select distinct account_id from platform.post p where node_id = ${nodeId} and role = any(${roles}::text[])
+      and ${includeSuspended ? isCurrentPostSql : isUsablePostSql}`)
   return rows.map((row) => row.accountId)
 }
 

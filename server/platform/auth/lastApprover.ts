@@ -4,6 +4,7 @@ import type { Post } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import type { Services } from '../module.ts'
+import { isAccountInUseSql } from './accountUse.ts'
 
 const approverRoles = roleNames.filter((role) => holds(role, 'agree:post'))
 
@@ -32,8 +33,9 @@ async function listOtherApprovers(
       and from_day <= greatest(${lastDay}::date + 1, platform.today()) and (until_day is null or until_day >= ${until}::date) order by id for update`)
   // A separate statement, so that it sees a suspension that committed while this one waited for the lock.
   const suspended = await ctx.query(sql<{ id: string }>`
-    select id from platform.account where id = any(${posts.map(({ accountId }) => accountId)}::uuid[]) and suspended_at is not null`)
-  const usable = posts.filter(({ accountId }) => !suspended.some((account) => account.id === accountId))
+    select p.id from platform.post p join platform.account a on a.id = p.account_id
+    where p.id = any(${posts.map((post) => post.id)}::uuid[]) and not ${isAccountInUseSql(sql`p.role`)}`)
+  const usable = posts.filter((post) => !suspended.some((each) => each.id === post.id))
   return usable.filter((post) => post.id !== id && (post.canSignIn || !needsActivation))
 }
 

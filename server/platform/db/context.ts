@@ -45,6 +45,8 @@ interface ContextOptions {
   plansAnew?: boolean
   pause?: Pause | undefined
   hooks?: HookRegistry | undefined
+  /** For a transaction with a snapshot: the SQL that commits it and begins one without. */
+  restartSql?: string | undefined
 }
 
 export class Context {
@@ -61,10 +63,12 @@ export class Context {
   #pause: Pause | undefined
   /** Is every statement planned for its own values? */
   #plansAnew: boolean
+  #restartSql: string | undefined
   #ended = false
   #closing: Promise<void> | undefined
 
-  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause, hooks }: ContextOptions = {}) {
+  constructor(client: pg.ClientBase, caller: Caller, now: Date, options: ContextOptions = {}) {
+    const { isPart = false, plansAnew = false, pause, hooks, restartSql } = options
     this.#client = client
     this.caller = caller
     this.now = now
@@ -72,6 +76,20 @@ export class Context {
     this.#isPart = isPart
     this.#plansAnew = plansAnew
     this.#pause = pause
+    this.#restartSql = restartSql
+  }
+
+  /**
+   * Ends the snapshot of a read, so that it can update a counter that parallel reads share. Call it after the reading and before any write.
+   * It does nothing in other transactions and inside `as`.
+   */
+  async endSnapshot(): Promise<void> {
+    const restartSql = this.#restartSql
+    this.#restartSql = undefined
+    if (restartSql === undefined) return
+    this.#mustBeOpen()
+    // A commit after a failed statement rolls back without an error, so a statement must come first.
+    await this.#client.query(`select; ${restartSql}`)
   }
 
   /**

@@ -30,7 +30,7 @@ export class StandbyReader {
    * @throws Error if `work` audits or emits an event, also without a standby, so that the mistake shows in every test
    */
   async read<T>(work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
-    const run = (pool: Pool) => transact(pool, (ctx) => runReadOnly(ctx, work), { ...options, reads: true })
+    const run = (pool: Pool) => transact(pool, (ctx) => runReadOnly(ctx, work), { ...options, reads: true, snapshot: true })
     const standby = this.#standby
     if (standby === undefined) return run(this.#primary)
     if (Date.now() >= this.#skipUntil) {

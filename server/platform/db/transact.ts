@@ -6,6 +6,7 @@ import { clockAhead } from '../runtime/clock.ts'
 import { Context, flushAndCommit, type Pause } from './context.ts'
 import { isTransactionConflict, type Pool, batchSocketWrites } from './database.ts'
 import { DomainError } from '../runtime/errors.ts'
+import { ErrorWithWrite } from './errorWithWrite.ts'
 
 /** Whether the current async context is inside a transaction. */
 const inTransaction = new AsyncLocalStorage<boolean>()
@@ -25,6 +26,8 @@ export interface TransactOptions {
   selves?: readonly string[]
   /** The work only reads (it may audit): without an audit row the response need not wait for the commit. */
   reads?: boolean
+  /** All statements see the database as it was at the first one (`repeatable read`). A write fails if its row has changed since. */
+  snapshot?: boolean
   /**
    * `once`: generic plans, for a few repeated lookups by key. `each`: custom plans, when parameters such as the scope's size matter; a
    * generic plan may scan two million rows to find fifteen in a small scope. Default: PostgreSQL decides.
@@ -42,14 +45,24 @@ export interface TransactOptions {
  * @throws whatever `work` throws, after a rollback
  */
 export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
-  const { caller = anonymousCaller, selves = ownRecordIds(caller), reads = false, planned, pause, now = new Date() } = options
+  const {
+    caller = anonymousCaller,
+    selves = ownRecordIds(caller),
+    reads = false,
+    snapshot = false,
+    planned,
+    pause,
+    now = new Date(),
+  } = options
+  const settings = settingsSql(caller, selves, planned)
   const client = await pool.connect()
-  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause, hooks: pool.hooks })
+  const restartSql = snapshot ? `commit; begin; ${settings}` : undefined
+  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause, hooks: pool.hooks, restartSql })
   let result: T | undefined
   let deferredError: DomainError | undefined
   try {
     batchSocketWrites(client)
-    const opened = client.query(beginSql(caller, selves, planned))
+    const opened = client.query(`begin${snapshot ? ' isolation level repeatable read' : ''}; ${settings}`)
     opened.catch(() => {})
     try {
       result = await inTransaction.run(options.alone !== true, () => work(ctx))
@@ -69,6 +82,7 @@ export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>
     // The commit that `last` has sent ends the transaction either way.
     await release(client, ctx.closing === undefined ? client.query('rollback') : ctx.closing.catch(() => {}))
     if (error instanceof DomainError && ctx.hasLasting) await transact(pool, (next) => next.doLasting(ctx), { caller })
+    if (error instanceof ErrorWithWrite) await transact(pool, error.write, { caller })
     throw error
   }
   client.release()
@@ -87,7 +101,7 @@ function release(client: pg.PoolClient, last: Promise<unknown>): Promise<void> {
 
 /**
  * `transact` with retries after a deadlock, serialization failure or unique violation. The retry sees the other transaction's writes, so
- * two concurrent copies of a request create one record.
+ * two concurrent copies of a request create one record. It takes no snapshot, because a busy counter would conflict again.
  */
 export async function transactWithRetry<T>(
   pool: Pool,
@@ -98,15 +112,14 @@ export async function transactWithRetry<T>(
   try {
     return await transact(pool, work, options)
   } catch (error) {
-    if (tries > 1 && isTransactionConflict(error)) return transactWithRetry(pool, work, options, tries - 1)
+    if (tries > 1 && isTransactionConflict(error)) return transactWithRetry(pool, work, { ...options, snapshot: false }, tries - 1)
     throw error
   }
 }
 
-/** SQL: `begin`, then the settings for row-level security, plan caching and the test clock. */
-const beginSql = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
+/** SQL: the settings for row-level security, plan caching and the test clock. */
+const settingsSql = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
   [
-    'begin',
     rowSecuritySettings(caller, selves),
     ...(planned === undefined ? [] : [`set local plan_cache_mode = ${planCacheMode[planned]}`]),
     ...(clockAhead() === 0 ? [] : [`set local app.clock = '${clockAhead() / 1000}'`]),

@@ -45,6 +45,7 @@ import { openStream } from './sse.ts'
 import { rateLimit, AnonymousRateLimiter } from '../load/rateLimit.ts'
 import { FairQueue } from '../load/fairQueue.ts'
 import { validateUrl, validateResponse, validateBody } from '../operations/validate.ts'
+import { runCheckingRefusals } from '../operations/refusalCheck.ts'
 
 /** Default limit per public operation. It is below the size of the anonymous pool, and networks are served round-robin. */
 const anonymousLimit: ConcurrencyLimit = { atOnce: 3, mostWaiting: 500 }
@@ -299,6 +300,8 @@ interface Runner {
   flooded?: FairQueue
 }
 
+const runUnchecked: typeof runCheckingRefusals = (work, within) => work(within)
+
 function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
   const trafficClass = trafficClassOf(handler.operation)
   const pool = trafficClass === 'strangers' ? deps.strangersPool : deps.pool
@@ -308,8 +311,10 @@ function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
     return { run: (call) => batch.add(clientKeyOf(call), call) }
   }
   if (handler.kind === 'stream') return { run: () => Promise.resolve() }
+  const reads = ['GET', 'HEAD'].includes(handler.operation.method)
   const options = {
-    reads: ['GET', 'HEAD'].includes(handler.operation.method),
+    reads,
+    snapshot: reads || handler.operation.onlyReads === true,
     ...(isListInScope(handler.operation) ? { planned: 'each' as const } : {}),
   }
   const within =
@@ -323,9 +328,10 @@ function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
         return standby === undefined ? transactWithRetry(pool, work, callOptions) : standby.read(work, callOptions)
       })
     }
+  const runSteps = deps.checkAnswers ? runCheckingRefusals : runUnchecked
   const run =
     handler.kind === 'steps'
-      ? (call: Call<Operation>, pause?: Pause) => handler.work(call, within(call, pause))
+      ? (call: Call<Operation>, pause?: Pause) => runSteps((each) => handler.work(call, each), within(call, pause))
       : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handler.work(ctx, call))
   const limit = handler.limit ?? (trafficClass === 'strangers' ? anonymousLimit : undefined)
   if (limit === undefined) return { run }

@@ -9,6 +9,7 @@ import { isPushService, type HttpPost, type Subscription, sendPush } from './web
 import { put } from '../db/rows.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { isWorthRetrying, sendSms, type SmsGateway } from './sms.ts'
+import { isAccountInUseSql } from '../auth/accountUse.ts'
 
 /**
  * BUSY: a rate limit or an outage, so a later try may succeed. DECLINED: the provider refuses this recipient, as it did the last time.
@@ -131,7 +132,7 @@ const findSmsPhone = (ctx: Context, accountId: string, isFallback: boolean) =>
   ctx.find(sql<{ phone: Buffer; isChosen: boolean }>`
     select a.phone_sealed as phone, coalesce(c.sms, false) as is_chosen
     from platform.account a left join platform.notification_choice c on c.account_id = a.id
-    where a.id = ${accountId} and (c.sms or ${isFallback}) and a.closed_at is null`)
+    where a.id = ${accountId} and (c.sms or ${isFallback}) and ${isAccountInUseSql()}`)
 
 const currentDeviceSql = (ctx: Context) => sql`(select device_id from platform.session where id = ${ctx.account.sessionId})`
 
@@ -179,7 +180,7 @@ export async function setSmsEnabled(ctx: Context, enabled: boolean): Promise<voi
 export async function findNotifiableSubjects(ctx: Context, subjectIds: readonly string[]): Promise<Set<string>> {
   const rows = await ctx.query(sql<{ id: string }>`
     select a.subject_id as id from platform.account a
-    where a.subject_id = any(${subjectIds}::uuid[]) and a.closed_at is null and (
+    where a.subject_id = any(${subjectIds}::uuid[]) and ${isAccountInUseSql()} and (
       exists (select from platform.session s where s.account_id = a.id and s.revoked_at is null and s.expires_at > ${ctx.now})
       or exists (select from platform.notification_choice c where c.account_id = a.id and c.sms and c.digest)
       or (exists (select from platform.external_identity e where e.account_id = a.id and e.notifies and not e.is_refused)

@@ -7,6 +7,7 @@ import type { Notice } from './notify.ts'
 import type { SmsContent } from './sms.ts'
 import type { SmsOutbox } from './smsOutbox.ts'
 import { notifyUrgently } from './urgent.ts'
+import { isAccountInUseSql } from '../auth/accountUse.ts'
 
 type SmsServices = { secrets: Secrets; outgoing: SmsOutbox }
 
@@ -36,7 +37,7 @@ export async function writeUrgentSms(
   if (!(await outgoing.canSend(ctx))) return
   addRecipients(ctx, accountIds)
   const accounts = await ctx.query(sql<{ id: string; phoneSealed: Buffer }>`
-    select id, phone_sealed from platform.account where id = any(${accountIds}::uuid[]) and closed_at is null and phone_sealed is not null`)
+    select id, phone_sealed from platform.account a where id = any(${accountIds}::uuid[]) and ${isAccountInUseSql()} and phone_sealed is not null`)
   for (const { id, phoneSealed } of accounts) {
     const phone = secrets.open(phoneSealed)
     if (series === undefined) await outgoing.write(ctx, id, phone, sms, smsSeconds)

@@ -30,6 +30,7 @@ export async function consumeDailyQuota(ctx: Context, kind: string, request: unk
   if (rows === 0) return true
   if (rows > limit) return false
   const requestHash = String(hashOf([ctx.account.id, request]).readBigInt64BE())
+  await ctx.endSnapshot()
   const counted = await ctx.find(sql`
     insert into platform.daily_quota as q (account_id, kind, day, used, requests)
     values (${ctx.account.id}, ${kind}, (${ctx.now}::timestamptz at time zone 'Asia/Shanghai')::date, ${rows}, array[${requestHash}::bigint])

@@ -4,7 +4,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { isOffice, ofMembership } from '#contract/roles'
 import { canSignInSql } from '#modules/core/staffing'
 import { findNodes, type Kind } from '#modules/directory/organisations'
-import { type Context, isCurrentPostSql, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { type Context, type Node, type RawBuilder, Scope, sql, validationError, isUsablePostSql } from '#platform'
 import { branchKinds } from '#rules/branches'
 import type { Audience } from './rows.ts'
 
@@ -22,7 +22,7 @@ const kindsByRole: Record<Audience['roles'][number], readonly Kind[]> = {
 
 /** SQL: does an account hold one of these roles at the organisation `o` today? */
 const hasHolderSql = (roles: readonly string[], condition: RawBuilder<boolean> = sql`true`): RawBuilder<boolean> =>
-  sql<boolean>`exists (select from platform.post p where p.node_id = o.id and p.role = any(${roles}::text[]) and ${isCurrentPostSql} and ${condition})`
+  sql<boolean>`exists (select from platform.post p where p.node_id = o.id and p.role = any(${roles}::text[]) and ${isUsablePostSql} and ${condition})`
 
 /** SQL: can an account sign for the organisation `o` today? @param canSignIn SQL condition on its post `p` */
 export const hasSignerSql = ({ roles }: Audience, canSignIn: RawBuilder<boolean>): RawBuilder<boolean> =>

@@ -4,7 +4,7 @@
  */
 import { signingRoles } from '#contract/administration/announcements'
 import { findNode } from '#modules/directory/organisations'
-import { addJob, type Context, isCurrentPostSql, type Notice, notifySelected, put, type RawBuilder, sql } from '#platform'
+import { addJob, type Context, type Notice, notifySelected, put, type RawBuilder, sql, isUsablePostSql } from '#platform'
 import { resolveAudience } from './audience.ts'
 import { selectRemindable } from './receipts.ts'
 import { type Announcement, lockOriginal, receivedHref, selectAnnouncement } from './rows.ts'
@@ -113,7 +113,7 @@ async function notifyOfficers(ctx: Context, announcement: Announcement, kind: De
     from unnest(${ids}::uuid[]) o (id), lateral (
       select p.account_id from announcements.recipient r
       join announcements.announcement a on a.id = r.announcement_id
-      join platform.post p on p.node_id = o.id and p.role = any(a.roles) and p.role = any(${signingRoles}::text[]) and ${isCurrentPostSql}
+      join platform.post p on p.node_id = o.id and p.role = any(a.roles) and p.role = any(${signingRoles}::text[]) and ${isUsablePostSql}
       where r.organisation_id = o.id and r.original_id = ${original.id} and r.must_sign
       group by p.account_id having bool_or(a.state = 'SENT') = ${kind !== 'withdrawal'}
         and ${kind === 'notice' ? sql`bool_or(a.id = ${announcement.id})` : sql`true`}) officer`

@@ -6,7 +6,7 @@ import { isAddressed } from '#modules/core/cases'
 import { audiencePathOf, findPlaces } from '#modules/directory/agencies'
 import { isOnRoster } from '#modules/directory/members'
 import { seatsOf, superiorPaths } from '#modules/directory/organisations'
-import { type Context, DomainError, isCurrentPostSql, type Node, type Post, type RawBuilder, sql } from '#platform'
+import { type Context, DomainError, isCurrentPostSql, type Node, type Post, type RawBuilder, sql, isUsablePostSql } from '#platform'
 import type { Answers, DesignField, FormDesign } from '#procedures'
 import { dayOf } from '#rules'
 import { periodOn } from './periods.ts'
@@ -38,7 +38,7 @@ const actsForOffice = ({ role }: Post): boolean => officerRoles.includes(role)
 
 /** SQL: the `account_id` of each officer of unit `u`. @param condition SQL condition on their post `p` */
 export const selectUnitOfficers = (condition: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> => sql`
-  select p.account_id from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isCurrentPostSql} and ${condition}`
+  select p.account_id from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isUsablePostSql} and ${condition}`
 
 /** Lists the senders whose replies are the caller's own: their account and their offices. So a successor in a post takes them over. */
 export const ownSenderIds = ({ account }: Context): string[] => [

@@ -4,7 +4,7 @@ import { countyAndAncestors } from '#modules/core/cases'
 import { canSignInSql } from '#modules/core/staffing'
 import { findPlaces } from '#modules/directory/agencies'
 import { superiorPaths } from '#modules/directory/organisations'
-import { type Context, isCurrentPostSql, type Node, type RawBuilder, sql, validationError } from '#platform'
+import { type Context, type Node, type RawBuilder, sql, validationError, isUsablePostSql } from '#platform'
 
 const answeringRoles = roleNames.filter((role) => holds(role, 'keep:register'))
 
@@ -14,8 +14,8 @@ export const hasAnswererSql = (
   askerId: RawBuilder<unknown>,
   condition: RawBuilder<boolean> = sql`true`,
 ): RawBuilder<boolean> => sql`
-  exists (select from platform.post p join platform.account holder on holder.id = p.account_id and holder.closed_at is null
-    where p.node_id = ${officeId} and p.role = any(${answeringRoles}::text[]) and ${isCurrentPostSql} and holder.id <> ${askerId} and ${condition}
+  exists (select from platform.post p join platform.account holder on holder.id = p.account_id
+    where p.node_id = ${officeId} and p.role = any(${answeringRoles}::text[]) and ${isUsablePostSql} and holder.id <> ${askerId} and ${condition}
       and not exists (select from organisations.organisation o where o.id = p.node_id and o.dissolved_on is not null))`
 
 const listIds = async (ctx: Context, query: RawBuilder<{ id: string }>): Promise<string[]> => (await ctx.query(query)).map(({ id }) => id)

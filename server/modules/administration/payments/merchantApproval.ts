@@ -72,7 +72,7 @@ export async function getPendingKeys(ctx: Context, secrets: Secrets, id: string,
 
 /** A suspended account counts too, or an administrator could suspend the second person and then act alone. */
 async function hasSecondPerson(ctx: Context, top: Node): Promise<boolean> {
-  return (await listPostHolders(ctx, top.id, approverRoles)).some((accountId) => accountId !== ctx.account.id)
+  return (await listPostHolders(ctx, top.id, approverRoles, { includeSuspended: true })).some((accountId) => accountId !== ctx.account.id)
 }
 
 /** Names the merchant that `after` takes over from: the committee's newest other one, or else the nearest enabled one above it. */
@@ -131,7 +131,7 @@ async function describeChange(ctx: Context, before: Settings | undefined, after:
 }
 
 /**
- * Returns if the change is approved or needs no approval. Call it before any write: a waiting request commits, with its pending keys.
+ * Returns if the change is approved or needs no approval. A waiting request is stored with its pending keys.
  * @throws DomainError AGREEMENT_NEEDED, TOO_MANY_ATTEMPTS
  */
 export async function requireMerchantApproval(
@@ -146,15 +146,11 @@ export async function requireMerchantApproval(
   const { merchantId, privateKey, apiKey, appSecret, ...body } = after
   const id = keysIdOf(ctx, after)
   const expiresAt = new Date(ctx.now.getTime() + keptDays * 86_400_000)
-  await ctx.query(
-    put('payments.pending_keys', ['id'], { id, sealed: secrets.seal(JSON.stringify({ privateKey, apiKey, appSecret })), expiresAt }),
-  )
+  const sealed = secrets.seal(JSON.stringify({ privateKey, apiKey, appSecret }))
+  const storeWith = (next: Context) => next.query(put('payments.pending_keys', ['id'], { id, sealed, expiresAt }))
   const asked = { params: { organisationId: top.id, merchantId }, body: { ...body, pendingKeysId: id } }
-  await requireApproval(
-    ctx,
-    { secrets },
-    { operation: putMerchant, needs, node: top, about: await describeChange(ctx, before, after), asked },
-  )
+  const about = await describeChange(ctx, before, after)
+  await requireApproval(ctx, { secrets }, { operation: putMerchant, needs, node: top, about, asked, storeWith })
   await ctx.query(sql`delete from payments.pending_keys where id = ${id}`)
 }
 

@@ -2,7 +2,7 @@
 import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
 import { formatShortage, listShortages, type RequiredStep, rolesWith, type Shortage } from '#modules/core/staffing'
 import { agencyId, findPlaces } from '#modules/directory/agencies'
-import { type Context, isCurrentPostSql, type LocalizedText, type Node, sql } from '#platform'
+import { type Context, type LocalizedText, type Node, sql, isUsablePostSql } from '#platform'
 import { belongsTo, isOffice, list, permissionOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
@@ -79,7 +79,7 @@ const maxBranchesNamed = 10
 async function listBranchesWithoutRecorder(ctx: Context): Promise<LocalizedText[]> {
   const { count, names } = await ctx.get(sql<{ count: number; names: string[] }>`
     with staffed as (
-      select p.node_id from platform.post p where p.role = any(${rolesWith('confirm:gathering')}::text[]) and ${isCurrentPostSql}
+      select p.node_id from platform.post p where p.role = any(${rolesWith('confirm:gathering')}::text[]) and ${isUsablePostSql}
       group by 1 having min(p.account_id::text collate "C") <> max(p.account_id::text collate "C") or bool_or(p.role = 'RECORDER')),
     branch as (
       select path, short_name from organisations.organisation o
@@ -96,7 +96,7 @@ async function listBranchesWithoutRecorder(ctx: Context): Promise<LocalizedText[
 
 /** SQL: organisation `o` is a committee below the top without an administrator. */
 export const isUnmanagedCommittee = sql<boolean>`dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
-  and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${isCurrentPostSql})`
+  and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${isUsablePostSql})`
 
 const maxCommitteesNamed = 30
 

@@ -2,7 +2,7 @@
 import type { DirectoryUnit } from '#contract/command/conferences'
 import { callers } from '#contract/core/rooms'
 import { findStaffedShifts } from '#modules/command/roster'
-import { type Context, sql } from '#platform'
+import { type Context, sql, isUsablePostSql } from '#platform'
 
 export interface Unit extends DirectoryUnit {
   /** The accounts to ring: the person on duty, or else all staff. Never the caller. */
@@ -14,8 +14,8 @@ type UnitRow = Pick<Unit, 'id' | 'name' | 'superiorName' | 'hasChildren' | 'phon
 /** Loads units in the order of `ids`, skipping unknown ones. It does not check the caller's jurisdiction. */
 export async function loadUnits(ctx: Context, ids: readonly string[]): Promise<Unit[]> {
   const rows = await ctx.query(sql<UnitRow>`
-    select u.*, array(select distinct account_id::text from platform.post where node_id = u.id and role = any(${callers}::text[])
-      and from_day <= platform.today() and (until_day is null or until_day >= platform.today())) as staff_ids
+    select u.*, array(select distinct account_id::text from platform.post p where node_id = u.id and role = any(${callers}::text[])
+      and ${isUsablePostSql}) as staff_ids
     from (
       select g.id, g.name, coalesce(p.name, '') as superior_name, g.phone,
         exists (select from agencies.agency c where c.parent_id = g.id and c.closed_on is null) as has_children

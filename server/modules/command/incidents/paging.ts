@@ -6,7 +6,6 @@ import { incidentCategories } from '#contract/command/incidents'
 import { findOnDuty } from '#modules/command/roster'
 import {
   type Context,
-  isCurrentPostSql,
   type Job,
   listPostHolders,
   type LocalizedText,
@@ -16,6 +15,7 @@ import {
   sql,
   wasNotifiedSql,
   writeUrgentSms,
+  isUsablePostSql,
 } from '#platform'
 import { type StoredIncident, withDuplicates } from './incident.ts'
 import { staffRoles } from './units.ts'
@@ -110,7 +110,7 @@ export async function pageUnit(ctx: Context, services: Services, unitId: string,
 async function listInvolved(ctx: Context, incidentId: string): Promise<Map<string, string[]>> {
   const units = await ctx.query(sql<{ unitId: string; accountIds: string[] }>`
     select r.unit_id, array_remove(array_agg(distinct p.account_id::text), null) as account_ids from incidents.recipient r
-    left join platform.post p on p.account_id = r.account_id and p.node_id = r.unit_id and ${isCurrentPostSql}
+    left join platform.post p on p.account_id = r.account_id and p.node_id = r.unit_id and ${isUsablePostSql}
     where r.incident_id = any(${withDuplicates(incidentId)}) group by r.unit_id`)
   return new Map(units.map(({ unitId, accountIds }) => [unitId, accountIds]))
 }

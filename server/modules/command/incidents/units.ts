@@ -5,7 +5,7 @@ import { holds, isAgency, reaches, type Role, roleNames } from '#contract/roles'
 import { dutyOfficeOf, isWithinArea, withinArea } from '#modules/command/jurisdictions'
 import { findStaffedShifts } from '#modules/command/roster'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { type Context, type Node, type RawBuilder, sql } from '#platform'
+import { type Context, type Node, type RawBuilder, sql, isUsablePostSql } from '#platform'
 
 export type Unit = Node & { areaCode: string }
 
@@ -15,8 +15,8 @@ const maxListed = 60
 
 /** SQL: somebody with an account works at the unit today. */
 export const hasStaff = (unitId: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`exists (
-  select from platform.post p join platform.account a on a.id = p.account_id and a.closed_at is null
-  where p.node_id = ${unitId} and p.role = any(${staffRoles}::text[]) and p.from_day <= platform.today() and coalesce(p.until_day >= platform.today(), true))`
+  select from platform.post p
+  where p.node_id = ${unitId} and p.role = any(${staffRoles}::text[]) and ${isUsablePostSql})`
 
 /** Loads a unit that still exists. */
 export async function findUnit(ctx: Context, id: string): Promise<Unit | undefined> {

@@ -14,12 +14,12 @@ import {
   DomainError,
   insert,
   isContributorSql,
-  isCurrentPostSql,
   type LocalizedText,
   notifyUrgently,
   sql,
   type TableRow,
   type TaskSource,
+  isUsablePostSql,
 } from '#platform'
 import { dayOf } from '#rules'
 import { findEmergencyMode } from './emergency.ts'
@@ -49,7 +49,7 @@ const findRequest = (ctx: Context, { code }: NamedArea) =>
 async function listOfficers(ctx: Context, { code }: NamedArea, withBelow: boolean): Promise<string[]> {
   const rows = await ctx.query(sql<{ accountId: string }>`
     select distinct p.account_id from platform.post p
-    where p.role = any(${commandRoles}::text[]) and ${isCurrentPostSql} and p.account_id <> ${ctx.account.id} and p.node_id in (
+    where p.role = any(${commandRoles}::text[]) and ${isUsablePostSql} and p.account_id <> ${ctx.account.id} and p.node_id in (
       select id from agencies.agency where area_code = ${code} and jurisdictions.area_of(path) = ${code}
       union all select id from organisations.organisation
         where area_code = ${code} and case when kind = 'LOCAL_COMMITTEE' or area_code not like '%000000' then jurisdictions.area_of(path) = ${code} end

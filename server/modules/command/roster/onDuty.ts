@@ -1,6 +1,6 @@
 /** Who is on duty. Dispatch and escalation call these people in order. */
 import type { DutyPerson } from '#contract/command/roster'
-import { type Context, isCurrentPostSql, sql } from '#platform'
+import { type Context, sql, isUsablePostSql } from '#platform'
 import { listRunningShifts, preferReachable } from './shifts.ts'
 
 export interface OnDuty {
@@ -34,7 +34,7 @@ export async function findStaffedShifts(ctx: Context, unitIds: readonly string[]
   if (unmatched.length === 0) return shifts
   const leavers = await ctx.query(sql<{ unitId: string; name: string }>`
     select p.node_id as unit_id, a.name from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = any(${unmatched.map(([id]) => id)}::uuid[]) group by 1, 2 having not bool_or(${isCurrentPostSql} and a.closed_at is null)`)
+    where p.node_id = any(${unmatched.map(([id]) => id)}::uuid[]) group by 1, 2 having not bool_or(${isUsablePostSql})`)
   for (const [id, shift] of unmatched) {
     if (!leavers.some(({ unitId, name }) => unitId === id && name === shift.officer.name)) continue
     if (shift.deputy === null) shifts.delete(id)

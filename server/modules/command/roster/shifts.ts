@@ -3,7 +3,7 @@ import type { DutyPerson, Shift } from '#contract/command/roster'
 import type { Role } from '#contract/roles'
 import { commandRoles } from '#modules/command/jurisdictions'
 import { findShiftTimes, lastDayOfShift, splitNames } from '#modules/directory/registers'
-import { type Context, relation, sql, type TableRow } from '#platform'
+import { type Context, relation, sql, type TableRow, isAccountInUseSql } from '#platform'
 import { addDays, dayOf } from '#rules'
 
 /** The fields of a shift's entry. */
@@ -53,7 +53,7 @@ export const spanOf = (shift: Pick<Shift, 'day' | 'start' | 'end'>): Span => ({
 export const listStaffPosts = (ctx: Context, unitIds: readonly string[], day: string): Promise<StaffPost[]> =>
   ctx.query(sql<StaffPost>`
     select p.node_id as unit_id, p.account_id, a.name, p.role, p.from_day as since, p.until_day as until
-    from platform.post p join platform.account a on a.id = p.account_id and a.closed_at is null
+    from platform.post p join platform.account a on a.id = p.account_id and ${isAccountInUseSql(sql`p.role`)}
     where p.node_id = any(${unitIds}::uuid[]) and p.role = any(${commandRoles}::text[]) and (p.until_day is null or p.until_day >= ${day})
     order by p.from_day, a.name, p.account_id`)
 

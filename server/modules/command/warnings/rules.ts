@@ -15,12 +15,12 @@ import {
   checkIdempotency,
   type Context,
   DomainError,
-  isCurrentPostSql,
   mayShowCount,
   type RawBuilder,
   save,
   sql,
   validationError,
+  isUsablePostSql,
 } from '#platform'
 import { endWarnings, evaluateRule, type StoredRule } from './evaluate.ts'
 import { findBreaches, isSensitive } from './indicators.ts'
@@ -42,7 +42,7 @@ const listOwners = (ctx: Context, areaCode: string) =>
       select id, name, path, false as is_party from agencies.agency where area_code = ${areaCode} and closed_on is null
       union all select id, short_name, path, true from organisations.organisation where area_code = ${areaCode}
         and case when kind = 'LOCAL_COMMITTEE' or area_code not like '%000000' then jurisdictions.area_of(path) = ${areaCode} end) u
-    where exists (select from platform.post p where p.node_id = u.id and p.role = any(${commandRoles}::text[]) and ${isCurrentPostSql})
+    where exists (select from platform.post p where p.node_id = u.id and p.role = any(${commandRoles}::text[]) and ${isUsablePostSql})
     order by is_party desc, path`)
 
 export async function listRules(ctx: Context): Promise<Rules> {

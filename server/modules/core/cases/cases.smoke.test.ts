@@ -215,6 +215,8 @@ describe('case guards', () => {
     const beside = stepRequest('federation', own, 'opine', {})
     await people.federation.call(contract.takeStep, { ...beside, body: { ...beside.body, seen: 4 } })
     expect(await stepError('head', own, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
+    expect(await pendingCaseIds('head'), 'a barred head gets no task').not.toContain(own)
+    expect(await pendingCaseIds('government')).toContain(own)
   })
 
   test('a clerk cannot act for a lower office, and an escalated step for a head still needs a head', async () => {

@@ -4,19 +4,7 @@ import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
-import {
-  type Context,
-  findFewIds,
-  isDay,
-  isId,
-  isContributorSql,
-  type Node,
-  type RawBuilder,
-  Scope,
-  type Services,
-  sql,
-  invalidCursor,
-} from '#platform'
+import { type Context, findFewIds, isDay, isId, type Node, type RawBuilder, Scope, type Services, sql, invalidCursor } from '#platform'
 import { type Answers, isScheduledState, isChosen, list, isOfOrganisation, type Side, getPendingActionLabel } from '#procedures'
 import { procedures, proceduresForRole } from '#procedures/definitions'
 import { normalizeFormerNumber } from '#procedures/services'
@@ -31,6 +19,7 @@ import { formatTimeOfDay } from './serialize.ts'
 import { findCasesByName, hasTurn, hasTurnWithin, joinCase } from './search.ts'
 import { isExcludedFromCase, mayReadProcedure, findMemberOnSide } from './workflow/parties.ts'
 import { getProcedureDefinition, latestAnswers, readCaseUnrestricted } from './caseDetail.ts'
+import { isBarredSql } from './workflow/barred.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type CaseListItem = ReturnsOf<typeof listMyCases>['items'][number]
@@ -169,7 +158,7 @@ export const isTurnForCaller = ({ account, post }: Context, node: Pick<Node, 'id
   const [may, hands] = [sql`${sql.ref(`${turn}.may`)}`, sql`${sql.ref(`${turn}.hands`)}`]
   return sql<boolean>`
     (${may} = any(${permissionsOf(post.role, post.node.id === node.id)}::text[]) and (${hands} = '{}' or not exists (
-      select from platform.account a where a.id = ${account.id} and ${isContributorSql({ accounts: hands, subjects: hands })})))`
+      select from platform.account a where a.id = ${account.id} and ${isBarredSql(turn)})))`
 }
 
 /**

@@ -4,7 +4,6 @@ import {
   addJob,
   type Context,
   type Event,
-  isCurrentPostSql,
   deleteNotifications,
   type LocalizedText,
   notify,
@@ -12,6 +11,7 @@ import {
   Scope,
   sql,
   retractNotifications,
+  isUsablePostSql,
 } from '#platform'
 import { isOffice, list, getAwaitedSteps } from '#procedures'
 import { listFollowerNotices } from './workflow/recipients.ts'
@@ -19,6 +19,7 @@ import { getProcedureDefinition } from './caseDetail.ts'
 import { hasDeparted } from './workflow/departures.ts'
 import { handOverMemberCases } from './workflow/mergers.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
+import { isBarredSql } from './workflow/barred.ts'
 
 interface MovedCase {
   county: string
@@ -152,21 +153,23 @@ const notifiedRoles = roleNames.filter((role) => holds(role, 'handle:content', t
 async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise<void> {
   const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
   const [turns, holders] = await Promise.all([
-    ctx.query(sql<{ nodeId: string; may: Permission; hands: string[]; count: number }>`
-      select o.node_id, t.may, t.hands, count(*)::int as count from unnest(${nodeIds}::uuid[]) as o(node_id)
-      cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${maxCounted}) t group by 1, 2, 3`),
-    ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
-      select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
-      where p.node_id = any(${nodeIds}::uuid[]) and p.role = any(${notifiedRoles}::text[]) and ${isCurrentPostSql}`),
+    ctx.query(sql<{ nodeId: string; may: Permission; barredIds: string[]; count: number }>`
+      select t.node_id, t.may, t.count, array(select a.id from platform.post p join platform.account a on a.id = p.account_id
+        where t.hands <> '{}' and p.node_id = t.node_id and p.role = any(${notifiedRoles}::text[]) and ${isBarredSql()}) as barred_ids
+      from (select o.node_id, t.may, t.hands, count(*)::int as count from unnest(${nodeIds}::uuid[]) as o(node_id)
+        cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${maxCounted}) t group by 1, 2, 3) t`),
+    ctx.query(sql<{ nodeId: string; accountId: string; role: Role }>`
+      select distinct p.node_id, p.account_id, p.role from platform.post p
+      where p.node_id = any(${nodeIds}::uuid[]) and p.role = any(${notifiedRoles}::text[]) and ${isUsablePostSql}`),
     retractNotifications(
       ctx,
       nodeIds.flatMap((nodeId) => notifiedRoles.map((role) => keyOf(nodeId, role))),
     ),
   ])
   const at = Map.groupBy(turns, ({ nodeId }) => nodeId)
-  const waiting = holders.flatMap(({ nodeId, accountId, subjectId, role }) => {
+  const waiting = holders.flatMap(({ nodeId, accountId, role }) => {
     const count = (at.get(nodeId) ?? [])
-      .filter(({ may, hands }) => holds(role, may, true) && !hands.includes(accountId) && !hands.includes(subjectId ?? ''))
+      .filter(({ may, barredIds }) => holds(role, may, true) && !barredIds.includes(accountId))
       .reduce((sum, turn) => sum + turn.count, 0)
     return count === 0 ? [] : [{ nodeId, accountId, role, count }]
   })

@@ -2,7 +2,7 @@
 import { editorialRoles, holds, isAgency, isOffice, type Permission, permissionsOf, type Role, roleNames, roles } from '#contract/roles'
 import { agenciesAbove, findPlaces, type Office, receiverOf } from '#modules/directory/agencies'
 import { superiorsOf } from '#modules/directory/organisations'
-import { type Context, isContributorSql, isCurrentPostSql, type LocalizedText, type Node, opaqueArray, sql } from '#platform'
+import { type Context, isContributorSql, type LocalizedText, type Node, opaqueArray, sql, isUsablePostSql } from '#platform'
 import { branchKinds } from '#rules/branches'
 
 /** Who may take one step. */
@@ -40,8 +40,8 @@ const maxCandidates = 8
 async function listEligible(ctx: Context, ids: readonly string[], permission: Permission, barredIds: readonly string[]): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select min(a.id::text) as id from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = any(${opaqueArray(ids, 'uuid')}) and p.role = any(${opaqueArray(rolesWith(permission), 'text')}) and ${isCurrentPostSql}
-      and a.closed_at is null and not ${isContributorSql({ accounts: barredIds, subjects: barredIds })}
+    where p.node_id = any(${opaqueArray(ids, 'uuid')}) and p.role = any(${opaqueArray(rolesWith(permission), 'text')}) and ${isUsablePostSql}
+      and not ${isContributorSql({ accounts: barredIds, subjects: barredIds })}
     group by coalesce(a.subject_id, a.person_id, a.id) limit ${maxCandidates}`)
   return rows.map(({ id }) => id)
 }

@@ -1,7 +1,7 @@
 /** Tasks to fill a missing post. They name the place and the role, and nothing about the waiting record. */
 import { apart, holds, isAgency, type Role } from '#contract/roles'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import { type Context, isCurrentPostSql, type Post, sql, type Task, type TaskSource } from '#platform'
+import { type Context, type Post, sql, type Task, type TaskSource, isUsablePostSql } from '#platform'
 import { formatShortage, listShortages, type RequiredStep, type Shortage } from './shortages.ts'
 
 /** The vacancies nearest to the administrator come first. The others follow as these are filled. */
@@ -32,7 +32,7 @@ async function listAdministratorTasks(ctx: Context, post: Post): Promise<Task[]>
   if (post.node.parentId !== null || !holds(post.role, 'grant:post')) return []
   const role = 'ORG_DEPARTMENT'
   const held = await ctx.find(
-    sql`select from platform.post p where p.node_id = ${post.node.id} and p.role = ${role} and ${isCurrentPostSql} limit 1`,
+    sql`select from platform.post p where p.node_id = ${post.node.id} and p.role = ${role} and ${isUsablePostSql} limit 1`,
   )
   if (held !== undefined) return []
   const note = { zh: '导入数据、调整党组织和设置规则需要该岗位。', en: 'Imports, organisation changes and local rules need this role.' }

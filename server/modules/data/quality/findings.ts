@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { qualityRules } from '#modules/data/analytics'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, domainError, invalidCursor, isCurrentPostSql, isId, type Node, pageBy, Scope, sql, type Task } from '#platform'
+import { type Context, domainError, invalidCursor, isId, type Node, pageBy, Scope, sql, type Task, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
 
 const isBelow = ({ path }: Node) => new Scope(path).covers(sql`f.path`)
@@ -64,7 +64,7 @@ export async function listQualityTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'write:member')) return []
   const { node } = post
-  const hasSecretary = sql`exists (select from platform.post p where p.node_id = f.organisation_id and p.role = 'BRANCH_SECRETARY' and ${isCurrentPostSql})`
+  const hasSecretary = sql`exists (select from platform.post p where p.node_id = f.organisation_id and p.role = 'BRANCH_SECRETARY' and ${isUsablePostSql})`
   const { count, since } = await ctx.get(sql<{ count: number; since: string | null }>`
     select count(*)::int, min(found_on) as since from quality.finding f
     where state = 'OPEN' and ${isBelow(node)} and (organisation_id = ${node.id} or (${post.role === 'COMMITTEE_ADMIN'} and not ${hasSecretary}))`)

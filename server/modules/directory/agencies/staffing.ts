@@ -1,6 +1,6 @@
 /** An office without staff receives no cases. The next staffed office, its stand-in, receives them instead. */
 import { type Permission, permissionsOf } from '#contract/roles'
-import { type Context, type Contributors, isContributorSql, type RawBuilder, sql } from '#platform'
+import { type Context, type Contributors, isContributorSql, type RawBuilder, sql, isAccountInUseSql } from '#platform'
 import type { Office } from './read.ts'
 
 /** Whether a materialised path is that of an agency and not of a party organisation. */
@@ -8,7 +8,7 @@ const isAgencyPath = (path: string): boolean => path.includes('/gov/')
 
 /** SQL: `from` and `where` for the current heads and case officers `staff` of an agency, with their accounts `a`. */
 export const staffOf = (agencyId: RawBuilder<unknown>): RawBuilder<unknown> => sql`
-  from platform.post staff join platform.account a on a.id = staff.account_id and a.closed_at is null
+  from platform.post staff join platform.account a on a.id = staff.account_id and ${isAccountInUseSql(sql`staff.role`)}
   where staff.node_id = ${agencyId} and staff.role in ('AGENCY_HEAD', 'CASE_OFFICER')
     and staff.from_day <= platform.today() and (staff.until_day is null or staff.until_day >= platform.today())`
 

@@ -1,6 +1,15 @@
 /** Finds other users who can approve when separation of duties excludes a contributor. */
 import { holds, ofMembership, type Permission, type Role, roleNames, roles } from '#contract/roles'
-import { type Context, opaqueArray, type Contributors, isContributorSql, type Node, type LocalizedText, sql } from '#platform'
+import {
+  type Context,
+  opaqueArray,
+  type Contributors,
+  isContributorSql,
+  type Node,
+  type LocalizedText,
+  sql,
+  isUsablePostSql,
+} from '#platform'
 import { superiorsOf, ancestorsOf } from './nodes.ts'
 import { seatsOf } from './terms.ts'
 
@@ -44,8 +53,8 @@ export async function listAlternateApprovers(
     where p.node_id = any(${opaqueArray(
       places.map((place) => place.id),
       'uuid',
-    )}) and p.role = any(${opaqueArray(eligibleRoles, 'text')}) and a.closed_at is null
-      and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today()) and not ${isContributorSql(contributors)}
+    )}) and p.role = any(${opaqueArray(eligibleRoles, 'text')})
+      and ${isUsablePostSql} and not ${isContributorSql(contributors)}
       and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${opaqueArray(
         seats.map(({ memberId }) => memberId),
         'uuid',

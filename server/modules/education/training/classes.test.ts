@@ -201,6 +201,9 @@ test('attendance decides graduation, which books the hours once and lowers the n
     params: { ...params, lessonId: afternoon },
     body: { rows: ids.map((memberId) => ({ memberId, state: 'ATTENDED' as const })) },
   })
+  const refused = await town.call(classes.graduateLearners, { params, body: { memberIds: ids.slice(1) } })
+  expect(refused.items.map(({ isDone }) => isDone)).toEqual([false, false])
+  expect((await town.call(classes.getClass, { params })).state, 'a refused graduation does not end the class').toBe('ANNOUNCED')
   for (let n = 0; n < 2; n++) {
     const { items } = await town.call(classes.graduateLearners, { params, body: { memberIds: ids } })
     expect(items.map(({ isDone }) => isDone)).toEqual([true, false, false])

@@ -66,7 +66,10 @@ const formerReviewerConflict: LocalizedText = { zh: '已不是评审专家', en:
 
 /** Lists the office's experts and the assigned reviewers, each with any conflict of interest. */
 async function listReviewerCandidates(ctx: Context, keys: Keys, office: Node, { said, seats }: ApplicationDetail) {
-  const [experts, staff] = [await listPostHolders(ctx, office.id, ['EXPERT']), await listPostHolders(ctx, office.id, innerRoles)]
+  const [experts, staff] = [
+    await listPostHolders(ctx, office.id, ['EXPERT']),
+    await listPostHolders(ctx, office.id, innerRoles, { includeSuspended: true }),
+  ]
   const rows = await ctx.query(sql<{ accountId: string; name: string; sealed: Buffer | null; isStaff: boolean }>`
     select a.id as account_id, a.name, r.declared_sealed as sealed, ${isContributorSql({ accounts: staff })} as is_staff
     from platform.account a left join judging.reviewer r on r.account_id = a.id and ${belongsToOffice('r', office)}

@@ -117,7 +117,7 @@ export async function putVerdict(
   if (own === undefined || own.verdict === 'ASIDE') throw new DomainError('NOT_FOUND')
   assertUndecided(application)
   if (verdict !== 'ASIDE' && opinion.trim() === '') throw validationError('INVALID', 'body.opinion', '请填写理由。', 'Enter a reason.')
-  const isStaff = isContributorSql({ accounts: await listPostHolders(ctx, office.id, innerRoles) })
+  const isStaff = isContributorSql({ accounts: await listPostHolders(ctx, office.id, innerRoles, { includeSuspended: true }) })
   if (verdict !== 'ASIDE' && (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${isStaff}`)))
     throw validationError(
       'INVALID',

@@ -1,6 +1,6 @@
 /** Tells the members about a broadcast, and its organisers on the day. */
 import { holds, roleNames } from '#contract/roles'
-import { addJob, type Context, isCurrentPostSql, notifyAll, Scope, sql, type TableRow, type TaskSource } from '#platform'
+import { addJob, type Context, notifyAll, Scope, sql, type TableRow, type TaskSource, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
 import { broadcastsWithOrganisation } from './audience.ts'
 
@@ -25,7 +25,7 @@ export async function notifyMembers(ctx: Context, id: string, after: string): Pr
     where ${new Scope(path).covers(sql`path`)} and path > ${after} order by path limit ${organisationsPerBatch}`)
   const recipients = await ctx.query(sql<{ accountId: string }>`
     select distinct p.account_id from platform.post p
-    where p.node_id = any(${organisations.map((each) => each.id)}::uuid[]) and p.role = any(${partyRoles}::text[]) and ${isCurrentPostSql}`)
+    where p.node_id = any(${organisations.map((each) => each.id)}::uuid[]) and p.role = any(${partyRoles}::text[]) and ${isUsablePostSql}`)
   const when = (locale: string) => formatMoment(startsAt, locale, { month: 'long', day: 'numeric' })
   const isCancelled = state === 'CANCELLED'
   await notifyAll(ctx, recipients, {

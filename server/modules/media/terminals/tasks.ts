@@ -2,7 +2,7 @@
 import { terminalFaults } from '#contract/media/terminals'
 import { holds, type Role } from '#contract/roles'
 import { nameOf, superiorPathsOf } from '#modules/directory/organisations'
-import { isCurrentPostSql, sql, type TaskSource } from '#platform'
+import { sql, type TaskSource, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
 import { faultSql, isPairedWithin, silentFromSql, type Terminal } from './terminals.ts'
 
@@ -21,7 +21,7 @@ export const repairTasks: TaskSource = async (ctx) => {
   const isNearestAdministrator = sql`not exists (
     select from organisations.organisation o join platform.post p on p.node_id = o.id
     where o.path = any(${superiorPathsOf(sql`t.path`)}) and o.path > ${post.node.path}
-      and p.role = any(${administrators}::text[]) and ${isCurrentPostSql})`
+      and p.role = any(${administrators}::text[]) and ${isUsablePostSql})`
   const faulty = await ctx.query(sql<Faulty>`
     select t.id, t.name, t.organisation_id, ${nameOf(sql`t.organisation_id`)} as organisation_name, ${faultSql} as fault,
       coalesce(t.fault_since, ${silentFromSql}) as since

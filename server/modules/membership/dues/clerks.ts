@@ -52,7 +52,7 @@ export async function getLedgerSettings(ctx: Context, node: Node): Promise<Ledge
     listPostHolders(ctx, node.id, clerkRoles),
   ])
   const people = await ctx.query(sql<{ accountId: string; name: string }>`
-    select id as "accountId", name from platform.account where id = any(${holders}::uuid[]) and closed_at is null order by name, id`)
+    select id as "accountId", name from platform.account where id = any(${holders}::uuid[]) order by name, id`)
   const officers = people.map((person) => ({
     ...person,
     keeps: !collectsDues(node) || row?.clerks.includes(person.accountId) === true,

@@ -10,7 +10,6 @@ import {
   type Context,
   deleteNotifications,
   insert,
-  isCurrentPostSql,
   type Node,
   type Notice,
   notify,
@@ -19,6 +18,7 @@ import {
   Scope,
   sql,
   type Task,
+  isUsablePostSql,
 } from '#platform'
 import { activityOf, addDays, dayOf, suggestForDuty } from '#rules'
 import { listPlannedForDuties, noticeKeyOf, suggestionHref } from './jobs.ts'
@@ -45,10 +45,10 @@ interface Batch {
 /** A committee has duties too, such as its election. */
 const recipientRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'COMMITTEE_ADMIN']
 
-const isRecipientPost = sql`p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isCurrentPostSql}`
+const isRecipientPost = sql`p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isUsablePostSql}`
 
 const recipientsSql = sql`array(
-  select distinct p.account_id::text from platform.post p join platform.account a on a.id = p.account_id and a.closed_at is null
+  select distinct p.account_id::text from platform.post p join platform.account a on a.id = p.account_id
   where ${isRecipientPost})`
 
 /** Sorted by key, so that concurrent batches insert in the same order and cannot deadlock. */

@@ -18,6 +18,7 @@ import {
   sql,
   retractNotifications,
   type Task,
+  isUsablePostSql,
 } from '#platform'
 import { addDays, citationOf, ruleInteger, dayOf, nationalDefault } from '#rules'
 import type { StoredRegistration } from './rows.ts'
@@ -188,8 +189,7 @@ async function listEscalatedMembers(ctx: Context, node: Node): Promise<{ memberI
       select o.id, o.parent_id, t.people, exists (select from floating.registration r where r.member_id = t.people[1]) as is_out
       from (${directlyBelow([...frontier.keys()])}) o cross join lateral (select array(
         select distinct coalesce(a.subject_id, a.id) from platform.post p join platform.account a on a.id = p.account_id
-        where p.node_id = o.id and p.role = any(${officerRoles}::text[]) and a.closed_at is null and p.from_day <= platform.today()
-          and (p.until_day is null or p.until_day >= platform.today()) limit 2) as people) t where ${hasRegistrations}`)
+        where p.node_id = o.id and p.role = any(${officerRoles}::text[]) and ${isUsablePostSql} limit 2) as people) t where ${hasRegistrations}`)
     const next: typeof frontier = new Map()
     for (const { id, parentId, people, isOut } of below) {
       const [only, [person, another]] = [frontier.get(parentId), people]

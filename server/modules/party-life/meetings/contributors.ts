@@ -22,12 +22,12 @@ import {
   type Context,
   DomainError,
   type Contributors,
-  isCurrentPostSql,
   type LocalizedText,
   type Node,
   sql,
   retractNotifications,
   notifyAll,
+  isUsablePostSql,
 } from '#platform'
 import type { MeetingScope } from './scope.ts'
 import { type ListRow, type StoredGathering, loadGathering } from './read.ts'
@@ -106,7 +106,7 @@ export const findMissingConfirmer = async (ctx: Context, gatheringId: string): P
 /** SQL: a person who still holds an office has been asked to confirm the record of gathering `g`. */
 const isWithOfficer = sql`exists (
   select from platform.notification n join platform.post p on p.account_id = n.account_id join organisations.organisation o on o.id = p.node_id
-  where n.once = 'meetings.toConfirm:' || g.id and n.kind like '%.to%' and ${isCurrentPostSql}
+  where n.once = 'meetings.toConfirm:' || g.id and n.kind like '%.to%' and ${isUsablePostSql}
     and p.role = any(${rolesWith('confirm:gathering')}::text[]) and starts_with(g.path, o.path))`
 
 export const minutesStaffing: StaffedWorkflow = {

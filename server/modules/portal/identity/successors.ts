@@ -11,7 +11,8 @@ export const vacancyNoticeKey = (nodeId: string) => `identity.toSucceed:${nodeId
 /** Asks the branch's administrators to register a secretary if it has none. Otherwise retracts that notification. */
 export async function updateVacancyNotice(ctx: Context, node: Node): Promise<void> {
   if (!kindsWithSecretary.includes(node.kind)) return
-  if ((await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [vacancyNoticeKey(node.id)])
+  if ((await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY'], { includeSuspended: true })).length > 0)
+    return retractNotifications(ctx, [vacancyNoticeKey(node.id)])
   await notifyAll(ctx, await listAlternateApprovers(ctx, node, 'change:organisation', { accounts: [] }), {
     kind: 'identity.toSucceed',
     title: { zh: `${node.name}书记岗位空缺`, en: `The secretary role at ${node.name} is vacant` },

@@ -9,7 +9,7 @@ import {
 } from '#contract/portal/privacy'
 import { holds } from '#contract/roles'
 import { rolesWith } from '#modules/core/staffing'
-import { type Context, isCurrentPostSql, notifyAll, pageByOffset, type RawBuilder, type Services, sql, type Task } from '#platform'
+import { type Context, notifyAll, pageByOffset, type RawBuilder, type Services, sql, type Task, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
 import { correctName, findNewRosterName } from './correctName.ts'
 import { eraseSubjectData, eraseUnlessKept } from './erase.ts'
@@ -23,8 +23,7 @@ type Answer = BodyOf<typeof answerPrivacyRequest>
 /** SQL: the caller handles the request `r`. Superiors also get those that are overdue or have lost their handler. No user gets their own. */
 function isHandledSql({ post: { node }, account }: Context): RawBuilder<boolean> {
   const hasHandler = sql`exists (select from platform.post p where p.node_id = r.node_id and p.account_id <> r.account_id
-    and p.role = any(${rolesWith('handle:privacy')}::text[]) and ${isCurrentPostSql}
-    and exists (select from platform.account h where h.id = p.account_id and h.suspended_at is null))`
+    and p.role = any(${rolesWith('handle:privacy')}::text[]) and ${isUsablePostSql})`
   const isBelow = sql`exists (select from organisations.organisation o where o.id = r.node_id and starts_with(o.path, ${node.path}))`
   const isEscalated = sql`(${isOverdueSql} or (r.state = 'OPEN' and not ${hasHandler})) and ${node.parentId === null ? sql`true` : isBelow}`
   return sql`r.account_id <> ${account.id} and (r.node_id = ${node.id} or ${isEscalated})`

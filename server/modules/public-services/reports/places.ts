@@ -12,7 +12,7 @@ import {
 import { currentAreaSql, listPredecessorCodes } from '#modules/directory/areas'
 import { leadsLocalArea } from '#modules/core/cases'
 import { isAgency } from '#contract/roles'
-import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
+import { type Context, type Node, type RawBuilder, sql, validationError, isUsablePostSql } from '#platform'
 import type { Chosen, Spot } from '#procedures'
 import type { HandlingUnit } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
@@ -89,7 +89,7 @@ export async function getPublicLocation(
 }
 
 const isStaffed = async (ctx: Context, id: string): Promise<boolean> =>
-  (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isCurrentPost} limit 1`)) !== undefined
+  (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isUsablePostSql} limit 1`)) !== undefined
 
 /** SQL condition: post `p` has not ended. */
 export const isCurrentPost = sql`(p.until_day is null or p.until_day >= platform.today())`

@@ -13,7 +13,7 @@ import {
   nextVersion,
   writeItems,
 } from '#modules/public-services/services'
-import { type Context, DomainError, requireApproval } from '#platform'
+import { type Context, requireApproval } from '#platform'
 import { describeItemChanges, describeNewItem, type Item } from '#procedures/services'
 import { formatDayWithYear, dayOf } from '#rules'
 import type { ImportDefinition } from '../definition.ts'
@@ -74,15 +74,12 @@ export const itemsImport: ImportDefinition<ItemImportRow, Undo> = {
       zh: `调整事项目录（${fileName}）：${reviews.map(({ summary }) => summary.zh).join('。')}`,
       en: `Catalogue changes (${fileName}): ${reviews.map(({ summary }) => summary.en).join('. ')}`,
     }
-    await requireApproval(ctx, services, { ...request, needs: 'change:agency', node, about }).catch((error: unknown) => {
-      if (!(error instanceof DomainError) || error.code !== 'AGREEMENT_NEEDED') throw error
-      // The usual message repeats every change that the preview already shows.
-      const sentence = {
-        zh: `已提交 ${reviews.length} 项，经本局其他负责人或本级政府负责人复核后办理。复核前可在“双人复核”中撤回。`,
-        en: `Changes submitted: ${reviews.length}. Another head of the bureau or of its government must approve them. Until then you can withdraw the request.`,
-      }
-      throw new DomainError(error.code, { status: 409, keepsWrites: true, sentence })
-    })
+    // The usual message repeats every change that the preview already shows.
+    const message = {
+      zh: `已提交 ${reviews.length} 项，经本局其他负责人或本级政府负责人复核后办理。复核前可在“双人复核”中撤回。`,
+      en: `Changes submitted: ${reviews.length}. Another head of the bureau or of its government must approve them. Until then you can withdraw the request.`,
+    }
+    await requireApproval(ctx, services, { ...request, needs: 'change:agency', node, about, message })
   },
   async apply(ctx, { services, node, fileName }, rows) {
     await lockCatalogue(ctx)

@@ -68,6 +68,7 @@ const accountsWithPermission = (ctx: Context, organisationId: string, permission
     ctx,
     organisationId,
     roleNames.filter((role) => holds(role, permission, true)),
+    { includeSuspended: true },
   )
 
 export const listUnitAccounts = (ctx: Context, unitId: string) => accountsWithPermission(ctx, unitId, 'answer:assessment')

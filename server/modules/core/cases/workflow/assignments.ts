@@ -18,7 +18,8 @@ import {
   getAwaitedSides,
 } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { listBarredOnSide, toContributors, findMemberOnSide, findEligibleOffice, recusedAccountIds } from './parties.ts'
+import { findMemberOnSide, findEligibleOffice } from './parties.ts'
+import { toContributors, recusedAccountIds, findBarredIds } from './barred.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { type CaseDetail, type EntryRow, listOwnerSides } from '../caseDetail.ts'
 
@@ -59,7 +60,7 @@ async function computeTurn(ctx: Context, detail: CaseDetail, name: string, steps
   }
   const usualOffice = detail.offices.get(name)
   if (usualOffice === undefined) return undefined
-  const barredIds = listBarredOnSide(detail, name, steps)
+  const barredIds = await findBarredIds(ctx, detail, name, steps)
   const may = permissionOf(side)
   const turn = { side: name, nodeId: usualOffice.id, path: usualOffice.path, personId: null, may, hands: barredIds, raised: false }
   // An agency's internal affairs, such as a swap of shifts, are not handed to another.

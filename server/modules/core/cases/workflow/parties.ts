@@ -1,23 +1,9 @@
-/**
- * Decides who acts for each side of a case (agencies by matter, organisations by permission, applicants and named members), who may read
- * it, and whom separation of duties bars.
- */
+/** Decides who acts for each side of a case (agencies by matter, organisations by permission, applicants and named members), and who may read it. */
 import { agenciesAbove, agencyId, findPlaces, type Office } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
 import { listAlternateApprovers } from '#modules/directory/organisations'
-import type { Caller, Context, Contributors, Node } from '#platform'
-import {
-  type Answers,
-  type CompiledCondition,
-  isMember,
-  isOffice,
-  list,
-  type Member,
-  permissionOf,
-  type Procedure,
-  waysOf,
-  listJointStepActors,
-} from '#procedures'
+import type { Caller, Context, Node } from '#platform'
+import { type Answers, type CompiledCondition, isMember, isOffice, type Member, permissionOf, type Procedure } from '#procedures'
 import { findStepHooks } from './stepHooks.ts'
 import type { CaseDetail } from '../caseDetail.ts'
 
@@ -116,26 +102,8 @@ export const answersMentionName = (answers: Answers, name: string): boolean => {
   return letters.length > 1 && Object.values(answers).some((answer) => typeof answer === 'string' && plain(answer).includes(letters))
 }
 
-/** Returns the ids of all members named in any entry, including answers that were later replaced. */
-const allNamedMemberIds = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
-  rows.flatMap(({ answers }) =>
-    Object.values(answers)
-      .flat()
-      .flatMap((answer) => (isMember(answer) ? [answer.memberId] : [])),
-  )
-
-/** Checks whether the step decides the case, directly or through a later timeout. People named in the case may not take such a step. */
-export const isDecision = ({ states, steps }: Definition, step: string): boolean => {
-  const leadsTo = (name: string) => waysOf(steps[name] ?? { to: [] }, '').flatMap((state) => states[state] ?? [])
-  const follows = leadsTo(step).flatMap(({ otherwise }) => list(otherwise ?? []).flatMap(leadsTo))
-  return (
-    (steps[step]?.notWhoDid ?? steps[step]?.judges) !== undefined ||
-    [...leadsTo(step), ...follows].some(({ end, certificate }) => end === 'done' || certificate !== undefined)
-  )
-}
-
 /** Returns the accounts that the procedure's module has excluded from the case, at opening or in a later step. */
-const excludedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
+export const excludedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
   rows.flatMap(({ answers }) => (answers[defined.apart ?? ''] as string[] | undefined) ?? [])
 
 /** Returns the id of the member whose personal file this case belongs to, if any. */
@@ -145,47 +113,6 @@ export const fileSubjectId = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'r
 /** Checks whether the caller is excluded from the case, by its stored list or by the procedure's `isApart` hook. */
 export const isExcludedFromCase = async (ctx: Context, detail: CaseDetail): Promise<boolean> =>
   excludedAccountIds(detail).includes(ctx.account.id) || ((await findStepHooks(ctx, detail.procedure)?.isApart?.(ctx, detail)) ?? false)
-
-/**
- * Returns the ids of people with a conflict of interest: the applicant, the file's subject, excluded accounts and, for a decision, every
- * named member.
- */
-export const interestedPartyIds = (
-  { defined, rows, applicantId }: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>,
-  decides: boolean,
-): string[] =>
-  [
-    applicantId,
-    fileSubjectId({ defined, rows }) ?? null,
-    ...excludedAccountIds({ defined, rows }),
-    ...rows.slice(0, 1).map(({ nodeId, accountId }) => (nodeId === null ? accountId : null)),
-    ...(decides ? allNamedMemberIds({ rows }) : []),
-  ].filter((id) => id !== null)
-
-/** Returns the accounts that have recused themselves. */
-export const recusedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string[] =>
-  rows.flatMap(({ step, accountId }) => (defined.steps[step]?.recuses === true ? (accountId ?? []) : []))
-
-/** Returns the ids of people barred from all of these steps, by a conflict of interest, a recusal, or an earlier step in `notWhoDid`. */
-export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
-  const { defined, rows } = detail
-  const [first = [], ...others] = steps.map((step) => [
-    ...interestedPartyIds(detail, isDecision(defined, step)),
-    ...recusedAccountIds(detail),
-    ...rows.flatMap((row) =>
-      row.accountId !== null && defined.steps[step]?.notWhoDid?.includes(row.step) === true ? [row.accountId] : [],
-    ),
-  ])
-  return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
-}
-
-/** Like `listBarredIds`, with the people who have taken one of these joint steps for another side. */
-export const listBarredOnSide = (detail: CaseDetail, side: string, steps: readonly string[]): string[] => [
-  ...listBarredIds(detail, steps),
-  ...listJointStepActors(detail.defined, detail.life, side, steps),
-]
-
-export const toContributors = (barredIds: readonly string[]): Contributors => ({ accounts: barredIds, subjects: barredIds })
 
 /**
  * Finds the office to assign this side to: its own, or the nearest superior with an eligible person if all its own staff are barred.
@@ -202,7 +129,10 @@ export async function findEligibleOffice(
   const office = offices.get(name)
   if (office === undefined || !isOffice(side) || (barredIds.length === 0 && !late)) return office
   const above = await agenciesAbove(ctx, office.path)
-  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), toContributors(barredIds))
+  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), {
+    accounts: barredIds,
+    subjects: barredIds,
+  })
   if (other === undefined) return late ? undefined : office
   return other.organisationId === office.id ? office : (await findPlaces(ctx, [other.organisationId]))[0]
 }

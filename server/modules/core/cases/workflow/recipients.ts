@@ -1,13 +1,13 @@
 /** The officers who hear about a case, for both the inbox and urgent pushes. */
 import { holds, roleNames } from '#contract/roles'
-import { type Context, type Event, isCurrentPostSql, type Notice, sql, type TableRow } from '#platform'
+import { type Context, type Event, type Notice, sql, type TableRow, isUsablePostSql } from '#platform'
 import { getProcedureDefinition } from '../caseDetail.ts'
 import { formatStillWaiting, overdueOfficesSql } from './overdue.ts'
 
 /** Roles that handle cases at their own node. */
 const caseHandlingRoles = roleNames.filter((role) => holds(role, 'take:case', true))
 /** SQL: true if post `p` has such a role and is valid today. */
-export const isActiveHandler = sql`p.role = any(${caseHandlingRoles}::text[]) and ${isCurrentPostSql}`
+export const isActiveHandler = sql`p.role = any(${caseHandlingRoles}::text[]) and ${isUsablePostSql}`
 
 /** Builds the notifications that name the overdue units to a case's followers. Each replaces the previous one about the case. */
 export async function listFollowerNotices(

@@ -9,12 +9,12 @@ import {
   type RequiredStep,
   type StaffedWorkflow,
 } from '#modules/core/staffing'
-import { type Context, isContributorSql, isCurrentPostSql, type LocalizedText, sql } from '#platform'
+import { type Context, type LocalizedText, sql, isUsablePostSql } from '#platform'
 import { getAwaitedSides, getCaseState, isOffice, isOfOrganisation, isSideActive, list, permissionOf } from '#procedures'
 import { dayOf } from '#rules'
 import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
 import { rerouteSide } from './assignments.ts'
-import { listBarredOnSide } from './parties.ts'
+import { listBarredOnSide, isBarredSql } from './barred.ts'
 import { listRemainingSteps } from './remainingSteps.ts'
 
 const source = 'case'
@@ -111,8 +111,8 @@ const grants = roleNames.filter(isOfficerRole).flatMap((role) => permissionsOf(r
 /** SQL: a person at its office can take turn `t`. */
 const hasEligiblePerson = sql`exists (
   select from platform.post p join platform.account a on a.id = p.account_id
-  where p.node_id = t.node_id and ${isCurrentPostSql} and p.role || ' ' || t.may = any(${grants}::text[])
-    and (t.hands = '{}' or not ${isContributorSql({ accounts: sql`t.hands`, subjects: sql`t.hands` })}))`
+  where p.node_id = t.node_id and ${isUsablePostSql} and p.role || ' ' || t.may = any(${grants}::text[])
+    and not ${isBarredSql()})`
 
 /** SQL: turn `t` went to a superior for lack of an eligible person. An overdue step differs: its own office keeps a turn too. */
 const isPassedUp = sql`(t.raised and not exists (

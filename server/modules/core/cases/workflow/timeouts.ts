@@ -14,7 +14,8 @@ import {
 import { addDays, dayOf } from '#rules'
 import { reassignRemainingTurns } from './reassign.ts'
 import { applyStep, recomputeCaseDeadlines, emitCaseMoved } from './applyStep.ts'
-import { listBarredOnSide, findEligibleOffice } from './parties.ts'
+import { findEligibleOffice } from './parties.ts'
+import { findBarredIds } from './barred.ts'
 import { reassignTurns } from './assignments.ts'
 import { pushEscalation } from './urgentTurns.ts'
 import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
@@ -155,7 +156,7 @@ async function escalate(ctx: Context, detail: CaseDetail, sides: readonly string
     await ctx.query(sql`
       insert into cases.turn (county, id, case_id, side, node_id, path, since, stands, due_on, due_at, raised, may, hands, first)
       select ${county}, ${randomUUID()}, ${id}, ${name}, ${above.id}, ${above.path}, ${today}, ${stands}, ${moment === undefined ? today : dayOf(moment)}, ${moment ?? null}::timestamptz, true, ${isOffice(side) ? permissionOf(side) : 'take:case'},
-        ${listBarredOnSide(detail, name, steps)}::uuid[], not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and b.node_id = ${above.id})`)
+        ${await findBarredIds(ctx, detail, name, steps)}::uuid[], not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and b.node_id = ${above.id})`)
     const isPushed = mayPush && limit?.unit !== 'workingHours'
     if (isPushed) pushed.push(name)
     ctx.emit({ type: 'cases.case.raised', county, nodeId: above.id, path: above.path, subjectId: id, data: { isPushed } })
@@ -182,7 +183,7 @@ async function findEscalationTarget(ctx: Context, detail: CaseDetail, name: stri
   if (organisationId !== null && !(isOffice(side) && 'whose' in side)) {
     if (pendingTurns.some(({ raised }) => raised)) return undefined
     return isOffice(side)
-      ? findEligibleOffice(ctx, detail, name, listBarredOnSide(detail, name, steps), true)
+      ? findEligibleOffice(ctx, detail, name, await findBarredIds(ctx, detail, name, steps), true)
       : (await findPlaces(ctx, [organisationId]))[0]
   }
   const [top] = await findPlaces(ctx, [pendingTurns[0]?.nodeId ?? offices.get(name)?.id ?? ''])

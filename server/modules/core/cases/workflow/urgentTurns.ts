@@ -6,6 +6,7 @@ import { type Context, type LocalizedText, type Notice, notifyUrgently, notifyWi
 import { getAwaitedSides, getCaseState, getPendingAction, getPendingActionLabel, isSideActive } from '#procedures'
 import type { CaseDetail } from '../caseDetail.ts'
 import { isActiveHandler, listFollowerNotices } from './recipients.ts'
+import { isBarredSql } from './barred.ts'
 
 /** A new turn is pushed if its time limit is no longer than this. */
 const maxUrgentMinutes = 60
@@ -24,8 +25,8 @@ async function pushTurns(ctx: Context, detail: CaseDetail, condition: RawBuilder
   const { county, id, number, defined } = detail
   const officers = await ctx.query(sql<{ nodeId: string; accountId: string; role: Role; may: Permission }>`
     select t.node_id, p.account_id, p.role, t.may from cases.turn t
-    join platform.post p on p.node_id = t.node_id and ${isActiveHandler} join platform.account a on a.id = p.account_id and a.closed_at is null
-    where t.county = ${county} and t.case_id = ${id} and ${condition} and not t.hands && array[a.id, a.subject_id]`)
+    join platform.post p on p.node_id = t.node_id and ${isActiveHandler} join platform.account a on a.id = p.account_id
+    where t.county = ${county} and t.case_id = ${id} and ${condition} and not ${isBarredSql()}`)
   const allowed = officers.filter(({ role, may }) => holds(role, may, true))
   for (const [nodeId, own] of Map.groupBy(allowed, (officer) => officer.nodeId))
     await push(ctx, detail, [...new Set(own.map(({ accountId }) => accountId))], {

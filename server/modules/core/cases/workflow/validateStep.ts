@@ -1,23 +1,12 @@
 /** Validates a step: its answers, the state of the case, and the user who takes it. */
 import { agenciesAbove } from '#modules/directory/agencies'
 import { withAlternateApprovers } from '#modules/directory/organisations'
-import { nameDots } from '#modules/directory/members'
-import {
-  type Context,
-  DomainError,
-  type Contributors,
-  isContributorSql,
-  type LocalizedText,
-  opaqueArray,
-  sql,
-  validationError,
-} from '#platform'
+import { type Context, DomainError, type Contributors, isContributorSql, type LocalizedText, sql, validationError } from '#platform'
 import {
   findViolation,
   getVisibleFields as askedIn,
   type Answers,
   type CompiledCondition,
-  getChosenRecords,
   calculateDueDate,
   type Form,
   pickVisibleAnswers,
@@ -29,7 +18,7 @@ import {
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, formatDayWithYear, nationalDefault } from '#rules'
-import { listBarredOnSide, toContributors, isDecision, interestedPartyIds, recusedAccountIds } from './parties.ts'
+import { findBarredIds, isDecision, isOwnCaseSql, recusedAccountIds, toContributors } from './barred.ts'
 import { type EntryRow, toCaseHistory, type CaseDetail } from '../caseDetail.ts'
 import type { StepInput } from './applyStep.ts'
 
@@ -105,29 +94,15 @@ async function mergeCallerAccounts(ctx: Context, rows: readonly EntryRow[]): Pro
   return rows.map((row) => (same.some((one) => one.id === row.accountId) ? { ...row, accountId: id } : row))
 }
 
-/** Characters that are ignored when comparing names. */
-const ignoredNameCharacters = ` \t\u3000\u00a0。-_,，、${nameDots}`
-
-/**
- * Checks that the caller is neither the applicant nor, by identity number, a subject of the case. For a decision a matching name is enough,
- * because the caller's identity number may be unverified.
- * @throws DomainError SAME_PERSON
- */
+/** Checks that the caller has no personal interest in the case. @throws DomainError SAME_PERSON */
 export async function assertNotOwnCase(
   ctx: Context,
   detail: CaseDetail,
   decides: boolean,
   act: Pick<StepInput, 'step' | 'side'> = { step: '', side: '' },
 ): Promise<void> {
-  // Also check the related cases, such as the caller's own application that an objection is about.
-  const caseIds = [detail.id, ...getChosenRecords(detail.life.answers).map(([, { entryId }]) => entryId)]
-  const { personId, subjectId, name } = ctx.account
-  const isNamed = sql`(c.member_id = ${subjectId} or ((c.member_id is null or ${subjectId}::uuid is null) and translate(c.name, ${ignoredNameCharacters}, '') = translate(${name}, ${ignoredNameCharacters}, '')))`
-  const own = sql`(c.identity_hash = (select identity_hash from persons.person where id = ${personId}) or ${decides ? isNamed : sql`false`})`
   const { isOwn } = await ctx.get(sql<{ isOwn: boolean }>`
-    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql(toContributors(interestedPartyIds(detail, decides)))})
-      or exists (select from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
-        where k.id = any(${opaqueArray(caseIds, 'uuid')}) and ${own}) as is_own`)
+    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOwnCaseSql(detail, decides)}) as is_own`)
   if (isOwn)
     throw await samePersonError(ctx, detail, act, {
       zh: '本人办件须由其他人员办理。',
@@ -151,7 +126,7 @@ async function samePersonError(
           ctx,
           place,
           side.may,
-          toContributors([...listBarredOnSide(detail, name, [step]), ctx.account.id]),
+          toContributors([...(await findBarredIds(ctx, detail, name, [step])), ctx.account.id]),
         ).instead?.()
       : undefined
   return new DomainError('SAME_PERSON', { sentence: { zh: `${why.zh}${others?.zh ?? ''}`, en: `${why.en} ${others?.en ?? ''}`.trim() } })

@@ -14,7 +14,7 @@ import { listAttendance } from '../lessons/attendance.ts'
 import { listLessons } from '../lessons/read.ts'
 import { forEachMember, takeStep } from './enrolments.ts'
 import { getSettings } from './quotas.ts'
-import { assertNotCancelled, attendedStates, type Keys, listLearners, type OwnClass } from './read.ts'
+import { assertNotCancelled, attendedStates, type Keys, listLearners, type OwnClass, getOwnClass } from './read.ts'
 
 type Result = ReturnsOf<typeof listResultsOperation>['items'][number]
 
@@ -117,8 +117,8 @@ export async function listResults(ctx: Context, keys: Keys, own: OwnClass): Prom
   return { items }
 }
 
-/** Ends a class on its last day instead of the night after, once its lessons in a room or by video are over. */
-async function endClass(ctx: Context, services: Services, own: OwnClass): Promise<void> {
+/** A class is over on its last day, once its lessons in a room or by video have ended. @throws DomainError WRONG_STATE */
+async function assertOver(ctx: Context, own: OwnClass): Promise<void> {
   assertNotCancelled(own)
   if (own.state !== 'ANNOUNCED') return
   const lessons = await listLessons(ctx, own.id)
@@ -128,17 +128,19 @@ async function endClass(ctx: Context, services: Services, own: OwnClass): Promis
       `培训尚未结束，请在${own.lastDay}最后一课结束后办理结业。`,
       `The class is not over. Graduate learners after its last lesson on ${own.lastDay}.`,
     )
-  await applyAutomaticStep(ctx, services, own.detail, 'end')
 }
 
-/** Graduates those of the members who meet the conditions. Idempotent. @throws DomainError WRONG_STATE if the class is not over */
+/**
+ * Graduates those of the members who meet the conditions. The first graduation ends a class on its last day. Idempotent.
+ * @throws DomainError WRONG_STATE if the class is not over
+ */
 export async function graduateLearners(
   ctx: Context,
   services: Services,
   own: OwnClass,
   memberIds: readonly string[],
 ): Promise<BatchResult> {
-  await endClass(ctx, services, own)
+  await assertOver(ctx, own)
   const results = await calculateResults(ctx, own, memberIds)
   return forEachMember(ctx, memberIds, async (part, memberId) => {
     const result = results.find((each) => each.memberId === memberId)
@@ -146,6 +148,8 @@ export async function graduateLearners(
     const { caseId, state, stateName, obstacle } = result
     if (obstacle !== null) throw new DomainError('WRONG_STATE', { sentence: obstacle })
     if (state === 'GRADUATED') return stateName
+    const current = own.state === 'ANNOUNCED' ? await getOwnClass(part, services, own.node, own.id, true) : own
+    if (current.state === 'ANNOUNCED') await applyAutomaticStep(part, services, current.detail, 'end')
     // A job carries changes and the end of the class to its enrolments, and may not have run yet.
     const read = () => readCaseDetail(part, services, sql`k.id = ${caseId}`, true)
     const { answers } = (await read()).life

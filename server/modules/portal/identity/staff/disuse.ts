@@ -10,6 +10,7 @@ import {
   type Services,
   sql,
   suspendAccount,
+  isUsablePostSql,
 } from '#platform'
 
 /** A new staff post or a resumption restarts the period. Longest unused first, so that the most recent administrators are the ones spared. */
@@ -28,8 +29,8 @@ async function isLastAuditor(ctx: Context, { identity }: Services, accountId: st
   const post = (await identity.posts(ctx, accountId)).find(({ role, node }) => role === 'AUDITOR' && node.parentId === null)
   if (post === undefined) return false
   const others = await ctx.query(sql`
-    select from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = ${post.node.id} and p.role = 'AUDITOR' and ${isCurrentPostSql} and a.id <> ${accountId} and a.suspended_at is null`)
+    select from platform.post p
+    where p.node_id = ${post.node.id} and p.role = 'AUDITOR' and ${isUsablePostSql} and p.account_id <> ${accountId}`)
   return others.length === 0
 }
 
