@@ -68,6 +68,11 @@ declare module './platform/db/rows.ts' {
       transaction: string
       postNodeId: string | null
     }
+    'platform.backfill': {
+      name: string
+      position: unknown
+      batches: number
+    }
     'platform.blob': {
       sha256: Buffer
       bytes: number
@@ -128,6 +133,12 @@ declare module './platform/db/rows.ts' {
       bytes: number
       createdAt: string
       ofOffice: boolean
+      sweepAfter: string | null
+    }
+    'platform.file_hold': {
+      fileId: string
+      holder: string
+      recordId: string
     }
     'platform.file_key': {
       storageKey: string

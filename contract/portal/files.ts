@@ -1,7 +1,7 @@
 /** Files: content-addressed, type sniffed, images re-encoded without EXIF. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Id, idParams, line } from '../schemas.ts'
+import { Id, idParams, line, Day, Done, Moment, page, PageQuery } from '../schemas.ts'
 
 export const File = z.object({ id: Id, name: z.string(), mediaType: z.string(), bytes: z.int(), sha256: z.string() })
 
@@ -34,6 +34,33 @@ export const getFile = operation({
   params: idParams('fileId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
+})
+
+export const listUnusedFiles = operation({
+  id: 'files.listUnusedFiles',
+  method: 'GET',
+  path: '/me/unused-files',
+  summary: { zh: '查询本人未使用的文件', en: 'List my uploads that no record uses' },
+  access: { self: true },
+  query: PageQuery,
+  returns: page(
+    File.omit({ sha256: true }).extend({
+      createdAt: Moment,
+      deletesOn: Day.nullable().describe('Null: it is never deleted automatically'),
+    }),
+  ),
+  fails: ['WRONG_STATE'],
+})
+
+export const deleteFile = operation({
+  id: 'files.deleteFile',
+  method: 'DELETE',
+  path: '/files/:fileId',
+  summary: { zh: '删除本人未使用的文件', en: 'Delete an upload of mine that no record uses' },
+  access: { self: true },
+  params: idParams('fileId'),
+  returns: Done,
+  fails: ['WRONG_STATE'],
 })
 
 export const apiTag = { name: 'files', description: '文件 / Files' }

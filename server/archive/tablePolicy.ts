@@ -84,19 +84,19 @@ const exclusions: Readonly<Record<string, string>> = {
   'private to one user': `assessments.note assessments.pad news.favourite platform.notification platform.expired_notification
     platform.notification_choice platform.text_message`,
   'computed from the exported records': `analytics duties overview staffing statistics.count study.learned training.computation training.need
-    cases.calendar platform.event`,
+    cases.calendar platform.event platform.file_hold`,
   'temporary data; its results are exported': `identity imports sync papers library.upload_part live.segment partners.delivery
     exhibition.kiosk_step announcements.delivery`,
   'settings or operating state of the installation': `exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
     platform.job_failure platform.outgoing platform.pending_key platform.projection platform.rekeyed platform.video_room platform.video_stay
-    platform.witness_end privacy.erasure site`,
+    platform.witness_end platform.backfill privacy.erasure site`,
 }
 
 /** @param name a table or a schema */
 export const findExclusionReason = (name: string): string | undefined =>
   Object.entries(exclusions).find(([, names]) => names.split(/\s+/).includes(name))?.[0]
 
-/** Secrets in exported tables. Keyed lookup hashes are left out too; the table declarations name them. */
+/** Secrets and operating state in exported tables. Keyed lookup hashes are left out too; the table declarations name them. */
 export const omittedColumns: Readonly<Record<string, readonly string[]>> = {
   'cases.case': ['key_sealed', 'secret_sealed'],
   'cases.slip': ['secret_sealed'],
@@ -106,6 +106,7 @@ export const omittedColumns: Readonly<Record<string, readonly string[]>> = {
   'partners.partner': ['key_hash', 'signing_sealed', 'webhook'],
   'platform.account': ['password_hash', 'must_change_password', 'password_accepted_at', 'accepted_password_hashes'],
   'platform.agreement': ['asked_sealed', 'hash', 'matter'],
+  'platform.file': ['sweep_after'],
   'ratings.rating': ['secret_hash'],
 }
 

@@ -49,6 +49,10 @@ import type { SmsGateway } from './notifications/sms.ts'
 import { platformTables } from './db/tables.ts'
 import type { Witness } from './audit/witnessClient.ts'
 import { runWitnessWorker } from './audit/witnessWorker.ts'
+import { backfillJob } from './events/backfills.ts'
+import { createFileHoldsBackfill } from './files/holdBackfill.ts'
+import { sweepUnheldFiles } from './files/holds.ts'
+import { releaseApprovalFiles } from './approvals.ts'
 
 /** Dependencies of a gateway that stores its settings and log in the database. The pool bypasses row-level security. */
 export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
@@ -304,13 +308,15 @@ export async function createApp(options: AppOptions): Promise<App> {
 
 function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests, outgoing }: Services): Job[] {
   const digestCursor: DigestCursor = {}
+  const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
   return [
     addPartitionsJob,
     expireNotificationsJob,
     purgeExpiredJob,
     pushUrgentJob(digests),
     sendUrgentSmsJob({ secrets, outgoing }),
-    keyRotationJob(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
+    keyRotationJob(secrets, tables),
+    backfillJob([createFileHoldsBackfill(secrets, tables)]),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify('nightly') },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.
@@ -320,7 +326,16 @@ function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests,
       steps: async (within) => ((await sendDigests(within, digests, digestCursor)) > 0 ? 'again' : undefined),
     },
     encryptFilesJob(files),
-    { name: 'platform.sweepFiles', cron: '40 19 * * *', slow: true, steps: async (within) => void (await files.sweep(within)) },
+    {
+      name: 'platform.sweepFiles',
+      cron: '40 19 * * *',
+      slow: true,
+      async steps(within) {
+        await within(releaseApprovalFiles)
+        while (await within(sweepUnheldFiles));
+        await files.sweep(within)
+      },
+    },
     {
       name: 'platform.forgetOld',
       cron: '30 19 * * *',

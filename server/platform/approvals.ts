@@ -18,6 +18,7 @@ import type { Services } from './module.ts'
 import type { OperationInput } from './operations/perform.ts'
 import { advisoryLock } from './db/advisoryLock.ts'
 import { ErrorWithWrite } from './db/errorWithWrite.ts'
+import { holdFiles, releaseFiles } from './files/holds.ts'
 
 /** Pending requests and unused approvals expire after this many days. */
 const expiryDays = 7
@@ -146,8 +147,16 @@ async function insertRequest(ctx: Context, { secrets }: Pick<Services, 'secrets'
     values (${node.county}, ${id}, ${operation.id}, ${needs}, ${node.id}, ${node.path}, ${JSON.stringify(description)}::jsonb,
       ${secrets.seal(JSON.stringify(stored))}, ${hash}, ${matterHash}, ${ctx.account.id}, ${ctx.post.id}, ${ctx.account.name}, ${concerns}::uuid[], ${fetched},
       ${new Date(ctx.now.getTime() + expiryDays * 86_400_000)})`)
+  await holdFiles(ctx, 'platform.agreement', id, asked)
   emitApprovalEvent(ctx, { ...request, id }, 'asked')
 }
+
+/** Releases the files of the requests that are decided or have expired. */
+export const releaseApprovalFiles = (ctx: Context): Promise<unknown> =>
+  releaseFiles(
+    ctx,
+    sql`holder = 'platform.agreement' and record_id in (select id from platform.agreement where state <> 'ASKED' or good_until <= ${ctx.now})`,
+  )
 
 export interface Approval {
   id: string

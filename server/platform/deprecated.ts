@@ -14,7 +14,7 @@ export { runJobBatch as doPortion } from './events/jobs.ts'
 /** @deprecated Use `opaqueArray`. */
 export { opaqueArray as few } from './db/rows.ts'
 /** @deprecated Use `deleteFiles`. */
-export { deleteFiles as forgetFiles } from './files/files.ts'
+export { deleteFiles as forgetFiles } from './files/holds.ts'
 /** @deprecated Use `deleteNotifications`. */
 export { deleteNotifications as forgetNotices } from './notifications/notify.ts'
 /** @deprecated Use `RouteHandler`. */
@@ -70,7 +70,7 @@ export type { LocalizedText as Sentence } from './runtime/errors.ts'
 /** @deprecated Use `projectionStatus`. */
 export { projectionStatus as standingOf } from './events/projections.ts'
 /** @deprecated Use `anonymousOwner`. */
-export { anonymousOwner as strangers } from './files/files.ts'
+export { anonymousOwner as strangers } from './files/owners.ts'
 /** @deprecated Use `retractNotifications`. */
 export { retractNotifications as takeBack } from './notifications/notify.ts'
 /** @deprecated Use `notifyAll`. */
@@ -122,7 +122,7 @@ export type { MeasureSource as Counted } from './operations/measures.ts'
 /** @deprecated Use `exemptFromQuota`. */
 export { exemptFromQuota as leaveToOffice } from './files/files.ts'
 /** @deprecated Use `claimedFileOwner`. */
-export { claimedFileOwner as ofRecords } from './files/files.ts'
+export { claimedFileOwner as ofRecords } from './files/owners.ts'
 /** @deprecated Use `isOutsideQuietHours`. */
 export { isOutsideQuietHours as mayDisturb } from './notifications/notify.ts'
 /** @deprecated Use `sendUrgently`. */

@@ -38,17 +38,10 @@ export {
   validationError,
   invalidCursor,
 } from './runtime/errors.ts'
-export {
-  deleteFiles,
-  Files,
-  claimAnonymousFiles,
-  exemptFromQuota,
-  type FileDescription,
-  assertOwnsFiles,
-  claimedFileOwner,
-  type StoredFile,
-  anonymousOwner,
-} from './files/files.ts'
+export { Files, claimAnonymousFiles, exemptFromQuota, type FileDescription, assertOwnsFiles, type StoredFile } from './files/files.ts'
+export { addFileHolds, deleteFiles, eraseFiles, fileHoldsBackfill, holdFiles, isHeldSql, type RecordFiles } from './files/holds.ts'
+export { anonymousOwner, claimedFileOwner } from './files/owners.ts'
+export { isBackfillPendingSql, startBackfill } from './events/backfills.ts'
 export { retentionDays } from './auth/purge.ts'
 export { sendToSyslog } from './logs/syslog.ts'
 export { findProgram, getSandboxState, readProgramOutput, type RunningProgram, spawnSandboxed } from './runtime/sandbox.ts'

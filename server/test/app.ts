@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { inject } from 'vitest'
+import { inject, expect } from 'vitest'
 import { findPlaces } from '#modules/directory/agencies'
 import {
   catchUp,
@@ -32,6 +32,7 @@ import { assertProjectionsConsistent } from './harness/projectionConsistency.ts'
 import { createTestTree, type TestOrganisation, smallTree } from './harness/tree.ts'
 import { resetClock } from './harness/testClock.ts'
 import { borrowDatabase } from './harness/warmDatabase.ts'
+import { findHoldFaults } from './harness/fileHolds.ts'
 
 export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './harness/database.ts'
 export { resetClock, type TestDatabase }
@@ -171,6 +172,7 @@ export async function createTestApp(
       try {
         // Check before the clock is reset, so that the test's last date applies. The intranet has no counters to check.
         if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(app)
+        if (options.spoilt !== true) expect(await findHoldFaults(app, options.modules ?? modules)).toEqual([])
       } finally {
         resetClock()
         await app.close()

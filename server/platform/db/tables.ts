@@ -1,4 +1,7 @@
-/** Metadata of the platform's tables: placement, row-level security, value lists and encrypted columns. */
+/** Metadata of tables: placement, row-level security, value lists, encrypted columns and files. */
+import type { Secrets } from '../runtime/secrets.ts'
+import type { Context } from './context.ts'
+import type { RawBuilder } from './database.ts'
 
 /**
  * `placement` is only a declaration: all tables are in one database. `reference`: small lookup data. `distributed`: could be split by the
@@ -17,12 +20,25 @@ export type TableDefinition = {
   values?: Readonly<Record<string, readonly string[]>>
   /** Columns encrypted with `Secrets.seal`, listed so that key rotation can re-encrypt them. */
   sealed?: readonly EncryptedColumn[]
+  /** Where its rows contain the ids of files. */
+  files?: FileColumns
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
 export interface EncryptedColumn {
   column: string
   /** The keyed lookup hash. It covers the whole text unless `of` selects a part. */
   hash?: { column: string; kind: string; of?: (text: string) => string }
+}
+
+export interface FileColumns {
+  /** Columns with ids of uploads: a UUID, an array, JSON or `sealed` text. The module calls `holdFiles` whenever it writes one. */
+  held?: readonly string[]
+  /** The column with the id of the record that holds them. Default: `id`. */
+  record?: string
+  /** Replaces `held` for ids that only the module can decrypt. @param condition SQL condition on the table */
+  read?: (ctx: Context, keys: { secrets: Secrets }, condition: RawBuilder<unknown>) => Promise<{ recordId: string; fileIds: string[] }[]>
+  /** Columns that need no hold, each with the reason. */
+  unheld?: Readonly<Record<string, string>>
 }
 
 // `open` gives the reason why a table needs no row-level security.
@@ -81,6 +97,7 @@ export const platformTables: TableDefinition[] = [
     values: { state: ['ASKED', 'AGREED', 'DONE', 'REFUSED', 'WITHDRAWN'] },
     open: 'read by approvers in any of their posts',
     sealed: [{ column: 'asked_sealed' }],
+    files: { held: ['asked_sealed'] },
   },
   { table: 'platform.notification', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
   { table: 'platform.expired_notification', placement: 'distributed', by: 'account_id', open: 'keys only; read to notify other users' },
@@ -106,4 +123,11 @@ export const platformTables: TableDefinition[] = [
   { table: 'platform.video_room', placement: 'local' },
   { table: 'platform.video_stay', placement: 'local' },
   { table: 'platform.file', placement: 'local', open: 'read by account, or through the record that holds it' },
+  {
+    table: 'platform.file_hold',
+    placement: 'local',
+    open: 'ids only; no response contains them',
+    files: { unheld: { file_id: 'the hold itself' } },
+  },
+  { table: 'platform.backfill', placement: 'local', open: 'no persons' },
 ]

@@ -8,6 +8,7 @@ import { forEachItem } from './jobItems.ts'
 import type { Job } from './jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { TableDefinition, EncryptedColumn } from '../db/tables.ts'
+import { getKeyset } from '../db/keyset.ts'
 
 /** Rows per batch. */
 const batchSize = 500
@@ -60,16 +61,11 @@ async function reencryptBatch(
   target: Column,
   after: string[] | null,
 ): Promise<Pick<Progress, 'after' | 'done'>> {
-  const keys = await ctx.query(sql<{ name: string; type: string }>`
-    select a.attname::text as name, format_type(a.atttypid, a.atttypmod) as type
-    from pg_index i cross join unnest(i.indkey) with ordinality k(n, place) join pg_attribute a on a.attrelid = i.indrelid and a.attnum = k.n
-    where i.indrelid = ${target.table}::regclass and i.indisprimary order by k.place`)
-  const columns = sql.join(keys.map(({ name }) => ref(name)))
-  const afterCursor =
-    after === null ? sql`true` : sql`(${columns}) > (${sql.join(keys.map(({ type }, n) => sql`${after[n]}::${sql.raw(type)}`))})`
+  const keyset = await getKeyset(ctx, target.table)
+  const { keys, columns } = keyset
   const rows = await ctx.query(sql<{ key: string[]; sealed: Buffer }>`
-    select array[${sql.join(keys.map(({ name }) => sql`${ref(name)}::text`))}] as key, ${ref(target.column)} as sealed from ${sql.table(target.table)}
-    where ${afterCursor} and ${ref(target.column)} is not null and ${usesOldKeySql(target, secrets.numbers)} order by ${columns} limit ${batchSize} for update`)
+    select ${keyset.cursor} as key, ${ref(target.column)} as sealed from ${sql.table(target.table)}
+    where ${keyset.isAfter(after)} and ${ref(target.column)} is not null and ${usesOldKeySql(target, secrets.numbers)} order by ${columns} limit ${batchSize} for update`)
   const { hash } = target
   const readable: typeof rows = []
   const texts: string[] = []

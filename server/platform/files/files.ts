@@ -16,21 +16,17 @@ import { type BlobKeys, type Copy, listCopies, readCopies } from './copies.ts'
 import { registerOrphansOnce } from './diskScan.ts'
 import { DiskStorage } from './diskStorage.ts'
 import { EncryptedStorage } from './encryptedStorage.ts'
-import { chunkedFolder, fileSubfolders, storedFileKey } from './layout.ts'
+import { chunkedFolder, storedFileKey } from './layout.ts'
 import { findOfficeDownloadName } from './officeFormats.ts'
-import { discardKeys, removeDueKey, reserveKey, takeDueKeys } from './pendingKeys.ts'
+import { removeDueKey, reserveKey, takeDueKeys } from './pendingKeys.ts'
 import type { S3Storage } from './s3Storage.ts'
 import { sanitizeFile } from './sanitize.ts'
 import { type Content, isStorageUnavailable, missingContentError, type Storage } from './storage.ts'
+import { anonymousOwner, claimedFileOwner, systemOwner } from './owners.ts'
+import { sweepAfterSql } from './holds.ts'
 
-/** Owner of anonymous uploads. They have their own quota, so they cannot use up other users' space. */
-export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
-/** Owner of an anonymous upload once a record claims it. The file leaves the anonymous quota. */
-export const claimedFileOwner = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
 /** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
-/** Owner of files that the app generates. */
-const systemOwner = '00000000-0000-0000-0000-000000000000'
 
 export interface StoredFile {
   id: string
@@ -125,11 +121,15 @@ export class Files {
       }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
     )
     if (used + upload.bytes <= quotaOf(accountId)) return undefined
-    throw domainError('QUOTA_FULL', '您的文件空间已满，请清理后重试。', 'Your file storage is full. Delete unused files and try again.')
+    throw domainError(
+      'QUOTA_FULL',
+      '您的文件空间已满，请在“未使用的文件”中清理后重试。',
+      'Your file storage is full. Delete some under Unused uploads, and try again.',
+    )
   }
 
   /**
-   * Records a prepared file; idempotent for the same id and bytes.
+   * Records a prepared file; idempotent for the same id and bytes. An account's upload is deleted later, unless a record holds it.
    * @param accountId the owner; default: the caller (the demo passes others)
    * @throws DomainError QUOTA_FULL, ID_TAKEN
    */
@@ -140,8 +140,9 @@ export class Files {
     await putBlob(ctx, { sha256, bytes, mediaType })
     const fileName = findOfficeDownloadName(name, mediaType) ?? name
     await ctx.query(sql`
-      insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
-      values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${fileName}, ${mediaType}, ${bytes})`)
+      insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes, sweep_after)
+      values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${fileName}, ${mediaType}, ${bytes},
+        ${accountId === anonymousOwner || accountId === systemOwner ? null : sweepAfterSql})`)
     return { id, name: fileName, mediaType, bytes, sha256 }
   }
 
@@ -263,14 +264,15 @@ export class Files {
 }
 
 /**
- * Checks that each file belongs to the caller or is already attached to the record.
+ * Checks that each file belongs to the caller or is already attached to the record. It also takes them off the sweep, for outside modules
+ * that write no holds.
  * @throws DomainError INVALID naming the first other file, in `body.fileIds`
  */
 export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], attachedIds: readonly string[]): Promise<void> {
   const added = fileIds.filter((id) => !attachedIds.includes(id))
   if (added.length === 0) return
   const own = await ctx.query(sql<{ id: string }>`
-    select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.account.id}`)
+    update platform.file set sweep_after = null where id = any(${added}::uuid[]) and account_id = ${ctx.account.id} returning id`)
   const missing = fileIds.findIndex((id) => added.includes(id) && !own.some((file) => file.id === id))
   if (missing < 0) return
   throw validationError('INVALID', `body.fileIds.${missing}`, '文件不存在，请重新上传。', 'File not found. Upload it again.')
@@ -287,15 +289,3 @@ export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]):
     : ctx.query(sql<FileDescription>`
     update platform.file set account_id = ${claimedFileOwner}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${anonymousOwner}
     returning id, name, media_type`)
-
-/** Deletes file rows; the nightly sweep removes content that no other file shares. @param condition SQL condition on `platform.file` */
-export async function deleteFiles(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
-  const deleted = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${condition} returning sha256`)
-  const unused = await ctx.query(sql<{ sha256: string }>`
-    delete from platform.blob b where b.sha256 = any(${deleted.map(({ sha256 }) => sha256)}::bytea[])
-      and not exists (select from platform.file f where f.sha256 = b.sha256) returning encode(sha256, 'hex') as sha256`)
-  await discardKeys(
-    ctx,
-    unused.flatMap(({ sha256 }) => fileSubfolders.map((subfolder) => storedFileKey(sha256, subfolder))),
-  )
-}

@@ -21,7 +21,6 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   'names the holder': ['administration/forms/respondents.ts', 'party-life/meetings/guests.ts', 'public-services/stations/station.ts'],
   'a suspension must not lift the two-person rule': ['intranet/cadres/approvals.ts'],
   'a key stays valid while its head holds the post': ['public-services/partners/partners.ts'],
-  'uses `isAccountInUseSql`': ['directory/agencies/staffing.ts'],
 }
 
 const folder = fileURLToPath(new URL('../../modules', import.meta.url))

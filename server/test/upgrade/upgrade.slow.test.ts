@@ -25,6 +25,8 @@ import {
   readConfig,
   setClock,
   transact,
+  deleteFiles,
+  sql,
 } from '#platform'
 import { dayOf } from '#rules'
 import { openYigongli } from '../../open.ts'
@@ -41,6 +43,7 @@ import { countRows, describeSchema, hashRows, listColumns, query, summariseTable
 import { normalise, readResponse, type RecordedResponse } from './responses.ts'
 import { readVisible, type Session, signInDemoUser, signInSecretary } from './secretary.ts'
 import { createDatabase } from '../harness/database.ts'
+import { findHoldFaults } from '../harness/fileHolds.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSinceFormat1 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
@@ -303,6 +306,21 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
         expect(recorded.body, recorded.url).toMatchObject({ sha256: createHash('sha256').update(rawPayload).digest('hex') })
         expect(await listFilesContaining(dataDir, rawPayload.subarray(-64))).toEqual([])
       }
+    })
+
+    test('gives every attachment its hold, and loses no file in a sweep', async () => {
+      const listFiles = () => query(url, 'select id from platform.file order by id')
+      const files = await listFiles()
+      await runJobToEnd(upgraded, 'platform.backfill')
+      await runJobToEnd(upgraded, 'platform.sweepFiles')
+      expect(await query(url, 'select name from platform.backfill')).toEqual([])
+      expect(await findHoldFaults(upgraded, (await loadZone(zone)).modules)).toEqual([])
+      expect(await listFiles()).toEqual(files)
+      if (zone === 'intranet') return
+      const held = await query(url, 'select distinct file_id as id from platform.file_hold')
+      expect(held.length).toBeGreaterThan(0)
+      await transact(upgraded.jobsPool, (ctx) => deleteFiles(ctx, sql`id in (select file_id from platform.file_hold)`))
+      expect(await listFiles()).toEqual(files)
     })
 
     test.each(sinceFormat4)('keeps the sign-in policy, and signs in with the old authenticator app or a recovery code', async () => {

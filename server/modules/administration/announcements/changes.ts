@@ -1,7 +1,19 @@
 /** What a sender does: save, send, correct, forward, withdraw and remind. A repeated request changes nothing. */
 import type * as contract from '#contract/administration/announcements'
 import type { BodyOf } from '#contract/operation'
-import { assertState, checkIdempotency, type Context, domainError, hashOf, insert, save, sql, update, validationError } from '#platform'
+import {
+  assertState,
+  checkIdempotency,
+  type Context,
+  domainError,
+  hashOf,
+  insert,
+  save,
+  sql,
+  update,
+  validationError,
+  holdFiles,
+} from '#platform'
 import { dayOf } from '#rules'
 import { attachFiles } from './attachments.ts'
 import { assertAudienceInScope, assertHasRecipients } from './audience.ts'
@@ -55,6 +67,7 @@ export async function putAnnouncement(
     contentHash,
   }
   await ctx.query(save('announcements.announcement', before, { id }, row, { originalId: id, organisationId: node.id }))
+  await holdFiles(ctx, 'announcements.announcement', id, files)
   if (state === 'SENT') await startDelivery(ctx, id, 'notice')
   ctx.happened(state === 'SENT' ? 'announcements.announcement.sent' : 'announcements.announcement.saved', node, id)
 }
@@ -66,6 +79,7 @@ export async function removeAnnouncement(ctx: Context, id: string): Promise<void
   if (before === undefined) return
   assertState(lifecycle, { zh: '删除', en: 'delete', from: ['DRAFT', 'SCHEDULED'] }, before.state)
   await ctx.query(sql`delete from announcements.announcement where id = ${id}`)
+  await holdFiles(ctx, 'announcements.announcement', id, null)
   ctx.happened('announcements.announcement.removed', ctx.post.node, id)
 }
 
@@ -89,6 +103,7 @@ export async function correctAnnouncement(ctx: Context, id: string, input: BodyO
   const files = await attachFiles(ctx, fileIds, before.files)
   const corrections = [...before.corrections, { at: ctx.now.toISOString(), note }]
   await ctx.query(update('announcements.announcement', { id }, { ...content, files, corrections, contentHash }))
+  await holdFiles(ctx, 'announcements.announcement', id, files)
   await startDelivery(ctx, id, 'correction')
   ctx.happened('announcements.announcement.corrected', ctx.post.node, id)
 }

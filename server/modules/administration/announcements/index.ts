@@ -16,6 +16,7 @@ export const announcements: Module = {
       placement: 'local',
       values: { state: announcementStates },
       open: 'read from below the sender; every query selects by sender or recipient',
+      files: { held: ['files'] },
     },
     { table: 'announcements.recipient', placement: 'local', open: 'no persons' },
     { table: 'announcements.receipt', placement: 'local', open: 'names the signing officer; the sender reads it also after a move' },

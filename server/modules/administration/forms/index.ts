@@ -21,6 +21,7 @@ export const forms: Module = {
       values: { state: replyStates },
       sealed: [{ column: 'answers_sealed' }, { column: 'decision_sealed' }],
       open: 'ids and encrypted answers; read by senders and approvers in any of their posts',
+      files: { held: ['answers_sealed'] },
     },
     { table: 'forms.reminder', placement: 'local', open: 'no persons' },
   ],

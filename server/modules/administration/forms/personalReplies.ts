@@ -1,5 +1,5 @@
 /** Exports and erases the replies that a person sent in their own name. An organisation's replies belong to the organisation. */
-import { type CellValue, type Context, deleteFiles, sql } from '#platform'
+import { type CellValue, type Context, sql, eraseFiles } from '#platform'
 import { type Answers, type DesignField, type FormDesign, getAttachedFiles } from '#procedures'
 import { dayOf } from '#rules'
 import { type Keys, openAnswers } from './storage.ts'
@@ -33,23 +33,16 @@ export const listPersonalReplyFileIds = async (ctx: Context, keys: Keys, account
   listFileIds(keys, await ctx.query(sql<{ answersSealed: Buffer }>`select answers_sealed from forms.reply where sender_id = ${accountId}`))
 
 /**
- * Deletes the replies and their attachments. A reply with an approval stays until that case has been erased.
- * @param keptFileIds attachments that another record still needs
+ * Deletes the replies, and the attachments that no other record holds. A reply with an approval stays until that case has been erased.
  * @param replyId erases only this reply
  */
-export async function erasePersonalReplies(
-  ctx: Context,
-  keys: Keys,
-  accountId: string,
-  keptFileIds: readonly string[],
-  replyId?: string,
-): Promise<void> {
-  const deleted = await ctx.query(sql<{ answersSealed: Buffer }>`
+export async function erasePersonalReplies(ctx: Context, keys: Keys, accountId: string, replyId?: string): Promise<void> {
+  const deleted = await ctx.query(sql<{ id: string; answersSealed: Buffer }>`
     delete from forms.reply r where sender_id = ${accountId} and id = coalesce(${replyId ?? null}::uuid, id)
-      and not exists (select from cases.case k where k.id = r.id and k.key_sealed is not null) returning answers_sealed`)
-  const fileIds = listFileIds(keys, deleted)
-  if (fileIds.length === 0) return
-  const remaining = await ctx.query(sql<{ answersSealed: Buffer }>`select answers_sealed from forms.reply where account_id = ${accountId}`)
-  const kept = [...keptFileIds, ...listFileIds(keys, remaining)]
-  await deleteFiles(ctx, sql`account_id = ${accountId} and id = any(${fileIds}::uuid[]) and id <> all(${kept}::uuid[])`)
+      and not exists (select from cases.case k where k.id = r.id and k.key_sealed is not null) returning id, answers_sealed`)
+  await eraseFiles(
+    ctx,
+    'forms.reply',
+    deleted.map((reply) => ({ recordId: reply.id, fileIds: listFileIds(keys, [reply]) })),
+  )
 }

@@ -16,6 +16,7 @@ import {
   type Services,
   sql,
   validationError,
+  holdFiles,
 } from '#platform'
 import { dayOf } from '#rules'
 import { getApproval, isApprover, openApproval, recordDecision } from './approvals.ts'
@@ -115,6 +116,7 @@ async function createReply(ctx: Context, services: Services, form: FormWithVersi
       submittedAt: ctx.now,
     }),
   )
+  await holdFiles(ctx, 'forms.reply', id, answers)
   if (design.approvals.length > 0) await openApproval(ctx, services, { id, design, answers }, respondent)
   if (design.audience === 'COLLECTION') await deleteReminder(ctx, form.id, senderId)
   ctx.happened('forms.reply.submitted', respondent.owner, id)
@@ -154,6 +156,7 @@ async function correctReply(
     update forms.reply set answers_sealed = ${sealAnswers(services, answers)}, revision = revision + 1, account_id = ${ctx.account.id}, submitted_at = ${ctx.now},
       version = ${version}, state = 'SUBMITTED', decision_sealed = null
     where id = ${id}`)
+  await holdFiles(ctx, 'forms.reply', id, answers)
   if (design.approvals.length > 0) await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
   if (state === 'RETURNED' && reply.senderId !== null) await deleteReminder(ctx, form.id, reply.senderId)
   ctx.happened('forms.reply.submitted', await getOwner(ctx, form), id)

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { type IncidentLevel, incidentLevels } from '#contract/command/alarms'
 import type { IncidentCategory, IncidentSource, IncidentState, TimelineEntry } from '#contract/command/incidents'
 import { agencyId } from '#modules/directory/agencies'
-import { type Context, DomainError, insert, type LocalizedText, type RawBuilder, sql, update } from '#platform'
+import { type Context, DomainError, insert, type LocalizedText, type RawBuilder, sql, update, addFileHolds } from '#platform'
 import { calculateDueTime, resolveTimeLimit } from '#procedures'
 import { dayOf } from '#rules'
 
@@ -126,6 +126,7 @@ export async function addEntry(ctx: Context, incident: Pick<StoredIncident, 'id'
   await ctx.query(
     insert('incidents.entry', { id: randomUUID(), incidentId: id, at: ctx.now, recordedAt: ctx.now, actor: actorOf(ctx), ...entry }),
   )
+  await addFileHolds(ctx, 'incidents.entry', [{ recordId: id, fileIds: entry.fileIds ?? [] }])
   const { post, account } = ctx.caller
   if (post !== null && account !== null)
     await ctx.query(

@@ -1,6 +1,6 @@
 /** Merges a duplicate into another open incident. */
 import { activeAssignmentStates, type Casualties } from '#contract/command/incidents'
-import { advisoryLock, type Context, type Services, sql, validationError } from '#platform'
+import { advisoryLock, type Context, type Services, sql, validationError, addFileHolds, type RecordFiles } from '#platform'
 import { listAssignments, syncWithAssignments } from './assignment.ts'
 import type { StepContext } from './dispatch.ts'
 import { addEntry, addReaders, changeIncident, isMoreSevere, lockIncident, type StoredIncident, withDuplicates } from './incident.ts'
@@ -45,12 +45,13 @@ async function moveAssignments(ctx: Context, duplicateId: string, fromId: string
 
 /** Copies the updates about a duplicate to a timeline that lacks them. */
 async function copyUpdates(ctx: Context, duplicateId: string, fromId: string, toId: string): Promise<void> {
-  await ctx.query(sql`
+  const copies = await ctx.query(sql<RecordFiles>`
     insert into incidents.entry (id, incident_id, kind, at, recorded_at, actor, summary, text, file_ids, changes, about_ids)
     select gen_random_uuid(), ${toId}, kind, at, recorded_at, actor, summary, text, file_ids, changes - 'units', about_ids from incidents.entry e
     where incident_id = ${fromId} and about_ids && ${withDuplicates(duplicateId)} and ${isFollowUp} and not exists (
       select from incidents.entry c where c.incident_id = ${toId} and (c.recorded_at, c.text, c.about_ids) = (e.recorded_at, e.text, e.about_ids))
-    order by position`)
+    order by position returning incident_id as record_id, file_ids`)
+  await addFileHolds(ctx, 'incidents.entry', copies)
 }
 
 /**

@@ -19,7 +19,7 @@ export const tables: TableDefinition[] = [
   },
   { table: 'incidents.description', placement: 'local', sealed: [{ column: 'contact_sealed' }] },
   { table: 'incidents.assignment', placement: 'local', values: { state: assignmentStates, escalation: escalationSteps } },
-  { table: 'incidents.entry', placement: 'local', values: { kind: timelineKinds } },
+  { table: 'incidents.entry', placement: 'local', values: { kind: timelineKinds }, files: { held: ['file_ids'], record: 'incident_id' } },
   { table: 'incidents.alert', placement: 'local', open: 'ids only', values: { level: incidentLevels } },
   { table: 'incidents.recipient', placement: 'local', open: 'ids only' },
   { table: 'incidents.plan', placement: 'local', open: 'no persons', values: { category: incidentCategories } },

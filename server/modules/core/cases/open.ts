@@ -5,7 +5,17 @@ import { resolveAreaCode } from '#modules/directory/areas'
 import type { openMyCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { withGeographicCounty } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, opaqueArray, type Services, sql, validationError, advisoryLock } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type Node,
+  opaqueArray,
+  type Services,
+  sql,
+  validationError,
+  advisoryLock,
+  addFileHolds,
+} from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
 import { findMemberInCounty, rosterOf } from '#modules/directory/members'
 import { addPersonCounty } from '#modules/directory/persons'
@@ -48,6 +58,7 @@ import {
   type CaseDetail,
 } from './caseDetail.ts'
 import { findProcedure } from '#procedures/definitions'
+import { toCaseFiles } from './storage/fileHolds.ts'
 
 type Opening = BodyOf<typeof openMyCase>
 
@@ -341,8 +352,9 @@ async function insertCase(
     insertEntriesSql(detail, 0, rows),
     insertConcernedSql(services, stored, detail.life.answers),
   ])
-  const [, , opened] = await allInOrder([
+  const [, , , opened] = await allInOrder([
     ctx.query(writes),
+    addFileHolds(ctx, 'cases.case', [toCaseFiles(id, rows)]),
     applicantId === null ? undefined : addPersonCounty(ctx, applicantId, county),
     applyStep(ctx, services, detail, null, true),
   ])

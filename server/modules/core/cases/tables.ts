@@ -1,4 +1,5 @@
 import type { TableDefinition } from '#platform'
+import { readCaseFiles } from './storage/fileHolds.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -9,6 +10,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     open: 'case status only, without names or answers',
     sealed: [{ column: 'key_sealed' }, { column: 'secret_sealed', hash: { column: 'secret_hash', kind: 'case' } }],
+    files: { read: readCaseFiles },
   },
   {
     table: 'cases.turn',

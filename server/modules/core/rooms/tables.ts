@@ -10,7 +10,12 @@ export const tables: TableDefinition[] = [
   { table: 'rooms.seat', ...byCounty, values: { part: roomParts } },
   { table: 'rooms.span', ...byCounty },
   { table: 'rooms.message', ...byCounty },
-  { table: 'rooms.picture', ...byCounty, values: { use: pictureUses } },
+  {
+    table: 'rooms.picture',
+    ...byCounty,
+    values: { use: pictureUses },
+    files: { unheld: { id: 'no other record can use the picture, and it is deleted with this row' } },
+  },
   { table: 'rooms.recording', ...byCounty },
   { table: 'rooms.invitation', ...byCounty },
   { table: 'rooms.callee', ...byCounty },

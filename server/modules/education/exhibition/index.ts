@@ -11,7 +11,7 @@ import { closeHall, hallReviewHooks, putHall } from './write.ts'
 export const exhibition: Module = {
   name: 'exhibition',
   tables: [
-    { table: 'exhibition.hall', placement: 'local', open: 'no persons; read by visitors' },
+    { table: 'exhibition.hall', placement: 'local', open: 'no persons; read by visitors', files: { held: ['draft', 'published'] } },
     { table: 'exhibition.kiosk_step', placement: 'local', open: 'no persons' },
     { table: 'exhibition.booking', placement: 'local', open: 'times and numbers only' },
   ],

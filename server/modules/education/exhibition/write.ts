@@ -3,7 +3,7 @@ import type * as contract from '#contract/education/exhibition'
 import type { BodyOf } from '#contract/operation'
 import { cancelReview, type CaseDetail, type StepHooks, submitForReview, toContentReview } from '#modules/core/cases'
 import { holdAssets, releaseAssets } from '#modules/media/library'
-import { checkIdempotency, type Context, domainError, hashOf, type Node, save, type Services, sql } from '#platform'
+import { checkIdempotency, type Context, domainError, hashOf, type Node, save, type Services, sql, holdFiles } from '#platform'
 import { assertComplete, assetIdsOf, buildContent } from './content.ts'
 import { getHall, selectHalls, type StoredHall } from './read.ts'
 
@@ -28,6 +28,7 @@ export async function putHall(
   if (submits || isUnderReview(before)) assertComplete(draft)
   await holdAssets(ctx, id, assetIdsOf([...draft.exhibits, ...published]), 'body.exhibits')
   await ctx.query(save('exhibition.hall', before, { id }, { draft, contentHash }, { organisationId: node.id, createdAt: ctx.now }))
+  await holdFiles(ctx, 'exhibition.hall', id, [draft, before?.published])
   if (submits || isUnderReview(before))
     await submitForReview(ctx, services, node, {
       procedure: 'exhibition-hall',
@@ -44,6 +45,7 @@ export async function closeHall(ctx: Context, services: Services, node: Node, id
   await cancelReview(ctx, services, hall.review)
   await releaseAssets(ctx, id)
   await ctx.query(sql`update exhibition.hall set published = null where id = ${id}`)
+  await holdFiles(ctx, 'exhibition.hall', id, hall.draft)
   if (hall.published !== null) ctx.happened('exhibition.hall.closed', node, id)
 }
 
@@ -64,7 +66,8 @@ export const hallReviewHooks: Partial<StepHooks> = {
     const review = toContentReview(detail)
     await ctx.query(sql`update exhibition.hall set review = ${JSON.stringify(review)}::jsonb where id = ${id}`)
     if (review.state !== 'APPROVED') return
-    await ctx.query(sql`update exhibition.hall set published = draft where id = ${id}`)
+    const published = await ctx.get(sql`update exhibition.hall set published = draft where id = ${id} returning published`)
+    await holdFiles(ctx, 'exhibition.hall', id, published)
     await holdAssets(ctx, id, assetIdsOf(draft.exhibits), 'body')
     ctx.happened('exhibition.hall.opened', { id: organisationId, county, path }, id)
   },

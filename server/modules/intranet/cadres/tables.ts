@@ -16,7 +16,7 @@ export const tables: TableDefinition[] = [
   { table: 'cadres.fact', ...byCounty, values: { kind: factKinds }, sealed: [{ column: 'answers_sealed' }] },
   { table: 'cadres.wording', ...byCounty, sealed: [{ column: 'answers_sealed' }] },
   { table: 'cadres.paper', ...byCounty, values: { class: paperClasses } },
-  { table: 'cadres.scan', ...byCounty },
+  { table: 'cadres.scan', ...byCounty, files: { unheld: { file_id: 'generated' } } },
   { table: 'cadres.portrait', ...byCounty },
   { table: 'cadres.ruling', ...byCounty, values: { age: ages } },
   { table: 'cadres.look', ...byCounty, values: { purpose: purposes } },

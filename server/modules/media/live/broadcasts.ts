@@ -16,6 +16,7 @@ import {
   type TableRow,
   update,
   validationError,
+  holdFiles,
 } from '#platform'
 import { queueNotifications } from './notifications.ts'
 
@@ -71,6 +72,7 @@ export async function saveBroadcast(
       update live.broadcast set former_titles = former_titles || title, former_starts = former_starts || date_trunc('minute', starts_at)
       where id = ${id}`)
   await ctx.query(save('live.broadcast', before, { id }, content, { organisationId: node.id }))
+  await holdFiles(ctx, 'live.broadcast', id, content.standbyFileId)
   if (before?.state !== 'LIVE' && before?.startsAt !== content.startsAt) await queueNotifications(ctx, id)
   ctx.happened('live.broadcast.saved', node, id)
 }

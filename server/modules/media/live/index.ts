@@ -19,6 +19,7 @@ export const live: Module = {
       placement: 'local',
       values: { state: broadcastStates, audience: broadcastAudiences },
       open: 'read by visitors and subordinate organisations; every query checks the audience',
+      files: { held: ['standby_file_id'] },
     },
     { table: 'live.segment', placement: 'local', open: 'no persons' },
   ],

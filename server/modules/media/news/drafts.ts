@@ -22,6 +22,7 @@ import {
   sql,
   timestampKey,
   validationError,
+  holdFiles,
 } from '#platform'
 import type { Member } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -186,6 +187,7 @@ export async function putDraft(
     updatedAt: ctx.now,
   }
   await ctx.query(save('news.article', before, { id }, row, { organisationId: node.id, path: node.path }))
+  await holdFiles(ctx, 'news.article', id, row.fileIds)
   if (before === undefined) ctx.happened('news.draft.created', node, id)
 }
 
@@ -198,6 +200,7 @@ export async function deleteDraft(ctx: Context, node: Node, id: string): Promise
       'A submitted article stays on record. Withdraw it instead.',
     )
   await ctx.query(sql`delete from news.article where id = ${id}`)
+  await holdFiles(ctx, 'news.article', id, null)
   ctx.happened('news.draft.deleted', node, id)
 }
 

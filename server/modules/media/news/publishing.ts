@@ -3,7 +3,7 @@ import { documentFiles, documentText } from '#contract/media/document'
 import { applyAutomaticStep, type CaseDetail, type EntryRow, readCaseDetail, type StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { releaseAssets } from '#modules/media/library'
-import { type Context, DomainError, forEachItem, insert, type Job, type Node, save, type Services, sql } from '#platform'
+import { type Context, DomainError, forEachItem, insert, type Job, type Node, save, type Services, sql, holdFiles } from '#platform'
 import { entriesInCurrentState, getCaseState } from '#procedures'
 import { dayOf } from '#rules'
 import { type Content, fileIdsOf, textAnswer, toContent, truncate } from './content.ts'
@@ -62,6 +62,7 @@ async function recordPlainRevisions(ctx: Context, detail: CaseDetail, owner: Nod
   const fileIds = [...new Set([...(before?.fileIds ?? []), ...revisions.flatMap(({ content }) => fileIdsOf(content))])]
   const row = { content: last.content, fileIds, revision: last.number, editorName: last.authorName, updatedAt: last.submittedAt }
   await ctx.query(save('news.article', before, { id }, row, { organisationId: owner.id, path: owner.path }))
+  await holdFiles(ctx, 'news.article', id, fileIds)
   await ctx.query(insert('news.revision', revisions))
 }
 

@@ -12,6 +12,7 @@ import {
   type Services,
   sql,
   validationError,
+  holdFiles,
 } from '#platform'
 import { countRoster, validateActualTimes, lowerFirstLetter } from '#rules'
 import { storeVerdicts } from './confirm.ts'
@@ -188,8 +189,11 @@ async function writeAmendedValue(
     await storeVerdicts(ctx, gathering, countRoster(roster))
     await set(sql`resolutions = ${resolutions}::jsonb`)
   } else if (field === 'votes') await set(sql`resolutions = ${resolutions}::jsonb`)
-  else if (field === 'attachment') await set(sql`file_ids = array_remove(file_ids, ${of}::uuid)`)
-  else if (field === 'agenda') {
+  else if (field === 'attachment') {
+    const fileIds = gathering.fileIds.filter((fileId) => fileId !== of)
+    await set(sql`file_ids = ${fileIds}::uuid[]`)
+    await holdFiles(ctx, 'meetings.gathering', id, fileIds)
+  } else if (field === 'agenda') {
     await set(sql`agenda = ${JSON.stringify(gathering.agenda.map((item) => (item.id === of ? { ...item, note: newValue } : item)))}::jsonb`)
   } else if (field === 'actualStart') await set(sql`actual_start = ${new Date(newValue)}`)
   else if (field === 'actualEnd') await set(sql`actual_end = ${new Date(newValue)}`)

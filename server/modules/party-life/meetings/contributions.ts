@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import type { putContribution } from '#contract/party-life/attendance'
 import type * as contract from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, insert, type Node, sql, validationError } from '#platform'
+import { type Context, DomainError, insert, type Node, sql, validationError, holdFiles } from '#platform'
 import { recordRollCall } from './hold.ts'
 import { notifyRecordKeepers } from './notice.ts'
 import { loadGathering } from './read.ts'
@@ -70,6 +70,7 @@ export async function addContribution(
   if (said >= maxPerMember) throw tooManyContributionsError()
   await assertOwnFile(ctx, fileId)
   await ctx.query(insert('meetings.contribution', { county, id, gatheringId, memberId, name: attendee.name, text, fileId, deviceAt }))
+  if (fileId !== null) await holdFiles(ctx, 'meetings.contribution', id, fileId)
   await notifyRecordKeepers(ctx, organisation, gatheringId, {
     kind: 'meetings.contribution',
     title: { zh: `远程发言：${gathering.title}`, en: `Remote contribution: ${gathering.title}` },

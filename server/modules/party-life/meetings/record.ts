@@ -2,7 +2,7 @@
 import { resolutionKindsAt } from '#contract/party-life/meetings'
 import type * as recording from '#contract/party-life/record'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, hashOf, assertOwnsFiles, assertNoViolation, sql, validationError } from '#platform'
+import { type Context, DomainError, hashOf, assertOwnsFiles, assertNoViolation, sql, validationError, holdFiles } from '#platform'
 import {
   dayOf,
   votingBodyOf,
@@ -88,6 +88,7 @@ export async function writeRecord(ctx: Context, organisation: MeetingScope, id: 
   }
   const entry = { lateEntry: late, lateReason: late ? input.lateReason : '' }
   await updateGathering(ctx, gathering, { state: 'DRAFT_MINUTES', ...written, ...entry, ...recorder })
+  await holdFiles(ctx, 'meetings.gathering', id, fileIds)
   await dropSignatures(ctx, gathering)
   // An empty draft is saved but not signed.
   if (input.sign && hasContent(input)) {

@@ -20,6 +20,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { state: gatheringStates, mode: gatheringModes },
     open: 'organisation data, scoped by path in queries; check-in must see every gathering that expects the caller',
+    files: { held: ['file_ids'] },
   },
   { table: 'meetings.segment', placement: 'distributed', by: 'county', values: { kind: segmentKinds }, open: 'no persons' },
   {
@@ -35,7 +36,13 @@ export const tables: TableDefinition[] = [
     values: { capacity: signers },
     open: 'read only through its gathering',
   },
-  { table: 'meetings.contribution', placement: 'distributed', by: 'county', open: 'read only through its gathering' },
+  {
+    table: 'meetings.contribution',
+    placement: 'distributed',
+    by: 'county',
+    open: 'read only through its gathering',
+    files: { held: ['file_id'] },
+  },
   { table: 'meetings.exemption', placement: 'distributed', by: 'county', values: { reason: exemptionReasons } },
   { table: 'meetings.amendment', placement: 'distributed', by: 'county', open: 'read only through its gathering' },
 ]

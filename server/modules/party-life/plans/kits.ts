@@ -17,6 +17,7 @@ import {
   checkIdempotency,
   sql,
   invalidCursor,
+  holdFiles,
 } from '#platform'
 
 type Kit = z.output<typeof contract.Kit>
@@ -89,6 +90,7 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
   }
   await assertOwnsFiles(ctx, input.fileIds, before?.fileIds ?? [])
   await ctx.query(save('plans.kit', before, { county: node.county, id }, { ...content, contentHash }, { organisationId: node.id }))
+  await holdFiles(ctx, 'plans.kit', id, input.fileIds)
   ctx.happened('plans.kit.published', node, id)
   return getOwnKit(ctx, node, id)
 }

@@ -7,5 +7,5 @@ import type { TableDefinition } from '#platform'
 export const tables: TableDefinition[] = [
   { table: 'plans.series', placement: 'distributed', by: 'county', values: { mode: gatheringModes }, open: 'no persons' },
   { table: 'plans.market_days', placement: 'distributed', by: 'county', values: { market_wish: marketWishes }, open: 'no persons' },
-  { table: 'plans.kit', placement: 'distributed', by: 'county', open: 'no persons' },
+  { table: 'plans.kit', placement: 'distributed', by: 'county', open: 'no persons', files: { held: ['file_ids'] } },
 ]

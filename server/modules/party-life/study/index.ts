@@ -12,6 +12,7 @@ import { packReviewHooks } from './review.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { educationSubject } from './subject.ts'
+import { deleteUnusedPagesJob } from './documents/upload.ts'
 
 export { searchCourses } from './search.ts'
 export { calculateBranchLedgers, homeOf, myLedger, yearOf } from './ledger.ts'
@@ -33,7 +34,7 @@ export const study: Module = {
   tasks: async (ctx, keys) =>
     (await Promise.all([assignmentTasks, outdatedQuizTasks, broadcastChangeTasks].map((list) => list(ctx, keys)))).flat(),
   projections: [studyCreditsProjection, completionsProjection],
-  jobs: () => [creditCompletionsJob],
+  jobs: () => [creditCompletionsJob, deleteUnusedPagesJob],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -23,6 +23,7 @@ import {
   checkIdempotency,
   sql,
   advisoryLock,
+  holdFiles,
 } from '#platform'
 import { dayOf } from '#rules'
 import { hasOutdatedQuiz } from './outdatedQuizzes.ts'
@@ -233,11 +234,11 @@ export async function submitPack(
   const topic = input.topic ?? before?.topic ?? ''
   const pending = { ...content, topic, parts, bytes: countDownloadBytes(parts), version: (before?.version ?? 0) + 1 }
   const owner = { county: node.county, organisationId: node.id, path: node.path }
-  await ctx.query(
+  const write =
     before === undefined
       ? insert('study.pack', { id, ...owner, ...pending, isPublished: false, pending, contentHash })
-      : sql`update study.pack set pending = ${JSON.stringify(pending)}::jsonb, content_hash = ${contentHash} where county = ${node.county} and id = ${id}`,
-  )
+      : sql`update study.pack set pending = ${JSON.stringify(pending)}::jsonb, content_hash = ${contentHash} where county = ${node.county} and id = ${id}`
+  await holdFiles(ctx, 'study.pack', id, await ctx.get(sql`${write} returning parts, pending`))
   await submitForReview(ctx, services, node, { procedure: 'study-pack', answers: { title: input.title, packId: id }, review })
   ctx.happened('study.pack.submitted', node, id, { data: { title: input.title } })
   return getPack(ctx, id)

@@ -4,7 +4,7 @@ import type { Pack } from '#contract/party-life/study'
 import { type CaseDetail, type StepHooks, toContentReview } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { holdAssets } from '#modules/media/library'
-import { type Context, domainError, relation, sql } from '#platform'
+import { type Context, domainError, relation, sql, holdFiles } from '#platform'
 import { assetIdsOf } from './parts.ts'
 
 export type PackContent = Pick<
@@ -36,6 +36,7 @@ export const packReviewHooks: Partial<StepHooks> = {
           = (n.title, n.summary, coalesce(n.topic, ''), n.parts, n.bytes, n.minutes, n.expires_on, n.version),
         pending = null, is_published = true, published_at = case when p.is_published then p.published_at else platform.now() end
       from ${relation('study.pack', [pending])} n where p.county = ${county} and p.id = ${id}`)
+    await holdFiles(ctx, 'study.pack', id, pending)
     await holdAssets(ctx, id, assetIdsOf(pending.parts), 'body')
     const node = await findNode(ctx, organisationId)
     if (node !== undefined) ctx.happened('study.pack.published', node, id, { data: { title: pending.title, again: isPublished } })

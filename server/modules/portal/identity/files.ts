@@ -1,7 +1,8 @@
-/** Routes for uploading and downloading files. */
+/** Routes for uploading, downloading and deleting files. */
 import { createHash } from 'node:crypto'
 import * as contract from '#contract/portal/files'
-import { handle, type RouteHandler, handleInSteps, type Services, validationError } from '#platform'
+import { handle, type RouteHandler, handleInSteps, type Services, validationError, done } from '#platform'
+import { deleteUnusedFile, listUnusedFiles } from './unusedFiles.ts'
 
 /** Re-encoding one image uses a CPU core and up to 200 MB. */
 const uploadLimit = { atOnce: 2, mostWaiting: 24 }
@@ -26,5 +27,7 @@ export function fileRoutes({ files }: Services): RouteHandler[] {
       answer.kept(await files.open(ctx, params.fileId))
       return undefined
     }),
+    handle(contract.listUnusedFiles, (ctx, { query }) => listUnusedFiles(ctx, query)),
+    handle(contract.deleteFile, (ctx, { params }) => done(deleteUnusedFile(ctx, params.fileId))),
   ]
 }

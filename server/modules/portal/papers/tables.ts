@@ -11,6 +11,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { form: yearbookForms, state: yearbookStates },
     open: 'stores the requester, who is never shown',
+    files: { unheld: { file_id: 'generated' } },
   },
   {
     table: 'papers.export',

@@ -2,9 +2,8 @@
 import { type CaseDetail, eraseCase } from '#modules/core/cases'
 import { getTopOrganisation } from '#modules/directory/organisations'
 import { type Context, DomainError, domainError, sql } from '#platform'
-import { getAttachedFiles } from '#procedures'
 import { dataRules } from './dataRules.ts'
-import { covers, type ErasureScope, type Keys, listDeletions, listSubjectCases, type OwnCase } from './erasurePlan.ts'
+import { covers, type ErasureScope, type Keys, listDeletions, type OwnCase } from './erasurePlan.ts'
 import { formRepliesHook } from './formReplies.ts'
 import { recordErasure } from './journal.ts'
 import type { DataSubject } from './subject.ts'
@@ -46,9 +45,6 @@ export async function eraseUnlessKept(ctx: Context, keys: Keys, cases: readonly 
   return result
 }
 
-export const listAttachmentIds = (cases: readonly OwnCase[]): string[] =>
-  cases.flatMap(({ detail }) => detail.rows).flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId))
-
 /** The row stays, because other records refer to it. Its id replaces the phone number, which can then register again. */
 async function closeAccount(ctx: Context, { secrets }: Keys, { accountId, personId, memberId }: DataSubject): Promise<void> {
   // Sign-in reads this row (`identity/returningMembers.ts`). It belongs to no county, because the member can move.
@@ -84,10 +80,7 @@ export async function eraseSubjectData(
   const { accountId } = subject
   const isClosure = scope.kind === 'CLOSE_ACCOUNT'
   if (isClosure) assertClosable(subject)
-  if (covers(scope, 'FORMS')) {
-    const keptFileIds = listAttachmentIds(await listSubjectCases(ctx, keys, subject))
-    await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId, keptFileIds)
-  }
+  if (covers(scope, 'FORMS')) await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId)
   for (const rule of dataRules.filter(({ erasure }) => covers(scope, erasure)))
     for (const rows of listDeletions(rule, subject)) await ctx.query(sql`delete from ${rows}`)
   if (isClosure) await closeAccount(ctx, keys, subject)

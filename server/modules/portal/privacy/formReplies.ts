@@ -4,11 +4,8 @@ interface FormReplies {
   /** Returns one row for each answer: the date, the form's title, the label and the answer. */
   listRows(ctx: Context, keys: Pick<Services, 'secrets'>, accountId: string): Promise<CellValue[][]>
   listFileIds(ctx: Context, keys: Pick<Services, 'secrets'>, accountId: string): Promise<string[]>
-  /**
-   * @param keptFileIds attachments that another record still needs
-   * @param replyId erases only this reply
-   */
-  erase(ctx: Context, keys: Pick<Services, 'secrets'>, accountId: string, keptFileIds: readonly string[], replyId?: string): Promise<void>
+  /** @param replyId erases only this reply */
+  erase(ctx: Context, keys: Pick<Services, 'secrets'>, accountId: string, replyId?: string): Promise<void>
 }
 
 /** Exports and erases a person's form replies. The forms module implements it. */

@@ -1,12 +1,11 @@
 /** Erases the cases that a granted request had to keep, once the reason has ended. Source: 个人信息保护法 Art.47. */
 import type { ErasureOutcome } from '#contract/portal/privacy'
 import { type Context, forEachItem, type Job, sql } from '#platform'
-import { eraseUnlessKept, listAttachmentIds } from './erase.ts'
-import { type Keys, listCases, listSubjectCases, type OwnCase, wasOpenedBy } from './erasurePlan.ts'
+import { eraseUnlessKept } from './erase.ts'
+import { type Keys, listCases, type OwnCase, wasOpenedBy } from './erasurePlan.ts'
 import { formRepliesHook } from './formReplies.ts'
 import { recordErasure } from './journal.ts'
 import { isKeptCaseSql } from './outcomeViews.ts'
-import { getSubject } from './subject.ts'
 
 interface GrantedRequest {
   id: string
@@ -36,10 +35,7 @@ async function queueFromOutcome(ctx: Context, keys: Keys, request: GrantedReques
 export async function eraseKeptReply(ctx: Context, keys: Keys, { id, accountId }: KeptCase): Promise<void> {
   const reply = await ctx.find(sql`
     select from forms.reply where id = ${id} and not exists (select from cases.case where id = ${id} and key_sealed is not null)`)
-  if (reply === undefined) return
-  const isQueued = sql`k.id = any(array(select id from privacy.erasure where kind = 'KEPT_CASE' and target_id = ${accountId}))`
-  const remaining = [...(await listSubjectCases(ctx, keys, await getSubject(ctx, accountId))), ...(await listCases(ctx, keys, isQueued))]
-  await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId, listAttachmentIds(remaining), id)
+  if (reply !== undefined) await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId, id)
 }
 
 /** Runs at 02:40 in Asia/Shanghai. */

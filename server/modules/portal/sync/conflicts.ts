@@ -8,7 +8,18 @@ import { type Conflict, documents, nameOfField } from '#contract/portal/sync'
 import { operations } from '#contract'
 import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import { type Caller, domainError, type Context, DomainError, listPostHolders, type Node, type Services, sql, notifyAll } from '#platform'
+import {
+  type Caller,
+  domainError,
+  type Context,
+  DomainError,
+  listPostHolders,
+  type Node,
+  type Services,
+  sql,
+  notifyAll,
+  holdFiles,
+} from '#platform'
 import type { IncomingCommand } from './incomingCommand.ts'
 
 type ConflictView = z.output<typeof Conflict>
@@ -31,6 +42,7 @@ export async function recordConflict(
       device_at, received_at)
     values (${county}, ${id}, ${organisationId}, ${path}, ${gatheringId}, ${actId}, ${caller.account.id}, ${caller.account.name},
       ${operation.id}, ${field}, ${JSON.stringify(mine ?? null)}::jsonb, ${JSON.stringify(theirs ?? null)}::jsonb, ${act.deviceAt}, ${ctx.now})`)
+  await holdFiles(ctx, 'sync.conflict', id, [mine, theirs])
   await notifyRecorders(ctx, node, { id, gatheringId, field, byName: caller.account.name })
   ctx.emit({ type: 'sync.conflict.found', county, nodeId: node.id, path, subjectId: id, data: { gatheringId, field } }, caller)
   ctx.audit({ operation: 'sync.putAct', county, subjectId: gatheringId, rows: 1 }, caller)

@@ -17,6 +17,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { kept: keeps },
     open: 'written by members who may not read it; read by organisation within the scope',
+    files: { held: ['mine', 'theirs'] },
   },
   {
     table: 'sync.package',

@@ -2,7 +2,7 @@
  * Continues a report as a new case: in another county, as a complaint, back from a complaint, or split from the report it was merged into.
  */
 import { eraseCase, readCaseDetail, type CaseDetail } from '#modules/core/cases'
-import { domainError, type Context, sql, type Services } from '#platform'
+import { domainError, type Context, sql, type Services, holdFiles } from '#platform'
 import { getAttachedFiles } from '#procedures'
 import { suggestCategory, redactPersonalNumbers } from '#procedures/reports'
 import { continueAsNewCase } from './submit.ts'
@@ -30,6 +30,12 @@ export async function extractFollowUps(
   const fileIds = entries.flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId))
   await ctx.query(
     sql`update cases.entry set answers = null where county = ${county} and case_id = ${id} and id = any(${entries.map((one) => one.id)}::uuid[])`,
+  )
+  await holdFiles(
+    ctx,
+    'cases.case',
+    id,
+    rows.filter((row) => !entries.includes(row)).map(({ answers }) => getAttachedFiles(answers)),
   )
   await ctx.query(sql`
     update reports.report set photo_ids = array(select one from unnest(photo_ids) one where one <> all(${fileIds}::uuid[])) where county = ${county} and id = ${id}`)

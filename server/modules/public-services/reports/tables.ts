@@ -11,6 +11,7 @@ export const tables: TableDefinition[] = [
     ...byCounty,
     open: 'no data about the reporter; anonymous users read its public columns',
     values: { source: sources },
+    files: { unheld: { photo_ids: 'held by the case', before_file_ids: 'held by the case', after_file_ids: 'held by the case' } },
   },
   {
     table: 'reports.token',

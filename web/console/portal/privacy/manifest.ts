@@ -15,5 +15,13 @@ export const privacy = defineFeature({
       notInMenuIf: ({ role }) => role !== 'SECURITY_ADMIN',
       load: async () => (await import('./PrivacyRequestsPage.tsx')).PrivacyRequestsPage,
     },
+    unusedFiles: {
+      title: { zh: '未使用的文件', en: 'Unused uploads' },
+      keywords: 'weishiyongdewenjian wsydwj 文件空间 清理',
+      area: areas.me,
+      order: 60,
+      path: '/me/unused-files',
+      load: async () => (await import('./UnusedFilesPage.tsx')).UnusedFilesPage,
+    },
   },
 })

@@ -41,7 +41,12 @@ export function MyDataPage(): ReactElement {
           {t('privacy.download')}
         </button>
       </section>
-      <LinkList rows={[{ href: '/my-data/files', name: t('privacy.files') }]} />
+      <LinkList
+        rows={[
+          { href: '/my-data/files', name: t('privacy.files') },
+          { href: '/my-data/unused-files', name: t('privacy.unused.title') },
+        ]}
+      />
       <ul className="rows card" aria-label={t('privacy.rights')}>
         {privacyRequestKinds.map((kind) => (
           <li key={kind}>

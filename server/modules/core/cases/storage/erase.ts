@@ -3,13 +3,12 @@
  * dates remain.
  */
 import { backupDays } from '#modules/core/exchange'
-import { type Context, defineSingleHook, deleteFiles, claimedFileOwner, type Services, sql } from '#platform'
-import { getAttachedFiles } from '#procedures'
-import { findProcedure } from '#procedures/definitions'
+import { type Context, defineSingleHook, type Services, sql, eraseFiles } from '#platform'
 import { decryptCaseKey } from './answers.ts'
 import { findStepHooks } from '../workflow/stepHooks.ts'
 import { unpackCase } from './packed.ts'
-import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
+import type { CaseDetail } from '../caseDetail.ts'
+import { toCaseFiles } from './fileHolds.ts'
 
 /** Runs in the transaction that erases a case of any procedure. */
 export const caseErasedHook = defineSingleHook<(ctx: Context, caseId: string) => Promise<void>>('cases.erased')
@@ -35,20 +34,7 @@ export async function eraseCase(
     update cases.entry set answers = null, account_id = case when node_id is not null then account_id end where county = ${county} and case_id = ${id}`)
   await ctx.query(sql`update cases.turn set person_id = null, hands = '{}' where county = ${county} and case_id = ${id}`)
   await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id}`)
-  // Attachments are deleted together with the answers.
-  const files = new Set(rows.flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId)))
-  // Keep files that are also attached to another case of this applicant, at any office. Those cases must be decrypted to check.
-  const others = await ctx.query(sql<{ county: string; id: string }>`
-    select county, id from cases.case where applicant_id = ${applicantId} and id <> ${id} and key_sealed is not null`)
-  for (const other of files.size === 0 ? [] : others) {
-    const detail = await ctx.as({ ...ctx.caller, record: other.id }, (recordCtx) =>
-      readCaseDetail(recordCtx, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
-    )
-    for (const { answers } of detail.rows) for (const { fileId } of getAttachedFiles(answers)) files.delete(fileId)
-  }
-  // An anonymous reporter may delete only anonymous uploads. A worker's photo may also be used in other records.
-  const ownerFilter = findProcedure(procedure)?.sealed === true ? sql`account_id = ${claimedFileOwner}` : sql`true`
-  await deleteFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${ownerFilter}`)
+  await eraseFiles(ctx, 'cases.case', [toCaseFiles(id, rows)])
   // Lock the person, because another of their cases may be opened or erased concurrently.
   await ctx.query(sql`select from persons.person where id = ${applicantId} for update`)
   // An unverified identity number came from the person's cases, so remove it with the last one.

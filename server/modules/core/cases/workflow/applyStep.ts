@@ -1,6 +1,6 @@
 /** Applies a step: stores its entry and updates the case's state, turns and deadlines. */
 import { randomUUID } from 'node:crypto'
-import type { Context, Services } from '#platform'
+import { type Context, type Services, addFileHolds } from '#platform'
 import {
   after,
   type Answers,
@@ -32,6 +32,7 @@ import {
   type CaseDetail,
   listOwnerSides,
 } from '../caseDetail.ts'
+import { toCaseFiles } from '../storage/fileHolds.ts'
 
 export interface StepInput {
   entryId: string
@@ -112,6 +113,7 @@ export async function applyStep(
   ]
   await allInOrder([
     ...writes.map((write) => write && ctx.query(write)),
+    addFileHolds(ctx, 'cases.case', [toCaseFiles(next.id, added)]),
     syncTurns(ctx, next, today, isNew ? undefined : detail),
     syncVacancies(ctx, next, isNew || input === null ? undefined : detail),
   ])

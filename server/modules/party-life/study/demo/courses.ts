@@ -5,7 +5,7 @@ import { demoId, findNode } from '#modules/directory/organisations'
 import { describeDownloads, holdAssets } from '#modules/media/library'
 import { demoPictureId } from '#modules/media/news'
 import { getQuizQuestions, listDemoQuestionIds } from '#modules/party-life/questionbank'
-import { type Context, insert, type Node, type Services, sql } from '#platform'
+import { type Context, insert, type Node, type Services, sql, holdFiles } from '#platform'
 import { addDays, dayOf, howTos } from '#rules'
 import { preparePages } from '../documents/upload.ts'
 import { assetIdsOf, countDownloadBytes, partDefaults } from '../parts.ts'
@@ -155,5 +155,6 @@ export async function addCourses(ctx: Context, services: Services): Promise<void
       insert('study.pack', { county: node.county, id, organisationId: node.id, path: node.path, ...content, publishedAt, contentHash: '' }),
     )
     await holdAssets(ctx, id, assetIdsOf(parts), '')
+    await holdFiles(ctx, 'study.pack', id, parts)
   }
 }

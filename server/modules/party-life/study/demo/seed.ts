@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Part, StudyItem } from '#contract/party-life/study'
 import { type ConfirmedSegment, listConfirmedSegments } from '#modules/party-life/meetings'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes } from '#modules/directory/organisations'
-import { type Context, insert, type Services } from '#platform'
+import { type Context, insert, type Services, holdFiles } from '#platform'
 import { addDays, addYears, dayOf } from '#rules'
 import { buildBookletPdf } from './booklet.ts'
 import { generateBellsWav } from './sound.ts'
@@ -97,6 +97,7 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
     const bytes = parts.reduce((sum, part) => sum + part.bytes, 0)
     const pack = { title, summary, parts, bytes, minutes, ...days, contentHash: '' }
     await ctx.query(insert('study.pack', { county, id: packId(name), organisationId: nodeId, path, ...pack }))
+    await holdFiles(ctx, 'study.pack', packId(name), parts)
   }
 }
 

@@ -2,7 +2,17 @@
 import { hash, randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { Part } from '#contract/party-life/study'
-import { type Context, convertToPdf, DomainError, insert, type RunInTransaction, type Services, sql } from '#platform'
+import {
+  type Context,
+  convertToPdf,
+  DomainError,
+  insert,
+  type RunInTransaction,
+  type Services,
+  sql,
+  deleteFiles,
+  type Job,
+} from '#platform'
 import { renderPages } from './pages.ts'
 
 function toPdf(bytes: Buffer): Promise<Buffer> {
@@ -57,4 +67,15 @@ export async function putDocument(
     await ctx.query(insert('study.document', { fileId, pages }))
     return { fileId, pageCount: pages.length }
   })
+}
+
+/** Deletes the page pictures of documents whose upload was deleted. Runs at 03:30 in Asia/Shanghai. */
+export const deleteUnusedPagesJob: Job = {
+  name: 'study.deleteUnusedPages',
+  cron: '30 19 * * *',
+  async work(ctx) {
+    const deleted = await ctx.query(sql<{ pages: { id: string }[] }>`
+      delete from study.document d where not exists (select from platform.file where id = d.file_id) returning pages`)
+    await deleteFiles(ctx, sql`id = any(${deleted.flatMap(({ pages }) => pages.map(({ id }) => id))}::uuid[])`)
+  },
 }
