@@ -20,6 +20,7 @@ const activeModules = [
   'areas',
   'organisations',
   'agencies',
+  'cascades',
   'provisions',
   'holidays',
   'persons',

@@ -1,6 +1,7 @@
 /** Registers the extranet modules in dependency order: a module may only import those listed before it. */
 import { admission } from '#modules/membership/admission'
 import { agencies } from '#modules/directory/agencies'
+import { cascades } from '#modules/directory/cascades'
 import { areas } from '#modules/directory/areas'
 import { assessments } from '#modules/appraisal/assessments'
 import { staffing } from '#modules/core/staffing'
@@ -76,6 +77,7 @@ export const modules: readonly Module[] = [
   areas,
   organisations,
   agencies,
+  cascades,
   provisions,
   holidays,
   persons,

@@ -418,6 +418,12 @@ declare module './platform/db/rows.ts' {
       south: number
       north: number
     }
+    'cascades.pending': {
+      id: number
+      nodeId: string
+      oldPath: string | null
+      dueAt: string
+    }
     'provisions.confirmation': {
       ruleId: string
       ruleVersion: string

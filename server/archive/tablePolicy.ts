@@ -87,7 +87,7 @@ const exclusions: Readonly<Record<string, string>> = {
     cases.calendar platform.event platform.file_hold`,
   'temporary data; its results are exported': `identity imports sync papers library.upload_part live.segment partners.delivery
     exhibition.kiosk_step announcements.delivery`,
-  'settings or operating state of the installation': `exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
+  'settings or operating state of the installation': `cascades exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
     platform.job_failure platform.outgoing platform.pending_key platform.projection platform.rekeyed platform.video_room platform.video_stay
     platform.witness_end platform.backfill privacy.erasure site`,
 }

@@ -11,7 +11,7 @@ const { modules } = await loadZone(config.zone)
 const pool = withHooks(openPool(database.url, 'jobs', 2, 3_600_000), createHookRegistry(modules))
 const projections = modules.flatMap((module) => module.projections ?? [])
 const name = process.argv[2]
-const projection = projections.find((p) => p.name === name)
+const projection = projections.find((p) => p.name === name || p.formerNames?.includes(name ?? ''))
 try {
   await assertZone(database.url, config.zone)
   if (projection !== undefined) {

@@ -124,6 +124,8 @@ export async function requireApproval(ctx: Context, keys: Pick<Services, 'secret
     await advisoryLock(next, `approvals of ${next.account.id}`)
     await request.storeWith?.(next)
     if (existing === undefined && (await findOpenRequest(next, request)) === undefined) await insertRequest(next, keys, id, request)
+    // The hook also records the missing post.
+    await next.hooks.find(missingApproverHook)?.(next, { county: node.county, id })
   }
   const sentence = await describePending(ctx, id, request)
   throw new ErrorWithWrite('AGREEMENT_NEEDED', { status: 409, sentence }, (next) => next.as(ctx.caller, store, ctx.now))
@@ -214,6 +216,9 @@ export async function withdrawApproval(ctx: Context, id: string): Promise<void> 
   if (before === undefined) throw alreadyDecidedError()
 }
 
+const mayDecideAt = ({ account }: Context, needs: Permission, path: string): boolean =>
+  account.posts.some(({ role, node }) => isOffice(role) && path.startsWith(node.path) && holds(role, needs, path === node.path))
+
 /** SQL: is this request pending, and may the caller decide it in any of their officer posts? */
 function awaitsCallerSql(ctx: Context): RawBuilder<boolean> {
   const { id, posts } = ctx.account
@@ -253,6 +258,9 @@ export async function decideApproval(
 ): Promise<Approval> {
   const approval = await ctx.find(sql<Approval>`select ${columns} from platform.agreement where id = ${id} and ${awaitsCallerSql(ctx)}`)
   if (approval === undefined) throw new DomainError('NOT_FOUND')
+  // The stored path follows a move a moment later, and the former superior must not decide meanwhile.
+  const current = await services.hierarchy.find(ctx, approval.nodeId)
+  if (current !== undefined && !mayDecideAt(ctx, approval.needs, current.path)) throw new DomainError('NOT_FOUND')
   const row = await ctx.get(sql<{ sealed: Buffer; postId: string }>`
     update platform.agreement set state = ${agreed ? 'AGREED' : 'REFUSED'}, decided_by = ${ctx.account.id}, decided_by_name = ${ctx.account.name},
       decided_at = ${ctx.now}, reason = ${reason}

@@ -193,3 +193,16 @@ export { assertSessionPooling, UnsupportedPoolerError } from './db/poolerCheck.t
 export { loginUrl } from './db/roles.ts'
 export { StandbyReader } from './db/standby.ts'
 export { isAccountInUseSql, isCurrentPostSql, isUsablePostSql, lastSignInAtSql, lastUsedOnSql } from './auth/accountUse.ts'
+export {
+  type ChangeKind,
+  type NodeChange,
+  nodeDerived,
+  nodeHandledBy,
+  nodeHistory,
+  nodePath,
+  nodeReference,
+  pastPath,
+  type Reference,
+  type ReferenceRule,
+} from './references/declarations.ts'
+export { applyChange, applyMove, countAffected, listRules, movePathColumn } from './references/runner.ts'

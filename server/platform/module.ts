@@ -28,6 +28,7 @@ import type { Secrets } from './runtime/secrets.ts'
 import type { QualityRule, Subject } from './operations/subjects.ts'
 import type { TableDefinition } from './db/tables.ts'
 import type { Task, TaskSource } from './operations/tasks.ts'
+import type { TableReferences } from './references/declarations.ts'
 
 /** The services that the platform passes to modules when the app is created. */
 export interface Services {
@@ -97,6 +98,8 @@ export interface DemoPart {
 export interface Module {
   name: string
   tables: readonly TableDefinition[]
+  /** Its rules for the references in tables of other modules. Those of its own tables are in `tables`. */
+  references?: readonly TableReferences[]
   handlers?(services: Services): RouteHandler[]
   /** Wraps the handlers of all modules, to keep deprecated inputs and response fields. @returns the complete new list */
   adaptHandlers?(handlers: RouteHandler[], services: Services): RouteHandler[]

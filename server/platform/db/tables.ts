@@ -1,7 +1,8 @@
-/** Metadata of tables: placement, row-level security, value lists, encrypted columns and files. */
+/** Metadata of tables: placement, row-level security, value lists, encrypted columns, files and references. */
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Context } from './context.ts'
 import type { RawBuilder } from './database.ts'
+import { nodeHandledBy, nodeHistory, pastPath, type References } from '../references/declarations.ts'
 
 /**
  * `placement` is only a declaration: all tables are in one database. `reference`: small lookup data. `distributed`: could be split by the
@@ -22,6 +23,8 @@ export type TableDefinition = {
   sealed?: readonly EncryptedColumn[]
   /** Where its rows contain the ids of files. */
   files?: FileColumns
+  /** The columns that point at an organisation or an agency. */
+  references?: References
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
 export interface EncryptedColumn {
@@ -44,11 +47,23 @@ export interface FileColumns {
 // `open` gives the reason why a table needs no row-level security.
 
 export const platformTables: TableDefinition[] = [
-  { table: 'platform.event', placement: 'distributed', by: 'county', open: 'ids only, read by projections' },
+  {
+    table: 'platform.event',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ids only, read by projections',
+    references: { node_id: nodeHistory, subject_id: nodeHistory, data: nodeHistory, path: pastPath('history') },
+  },
   { table: 'platform.job_failure', placement: 'local', open: 'no persons' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },
   { table: 'platform.projection', placement: 'local', open: 'no persons' },
-  { table: 'platform.audit', placement: 'distributed', by: 'county', open: 'written for every caller, read by subject' },
+  {
+    table: 'platform.audit',
+    placement: 'distributed',
+    by: 'county',
+    open: 'written for every caller, read by subject',
+    references: { subject_id: nodeHistory, post_node_id: nodeHistory },
+  },
   { table: 'platform.witness_end', placement: 'local', open: 'no persons' },
   {
     table: 'platform.account',
@@ -57,7 +72,12 @@ export const platformTables: TableDefinition[] = [
     open: 'phone numbers are encrypted; looked up by keyed hash before authentication',
     sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
   },
-  { table: 'platform.post', placement: 'local', open: 'read to determine the scope' },
+  {
+    table: 'platform.post',
+    placement: 'local',
+    open: 'read to determine the scope',
+    references: { node_id: nodeHandledBy('the members module ends the posts of an organisation, and closing an agency ends its own') },
+  },
   { table: 'platform.session', placement: 'local', open: 'read before authentication' },
   {
     table: 'platform.external_identity',
@@ -98,6 +118,7 @@ export const platformTables: TableDefinition[] = [
     open: 'read by approvers in any of their posts',
     sealed: [{ column: 'asked_sealed' }],
     files: { held: ['asked_sealed'] },
+    references: { node_id: nodeHandledBy('superiors can still decide it, and it expires in a week') },
   },
   { table: 'platform.notification', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
   { table: 'platform.expired_notification', placement: 'distributed', by: 'account_id', open: 'keys only; read to notify other users' },
@@ -115,7 +136,12 @@ export const platformTables: TableDefinition[] = [
     ],
   },
   { table: 'platform.text_message', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
-  { table: 'platform.trusted_key', placement: 'local', open: 'public keys only; read to verify signatures before authentication' },
+  {
+    table: 'platform.trusted_key',
+    placement: 'local',
+    open: 'public keys only; read to verify signatures before authentication',
+    references: { holder_id: nodeHistory },
+  },
   { table: 'platform.withdrawal', placement: 'local', open: 'names the user who revoked a key; read with the key' },
   { table: 'platform.file_key', placement: 'local', open: 'no persons', sealed: [{ column: 'key_sealed' }] },
   { table: 'platform.blob', placement: 'local', open: 'no persons', sealed: [{ column: 'key_sealed' }] },

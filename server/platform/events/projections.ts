@@ -35,6 +35,8 @@ export interface Event {
 
 export interface Projection {
   name: string
+  /** The released projections whose work it has taken over. `npm run rebuild` accepts their names. */
+  formerNames?: readonly string[]
   /** Event types it listens to; `module.` matches all types with that prefix. */
   listens: readonly string[]
   /** Applies events in order, inside the transaction that moves the cursor, after it was moved. */

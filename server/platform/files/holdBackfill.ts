@@ -22,7 +22,7 @@ export async function readRecordFiles(
     const isSealed = sealed.some((each) => each.column === column)
     const rows = await ctx.query(sql<{ recordId: string; content: unknown }>`
       select ${sql.ref(files.record ?? 'id')} as record_id, ${sql.ref(column)} as content from ${sql.table(table)}
-      where ${condition} and ${sql.ref(column)} is not null`)
+      where ${condition} and ${isSealed ? sql`length(${sql.ref(column)}) > 0` : sql`${sql.ref(column)} is not null`}`)
     for (const { recordId, content } of rows)
       records.push({ recordId, fileIds: findIds(isSealed ? secrets.open(content as Buffer) : content) })
   }

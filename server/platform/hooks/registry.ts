@@ -1,6 +1,7 @@
 /** The hook implementations of one app. A pool carries the registry, and `transact` passes it to every `Context`. */
 import { type Hook, type HookId, type HookImplementation, type SingleHook, singleKey } from './hook.ts'
 import { legacyMapOf, runProvides } from './legacy.ts'
+import { referencesHook, type TableReferences } from '../references/declarations.ts'
 
 /** Read-only access to hook implementations. */
 export class HookRegistry {
@@ -28,6 +29,8 @@ interface HookProvider {
   name: string
   hooks?: readonly HookImplementation[]
   provides?(): void
+  tables?: readonly TableReferences[]
+  references?: readonly TableReferences[]
 }
 
 function assertNoDuplicates(modules: readonly HookProvider[]): void {
@@ -55,6 +58,7 @@ export function createHookRegistry(modules: readonly HookProvider[]): HookRegist
       if (!isDefault || !entriesOf(hook).has(key)) entriesOf(hook).set(key, value)
       legacyMapOf(hook).mirror(implementation)
     }
+    entriesOf(referencesHook).set(module.name, [...(module.tables ?? []), ...(module.references ?? [])])
     runProvides(module, entriesOf)
   }
   return new HookRegistry((hook) => legacyMapOf(hook).applyOverrides(entriesOf(hook)))

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import * as contract from '#contract/command/incidents'
 import type { BodyIn } from '#contract/operation'
 import { listNotifications } from '#contract/portal/notifications'
-import { type Context, insert, sql } from '#platform'
+import { type Context, insert, sql, holdFiles } from '#platform'
 import type { Desk } from '../fixtures/offices.ts'
 
 export const reportIncident = async ({ person }: Desk, body: Partial<BodyIn<typeof contract.putIncident>> = {}): Promise<string> =>
@@ -53,5 +53,6 @@ export async function insertTestIncident(ctx: Context, unitId: string, fileId: s
   await ctx.query(insert('incidents.description', { incidentId: id, title: '-', description: '', address: '' }))
   const entry = { id, kind: 'RECEIVE', at: ctx.now, recordedAt: ctx.now, actor: '', summary: { zh: '-', en: '-' }, fileIds: [fileId] }
   await ctx.query(insert('incidents.entry', { incidentId: id, ...entry }))
+  await holdFiles(ctx, 'incidents.entry', id, fileId)
   return id
 }

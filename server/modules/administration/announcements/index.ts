@@ -1,6 +1,6 @@
 /** Announcements (通知公告): notices to lower organisations, which sign for them. */
 import { announcementStates } from '#contract/administration/announcements'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHandledBy, nodeReference, sql } from '#platform'
 import { continueDelivery, deliveryJobName, deliveryKinds } from './delivery.ts'
 import { routes } from './routes.ts'
 import { sendNextScheduled } from './schedule.ts'
@@ -17,9 +17,44 @@ export const announcements: Module = {
       values: { state: announcementStates },
       open: 'read from below the sender; every query selects by sender or recipient',
       files: { held: ['files'] },
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged'],
+          policy: 'follow',
+          what: { zh: '份起草或发出的通知', en: 'drafted or sent announcements' },
+        }),
+        audience: nodeHandledBy('resolved to recipients on delivery'),
+      },
     },
-    { table: 'announcements.recipient', placement: 'local', open: 'no persons' },
-    { table: 'announcements.receipt', placement: 'local', open: 'names the signing officer; the sender reads it also after a move' },
+    {
+      table: 'announcements.recipient',
+      placement: 'local',
+      open: 'no persons',
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged'],
+          policy: 'follow',
+          uniqueBy: ['announcement_id'],
+          countBy: 'original_id',
+          what: { zh: '份收到的通知', en: 'received announcements' },
+        }),
+      },
+    },
+    {
+      table: 'announcements.receipt',
+      placement: 'local',
+      open: 'names the signing officer; the sender reads it also after a move',
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged'],
+          policy: 'follow',
+          uniqueBy: ['original_id'],
+          // If both received the notice, the recipient has stayed, and the successor signs for itself.
+          isLive: () =>
+            sql`not exists (select from announcements.recipient r where (r.organisation_id, r.original_id) = (t.organisation_id, t.original_id))`,
+        }),
+      },
+    },
     { table: 'announcements.delivery', placement: 'local', values: { kind: deliveryKinds }, open: 'no persons' },
   ],
   handlers: routes,

@@ -4,7 +4,7 @@ import { type getReply, replyStates } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { createCaseWithHistory, readCaseDetail, resolveOffices, type StepHooks } from '#modules/core/cases'
-import { findPlaces, placeName } from '#modules/directory/agencies'
+import { findPlaces, placeName, successorOf } from '#modules/directory/agencies'
 import {
   type Context,
   DomainError,
@@ -19,8 +19,9 @@ import {
 } from '#platform'
 import { type Answers, type Chosen, type FormDesign, getCaseState } from '#procedures'
 import { dayOf } from '#rules'
+import { findMergerSuccessor } from '#modules/directory/organisations'
 import { withPeriod } from './periods.ts'
-import { officerRoles, ownSenderIds, type Respondent } from './respondents.ts'
+import { officerRoles, listOwnSenders, type Respondent } from './respondents.ts'
 import { type Decision, describeReply, type Keys, type ReplyState, selectReplies } from './storage.ts'
 
 /** Lists the approving offices in order, each once. */
@@ -145,6 +146,13 @@ export const approvalHooks: Partial<StepHooks> = {
   },
 }
 
+/** Lists the officers of an office, or of its successor if it has ended. */
+async function listOfficersFor(ctx: Context, officeId: string): Promise<string[]> {
+  const [office] = await findPlaces(ctx, [officeId])
+  const current = office && ((await findMergerSuccessor(ctx, officeId)) ?? (await successorOf(ctx, office)))
+  return listPostHolders(ctx, current?.id ?? officeId, officerRoles)
+}
+
 /** Stores that a reply was returned, rejected or finally approved, and notifies its sender. */
 export async function recordDecision(
   ctx: Context,
@@ -158,7 +166,7 @@ export async function recordDecision(
   const { title, period, senderId, accountId, revision } = await ctx.get(selectReplies(sql`r.id = ${id}`))
   if (senderId === null) return
   const { zh, en } = replyStates.words[state]
-  await notifyAll(ctx, senderId === accountId ? [senderId] : await listPostHolders(ctx, senderId, officerRoles), {
+  await notifyAll(ctx, senderId === accountId ? [senderId] : await listOfficersFor(ctx, senderId), {
     kind: 'cases.moved',
     title: { zh: `${withPeriod(title, period).zh}：${zh}`, en: `${withPeriod(title, period).en}: ${en}` },
     body: { zh: '请查看处理意见。', en: 'View the opinion.' },
@@ -172,8 +180,9 @@ export async function recordDecision(
 /** Asks the sender to correct each returned reply. */
 export async function listReturnedTasks(ctx: Context): Promise<Task[]> {
   if (ctx.caller.post !== null) return []
+  const senders = await listOwnSenders(ctx)
   const replies = await ctx.query(
-    selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) and r.state = 'RETURNED' order by r.submitted_at limit 50`),
+    selectReplies(sql`r.sender_id = any(${[...senders.keys()]}::uuid[]) and r.state = 'RETURNED' order by r.submitted_at limit 50`),
   )
   if (replies.length === 0) return []
   const schedules = await ctx.query(sql<{ id: string; firstOn: string | null }>`
@@ -186,7 +195,7 @@ export async function listReturnedTasks(ctx: Context): Promise<Task[]> {
     note: { zh: '请按退回原因修改后重新提交，或撤回。', en: 'Correct and resubmit it, or withdraw it.' },
     act: { zh: '修改', en: 'Correct' },
     href: `/forms/replies/${id}`,
-    postId: ctx.account.posts.find(({ node, role }) => node.id === senderId && officerRoles.includes(role))?.id ?? null,
+    postId: senders.get(senderId ?? '')?.id ?? null,
     since: null,
     due: period ?? schedules.find((form) => form.id === formId)?.firstOn ?? null,
   }))

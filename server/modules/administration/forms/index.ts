@@ -1,9 +1,8 @@
 /** An office's own forms (自定义表单): designs, replies, approvals and totals. */
 import { replyStates } from '#contract/administration/forms'
 import { caseStepsHook } from '#modules/core/cases'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { formRepliesHook } from '#modules/portal/privacy'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHistory, nodeReference, sql } from '#platform'
 import { approvalHooks, listReturnedTasks } from './approvals.ts'
 import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
@@ -13,7 +12,22 @@ import { routes } from './routes.ts'
 export const forms: Module = {
   name: 'forms',
   tables: [
-    { table: 'forms.form', placement: 'local', open: 'no persons; read by respondents outside their own scope' },
+    {
+      table: 'forms.form',
+      placement: 'local',
+      open: 'no persons; read by respondents outside their own scope',
+      references: {
+        node_id: nodeReference({
+          on: ['merged', 'closed'],
+          policy: 'follow',
+          path: 'path',
+          // The successor has another audience, so it decides whether to reopen the form.
+          set: sql`closed_at = coalesce(closed_at, case when live_version is not null then platform.now() end)`,
+          isLive: () => sql`t.design ->> 'audience' <> 'COLLECTION'`,
+          what: { zh: '份表单（停止填写）', en: 'forms, which close' },
+        }),
+      },
+    },
     { table: 'forms.version', placement: 'local', open: 'no persons' },
     {
       table: 'forms.reply',
@@ -22,8 +36,17 @@ export const forms: Module = {
       sealed: [{ column: 'answers_sealed' }, { column: 'decision_sealed' }],
       open: 'ids and encrypted answers; read by senders and approvers in any of their posts',
       files: { held: ['answers_sealed'] },
+      references: {
+        sender_id: nodeReference({
+          on: ['merged'],
+          policy: 'history',
+          isLive: () => sql`t.state not in ('WITHDRAWN', 'REJECTED')`,
+          what: { zh: '份填写记录', en: 'form replies' },
+        }),
+        sender_node_id: nodeHistory,
+      },
     },
-    { table: 'forms.reminder', placement: 'local', open: 'no persons' },
+    { table: 'forms.reminder', placement: 'local', open: 'no persons', references: { unit_id: nodeHistory } },
   ],
   handlers: routes,
   hooks: [
@@ -31,7 +54,6 @@ export const forms: Module = {
     caseStepsHook.implement('form-approval', approvalHooks),
     formRepliesHook.implement({ listRows: listPersonalReplyRows, listFileIds: listPersonalReplyFileIds, erase: erasePersonalReplies }),
   ],
-  projections: [createMovePathsProjection('forms', ['forms.form'])],
   tasks: async (ctx) => [...(await listReturnedTasks(ctx)), ...(await listNewFormTasks(ctx))],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

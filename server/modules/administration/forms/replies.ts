@@ -24,7 +24,7 @@ import { mayReadReplies } from './forms.ts'
 import { moveCase } from './moveCase.ts'
 import { findReplyPeriod } from './periods.ts'
 import { deleteReminder } from './reminders.ts'
-import { getRespondent, ownSenderIds, prefillAnswers } from './respondents.ts'
+import { getRespondent, listOwnSenders, prefillAnswers } from './respondents.ts'
 import type { Results } from './results.ts'
 import {
   describeReply,
@@ -44,7 +44,8 @@ import { assertOpenAt, assertOwnAttachments, assertRecentVersion, getReleasedVer
 
 type ReplyInput = BodyOf<typeof contract.putReply>
 
-const isOwnReply = (ctx: Context, { senderId }: StoredReply): boolean => senderId !== null && ownSenderIds(ctx).includes(senderId)
+const isOwnReply = async (ctx: Context, { senderId }: StoredReply): Promise<boolean> =>
+  senderId !== null && (await listOwnSenders(ctx)).has(senderId)
 const isEditable = ({ state }: StoredReply, { isOpen }: FormWithVersions): boolean =>
   state === 'RETURNED' || (state === 'SUBMITTED' && isOpen)
 const isWithdrawable = (reply: StoredReply, form: FormWithVersions): boolean => reply.state === 'PENDING' || isEditable(reply, form)
@@ -130,7 +131,7 @@ async function correctReply(
   input: ReplyInput,
 ): Promise<void> {
   const { id, state } = reply
-  if (!isOwnReply(ctx, reply) || reply.formId !== form.id) throw new DomainError('ID_TAKEN')
+  if (!(await isOwnReply(ctx, reply)) || reply.formId !== form.id) throw new DomainError('ID_TAKEN')
   const { design, version } = getReleasedVersion(form, input.version)
   const [before, answers] = [openAnswers(services, reply), parseAnswers(design, input.answers)]
   if (reply.revision !== input.revision) {
@@ -175,7 +176,7 @@ export async function putReply(ctx: Context, services: Services, id: string, inp
 /** @throws DomainError NOT_FOUND; WRONG_STATE once it is decided, or its form has closed */
 export async function withdrawReply(ctx: Context, services: Services, id: string): Promise<void> {
   const reply = await lockReply(ctx, id)
-  if (reply === undefined || !isOwnReply(ctx, reply)) throw new DomainError('NOT_FOUND')
+  if (reply === undefined || !(await isOwnReply(ctx, reply))) throw new DomainError('NOT_FOUND')
   if (reply.state === 'WITHDRAWN') return
   const form = await loadForm(ctx, sql`f.id = ${reply.formId}`)
   if (!isWithdrawable(reply, form))
@@ -224,7 +225,7 @@ export async function returnReply(
 export async function getReply(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof contract.getReply>> {
   const reply = await ctx.get(selectReplies(sql`r.id = ${id}`))
   const form = await loadForm(ctx, sql`f.id = ${reply.formId}`)
-  const isOwn = isOwnReply(ctx, reply)
+  const isOwn = await isOwnReply(ctx, reply)
   if (!isOwn) {
     const owner = await getOwner(ctx, form)
     const isPublisher = ctx.account.posts.some((post) => reaches(post, owner) && mayReadReplies(post, form))
@@ -253,7 +254,7 @@ export async function listMyReplies(
 ): Promise<ReturnsOf<typeof contract.listMyReplies>> {
   const { clause, toPage } = pageByOffset(query)
   const replies = await ctx.query(
-    selectReplies(sql`r.sender_id = any(${ownSenderIds(ctx)}::uuid[]) order by r.submitted_at desc, r.id ${clause}`),
+    selectReplies(sql`r.sender_id = any(${[...(await listOwnSenders(ctx)).keys()]}::uuid[]) order by r.submitted_at desc, r.id ${clause}`),
   )
   const versions = await ctx.query(sql<Pick<StoredVersion, 'formId' | 'version' | 'design'>>`
     select form_id, version, design from forms.version

@@ -3,7 +3,7 @@ import type * as contract from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
 import { holds, isAgency, type Role, roleNames } from '#contract/roles'
 import { isAddressed } from '#modules/core/cases'
-import { audiencePathOf, findPlaces } from '#modules/directory/agencies'
+import { audiencePathOf, findPlaces, withPredecessors } from '#modules/directory/agencies'
 import { isOnRoster } from '#modules/directory/members'
 import { seatsOf, superiorPaths } from '#modules/directory/organisations'
 import { type Context, DomainError, isCurrentPostSql, type Node, type Post, type RawBuilder, sql, isUsablePostSql } from '#platform'
@@ -40,11 +40,18 @@ const actsForOffice = ({ role }: Post): boolean => officerRoles.includes(role)
 export const selectUnitOfficers = (condition: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> => sql`
   select p.account_id from platform.post p where p.node_id = u.id and p.role = any(${officerRoles}::text[]) and ${isUsablePostSql} and ${condition}`
 
-/** Lists the senders whose replies are the caller's own: their account and their offices. So a successor in a post takes them over. */
-export const ownSenderIds = ({ account }: Context): string[] => [
-  account.id,
-  ...account.posts.filter(actsForOffice).map(({ node }) => node.id),
-]
+/**
+ * Lists the senders whose replies are the caller's own: their account, their offices and the offices that were merged into those.
+ * @returns each with the post in which the caller acts for it
+ */
+export async function listOwnSenders(ctx: Context): Promise<Map<string, Post | undefined>> {
+  const senders = new Map<string, Post | undefined>([[ctx.account.id, undefined]])
+  for (const post of ctx.account.posts.filter(actsForOffice)) {
+    const { ids } = await ctx.get(sql<{ ids: string[] }>`select ${withPredecessors(sql`select ${post.node.id}::uuid`)}::text[] as ids`)
+    for (const id of ids) if (!senders.has(id)) senders.set(id, post)
+  }
+  return senders
+}
 
 /** Lists the capacities in which the caller can answer this version, the current post first. */
 async function listRespondents(ctx: Context, form: StoredForm, { design, collection }: StoredVersion): Promise<Respondent[]> {

@@ -1,7 +1,7 @@
 /** Who may read and edit a document. No path is stored: access follows today's tree, so moves and mergers apply at once. */
 import { holds, isAgency } from '#contract/roles'
 import { countyAndAncestors } from '#modules/core/cases'
-import { placesWithin } from '#modules/directory/agencies'
+import { placesWithin, withPredecessors } from '#modules/directory/agencies'
 import { superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 
@@ -12,13 +12,6 @@ export const stateSql = sql`case when d.is_withdrawn then 'WITHDRAWN' when d.eff
 /** SQL: document `d` is in force today. Unlike `stateSql`, the planner can estimate it. */
 export const isInForceSql = sql`(not d.is_withdrawn and d.effective_from <= (select platform.today())
   and (d.effective_until is null or d.effective_until >= (select platform.today())))`
-
-/** SQL: an array of the selected offices and of all that were merged into them. */
-const withPredecessors = (selectIds: RawBuilder<unknown>): RawBuilder<string[]> => sql`array(
-  with recursive office(id) as (${selectIds} union select earlier.id from office, lateral (
-    select organisation_id as id from organisations.change where other_id = office.id and kind = 'MERGE'
-    union all select id from agencies.agency where successor_id = office.id) earlier)
-  select id from office)`
 
 /** SQL: an array of this office and of those whose documents and questions it has inherited. */
 export const ownOfficeIds = ({ id }: Node): RawBuilder<string[]> => withPredecessors(sql`select ${id}::uuid`)

@@ -1,6 +1,6 @@
 /** The local knowledge base (政策问答): an office's documents and answers, and questions to the superior. */
 import { knowledgeAudiences, knowledgeKinds } from '#contract/administration/knowledge'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHandledBy } from '#platform'
 import { listQuestionTasks, rerouteQuestions } from './questions.ts'
 import { routes } from './routes.ts'
 
@@ -14,13 +14,19 @@ export const knowledge: Module = {
       placement: 'local',
       values: { kind: knowledgeKinds, audience: knowledgeAudiences },
       open: 'read from below the issuer and by visitors; every query filters by audience',
+      references: { organisation_id: nodeHandledBy('the successor reads and edits it') },
     },
     {
       table: 'knowledge.passage',
       placement: 'local',
       open: 'read through its document; row-level security would disable the search indexes',
     },
-    { table: 'knowledge.question', placement: 'local', open: 'written for a higher office; every query selects by asker or office' },
+    {
+      table: 'knowledge.question',
+      placement: 'local',
+      open: 'written for a higher office; every query selects by asker or office',
+      references: { organisation_id: nodeHandledBy('rerouteQuestions passes it on') },
+    },
   ],
   handlers: routes,
   tasks: listQuestionTasks,

@@ -1,7 +1,7 @@
 /** Payments 党费支付: dues by WeChat Pay, its daily reconciliation, and the import of bank statements. */
 import { billDifferenceKinds, paymentMethods, paymentStates, refundStates } from '#contract/administration/payments'
 import { paymentProviderHook } from '#modules/membership/dues'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHistory } from '#platform'
 import { wechatPay } from './booking.ts'
 import { paymentPageOf } from './checkout.ts'
 import { listFaultTasks } from './faults.ts'
@@ -17,12 +17,19 @@ export { readStatement } from './statement/read.ts'
 export const payments: Module = {
   name: 'payments',
   tables: [
-    { table: 'payments.merchant', placement: 'local', open: 'encrypted; read to verify notifications', sealed: [{ column: 'sealed' }] },
+    {
+      table: 'payments.merchant',
+      placement: 'local',
+      open: 'encrypted; read to verify notifications',
+      sealed: [{ column: 'sealed' }],
+      references: { committee_id: nodeHistory },
+    },
     {
       table: 'payments.payment',
       placement: 'local',
       open: 'no persons; the payer is in dues.order',
       values: { method: paymentMethods, state: paymentStates },
+      references: { committee_id: nodeHistory },
     },
     { table: 'payments.pending_keys', placement: 'local', open: 'encrypted; no persons', sealed: [{ column: 'sealed' }] },
     { table: 'payments.bill', placement: 'local', open: 'daily totals only' },

@@ -1,6 +1,5 @@
 /** Year-end assessments (年终考核): scoring schemes, expert panels, video sessions and results. */
 import { caseStepsHook } from '#modules/core/cases'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { calendarEntriesHook } from '#modules/portal/papers'
 import { lazySeed, type Module } from '#platform'
 import { roomKindsHook } from '#modules/core/rooms'
@@ -22,7 +21,7 @@ import { schemeRoutes } from './scheme/routes.ts'
 import { sessionRoomKind } from './sessions/room.ts'
 import { sessionRoutes } from './sessions/routes.ts'
 import { sessionTasks } from './sessions/tasks.ts'
-import { tables, tablesWithPath } from './tables.ts'
+import { tables } from './tables.ts'
 
 export const assessments: Module = {
   name: 'assessments',
@@ -44,7 +43,7 @@ export const assessments: Module = {
     caseStepsHook.implement('assessment-mending', assessmentRectificationHooks),
   ],
   jobs: () => [sessionReminderJob],
-  projections: [createMovePathsProjection('assessments', tablesWithPath), memberNamesProjection, departuresProjection],
+  projections: [memberNamesProjection, departuresProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedTour: lazySeed(async () => (await import('./demo/history.ts')).seedTour),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

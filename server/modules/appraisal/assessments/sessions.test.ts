@@ -10,7 +10,7 @@ import { endRoom, enterRoom, getGrant } from '#contract/core/rooms'
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { runJobBatch, insert, setClock, sql } from '#platform'
+import { runJobBatch, insert, setClock, sql, holdFiles } from '#platform'
 import { SeededRandom, dayOf } from '#rules'
 import { rubricOnlyScheme, insertTestAssessment, listVisibleTables, rowSecuredTables } from '../../../test/drivers/assessment.ts'
 import { holdThemeDay } from '../../../test/drivers/gathering.ts'
@@ -82,6 +82,7 @@ test('only panel experts open evidence, until the assessment closes; the unit se
     testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
   await set(sql`year = ${Number(dayOf(new Date()).slice(0, 4))}`)
   await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set file_ids = ${[fileId]} where id = ${held[0]}`))
+  await testApp.inside((ctx) => holdFiles(ctx, 'meetings.gathering', held[0] ?? '', fileId))
   await takeSessionStep(chair, params, 'BEGIN')
   await hold(unit)
   expect(await second.call(contract.getEvidence, { params })).toMatchObject({ isFrozen: true, measured: { gatherings: 4 } })
@@ -287,13 +288,16 @@ test('settling needs a reason for each outlier and the current version; changes 
   expect(await fifth.refusal(contract.calibrateMark, late)).toMatchObject({ code: 'WRONG_STATE' })
 })
 
-test('the chair can settle a mark that changed while the page was loading, if the page shows it', async () => {
+test('the chair can settle a mark that changed while the page was loading only once the page shows it', async () => {
   const panel = [chair, second, third]
   const { params } = await createEndedSession(panel)
   for (const expert of panel) await giveAllMarks(expert, params, 8500)
   const body = { code: '1', mark: 8400, reason: '看错了年份' }
   const change = () => third.call(contract.calibrateMark, { params: { ...params, changeId: randomUUID() }, body })
-  const { calibration, version } = await interleave(() => readSession(chair, params), /from assessments\.step/, change)
+  const stale = await interleave(() => readSession(chair, params), /from assessments\.step/, change)
+  expect(stale.calibration?.changes).toEqual([])
+  expect(await chair.refusal(contract.settleSession, { params, body: { version: stale.version } })).toMatchObject({ code: 'STALE_VERSION' })
+  const { calibration, version } = await readSession(chair, params)
   expect(calibration?.changes).toMatchObject([{ to: 8400 }])
   expect(await chair.ask(contract.settleSession, { params, body: { version } })).toMatchObject({ status: 200 })
 })

@@ -3,20 +3,31 @@ import { assessmentStates, bands, sessionStates } from '#contract/appraisal/asse
 import { appealStates, mendingStates } from '#contract/appraisal/results'
 import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [
-  { table: 'assessments.assessment', ...byCounty, values: { state: assessmentStates }, open: 'no persons; read by the units below' },
-  { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
+  {
+    table: 'assessments.assessment',
+    ...byCounty,
+    values: { state: assessmentStates },
+    open: 'no persons; read by the units below',
+    references: { organisation_id: nodeHistory },
+  },
+  { table: 'assessments.session', ...byCounty, values: { state: sessionStates }, references: { unit_id: nodeHistory } },
   { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },
-  { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds } },
-  { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts appear only as ids' },
+  { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds }, references: { unit_id: nodeHistory } },
+  {
+    table: 'assessments.draw',
+    ...byCounty,
+    open: 'published to all who take part; experts appear only as ids',
+    references: { asked: nodeHistory, panels: nodeHistory },
+  },
   { table: 'assessments.vacancy', ...byCounty },
-  { table: 'assessments.plan', ...byCounty, open: 'no persons' },
+  { table: 'assessments.plan', ...byCounty, open: 'no persons', references: { placed: nodeHistory } },
   { table: 'assessments.edition', ...byCounty },
   { table: 'assessments.comment', ...byCounty },
   { table: 'assessments.seat', ...byCounty },
@@ -33,28 +44,4 @@ export const tables: TableDefinition[] = [
   { table: 'assessments.acceptance', ...byCounty },
   { table: 'assessments.appeal', ...byCounty, values: { state: appealStates } },
   { table: 'assessments.mending', ...byCounty, values: { state: mendingStates } },
-]
-
-/** Tables with a `path` column, which must be updated when an organisation moves. */
-export const tablesWithPath = [
-  'assessments.assessment',
-  'assessments.session',
-  'assessments.edition',
-  'assessments.comment',
-  'assessments.seat',
-  'assessments.score',
-  'assessments.step',
-  'assessments.pad',
-  'assessments.note',
-  'assessments.secretary',
-  'assessments.voter',
-  'assessments.expert',
-  'assessments.conflict',
-  'assessments.vacancy',
-  'assessments.finding',
-  'assessments.result',
-  'assessments.acceptance',
-  'assessments.appeal',
-  'assessments.mending',
-  'assessments.opening',
 ]

@@ -1,7 +1,7 @@
 /** Boards 大屏看板: the boards of the big screen, and the walls that show them without a session. */
 import { boardKeys } from '#contract/command/boards'
 import { incidentCountsHook } from '#modules/portal/overview'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHistory } from '#platform'
 import { countIncidents } from './incidentCounts.ts'
 import { routes } from './routes.ts'
 
@@ -9,7 +9,13 @@ export const boards: Module = {
   name: 'boards',
   tables: [
     { table: 'boards.pairing', placement: 'local', open: 'no persons; written before authentication, read by code' },
-    { table: 'boards.wall', placement: 'local', values: { board: boardKeys }, open: 'no persons; read by the poller without a post' },
+    {
+      table: 'boards.wall',
+      placement: 'local',
+      values: { board: boardKeys },
+      open: 'no persons; read by the poller without a post',
+      references: { unit_id: nodeHistory },
+    },
   ],
   handlers: routes,
   hooks: [incidentCountsHook.implement(countIncidents)],

@@ -77,20 +77,12 @@ export async function evaluateRule(ctx: Context, rule: StoredRule, reason: Warni
   if (isSevere && (raised.length > 0 || changed !== undefined)) await notifyOwner(ctx, rule)
 }
 
-/** Gives the rules of closed agencies to their successors. */
-async function replaceClosedOwners(ctx: Context): Promise<void> {
-  await ctx.query(sql`
-    update warnings.rule r set unit_id = g.successor_id, version = r.version + 1
-    from agencies.agency g where g.id = r.unit_id and g.successor_id is not null`)
-}
-
 /** One short transaction per rule, so that a failing rule does not stop the others. */
 export const evaluateJob: Job = {
   name: 'warnings.evaluate',
   cron: '* * * * *',
   urgent: 'timer',
   async steps(within) {
-    await within(replaceClosedOwners)
     const rules = await within((ctx) => ctx.query(sql<{ id: string }>`select id from warnings.rule where is_enabled order by area_code`))
     await forEachItem(within, rules, ({ id }) =>
       within(async (ctx) => {

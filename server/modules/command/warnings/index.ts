@@ -2,7 +2,7 @@
 import { incidentLevels } from '#contract/command/alarms'
 import * as contract from '#contract/command/warnings'
 import { actionTargetsHook } from '#modules/command/incidents'
-import { lazySeed, done, handle, type Module } from '#platform'
+import { lazySeed, done, handle, type Module, nodeHistory, nodeReference, sql } from '#platform'
 import { evaluateJob } from './evaluate.ts'
 import { findWarningTarget, listWarnings, warningTasks } from './read.ts'
 import { deleteRule, listRules, previewRule, putRule } from './rules.ts'
@@ -15,8 +15,27 @@ const open = 'no persons; read by area, also by walls without a post'
 export const warnings: Module = {
   name: 'warnings',
   tables: [
-    { table: 'warnings.rule', placement: 'local', values: { ...values, scope: contract.warningScopes }, open },
-    { table: 'warnings.warning', placement: 'local', values: { ...values, end_reason: contract.warningEndReasons }, open },
+    {
+      table: 'warnings.rule',
+      placement: 'local',
+      values: { ...values, scope: contract.warningScopes },
+      open,
+      references: {
+        unit_id: nodeReference({
+          on: ['merged', 'closed'],
+          policy: 'follow',
+          set: sql`version = version + 1`,
+          what: { zh: '条预警规则', en: 'warning rules' },
+        }),
+      },
+    },
+    {
+      table: 'warnings.warning',
+      placement: 'local',
+      values: { ...values, end_reason: contract.warningEndReasons },
+      open,
+      references: { unit_id: nodeHistory },
+    },
   ],
   handlers: () => [
     handle(contract.listWarnings, (ctx, { query }) => listWarnings(ctx, query)),

@@ -12,6 +12,7 @@ import {
   type Procedure,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
+import { findMergerSuccessor } from '#modules/directory/organisations'
 import { correctMemberNames } from './memberNames.ts'
 import { decryptCaseKey } from './storage/answers.ts'
 import { type EntryRow, type EncryptedRow, decryptTimelineRow, timelineRows } from './storage/packed.ts'
@@ -68,7 +69,7 @@ async function findDecidingCommittee(ctx: Context, place: Node): Promise<Node> {
 /** Resolves the office on each side from the case's area, its organisation and the items selected in its answers. */
 export async function resolveOffices(
   ctx: Context,
-  defined: Pick<Procedure<CompiledCondition>, 'sides'>,
+  defined: Pick<Procedure<CompiledCondition>, 'sides' | 'sealed'>,
   { areaCode, organisationId }: { areaCode: string; organisationId: string | null },
   answers: Answers,
 ): Promise<Map<string, Office>> {
@@ -98,7 +99,12 @@ export async function resolveOffices(
           ofMatter.map(({ side }) => side),
         )
   const working = new Map<string, Office>()
-  for (const place of places) working.set(place.id, await successorOf(ctx, place))
+  for (const place of places) {
+    // A merged owner is replaced in the case itself, unless the case must stay with it (workflow/mergers.ts).
+    const merger =
+      place.ended && place.id !== organisationId && defined.sealed !== true ? await findMergerSuccessor(ctx, place.id) : undefined
+    working.set(place.id, merger ?? (await successorOf(ctx, place)))
+  }
   const deciding = new Map<string, Office>()
   for (const place of superiors) deciding.set(place.id, await successorOf(ctx, await findDecidingCommittee(ctx, place)))
   return new Map(

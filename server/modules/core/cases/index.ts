@@ -1,16 +1,13 @@
 /** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { createMovePathsProjection, openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import type { Found } from '#procedures'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
 import { minuteTimeoutsJob, dailyTimeoutsJob } from './workflow/timeouts.ts'
-import { describePendingCases } from './workflow/mergers.ts'
 import { builtInChoiceProviders } from './community.ts'
 import { caseStepsHook } from './workflow/stepHooks.ts'
 import { choicesHook } from './choiceProviders.ts'
-import { agencyClosedProjection } from './workflow/reassign.ts'
 import { memberNamesProjection } from './memberNames.ts'
 import { measures } from './measures.ts'
 import { packClosedCasesJob } from './storage/pack.ts'
@@ -93,19 +90,10 @@ export const cases: Module = {
   name: 'cases',
   tables,
   handlers: routes,
-  projections: [
-    agencyClosedProjection,
-    memberNamesProjection,
-    caseNotificationsProjection,
-    relatedCasesProjection,
-    departuresProjection,
-    endedEntriesProjection,
-    createMovePathsProjection('cases', ['cases.turn', ['cases.case', 'shown_below']]),
-  ],
+  projections: [memberNamesProjection, caseNotificationsProjection, relatedCasesProjection, departuresProjection, endedEntriesProjection],
   tasks: async (ctx, keys) => [...(await listCaseTasks(ctx, keys)), ...(await staffingTasks(ctx))],
   hooks: [
     staffedWorkflowsHook.implement(caseStaffing.source, caseStaffing),
-    openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),
     caseStepsHook.implement('info-request', infoRequestHooks),

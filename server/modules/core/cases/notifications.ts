@@ -1,14 +1,12 @@
 /** Notifies applicants of progress and officers of pending work. An officer gets one notification for all pending cases at the office. */
 import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
 import {
-  addJob,
   type Context,
   type Event,
   deleteNotifications,
   type LocalizedText,
   notify,
   type Projection,
-  Scope,
   sql,
   retractNotifications,
   isUsablePostSql,
@@ -17,9 +15,9 @@ import { isOffice, list, getAwaitedSteps } from '#procedures'
 import { listFollowerNotices } from './workflow/recipients.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
 import { hasDeparted } from './workflow/departures.ts'
-import { handOverMemberCases } from './workflow/mergers.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
 import { isBarredSql } from './workflow/barred.ts'
+import { recheckCasesAt, recheckCasesBelow } from './workflow/recheck.ts'
 
 interface MovedCase {
   county: string
@@ -45,19 +43,8 @@ const reasons = {
 
 export const caseNotificationsProjection: Projection = {
   name: 'cases.tell',
-  listens: [
-    'cases.case.',
-    'agencies.agency.',
-    'organisations.organisation.dissolved',
-    'organisations.organisation.merged',
-    'organisations.organisation.moved',
-  ],
+  listens: ['cases.case.', 'agencies.agency.', 'organisations.organisation.moved'],
   async apply(ctx, events) {
-    // This comes first, because the recheck escalates every case that is still pending at a merged branch.
-    for (const { nodeId } of events.filter(({ type }) => type === 'organisations.organisation.merged')) {
-      const underOtherParent = await handOverMemberCases(ctx, nodeId)
-      if (underOtherParent !== undefined) await recheckCasesBelow(ctx, underOtherParent.path)
-    }
     // An agency or organisation has changed, so its pending cases may need another office (workflow/timeouts.ts).
     const changed = events.filter(({ type }) => !type.startsWith('cases.')).map(({ nodeId }) => nodeId)
     for (const { type, path } of events) if (type === 'organisations.organisation.moved') await recheckCasesBelow(ctx, path)
@@ -188,22 +175,6 @@ async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise
       once: keyOf(nodeId, role),
     })),
   )
-}
-
-/** Marks for rechecking the open cases of organisations that moved to another superior. */
-const recheckCasesBelow = (ctx: Context, path: string): Promise<unknown> =>
-  ctx.query(sql`
-    update cases.case set look_on = platform.today()
-    where closed_on is null and received_by in (select id from organisations.organisation o where ${new Scope(path).covers(sql`o.path`)})`)
-
-/** Schedules a recheck of the open cases pending at the changed nodes, or at agencies in the same areas. */
-async function recheckCasesAt(ctx: Context, changed: readonly string[]): Promise<void> {
-  await ctx.query(sql`
-    update cases.case k set look_on = platform.today() from cases.turn t
-    where t.county = k.county and t.case_id = k.id and t.done_on is null and k.closed_on is null and t.node_id in (
-      select g.id from agencies.agency g where g.area_code in (select area_code from agencies.agency where id = any(${changed}::uuid[]))
-      union all select unnest(${changed}::uuid[]))`)
-  await addJob(ctx, 'cases.keepTime', {}, { key: 'cases.keepTime' })
 }
 
 /** Lists the merged or dissolved organisations to which these events have returned a case. */

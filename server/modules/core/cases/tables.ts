@@ -1,5 +1,6 @@
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, nodePath } from '#platform'
 import { readCaseFiles } from './storage/fileHolds.ts'
+import { officeReference } from './workflow/mergers.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -11,23 +12,37 @@ export const tables: TableDefinition[] = [
     open: 'case status only, without names or answers',
     sealed: [{ column: 'key_sealed' }, { column: 'secret_sealed', hash: { column: 'secret_hash', kind: 'case' } }],
     files: { read: readCaseFiles },
+    references: {
+      organisation_id: nodeHandledBy('an open case moves with its turns'),
+      received_by: nodeHandledBy('an open case moves with its turns'),
+      about_id: nodeHistory,
+      shown_below: nodePath,
+    },
   },
   {
     table: 'cases.turn',
     placement: 'distributed',
     by: 'county',
     open: 'offices and dates; read by the row-level security policies of the other tables',
+    references: { node_id: officeReference, stands_in_for: nodeHistory },
   },
-  { table: 'cases.lease', placement: 'distributed', by: 'county', open: 'ranges of numbers, and the offices that hold them' },
+  {
+    table: 'cases.lease',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ranges of numbers, and the offices that hold them',
+    references: { node_id: nodeHistory },
+  },
   {
     table: 'cases.slip',
     placement: 'distributed',
     by: 'county',
     open: 'numbers and keyed hashes, read before authentication',
     sealed: [{ column: 'secret_sealed', hash: { column: 'secret_hash', kind: 'case' } }],
+    references: { node_id: nodeHistory },
   },
   { table: 'cases.calendar', placement: 'local', open: 'no persons' },
-  { table: 'cases.entry', placement: 'distributed', by: 'county' },
+  { table: 'cases.entry', placement: 'distributed', by: 'county', references: { node_id: nodeHistory } },
   { table: 'cases.packed', placement: 'distributed', by: 'county' },
   {
     table: 'cases.concerned',

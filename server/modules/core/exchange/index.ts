@@ -3,7 +3,7 @@
  * other modules' streams. See README.md.
  */
 import { findings } from '#contract/core/exchange'
-import type { Module } from '#platform'
+import { type Module, nodeDerived, nodeHistory } from '#platform'
 import { applyItemsJob } from './inbound.ts'
 import { watchFoldersJob } from './folders.ts'
 import { noticeStream, noticePublicationStream } from './notice.ts'
@@ -33,9 +33,15 @@ export const exchange: Module = {
     { table: 'exchange.held', placement: 'local', open: 'no persons' },
     { table: 'exchange.incoming', placement: 'local', open: 'encrypted; covers all counties', sealed: [{ column: 'value_sealed' }] },
     { table: 'exchange.journal', placement: 'local', open: 'no persons', values: { code: findings } },
-    { table: 'exchange.notice', placement: 'reference', master: 'intranet', open: 'released to the public' },
+    {
+      table: 'exchange.notice',
+      placement: 'reference',
+      master: 'intranet',
+      open: 'released to the public',
+      references: { organisation_id: nodeHistory },
+    },
     { table: 'exchange.notice_shown', placement: 'reference', master: 'extranet', open: 'no persons' },
-    { table: 'exchange.roster_due', placement: 'local', open: 'no persons' },
+    { table: 'exchange.roster_due', placement: 'local', open: 'no persons', references: { organisation_id: nodeDerived } },
   ],
   hooks: [
     streamsHook.implement(noticeStream.name, noticeStream),

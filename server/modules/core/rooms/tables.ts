@@ -1,12 +1,18 @@
 import { pictureUses, ringStates, roomParts } from '#contract/core/rooms'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [
-  { table: 'rooms.room', ...byCounty, open: 'only a title and an organisation; read before access is checked' },
+  {
+    table: 'rooms.room',
+    ...byCounty,
+    open: 'only a title and an organisation; read before access is checked',
+    references: { organisation_id: nodeHistory },
+    files: { unheld: { shown_id: 'a row of rooms.picture' } },
+  },
   { table: 'rooms.seat', ...byCounty, values: { part: roomParts } },
   { table: 'rooms.span', ...byCounty },
   { table: 'rooms.message', ...byCounty },
@@ -18,7 +24,7 @@ export const tables: TableDefinition[] = [
   },
   { table: 'rooms.recording', ...byCounty },
   { table: 'rooms.invitation', ...byCounty },
-  { table: 'rooms.callee', ...byCounty },
+  { table: 'rooms.callee', ...byCounty, references: { unit_id: nodeHistory } },
   {
     table: 'rooms.ring',
     ...byCounty,

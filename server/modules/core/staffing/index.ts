@@ -1,5 +1,5 @@
 /** Finds the steps that no person can take, and asks the administrators to fill the missing posts. */
-import type { Module } from '#platform'
+import { type Module, nodeDerived, nodePath } from '#platform'
 import { listAppointmentTasks } from './tasks.ts'
 import { recheckJob } from './vacancies.ts'
 
@@ -17,7 +17,12 @@ export {
 export const staffing: Module = {
   name: 'staffing',
   tables: [
-    { table: 'staffing.vacancy', placement: 'local', open: 'ids and roles only; written by any submitter and read by administrators' },
+    {
+      table: 'staffing.vacancy',
+      placement: 'local',
+      open: 'ids and roles only; written by any submitter and read by administrators',
+      references: { place_id: nodeDerived, steps: nodeDerived, place_path: nodePath },
+    },
   ],
   handlers: () => [],
   tasks: listAppointmentTasks,

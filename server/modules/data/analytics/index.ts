@@ -1,6 +1,6 @@
 /** The big-data centre 大数据中心: answers questions from the facts that the modules declare, and shares the answers. */
 import { analysisAudiences, pinTargets } from '#contract/data/analytics'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeDerived, nodeHistory, nodeReference, sql } from '#platform'
 import { routes } from './routes.ts'
 import { changesProjection } from './store/changes.ts'
 import { jobs } from './store/refresh.ts'
@@ -25,15 +25,35 @@ export const analytics: Module = {
   tables: [
     { table: 'analytics.dataset', placement: 'local', open: 'no persons' },
     { table: 'analytics.partition', placement: 'local', open: 'no persons' },
-    { table: 'analytics.stale', placement: 'local', open: 'no persons' },
+    { table: 'analytics.stale', placement: 'local', open: 'no persons', references: { node_id: nodeDerived } },
     {
       table: 'analytics.analysis',
       placement: 'local',
       values: { audience: analysisAudiences },
       open: 'no persons except the author; read by lower units and the public',
+      references: { node_id: nodeHistory },
     },
-    { table: 'analytics.pin', placement: 'local', values: { target: pinTargets }, open: 'no persons' },
-    { table: 'analytics.api_key', placement: 'local', open: 'no persons except the issuing officer; read before authentication' },
+    {
+      table: 'analytics.pin',
+      placement: 'local',
+      values: { target: pinTargets },
+      open: 'no persons',
+      references: { owner_id: nodeHistory },
+    },
+    {
+      table: 'analytics.api_key',
+      placement: 'local',
+      open: 'no persons except the issuing officer; read before authentication',
+      references: {
+        node_id: nodeReference({
+          on: ['merged', 'dissolved', 'closed'],
+          policy: 'end',
+          isLive: () => sql`t.key_hash is not null`,
+          set: sql`key_hash = null`,
+          what: { zh: '个数据共享密钥', en: 'API keys' },
+        }),
+      },
+    },
   ],
   handlers: routes,
   projections: [changesProjection],

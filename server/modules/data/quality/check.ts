@@ -1,6 +1,6 @@
 /** Runs the quality rules: for an organisation after each of its changes, and for all organisations every night. */
 import { isOfType, qualityEventTypes, qualityRules } from '#modules/data/analytics'
-import { affectedOrganisationIds, updatePathsAfterMove } from '#modules/directory/organisations'
+import { affectedOrganisationIds } from '#modules/directory/organisations'
 import { type Context, type Job, type Projection, type QualityRule, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
 
@@ -40,7 +40,6 @@ export const checksProjection: Projection = {
   name: 'quality.followRecords',
   listens: qualityEventTypes,
   async apply(ctx, events) {
-    for (const event of events) await updatePathsAfterMove(ctx, event, ['quality.finding'])
     if (events.some(({ type }) => type === 'organisations.organisation.removed'))
       await ctx.query(
         sql`delete from quality.finding f where not exists (select from organisations.organisation o where o.id = f.organisation_id)`,

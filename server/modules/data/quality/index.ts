@@ -1,12 +1,19 @@
 /** Data quality 数据质量: runs the modules' rules, and gives the findings to the unit that can fix them. */
 import * as contract from '#contract/data/quality'
-import { lazySeed, done, handle, handleAuditedRead, type Module } from '#platform'
+import { lazySeed, done, handle, handleAuditedRead, type Module, nodeDerived } from '#platform'
 import { checkAllJob, checksProjection } from './check.ts'
 import { confirmRecord, listFindings, listQualityTasks, summarize } from './findings.ts'
 
 export const quality: Module = {
   name: 'quality',
-  tables: [{ table: 'quality.finding', placement: 'local', values: { state: contract.findingStates } }],
+  tables: [
+    {
+      table: 'quality.finding',
+      placement: 'local',
+      values: { state: contract.findingStates },
+      references: { organisation_id: nodeDerived },
+    },
+  ],
   handlers: (services) => [
     handle(contract.getQualitySummary, async (ctx, { node }) => ({ items: await summarize(ctx, node) })),
     handleAuditedRead(contract.listFindings, services, (ctx, { node, query }) => listFindings(ctx, node, query)),

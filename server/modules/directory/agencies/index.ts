@@ -10,6 +10,7 @@ export {
   agenciesOf,
   selectAgencyAncestry,
   withPredecessorIds,
+  withPredecessors,
   findPlaces,
   findPlacesNamed,
   placeName,

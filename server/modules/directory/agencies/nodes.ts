@@ -34,6 +34,13 @@ export const successorOf = async (
 export const withPredecessorIds = (id: string) =>
   sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
 
+/** SQL: an array of the selected offices and of all that were merged into them. */
+export const withPredecessors = (selectIds: RawBuilder<unknown>): RawBuilder<string[]> => sql`array(
+  with recursive office(id) as (${selectIds} union select earlier.id from office, lateral (
+    select organisation_id as id from organisations.change where other_id = office.id and kind = 'MERGE'
+    union all select id from agencies.agency where successor_id = office.id) earlier)
+  select id from office)`
+
 /** Returns the path that covers a node's audience. A department addresses all offices and stations below its government. */
 export const audiencePathOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
 

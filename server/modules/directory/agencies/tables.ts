@@ -1,10 +1,21 @@
 import { agencyKinds } from '#contract/roles'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, pastPath } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
 export const tables: TableDefinition[] = [
-  { table: 'agencies.agency', placement: 'reference', values: { kind: agencyKinds }, open: 'the telephone of an office, not of a person' },
+  {
+    table: 'agencies.agency',
+    placement: 'reference',
+    values: { kind: agencyKinds },
+    open: 'the telephone of an office, not of a person',
+    references: {
+      id: nodeHandledBy('the change itself'),
+      parent_id: nodeHandledBy('the change itself'),
+      successor_id: nodeHandledBy('the change itself'),
+      path: pastPath('agencies never move'),
+    },
+  },
   { table: 'agencies.served_bounds', placement: 'reference', open: 'no persons' },
-  { table: 'agencies.charge', placement: 'reference', open: 'no persons' },
+  { table: 'agencies.charge', placement: 'reference', open: 'no persons', references: { agency_id: nodeHandledBy('the change itself') } },
 ]

@@ -1,7 +1,7 @@
 /** Members, their branches and their rights. */
-import { ineligibleHoldersHook, memberCountsHook, memberNamesHook, openWorkHook } from '#modules/directory/organisations'
+import { ineligibleHoldersHook, memberCountsHook, memberNamesHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { branchChangesProjection, findGroupMemberBlockers } from './projections.ts'
+import { postReference } from './references.ts'
 import { seatNamesProjection } from './nameCopies.ts'
 import { namesOf } from './read.ts'
 import { listIneligibleHolders, measures, memberCounts } from './roster.ts'
@@ -76,10 +76,10 @@ export const members: Module = {
     memberCountsHook.implement(memberCounts),
     memberNamesHook.implement(namesOf),
     ineligibleHoldersHook.implement(listIneligibleHolders),
-    openWorkHook.implement('members', findGroupMemberBlockers),
   ],
   measures,
-  projections: [branchChangesProjection, missingSecretaryProjection, seatNamesProjection],
+  references: [{ table: 'platform.post', references: { node_id: postReference } }],
+  projections: [missingSecretaryProjection, seatNamesProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

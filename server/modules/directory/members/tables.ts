@@ -1,5 +1,6 @@
 import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory } from '#platform'
+import { branchReference, groupReference } from './references.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -15,6 +16,7 @@ export const tables: TableDefinition[] = [
       { column: 'former_sealed' },
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
+    references: { organisation_id: branchReference, group_id: groupReference },
   },
   {
     table: 'members.affiliation',
@@ -22,8 +24,22 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids only, read together with members.member',
+    references: { organisation_id: nodeHistory, group_id: nodeHistory },
   },
-  { table: 'members.change', placement: 'distributed', by: 'county', values: { kind: memberChanges } },
+  {
+    table: 'members.change',
+    placement: 'distributed',
+    by: 'county',
+    values: { kind: memberChanges },
+    references: { organisation_id: nodeHistory, other_id: nodeHistory },
+  },
   { table: 'members.rest', placement: 'distributed', by: 'county' },
-  { table: 'members.tally', master: 'extranet', placement: 'distributed', by: 'county', open: 'no persons' },
+  {
+    table: 'members.tally',
+    master: 'extranet',
+    placement: 'distributed',
+    by: 'county',
+    open: 'no persons',
+    references: { organisation_id: nodeDerived },
+  },
 ]

@@ -84,20 +84,21 @@ async function prepareChange(
   ctx: Context,
   node: Node,
   document: ChangeDocument,
-): Promise<{ organisation: StoredOrganisation; plan: ChangePlan }> {
+): Promise<{ organisation: StoredOrganisation; plan: ChangePlan; workEffects: LocalizedText[] }> {
   const organisation = await getStoredOrganisation(ctx, node.id)
   // The node may have been cached before a move, so check the stored path.
   if (!ctx.scope.contains(organisation.path)) throw new DomainError('NOT_FOUND')
   const today = dayOf(ctx.now)
   const plan = await planChange({ ctx, organisation, document, today })
+  const workEffects: LocalizedText[] = []
   if (organisation.dissolvedOn !== null) plan.blockers.unshift(alreadyDissolvedMessage(organisation.shortName))
   else if (endingKinds.includes(document.change.kind) || (organisation.kind === 'GROUP' && document.change.kind === 'MOVE')) {
     const { effects, blockers } = await findOpenWork(ctx, organisation, document.change.kind === 'MERGE')
-    plan.effects.push(...effects)
+    workEffects.push(...effects)
     plan.blockers.push(...blockers)
   }
   plan.blockers.unshift(...checkDates(document, today))
-  return { organisation, plan }
+  return { organisation, plan, workEffects }
 }
 
 function assertNoBlockers({ blockers }: ChangePlan): void {
@@ -123,13 +124,13 @@ async function findReusedNumberWarning(ctx: Context, documentNo: string): Promis
 
 /** Returns a change's effects and blockers without applying it. */
 export async function previewChangeDocument(ctx: Context, node: Node, document: ChangeDocument): Promise<z.output<typeof Preview>> {
-  const { organisation, plan } = await prepareChange(ctx, node, document)
+  const { organisation, plan, workEffects } = await prepareChange(ctx, node, document)
   const { change } = document
   const term = change.kind === 'TERM' ? change.term : await findTerm(ctx, organisation.id, dayOf(ctx.now))
   // Thresholds do not apply to an organisation that is ending.
   const findings = endingKinds.includes(change.kind) ? [] : await findingsOf(ctx, { ...organisation, term })
   const { blockers, organisationsAffected = 1, membersAffected = 0 } = plan
-  const effects = compactMessages(...plan.effects, await findReusedNumberWarning(ctx, document.documentNo))
+  const effects = compactMessages(...plan.effects, ...workEffects, await findReusedNumberWarning(ctx, document.documentNo))
   return { effects, blockers, organisationsAffected, membersAffected, findings, takesTwo: kindsNeedingApproval.includes(change.kind) }
 }
 
@@ -164,18 +165,20 @@ export async function applyChangeDocument(
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
   const recorded = () => ctx.get(sql<RecordedChange>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
   if (checkIdempotency(before, {}, { contentHash }) !== undefined) return recorded()
-  const { organisation, plan } = await prepareChange(ctx, node, document)
+  const { organisation, plan, workEffects } = await prepareChange(ctx, node, document)
   if (document.version !== undefined && document.version !== organisation.version) throw new DomainError('STALE_VERSION')
   assertNoBlockers(plan)
   if (services !== undefined && kindsNeedingApproval.includes(document.change.kind)) {
     const { id, path, county } = organisation
     const effects = (language: keyof LocalizedText) => plan.effects.map((effect) => effect[language])
+    // Daily work goes on while the request waits, so its counts are not part of what is approved.
+    const notes = compactMessages(...workEffects, await findReusedNumberWarning(ctx, document.documentNo))
     await requireApproval(ctx, services, {
       operation: putChange,
       needs: 'agree:change',
       node: { id, path, county },
       about: { zh: `${document.documentNo}：${effects('zh').join('')}`, en: `${document.documentNo}: ${effects('en').join(' ')}` },
-      beside: await findReusedNumberWarning(ctx, document.documentNo),
+      beside: { zh: notes.map(({ zh }) => zh).join(''), en: notes.map(({ en }) => en).join(' ') },
       asked: { params: { organisationId: node.id, changeId }, body: document },
       matter: [id, document.documentNo, document.change.kind],
     })

@@ -1,11 +1,11 @@
-/** Updates the `path` of dependent rows when an organisation moves, so that scoped queries still find them. */
-import { type Context, type Event, type Projection, sql } from '#platform'
-import { isWithin } from './paths.ts'
+/** Follows moves by hand. Modules declare `references` instead; the first two functions remain for outside code. */
+import { type Context, type Event, movePathColumn, type Projection } from '#platform'
 
 const movedEvent = 'organisations.organisation.moved'
 
 /**
  * Rewrites paths after a move event and ignores other events. Idempotent.
+ * @deprecated Declare `references` on the table.
  * @param tables names of tables with a `path` column, or [table, column] pairs
  */
 export async function updatePathsAfterMove(
@@ -17,13 +17,11 @@ export async function updatePathsAfterMove(
   const [from, to] = [String(data.oldPath), String(data.newPath)]
   for (const each of tables) {
     const [table, column] = typeof each === 'string' ? [each, 'path'] : each
-    const path = sql.ref(column)
-    await ctx.query(sql`
-      update ${sql.table(table)} set ${path} = ${to} || substr(${path}, ${from.length + 1}) where ${isWithin(path, from)}`)
+    await movePathColumn(ctx, table, column, from, to)
   }
 }
 
-/** Builds the projection for a module that only needs its paths updated after moves. */
+/** @deprecated A column named `path` follows moves by itself. Declare any other in `references`. */
 export const createMovePathsProjection = (module: string, tables: Parameters<typeof updatePathsAfterMove>[2]): Projection => ({
   name: `${module}.followOrganisations`,
   listens: [movedEvent],

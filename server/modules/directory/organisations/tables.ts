@@ -1,5 +1,5 @@
 import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, pastPath } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -10,15 +10,39 @@ export const tables: TableDefinition[] = [
     placement: 'reference',
     values: { kind: organisationKinds, sector: sectors, unit_situation: unitSituations, established_precision: datePrecisions },
     open: 'the office contact of an organisation, not of a person',
+    references: {
+      id: nodeHandledBy('the change itself'),
+      parent_id: nodeHandledBy('the change itself'),
+      path: pastPath('the change itself'),
+    },
   },
-  { table: 'organisations.affiliation', master: 'extranet', placement: 'reference', open: 'no persons' },
-  { table: 'organisations.term', master: 'extranet', placement: 'reference', open: 'office holders are public' },
+  {
+    table: 'organisations.affiliation',
+    master: 'extranet',
+    placement: 'reference',
+    open: 'no persons',
+    references: { organisation_id: nodeHistory, parent_id: nodeHistory, path: pastPath('history') },
+  },
+  {
+    table: 'organisations.term',
+    master: 'extranet',
+    placement: 'reference',
+    open: 'office holders are public',
+    references: { organisation_id: nodeHistory },
+  },
   {
     table: 'organisations.change',
     placement: 'reference',
     values: { kind: changeKinds },
     open: 'documents of decisions, scoped by organisation',
+    references: { organisation_id: nodeHistory, other_id: nodeHistory, content: nodeHistory },
   },
-  { table: 'organisations.go_live', placement: 'reference', open: 'no persons' },
-  { table: 'organisations.exception', master: 'extranet', placement: 'reference', open: 'decisions, scoped by organisation' },
+  { table: 'organisations.go_live', placement: 'reference', open: 'no persons', references: { organisation_id: nodeHistory } },
+  {
+    table: 'organisations.exception',
+    master: 'extranet',
+    placement: 'reference',
+    open: 'decisions, scoped by organisation',
+    references: { organisation_id: nodeHistory },
+  },
 ]

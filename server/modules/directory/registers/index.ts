@@ -1,7 +1,7 @@
 /** Registers (名册): lists of things such as stations, rooms and teachers, defined in procedures/registers. */
 import { registerSyncHook } from '#modules/directory/agencies'
 import { lazySeed, type Module, transact } from '#platform'
-import { registerOwnersProjection } from './projections.ts'
+import { reopenedAgenciesProjection } from './references.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { addMissingStationEntries, syncStations } from './stations.ts'
@@ -30,7 +30,7 @@ export const registers: Module = {
   name: 'registers',
   tables,
   handlers: routes,
-  projections: [registerOwnersProjection],
+  projections: [reopenedAgenciesProjection],
   hooks: [registerSyncHook.implement(syncStations)],
   // Fills the register of stations at start-up for an installation that predates it.
   async whileOpen({ pool }) {

@@ -2,7 +2,7 @@
 import * as contract from '#contract/education/exhibition'
 import { caseStepsHook } from '#modules/core/cases'
 import { holderAccessHook } from '#modules/media/library'
-import { lazySeed, done, handle, handleInSteps, type Module } from '#platform'
+import { lazySeed, done, handle, handleInSteps, type Module, nodeReference } from '#platform'
 import { closedDayTasks, getCalendar, indexBookingsJob, visitHooks } from './bookings.ts'
 import { getKioskStep, stepKiosk } from './kiosks.ts'
 import { getHall, isAnyOpen, listHalls, listOpenHalls, openHallFile } from './read.ts'
@@ -11,7 +11,19 @@ import { closeHall, hallReviewHooks, putHall } from './write.ts'
 export const exhibition: Module = {
   name: 'exhibition',
   tables: [
-    { table: 'exhibition.hall', placement: 'local', open: 'no persons; read by visitors', files: { held: ['draft', 'published'] } },
+    {
+      table: 'exhibition.hall',
+      placement: 'local',
+      open: 'no persons; read by visitors',
+      files: { held: ['draft', 'published'] },
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged', 'dissolved'],
+          policy: 'follow',
+          what: { zh: '个网上展馆', en: 'online exhibitions' },
+        }),
+      },
+    },
     { table: 'exhibition.kiosk_step', placement: 'local', open: 'no persons' },
     { table: 'exhibition.booking', placement: 'local', open: 'times and numbers only' },
   ],

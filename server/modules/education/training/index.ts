@@ -3,8 +3,7 @@ import { needKinds } from '#contract/education/planning'
 import { lessonAttendances, lessonModes } from '#contract/education/timetable'
 import { caseStepsHook } from '#modules/core/cases'
 import { roomKindsHook } from '#modules/core/rooms'
-import { createMovePathsProjection } from '#modules/directory/organisations'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeDerived, nodeHandledBy, nodeHistory, pastPath, nodeReference, sql } from '#platform'
 import { classHooks } from './classes/classHooks.ts'
 import { enrolmentHooks } from './classes/enrolmentHooks.ts'
 import { closeExpiredAttemptsJob } from './exams/attempts.ts'
@@ -13,19 +12,47 @@ import { computeNeedsJob } from './planning/computeNeeds.ts'
 import { routes } from './routes.ts'
 import { trainingTasks } from './tasks.ts'
 
+/** Follows the case of its class, which has moved by then if it is open. */
+const withClass = nodeReference({
+  on: ['merged'],
+  policy: 'follow',
+  isLive: ({ id }) => sql`not exists (select from cases.case k where k.id = t.class_id and k.received_by = ${id})`,
+})
+
 export const training: Module = {
   name: 'training',
   tables: [
-    { table: 'training.class', placement: 'local', open: 'no persons' },
-    { table: 'training.lesson', placement: 'local', open: 'read across organisations to find clashes', values: { mode: lessonModes } },
+    {
+      table: 'training.class',
+      placement: 'local',
+      open: 'no persons',
+      references: { quotas: nodeHandledBy('a merged unit’s places count for its successor') },
+    },
+    {
+      table: 'training.lesson',
+      placement: 'local',
+      open: 'read across organisations to find clashes',
+      values: { mode: lessonModes },
+      references: { organisation_id: withClass },
+    },
     { table: 'training.attendance', placement: 'local', values: { state: lessonAttendances } },
-    { table: 'training.exam', placement: 'local', open: 'no persons and no keys' },
+    { table: 'training.exam', placement: 'local', open: 'no persons and no keys', references: { organisation_id: withClass } },
     { table: 'training.attempt', placement: 'local' },
     { table: 'training.feedback', placement: 'local', open: 'totals without names; written by learners' },
     { table: 'training.respondent', placement: 'local' },
     { table: 'training.need', placement: 'local', values: { kind: needKinds } },
-    { table: 'training.computation', placement: 'local', open: 'no persons' },
-    { table: 'training.plan_item', placement: 'local', open: 'no persons' },
+    {
+      table: 'training.computation',
+      placement: 'local',
+      open: 'no persons',
+      references: { organisation_id: nodeDerived, last_path: pastPath('the cursor of a running job') },
+    },
+    {
+      table: 'training.plan_item',
+      placement: 'local',
+      open: 'no persons',
+      references: { organisation_id: nodeHistory, quotas: nodeHistory },
+    },
   ],
   handlers: routes,
   hooks: [
@@ -33,7 +60,6 @@ export const training: Module = {
     caseStepsHook.implement('enrolment', enrolmentHooks),
     roomKindsHook.implement('lesson', lessonRoomKind),
   ],
-  projections: [createMovePathsProjection('training', ['training.attendance', 'training.attempt', 'training.need'])],
   tasks: trainingTasks,
   jobs: (services) => [computeNeedsJob(services), closeExpiredAttemptsJob],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

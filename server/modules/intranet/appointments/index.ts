@@ -4,9 +4,8 @@ import * as batches from '#contract/intranet/batches'
 import * as contract from '#contract/intranet/appointments'
 import { noticeShownHook } from '#modules/core/exchange'
 import { handlePaper } from '#modules/portal/papers'
-import { lazySeed, done, handle, type Module } from '#platform'
+import { lazySeed, done, handle, type Module, nodeHistory } from '#platform'
 import { appointmentHooks } from './appointment.ts'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { getBatch, listBatches, putBatch, takeBatchStep } from './batches.ts'
 import { batchItemStages } from './batchItems.ts'
 import { exportBatchPaper } from './batchPapers.ts'
@@ -22,10 +21,9 @@ import { travelDocumentChoices, listTravelDocuments, travelHooks } from './trave
 export const appointments: Module = {
   name: 'appointments',
   tables: [
-    { table: 'appointments.batch', placement: 'distributed', by: 'county' },
+    { table: 'appointments.batch', placement: 'distributed', by: 'county', references: { node_id: nodeHistory } },
     { table: 'appointments.batch_item', placement: 'distributed', by: 'county', values: { stage: batchItemStages } },
   ],
-  projections: [createMovePathsProjection('appointments', ['appointments.batch', 'appointments.batch_item'])],
   handlers: (services) => [
     handle(contract.getEstablishment, (ctx, { node }) => getEstablishment(ctx, node)),
     handle(contract.simulateMoves, (ctx, call) => simulateMoves(ctx, services, call)),

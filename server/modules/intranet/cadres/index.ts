@@ -1,5 +1,4 @@
 /** Cadres (干部): personnel files, their facts, the establishment, and access control for them. Intranet only. */
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import type { PersonnelImportVariant } from '#contract/intranet/personnel'
 import type { ImportDefinition } from '#modules/administration/imports'
 import type { Module } from '#platform'
@@ -63,12 +62,6 @@ export const cadres: Module = {
   handlers: (services) => [...routes(services), ...dossierRoutes(services), ...rosterRoutes(services)],
   jobs,
   hooks: approvalHooks,
-  projections: [
-    createMovePathsProjection(
-      'cadres',
-      tables.map(({ table }) => table),
-    ),
-  ],
   tasks: async (ctx, keys) => [
     ...(await emergencyOpeningTasks(ctx, keys)),
     ...(await ageConflictTasks(ctx, keys)),

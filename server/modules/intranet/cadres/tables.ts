@@ -1,6 +1,6 @@
 import { ages, paperClasses } from '#contract/intranet/dossier'
 import { factKinds, levels, openingKinds, purposes, sexes, unitKinds } from '#contract/intranet/personnel'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHistory } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
@@ -10,19 +10,26 @@ export const tables: TableDefinition[] = [
     ...byCounty,
     values: { sex: sexes },
     sealed: [{ column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } }],
+    references: { node_id: nodeHistory },
   },
-  { table: 'cadres.unit', ...byCounty, values: { kind: unitKinds, level: levels } },
-  { table: 'cadres.position', ...byCounty, values: { level: levels } },
-  { table: 'cadres.fact', ...byCounty, values: { kind: factKinds }, sealed: [{ column: 'answers_sealed' }] },
+  { table: 'cadres.unit', ...byCounty, values: { kind: unitKinds, level: levels }, references: { node_id: nodeHistory } },
+  { table: 'cadres.position', ...byCounty, values: { level: levels }, references: { node_id: nodeHistory } },
+  {
+    table: 'cadres.fact',
+    ...byCounty,
+    values: { kind: factKinds },
+    sealed: [{ column: 'answers_sealed' }],
+    references: { node_id: nodeHistory },
+  },
   { table: 'cadres.wording', ...byCounty, sealed: [{ column: 'answers_sealed' }] },
-  { table: 'cadres.paper', ...byCounty, values: { class: paperClasses } },
+  { table: 'cadres.paper', ...byCounty, values: { class: paperClasses }, references: { node_id: nodeHistory } },
   { table: 'cadres.scan', ...byCounty, files: { unheld: { file_id: 'generated' } } },
   { table: 'cadres.portrait', ...byCounty },
-  { table: 'cadres.ruling', ...byCounty, values: { age: ages } },
-  { table: 'cadres.look', ...byCounty, values: { purpose: purposes } },
+  { table: 'cadres.ruling', ...byCounty, values: { age: ages }, references: { node_id: nodeHistory } },
+  { table: 'cadres.look', ...byCounty, values: { purpose: purposes }, references: { node_id: nodeHistory } },
   { table: 'cadres.imported_form', ...byCounty },
   { table: 'cadres.staged_photo', ...byCounty },
-  { table: 'cadres.summary', ...byCounty },
-  { table: 'cadres.saved_search', ...byCounty },
-  { table: 'cadres.opening', ...byCounty, values: { kind: openingKinds } },
+  { table: 'cadres.summary', ...byCounty, references: { node_id: nodeHistory } },
+  { table: 'cadres.saved_search', ...byCounty, references: { node_id: nodeHistory } },
+  { table: 'cadres.opening', ...byCounty, values: { kind: openingKinds }, references: { node_id: nodeHistory } },
 ]

@@ -1,6 +1,5 @@
 /** Media library 媒体库: uploads, transcoding and playback of video and audio, and the released films. */
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { holderAccessHook } from './access.ts'
 import { assetChoices, filmHooks, indexFilmsJob, mayReadFilms } from './films.ts'
@@ -28,7 +27,6 @@ export const library: Module = {
     choicesHook.implement('library.assets', assetChoices),
     holderAccessHook.implement('library', mayReadFilms),
   ],
-  projections: [createMovePathsProjection('library', ['library.asset', 'library.comment', ['library.film', 'audience_path']])],
   tasks: libraryTasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   whileOpen: stopTranscodingOnClose,

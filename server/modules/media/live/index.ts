@@ -1,7 +1,7 @@
 /** Live broadcasts 直播: from a browser or an RTMP encoder to HLS, with an announcement before and a replay after. */
 import { broadcastAudiences, broadcastStates } from '#contract/media/live'
 import { holderAccessHook } from '#modules/media/library'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeReference, sql } from '#platform'
 import { mayReplay } from './audience.ts'
 import { ingestOf } from './ingest.ts'
 import { jobs } from './jobs.ts'
@@ -20,6 +20,14 @@ export const live: Module = {
       values: { state: broadcastStates, audience: broadcastAudiences },
       open: 'read by visitors and subordinate organisations; every query checks the audience',
       files: { held: ['standby_file_id'] },
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged'],
+          policy: 'follow',
+          isLive: () => sql`t.state in ('SCHEDULED', 'LIVE')`,
+          what: { zh: '场直播', en: 'broadcasts' },
+        }),
+      },
     },
     { table: 'live.segment', placement: 'local', open: 'no persons' },
   ],

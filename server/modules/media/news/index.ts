@@ -1,10 +1,8 @@
 /** News (资讯): drafts, channels, the reader's feed and search. The three reviews are cases of the `article` procedure. */
 import { caseStepsHook } from '#modules/core/cases'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { holderAccessHook } from '#modules/media/library'
 import { lazySeed, type Module } from '#platform'
 import { mayReadAny } from './items.ts'
-import { mergersProjection } from './mergers.ts'
 import { articleHooks, backfillJob, disclosureHooks, releaseJob } from './publishing.ts'
 import { routes } from './routes.ts'
 import { submissionTasks } from './submissions.ts'
@@ -25,10 +23,6 @@ export const news: Module = {
     caseStepsHook.implement('article', articleHooks),
     caseStepsHook.implement('disclosure', disclosureHooks),
     holderAccessHook.implement('news', mayReadAny),
-  ],
-  projections: [
-    createMovePathsProjection('news', ['news.article', 'news.submission', ['news.publication', 'audience_path']]),
-    mergersProjection,
   ],
   tasks: submissionTasks,
   jobs: (services) => [releaseJob(services), backfillJob(services)],

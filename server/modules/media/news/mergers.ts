@@ -1,6 +1,6 @@
 /** An article for a merged branch goes to its successor, as long as that is within the publisher's subtree. */
-import { findMergerSuccessor, findNode } from '#modules/directory/organisations'
-import { type Context, type Node, type Projection, sql } from '#platform'
+import { findMergerSuccessor, findNodes } from '#modules/directory/organisations'
+import { type Context, type Node, sql, type NodeChange, nodeReference, type Reference } from '#platform'
 
 /** Returns the path at which the members of `audience` now read the publisher's articles. */
 export async function getAudiencePath(ctx: Context, publisher: Node, audience: Node): Promise<string> {
@@ -10,24 +10,28 @@ export async function getAudiencePath(ctx: Context, publisher: Node, audience: N
   return successor.path.startsWith(path) ? successor.path : audience.path
 }
 
-export const mergersProjection: Projection = {
-  name: 'news.followMergers',
-  listens: ['organisations.organisation.merged'],
-  async apply(ctx, events) {
-    for (const { nodeId } of events) {
-      const audience = await findNode(ctx, nodeId)
-      if (audience === undefined) continue
-      const isAddressed = sql`kind = 'article' and audience_path = ${audience.path}`
-      for (const { id } of await ctx.query(
-        sql<{ id: string }>`select distinct organisation_id as id from news.publication where ${isAddressed}`,
-      )) {
-        const publisher = await findNode(ctx, id)
-        if (publisher === undefined) continue
-        const path = await getAudiencePath(ctx, publisher, audience)
-        await ctx.query(sql`update news.publication set audience_path = ${path} where ${isAddressed} and organisation_id = ${id}`)
-      }
-    }
-  },
-  // Nothing to clear: paths are updated in place, and a replay changes nothing.
-  async reset() {},
+async function readdressArticles(ctx: Context, { from }: NodeChange): Promise<void> {
+  const isAddressed = sql`kind = 'article' and audience_path = ${from.path}`
+  const publishers = await ctx.query(sql<{ id: string }>`select distinct organisation_id as id from news.publication where ${isAddressed}`)
+  for (const publisher of await findNodes(
+    ctx,
+    publishers.map(({ id }) => id),
+  )) {
+    const path = await getAudiencePath(ctx, publisher, from)
+    await ctx.query(sql`update news.publication set audience_path = ${path} where ${isAddressed} and organisation_id = ${publisher.id}`)
+  }
 }
+
+export const audienceReference: Reference = {
+  to: 'path',
+  rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.kind = 'article'`, run: readdressArticles }],
+}
+
+/** A draft follows, and so does an article whose case is open, because that case follows. */
+export const authorReference: Reference = nodeReference({
+  on: ['merged'],
+  policy: 'follow',
+  path: 'path',
+  isLive: () => sql`not exists (select from cases.case k where k.id = t.id and k.closed_on is not null)`,
+  what: { zh: '篇稿件', en: 'articles' },
+})

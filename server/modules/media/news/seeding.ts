@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { documentAssetIds } from '#contract/media/document'
 import { createCaseWithHistory, type PastStep } from '#modules/core/cases'
 import { holdAssets } from '#modules/media/library'
-import { type Context, insert, type Node, type Services } from '#platform'
+import { type Context, insert, type Node, type Services, holdFiles } from '#platform'
 import type { Answers } from '#procedures'
 import { dayOf } from '#rules'
 import { type Content, emptyContent, fileIdsOf } from './content.ts'
@@ -36,6 +36,7 @@ export async function seedArticle(ctx: Context, services: Services, article: See
   const authorName = people[0]?.name ?? ''
   const row = { id, organisationId: node.id, path: node.path, content, fileIds: fileIdsOf(content), editorName: authorName, updatedAt: at }
   await ctx.query(insert('news.article', row))
+  await holdFiles(ctx, 'news.article', id, row.fileIds)
   if (isDraft) return
   await holdAssets(ctx, id, documentAssetIds(content.document), 'document')
   const { answers, brought } = await freezeRevision(ctx, node, { id, content, authors: [], revision: 0 }, { authorName, submittedAt: at })

@@ -1,8 +1,7 @@
 /** Station terminals 远程教育站点: pairing, weekly schedules, status reports, repair tasks and playout statistics. */
 import { reportedFaults } from '#contract/media/terminals'
-import type { Module } from '#platform'
+import { type Module, nodeReference, sql } from '#platform'
 import { keepDemoTerminalsOnline, seed, seedPart } from './demo/seed.ts'
-import { organisationsProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { repairTasks } from './tasks.ts'
 
@@ -13,13 +12,37 @@ export const terminals: Module = {
   name: 'terminals',
   tables: [
     { table: 'terminals.pairing', placement: 'local', open: 'no persons; written before authentication, read by code' },
-    { table: 'terminals.terminal', placement: 'local', values: { fault: reportedFaults } },
+    {
+      table: 'terminals.terminal',
+      placement: 'local',
+      values: { fault: reportedFaults },
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged', 'dissolved'],
+          policy: 'follow',
+          path: 'path',
+          set: sql`is_current = false`,
+          what: { zh: '台电视终端', en: 'TV terminals' },
+        }),
+      },
+    },
     { table: 'terminals.film', placement: 'reference', open: 'titles only; read through slots and plays' },
-    { table: 'terminals.slot', placement: 'local', open: 'no persons; read by the levels below' },
+    {
+      table: 'terminals.slot',
+      placement: 'local',
+      open: 'no persons; read by the levels below',
+      references: {
+        organisation_id: nodeReference({
+          on: ['merged', 'dissolved'],
+          policy: 'end',
+          set: 'delete',
+          what: { zh: '项定时播放', en: 'scheduled screenings' },
+        }),
+      },
+    },
     { table: 'terminals.play', placement: 'local', open: 'no persons; read through the terminals in scope' },
   ],
   handlers: routes,
-  projections: [organisationsProjection],
   tasks: repairTasks,
   jobs: ({ demo }) => (demo ? [keepDemoTerminalsOnline] : []),
   seed,

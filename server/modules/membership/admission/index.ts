@@ -2,7 +2,6 @@
  * Admission (发展党员): validation, deadlines, documents and member record updates for the 25 steps in procedures/membership/admission.ts.
  */
 import { caseStepsHook } from '#modules/core/cases'
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { reconcileAdmissionJob, admissionProjection } from './projections.ts'
 import { listAdmissionTasks } from './tasks.ts'
@@ -19,7 +18,7 @@ export const admission: Module = {
   tables,
   handlers: routes,
   subjects: [admissionSubject, candidatesSubject],
-  projections: [admissionProjection, createMovePathsProjection('admission', ['admission.way'])],
+  projections: [admissionProjection],
   tasks: listAdmissionTasks,
   hooks: [caseStepsHook.implement('admission', admissionHooks)],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

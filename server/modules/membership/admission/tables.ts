@@ -1,11 +1,23 @@
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
 export const tables: TableDefinition[] = [
   // Links each admission case to its candidate.
-  { table: 'admission.way', placement: 'distributed', by: 'county', open: 'ids only, read together with the case and counted for quotas' },
+  {
+    table: 'admission.way',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ids only, read together with the case and counted for quotas',
+    references: { organisation_id: nodeHandledBy('follows its member, whom a merger transfers') },
+  },
   // Numbered application booklets (入党志愿书).
-  { table: 'admission.book', placement: 'distributed', by: 'county', open: 'numbers and ids only' },
-  { table: 'admission.quota', placement: 'distributed', by: 'county', open: 'no persons' },
+  {
+    table: 'admission.book',
+    placement: 'distributed',
+    by: 'county',
+    open: 'numbers and ids only',
+    references: { organisation_id: nodeHistory },
+  },
+  { table: 'admission.quota', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeHistory } },
 ]

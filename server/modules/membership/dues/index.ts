@@ -2,7 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { ledgerProjection, getDissolutionBlockers } from './projections.ts'
+import { getDissolutionBlockers } from './projections.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -24,7 +24,6 @@ export const dues: Module = {
   tables,
   handlers: routes,
   subjects: [duesSubject, arrearsSubject],
-  projections: [ledgerProjection],
   tasks: listDuesTasks,
   hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

@@ -1,27 +1,8 @@
-/** Updates ledgers after organisation changes. A ledger moves with its organisation; after a merger, the successor remits the balance. */
-import { findNode, updatePathsAfterMove, type OpenWork } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, type Projection, sql } from '#platform'
+/** Guards ledgers against organisation changes. After a merger, the successor has the ledger and remits its balance (tables.ts). */
+import { findNode, type OpenWork } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, sql } from '#platform'
 import { collectsDues } from './clerks.ts'
 import { listRemittances, getBalances } from './entries.ts'
-
-export const ledgerProjection: Projection = {
-  name: 'dues.followBooks',
-  listens: ['organisations.organisation.moved', 'organisations.organisation.merged'],
-  async apply(ctx, events) {
-    for (const event of events) {
-      await updatePathsAfterMove(ctx, event, ['dues.entry', ['dues.entry', 'other_path'], 'dues.order'])
-      if (!event.type.endsWith('.merged')) continue
-      const [into, path] = [String(event.data.into), String(event.data.intoPath)]
-      for (const table of ['dues.entry', 'dues.order'])
-        await ctx.query(
-          sql`update ${sql.table(table)} set organisation_id = ${into}, path = ${path} where organisation_id = ${event.nodeId}`,
-        )
-      await ctx.query(sql`update dues.entry set other_id = ${into}, other_path = ${path} where other_id = ${event.nodeId}`)
-    }
-  },
-  // Ownership is updated in place and replaying events is idempotent, so there is nothing to reset.
-  async reset() {},
-}
 
 const ledgerLockKey = (id: string) => sql`hashtextextended(${`life of book ${id}`}, 0)`
 

@@ -8,7 +8,7 @@ import { listWithdrawalTasks } from './departedWinners.ts'
 import { prepareElectionPdf } from './documents.ts'
 import { serializeElection, readElection } from './read.ts'
 import { getOutlook, hasOpenElection } from './request.ts'
-import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
+import { endLapsedElectionsJob, electionReference } from './seat.ts'
 import { electionHooks } from './steps.ts'
 import { listTermsBelow } from './terms.ts'
 
@@ -27,7 +27,7 @@ export const elections: Module = {
   ],
   tasks: listWithdrawalTasks,
   hooks: [caseStepsHook.implement('election', electionHooks), openElectionHook.implement(hasOpenElection)],
-  projections: [lapsedElectionsProjection],
+  references: [{ table: 'cases.case', references: { received_by: electionReference } }],
   jobs: (services) => [endLapsedElectionsJob(services)],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

@@ -16,13 +16,14 @@ import {
   type Context,
   type Job,
   type Node,
-  type Projection,
   type LocalizedText,
   type Services,
   sql,
   notifyAll,
   validationError,
   forEachInSavepoint,
+  nodeReference,
+  type Reference,
 } from '#platform'
 import { type Answers, getCaseState } from '#procedures'
 import { addYears, type ElectionProgress } from '#rules'
@@ -165,9 +166,10 @@ export const endLapsedElectionsJob = (services: Services): Job => ({
   },
 })
 
-export const lapsedElectionsProjection: Projection = {
-  name: 'elections.followEnds',
-  listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
-  apply: (ctx) => addJob(ctx, 'elections.endLapsed', {}, { key: 'elections.endLapsed' }),
-  async reset() {},
-}
+export const electionReference: Reference = nodeReference({
+  on: ['merged', 'dissolved'],
+  policy: 'end',
+  isLive: () => sql`t.closed_on is null and t.procedure = 'election'`,
+  what: { zh: '项换届选举', en: 'elections' },
+  run: (ctx) => addJob(ctx, 'elections.endLapsed', {}, { key: 'elections.endLapsed' }),
+})

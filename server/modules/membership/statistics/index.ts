@@ -1,5 +1,4 @@
 /** Statistics: roster import, export and comparison with the national system, and the annual statistics (党内统计). */
-import { createMovePathsProjection } from '#modules/directory/organisations'
 import { registerExportKind } from '#modules/portal/papers'
 import { lazySeed, type Module } from '#platform'
 import { countJob, listLockTasks } from './lock.ts'
@@ -16,7 +15,6 @@ export const statistics: Module = {
   tables,
   handlers: routes,
   hooks: [rosterExport, fullRosterExport].map(registerExportKind),
-  projections: [createMovePathsProjection('statistics', ['statistics.national'])],
   jobs: () => [countJob],
   tasks: listLockTasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

@@ -1,8 +1,19 @@
 /** Updates open transfers when the letter expires, the member dies or moves elsewhere, or the receiving branch ends. */
 import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
-import { findMergerSuccessor, updatePathsAfterMove } from '#modules/directory/organisations'
-import { addJob, type Context, type Job, type Projection, type Services, sql, forEachItem } from '#platform'
+import { findMergerSuccessor } from '#modules/directory/organisations'
+import {
+  addJob,
+  type Context,
+  type Job,
+  type Projection,
+  type Services,
+  sql,
+  forEachItem,
+  nodeReference,
+  type RawBuilder,
+  type Reference,
+} from '#platform'
 import { getCaseState } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { getCurrentAffiliation } from './outbound.ts'
@@ -10,34 +21,30 @@ import { findChosenNode, textAnswer, inTransitStates } from './row.ts'
 
 const batchSize = 100
 
+async function queueRecheck(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
+  const touched = await ctx.query(sql`update transfers.transfer set look_on = platform.today() where is_open and ${condition} returning id`)
+  if (touched.length > 0) await addJob(ctx, 'transfers.look', {}, { key: 'transfers.look' })
+}
+
 export const transferProjection: Projection = {
   name: 'transfers.followOthers',
-  listens: [
-    'members.member.changed',
-    'members.member.transferred',
-    'organisations.organisation.moved',
-    'organisations.organisation.merged',
-    'organisations.organisation.dissolved',
-  ],
+  listens: ['members.member.changed', 'members.member.transferred', 'organisations.organisation.moved'],
   async apply(ctx, events) {
-    for (const event of events) {
-      await updatePathsAfterMove(ctx, event, [
-        ['transfers.transfer', 'from_path'],
-        ['transfers.transfer', 'to_path'],
-      ])
-      const { type, data } = event
-      if (type.endsWith('.merged'))
-        await ctx.query(sql`update transfers.transfer set from_path = ${data['intoPath']} where is_open and from_path = ${data['oldPath']}`)
-    }
     const ids = events.map(({ subjectId }) => subjectId)
     const branchCondition = events.some(({ type }) => type.startsWith('organisations.')) ? sql`or branch_id = any(${ids}::uuid[])` : sql``
-    const touched = await ctx.query(sql`
-      update transfers.transfer set look_on = platform.today() where is_open and (member_id = any(${ids}::uuid[]) ${branchCondition}) returning id`)
-    if (touched.length > 0) await addJob(ctx, 'transfers.look', {}, { key: 'transfers.look' })
+    await queueRecheck(ctx, sql`(member_id = any(${ids}::uuid[]) ${branchCondition})`)
   },
   // Rechecking a transfer is idempotent, so there is nothing to reset.
   async reset() {},
 }
+
+/** The job places the member in the successor, or returns the transfer to the receiving committee. */
+export const newBranchReference: Reference = nodeReference({
+  on: ['merged', 'dissolved'],
+  policy: 'follow',
+  isLive: () => sql`t.is_open`,
+  run: (ctx, { from }) => queueRecheck(ctx, sql`branch_id = ${from.id}`),
+})
 
 /** Returns the automatic step that is due for this case, with its answers. */
 async function findAutomaticStep(ctx: Context, detail: CaseDetail): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {

@@ -1,7 +1,18 @@
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodePath, sql } from '#platform'
+import { newBranchReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
 export const tables: TableDefinition[] = [
-  { table: 'transfers.transfer', placement: 'distributed', by: 'county', open: 'ids only, read together with its case' },
+  {
+    table: 'transfers.transfer',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ids only, read together with its case',
+    references: {
+      branch_id: newBranchReference,
+      to_path: nodePath,
+      from_path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.is_open` }] },
+    },
+  },
 ]

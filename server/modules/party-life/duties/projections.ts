@@ -1,5 +1,4 @@
 /** Keeps duties up to date. Events only select the organisations to recompute; the duties always come from the records. */
-import { updatePathsAfterMove } from '#modules/directory/organisations'
 import { type Context, type Event, type Projection, Scope, sql, unreadEvents } from '#platform'
 import { deleteDuties, recompute, recomputeAll } from './recompute.ts'
 
@@ -48,7 +47,6 @@ export const dutiesProjection: Projection = {
     ruleOverridden,
   ],
   async apply(ctx, events) {
-    for (const event of events) await updatePathsAfterMove(ctx, event, ['duties.duty', 'duties.outlook'])
     for (const key of events.flatMap(abandonedKey)) await rekeyReminders(ctx, key)
     await deleteDuties(ctx, events.flatMap(abandonedKey))
     if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)

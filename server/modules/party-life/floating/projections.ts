@@ -1,24 +1,21 @@
-/** Keeps registrations, member files and gathering rosters consistent with each other and with the organisation tree. */
+/** Keeps registrations, member files and gathering rosters consistent with each other. */
 import { cut } from '#contract/characters'
 import { isOnRoster, type MobilityStatus, syncMobilityStatus, findMemberInCounty } from '#modules/directory/members'
 import { type FloatingPeople, refreshRosters } from '#modules/party-life/meetings'
-import { updatePathsAfterMove, createDeparturesProjection } from '#modules/directory/organisations'
+import { createDeparturesProjection } from '#modules/directory/organisations'
 import { type Context, endPosts, type Event, type Projection, sql, update } from '#platform'
 import { dayOf, type FloatAction, floatSteps } from '#rules'
 import { selectOutsideGuests } from './outsideGuests.ts'
 import { updatePassState } from './passes.ts'
-import { isAbsenceOver, refreshDeadlines, selectRegistrations, withoutBranch, withoutHost } from './rows.ts'
+import { isAbsenceOver, refreshDeadlines, selectRegistrations, withoutHost } from './rows.ts'
 import { recordStep } from './steps.ts'
 import { notifyPendingSteps } from './pendingSteps.ts'
 import { areaNames } from '#modules/directory/areas'
 
-/** Updates registrations when organisations or members change, and updates the member's file when a registration changes. */
+/** Updates registrations when members change, and updates the member's file when a registration changes. */
 export const registrationsProjection: Projection = {
   name: 'floating.followOthers',
   listens: [
-    'organisations.organisation.moved',
-    'organisations.organisation.merged',
-    'organisations.organisation.dissolved',
     'organisations.goLiveDay.set',
     'floating.registration.registered',
     'floating.registration.changed',
@@ -28,9 +25,7 @@ export const registrationsProjection: Projection = {
   ],
   async apply(ctx, events) {
     for (const event of events) {
-      if (event.type.endsWith('.moved')) await updatePathsAfterMove(ctx, event, pathColumns)
-      else if (event.type === 'organisations.goLiveDay.set') await refreshAllDeadlines(ctx)
-      else if (event.type.startsWith('organisations.')) await onOrganisationEnded(ctx, event)
+      if (event.type === 'organisations.goLiveDay.set') await refreshAllDeadlines(ctx)
       else if (event.type === 'members.member.transferred') await onMemberTransferred(ctx, event)
       else if (event.type.startsWith('members.')) await onMemberChanged(ctx, event)
       else await onRegistrationChanged(ctx, event)
@@ -50,47 +45,11 @@ export const contactsProjection = createDeparturesProjection('floating', (ctx, d
         select from members.member m where (m.county, m.id, m.organisation_id) = (r.county, r.contact_id, away.organisation_id) and ${isOnRoster})`),
 )
 
-const pathColumns = [
-  'floating.registration',
-  ['floating.registration', 'host_path'],
-  ['floating.registration', 'branch_path'],
-  'floating.participation',
-  ['floating.participation', 'host_path'],
-  'floating.door_check',
-] as const
-
 async function refreshAllDeadlines(ctx: Context): Promise<void> {
   const open = await ctx.query(
     sql<{ county: string; id: string }>`select county, id from floating.registration r where not ${isAbsenceOver}`,
   )
   for (const registration of open) await refreshDeadlines(ctx, registration)
-}
-
-/** Moves guests to the successor of a merged organisation. If their branch is dissolved, the host must assign them again. */
-async function onOrganisationEnded(ctx: Context, { nodeId, data }: Event): Promise<void> {
-  await ctx.query(
-    sql`update floating.host_place set takes_in = false, version = version + 1 where organisation_id = ${nodeId} and takes_in`,
-  )
-  const { into, intoPath } = data
-  if (typeof into === 'string' && typeof intoPath === 'string') {
-    await ctx.query(sql`
-      update floating.registration set branch_id = ${into}, branch_path = ${intoPath}, group_id = null, version = version + 1 where branch_id = ${nodeId}`)
-    await ctx.query(
-      sql`update floating.registration set host_id = ${into}, host_path = ${intoPath}, version = version + 1 where host_id = ${nodeId}`,
-    )
-    return
-  }
-  // If the host itself is dissolved, its guests must find a new host.
-  const today = dayOf(ctx.now)
-  for (const guest of await selectRegistrations(ctx, sql`r.host_id = ${nodeId} and not ${isAbsenceOver}`)) {
-    const step = { action: 'MOVE', on: today, side: 'HOST', note: '流入地党组织已经撤销' } as const
-    await recordStep(ctx, guest, step, { state: 'MOVED', movedOn: today, ...withoutHost })
-  }
-  for (const guest of await selectRegistrations(ctx, sql`r.branch_id = ${nodeId} and r.state in ('ASSIGNED', 'PARTICIPATING')`)) {
-    const { county, id } = guest
-    await ctx.query(update('floating.registration', { county, id }, { state: 'REPORTED_IN', ...withoutBranch }))
-    await notifyPendingSteps(ctx, guest)
-  }
 }
 
 /** Moves the registration and its participations to the member's new home branch, or closes it if the member has settled there. */

@@ -1,13 +1,7 @@
-/** Updates paths when an organisation moves, cancels future gatherings when it ends, and updates rosters when its members change. */
+/** Cancels future gatherings when an organisation ends, and updates rosters when its members change. */
 import { createMemberNamesProjection, isOnRoster } from '#modules/directory/members'
-import {
-  findNode,
-  createMovePathsProjection,
-  type OpenWork,
-  affectedOrganisationIds,
-  createDeparturesProjection,
-} from '#modules/directory/organisations'
-import { type Context, type Projection, type LocalizedText, sql } from '#platform'
+import { findNode, type OpenWork, affectedOrganisationIds, createDeparturesProjection } from '#modules/directory/organisations'
+import { type Context, type Projection, type LocalizedText, sql, type NodeChange, nodeReference, type Reference } from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
 import { notifyConfirmers } from './contributors.ts'
 import { excludeFormerMembers } from './formerMembers.ts'
@@ -15,8 +9,6 @@ import { notifyRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
 import { cancelGathering } from './plan.ts'
 import { belongsToScope, loadGathering } from './read.ts'
-
-export const organisationMovesProjection = createMovePathsProjection('meetings', ['meetings.gathering', 'meetings.exemption'])
 
 /** Applies corrected names to meetings whose minutes are not confirmed yet. */
 export const memberNamesProjection = createMemberNamesProjection('meetings', async (ctx, members) => {
@@ -69,23 +61,22 @@ export const exemptionsProjection: Projection = {
 const isUpcoming = (ctx: Context, branch: MeetingScope) => sql`
   ${belongsToScope(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
 
-export const cancelAfterEndProjection: Projection = {
-  name: 'meetings.cancelAfterEnd',
-  listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
-  async apply(ctx, events) {
-    for (const { nodeId, data } of events) {
-      const [node, into] = [await findNode(ctx, nodeId), typeof data.into === 'string' ? await findNode(ctx, data.into) : undefined]
-      if (node === undefined) continue
-      const branch = await getMeetingScope(ctx, node)
-      const reason = into === undefined ? `${node.name}已经撤销` : `${node.name}已并入${into.name}，请留意新支部的通知`
-      for (const { id } of await ctx.query(sql<{ id: string }>`select id from meetings.gathering g where ${isUpcoming(ctx, branch)}`))
-        await cancelGathering(ctx, branch, id, reason)
-      if (branch.groupId === undefined) await escalateUnconfirmedRecords(ctx, branch)
-    }
-  },
-  // Nothing to reset: a cancelled gathering stays cancelled.
-  async reset() {},
+async function cancelUpcoming(ctx: Context, { kind, from, into }: NodeChange): Promise<void> {
+  const branch = await getMeetingScope(ctx, from)
+  const reason = kind === 'merged' ? `${from.name}已并入${into.name}，请留意新支部的通知` : `${from.name}已经撤销`
+  for (const { id } of await ctx.query(sql<{ id: string }>`select id from meetings.gathering g where ${isUpcoming(ctx, branch)}`))
+    await cancelGathering(ctx, branch, id, reason)
+  if (branch.groupId === undefined) await escalateUnconfirmedRecords(ctx, branch)
 }
+
+/** Also cancels the gatherings of a group. `getOpenMeetingWork` gives the preview. */
+export const organiserReference: Reference = nodeReference({
+  on: ['merged', 'dissolved'],
+  policy: 'end',
+  isLive: ({ county }) =>
+    sql`t.county = ${county} and t.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and t.planned_start > platform.now()`,
+  run: cancelUpcoming,
+})
 
 /** Asks the superior to confirm a dissolved branch's unconfirmed records, and retracts the earlier requests. */
 async function escalateUnconfirmedRecords(ctx: Context, branch: MeetingScope): Promise<void> {

@@ -9,7 +9,8 @@ import {
   segmentKinds,
   signers,
 } from '#contract/party-life/meetings'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
+import { organiserReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -21,6 +22,7 @@ export const tables: TableDefinition[] = [
     values: { state: gatheringStates, mode: gatheringModes },
     open: 'organisation data, scoped by path in queries; check-in must see every gathering that expects the caller',
     files: { held: ['file_ids'] },
+    references: { organisation_id: organiserReference, group_id: nodeHandledBy('the rule of organisation_id') },
   },
   { table: 'meetings.segment', placement: 'distributed', by: 'county', values: { kind: segmentKinds }, open: 'no persons' },
   {
@@ -43,6 +45,12 @@ export const tables: TableDefinition[] = [
     open: 'read only through its gathering',
     files: { held: ['file_id'] },
   },
-  { table: 'meetings.exemption', placement: 'distributed', by: 'county', values: { reason: exemptionReasons } },
+  {
+    table: 'meetings.exemption',
+    placement: 'distributed',
+    by: 'county',
+    values: { reason: exemptionReasons },
+    references: { organisation_id: nodeHistory },
+  },
   { table: 'meetings.amendment', placement: 'distributed', by: 'county', open: 'read only through its gathering' },
 ]

@@ -3,7 +3,6 @@
  * schedule.
  */
 import { lazySeed, type Module } from '#platform'
-import { dissolvedGroupsProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
@@ -13,7 +12,6 @@ export const plans: Module = {
   name: 'plans',
   tables,
   handlers: routes,
-  projections: [dissolvedGroupsProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedHistory: lazySeed(async () => (await import('./demo/seed.ts')).seedHistory),
 }

@@ -1,7 +1,7 @@
 /** Question bank 题库: versioned questions for practice, quizzes and exams. */
 import * as contract from '#contract/party-life/questionbank'
 import { questionTypes } from '#contract/party-life/quiz'
-import { handle, type Module } from '#platform'
+import { handle, type Module, nodeHistory } from '#platform'
 import { seed } from './demo/seed.ts'
 import { drawPractice, listPracticeTopics } from './practice.ts'
 import { listQuestions, listVersions } from './read.ts'
@@ -23,6 +23,7 @@ export const questionbank: Module = {
       placement: 'local',
       open: 'no persons; read by subordinates',
       values: { usage: contract.questionUsages, type: questionTypes },
+      references: { organisation_id: nodeHistory },
     },
     { table: 'questionbank.revision', placement: 'local', open: 'read to grade the attempts of subordinates' },
   ],

@@ -1,17 +1,8 @@
-/** Updates paths when a branch moves, and carries a transferred member's self-assessment to the new branch. */
+/** Follows names and departures, and carries a transferred member's self-assessment to the new branch. */
 import { createMemberNamesProjection } from '#modules/directory/members'
-import { createMovePathsProjection, createDeparturesProjection } from '#modules/directory/organisations'
+import { createDeparturesProjection } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 import { continueReviewAfterMerger } from './mergers.ts'
-
-export const organisationMovesProjection = createMovePathsProjection('reviews', [
-  'reviews.review',
-  'reviews.person',
-  'reviews.voter',
-  'reviews.amendment',
-  'reviews.talk',
-  'reviews.oath',
-])
 
 export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx, members) =>
   ctx.query(sql`

@@ -1,5 +1,5 @@
 import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -10,6 +10,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { state: reviewStates },
     open: 'organisation data, scoped by path in queries; a member must see that the ratings are open',
+    references: { organisation_id: nodeHandledBy('findReviewBlockers refuses the change while ratings are open') },
   },
   {
     table: 'reviews.person',
@@ -17,11 +18,26 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { grade: grades },
     sealed: [{ column: 'assessment_sealed' }, { column: 'opinion_sealed' }],
+    references: { organisation_id: nodeHistory },
   },
-  { table: 'reviews.amendment', placement: 'distributed', by: 'county', values: { field: amendedFields }, sealed: [{ column: 'sealed' }] },
-  { table: 'reviews.voter', placement: 'distributed', by: 'county' },
-  { table: 'reviews.talk', placement: 'distributed', by: 'county' },
-  { table: 'reviews.box', placement: 'distributed', by: 'county', open: 'no persons', sealed: [{ column: 'key_sealed' }] },
+  {
+    table: 'reviews.amendment',
+    placement: 'distributed',
+    by: 'county',
+    values: { field: amendedFields },
+    sealed: [{ column: 'sealed' }],
+    references: { organisation_id: nodeHistory },
+  },
+  { table: 'reviews.voter', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  { table: 'reviews.talk', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  {
+    table: 'reviews.box',
+    placement: 'distributed',
+    by: 'county',
+    open: 'no persons',
+    sealed: [{ column: 'key_sealed' }],
+    references: { organisation_id: nodeHistory },
+  },
   { table: 'reviews.keeper', placement: 'local', open: 'no persons' },
-  { table: 'reviews.oath', placement: 'distributed', by: 'county', open: 'no persons' },
+  { table: 'reviews.oath', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeHistory } },
 ]

@@ -2,7 +2,6 @@
  * Study minutes credited to each attendee of a confirmed gathering. They are calculated from the study plan and attendance, never entered.
  */
 import { listConfirmedAttendance } from '#modules/party-life/meetings'
-import { updatePathsAfterMove } from '#modules/directory/organisations'
 import { type Context, insert, type Projection, sql } from '#platform'
 import { creditedStudyMinutes } from '#rules'
 
@@ -60,18 +59,15 @@ const listOtherHomes = (ctx: Context, county: string, ids: readonly string[]) =>
 
 export const studyCreditsProjection: Projection = {
   name: 'study.followGatherings',
-  listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned', 'organisations.organisation.moved'],
+  listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned'],
   async apply(ctx, events) {
-    for (const event of events)
-      await updatePathsAfterMove(ctx, event, ['study.pack', 'study.learned', 'study.question', 'study.imported_hours'])
-    const touched = events.filter(({ type }) => type !== 'organisations.organisation.moved')
-    for (const [county, inCounty] of Map.groupBy(touched, (event) => event.county)) {
+    for (const [county, inCounty] of Map.groupBy(events, (event) => event.county)) {
       const ids = [...new Set(inCounty.map(({ subjectId }) => subjectId))]
       const before = await listOtherHomes(ctx, county, ids)
       await recomputeCredits(ctx, county, ids)
       for (const home of [...before, ...(await listOtherHomes(ctx, county, ids))]) ctx.emit({ type: 'study.credits.recomputed', ...home })
     }
-    for (const { county, nodeId, path, subjectId } of touched)
+    for (const { county, nodeId, path, subjectId } of events)
       ctx.emit({ type: 'study.credits.recomputed', county, nodeId, path, subjectId })
   },
   async reset(ctx) {

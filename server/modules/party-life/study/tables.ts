@@ -1,14 +1,34 @@
 import { assignmentAudiences } from '#contract/party-life/courses'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, nodeReference, sql } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
 export const tables: TableDefinition[] = [
-  { table: 'study.pack', placement: 'distributed', by: 'county', open: 'no persons', files: { held: ['parts', 'pending'] } },
-  { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons' },
-  { table: 'study.learned', placement: 'distributed', by: 'county' },
-  { table: 'study.imported_hours', placement: 'distributed', by: 'county' },
-  { table: 'study.question', placement: 'distributed', by: 'county' },
+  {
+    table: 'study.pack',
+    placement: 'distributed',
+    by: 'county',
+    open: 'no persons',
+    files: { held: ['parts', 'pending'] },
+    references: { organisation_id: nodeHistory },
+  },
+  { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeHistory } },
+  { table: 'study.learned', placement: 'distributed', by: 'county', references: { organisation_id: nodeDerived } },
+  { table: 'study.imported_hours', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  {
+    table: 'study.question',
+    placement: 'distributed',
+    by: 'county',
+    references: {
+      organisation_id: nodeReference({
+        on: ['merged'],
+        policy: 'follow',
+        path: 'path',
+        isLive: ({ county }) => sql`t.county = ${county} and t.answered_at is null`,
+        what: { zh: '个待答复的提问', en: 'unanswered questions' },
+      }),
+    },
+  },
   {
     table: 'study.document',
     placement: 'local',
@@ -17,5 +37,11 @@ export const tables: TableDefinition[] = [
   },
   { table: 'study.progress', placement: 'local' },
   { table: 'study.completion', placement: 'local' },
-  { table: 'study.assignment', placement: 'local', open: 'no persons', values: { audience: assignmentAudiences } },
+  {
+    table: 'study.assignment',
+    placement: 'local',
+    open: 'no persons',
+    values: { audience: assignmentAudiences },
+    references: { organisation_id: nodeHistory },
+  },
 ]

@@ -1,7 +1,18 @@
 /** Works out whose account a typed name and number mean. */
 import { randomUUID } from 'node:crypto'
 import { findMemberIdByPhone, listUnlinkedMembersByPhone } from '#modules/directory/members'
-import { type Context, DomainError, lastUsedOnSql, type Node, type Services, sql, validationError } from '#platform'
+import {
+  type Context,
+  DomainError,
+  lastUsedOnSql,
+  type Node,
+  type Services,
+  sql,
+  validationError,
+  isContributorSql,
+  isStaffPostSql,
+} from '#platform'
+import { selectOwnAndSuperiorIds } from '#modules/directory/organisations'
 
 interface Grantee {
   /** The account of the number, or an id for a new one. */
@@ -79,4 +90,16 @@ export async function saveGrantee(
 ): Promise<void> {
   await identity.renameAccount(ctx, accountId, name)
   if ((await identity.ensureAccount(ctx, { id: accountId, name, phone, subjectId })) !== accountId) throw new DomainError('STALE_VERSION')
+}
+
+/**
+ * Lists the grantee's account, and the accounts of the same person that hold a post at the node or above. A new account is rolled back
+ * while its request waits, so the request itself must name the others.
+ */
+export async function listOwnAccountIds(ctx: Context, node: Node, accountId: string): Promise<string[]> {
+  const others = await ctx.query(sql<{ id: string }>`
+    select distinct a.id from platform.post p join platform.account a on a.id = p.account_id
+    where p.node_id in (${selectOwnAndSuperiorIds(node.path)}) and ${isStaffPostSql} and a.id <> ${accountId}
+      and ${isContributorSql({ accounts: [accountId] })}`)
+  return [accountId, ...others.map(({ id }) => id)]
 }

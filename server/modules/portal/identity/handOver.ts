@@ -27,6 +27,7 @@ import { dayOf, maskPhone } from '#rules'
 import { endAndNotify, type PostRow, queryCurrentPosts } from './currentPosts.ts'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { grantSinglePost, serializePost } from './posts.ts'
+import { listOwnAccountIds } from './grantee.ts'
 
 type HeldPost = Pick<PostRow, 'id' | 'accountId'>
 
@@ -145,7 +146,7 @@ async function handOver(
           en: `${name} (${maskPhone(body.phone)}${remark.en}) succeeds ${post.personName} as ${roles[role].en.toLowerCase()} at ${node.name}, with the open tasks.${coversCode ? codeRemark.en : ''}`,
         },
         asked: { params: { organisationId: node.id, postId }, body },
-        concerns: [accountId],
+        concerns: await listOwnAccountIds(ctx, node, accountId),
       })
     },
   )

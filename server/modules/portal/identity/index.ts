@@ -2,7 +2,7 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { lazySeed, missingApproverHook, type Module } from '#platform'
+import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory } from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
 import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
@@ -50,12 +50,13 @@ export const identity: Module = {
       open: 'invented people, shown on the sign-in page',
     },
     { table: 'identity.demo_history', placement: 'reference', open: 'module names only' },
-    { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates } },
+    { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates }, references: { node_id: nodeHistory } },
     {
       table: 'identity.post_proposal',
       placement: 'local',
       values: { state: postProposalStates },
       sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
+      references: { node_id: nodeHandledBy('checked again on approval') },
     },
   ],
   handlers(services) {

@@ -29,6 +29,7 @@ import { formatDayWithYear, dayOf, maskPhone } from '#rules'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { serializePost, assertSeparationOfDuties } from './posts.ts'
 import { kindsWithSecretary, updateVacancyNotice } from './successors.ts'
+import { listOwnAccountIds } from './grantee.ts'
 
 const role = 'BRANCH_SECRETARY'
 
@@ -121,7 +122,7 @@ export async function grantSecretaryPost(
       },
       beside: { zh: '该手机号由支部登记，请先向本人核实。', en: 'The branch entered this number. Verify it with the holder first.' },
       asked: { params: { organisationId: node.id, memberId } },
-      concerns: [accountId],
+      concerns: await listOwnAccountIds(ctx, node, accountId),
     })
   const post: Post = { id: randomUUID(), role, node, from: dayOf(ctx.now), until: null }
   await identity.putPost(ctx, { ...post, accountId, nodeId: node.id })

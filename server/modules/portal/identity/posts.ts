@@ -22,7 +22,7 @@ import {
 } from '#platform'
 import { dayOf, formatDayWithYear, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
-import { identifyGrantee, saveGrantee } from './grantee.ts'
+import { identifyGrantee, saveGrantee, listOwnAccountIds } from './grantee.ts'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
@@ -156,8 +156,7 @@ export async function grantSinglePost(
   // Show the approver the account's name, not the typed name.
   let unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
   if (linksOtherName) unproven = { zh: `，该账号将关联党员${name}`, en: `, to be linked to the member ${name}` }
-  // A request that waits for approval commits its writes, so only an account that matches the roster is saved first. It lets the
-  // approval recognise the same person under another number.
+  // An account that matches the roster is saved first, so that the approval recognises the same person under another number.
   if (subjectId !== null && !linksOtherName) {
     await saveGrantee(ctx, services, grantee, phone)
     if (role !== 'MEMBER') await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
@@ -178,7 +177,7 @@ export async function grantSinglePost(
       },
       asked: { params: { organisationId: node.id, postId }, body },
       matter: [node.id, services.secrets.lookup('phone', phone).toString('hex'), role],
-      concerns: [accountId],
+      concerns: await listOwnAccountIds(ctx, node, accountId),
     })
   }
   await saveGrantee(ctx, services, grantee, phone)

@@ -137,7 +137,7 @@ async function runStep(one: Step): Promise<number> {
     // A projection updates the members of a moved branch. Run it before starting a meeting.
     await catchUp(
       testApp.app.jobsPool,
-      testApp.app.projections.filter(({ name }) => name === 'members.followBranches'),
+      testApp.app.projections.filter(({ name }) => name === 'cascades.followChanges'),
     )
     if (one.what === 'begin') lastStarted.set(one.branch, (await beginThemeDay(recorder, testApp.node(one.branch))).params)
     else {

@@ -1,6 +1,6 @@
 import { exportStates } from '#contract/portal/exports'
 import { yearbookForms, yearbookStates } from '#contract/portal/papers'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -12,6 +12,7 @@ export const tables: TableDefinition[] = [
     values: { form: yearbookForms, state: yearbookStates },
     open: 'stores the requester, who is never shown',
     files: { unheld: { file_id: 'generated' } },
+    references: { organisation_id: nodeHistory },
   },
   {
     table: 'papers.export',
@@ -20,6 +21,12 @@ export const tables: TableDefinition[] = [
     values: { state: exportStates },
     sealed: [{ column: 'key_sealed' }],
     open: 'read by account',
+    references: { organisation_id: nodeHistory },
   },
-  { table: 'papers.feed', placement: 'local', open: 'looked up by keyed hash before authentication' },
+  {
+    table: 'papers.feed',
+    placement: 'local',
+    open: 'looked up by keyed hash before authentication',
+    references: { organisation_id: nodeHandledBy('needs a current post') },
+  },
 ]

@@ -14,7 +14,7 @@ const personalColumn =
 const notPersonal: Readonly<Record<string, string>> = {
   'keys and settings': `platform.blob platform.file_key maps.base reviews.box floating.issuer_key sms.setting integrations.setting
     payments.merchant payments.pending_keys site.settings integrations.verification_file`,
-  'names of places and things': `platform.projection platform.rekeyed areas.area organisations.affiliation agencies.agency maps.boundary rooms.room
+  'names of places and things': `platform.projection platform.backfill platform.rekeyed areas.area organisations.affiliation agencies.agency maps.boundary rooms.room
     library.rendition news.channel terminals.terminal incidents.plan warnings.rule boards.wall incidents.incident`,
   'invented people': 'identity.demo_person',
 }

@@ -2,7 +2,7 @@
 import * as contract from '#contract/portal/privacy'
 import { caseErasedHook } from '#modules/core/cases'
 import { excel, handlePaper } from '#modules/portal/papers'
-import { handle, lazySeed, type Module, writeXlsx } from '#platform'
+import { handle, lazySeed, type Module, writeXlsx, nodeReference, sql } from '#platform'
 import { dayOf } from '#rules'
 import { readPersonalData } from './exportData.ts'
 import { answerRequest, listHandledRequests, listRequestTasks } from './handling.ts'
@@ -25,6 +25,14 @@ export const privacy: Module = {
       open: 'ids and encrypted texts; read by applicants, who may have no post',
       values: { kind: contract.privacyRequestKinds, state: contract.privacyRequestStates, category: contract.erasableCategories },
       sealed: [{ column: 'details_sealed' }, { column: 'reply_sealed' }],
+      references: {
+        node_id: nodeReference({
+          on: ['merged', 'dissolved'],
+          policy: 'follow',
+          isLive: () => sql`t.state = 'OPEN'`,
+          what: { zh: '项个人信息申请', en: 'privacy requests' },
+        }),
+      },
     },
     { table: 'privacy.erasure', placement: 'local', open: 'ids only', values: { kind: erasureKinds } },
   ],

@@ -9,5 +9,5 @@ export const sync: Module = {
   name: 'sync',
   tables,
   handlers: routes,
-  projections: [organisationMovesProjection, changesProjection],
+  projections: [changesProjection],
 }

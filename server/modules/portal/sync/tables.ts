@@ -1,5 +1,5 @@
 import { keeps, outcomes } from '#contract/portal/sync'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -18,6 +18,7 @@ export const tables: TableDefinition[] = [
     values: { kept: keeps },
     open: 'written by members who may not read it; read by organisation within the scope',
     files: { held: ['mine', 'theirs'] },
+    references: { organisation_id: nodeHistory },
   },
   {
     table: 'sync.package',

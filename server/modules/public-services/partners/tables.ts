@@ -1,5 +1,5 @@
 import { deliveryFailures, deliveryStates, deliveryTypes, partnerKinds } from '#contract/public-services/partners'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeHandledBy } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -12,6 +12,7 @@ export const tables: TableDefinition[] = [
     open: 'no persons',
     values: { kind: partnerKinds },
     sealed: [{ column: 'signing_sealed' }],
+    references: { agency_id: nodeHandledBy('the key of a closed agency is refused') },
   },
   { table: 'partners.order', ...byCounty },
   { table: 'partners.delivery', ...byCounty, values: { type: deliveryTypes, state: deliveryStates, failure: deliveryFailures } },

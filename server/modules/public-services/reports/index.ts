@@ -6,7 +6,6 @@ import { caseStepsHook } from '#modules/core/cases'
 import { lazySeed, type Module } from '#platform'
 import { purgeReporterDataJob, purgeUnusedFilesJob, notifyReportersJob } from './jobs.ts'
 import { measures } from './measures.ts'
-import { agencyClosureProjection } from './row.ts'
 import { routes } from './routes.ts'
 import { complaintHooks, reportHooks } from './steps.ts'
 import { tables } from './tables.ts'
@@ -33,7 +32,6 @@ export const reports: Module = {
   tables,
   handlers: routes,
   subjects: [reportsSubject],
-  projections: [agencyClosureProjection],
   tasks: listRevealTasks,
   measures,
   hooks: [

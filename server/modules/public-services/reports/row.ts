@@ -1,7 +1,7 @@
 /** The `reports.report` row that lists and statistics read. It is derived from the case after each step. */
 import { placeName } from '#modules/directory/agencies'
 import type { CaseDetail } from '#modules/core/cases'
-import { type Context, type RawBuilder, type LocalizedText, type Projection, sql } from '#platform'
+import { type Context, type RawBuilder, type LocalizedText, sql } from '#platform'
 import { getAttachedFiles, getEarliestDueDate, getEarliestDueTime, type Spot, getCaseState, getAwaitedSides } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -64,19 +64,6 @@ export function isInArea(column: RawBuilder<unknown>, area: string): RawBuilder<
 export function dueAt({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>): Date | null {
   const day = getEarliestDueDate(defined, life)?.day
   return getEarliestDueTime(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
-}
-
-/** Moves the open reports of a closed agency to its successor. */
-export const agencyClosureProjection: Projection = {
-  name: 'reports.followClosings',
-  listens: ['agencies.agency.closed'],
-  async apply(ctx, events) {
-    for (const { nodeId, data } of events)
-      for (const column of [sql`unit_id`, sql`holder_id`])
-        await ctx.query(sql`update reports.report set ${column} = ${String(data['into'])} where is_open and ${column} = ${nodeId}`)
-  },
-  // Rows are updated in place and replaying events is idempotent, so there is nothing to reset.
-  async reset() {},
 }
 
 /** Derives which files show the problem and which its latest fix. The case's answers are encrypted, so a query cannot tell. */

@@ -1,5 +1,5 @@
 import { sources } from '#contract/public-services/reports'
-import type { TableDefinition } from '#platform'
+import { type TableDefinition, nodeReference, sql } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -12,6 +12,10 @@ export const tables: TableDefinition[] = [
     open: 'no data about the reporter; anonymous users read its public columns',
     values: { source: sources },
     files: { unheld: { photo_ids: 'held by the case', before_file_ids: 'held by the case', after_file_ids: 'held by the case' } },
+    references: {
+      holder_id: nodeReference({ on: ['closed'], policy: 'follow', isLive: () => sql`t.is_open` }),
+      unit_id: nodeReference({ on: ['closed'], policy: 'follow', isLive: () => sql`t.is_open` }),
+    },
   },
   {
     table: 'reports.token',

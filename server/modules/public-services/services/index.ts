@@ -2,7 +2,7 @@
  * Government services (政务服务): the item catalogue, and the rules it adds to the case engine for applications, mandates and life events.
  */
 import { caseStepsHook } from '#modules/core/cases'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, nodeHistory } from '#platform'
 import { applicationHooks, mandateHooks } from './application.ts'
 import { serviceComplaintHooks } from './complaints.ts'
 import { assertErasable } from './conflicts.ts'
@@ -23,8 +23,18 @@ export const services: Module = {
   name: 'services',
   tables: [
     { table: 'services.version', placement: 'reference', open: 'no persons except the requesting officer' },
-    { table: 'services.catalogue_confirmation', placement: 'reference', open: 'no persons except the confirming officer' },
-    { table: 'services.past_sheet', placement: 'reference', open: 'no persons except the importing officer' },
+    {
+      table: 'services.catalogue_confirmation',
+      placement: 'reference',
+      open: 'no persons except the confirming officer',
+      references: { organisation_id: nodeHistory },
+    },
+    {
+      table: 'services.past_sheet',
+      placement: 'reference',
+      open: 'no persons except the importing officer',
+      references: { node_id: nodeHistory },
+    },
   ],
   whileOpen: startItemCache,
   handlers: routes,

@@ -5,7 +5,17 @@
 import { randomUUID } from 'node:crypto'
 import { applyStep, readCaseDetail } from '#modules/core/cases'
 import { entryEvents, isWrittenBy } from '#modules/directory/registers'
-import { addJob, type Context, type Job, type Projection, type RawBuilder, type Services, sql } from '#platform'
+import {
+  addJob,
+  type Context,
+  type Job,
+  type Projection,
+  type RawBuilder,
+  type Services,
+  sql,
+  nodeReference,
+  type Reference,
+} from '#platform'
 import { type Answers, getCaseState } from '#procedures'
 import { formatDay } from '#rules'
 import { findClosedHalf } from './booking.ts'
@@ -13,20 +23,20 @@ import { findNextOpenDay } from './station.ts'
 
 const bookedStates = ['MORNING', 'AFTERNOON']
 
-export const stationClosureProjection: Projection = {
-  name: 'stations.followClosings',
-  listens: ['agencies.agency.closed'],
-  async apply(ctx, events) {
-    const bookings = await ctx.query(sql<{ county: string; id: string; closed: string; next: string }>`
-      select k.county, k.id, g.name as closed, s.name as next
-      from agencies.agency g join agencies.agency s on s.id = g.successor_id join cases.case k on k.about_id = g.id
-      where g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[]) and k.procedure = 'appointment' and k.state = any(${bookedStates}::text[])`)
-    for (const { county, id, closed, next } of bookings)
-      await addJob(ctx, 'stations.callOff', { county, id, reason: `${closed}已撤销，请到${next}办理，可重新预约。` })
+const isBooked = sql<boolean>`t.procedure = 'appointment' and t.state = any(${bookedStates}::text[])`
+
+export const bookedStationReference: Reference = nodeReference({
+  on: ['closed'],
+  policy: 'end',
+  isLive: () => isBooked,
+  async run(ctx, { from, into }) {
+    const bookings = await ctx.query(
+      sql<{ county: string; id: string }>`select county, id from cases.case t where about_id = ${from.id} and ${isBooked}`,
+    )
+    for (const booking of bookings)
+      await addJob(ctx, 'stations.callOff', { ...booking, reason: `${from.name}已撤销，请到${into.name}办理，可重新预约。` })
   },
-  // A rebuild does not restore cancelled bookings.
-  async reset() {},
-}
+})
 
 type Booking = Record<'county' | 'id' | 'day' | 'half' | 'name' | 'hours', string> & { answers: Answers; hasEnded: boolean }
 

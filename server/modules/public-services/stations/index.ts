@@ -2,10 +2,10 @@
 import { areaWorkHook, findPlaces, successorOf } from '#modules/directory/agencies'
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
-import { lazySeed, handle, type Module } from '#platform'
+import { lazySeed, handle, type Module, nodeHistory } from '#platform'
 import { describeStationWork } from './areaWork.ts'
 import { appointmentHooks } from './booking.ts'
-import { cancelBookingJob, checkOpeningDaysJob, openingDaysProjection, stationClosureProjection } from './closed.ts'
+import { cancelBookingJob, checkOpeningDaysJob, openingDaysProjection, bookedStationReference } from './closed.ts'
 import { inspectionHooks } from './inspecting.ts'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from './queue.ts'
 import { getStation } from './station.ts'
@@ -14,13 +14,14 @@ import { listLowStockTasks } from './stock.ts'
 export const stations: Module = {
   name: 'stations',
   tables: [
-    { table: 'stations.day', placement: 'distributed', by: 'county', open: 'no persons' },
+    { table: 'stations.day', placement: 'distributed', by: 'county', open: 'no persons', references: { station_id: nodeHistory } },
     {
       table: 'stations.ticket',
       placement: 'distributed',
       by: 'county',
       open: 'numbers without persons, shown on a public screen',
       values: { lane: contract.lanes, state: contract.ticketStates },
+      references: { station_id: nodeHistory },
     },
   ],
   handlers: () => [
@@ -37,7 +38,8 @@ export const stations: Module = {
     handle(contract.callTicket, (ctx, { node, body }) => callTicket(ctx, node, body)),
     handle(contract.putQueue, (ctx, { node, body }) => putQueue(ctx, node, body)),
   ],
-  projections: [stationClosureProjection, openingDaysProjection],
+  references: [{ table: 'cases.case', references: { about_id: bookedStationReference } }],
+  projections: [openingDaysProjection],
   jobs: (services) => [cancelBookingJob(services), checkOpeningDaysJob],
   tasks: listLowStockTasks,
   hooks: [

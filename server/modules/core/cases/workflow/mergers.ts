@@ -1,59 +1,77 @@
-/** Hands a merged branch's open cases about members to its successor. Its other pending cases go to its superior (timeouts.ts). */
-import { findMergerSuccessor, findNode, type OpenWork } from '#modules/directory/organisations'
-import { type Context, type LocalizedText, type Node, sql } from '#platform'
+/** Hands the cases of an ended organisation or agency to its successor, or else to its superior. */
+import { type Context, type NodeChange, nodeReference, type RawBuilder, type Reference, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
+import { reassignToSuccessor } from './reassign.ts'
+import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
 
-/** The procedures whose opening form names a member. */
-const memberProcedures = procedures.flatMap(({ code, forms, opens }) =>
-  Object.values(forms[opens.form] ?? {}).some(({ type }) => type === 'member') ? [code] : [],
-)
+/** A confidential case may be about the successor, so the superior takes it. */
+const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) => (sealed === true || confided !== undefined ? [code] : []))
 
-const selectOpenCases = (organisationId: string, codes: readonly string[]) => sql`
-  select k.county, k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-  where t.node_id = ${organisationId} and t.first and k.organisation_id = ${organisationId} and k.closed_on is null and k.procedure = any(${codes}::text[])`
+/** SQL: turn `t` belongs to an open case of none of these procedures. */
+const isOpenExcept = (codes: readonly string[]): RawBuilder<boolean> => sql`exists (
+  select from cases.case k where (k.county, k.id) = (t.county, t.case_id) and k.closed_on is null and k.procedure <> all(${codes}::text[]))`
 
-/**
- * Moves the cases with their turns. Deadlines stay as they are. Idempotent.
- * @returns the successor if it has another parent, so that pending approvals must move too
- */
-export async function handOverMemberCases(ctx: Context, mergedId: string): Promise<Node | undefined> {
-  const [from, into] = [await findNode(ctx, mergedId), await findMergerSuccessor(ctx, mergedId)]
-  if (from === undefined || into === undefined) return undefined
-  const codes: string[] = []
-  for (const code of memberProcedures) if (!(await findStepHooks(ctx, code)?.staysAfterMerger?.(ctx, from, into))) codes.push(code)
-  const cases = await ctx.query(sql<{ county: string; id: string; openedOn: string }>`
-    update cases.case set organisation_id = ${into.id},
-      received_by = case when received_by = ${from.id} then ${into.id} else received_by end,
-      shown_below = case when shown_below = ${from.path} then ${into.path} else shown_below end
-    where (county, id) in (${selectOpenCases(from.id, codes)}) and closed_on is null returning county, id, opened_on`)
-  for (const { county, id, openedOn } of cases) {
+/** SQL: turn `t` is pending, and no superior has it yet. */
+const awaitsOnlyOwnOffice = sql<boolean>`t.done_on is null and not exists (
+  select from cases.turn above where (above.county, above.case_id, above.side) = (t.county, t.case_id, t.side) and above.done_on is null and above.node_id <> t.node_id)`
+
+/** Moves the open cases that the branch owns or takes part in. Deadlines stay as they are. */
+async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Promise<void> {
+  const staying = [...confidentialCodes]
+  for (const { code } of procedures) if (await findStepHooks(ctx, code)?.staysAfterMerger?.(ctx, from, into)) staying.push(code)
+  const cases = await ctx.query(sql<{ county: string; id: string }>`
+    select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
+  for (const { county, id } of cases) {
+    // Locks the case, as a step does.
+    const { openedOn, isOwn } = await ctx.get(sql<{ openedOn: string; isOwn: boolean | null }>`
+      select opened_on, organisation_id = ${from.id} as is_own from cases.case where county = ${county} and id = ${id} for update`)
     const isOfCase = sql`county = ${county} and case_id = ${id}`
     const turns = await ctx.query(sql<{ doneOn: string | null }>`
       update cases.turn set node_id = ${into.id}, path = ${into.path},
         first = first and not exists (select from cases.turn where ${isOfCase} and node_id = ${into.id} and first)
       where ${isOfCase} and node_id = ${from.id} returning done_on`)
+    const event = { county, nodeId: into.id, path: into.path, subjectId: id }
+    if (turns.some(({ doneOn }) => doneOn === null)) ctx.emit({ ...event, type: 'cases.case.raised' })
+    if (isOwn !== true) continue
+    await ctx.query(sql`
+      update cases.case set organisation_id = ${into.id},
+        received_by = case when received_by = ${from.id} then ${into.id} else received_by end,
+        shown_below = case when shown_below = ${from.path} then ${into.path} else shown_below end
+      where county = ${county} and id = ${id}`)
     const countedAt = { county: from.county, organisationId: from.id, since: openedOn }
-    ctx.emit({ type: 'cases.owner.changed', county, nodeId: into.id, path: into.path, subjectId: id, data: { countedAt } })
-    if (turns.some(({ doneOn }) => doneOn === null))
-      ctx.emit({ type: 'cases.case.raised', county, nodeId: into.id, path: into.path, subjectId: id })
+    ctx.emit({ ...event, type: 'cases.owner.changed', data: { countedAt } })
   }
-  return cases.length > 0 && from.parentId !== into.parentId ? into : undefined
+  // Under another parent, the pending approvals move too.
+  if (cases.length > 0 && from.parentId !== into.parentId) await recheckCasesBelow(ctx, into.path)
 }
 
-/** Describes where the cases of an organisation go when it is merged or dissolved. */
-export async function describePendingCases(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
-  const { following, others } = await ctx.get(sql<{ following: number; others: number }>`
-    with moving as (${selectOpenCases(id, isMerged ? memberProcedures : [])})
-    select (select count(*) from moving)::int as following, count(distinct case_id)::int as others
-    from cases.turn where node_id = ${id} and done_on is null and case_id not in (select id from moving)`)
-  const effects: LocalizedText[] = []
-  if (following > 0)
-    effects.push({
-      zh: `${following}件党员的未办结事项将由并入的党组织接办；所属党委变更的，组织关系转接须重新申请。`,
-      en: `Open cases about members (${following}) will move with them. If their committee changes, transfers must be requested again.`,
-    })
-  if (others > 0)
-    effects.push({ zh: `${others}件待处理办件将移交上级。`, en: `Pending cases (${others}) will move to the parent organisation.` })
-  return { effects, blockers: [] }
-}
+const escalation = {
+  policy: 'follow',
+  countBy: 'case_id',
+  describe: (count: number) => ({
+    zh: `${count}件待处理办件将移交上级。`,
+    en: `Pending cases (${count}) will move to the parent organisation.`,
+  }),
+  run: (ctx: Context, { from }: NodeChange) => recheckCasesAt(ctx, [from.id]),
+} as const
+
+/** An election ends with its branch. */
+const notHandedOver = [...confidentialCodes, 'election']
+
+export const officeReference: Reference = nodeReference(
+  {
+    on: ['merged'],
+    policy: 'follow',
+    isLive: () => isOpenExcept(notHandedOver),
+    countBy: 'case_id',
+    describe: (count) => ({
+      zh: `${count}件未办结事项将由并入的党组织接办；所属党委变更的，组织关系转接须重新申请。`,
+      en: `Open cases (${count}) will go to the organisation that takes over. If its committee differs, transfers must be requested again.`,
+    }),
+    run: handOverOpenCases,
+  },
+  { ...escalation, on: ['merged'], isLive: () => sql`${awaitsOnlyOwnOffice} and not ${isOpenExcept(confidentialCodes)}` },
+  { ...escalation, on: ['dissolved'], isLive: () => sql`${awaitsOnlyOwnOffice} and ${isOpenExcept(['election'])}` },
+  { on: ['closed'], policy: 'follow', run: (ctx, { from }) => reassignToSuccessor(ctx, sql`g.id = ${from.id}`) },
+)

@@ -1,8 +1,8 @@
 /** Moves a closed agency's turns to its successor: pending ones, with unchanged deadlines, and completed ones. */
-import { type Context, type Projection, type RawBuilder, sql } from '#platform'
+import { type Context, type RawBuilder, sql } from '#platform'
 
 /** @param condition SQL condition on the closed agency `g` */
-async function reassignToSuccessor(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
+export async function reassignToSuccessor(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
   const closed = await ctx.query(sql<{ id: string; into: string; path: string }>`
     select g.id, s.id as "into", s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where ${condition}`)
   for (const { id, into, path } of closed) {
@@ -17,14 +17,6 @@ async function reassignToSuccessor(ctx: Context, condition: RawBuilder<unknown>)
       select distinct county, case_id from moved where done_on is null`)
     for (const { county, caseId } of waiting) ctx.emit({ type: 'cases.case.raised', county, nodeId: into, path, subjectId: caseId })
   }
-}
-
-export const agencyClosedProjection: Projection = {
-  name: 'cases.followClosings',
-  listens: ['agencies.agency.closed'],
-  apply: (ctx, events) => reassignToSuccessor(ctx, sql`g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[])`),
-  // Turns are updated in place, and replaying the events changes nothing.
-  async reset() {},
 }
 
 /** Moves the turns that were assigned to an agency while it was being closed. */

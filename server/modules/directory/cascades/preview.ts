@@ -1,0 +1,39 @@
+/** Describes what the declared references will do when an organisation ends. It counts with the conditions that the runner applies. */
+import { findNode, type OpenWork } from '#modules/directory/organisations'
+import { type Context, countAffected, listRules, type LocalizedText } from '#platform'
+
+interface Counted {
+  count: number
+  what: LocalizedText
+}
+
+/** Joins the counts into one sentence. @param outcome what happens to them */
+function toSentence(items: readonly Counted[], outcome: LocalizedText): LocalizedText[] {
+  if (items.length === 0) return []
+  const zh = items.map(({ count, what }) => `${count}${what.zh}`).join('、')
+  const en = items.map(({ count, what }) => `${what.en} (${count})`).join(', ')
+  return [{ zh: `${zh}${outcome.zh}。`, en: `${outcome.en}: ${en}.` }]
+}
+
+const outcomes = {
+  merged: { zh: '将转至并入的党组织', en: 'These go to the organisation that takes over' },
+  dissolved: { zh: '将移交上级', en: 'These go to the parent organisation' },
+  ended: { zh: '将终止', en: 'These end' },
+}
+
+/** Lists the effects of a merger or dissolution on the records of all modules, and the records that block it. */
+export async function describeReferences(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
+  const [from, kind] = [await findNode(ctx, id), isMerged ? 'merged' : 'dissolved'] as const
+  const work: OpenWork = { effects: [], blockers: [] }
+  if (from === undefined) return work
+  const [passed, ended]: [Counted[], Counted[]] = [[], []]
+  for (const target of listRules(ctx, kind)) {
+    const { policy, what, describe } = target.rule
+    const count = (what ?? describe) === undefined ? 0 : await countAffected(ctx, target, from)
+    if (count === 0) continue
+    if (describe !== undefined) work[policy === 'block' ? 'blockers' : 'effects'].push(describe(count))
+    else if (what !== undefined) (policy === 'end' ? ended : passed).push({ count, what })
+  }
+  work.effects.push(...toSentence(passed, outcomes[kind]), ...toSentence(ended, outcomes.ended))
+  return work
+}

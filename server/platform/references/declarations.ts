@@ -1,0 +1,88 @@
+/** What a column does when the organisation or agency that it points at moves or ends. CONTRIBUTING.md shows how to declare one. */
+import type { Node } from '../db/caller.ts'
+import type { Context } from '../db/context.ts'
+import type { RawBuilder } from '../db/database.ts'
+import { defineHook } from '../hooks/hook.ts'
+import type { LocalizedText } from '../runtime/errors.ts'
+
+/** An organisation is merged, dissolved or split. An agency is closed, and always has a successor. */
+export type ChangeKind = 'merged' | 'dissolved' | 'split' | 'closed'
+
+export interface NodeChange {
+  kind: ChangeKind
+  from: Node
+  /** The successor, the new part of a split, or the parent of a dissolved node. It has its current path. */
+  into: Node
+  /** The day on which the change took effect, Asia/Shanghai. */
+  on: string
+  /** The data of the change's event; empty when the change is applied again. */
+  details: Readonly<Record<string, unknown>>
+}
+
+interface RuleBase {
+  on: readonly ChangeKind[]
+  /** SQL condition on row `t`: the rows that the rule is about. Default: all. The other rows stay as they are. */
+  isLive?: (from: Node) => RawBuilder<boolean>
+  /** Names the rows in the preview of a change. The Chinese starts with its measure word: 份通知. */
+  what?: LocalizedText
+  /** A sentence of its own for the preview, instead of `what`. */
+  describe?: (count: number) => LocalizedText
+  /** The preview counts the distinct values of this column instead of rows. */
+  countBy?: string
+}
+
+/** A change is applied again a minute later and after an upgrade, so `run` must be idempotent. */
+type Run = { run: (ctx: Context, change: NodeChange) => Promise<unknown> }
+
+export type ReferenceRule = RuleBase &
+  (
+    | {
+        /** The rows point at `into`. */
+        policy: 'follow'
+        /** The column that holds the node's path. */
+        path?: string
+        /** SQL: further assignments, such as `version = version + 1`. */
+        set?: RawBuilder<unknown>
+        /** A row stays if `into` has one that is equal in these columns. */
+        uniqueBy?: readonly string[]
+      }
+    /** The rows are closed by these assignments, or deleted. */
+    | { policy: 'end'; set: RawBuilder<unknown> | 'delete' }
+    | ({ policy: 'follow' | 'end' } & Run)
+    /** The change is refused while there are such rows. */
+    | { policy: 'block'; describe: (count: number) => LocalizedText }
+    /** The rows stay, and the module lets the successor use them. Only the preview needs such a rule. */
+    | { policy: 'history' }
+  )
+
+export interface Reference {
+  /** `node` is an id. A `path` is rewritten when its node or a superior moves, and a `pastPath` is not. */
+  to: 'node' | 'path' | 'pastPath'
+  rules: readonly ReferenceRule[]
+  /** Why it needs no rule. */
+  reason?: string
+}
+
+/** By column. A column named `path` is a `nodePath` unless it is declared. */
+export type References = Readonly<Record<string, Reference>>
+
+/** A node's id, with what happens to the row when the node ends. */
+export const nodeReference = (...rules: ReferenceRule[]): Reference => ({ to: 'node', rules })
+/** A node's id that other code keeps right, or checks whenever it is used. */
+export const nodeHandledBy = (reason: string): Reference => ({ to: 'node', rules: [], reason })
+/** The row records a past fact, and stays with its node. */
+export const nodeHistory: Reference = nodeHandledBy('history')
+/** A projection or a job computes the row from other records. */
+export const nodeDerived: Reference = nodeHandledBy('derived')
+/** The current path of a node. */
+export const nodePath: Reference = { to: 'path', rules: [] }
+/** A path that a move must not rewrite. */
+export const pastPath = (reason: string): Reference => ({ to: 'pastPath', rules: [], reason })
+
+export interface TableReferences {
+  table: string
+  references?: References | undefined
+}
+
+/** The tables of all modules, and their rules for the tables of others. `createHookRegistry` fills it from the modules. */
+export const referencesHook = defineHook<readonly TableReferences[]>('platform.references')

@@ -1,0 +1,103 @@
+/** Applies the declared references of all modules to a change, and counts the same rows for its preview. */
+import { type Node, Scope } from '../db/caller.ts'
+import type { Context } from '../db/context.ts'
+import { type RawBuilder, sql } from '../db/database.ts'
+import { platformTables } from '../db/tables.ts'
+import {
+  type ChangeKind,
+  type NodeChange,
+  type Reference,
+  type ReferenceRule,
+  referencesHook,
+  type TableReferences,
+} from './declarations.ts'
+
+/** A rule with the column that declares it. */
+export interface ColumnRule {
+  table: string
+  column: string
+  to: Reference['to']
+  rule: ReferenceRule
+}
+
+const listTables = ({ hooks }: Pick<Context, 'hooks'>): TableReferences[] => [...platformTables, ...hooks.all(referencesHook).flat()]
+
+/** Lists the rules for one kind of change, in the order of the modules and their tables. */
+export const listRules = (ctx: Pick<Context, 'hooks'>, kind: ChangeKind): ColumnRule[] =>
+  listTables(ctx).flatMap(({ table, references = {} }) =>
+    Object.entries(references).flatMap(([column, { to, rules }]) =>
+      rules.filter(({ on }) => on.includes(kind)).map((rule) => ({ table, column, to, rule })),
+    ),
+  )
+
+async function listPathColumns(ctx: Context): Promise<{ table: string; column: string }[]> {
+  const tables = listTables(ctx)
+  const declared = tables.flatMap(({ table, references = {} }) =>
+    Object.entries(references).map(([column, { to }]) => ({ table, column, to })),
+  )
+  const named = await ctx.query(sql<{ table: string; column: string }>`
+    select name as table, 'path' as column from unnest(${[...new Set(tables.map(({ table }) => table))]}::text[]) with ordinality t (name, n)
+    where exists (select from pg_attribute where attrelid = to_regclass(name) and attname = 'path') order by n`)
+  return [
+    ...named.filter(({ table }) => !declared.some((each) => each.table === table && each.column === 'path')),
+    ...declared.filter(({ to }) => to === 'path'),
+  ]
+}
+
+/** Rewrites the paths at and below `oldPath` in one column. Idempotent. */
+export function movePathColumn(ctx: Context, table: string, column: string, oldPath: string, newPath: string): Promise<unknown> {
+  const path = sql.ref(column)
+  return ctx.query(sql`
+    update ${sql.table(table)} set ${path} = ${newPath} || substr(${path}, ${oldPath.length + 1}) where ${new Scope(oldPath).covers(path)}`)
+}
+
+/** Rewrites the paths at and below `oldPath` in all tables. Idempotent. */
+export async function applyMove(ctx: Context, oldPath: string, newPath: string): Promise<void> {
+  if (oldPath === newPath) return
+  for (const { table, column } of await listPathColumns(ctx)) await movePathColumn(ctx, table, column, oldPath, newPath)
+}
+
+/** SQL: is `t` one of the rule's rows at this node? @param into leaves out the rows that it already has */
+function isAffectedSql({ table, column, to, rule }: ColumnRule, from: Node, into?: Node): RawBuilder<boolean> {
+  const pointsAt = (row: string, node: Node) => sql`${sql.ref(`${row}.${column}`)} = ${to === 'node' ? node.id : node.path}`
+  const conditions = [pointsAt('t', from), sql`(${rule.isLive?.(from) ?? sql`true`})`]
+  if (into !== undefined && 'uniqueBy' in rule) {
+    const isEqual = (rule.uniqueBy ?? []).map((name) => sql`${sql.ref(`other.${name}`)} = ${sql.ref(`t.${name}`)}`)
+    conditions.push(
+      sql`not exists (select from ${sql.table(table)} other where ${sql.join([pointsAt('other', into), ...isEqual], sql` and `)})`,
+    )
+  }
+  return sql.join(conditions, sql` and `) as RawBuilder<boolean>
+}
+
+/** Counts a rule's rows at a node, as far as the caller may see them. @param into leaves out the rows that it already has */
+export async function countAffected(ctx: Context, target: ColumnRule, from: Node, into?: Node): Promise<number> {
+  const { countBy } = target.rule
+  const { count } = await ctx.get(sql<{ count: number }>`
+    select count(${countBy === undefined ? sql`*` : sql`distinct ${sql.ref(`t.${countBy}`)}`})::int
+    from ${sql.table(target.table)} t where ${isAffectedSql(target, from, into)}`)
+  return count
+}
+
+async function applyRule(ctx: Context, target: ColumnRule, change: NodeChange): Promise<unknown> {
+  const { column, to, rule } = target
+  if ('run' in rule) return rule.run(ctx, change)
+  const { from, into } = change
+  const [table, isAffected] = [sql.table(target.table), isAffectedSql(target, from, into)]
+  if (rule.policy === 'end')
+    return ctx.query(
+      rule.set === 'delete' ? sql`delete from ${table} t where ${isAffected}` : sql`update ${table} t set ${rule.set} where ${isAffected}`,
+    )
+  if (rule.policy !== 'follow') return undefined
+  const assignments = [
+    sql`${sql.ref(column)} = ${to === 'node' ? into.id : into.path}`,
+    ...(rule.path === undefined ? [] : [sql`${sql.ref(rule.path)} = ${into.path}`]),
+    ...(rule.set === undefined ? [] : [rule.set]),
+  ]
+  return ctx.query(sql`update ${table} t set ${sql.join(assignments)} where ${isAffected}`)
+}
+
+/** Applies every rule for a change that has committed. It needs the role of jobs, which sees all rows. */
+export async function applyChange(ctx: Context, change: NodeChange): Promise<void> {
+  for (const target of listRules(ctx, change.kind)) await applyRule(ctx, target, change)
+}

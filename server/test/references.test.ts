@@ -1,0 +1,333 @@
+/** Moves, mergers, dissolutions and closures reach every record that declares a reference, also after a crash or a race. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as announcements from '#contract/administration/announcements'
+import { returnReply } from '#contract/administration/formFollowUp'
+import * as forms from '#contract/administration/forms'
+import { getCase } from '#contract/core/cases'
+import { previewChange, putChange } from '#contract/directory/organisations'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { listNotifications } from '#contract/portal/notifications'
+import { closeUnusedAgency, findPlaces } from '#modules/directory/agencies'
+import { type ChangeKind, type Context, countAffected, listRules, type Node, sql, stepProjection } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { createTestApp, runStatement, type TestApp, waitForOpenTransactions } from '#test-app'
+import { withApproval } from './drivers/approvals.ts'
+import { createTestCase } from './drivers/case.ts'
+import { designOf, publish, replyTo } from './drivers/forms.ts'
+import { insertAnyRow } from './fixtures/anyRow.ts'
+import { insertLiveRows } from './fixtures/liveRows.ts'
+import { type Desk, deskAt, deskOf, nodeAnswer, seedOffices } from './fixtures/offices.ts'
+import { interleave } from './harness/interleave.ts'
+import { runJobToEnd, runQueuedJobs } from './harness/passTime.ts'
+import { smallTree } from './harness/tree.ts'
+
+const county = '532530'
+const today = dayOf(new Date())
+const unusedNames = Array.from({ length: 20 }, (_, n) => `第${n}党支部`)
+let testApp: TestApp
+
+beforeAll(async () => {
+  const branches = unusedNames.map((name) => ({ name, kind: 'BRANCH' as const, above: '甲镇党委', county, areaCode: '532530102201' }))
+  // The placeholder rows emit no events, so the counters do not match them.
+  testApp = await createTestApp([...smallTree, ...branches], { spoilt: true })
+  await seedOffices(testApp)
+})
+afterAll(() => testApp.close())
+
+const nextBranch = (): Node => testApp.node(unusedNames.pop() ?? '')
+const secretaryOf = async (branch: Node): Promise<Desk> =>
+  deskOf(await testApp.signIn('BRANCH_SECRETARY', branch, { name: branch.name }), branch.id)
+const adminOf = async (name: string, person = `${name}委员`): Promise<Desk> =>
+  deskOf(
+    await testApp.signIn(name.endsWith('镇党委') ? 'COMMITTEE_ADMIN' : 'ORG_DEPARTMENT', name, { name: person }),
+    testApp.node(name).id,
+  )
+
+type Change = { kind: 'MERGE'; into: string } | { kind: 'MOVE'; newParentId: string } | { kind: 'DISSOLVE' }
+const documentOf = <C>(change: C) => ({ documentNo: `组${randomUUID().slice(0, 8)}号`, decidedOn: today, effectiveOn: today, change })
+
+/** Commits a change, without running the projections. */
+async function commitChange({ id }: Node, change: Change): Promise<void> {
+  const [author, approver] = [await adminOf('省委'), await adminOf('省委', '王五')]
+  const request = { params: { organisationId: id, changeId: randomUUID() }, body: documentOf(change) }
+  await author.person.refusal(putChange, request)
+  const [pending] = (await author.person.call(listAgreements)).mine
+  await approver.person.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
+}
+
+async function settle(): Promise<void> {
+  await testApp.catchUp()
+  for (const name of ['elections.endLapsed', 'cases.keepTime']) await runJobToEnd(testApp.app, name)
+  await testApp.catchUp()
+}
+
+async function merge(from: Node, into: Node): Promise<void> {
+  await commitChange(from, { kind: 'MERGE', into: into.id })
+  await settle()
+}
+
+const applyAgain = async (): Promise<void> => {
+  await testApp.inside((ctx) => ctx.query(sql`update cascades.pending set due_at = platform.now() - interval '1 second'`))
+  await runJobToEnd(testApp.app, 'cascades.applyAgain')
+}
+
+/** Rules whose rows need a real case or member. The tests of their modules cover them. */
+const testedElsewhere: Readonly<Record<string, string>> = {
+  'cases.case.about_id': 'agencies/closing.test.ts',
+  'cases.case.received_by': 'the tests of elections',
+  'transfers.transfer.branch_id': 'the tests of transfers',
+  'floating.registration.host_id dissolved': 'the tests of floating',
+  'floating.registration.branch_id dissolved': 'the tests of floating',
+}
+
+/** Counts the live rows at a node for each rule that moves or ends rows. */
+const countLive = (kind: ChangeKind, node: Node): Promise<Record<string, number>> =>
+  testApp.inside(async (ctx) => {
+    const counts: Record<string, number> = {}
+    for (const target of listRules(ctx, kind)) {
+      const name = `${target.table}.${target.column}`
+      if (!['follow', 'end'].includes(target.rule.policy) || name in testedElsewhere || `${name} ${kind}` in testedElsewhere) continue
+      counts[name] = (counts[name] ?? 0) + (await countAffected(ctx, target, node))
+    }
+    return counts
+  })
+const namesWhere = (counts: Record<string, number>, isWanted: (count: number) => boolean) =>
+  Object.keys(counts).filter((name) => isWanted(counts[name] ?? 0))
+
+describe('on data with a live row for every rule', () => {
+  async function fill(kind: ChangeKind, node: Node): Promise<void> {
+    await testApp.inside(async (ctx) => {
+      await insertLiveRows(ctx, node, [...new Set(listRules(ctx, kind).map(({ table }) => table))], kind)
+      if (kind === 'closed')
+        await insertAnyRow(ctx, 'cases.turn', { county, node_id: node.id, path: node.path, first: true, ...(await anyCase(ctx)) })
+    })
+    expect(
+      namesWhere(await countLive(kind, node), (count) => count === 0),
+      'add a row to fixtures/liveRows.ts',
+    ).toEqual([])
+  }
+  const anyCase = async (ctx: Context) => ({
+    case_id: (await createTestCase(ctx, testApp.app.services, testApp.node('乙村党支部'), randomUUID())).caseId,
+    done_on: today,
+  })
+  async function addWork(branch: Node): Promise<void> {
+    const answers = { title: '党费收支', kind: 'PARTY', text: '慰问困难党员。', reach: 'EVERYBODY', until: '2199-01-01' }
+    await secretaryOf(branch)
+    await deskOf(await testApp.signIn('RECORDER', branch), branch.id).open('disclosure', answers)
+  }
+  const expectNoneLive = async (kind: ChangeKind, node: Node) =>
+    expect(namesWhere(await countLive(kind, node), (count) => count > 0)).toEqual([])
+
+  test('a merger leaves none at the ended branch, and applying it again changes nothing @main:cascades', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    await testApp.addMembers(from, 2)
+    await addWork(from)
+    await fill('merged', from)
+    const before = await countLive('merged', from)
+    await merge(from, into)
+    await expectNoneLive('merged', from)
+    const ended = [
+      'platform.post.node_id',
+      'terminals.slot.organisation_id',
+      'meetings.gathering.organisation_id',
+      'floating.host_place.organisation_id',
+      'analytics.api_key.node_id',
+    ]
+    // These are live only while their class or recipient has moved and they have not.
+    const dependent = ['training.lesson.organisation_id', 'training.exam.organisation_id', 'announcements.receipt.organisation_id']
+    const after = await countLive('merged', into)
+    expect(Object.keys(before).filter((name) => after[name] !== before[name] && ![...ended, ...dependent].includes(name))).toEqual([])
+    await applyAgain()
+    expect(await countLive('merged', into)).toEqual(after)
+  })
+
+  test('a dissolution leaves none, and its pending case goes to the superior', async () => {
+    const [branch, town] = [nextBranch(), await adminOf('甲镇党委')]
+    await addWork(branch)
+    await fill('dissolved', branch)
+    await commitChange(branch, { kind: 'DISSOLVE' })
+    await settle()
+    await expectNoneLive('dissolved', branch)
+    expect((await town.waiting()).join()).toContain('公开')
+  })
+
+  test('the closure of an agency leaves none', async () => {
+    const office = await testApp.inside(async (ctx) => {
+      const { id } = await ctx.get(
+        sql<{ id: string }>`select id from agencies.agency where county = '530102' and kind = 'DEPARTMENT' limit 1`,
+      )
+      return (await findPlaces(ctx, [id]))[0] as Node
+    })
+    await fill('closed', office)
+    expect(await testApp.inside((ctx) => closeUnusedAgency(ctx, office.id))).toBe(true)
+    await testApp.catchUp()
+    await runQueuedJobs(testApp.app, 'stations.callOff')
+    await expectNoneLive('closed', office)
+  })
+})
+
+test('after a move to another county, the new superior decides a waiting rename and the former one cannot', async () => {
+  const branch = nextBranch()
+  const [author, former, next] = [await adminOf('省委', '申请人'), await adminOf('甲县委'), await adminOf('乙县委')]
+  const rename = { kind: 'RENAME' as const, name: '新寨村党支部', shortName: '新寨村党支部' }
+  await author.person.refusal(putChange, { params: { organisationId: branch.id, changeId: randomUUID() }, body: documentOf(rename) })
+  const awaiting = async ({ person }: Desk) => (await person.call(listAgreements)).others.map(({ id }) => id)
+  const [agreementId = ''] = await awaiting(former)
+  const approval = { params: { agreementId }, body: { agreed: true } }
+  await commitChange(branch, { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
+  expect(await former.person.refusal(decideAgreement, approval), 'before the projection has run').toMatchObject({ code: 'NOT_FOUND' })
+  await settle()
+  expect([await awaiting(former), await awaiting(next)]).toEqual([[], [agreementId]])
+  expect((await next.person.call(listNotifications, { query: {} })).items.map(({ kind }) => kind)).toContain('identity.toAgree')
+  expect(await next.person.call(decideAgreement, approval)).toMatchObject({ state: 'DONE' })
+})
+
+describe('the successor of a merged branch', () => {
+  async function sendNotice(...recipients: Node[]): Promise<string> {
+    const announcementId = randomUUID()
+    const audience = { organisationIds: recipients.map(({ id }) => id), roles: ['BRANCH_SECRETARY' as const, 'MEMBER' as const] }
+    const body = { title: '防火通知', text: '请加强巡查。', audience }
+    await (await adminOf('甲镇党委')).person.call(announcements.putAnnouncement, { params: { announcementId }, body })
+    return announcementId
+  }
+  const readNotice = ({ person }: Desk, announcementId: string, { id }: Node) =>
+    person.call(announcements.getReceivedAnnouncement, { params: { announcementId, organisationId: id } })
+
+  test('has its notice, its returned request and its booked visit, and the preview names them', async () => {
+    const [from, into, town] = [nextBranch(), nextBranch(), await adminOf('甲镇党委')]
+    const [former, successor] = [await secretaryOf(from), await secretaryOf(into)]
+    const [memberId = ''] = await testApp.addMembers(from, 1)
+    const member = deskOf(await testApp.signIn('MEMBER', from, { memberId }), from.id)
+    const announcementId = await sendNotice(from)
+    const form = await publish(town, designOf({ title: '请示', audience: 'ORGANISATIONS', repeatable: true, approvals: ['SUPERIOR'] }))
+    const reply = replyTo(form.id, { visits: 3 })
+    await former.person.call(forms.putReply, reply)
+    await town.take(reply.params.replyId, 'return1', { reason: '请补充说明' })
+    const { caseId } = await testApp.inside((ctx) => createTestCase(ctx, testApp.app.services, from, randomUUID()))
+
+    const body = documentOf({ kind: 'MERGE' as const, into: into.id })
+    const { effects } = await town.person.call(previewChange, { params: { organisationId: from.id }, body })
+    expect(effects.map(({ zh }) => zh).join('')).toMatch(/1件未办结事项.*1份收到的通知、1份填写记录将转至并入的党组织/)
+    await merge(from, into)
+    testApp.app.services.forget()
+
+    expect(await readNotice(member, announcementId, into)).toMatchObject({ text: '请加强巡查。' })
+    expect(await successor.waiting()).toEqual(expect.arrayContaining([expect.stringContaining('防火通知'), '请示：已退回']))
+    expect(
+      await successor.person.call(forms.putReply, { ...reply, body: { ...reply.body, revision: 1, answers: { visits: 4 } } }),
+    ).toMatchObject({
+      state: 'PENDING',
+    })
+    await successor.take(caseId, 'withdraw')
+  })
+
+  test('signs a notice itself if both had received it, and otherwise inherits the signature', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    const [former, successor] = [await secretaryOf(from), await secretaryOf(into)]
+    const ids = [await sendNotice(from, into), await sendNotice(from)]
+    for (const announcementId of ids)
+      await former.person.call(announcements.signAnnouncement, { params: { announcementId, organisationId: from.id } })
+    await merge(from, into)
+    expect(await Promise.all(ids.map(async (id) => (await readNotice(successor, id, into)).signedBy))).toEqual([null, from.name])
+  })
+
+  test('sees its reply to a collection, which stays counted, and corrects it when it is returned', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    const [former, successor, office] = [await secretaryOf(from), await secretaryOf(into), await adminOf('甲县委')]
+    const collection = {
+      why: '安排慰问',
+      level: 'BRANCH',
+      every: 'ONCE',
+      firstOn: addDays(today, 10),
+      until: addDays(today, 20),
+      minutes: 5,
+    } as const
+    const form = await publish(office, designOf({ audience: 'COLLECTION' }), { collection })
+    await (await adminOf('甲县委', '王五')).take(form.requestId, 'agree')
+    const reply = replyTo(form.id, { visits: 3 })
+    await former.person.call(forms.putReply, reply)
+    await merge(from, into)
+    expect((await successor.person.call(forms.listMyReplies, { query: {} })).items).toMatchObject([{ id: reply.params.replyId }])
+    expect(await office.person.call(forms.getTotals, { params: form.params, query: {} })).toMatchObject({ counted: 1 })
+    await office.person.call(returnReply, { params: { ...form.params, ...reply.params }, body: { reason: '户数有误', revision: 1 } })
+    expect(await successor.waiting()).toContain('走访情况：已退回')
+    expect(JSON.stringify(await successor.person.call(listNotifications, { query: {} }))).toContain('走访情况：已退回')
+  })
+
+  test('follows the emergency whistle that it had blown', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    const [former, successor] = [await secretaryOf(from), await secretaryOf(into)]
+    const housing = await deskAt(testApp, '赵住建', `${county}000000`, 'HOUSING')
+    const caseId = await former.open('whistle', {
+      what: '污水外溢',
+      kind: 'EMERGENCY',
+      unit: await nodeAnswer(testApp, housing.organisationId),
+    })
+    await merge(from, into)
+    expect(await successor.person.call(getCase, { params: { organisationId: into.id, caseId } })).toMatchObject({ id: caseId })
+    for (const step of ['acknowledge', 'arrive']) await housing.take(caseId, step)
+    await housing.take(caseId, 'finish', { result: '疏通了' })
+    expect(await successor.waiting()).toContain('吹哨报到：待评价')
+  })
+})
+
+test('a merger can be approved although a notice has arrived since it was requested', async () => {
+  const [from, into] = [nextBranch(), nextBranch()]
+  const [author, approver] = [await adminOf('甲县委'), await adminOf('甲县委', '王五')]
+  const request = {
+    params: { organisationId: from.id, changeId: randomUUID() },
+    body: documentOf({ kind: 'MERGE' as const, into: into.id }),
+  }
+  await author.person.refusal(putChange, request)
+  await testApp.inside((ctx) => insertAnyRow(ctx, 'announcements.recipient', { organisation_id: from.id }))
+  expect(await withApproval(approver.person, () => author.person.call(putChange, request))).toMatchObject({ organisationId: from.id })
+  await settle()
+})
+
+describe('a terminal', () => {
+  const addTerminal = ({ id, path }: Node) =>
+    testApp.inside((ctx) => insertAnyRow(ctx, 'terminals.terminal', { organisation_id: id, path }))
+  const countAt = async ({ id }: Node) =>
+    (
+      await testApp.inside((ctx) =>
+        ctx.query(
+          sql`select from terminals.terminal t join organisations.organisation o on (o.id, o.path) = (t.organisation_id, t.path) where o.id = ${id}`,
+        ),
+      )
+    ).length
+
+  test('that was written with the old tree reaches the last successor and its new path when the changes are applied again', async () => {
+    const [first, second, third] = [nextBranch(), nextBranch(), nextBranch()]
+    await merge(first, second)
+    await merge(second, third)
+    await commitChange(third, { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
+    await settle()
+    for (const stale of [first, third]) await addTerminal(stale)
+    await runJobToEnd(testApp.app, 'cascades.applyAgain')
+    expect(await countAt(third), 'not yet due').toBe(0)
+    await applyAgain()
+    expect(await countAt(third)).toBe(2)
+  })
+
+  test('and the members arrive together after the connection is killed in the middle of a merger', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    await testApp.addMembers(from, 2)
+    await addTerminal(from)
+    await testApp.catchUp()
+    await commitChange(from, { kind: 'MERGE', into: into.id })
+    const { jobsPool, projections } = testApp.app
+    const projection = projections.find(({ name }) => name === 'cascades.followChanges') ?? expect.unreachable()
+    const kill = () =>
+      runStatement(
+        testApp.url,
+        `select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = current_database() and query like '%update "terminals"."terminal"%' and pid <> pg_backend_pid()`,
+      )
+    const read = async () => [(await countLive('merged', into))['members.member.organisation_id'], await countAt(into)]
+    await waitForOpenTransactions(testApp.url)
+    await expect(interleave(() => stepProjection(jobsPool, projection), /update "terminals"\."terminal"/, kill)).rejects.toThrow()
+    expect(await read()).toEqual([0, 0])
+    await testApp.catchUp()
+    expect(await read()).toEqual([2, 1])
+  })
+})
