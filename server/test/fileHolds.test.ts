@@ -22,7 +22,7 @@ afterAll(() => testApp.close())
 const signIn = () => testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
 
 async function upload(person: Person): Promise<string> {
-  const sharp = await loadSharp()
+  const sharp = loadSharp()
   const body = await sharp({ create: { width: 8, height: 8, channels: 3, background: '#c00' } })
     .png()
     .toBuffer()

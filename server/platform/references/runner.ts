@@ -67,7 +67,7 @@ function isAffectedSql({ table, column, to, rule }: ColumnRule, from: Node, into
       sql`not exists (select from ${sql.table(table)} other where ${sql.join([pointsAt('other', into), ...isEqual], sql` and `)})`,
     )
   }
-  return sql.join(conditions, sql` and `) as RawBuilder<boolean>
+  return sql`${sql.join(conditions, sql` and `)}`
 }
 
 /** Counts a rule's rows at a node, as far as the caller may see them. @param into leaves out the rows that it already has */

@@ -27,7 +27,7 @@ async function findEnding(ctx: Context, id: string): Promise<Omit<NodeChange, 'd
     from organisations.organisation o left join organisations.change c on c.organisation_id = o.id and c.kind = 'MERGE'
     where o.id = ${id} and o.dissolved_on is not null
     union all select 'closed', closed_on, successor_id from agencies.agency where id = ${id} and closed_on is not null`)
-  if (ending?.intoId == null) return undefined
+  if (ending === undefined || ending.intoId === null) return undefined
   const [[from], [into]] = [await findPlaces(ctx, [id]), await findPlaces(ctx, [ending.intoId])]
   return from && into && { kind: ending.kind, on: ending.on, from, into }
 }

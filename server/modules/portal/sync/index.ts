@@ -1,7 +1,6 @@
 /** Offline support: queued commands and their receipts, conflicts, relayed packages and the offline snapshot. */
 import type { Module } from '#platform'
 import { changesProjection } from './changes.ts'
-import { organisationMovesProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
